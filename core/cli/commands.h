@@ -82,7 +82,8 @@ int grade_program(const GradeOptions& options);
 int console(const std::string& what);
 
 // The same over a world of this configuration, settled, with its door open. `token_key` as in LiveServerOptions.
-int console_with_server(sim::Config config, const std::vector<door::MemberAddresses>& addresses,
+int console_with_server(sim::WorldConfig config,
+                        const std::vector<door::MemberAddresses>& addresses,
                         std::shared_ptr<const door::TokenKey> token_key, const std::string& record);
 
 struct ReplayOptions {

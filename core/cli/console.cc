@@ -66,13 +66,14 @@ std::string greeting_of(const sim::World& world) {
 int console(const std::string& what) {
   const auto script = beginning(what);
   if (!script) return stopped(script.error());
-  lab::Session session;
+  lab::HostSession session;
   Conversation conversation(session, terminal_style());
   if (!conversation.take(*script)) return conversation.status();
   return conversation.converse(greeting_of(session.interpreter().world()));
 }
 
-int console_with_server(sim::Config config, const std::vector<door::MemberAddresses>& addresses,
+int console_with_server(sim::WorldConfig config,
+                        const std::vector<door::MemberAddresses>& addresses,
                         std::shared_ptr<const door::TokenKey> token_key,
                         const std::string& record) {
   auto door = door::SteppedServer::listen(config, addresses, std::move(token_key));
@@ -82,7 +83,7 @@ int console_with_server(sim::Config config, const std::vector<door::MemberAddres
   for (std::size_t i = 0; i < endpoints.size(); ++i) {
     config.places[i].client_url = "http://" + endpoints[i];
   }
-  lab::Session session;
+  lab::HostSession session;
   session.interpreter().adopt(sim::Timeline(config));
   Conversation conversation(session, terminal_style());
   if (!conversation.take("settle")) return conversation.status();

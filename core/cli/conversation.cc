@@ -68,7 +68,7 @@ bool ask_passwords(lang::SourceLine& source) {
   return true;
 }
 
-host::Candidates candidates(const lab::Session& session, const std::string& line) {
+host::Candidates candidates(const lab::HostSession& session, const std::string& line) {
   lang::Completion found = lang::complete(line, session.interpreter().names());
   return {.begin = found.begin, .words = std::move(found.words), .hint = std::move(found.hint)};
 }
@@ -101,17 +101,17 @@ bool goes_on(void* /*whose*/) {
   return !host::Interrupt::came();
 }
 
-Conversation::Conversation(lab::Session& session, lab::Style style)
+Conversation::Conversation(lab::HostSession& session, lab::Style style)
     : session_(session),
       reader_(
-          host::is_terminal(host::Stream::In) ? history_file() : "",
+          host::is_terminal(host::StandardStream::In) ? history_file() : "",
           [&session](const std::string& line) { return candidates(session, line); },
           [](const std::string& line) { return !lang::names_a_password(line); }),
       style_(style) {
   session_.interpreter().set_look_up(goes_on, nullptr);
 }
 
-void Conversation::set_guide(std::function<int(lang::Guide)> guide,
+void Conversation::set_guide(std::function<int(lang::Guidance)> guide,
                              std::function<void(const lang::Command&)> after) {
   guide_ = std::move(guide);
   after_ = std::move(after);
@@ -262,7 +262,7 @@ bool Conversation::show(const lang::Command& command, const lang::Outcome& outco
   }
   status_ = outcome.error ? stopped(*outcome.error) : kHolds;
   if (const auto* door = get_if<lang::Door>(&outcome.demand)) run_door_command(*door);
-  if (const auto* wish = get_if<lang::Guide>(&outcome.demand)) status_ = guide_(*wish);
+  if (const auto* wish = get_if<lang::Guidance>(&outcome.demand)) status_ = guide_(*wish);
   out(poll_server());
   return !holds_alternative<lang::Quit>(outcome.demand);
 }

@@ -1,5 +1,5 @@
 // Conversation: a person at the prompt of the command language, or a pipe.
-//   used by: console.cc, lab.cc    uses: lab (Session), door, host (Console, Interrupt)
+//   used by: console.cc, lab.cc    uses: lab (HostSession), door, host (Console, Interrupt)
 //   ideas:   a pipe is a script and ends at its first error. A person goes on: what is wrong is said, and Ctrl-C stops
 //            what runs; the run and the prompt stay.
 #pragma once
@@ -25,11 +25,11 @@ bool goes_on(void* whose);
 class Conversation {
  public:
   // requires: the session lives longer
-  Conversation(lab::Session& session, lab::Style style);
+  Conversation(lab::HostSession& session, lab::Style style);
 
   // What `again`, `show me` and `continue` do (and their exit status), and what follows each line that was typed and
   // could be read. Only in a lab.
-  void set_guide(std::function<int(lang::Guide)> guide,
+  void set_guide(std::function<int(lang::Guidance)> guide,
                  std::function<void(const lang::Command&)> after);
 
   Result<void> open(std::unique_ptr<door::SteppedServer> door);
@@ -61,12 +61,12 @@ class Conversation {
   // What has happened at the door, in whole lines.
   std::string poll_server();
 
-  lab::Session& session_;
+  lab::HostSession& session_;
   host::Console reader_;
   lang::Shell shell_;
   std::unique_ptr<door::SteppedServer> door_;  // null = none is open
   lab::Style style_;
-  std::function<int(lang::Guide)> guide_;
+  std::function<int(lang::Guidance)> guide_;
   std::function<void(const lang::Command&)> after_;
   std::uint32_t number_ = 0;
   int status_ = 0;

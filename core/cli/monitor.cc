@@ -61,7 +61,7 @@ std::string log_in(Asking& asking, const std::string& user) {
   return is_fine ? "" : answer.error().detail;
 }
 
-void ask_keys(Asking& asking, Sample& sample) {
+void ask_keys(Asking& asking, MemberSample& sample) {
   rpc::RangeRequest range;
   range.key = Blob(std::string_view("\0", 1));
   range.range_end = range.key;
@@ -79,7 +79,7 @@ std::optional<std::uint64_t> ask_auth_revision(Asking& asking) {
   return auth ? std::optional(auth->auth_revision) : std::nullopt;
 }
 
-void ask_status(Asking& asking, Sample& sample) {
+void ask_status(Asking& asking, MemberSample& sample) {
   const auto status =
       ask<rpc::StatusResponse>(asking, "/etcdserverpb.Maintenance/Status", BytesView());
   if (!status) {
@@ -101,7 +101,7 @@ Result<rpc::HashKVResponse> hash_at(Asking& asking, std::int64_t revision) {
   return ask<rpc::HashKVResponse>(asking, "/etcdserverpb.Maintenance/HashKV", rpc::encode(request));
 }
 
-void ask_hash(Asking& asking, Sample& sample, std::int64_t revision) {
+void ask_hash(Asking& asking, MemberSample& sample, std::int64_t revision) {
   auto hash = hash_at(asking, revision);
   // Up to 3.5.5 there is none at the very revision of a compaction, unless it is the newest and nobody writes.
   if (!hash && hash.error().detail == wire_text(Errc::Compacted) && revision == sample.revision) {
@@ -123,14 +123,14 @@ void judge_applied(std::vector<Asking>& callers, Round& round) {
   const auto again = [&](std::size_t i) {
     const auto status =
         ask<rpc::StatusResponse>(callers[i], "/etcdserverpb.Maintenance/Status", BytesView());
-    const Sample& one = round.samples[i];
+    const MemberSample& one = round.samples[i];
     return status && status->raft_applied_index == one.applied &&
            status->header.revision == one.revision;
   };
   for (std::size_t i = 0; i < round.samples.size(); ++i) {
     for (std::size_t j = 0; j < i; ++j) {
-      const Sample& a = round.samples[j];
-      const Sample& b = round.samples[i];
+      const MemberSample& a = round.samples[j];
+      const MemberSample& b = round.samples[i];
       const bool is_known = a.trouble.empty() && b.trouble.empty() && a.applied != 0;
       if (!is_known || a.applied != b.applied || a.revision == b.revision) continue;
       if (!again(j) || !again(i)) continue;
@@ -171,7 +171,7 @@ Round ask_round(std::vector<Asking>& callers, const MonitorOptions& options, con
   Round round;
   std::int64_t lowest = 0;
   for (std::size_t i = 0; i < callers.size(); ++i) {
-    Sample sample;
+    MemberSample sample;
     sample.endpoint = options.endpoints[i];
     if (i < last.samples.size()) sample.late_rounds = last.samples[i].late_rounds;
     sample.trouble = log_in(callers[i], options.user);
@@ -258,8 +258,8 @@ Round ask_until_comparable(std::vector<Asking>& callers, const MonitorOptions& o
   for (int i = 0; i < kTries; ++i) {
     if (i > 0) ::usleep(kPause);
     out = ask_round(callers, options, Round());
-    const bool has_answers =
-        std::ranges::all_of(out.samples, [](const Sample& one) { return one.trouble.empty(); });
+    const bool has_answers = std::ranges::all_of(
+        out.samples, [](const MemberSample& one) { return one.trouble.empty(); });
     if (out.diverged || is_whole(out) || !has_answers) break;
   }
   return out;

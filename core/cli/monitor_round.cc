@@ -14,11 +14,11 @@ namespace {
 constexpr int kNotCompared = 3;
 
 // Hashes can be compared where they were made at one revision behind one compaction.
-bool is_comparable(const Sample& a, const Sample& b) {
+bool is_comparable(const MemberSample& a, const MemberSample& b) {
   return a.hash_revision != 0 && a.hash_revision == b.hash_revision && a.compacted == b.compacted;
 }
 
-bool differ(const Sample& a, const Sample& b) {
+bool differ(const MemberSample& a, const MemberSample& b) {
   return is_comparable(a, b) && a.hash != b.hash;
 }
 
@@ -34,9 +34,9 @@ bool is_whole(const Round& round) {
 
 // Of the answers the most that can be held against each other.
 void count_compared(Round& round) {
-  for (const Sample& one : round.samples) {
+  for (const MemberSample& one : round.samples) {
     if (!one.trouble.empty()) continue;
-    const auto fits = [&](const Sample& other) {
+    const auto fits = [&](const MemberSample& other) {
       return other.trouble.empty() && is_comparable(one, other);
     };
     const auto fitting = std::ranges::count_if(round.samples, fits);
@@ -46,9 +46,9 @@ void count_compared(Round& round) {
 
 void judge(Round& round, const MonitorOptions& options) {
   std::uint64_t newest = 0;
-  for (const Sample& one : round.samples) newest = std::max(newest, one.applied);
+  for (const MemberSample& one : round.samples) newest = std::max(newest, one.applied);
   for (std::size_t i = 0; i < round.samples.size(); ++i) {
-    Sample& one = round.samples[i];
+    MemberSample& one = round.samples[i];
     if (!one.trouble.empty()) {
       round.alerts.push_back(text("{}: {}", one.endpoint, one.trouble));
       continue;
@@ -60,7 +60,7 @@ void judge(Round& round, const MonitorOptions& options) {
                                   behind, one.late_rounds));
     }
     for (std::size_t j = 0; j < i; ++j) {
-      const Sample& other = round.samples[j];
+      const MemberSample& other = round.samples[j];
       if (!differ(one, other)) continue;
       round.diverged = true;
       round.alerts.push_back(text("{} and {} DIFFER at revision {}: {:x} and {:x}", other.endpoint,
@@ -72,7 +72,7 @@ void judge(Round& round, const MonitorOptions& options) {
 // What gRPC says of a connection is too long for a column: the alert has it.
 std::string table_of(const Round& round) {
   std::vector<std::vector<std::string>> rows;
-  for (const Sample& one : round.samples) {
+  for (const MemberSample& one : round.samples) {
     const bool answered = one.trouble.empty();
     rows.push_back({one.endpoint, answered ? one.version : "-",
                     answered && one.member == one.leader ? "leader" : "",
@@ -91,20 +91,20 @@ std::string table_of(const Round& round) {
 std::string metrics_of(const Round& round) {
   std::string out;
   add_gauge(out, "orrery_monitor_up", "Whether the endpoint has answered.");
-  for (const Sample& one : round.samples) {
+  for (const MemberSample& one : round.samples) {
     out += text("orrery_monitor_up{{endpoint=\"{}\"}} {}\n", one.endpoint,
                 one.trouble.empty() ? 1 : 0);
   }
   add_gauge(out, "orrery_monitor_revision", "The newest revision of the endpoint.");
-  for (const Sample& one : round.samples) {
+  for (const MemberSample& one : round.samples) {
     out += text("orrery_monitor_revision{{endpoint=\"{}\"}} {}\n", one.endpoint, one.revision);
   }
   add_gauge(out, "orrery_monitor_keys", "The number of its keys.");
-  for (const Sample& one : round.samples) {
+  for (const MemberSample& one : round.samples) {
     out += text("orrery_monitor_keys{{endpoint=\"{}\"}} {}\n", one.endpoint, one.keys);
   }
   add_gauge(out, "orrery_monitor_auth_revision", "The number of its changes to users and roles.");
-  for (const Sample& one : round.samples) {
+  for (const MemberSample& one : round.samples) {
     if (!one.auth_revision) continue;
     out += text("orrery_monitor_auth_revision{{endpoint=\"{}\"}} {}\n", one.endpoint,
                 *one.auth_revision);
@@ -115,8 +115,8 @@ std::string metrics_of(const Round& round) {
 }
 
 int status_of_round(const Round& round) {
-  const bool nobody =
-      std::ranges::all_of(round.samples, [](const Sample& one) { return !one.trouble.empty(); });
+  const bool nobody = std::ranges::all_of(
+      round.samples, [](const MemberSample& one) { return !one.trouble.empty(); });
   if (nobody) return kWrongUse;
   if (round.diverged) return kDoesNotHold;
   return is_whole(round) ? kHolds : kNotCompared;

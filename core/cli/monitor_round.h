@@ -11,7 +11,7 @@
 
 namespace orrery::cli {
 
-struct Sample {
+struct MemberSample {
   std::string endpoint;
   std::string trouble;       // empty = it has answered
   bool is_connected = true;  // what it has answered may be an error
@@ -29,7 +29,7 @@ struct Sample {
 };
 
 struct Round {
-  std::vector<Sample> samples;
+  std::vector<MemberSample> samples;
   std::vector<std::string> alerts;
   bool diverged = false;
   // Members whose hashes could be held against each other.

@@ -15,12 +15,12 @@ namespace orrery::cli {
 
 namespace {
 
+using lab::LabScene;
 using lab::Play;
-using lab::Scene;
 using lab::Style;
 
 // What somebody reads: told in full to a person, bare or as JSON to a program. False = he wants to end.
-bool show(const Scene& scene, Play& play, const PlayOptions& options, const Style& style,
+bool show(const LabScene& scene, Play& play, const PlayOptions& options, const Style& style,
           story::Reasons& reasons) {
   if (options.json) {
     out(lab::json_line(scene, play.session().interpreter().world()));
@@ -38,7 +38,8 @@ bool show(const Scene& scene, Play& play, const PlayOptions& options, const Styl
 
 // Who types `play` for a lab may want to do it himself.
 void tell_whose_crank(const PlayOptions& options) {
-  const bool is_read = host::is_terminal(host::Stream::Out) && !options.json && !options.quiet;
+  const bool is_read =
+      host::is_terminal(host::StandardStream::Out) && !options.json && !options.quiet;
   if (!is_read || !lab::find_lab(options.what)) return;
   out(text("`orrery play` does a lab's tasks itself: `orrery lab {}` hands you the crank.\n",
            lang::word_text(options.what)));
@@ -122,7 +123,7 @@ int play(const PlayOptions& options) {
   story::Reasons reasons;
   tell_whose_crank(options);
   for (bool stays = true; stays && !play->done();) {
-    const Scene scene = play->next();
+    const LabScene scene = play->next();
     stays = show(scene, *play, options, style, reasons);
     error = scene.outcome.error;
   }

@@ -45,7 +45,8 @@ Heard ask(const lang::Ask& question, bool is_shown, const lab::Style& style,
   Heard heard;
   if (reader != nullptr) {
     if (reader->is_interactive()) heard = hear(*reader, question);
-  } else if (host::is_terminal(host::Stream::In) && host::is_terminal(host::Stream::Out)) {
+  } else if (host::is_terminal(host::StandardStream::In) &&
+             host::is_terminal(host::StandardStream::Out)) {
     host::Console own("", {});
     heard = hear(own, question);
   }
@@ -56,12 +57,12 @@ Heard ask(const lang::Ask& question, bool is_shown, const lab::Style& style,
 }  // namespace
 
 lab::Style terminal_style() {
-  return {.colour = host::wants_colour(host::Stream::Out),
-          .width = host::terminal_width(host::Stream::Out),
-          .is_terminal = host::is_terminal(host::Stream::Out)};
+  return {.colour = host::wants_colour(host::StandardStream::Out),
+          .width = host::terminal_width(host::StandardStream::Out),
+          .is_terminal = host::is_terminal(host::StandardStream::Out)};
 }
 
-Heard show_scene(const lab::Scene& scene, const lab::Style& style, host::Console* reader,
+Heard show_scene(const lab::LabScene& scene, const lab::Style& style, host::Console* reader,
                  const std::string& became) {
   out(lab::narrate(scene, style) + became);
   const auto* question = get_if<lang::Ask>(&scene.outcome.demand);
@@ -71,7 +72,7 @@ Heard show_scene(const lab::Scene& scene, const lab::Style& style, host::Console
   return ask(*question, written != nullptr && !written->is_revealed(), style, reader);
 }
 
-bool tell_scene(const lab::Scene& scene, lab::Play& play, const lab::Style& style,
+bool tell_scene(const lab::LabScene& scene, lab::Play& play, const lab::Style& style,
                 story::Reasons& reasons) {
   constexpr std::size_t kMostLandmarks = 6;
   const std::string became =

@@ -24,12 +24,12 @@ struct Heard {
 // The scene in words. A question waits for an answer where somebody can give one; who is right is told at once where
 // the script knows it, and at `reveal` where the world will show it. `reader`: the one that there is already; null =
 // there is none. `became`: what is told between the scene and its question.
-Heard show_scene(const lab::Scene& scene, const lab::Style& style, host::Console* reader = nullptr,
-                 const std::string& became = {});
+Heard show_scene(const lab::LabScene& scene, const lab::Style& style,
+                 host::Console* reader = nullptr, const std::string& became = {});
 
 // The last scene of the play, and in plain sentences what became true by it. An answer goes to the play, which knows
 // who is right. False = the reader wants to end.
-bool tell_scene(const lab::Scene& scene, lab::Play& play, const lab::Style& style,
+bool tell_scene(const lab::LabScene& scene, lab::Play& play, const lab::Style& style,
                 story::Reasons& reasons);
 
 }  // namespace orrery::cli

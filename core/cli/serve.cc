@@ -82,7 +82,7 @@ int serve_paused(const ServeOptions& options, const door::LiveServerOptions& wan
                          .detail = "--data-dir: a paused world can go back, files cannot; the "
                                    "console's `eject` and `load` write and read them"});
   }
-  sim::Config config = wanted.config;
+  sim::WorldConfig config = wanted.config;
   config.settings = server::Settings();
   config.settings.users.jwt_tokens = wanted.config.settings.users.jwt_tokens;
   std::vector<door::MemberAddresses> addresses;
@@ -94,7 +94,8 @@ int serve_paused(const ServeOptions& options, const door::LiveServerOptions& wan
 
 // Whoever sits before it may hurt the cluster.
 Result<int> serve_and_listen(door::LiveServer& door, const ServeOptions& options) {
-  if (!options.console && !host::is_terminal(host::Stream::In)) return etcd::run_until_signal(door);
+  if (!options.console && !host::is_terminal(host::StandardStream::In))
+    return etcd::run_until_signal(door);
   const etcd::LiveConsole console(door);
   return etcd::run_until_signal(door);
 }

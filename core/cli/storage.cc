@@ -49,11 +49,12 @@ Result<Sequence<Blob>> read_db(const std::string& what) {
   return datadir::blocks_of(*db);
 }
 
-Result<datadir::Release> release_of(std::string_view version) {
+Result<datadir::StorageVersion> release_of(std::string_view version) {
   if (version.starts_with('v')) version.remove_prefix(1);
-  if (version.starts_with("3.4")) return datadir::Release::V3_4;
-  if (version.starts_with("3.5")) return datadir::Release::V3_5;
-  if (version.starts_with("3.6") || version.starts_with("3.7")) return datadir::Release::V3_6;
+  if (version.starts_with("3.4")) return datadir::StorageVersion::V3_4;
+  if (version.starts_with("3.5")) return datadir::StorageVersion::V3_5;
+  if (version.starts_with("3.6") || version.starts_with("3.7"))
+    return datadir::StorageVersion::V3_6;
   return fail(Errc::WrongUse,
               text("expected a release of 3.4 to 3.7 (v3.6.0), found {}", quoted(version)));
 }

@@ -19,7 +19,7 @@ Result<lab::Play> played(const std::string& what) {
   auto play = lab::Play::open(*file);
   if (!play) return play;
   while (!play->done()) {
-    const lab::Scene scene = play->next();
+    const lab::LabScene scene = play->next();
     if (scene.outcome.error) return fail(*scene.outcome.error);
   }
   return play;
@@ -43,7 +43,7 @@ int sweep(const SweepCommand& options) {
   const auto play = played(options.what);
   if (!play) return stopped(play.error());
   lab::SweepProgress progress;
-  if (host::is_terminal(host::Stream::Err)) {
+  if (host::is_terminal(host::StandardStream::Err)) {
     progress = [](std::size_t step, std::size_t steps) { err(text("\r{} of {}", step, steps)); };
   }
   const auto report = lab::sweep(play->session().interpreter().timeline(),

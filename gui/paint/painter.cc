@@ -61,7 +61,7 @@ void paint_words(QPainter& painter, const Shape& shape, const Theme& theme, cons
   painter.setPen(theme.color(shape.pen));
   painter.setFont(faces.font(shape.face));
   ShapedWords::shared().draw(painter, q(shape.at), flags(shape.align),
-                             shape.cut == Cut::Middle ? Qt::ElideMiddle : Qt::ElideRight,
+                             shape.cut == Elision::Middle ? Qt::ElideMiddle : Qt::ElideRight,
                              q(shape.words));
 }
 

@@ -52,7 +52,7 @@ QColor Theme::color(Ink ink) const {
 }
 
 QFont Theme::font(Face face) const {
-  const pictures::Type row = pictures::type_of(face);
+  const pictures::Font row = pictures::type_of(face);
   QFont font(row.mono ? QStringList{u"DejaVu Sans Mono"_s}
                       : QStringList{u"Inter"_s, u"DejaVu Sans"_s});
   font.setStyleHint(row.mono ? QFont::Monospace : QFont::SansSerif);

@@ -29,12 +29,12 @@ QString title_of_script(const std::string& path) {
 
 }  // namespace
 
-std::string Lab::record_name() const {
+std::string OpenLab::record_name() const {
   const auto found = lab::find_lab(source, {});
   return found ? found->record_name() : title.toStdString();
 }
 
-std::optional<std::size_t> Lab::next_part() const {
+std::optional<std::size_t> OpenLab::next_part() const {
   if (missing.empty()) {
     const bool has_next = static_cast<qsizetype>(at) + 1 < parts.size();
     return has_next ? std::optional(at + 1) : std::nullopt;
@@ -43,12 +43,12 @@ std::optional<std::size_t> Lab::next_part() const {
   return next == missing.end() ? std::nullopt : std::optional(*next);
 }
 
-Lab lab_head(const QString& title, const QString& text) {
+OpenLab lab_head(const QString& title, const QString& text) {
   static const QRegularExpression head(QStringLiteral("^# \\S+ (\\d+): (.+)$"),
                                        QRegularExpression::MultilineOption);
   static const QRegularExpression part(QStringLiteral("^## \\S+ \\d+: (.+)$"),
                                        QRegularExpression::MultilineOption);
-  Lab lab;
+  OpenLab lab;
   lab.title = title;
   lab.text = text;
   const auto found = head.match(text);
@@ -61,7 +61,7 @@ Lab lab_head(const QString& title, const QString& text) {
   return lab;
 }
 
-std::optional<Lab> lab_after(const Lab& lab) {
+std::optional<OpenLab> lab_after(const OpenLab& lab) {
   const std::string shelf = host::folder_of(without_slash(lab.source));
   for (const lab::Lab& one : lab::labs_in(shelf.empty() ? "." : without_slash(shelf))) {
     if (one.number <= lab.number) continue;
@@ -71,17 +71,18 @@ std::optional<Lab> lab_after(const Lab& lab) {
   return std::nullopt;
 }
 
-Result<Lab> find_lab(const std::string& given) {
+Result<OpenLab> find_lab(const std::string& given) {
   const std::string path = without_slash(given);
   if (path.ends_with(".crank")) {
-    Lab script = lab_head(title_of_script(path), {});
+    OpenLab script = lab_head(title_of_script(path), {});
     script.source = path;
     return script;
   }
   const auto found = lab::find_lab(path, lab::all_labs());
   if (!found) return fail(found.error());
   const auto text = host::read_file(found->text());
-  Lab lab = lab_head(q(found->folder).section(QLatin1Char('/'), -1), text ? q(*text) : QString());
+  OpenLab lab =
+      lab_head(q(found->folder).section(QLatin1Char('/'), -1), text ? q(*text) : QString());
   lab.source = found->folder;
   return lab;
 }

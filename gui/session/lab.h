@@ -1,4 +1,4 @@
-// Lab: what a lab in the window is, and how it stands: what it says, what it asks, what it gives the reader to do.
+// OpenLab: what a lab in the window is, and how it stands: what it says, what it asks, what it gives the reader to do.
 //   used by: Session (keeps it), the guide, the lab view, the start page    uses: lab (labs), host (files)
 //   ideas:   a lab tells until it asks something, which stops it until it is answered, or until it hands the crank to
 //            its reader. Whoever shows it looks here and acts through Session.
@@ -31,7 +31,7 @@ struct Stand {
 };
 
 // How what the reader is to do stands at the cursor.
-struct Task {
+struct TaskState {
   // Free: nothing in it can be checked. Undone: it was done at a step before, and isn't here.
   enum class State : std::uint8_t { Free, Open, Done, Undone };
 
@@ -46,10 +46,10 @@ struct Task {
   bool is_settled() const { return is_left || state == State::Free || state == State::Done; }
   bool may_be_left() const { return is_settled() || is_kept; }
 
-  friend bool operator==(const Task&, const Task&) = default;
+  friend bool operator==(const TaskState&, const TaskState&) = default;
 };
 
-struct Lab {
+struct OpenLab {
   // -- what it is
   QString title;       // the folder's name, or the script's own; empty = no lab is open
   QString name;        // as lab.md calls it: "the first watch"; empty = a script alone
@@ -64,12 +64,12 @@ struct Lab {
   QString said;          // last
   std::optional<lang::Ask> question;
   std::optional<std::uint32_t>
-      answer;                // the reader's, from 1; 0 = he wants to see it without a guess
-  std::string typed;         // instead of a choice, where there is none to make
-  QString given;             // what the part gives its reader to do, once it was told
-  std::optional<Task> task;  // set = the crank is the reader's
-  bool shows_way = false;    // it does what the reader was asked to do
-  std::vector<bool> done;    // parts, now or at an earlier visit
+      answer;                     // the reader's, from 1; 0 = he wants to see it without a guess
+  std::string typed;              // instead of a choice, where there is none to make
+  QString given;                  // what the part gives its reader to do, once it was told
+  std::optional<TaskState> task;  // set = the crank is the reader's
+  bool shows_way = false;         // it does what the reader was asked to do
+  std::vector<bool> done;         // parts, now or at an earlier visit
   // Where points are missing, when its reader is after those: the lab goes from one of these parts to the next.
   std::vector<std::size_t> missing;
   bool over = false;
@@ -88,7 +88,7 @@ struct Lab {
   bool waits_for_answer() const { return question && !answer; }
   // There is something to find out in it, and nobody has yet: who explains what is broken would say it.
   bool keeps_secret() const {
-    const bool is_done = over || (task && task->state == Task::State::Done);
+    const bool is_done = over || (task && task->state == TaskState::State::Done);
     return is_open() && !source.ends_with(".crank") && !is_done;
   }
   std::size_t part() const { return at; }
@@ -113,10 +113,10 @@ struct LeftLab {
 };
 
 // What lab.md tells before its first part.
-Lab lab_head(const QString& title, const QString& text);
+OpenLab lab_head(const QString& title, const QString& text);
 // The one with the next number in the same folder; none = this is the last.
-std::optional<Lab> lab_after(const Lab& lab);
+std::optional<OpenLab> lab_after(const OpenLab& lab);
 // A folder with lab.md and scenario.crank, a lab's name or number, or a *.crank file alone. Errors: there is none.
-Result<Lab> find_lab(const std::string& path);
+Result<OpenLab> find_lab(const std::string& path);
 
 }  // namespace orrery::gui

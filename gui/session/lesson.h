@@ -1,5 +1,5 @@
 // Lesson: a lab that is open in the window: its script, and what its reader does in it.
-//   used by: Session    uses: lab (Course, Record), lab.h
+//   used by: Session    uses: lab (Course, LabRecord), lab.h
 //   ideas:   the record's lines lead to where the reader stands: whoever has dragged the cursor, or looks at an old
 //            run, has done so before the next line is noted.
 #pragma once
@@ -16,7 +16,7 @@ namespace orrery::gui {
 struct Lesson {
   lab::Course course;
   Crank crank = Crank::Script;
-  lab::Record record = {};
+  lab::LabRecord record = {};
   bool plays_way = false;     // the script does it, asked or by itself
   bool is_part_over = false;  // the next part is next
   bool has_deeds = false;     // since the part was begun

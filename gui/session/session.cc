@@ -51,7 +51,7 @@ int deciding_of(const std::vector<GuardRecord>& guards) {
 }  // namespace
 
 Session::Session(QObject* parent)
-    : QObject(parent), own_run_(std::make_unique<lab::Session>()), run_(own_run_.get()) {
+    : QObject(parent), own_run_(std::make_unique<lab::HostSession>()), run_(own_run_.get()) {
   base_ = world();
   steps_.update(timeline());
   follow_story();
@@ -89,7 +89,7 @@ bool Session::perform(const QString& line) {
   }
   if (lab_.task) note_place();
   lang::Outcome outcome = run(*command, line.toStdString());
-  if (const auto* wish = get_if<lang::Guide>(&outcome.demand)) wish_ = *wish;
+  if (const auto* wish = get_if<lang::Guidance>(&outcome.demand)) wish_ = *wish;
   if (lab_.task && !wish_) note_deed(*command);
   if (const auto* wish = get_if<lang::Door>(&outcome.demand)) {
     const auto done = server_.run_door_command(*wish, run_->interpreter());

@@ -1,4 +1,4 @@
-// Session: one run of the debugger: its timeline, its cursor, what is selected, what was said.
+// HostSession: one run of the debugger: its timeline, its cursor, what is selected, what was said.
 //   used by: every view (reads), the main window (acts)    uses: lab (executes lines), sim (Timeline), lab.h
 //   ideas:   every act is a line of the command language, whoever causes it; execute() is the only door. Views read
 //            world() and base() and are told by signals that carry no data: they look for themselves. What a
@@ -167,7 +167,7 @@ class Session : public QObject, public pictures::RunFacts {
   // The last act was done in the past and began a branch.
   bool has_just_branched() const { return branched_; }
   Detail detail() const { return detail_; }
-  const Lab& lab() const { return lab_; }
+  const OpenLab& lab() const { return lab_; }
   const Why& why() const;
   const ToldHere& told() const;
   std::vector<SmallerStep> smaller_steps() const;
@@ -219,7 +219,7 @@ class Session : public QObject, public pictures::RunFacts {
   static bool look_up(void* session);
   Patience patience();
   lang::Outcome run(const lang::Command& command, const std::string& line);
-  void begin(std::unique_ptr<lab::Session> run, std::unique_ptr<Lesson> lesson = nullptr);
+  void begin(std::unique_ptr<lab::HostSession> run, std::unique_ptr<Lesson> lesson = nullptr);
   void set_aside();
   bool bring_back();
   std::size_t length_of_all() const;
@@ -241,13 +241,13 @@ class Session : public QObject, public pictures::RunFacts {
   bool tell_on(std::optional<std::size_t> part);
   bool tell_next();
   bool stop_telling(const Error& why);
-  bool show_scene(const lab::Scene& scene);
+  bool show_scene(const lab::LabScene& scene);
   bool turn_page();
   bool enter_part(std::size_t part);
   void leave_behind();
   void arrive(const Place& before);
   void hand_over();
-  void guide(lang::Guide wish);
+  void guide(lang::Guidance wish);
   void mark_task();
   void look_at_task();
   void note_done();
@@ -262,22 +262,22 @@ class Session : public QObject, public pictures::RunFacts {
 
   // A run that another one has taken the place of, with its lab.
   struct Gone {
-    std::unique_ptr<lab::Session> run;
+    std::unique_ptr<lab::HostSession> run;
     std::unique_ptr<Lesson> lesson;
-    Lab lab;
+    OpenLab lab;
     QString findings;
     std::vector<Stand> stood;
   };
 
-  std::unique_ptr<Gone> gone_;             // null = there is none worth bringing back
-  std::unique_ptr<Gone> leaving_;          // while the next one begins
-  std::size_t saved_length_ = 0;           // of all branches
-  std::unique_ptr<lab::Session> own_run_;  // null = the lab's is run_
-  std::unique_ptr<Lesson> lesson_;         // null = no lab is open
-  lab::Session* run_;
-  std::unique_ptr<lab::Session> left_;  // by the reader, when the lab went on
-  bool is_another_run_ = false;         // than the one that was looked at last
-  bool has_strayed_ = false;            // by the reader's acts, since the lab spoke
+  std::unique_ptr<Gone> gone_;                 // null = there is none worth bringing back
+  std::unique_ptr<Gone> leaving_;              // while the next one begins
+  std::size_t saved_length_ = 0;               // of all branches
+  std::unique_ptr<lab::HostSession> own_run_;  // null = the lab's is run_
+  std::unique_ptr<Lesson> lesson_;             // null = no lab is open
+  lab::HostSession* run_;
+  std::unique_ptr<lab::HostSession> left_;  // by the reader, when the lab went on
+  bool is_another_run_ = false;             // than the one that was looked at last
+  bool has_strayed_ = false;                // by the reader's acts, since the lab spoke
   WorldServer server_{nullptr};
   sim::World base_;
   bool pinned_ = false;
@@ -294,11 +294,11 @@ class Session : public QObject, public pictures::RunFacts {
   bool branched_ = false;
   bool starts_over_ = false;  // with a lab's part, until the next act
   Detail detail_ = Detail::Engineer;
-  Lab lab_;
+  OpenLab lab_;
   bool keeps_records_ = false;
-  bool looks_at_task_ = false;       // soon
-  std::optional<lang::Guide> wish_;  // of the line that was typed
-  std::uint64_t timelines_ = 0;      // the interpreter's, when the next two were begun
+  bool looks_at_task_ = false;          // soon
+  std::optional<lang::Guidance> wish_;  // of the line that was typed
+  std::uint64_t timelines_ = 0;         // the interpreter's, when the next two were begun
   StepIndex steps_;
   story::Chronicle chronicle_;
   bool follows_ = false;  // a slice of it is due

@@ -88,7 +88,7 @@ bool Session::stop_telling(const Error& why) {
   return false;
 }
 
-bool Session::show_scene(const lab::Scene& scene) {
+bool Session::show_scene(const lab::LabScene& scene) {
   if (const auto* ask = get_if<lang::Ask>(&scene.outcome.demand)) {
     lab_.question = *ask;
     ++lab_.asked;
@@ -179,7 +179,7 @@ void Session::note_answer(const std::string& words) {
 void Session::leave_behind() {
   server_.close(run_->interpreter());
   if (!has_strayed_) return;
-  if (!lab_.task) left_ = std::make_unique<lab::Session>(*run_);
+  if (!lab_.task) left_ = std::make_unique<lab::HostSession>(*run_);
   stood_.clear();
   is_another_run_ = true;
 }
@@ -202,7 +202,7 @@ void Session::arrive(const Place& before) {
 // -- the reader's turn
 
 void Session::hand_over() {
-  lab_.task = Task{.is_kept = lab_.done[lab_.at]};
+  lab_.task = TaskState{.is_kept = lab_.done[lab_.at]};
   const bool costs = lab_.has_points && !lab_.task->is_kept;
   if (costs) lab_.task->worth = lab::task_worth(lesson_->course);
   lab_.said = lesson_->told.join(u'\n');
@@ -244,17 +244,17 @@ bool Session::show_way() {
 }
 
 bool Session::return_to_done() {
-  if (!lab_.task || lab_.task->state != Task::State::Undone) return false;
+  if (!lab_.task || lab_.task->state != TaskState::State::Undone) return false;
   const Stand there = lab_.task->done_at;
   if (there.branch != stand().branch && !execute(u"switch "_s + there.branch)) return false;
   return execute(u"jump "_s + q(there.position));
 }
 
 // What was typed in the console.
-void Session::guide(lang::Guide wish) {
-  if (wish == lang::Guide::Again) {
+void Session::guide(lang::Guidance wish) {
+  if (wish == lang::Guidance::Again) {
     begin_task_again();
-  } else if (wish == lang::Guide::ShowMe) {
+  } else if (wish == lang::Guidance::ShowMe) {
     show_way();
   } else {
     continue_lab();
@@ -276,23 +276,23 @@ void Session::mark_task() {
 
 void Session::look_at_task() {
   if (!lab_.task) return;
-  Task now = *lab_.task;
+  TaskState now = *lab_.task;
   lab::Course& course = lesson_->course;
   const lab::Part& part = course.parts()[lab_.at];
   if (part.goals.empty() && part.trials.empty()) {
-    now.state = Task::State::Free;
+    now.state = TaskState::State::Free;
   } else if (course.is_reached()) {
-    now.state = Task::State::Done;
+    now.state = TaskState::State::Done;
     now.done_at = stand();
     now.is_left = false;
     QStringList words;
     for (const std::string& one : lesson_->course.closing_words()) words << q(one);
     now.closing = words.join(u'\n');
   } else {
-    now.state = now.done_at.branch.isEmpty() ? Task::State::Open : Task::State::Undone;
+    now.state = now.done_at.branch.isEmpty() ? TaskState::State::Open : TaskState::State::Undone;
     now.closing.clear();
   }
-  const Task before = std::exchange(*lab_.task, now);
+  const TaskState before = std::exchange(*lab_.task, now);
   note_done();
   if (before != *lab_.task) Q_EMIT lab_changed();
 }
@@ -301,7 +301,7 @@ void Session::look_at_task() {
 void Session::note_done() {
   const bool counts = lab_.task->is_settled() && !lab_.task->is_left;
   if (!counts || !lesson_->has_acts() || lesson_->was_shown) return;
-  if (lab_.task->state == Task::State::Done) lesson_->record.reach();
+  if (lab_.task->state == TaskState::State::Done) lesson_->record.reach();
   lab_.done[lab_.at] = true;
   lab_.task->is_kept = true;
 }

@@ -26,7 +26,7 @@ bool was_done(const lab::Part& part, const lab::PartRecord& record) {
 }
 
 // What is broken in a run is said as soon as it is open. The cursor ends where it was.
-void look_through(lab::Session& run, const Patience& patience) {
+void look_through(lab::HostSession& run, const Patience& patience) {
   constexpr std::size_t kAtOnce = 500;  // steps
   lang::Interpreter& at = run.interpreter();
   const std::size_t end = at.timeline().position();
@@ -48,7 +48,7 @@ bool is_large(const sim::World& world) {
 
 }  // namespace
 
-void Session::begin(std::unique_ptr<lab::Session> run, std::unique_ptr<Lesson> lesson) {
+void Session::begin(std::unique_ptr<lab::HostSession> run, std::unique_ptr<Lesson> lesson) {
   server_.close(run_->interpreter());
   if (leaving_) {
     leaving_->run = std::move(own_run_);
@@ -125,7 +125,7 @@ void Session::begin_anew() {
   if (busy_) return;
   set_aside();
   lab_ = {};
-  begin(std::make_unique<lab::Session>());
+  begin(std::make_unique<lab::HostSession>());
 }
 
 Result<void> Session::open_lab(const QString& path, Crank crank) {
@@ -145,7 +145,7 @@ Result<void> Session::open_lab(const QString& path, Crank crank) {
   QString trouble;
   if (lesson->crank == Crank::Reader && keeps_records_) {
     std::string told;
-    auto record = lab::Record::open_usual(lab->record_name(), told);
+    auto record = lab::LabRecord::open_usual(lab->record_name(), told);
     if (record) lesson->record = std::move(*record);
     trouble = q(record ? told : record.error().detail);
   }
@@ -192,7 +192,7 @@ QString Session::work_words() const {
 
 // In a world of its own, so that what was open before is lost only when the new thing is there.
 Result<void> Session::take_over(const std::string& line, std::uint32_t members) {
-  auto run = std::make_unique<lab::Session>();
+  auto run = std::make_unique<lab::HostSession>();
   lang::Cluster new_world;
   new_world.members = members;
   const lang::Command cluster{.place = {}, .body = new_world};

@@ -1,4 +1,4 @@
-// Command: something that the window can be told, with its words, its place in the menus and its keys.
+// WindowCommand: something that the window can be told, with its words, its place in the menus and its keys.
 //   used by: MainWindow    uses: Qt
 #pragma once
 
@@ -11,7 +11,7 @@
 
 namespace orrery::gui {
 
-struct Command {
+struct WindowCommand {
   enum class Menu : std::uint8_t { File, Run, Faults, View, Help };
   Menu menu = Menu::File;
   QString group = {};     // a menu within the menu; empty = none

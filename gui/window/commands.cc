@@ -20,7 +20,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-using Menu = Command::Menu;
+using Menu = WindowCommand::Menu;
 
 struct MenuRow {
   Menu menu;
@@ -72,7 +72,7 @@ void MainWindow::make_commands() {
 // The key is told, not bound: letters act through keys.cc, never inside a text field.
 void MainWindow::fill_menu(QMenu* menu, Menu which) {
   std::map<QString, QMenu*> groups;
-  for (const Command& command : commands_) {
+  for (const WindowCommand& command : commands_) {
     if (command.menu != which) continue;
     if (command.words.isEmpty()) {
       menu->addSeparator();
@@ -97,7 +97,7 @@ void MainWindow::fill_menu(QMenu* menu, Menu which) {
 // What happens to the cluster shall be seen.
 void MainWindow::leave_start_for(Menu which) {
   const bool acts = which == Menu::Run || which == Menu::Faults;
-  if (acts && (!has_cluster() || view_ == View::Result)) show_view(View::Story);
+  if (acts && (!has_cluster() || view_ == WindowView::Result)) show_view(WindowView::Story);
 }
 
 void MainWindow::make_menus() {
@@ -129,14 +129,14 @@ void MainWindow::add_view_commands() {
     commands_.push_back(
         {.menu = Menu::View, .words = phrase(words), .keys = keys, .act = std::move(what)});
   };
-  act("Story", {u"F5"_s}, [this] { show_view(View::Story); });
-  act("Storage", {u"F6"_s}, [this] { show_view(View::Storage); });
-  act("Engine", {u"F7"_s}, [this] { show_view(View::Engine); });
+  act("Story", {u"F5"_s}, [this] { show_view(WindowView::Story); });
+  act("Storage", {u"F6"_s}, [this] { show_view(WindowView::Storage); });
+  act("Engine", {u"F7"_s}, [this] { show_view(WindowView::Engine); });
   act("Lecture", {u"F11"_s},
-      [this] { show_view(view_ == View::Lecture ? before_lecture_ : View::Lecture); });
+      [this] { show_view(view_ == WindowView::Lecture ? before_lecture_ : WindowView::Lecture); });
   commands_.push_back({.menu = Menu::View});
   act("Find\u2026", {u"Ctrl+F"_s, u"/"_s}, [this] {
-    if (!tools_->isVisibleTo(this)) show_view(View::Story);
+    if (!tools_->isVisibleTo(this)) show_view(WindowView::Story);
     tools_->search()->begin();
   });
   const auto look_again = [this](int by) {
@@ -145,8 +145,8 @@ void MainWindow::add_view_commands() {
   act("What was looked at before", {u"Alt+Left"_s}, [look_again] { look_again(-1); });
   act("What was looked at after that", {u"Alt+Right"_s}, [look_again] { look_again(1); });
   act("Why?", {u"Y"_s}, [this] {
-    if (view_ != View::Engine) {
-      if (view_ != View::Story) show_view(View::Story);
+    if (view_ != WindowView::Engine) {
+      if (view_ != WindowView::Story) show_view(WindowView::Story);
       return story().show_why();
     }
     look_at(u"inspector"_s);
@@ -172,7 +172,7 @@ void MainWindow::add_panel_commands() {
                          .words = phrase(row.words),
                          .keys = {q(row.key)},
                          .act = [this, layout = row.layout] {
-                           if (view_ != View::Engine) show_view(View::Engine);
+                           if (view_ != WindowView::Engine) show_view(WindowView::Engine);
                            engine().set_layout(layout);
                            follow_question();
                          }});
@@ -182,7 +182,7 @@ void MainWindow::add_panel_commands() {
                          .group = phrase("Panels"),
                          .words = phrase(title),
                          .act = [this, name] {
-                           show_view(View::Engine);
+                           show_view(WindowView::Engine);
                            engine().raise_panel(name);
                          }});
   };
@@ -196,7 +196,7 @@ void MainWindow::add_panel_commands() {
                          .act = std::move(what)});
   };
   act("The next panel gets the keyboard", {u"Ctrl+F6"_s}, [this] {
-    if (view_ == View::Engine) engine().focus_next_panel();
+    if (view_ == WindowView::Engine) engine().focus_next_panel();
   });
 }
 
@@ -210,11 +210,11 @@ void MainWindow::add_help_commands() {
   act("What has the keyboard", {u"F1"_s}, [this] { explain_focus(); });
   act("What am I looking at", {u"Shift+F1"_s}, [this] { tour_->begin(parts_on_screen()); });
   act("Type a command", {u"Ctrl+G"_s}, [this] {
-    show_view(View::Engine);
+    show_view(WindowView::Engine);
     engine().type_in_console({});
   });
   act("Commands of the console", {}, [this] {
-    show_view(View::Engine);
+    show_view(WindowView::Engine);
     engine().raise_panel(u"console"_s);
     session_->execute(u"help"_s);
   });
@@ -235,7 +235,7 @@ void MainWindow::show_branches() {
     return;
   }
   const std::size_t other = timeline.branch() + 1 == count ? count - 2 : count - 1;
-  show_view(View::Story);
+  show_view(WindowView::Story);
   story().show_fork(q(timeline.branches()[other].name));
 }
 
@@ -244,24 +244,24 @@ std::vector<ScreenPart> MainWindow::parts_on_screen() {
   const auto part = [&out](QWidget* widget, const QString& name) {
     out.push_back({.widget = widget, .words = q(part_words(name.toStdString()))});
   };
-  if (view_ == View::Start) {
+  if (view_ == WindowView::Start) {
     for (QWidget* one : start().parts()) part(one, one->objectName());
     return out;
   }
-  if (view_ == View::Symptoms) {
+  if (view_ == WindowView::Symptoms) {
     part(&symptoms(), u"symptoms"_s);
     return out;
   }
-  if (view_ == View::History) {
+  if (view_ == WindowView::History) {
     part(history().panel(), u"history"_s);
     return out;
   }
-  if (view_ == View::Parted) {
+  if (view_ == WindowView::Parted) {
     part(parted().logs(), u"parted"_s);
     return out;
   }
   part(tools_, u"tools"_s);
-  if (view_ == View::Engine) {
+  if (view_ == WindowView::Engine) {
     for (const QString& name : engine().panel_names()) part(engine().panel(name), name);
     return out;
   }
@@ -287,7 +287,7 @@ void MainWindow::explain_focus() {
 
 // Of Engine alone; in the others a step is what the view is about.
 void MainWindow::change_detail(int by) {
-  if (view_ != View::Engine) return;
+  if (view_ != WindowView::Engine) return;
   const int detail =
       std::clamp(static_cast<int>(engine_detail_) + by, 0, static_cast<int>(Detail::Engineer));
   engine_detail_ = static_cast<Detail>(detail);

@@ -65,31 +65,31 @@ Print print_of(const Picture& picture, const Theme& theme) {
 
 void MainWindow::add_file_commands() {
   const auto act = [this](const char* words, const QStringList& keys, std::function<void()> what) {
-    commands_.push_back({.menu = Command::Menu::File,
+    commands_.push_back({.menu = WindowCommand::Menu::File,
                          .words = phrase(words),
                          .keys = keys,
                          .act = std::move(what)});
   };
-  act("Start page", {u"Ctrl+Home"_s}, [this] { show_view(View::Start); });
+  act("Start page", {u"Ctrl+Home"_s}, [this] { show_view(WindowView::Start); });
   act("New cluster", {u"Ctrl+N"_s}, [this] { new_cluster(); });
   act("Open a run, a script, a snapshot, a history\u2026", {u"Ctrl+O"_s},
       [this] { ask_what_to_open(); });
   act("Open a lab or members' data directories\u2026", {u"Ctrl+Shift+O"_s},
       [this] { ask_what_to_open(q(host::share_folder()) + u"/labs"_s); });
   act("Labs", {u"Shift+L"_s}, [this] {
-    if (view_ != View::Engine) return show_view(View::Start);
+    if (view_ != WindowView::Engine) return show_view(WindowView::Start);
     engine().raise_panel(u"lab"_s);
     engine().lab()->show_labs();
   });
-  commands_.push_back({.menu = Command::Menu::File});
+  commands_.push_back({.menu = WindowCommand::Menu::File});
   act("Save run\u2026", {u"Ctrl+S"_s}, [this] { save_run(); });
   act("Save as script\u2026", {}, [this] { save_script(); });
   act("Save picture\u2026", {}, [this] { save_picture(); });
   add_export_commands();
   act("Share: copy the run", {}, [this] { copy_run(); });
-  commands_.push_back({.menu = Command::Menu::File});
+  commands_.push_back({.menu = WindowCommand::Menu::File});
   const auto door = [this](const char* words, const QString& line) {
-    commands_.push_back({.menu = Command::Menu::File,
+    commands_.push_back({.menu = WindowCommand::Menu::File,
                          .group = phrase("Real clients"),
                          .words = phrase(words),
                          .act = [this, line] { session_->execute(line); }});
@@ -97,7 +97,7 @@ void MainWindow::add_file_commands() {
   door("Open front door", u"door open"_s);
   door("Move it here", u"door here"_s);
   door("Close it", u"door close"_s);
-  commands_.push_back({.menu = Command::Menu::File});
+  commands_.push_back({.menu = WindowCommand::Menu::File});
   act("Quit", {u"Ctrl+Q"_s}, [this] { close(); });
 }
 
@@ -119,7 +119,7 @@ void MainWindow::fill_recent(QMenu* menu) {
 void MainWindow::new_cluster() {
   when_saved([this] {
     session_->begin_anew();
-    show_view(View::Story);
+    show_view(WindowView::Story);
   });
 }
 
@@ -148,7 +148,7 @@ bool MainWindow::open_history(const QString& file) {
   }
   notices_->dismiss(Notice::Topic::Trouble);
   note_opened({file});
-  show_view(View::History);
+  show_view(WindowView::History);
   history().judge();
   return true;
 }
@@ -169,7 +169,7 @@ bool MainWindow::open(const QStringList& paths) {
   notices_->dismiss(Notice::Topic::Trouble);
   if (session_->lab().number == 0) note_opened(paths);
   show_record();
-  if (!has_cluster()) show_view(View::Story);
+  if (!has_cluster()) show_view(WindowView::Story);
   tell_findings();
   return true;
 }
@@ -179,10 +179,10 @@ void MainWindow::tell_findings() {
   const auto found = pictures::opened_in(session_->timeline());
   if (found && !found->logs.members.empty()) {
     parted().show_account(*found);
-    show_view(View::Parted);
+    show_view(WindowView::Parted);
     return notices_->tell({.words = session_->findings(),
                            .act = phrase("How they parted"),
-                           .on_act = [this] { show_view(View::Parted); }});
+                           .on_act = [this] { show_view(WindowView::Parted); }});
   }
   const bool is_one = session_->world().member_count() == 1;
   notices_->tell({.words = session_->findings(),
@@ -194,7 +194,7 @@ void MainWindow::open_lab(const QString& folder, std::size_t part) {
   when_saved([this, folder, part] {
     if (!open(folder)) return;
     if (part > 0) session_->begin_part(part);
-    if (view_ == View::Result) show_view(View::Story);
+    if (view_ == WindowView::Result) show_view(WindowView::Story);
   });
 }
 
@@ -236,7 +236,7 @@ void MainWindow::save_script() {
 // As the window is when its menu has gone; a history by itself, with what is out of sight.
 void MainWindow::save_picture() {
   const Print print =
-      view_ == View::History ? print_of(history().whole(), theme_) : print_of(*this);
+      view_ == WindowView::History ? print_of(history().whole(), theme_) : print_of(*this);
   const auto save = [this, print](const QString& file) {
     if (file.endsWith(u".svg"_s, Qt::CaseInsensitive)) {
       write_out(file, print.drawing.toStdString());
@@ -270,7 +270,7 @@ void MainWindow::add_export_commands() {
                          u"%1 (*.%2)"_s.arg(q(format.name), ending)},
                         save);
     };
-    commands_.push_back({.menu = Command::Menu::File,
+    commands_.push_back({.menu = WindowCommand::Menu::File,
                          .group = phrase("Export"),
                          .words = phrase(std::string(format.words).c_str()),
                          .act = act});
@@ -329,7 +329,7 @@ void MainWindow::offer_left_run(const QString& file) {
          }
          kept_->write_now();
          KeptRun::discard(file);
-         if (!has_cluster()) show_view(View::Story);
+         if (!has_cluster()) show_view(WindowView::Story);
        }});
 }
 
@@ -357,7 +357,7 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
   const auto written = host::write_file(file.toStdString(), lang::to_text(*agreed));
   const auto opened = written ? session_->open(file) : fail(written.error());
   if (!opened) return trouble(opened.error());
-  show_view(View::Story);
+  show_view(WindowView::Story);
   const auto& lines = session_->timeline().branches()[session_->timeline().branch()].commands;
   const auto begin = std::ranges::find(lines, lab::code::kBegin, &sim::CommandMark::line);
   if (begin != lines.end()) session_->scrub(begin->at);
@@ -369,7 +369,7 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
                 u'\n' + why,
        .act = phrase("Back to your points"),
        .on_act = [this, lab] {
-         if (session_->open(lab, Crank::Reader)) show_view(View::Result);
+         if (session_->open(lab, Crank::Reader)) show_view(WindowView::Result);
        }});
   player_->play_until(session_->steps().marks().size());
 }
@@ -377,14 +377,14 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
 void MainWindow::take_way(const QString& way) {
   if (way == u"script"_s) return ask_what_to_open();
   if (way == u"defect"_s) return open_lab(u"17"_s, 0);
-  if (way == u"symptoms"_s) return show_view(View::Symptoms);
+  if (way == u"symptoms"_s) return show_view(WindowView::Symptoms);
   if (way == u"terminal"_s) {
     notices_->tell(
         {.words = phrase("In a terminal: orrery console is this cluster without a window, "
                          "orrery help lists everything else.")});
     return;
   }
-  show_view(way == u"door"_s ? View::Story : View::Engine);
+  show_view(way == u"door"_s ? WindowView::Story : WindowView::Engine);
   if (way == u"door"_s) {
     if (!session_->execute(u"door open"_s)) return;
     notices_->tell({.words = phrase("etcdctl --endpoints=%1 talks to this cluster now.")

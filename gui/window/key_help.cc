@@ -71,7 +71,7 @@ void MainWindow::show_keys() {
   column->addWidget(text);
   QString rows;
   for (const KeyWords& row : kBesideMenus) rows += table_row(phrase(row.keys), phrase(row.words));
-  for (const Command& command : commands_) {
+  for (const WindowCommand& command : commands_) {
     if (!command.keys.isEmpty()) rows += table_row(command.keys.join(u", "_s), command.words);
   }
   text->setHtml(table_of(rows) + moved_keys());

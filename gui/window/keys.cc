@@ -36,7 +36,7 @@ QKeyCombination pressed_key(const QKeyEvent& event) {
   return QKeyCombination(modifiers, static_cast<Qt::Key>(key));
 }
 
-bool has_key(const Command& command, const QKeyCombination& pressed) {
+bool has_key(const WindowCommand& command, const QKeyCombination& pressed) {
   return std::ranges::any_of(command.keys, [&](const QString& key) {
     return QKeySequence::fromString(key)[0] == pressed;
   });
@@ -85,15 +85,15 @@ std::optional<bool> MainWindow::on_key_while_typing(int key, bool is_text) {
 
 std::optional<bool> MainWindow::on_plain_key(int key) {
   if (key == Qt::Key_Escape) return on_escape();
-  if (view_ == View::Start && start().on_key(key)) return true;
-  if (view_ == View::Lecture && on_lecture_key(key)) return true;
+  if (view_ == WindowView::Start && start().on_key(key)) return true;
+  if (view_ == WindowView::Lecture && on_lecture_key(key)) return true;
   if (on_question_key(key)) return true;
   if (is_enter(key)) return on_enter();
   if (key >= Qt::Key_1 && key <= Qt::Key_9) return on_digit(key - Qt::Key_0);
   if (is_letter(key) && on_choice_key(QString(QChar(key)))) return true;
   const bool is_arrow = key == Qt::Key_Left || key == Qt::Key_Right;
   const auto* panel = qobject_cast<PicturePanel*>(QApplication::focusWidget());
-  const bool moves_there = view_ == View::Engine || (panel != nullptr && !panel->is_stage());
+  const bool moves_there = view_ == WindowView::Engine || (panel != nullptr && !panel->is_stage());
   if (is_arrow && moves_there) return false;
   return std::nullopt;
 }
@@ -112,7 +112,7 @@ bool MainWindow::on_key(const QKeyCombination& pressed) {
   const bool is_place = key >= Qt::Key_F1 && key <= Qt::Key_F35;
   if (!has_cluster() && is_text && !is_place && key != Qt::Key_Question) return false;
   const auto found = std::ranges::find_if(
-      commands_, [&](const Command& command) { return has_key(command, pressed); });
+      commands_, [&](const WindowCommand& command) { return has_key(command, pressed); });
   if (found == commands_.end()) return false;
   // The command may make other ones.
   const auto act = found->act;
@@ -124,27 +124,28 @@ bool MainWindow::on_key(const QKeyCombination& pressed) {
 bool MainWindow::on_escape() {
   if (player_->is_playing()) {
     player_->stop();
-  } else if (view_ == View::Lecture) {
+  } else if (view_ == WindowView::Lecture) {
     show_view(before_lecture_);
-  } else if (view_ == View::Symptoms) {
-    show_view(View::Start);
-  } else if (view_ == View::History) {
+  } else if (view_ == WindowView::Symptoms) {
+    show_view(WindowView::Start);
+  } else if (view_ == WindowView::History) {
     show_view(before_history_);
-  } else if (view_ == View::Storage || view_ == View::Result || view_ == View::Parted ||
-             (view_ == View::Story && !story().shows_cluster())) {
-    show_view(View::Story);
-  } else if (view_ == View::Story && session_->selected().kind != Ref::Kind::Nothing) {
+  } else if (view_ == WindowView::Storage || view_ == WindowView::Result ||
+             view_ == WindowView::Parted ||
+             (view_ == WindowView::Story && !story().shows_cluster())) {
+    show_view(WindowView::Story);
+  } else if (view_ == WindowView::Story && session_->selected().kind != Ref::Kind::Nothing) {
     session_->select({});
   }
-  if (is_typing() || view_ != View::Engine) main_part()->setFocus();
+  if (is_typing() || view_ != WindowView::Engine) main_part()->setFocus();
   return true;
 }
 
 // A to E answer; other letters wait until it is answered or the reader looks elsewhere.
 bool MainWindow::on_question_key(int key) {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   if (!lab.waits_for_answer()) return false;
-  if (view_ != View::Engine && !guide_->question()->has_keyboard()) return false;
+  if (view_ != WindowView::Engine && !guide_->question()->has_keyboard()) return false;
   if (!is_letter(key)) return key == Qt::Key_Space;
   const auto choice = static_cast<std::uint32_t>(key - Qt::Key_A + 1);
   if (choice <= lab.question->choices.size()) session_->answer_lab(choice);
@@ -155,13 +156,13 @@ bool MainWindow::on_question_key(int key) {
 bool MainWindow::on_enter() {
   QWidget* focus = QApplication::focusWidget();
   if (qobject_cast<QAbstractButton*>(focus) != nullptr) return false;
-  if (view_ == View::History) return history().show_next(), true;
+  if (view_ == WindowView::History) return history().show_next(), true;
   if (!has_cluster()) return false;
   if (qobject_cast<QAbstractItemView*>(focus) != nullptr &&
-      (view_ != View::Engine || focus != engine().next_steps()->view())) {
+      (view_ != WindowView::Engine || focus != engine().next_steps()->view())) {
     return false;
   }
-  if (view_ == View::Engine && focus == engine().next_steps()->view()) {
+  if (view_ == WindowView::Engine && focus == engine().next_steps()->view()) {
     const QString command = engine().next_steps()->chosen_command();
     if (!command.isEmpty()) return session_->execute(command);
   }
@@ -176,11 +177,11 @@ bool MainWindow::on_enter() {
 
 // On the stage the messages, as they are due; in Engine the rows of the list.
 bool MainWindow::on_digit(int number) {
-  if (view_ == View::Engine) {
+  if (view_ == WindowView::Engine) {
     engine().next_steps()->view()->setFocus();
     return engine().next_steps()->choose_numbered(number);
   }
-  if (view_ != View::Story || !story().shows_cluster()) return false;
+  if (view_ != WindowView::Story || !story().shows_cluster()) return false;
   int seen = 0;
   for (const Item& item : story().stage()->picture().items) {
     if (item.ref.kind != Ref::Kind::Message || ++seen < number) continue;
@@ -204,7 +205,7 @@ bool MainWindow::on_choice_key(const QString& key) {
   }
   if (choice != nullptr) {
     const pictures::Choice taken = *choice;
-    if (taken.is_draft && view_ == View::Engine) {
+    if (taken.is_draft && view_ == WindowView::Engine) {
       engine().type_in_console(q(taken.command));
     } else {
       session_->take(taken);
@@ -237,7 +238,7 @@ bool MainWindow::on_lecture_key(int key) {
 // The member that would take the chosen step, or get the chosen message, goes down instead.
 void MainWindow::crash_before_selected() {
   std::uint32_t member = session_->selected().member;
-  if (view_ == View::Engine) {
+  if (view_ == WindowView::Engine) {
     if (const NextRow* row = engine().next_steps()->chosen()) member = row->ref.member;
   }
   session_->execute(u"crash n"_s + q(member == 0 ? session_->shown_member() : member));

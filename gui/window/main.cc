@@ -100,7 +100,7 @@ QString read_look(const QCommandLineParser& parser, RenderOrder& order) {
     const auto view = place_in(kViewNames, parser.value(u"view"_s));
     if (!view)
       return phrase("--view: expected start, story, storage, engine, lecture, result or symptoms");
-    order.view = static_cast<View>(*view);
+    order.view = static_cast<WindowView>(*view);
   }
   if (!parser.isSet(u"layout"_s)) return {};
   const auto layout = place_in(kLayoutNames, parser.value(u"layout"_s));

@@ -53,7 +53,7 @@ MainWindow::MainWindow(Session* session, const Theme& theme)
   make_commands();
   make_menus();
   qApp->installEventFilter(this);
-  show_view(View::Start);
+  show_view(WindowView::Start);
 }
 
 MainWindow::~MainWindow() {
@@ -98,7 +98,7 @@ void MainWindow::connect_tools() {
   connect(tools_->play(), &QAbstractButton::clicked, player_, &Player::toggle);
   connect(tools_->run_to(), &QAbstractButton::clicked, this, &MainWindow::show_goals);
   connect(tools_->views(), &Switch::changed, this, [this](int part) {
-    constexpr std::array kViews{View::Story, View::Storage, View::Engine};
+    constexpr std::array kViews{WindowView::Story, WindowView::Storage, WindowView::Engine};
     show_view(kViews[static_cast<std::size_t>(part)]);
   });
   const auto to_main_part = [this] { main_part()->setFocus(); };
@@ -129,7 +129,7 @@ void MainWindow::connect_session() {
   connect(&guide_->proof(), &Proof::changed, this, [this] {
     if (!guide_->proof().is_playing()) follow_question();
   });
-  connect(guide_, &Guide::result_wanted, this, [this] { show_view(View::Result); });
+  connect(guide_, &Guide::result_wanted, this, [this] { show_view(WindowView::Result); });
   connect(session_, &Session::run_saved, this, [this](const QString& file) {
     note_opened({file});
     show_record();
@@ -159,7 +159,7 @@ SymptomsPage& MainWindow::symptoms() {
   if (symptoms_ != nullptr) return *symptoms_;
   symptoms_ = new SymptomsPage(&theme_, this);
   pages_->addWidget(symptoms_);
-  connect(symptoms_, &SymptomsPage::left, this, [this] { show_view(View::Start); });
+  connect(symptoms_, &SymptomsPage::left, this, [this] { show_view(WindowView::Start); });
   connect(symptoms_, &SymptomsPage::script_chosen, this, &MainWindow::play_script);
   return *symptoms_;
 }
@@ -172,8 +172,8 @@ StoryPage& MainWindow::story() {
   // Whoever asks why reads the answer where the guide was, and nothing else moves.
   beside_->addWidget(story_->why());
   connect(story_->why(), &WhyPanel::shown, this, &MainWindow::place_guide);
-  connect(story_, &StoryPage::cluster_wanted, this, [this] { show_view(View::Story); });
-  connect(story_, &StoryPage::all_panels_wanted, this, [this] { show_view(View::Engine); });
+  connect(story_, &StoryPage::cluster_wanted, this, [this] { show_view(WindowView::Story); });
+  connect(story_, &StoryPage::all_panels_wanted, this, [this] { show_view(WindowView::Engine); });
   return *story_;
 }
 
@@ -203,7 +203,7 @@ ResultPage& MainWindow::result() {
   if (result_ != nullptr) return *result_;
   result_ = new ResultPage(session_, &theme_, views_);
   views_->addWidget(result_);
-  connect(result_, &ResultPage::cluster_wanted, this, [this] { show_view(View::Story); });
+  connect(result_, &ResultPage::cluster_wanted, this, [this] { show_view(WindowView::Story); });
   connect(result_, &ResultPage::run_wanted, this, &MainWindow::watch_function);
   connect(result_, &ResultPage::lab_wanted, this,
           [this](const QString& folder) { open_lab(folder, 0); });
@@ -222,42 +222,42 @@ PartedPage& MainWindow::parted() {
   if (parted_ != nullptr) return *parted_;
   parted_ = new PartedPage(session_, &theme_, this);
   pages_->addWidget(parted_);
-  connect(parted_, &PartedPage::cluster_wanted, this, [this] { show_view(View::Story); });
+  connect(parted_, &PartedPage::cluster_wanted, this, [this] { show_view(WindowView::Story); });
   return *parted_;
 }
 
 QWidget* MainWindow::main_part() {
   switch (view_) {
-    case View::Start: return start().invitations().front();
-    case View::Story:
-    case View::Storage: return story().main_part();
-    case View::Engine: return engine().next_steps()->view();
-    case View::Lecture: return lecture().stage();
-    case View::Result: return &result();
-    case View::Symptoms: return symptoms().seen().front();
-    case View::History: return history().panel();
-    case View::Parted: return parted().logs();
+    case WindowView::Start: return start().invitations().front();
+    case WindowView::Story:
+    case WindowView::Storage: return story().main_part();
+    case WindowView::Engine: return engine().next_steps()->view();
+    case WindowView::Lecture: return lecture().stage();
+    case WindowView::Result: return &result();
+    case WindowView::Symptoms: return symptoms().seen().front();
+    case WindowView::History: return history().panel();
+    case WindowView::Parted: return parted().logs();
   }
   return this;
 }
 
-void MainWindow::show_view(View view) {
-  if (view == View::Lecture && view_ != View::Lecture) before_lecture_ = view_;
-  if (view == View::History && view_ != View::History) before_history_ = view_;
+void MainWindow::show_view(WindowView view) {
+  if (view == WindowView::Lecture && view_ != WindowView::Lecture) before_lecture_ = view_;
+  if (view == WindowView::History && view_ != WindowView::History) before_history_ = view_;
   view_ = view;
-  const bool lectures = view == View::Lecture;
+  const bool lectures = view == WindowView::Lecture;
   menuBar()->setVisible(!lectures);
-  if (view == View::Start) {
+  if (view == WindowView::Start) {
     player_->stop();
     pages_->setCurrentWidget(&start());
     show_record();
-  } else if (view == View::Symptoms) {
+  } else if (view == WindowView::Symptoms) {
     player_->stop();
     pages_->setCurrentWidget(&symptoms());
-  } else if (view == View::History) {
+  } else if (view == WindowView::History) {
     player_->stop();
     pages_->setCurrentWidget(&history());
-  } else if (view == View::Parted) {
+  } else if (view == WindowView::Parted) {
     player_->stop();
     pages_->setCurrentWidget(&parted());
   } else if (lectures) {
@@ -265,25 +265,25 @@ void MainWindow::show_view(View view) {
   } else {
     pages_->setCurrentWidget(desk_);
   }
-  if (view == View::Story) story().show_cluster();
-  if (view == View::Storage) story().show_storage();
-  if (view == View::Story || view == View::Storage) views_->setCurrentWidget(&story());
-  if (view == View::Engine) {
+  if (view == WindowView::Story) story().show_cluster();
+  if (view == WindowView::Storage) story().show_storage();
+  if (view == WindowView::Story || view == WindowView::Storage) views_->setCurrentWidget(&story());
+  if (view == WindowView::Engine) {
     engine();
     views_->setCurrentWidget(engine_page_);
   }
-  if (view == View::Result) views_->setCurrentWidget(&result());
+  if (view == WindowView::Result) views_->setCurrentWidget(&result());
   give_room_to_current(*views_);
   if (!tells_story() && story_ != nullptr) story_->why()->hide();
   place_guide();
-  tools_->views()->choose(view == View::Engine ? 2 : view == View::Storage ? 1 : 0);
-  session_->set_detail(view == View::Engine    ? engine_detail_
-                       : view == View::Storage ? Detail::Storage
-                                               : Detail::Student);
+  tools_->views()->choose(view == WindowView::Engine ? 2 : view == WindowView::Storage ? 1 : 0);
+  session_->set_detail(view == WindowView::Engine    ? engine_detail_
+                       : view == WindowView::Storage ? Detail::Storage
+                                                     : Detail::Student);
   place_notices();
   main_part()->setFocus();
   follow_question();
-  if (view == View::Result) result().look();
+  if (view == WindowView::Result) result().look();
 }
 
 // Beside the views where there is room, else below them.
@@ -345,8 +345,8 @@ void MainWindow::look_at(const QString& panel) {
     return;
   }
   const QString name = panel == u"logs"_s ? u"raft-logs"_s : panel;
-  if (view_ == View::Engine) return engine().raise_panel(name);
-  if (view_ != View::Story) show_view(View::Story);
+  if (view_ == WindowView::Engine) return engine().raise_panel(name);
+  if (view_ != WindowView::Story) show_view(WindowView::Story);
   story().show_inside(name);
 }
 
@@ -354,7 +354,7 @@ void MainWindow::look_at(const QString& panel) {
 void MainWindow::follow_question() {
   if (is_typing()) return;
   const bool waits = session_->lab().waits_for_answer();
-  const bool in_engine = view_ == View::Engine;
+  const bool in_engine = view_ == WindowView::Engine;
   if (waits && in_engine && !engine().lab()->choices().empty()) {
     engine().lab()->choices().front()->setFocus(Qt::OtherFocusReason);
   } else if (waits && !in_engine) {

@@ -33,7 +33,7 @@
 namespace orrery::gui {
 
 // Result: a lab's points. Symptoms: which defect it could be. History: somebody else's, which has no cluster.
-enum class View : std::uint8_t {
+enum class WindowView : std::uint8_t {
   Start,
   Story,
   Storage,
@@ -56,8 +56,8 @@ class MainWindow : public QMainWindow {
   MainWindow(Session* session, const Theme& theme);
   ~MainWindow() override;
 
-  void show_view(View view);
-  View view() const { return view_; }
+  void show_view(WindowView view);
+  WindowView view() const { return view_; }
   // Light and dark, and the size of the text.
   void set_theme(const Theme& theme);
   const Theme& theme() const { return theme_; }
@@ -85,7 +85,7 @@ class MainWindow : public QMainWindow {
   DraftDialog& draft() { return *draft_; }
   PartsTour& tour() { return *tour_; }
   Player& player() { return *player_; }
-  const std::vector<Command>& commands() const { return commands_; }
+  const std::vector<WindowCommand>& commands() const { return commands_; }
 
   // Off for tests and pictures: nothing is read from or written to the reader's settings.
   void remember_settings();
@@ -112,11 +112,11 @@ class MainWindow : public QMainWindow {
   void follow_question();
   void refresh_title();
   QWidget* main_part();
-  bool tells_story() const { return view_ == View::Story || view_ == View::Storage; }
+  bool tells_story() const { return view_ == WindowView::Story || view_ == WindowView::Storage; }
   // A page on which no cluster is seen.
   bool has_cluster() const {
-    return view_ != View::Start && view_ != View::Symptoms && view_ != View::History &&
-           view_ != View::Parted;
+    return view_ != WindowView::Start && view_ != WindowView::Symptoms &&
+           view_ != WindowView::History && view_ != WindowView::Parted;
   }
 
   // -- notices.cc
@@ -127,9 +127,9 @@ class MainWindow : public QMainWindow {
   // -- commands.cc
   void make_commands();
   void make_menus();
-  void fill_menu(QMenu* menu, Command::Menu which);
+  void fill_menu(QMenu* menu, WindowCommand::Menu which);
   void fill_faults(QMenu* menu);
-  void leave_start_for(Command::Menu which);
+  void leave_start_for(WindowCommand::Menu which);
   void add_view_commands();
   void add_panel_commands();
   void add_help_commands();
@@ -203,11 +203,11 @@ class MainWindow : public QMainWindow {
   Session* session_;
   Theme theme_;
   Motion motion_ = Motion::None;
-  View view_ = View::Start;
-  View before_lecture_ = View::Story;
-  View before_history_ = View::Start;
+  WindowView view_ = WindowView::Start;
+  WindowView before_lecture_ = WindowView::Story;
+  WindowView before_history_ = WindowView::Start;
   Detail engine_detail_ = Detail::Engineer;
-  std::vector<Command> commands_;
+  std::vector<WindowCommand> commands_;
   Player* player_;
   NoticeBar* notices_;
   QStackedWidget* pages_;  // start, symptoms, desk, lecture

@@ -22,7 +22,7 @@ bool somebody_outside_waits(const sim::World& world) {
 
 // Beside the menus, whose line is there anyway; where there are none, at the upper edge.
 void MainWindow::place_notices() {
-  const bool has_menus = view_ != View::Lecture;
+  const bool has_menus = view_ != WindowView::Lecture;
   QWidget* line = has_menus ? static_cast<QWidget*>(menuBar()) : centralWidget();
   const QList<QAction*> menus = menuBar()->actions();
   const int left =
@@ -39,7 +39,8 @@ void MainWindow::follow_console() {
   notices_->dismiss(Notice::Topic::Trouble);
   notices_->dismiss(Notice::Topic::Hint);
   if (watched_run_ != session_->runs()) notices_->dismiss(Notice::Topic::Watched);
-  if (view_ == View::Engine || draft_->isVisible()) return;  // the console or the draft says it
+  if (view_ == WindowView::Engine || draft_->isVisible())
+    return;  // the console or the draft says it
   if (!session_->complaint().isEmpty()) {
     notices_->tell({.topic = Notice::Topic::Trouble, .words = session_->complaint()});
   } else if (session_->has_just_branched()) {

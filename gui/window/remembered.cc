@@ -75,7 +75,7 @@ void MainWindow::when_saved(const std::function<void()>& then) {
 }
 
 void MainWindow::note_lab() {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   if (!lab.has_points || lab.told == 0) return;
   last_lab_ = lab.title;
   last_part_ = lab.is_over() ? lab.done.size() : lab.part();
@@ -94,7 +94,7 @@ void MainWindow::keep_labs() const {
 
 void MainWindow::show_record() {
   if (start_ == nullptr) return;
-  Record record{.lab = last_lab_, .part = last_part_, .done = {}, .files = recent_};
+  Bookmarks record{.lab = last_lab_, .part = last_part_, .done = {}, .files = recent_};
   for (auto at = played_.begin(); at != played_.end(); ++at) {
     record.done.emplace_back(at.key(), at.value().toULongLong());
   }

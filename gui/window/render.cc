@@ -53,21 +53,21 @@ void settle_events() {
 }
 
 // Members that have parted open on a page of their own.
-View view_of(const RenderOrder& order, const MainWindow& window) {
+WindowView view_of(const RenderOrder& order, const MainWindow& window) {
   if (order.view) return *order.view;
-  if (order.layout) return View::Engine;
-  if (window.view() == View::Parted && !order.at) return View::Parted;
-  return order.scenario.isEmpty() && !order.at ? View::Start : View::Story;
+  if (order.layout) return WindowView::Engine;
+  if (window.view() == WindowView::Parted && !order.at) return WindowView::Parted;
+  return order.scenario.isEmpty() && !order.at ? WindowView::Start : WindowView::Story;
 }
 
 void show(MainWindow& window, const RenderOrder& order) {
-  const View view = view_of(order, window);
+  const WindowView view = view_of(order, window);
   window.resize(order.size);
   window.show_view(view);
   window.show();
   settle_events();
-  if (view == View::Engine) window.engine().set_layout(order.layout.value_or(Layout::Start));
-  if (view == View::Start) {
+  if (view == WindowView::Engine) window.engine().set_layout(order.layout.value_or(Layout::Start));
+  if (view == WindowView::Start) {
     Election& election = window.start().election();
     election.set_playing(false);
     for (int i = 0; i < kIntoTheShow; i += 50) election.go_on(50);
@@ -110,7 +110,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     return fail(Errc::WrongUse, "there is no panel " + order.panel.toStdString() + "; there are " +
                                     engine.panel_names().join(QStringLiteral(", ")).toStdString());
   }
-  window.show_view(View::Engine);
+  window.show_view(WindowView::Engine);
   window.show();
   settle_events();
   QWidget* panel = engine.panel(order.panel);

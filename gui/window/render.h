@@ -25,7 +25,7 @@ struct RenderOrder {
   Theme::Mode mode = Theme::Mode::Light;
   int scale = 100;
   // Unset = Story, or the start page where nothing is opened.
-  std::optional<View> view = {};
+  std::optional<WindowView> view = {};
   std::optional<Layout> layout = {};  // of Engine; set = Engine is meant
   QString select;                     // "n2": what is selected; empty = nothing
 };

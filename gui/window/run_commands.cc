@@ -16,7 +16,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-using Menu = Command::Menu;
+using Menu = WindowCommand::Menu;
 
 std::int64_t newest_revision(const sim::World& world) {
   std::int64_t newest = 0;
@@ -45,7 +45,7 @@ void MainWindow::show_goals() {
 
 // In Engine the console is open; elsewhere the line stands in a window of its own.
 void MainWindow::draft_or_console(const QString& words, const QString& line) {
-  if (view_ == View::Engine) {
+  if (view_ == WindowView::Engine) {
     engine().type_in_console(line);
   } else {
     draft_->begin(words, line);
@@ -151,7 +151,7 @@ void MainWindow::add_lab_commands() {
   });
   act("Start the lab's part again", "Ctrl+L", [this] { session_->begin_task_again(); });
   act("Show me: one way, for the part's points", "Ctrl+Shift+L", [this] { session_->show_way(); });
-  act("Your points in the lab", "Ctrl+R", [this] { show_view(View::Result); });
+  act("Your points in the lab", "Ctrl+R", [this] { show_view(WindowView::Result); });
 }
 
 void MainWindow::add_past_commands() {
@@ -184,7 +184,7 @@ void MainWindow::add_fault_commands() {
   act("Mend every link", {u"M"_s}, [this] { session_->execute(u"heal"_s); });
   act("Who can reach whom\u2026", {u"Shift+I"_s}, [this] {
     look_at(u"partition"_s);
-    if (view_ == View::Engine) engine().panel(u"partition"_s)->setFocus();
+    if (view_ == WindowView::Engine) engine().panel(u"partition"_s)->setFocus();
   });
   act("Crash just before the chosen step", {u"Shift+X"_s}, [this] { crash_before_selected(); });
   act("Make a message take longer\u2026", {}, [this] {

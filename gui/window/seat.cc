@@ -122,9 +122,9 @@ void Seat::note_change() {
 // -- what the class hears
 
 QJsonObject Seat::shown() const {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   QJsonObject out{{u"visits"_s, is_visiting_}};
-  if (window_->view() != View::Start) out[u"members"_s] = members_in(session_->world());
+  if (window_->view() != WindowView::Start) out[u"members"_s] = members_in(session_->world());
   if (!lab.has_points) return out;
   const std::uint32_t waiting = lab.waits_for_answer() ? 1 : 0;
   out[u"lab"_s] = lab.name;
@@ -189,7 +189,7 @@ void Seat::visit(const QString& file) {
   is_opening_ = false;
   if (!is_open) return;
   is_visiting_ = true;
-  window_->show_view(View::Story);
+  window_->show_view(WindowView::Story);
   window_->notices().tell({.topic = Notice::Topic::Visit,
                            .words = phrase("This is your teacher's run. Yours is kept."),
                            .act = phrase("Back to mine"),
@@ -235,7 +235,7 @@ void Seat::open_kept() {
   if (place[u"run"_s].toBool()) opened = session_->open(path(kRun), Crank::Reader);
   const int view = place[u"view"_s].toInt();
   const bool is_view = view >= 0 && view < static_cast<int>(kViewNames.size());
-  if (is_view) window_->show_view(static_cast<View>(view));
+  if (is_view) window_->show_view(static_cast<WindowView>(view));
   if (opened) return;
   window_->notices().tell({.topic = Notice::Topic::Trouble, .words = q(opened.error().detail)});
 }

@@ -127,7 +127,7 @@ TEST_F(AuthStoreTest, InvertedRangesAreRefusedFromVersion35On) {
       "r", rpc::Permission{rpc::PermissionType::Read, Blob("b"), Blob("a")}};
   EXPECT_EQ(store.grant_permission(backend, inverted).error().code, Errc::InvalidAuthMgmt);
   grant("r", rpc::PermissionType::Read, "b", BytesView("\0", 1));
-  Rules rules;
+  AuthRules rules;
   rules.checks_ranges = false;
   AuthStore old(rules);
   ASSERT_TRUE(old.restore(backend));

@@ -90,10 +90,10 @@ TEST(Jwt, ClaimsOfOtherWritersAreRead) {
   ASSERT_TRUE(jwt);
   EXPECT_EQ(jwt->algorithm, "ES256");
   EXPECT_EQ(jwt->signature, "s");
-  EXPECT_EQ(jwt->claims, (Claims{.username = "a\xC3\xBC"
-                                             "b",
-                                 .revision = 7,
-                                 .expires = 175}));
+  EXPECT_EQ(jwt->claims, (TokenClaims{.username = "a\xC3\xBC"
+                                                  "b",
+                                      .revision = 7,
+                                      .expires = 175}));
 }
 
 // A token whose middle part is this. Whoever writes one leaves out the signs at the end.

@@ -136,8 +136,8 @@ namespace {
 
 constexpr std::uint64_t kLeases = 10'000;
 
-lease::Rules rules() {
-  lease::Rules out;
+lease::LessorRules rules() {
+  lease::LessorRules out;
   out.revoke_rate = 1'000'000'000;  // nothing is spread
   return out;
 }
@@ -216,7 +216,7 @@ constexpr std::uint64_t kPermissions = 100;  // a role
 // One user with a hundred roles of a hundred ranges each, none of which touch: [key-N, key-N+5) for every tenth N.
 struct Permitted {
   backend::Backend backend = backend::Backend::create();
-  auth::AuthStore auth{auth::Rules{}};
+  auth::AuthStore auth{auth::AuthRules{}};
   auth::AuthInfo who;
 
   Permitted() {

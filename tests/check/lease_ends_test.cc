@@ -54,7 +54,7 @@ sim::World taken_over(sim::World world, Nanos more) {
 }
 
 Violations found_by_taking_over(bool checkpoints, Nanos more) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.leases.checkpoints = checkpoints;
   const sim::World begin = sim::testing::elected(config);
   const sim::World before = leased(begin);

@@ -6,11 +6,11 @@
 namespace orrery::checks {
 namespace {
 
-Effect write_of(std::int64_t revision, std::int64_t invoked, std::int64_t returned) {
+AnsweredCall write_of(std::int64_t revision, std::int64_t invoked, std::int64_t returned) {
   return {Nanos(invoked), Nanos(returned), revision, true};
 }
 
-Effect read_of(std::int64_t revision, std::int64_t invoked, std::int64_t returned) {
+AnsweredCall read_of(std::int64_t revision, std::int64_t invoked, std::int64_t returned) {
   return {Nanos(invoked), Nanos(returned), revision, false};
 }
 

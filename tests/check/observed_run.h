@@ -26,15 +26,16 @@ inline sim::Submit asks(std::string line, rpc::Request request) {
 }
 
 // One member, with these defects of etcd's.
-inline sim::Config alone(server::QuirkSet quirks = {}) {
-  sim::Config out;
+inline sim::WorldConfig alone(server::QuirkSet quirks = {}) {
+  sim::WorldConfig out;
   out.members = 1;
   out.quirks = {quirks};
   return out;
 }
 
 struct ObservedRun {
-  explicit ObservedRun(const sim::Config& config = {}) : world(sim::testing::elected(config)) {}
+  explicit ObservedRun(const sim::WorldConfig& config = {})
+      : world(sim::testing::elected(config)) {}
 
   void perform(const sim::Action& action) {
     const sim::World before = world;

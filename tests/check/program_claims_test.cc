@@ -26,8 +26,8 @@ class ShowingPrograms : public ::testing::Test {
   sim::World world_;
 
  private:
-  static sim::Config config() {
-    sim::Config out;
+  static sim::WorldConfig config() {
+    sim::WorldConfig out;
     out.members = 3;
     out.program = "whoever";
     return out;

@@ -63,7 +63,7 @@ TEST(WorldChecks, RememberEachChangeOnceAndLongValuesInShort) {
 }
 
 TEST(WorldChecks, AChangeOfUsersWhoseEntryIsNotCountedIsNamed) {
-  sim::Config config = alone({Quirk::AuthOpsSkipCiSave});
+  sim::WorldConfig config = alone({Quirk::AuthOpsSkipCiSave});
   config.version = server::Version::V3_4;
   ObservedRun run(config);
 
@@ -75,7 +75,7 @@ TEST(WorldChecks, AChangeOfUsersWhoseEntryIsNotCountedIsNamed) {
 // ---- locks
 
 sim::Submit locks(std::uint32_t client, const std::string& name) {
-  client::Hold hold;
+  client::LockHold hold;
   hold.name = Blob(name);
   return {client, client::BeginProgram{.line = "lock " + name, .name = name, .work = hold}};
 }
@@ -90,7 +90,7 @@ TEST(WorldChecks, TwoWhoHoldOneLockAreNamed) {
   using Programs = OrderedMap<std::uint64_t, client::Program>;
   auto& programs =
       inside<Programs>(inside<Clients>(run.world, "clients").edit(2)->edit(), "programs");
-  get<client::Hold>(programs.edit(programs.begin()->first)->work).name = Blob("a");
+  get<client::LockHold>(programs.edit(programs.begin()->first)->work).name = Blob("a");
   run.perform(*run.world.next());
 
   EXPECT_THAT(run.found, names("OneHolder",

@@ -48,9 +48,9 @@ TEST(Guests, WhoWaitsForAMemberThatEndsIsToldSo) {
 
   fixture.from_member(1, server::ConnectionReset{});
 
-  const std::vector<Told> told = fixture.client.take_errands().told;
+  const std::vector<GuestNews> told = fixture.client.take_errands().told;
   ASSERT_EQ(told.size(), 2U);
-  for (const Told& one : told) {
+  for (const GuestNews& one : told) {
     EXPECT_NE(one.ticket, 3U) << "it waits for another member";
     EXPECT_TRUE(one.is_last);
     ASSERT_TRUE(one.error);

@@ -17,7 +17,7 @@ class PollFixture {
 
   PollFixture() { submit(BeginPoll{.line = "poll a", .via = 1, .name = "p1", .key = Blob("a")}); }
 
-  void submit(const Command& command) {
+  void submit(const ClientCommand& command) {
     take([&](server::Step& step) { client.submit(step, command); });
   }
 

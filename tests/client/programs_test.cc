@@ -62,8 +62,8 @@ TEST(Lock, TheSecondWaitsUntilTheFirstIsGone) {
   Crank crank;
   crank.run("as c1: lock m --name a\nas c2: lock m --name b\nas c3: lock m --name c");
 
-  EXPECT_EQ(crank.work<Hold>("a").phase, Hold::Phase::Held);
-  EXPECT_EQ(crank.work<Hold>("b").phase, Hold::Phase::WatchOwner);
+  EXPECT_EQ(crank.work<LockHold>("a").phase, LockHold::Phase::Held);
+  EXPECT_EQ(crank.work<LockHold>("b").phase, LockHold::Phase::WatchOwner);
   crank.run("cancel a\nuntil holds(b) within 5s");
   EXPECT_EQ(crank.run("print holds(c)"), "false\n") << "the queue is in the order of creation";
   crank.run("settle");
@@ -77,7 +77,7 @@ TEST(Lock, TheSecondWaitsUntilTheFirstIsGone) {
 TEST(Lock, ItIsGivenBackByTheDeletionOfItsKey) {
   Crank crank;
   crank.run("as c1: lock m --name a");
-  const Blob key = crank.work<Hold>("a").key;
+  const Blob key = crank.work<LockHold>("a").key;
 
   crank.run("cancel a\nsettle");
 
@@ -95,7 +95,7 @@ TEST(Lock, ItIsHeldAroundACommandAndFreeAfterwards) {
 
   const std::string out = crank.run("lock m --name a sh -c \"echo key $ETCD_LOCK_KEY\"");
 
-  EXPECT_EQ(out, text("key {}\n", crank.work<Hold>("a").key.view()));
+  EXPECT_EQ(out, text("key {}\n", crank.work<LockHold>("a").key.view()));
   EXPECT_TRUE(crank.program("a").over);
   EXPECT_EQ(crank.run("get m --prefix --keys-only"), "");
 }
@@ -122,12 +122,12 @@ TEST(Election, TheNextCandidateLeadsWhenTheLeaderResigns) {
   Crank crank;
   crank.run("as c1: elect boss alice --name a\nas c2: elect boss bob --name b");
   crank.run("as c3: elect boss --listen --name eyes");
-  const std::string alice = text("{}\nalice\n", crank.work<Hold>("a").key.view());
+  const std::string alice = text("{}\nalice\n", crank.work<LockHold>("a").key.view());
   EXPECT_EQ(crank.said("eyes"), alice);
 
   crank.run("cancel a\nuntil holds(b) within 5s\nrun 100ms");
 
-  EXPECT_EQ(crank.said("eyes"), alice + text("{}\nbob\n", crank.work<Hold>("b").key.view()));
+  EXPECT_EQ(crank.said("eyes"), alice + text("{}\nbob\n", crank.work<LockHold>("b").key.view()));
 }
 
 TEST(Election, AListenerHearsOfTheFirstLeader) {
@@ -137,7 +137,7 @@ TEST(Election, AListenerHearsOfTheFirstLeader) {
 
   crank.run("as c1: elect boss alice --name a\nsettle");
 
-  EXPECT_EQ(crank.said("eyes"), text("{}\nalice\n", crank.work<Hold>("a").key.view()));
+  EXPECT_EQ(crank.said("eyes"), text("{}\nalice\n", crank.work<LockHold>("a").key.view()));
 }
 
 // Not the one whose key comes first.

@@ -13,7 +13,7 @@ class StreamFixture {
  public:
   Client client{1, 3};
 
-  void submit(const Command& command) {
+  void submit(const ClientCommand& command) {
     take([&](server::Step& step) { client.submit(step, command); });
   }
 
@@ -112,7 +112,7 @@ TEST(Streams, BytesAndRequestsAreCounted) {
   fixture.receive(creation());
   fixture.receive(answer(100));
 
-  const Traffic& traffic = fixture.client.new_traffic();
+  const WatchCost& traffic = fixture.client.new_traffic();
   EXPECT_EQ(traffic.requests, 1U);
   EXPECT_EQ(traffic.connections, 1U);
   EXPECT_EQ(traffic.bytes_received, 9U + 109U);

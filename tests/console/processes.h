@@ -61,8 +61,8 @@ class Process {
   }
 
  private:
-  static sim::Config config_of(std::size_t at, std::uint64_t seed, const std::string& token) {
-    sim::Config config;
+  static sim::WorldConfig config_of(std::size_t at, std::uint64_t seed, const std::string& token) {
+    sim::WorldConfig config;
     config.seed = seed;
     config.members = 1;
     config.settings.members.others_outside = true;

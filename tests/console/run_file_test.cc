@@ -73,7 +73,7 @@ TEST(RunFile, HoldsTheDefectsOfEachMember) {
 
 // What `orrery etcd` and `orrery serve` can be told.
 TEST(RunFile, HoldsWhatTheFrontDoorsFlagsSet) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.users.jwt_tokens = true;
   config.settings.users.token_ttl = 17;
   config.settings.members.strict_reconfig = false;
@@ -121,7 +121,7 @@ TEST(RunFile, NamesTheLineThatDeparts) {
 
 // Before, a program's member had something else beside what the program shows, from its first crash on.
 TEST(RunFile, OlderRunsOfProgramsAreComparedUpToTheFirstCrash) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 1;
   config.program = "whoever";
   sim::Timeline timeline(config);

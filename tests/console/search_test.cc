@@ -35,7 +35,7 @@ TEST(Content, OrdersThatEndAlikeAreOneState) {
   ASSERT_TRUE(other.perform(on(2)) && other.perform(on(1)));
   EXPECT_EQ(sim::content_of(one).digest(), sim::content_of(other).digest());
   EXPECT_NE(sim::content_of(one).digest(), sim::content_of(start).digest());
-  const sim::Content step_by_step = sim::content_of(one, start, sim::content_of(start));
+  const sim::WorldContent step_by_step = sim::content_of(one, start, sim::content_of(start));
   EXPECT_EQ(step_by_step.digest(), sim::content_of(one).digest());
 }
 

@@ -156,7 +156,7 @@ TEST(Identity, APromotionAndAnUpdateLeaveTheRestOfAMemberAsItWas) {
 }
 
 TEST(Identity, AMemberIsCalledWhatItPublishes) {
-  for (const Release release : {Release::V3_5, Release::V3_6}) {
+  for (const StorageVersion release : {StorageVersion::V3_5, StorageVersion::V3_6}) {
     ShortLog log;
     MemberInfo unnamed = member_of(1);
     unnamed.name.clear();
@@ -286,7 +286,7 @@ TEST(DumpLogs, ARequestOfTheV2StoreIsReadAsOne) {
   publish.id = 1;
   publish.request = rpc::ClusterRequest(rpc::ClusterMemberAttrSetRequest{NodeId(7), {"n1", {"u"}}});
   ShortLog log;
-  log.save(raftpb::EntryType::Normal, Blob(encode_payload(Release::V3_4, publish)));
+  log.save(raftpb::EntryType::Normal, Blob(encode_payload(StorageVersion::V3_4, publish)));
   log.save(raftpb::EntryType::Normal, Blob());
   std::string all;
   ASSERT_TRUE(dump_logs(log.disk(), [&](const Tree& tree) { all += to_text(tree) + "\n"; }));

@@ -23,7 +23,7 @@ const rpc::ClusterMemberAttrSetRequest kPublish{NodeId(0x8e9e05c52164694d),
 TEST(Payload, UpTo35AMemberIsPublishedThroughTheV2Store) {
   const auto request = inside(kPublish);
 
-  const Bytes old = encode_payload(Release::V3_4, request);
+  const Bytes old = encode_payload(StorageVersion::V3_4, request);
   const auto v2 = rpc::decode<rpc::V2Request>(old);
 
   ASSERT_TRUE(v2);
@@ -34,13 +34,14 @@ TEST(Payload, UpTo35AMemberIsPublishedThroughTheV2Store) {
                             .value = R"({"name":"n1","clientURLs":["http://127.0.0.1:2379"]})"}));
   EXPECT_TRUE(is_v2_request(old));
   EXPECT_FALSE(is_v2_request(rpc::encode(request)));
-  EXPECT_EQ(encode_payload(Release::V3_5, request), old);
-  EXPECT_EQ(encode_payload(Release::V3_6, request), rpc::encode(request));
+  EXPECT_EQ(encode_payload(StorageVersion::V3_5, request), old);
+  EXPECT_EQ(encode_payload(StorageVersion::V3_6, request), rpc::encode(request));
 }
 
 TEST(Payload, WhatEachReleaseWritesReadsAsTheSameRequest) {
   for (const auto& request : {inside(kPublish), inside(rpc::ClusterVersionSetRequest{"3.4.0"})}) {
-    for (const Release release : {Release::V3_4, Release::V3_5, Release::V3_6}) {
+    for (const StorageVersion release :
+         {StorageVersion::V3_4, StorageVersion::V3_5, StorageVersion::V3_6}) {
       const auto again = decode_payload(encode_payload(release, request));
       ASSERT_TRUE(again) << again.error().detail;
       EXPECT_EQ(*again, request);
@@ -50,7 +51,8 @@ TEST(Payload, WhatEachReleaseWritesReadsAsTheSameRequest) {
 
 // gogo-protobuf writes the fields of this message even when they are zero.
 TEST(Payload, AV2RequestHasEveryField) {
-  const Bytes bytes = encode_payload(Release::V3_4, inside(rpc::ClusterVersionSetRequest{"3.4.0"}));
+  const Bytes bytes =
+      encode_payload(StorageVersion::V3_4, inside(rpc::ClusterVersionSetRequest{"3.4.0"}));
 
   EXPECT_EQ(hex(bytes),
             "08b424"

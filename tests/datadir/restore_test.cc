@@ -37,7 +37,7 @@ Bytes db_of_another_cluster() {
   return out;
 }
 
-RestoreOptions options_of(Release release) {
+RestoreOptions options_of(StorageVersion release) {
   return {.name = "b",
           .cluster = *parse_cluster("b=http://b:1,a=http://a:1"),
           .token = "t",
@@ -46,7 +46,8 @@ RestoreOptions options_of(Release release) {
 }
 
 TEST(Restore, GivesTheMemberANewClusterAndKeepsTheRows) {
-  for (const Release release : {Release::V3_4, Release::V3_5, Release::V3_6}) {
+  for (const StorageVersion release :
+       {StorageVersion::V3_4, StorageVersion::V3_5, StorageVersion::V3_6}) {
     auto disk = restore_snapshot(db_of_another_cluster(), options_of(release));
     ASSERT_TRUE(disk) << disk.error().detail;
 
@@ -70,13 +71,13 @@ TEST(Restore, GivesTheMemberANewClusterAndKeepsTheRows) {
     EXPECT_THAT(rows, Contains("key key=\"row\" value=\"kept\""));
     EXPECT_THAT(rows, Contains("meta name=consistent_index value=2"));
     EXPECT_THAT(rows, testing::Not(Contains(HasSubstr("members name=old"))));
-    const bool has_term = release != Release::V3_4;
+    const bool has_term = release != StorageVersion::V3_4;
     EXPECT_EQ(std::ranges::count(rows, "meta name=term value=1"), has_term ? 1 : 0);
   }
 }
 
 TEST(Restore, TheMemberCanBeLeftAlone) {
-  auto disk = restore_snapshot(db_of_another_cluster(), options_of(Release::V3_6));
+  auto disk = restore_snapshot(db_of_another_cluster(), options_of(StorageVersion::V3_6));
   ASSERT_TRUE(disk) << disk.error().detail;
 
   const auto done = leave_alone(*disk, Index(2));
@@ -88,7 +89,7 @@ TEST(Restore, TheMemberCanBeLeftAlone) {
 }
 
 TEST(Restore, ItsLogIsDumpedRecordByRecord) {
-  const auto disk = restore_snapshot(db_of_another_cluster(), options_of(Release::V3_4));
+  const auto disk = restore_snapshot(db_of_another_cluster(), options_of(StorageVersion::V3_4));
   ASSERT_TRUE(disk);
   std::vector<std::string> lines;
 
@@ -103,7 +104,7 @@ TEST(Restore, ItsLogIsDumpedRecordByRecord) {
 }
 
 TEST(DumpLogs, NamesATornEndAndDamage) {
-  auto disk = restore_snapshot(db_of_another_cluster(), options_of(Release::V3_4));
+  auto disk = restore_snapshot(db_of_another_cluster(), options_of(StorageVersion::V3_4));
   ASSERT_TRUE(disk);
   const std::string path = "member/wal/" + wal::segment_name(0, Index(0));
   ASSERT_TRUE(disk->flip_bit(path, 60, 1));
@@ -119,11 +120,11 @@ TEST(DumpLogs, NamesATornEndAndDamage) {
 
 TEST(Restore, BadOptionsAreNamed) {
   EXPECT_THAT(parse_cluster("a=http://a:1,b").error().detail, HasSubstr("NAME=URL"));
-  RestoreOptions options = options_of(Release::V3_6);
+  RestoreOptions options = options_of(StorageVersion::V3_6);
   options.name = "c";
   EXPECT_THAT(restore_snapshot(db_of_another_cluster(), options).error().detail,
               HasSubstr("no member c"));
-  EXPECT_FALSE(restore_snapshot("short", options_of(Release::V3_6)));
+  EXPECT_FALSE(restore_snapshot("short", options_of(StorageVersion::V3_6)));
 }
 
 }  // namespace

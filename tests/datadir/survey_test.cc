@@ -51,7 +51,7 @@ Survey member(std::uint64_t id, const History& history, std::uint64_t applied = 
 
 std::vector<std::string> words_of(const std::vector<Survey>& members) {
   std::vector<std::string> out;
-  for (const Finding& one : account_of(members).findings) out.push_back(one.words);
+  for (const SurveyFinding& one : account_of(members).findings) out.push_back(one.words);
   return out;
 }
 

@@ -38,14 +38,14 @@ TEST(WireTree, NamesFieldsOfNestedMessages) {
   // InternalRaftRequest{header{ID 7}, lease_grant{TTL 5, ID 0x10}}
   const Bytes request("\xa2\x06\x02\x08\x07\x42\x04\x08\x05\x10\x10", 11);
 
-  const auto tree = decode_wire("request", request, Schema::Internal);
+  const auto tree = decode_wire("request", request, WireSchema::Internal);
 
   ASSERT_TRUE(tree) << tree.error().detail;
   EXPECT_EQ(to_text(*tree), "request header={ID=7} lease_grant={TTL=5 ID=10}");
 }
 
 TEST(WireTree, ShowsWhatItDoesNotKnowByNumber) {
-  const auto tree = decode_wire("lease", BytesView("\x08\x01\x78\x05", 4), Schema::Lease);
+  const auto tree = decode_wire("lease", BytesView("\x08\x01\x78\x05", 4), WireSchema::Lease);
 
   ASSERT_TRUE(tree);
   EXPECT_EQ(to_text(*tree), "lease ID=1 field 15=5");
@@ -54,11 +54,11 @@ TEST(WireTree, ShowsWhatItDoesNotKnowByNumber) {
 TEST(WireTree, EveryPrefixAndEveryFlippedBitIsReadOrRefused) {
   const Bytes request("\xa2\x06\x02\x08\x07\x32\x0a\x12\x08\x12\x06\x0a\x01\x61\x12\x01\x62", 17);
   for (std::size_t size = 0; size <= request.size(); ++size) {
-    (void)decode_wire("request", BytesView(request).substr(0, size), Schema::Internal);
+    (void)decode_wire("request", BytesView(request).substr(0, size), WireSchema::Internal);
     for (unsigned bit = 0; size < request.size() && bit < 8; ++bit) {
       Bytes flipped = request;
       flipped[size] = static_cast<char>(flipped[size] ^ static_cast<char>(1U << bit));
-      const auto tree = decode_wire("request", flipped, Schema::Internal);
+      const auto tree = decode_wire("request", flipped, WireSchema::Internal);
       if (!tree) {
         EXPECT_NE(tree.error().detail.find("at byte"), std::string::npos);
       }
@@ -77,7 +77,7 @@ TEST(WireTree, NestingHasAnEnd) {
     request = outer + size + request;
   }
 
-  EXPECT_FALSE(decode_wire("txn", request, Schema::Txn));
+  EXPECT_FALSE(decode_wire("txn", request, WireSchema::Txn));
 }
 
 TEST(V2Store, GivesBackTheMembersItWasMadeOf) {

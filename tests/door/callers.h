@@ -12,8 +12,8 @@
 
 namespace orrery::door::testing {
 
-inline sim::Config live_config(std::uint32_t members, server::Version version) {
-  sim::Config config;
+inline sim::WorldConfig live_config(std::uint32_t members, server::Version version) {
+  sim::WorldConfig config;
   config.members = members;
   config.version = version;
   config.settings = live_settings();
@@ -74,24 +74,25 @@ class Callers {
     return ticket;
   }
 
-  std::vector<client::Told> told_to(Ticket ticket) const {
-    std::vector<client::Told> out;
-    for (const client::Told& one : told_) {
+  std::vector<client::GuestNews> told_to(Ticket ticket) const {
+    std::vector<client::GuestNews> out;
+    for (const client::GuestNews& one : told_) {
       if (one.ticket == ticket) out.push_back(one);
     }
     return out;
   }
 
   // What was said since the last time this was asked.
-  std::vector<client::Told> news() {
-    std::vector<client::Told> out(told_.begin() + static_cast<std::ptrdiff_t>(seen_), told_.end());
+  std::vector<client::GuestNews> news() {
+    std::vector<client::GuestNews> out(told_.begin() + static_cast<std::ptrdiff_t>(seen_),
+                                       told_.end());
     seen_ = told_.size();
     return out;
   }
 
   // Null = not yet.
-  const client::Told* answer_to(Ticket ticket) const {
-    for (const client::Told& one : told_) {
+  const client::GuestNews* answer_to(Ticket ticket) const {
+    for (const client::GuestNews& one : told_) {
       if (one.ticket == ticket && one.is_last) return &one;
     }
     return nullptr;
@@ -99,7 +100,7 @@ class Callers {
 
   std::uint64_t events_for(Ticket ticket) const {
     std::uint64_t count = 0;
-    for (const client::Told& one : told_to(ticket)) {
+    for (const client::GuestNews& one : told_to(ticket)) {
       count += get<rpc::WatchResponse>(one.what).events.size();
     }
     return count;
@@ -109,14 +110,14 @@ class Callers {
 
  private:
   void hear() {
-    for (client::Told& one : live_.take_told()) told_.push_back(std::move(one));
+    for (client::GuestNews& one : live_.take_told()) told_.push_back(std::move(one));
   }
 
   LiveWorld live_;
   Nanos now_;
   bool settled_ = false;
   std::size_t seen_ = 0;
-  std::vector<client::Told> told_;
+  std::vector<client::GuestNews> told_;
 };
 
 }  // namespace orrery::door::testing

@@ -12,7 +12,7 @@ namespace {
 
 using testing::Callers;
 
-rpc::Response response_of(const client::Told& told) {
+rpc::Response response_of(const client::GuestNews& told) {
   return get<rpc::Response>(told.what);
 }
 
@@ -29,7 +29,7 @@ TEST(LiveWorld, APutIsAnsweredWithinTheTimeOfItsFsyncs) {
 
   const Ticket put = callers.put("hello", "world", 2);
 
-  const client::Told* answer = callers.answer_to(put);
+  const client::GuestNews* answer = callers.answer_to(put);
   ASSERT_NE(answer, nullptr);
   ASSERT_FALSE(answer->error);
   const auto put_response = get<rpc::PutResponse>(response_of(*answer));
@@ -285,7 +285,7 @@ TEST(LiveWorld, AQuietWatchHearsHowFarTheMemberIs) {
 }
 
 TEST(LiveWorld, ARunWithNoticesIsTheSameWhenItIsPlayedAgain) {
-  sim::Config config = testing::live_config(1, server::Version::V3_6);
+  sim::WorldConfig config = testing::live_config(1, server::Version::V3_6);
   config.settings.watches.progress_interval = seconds(1);
   LiveWorld live(config, true);
   ASSERT_TRUE(live.settle());

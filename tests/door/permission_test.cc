@@ -251,7 +251,8 @@ std::map<std::string, Replies> ask_all(const Ask& ask, Rows which) {
 
 bool has_streams(std::string_view path) {
   const rpc::Method* method = rpc::find_method(path);
-  return path.ends_with("/Observe") || (method != nullptr && method->shape != rpc::Shape::Unary);
+  return path.ends_with("/Observe") ||
+         (method != nullptr && method->shape != rpc::Streaming::Unary);
 }
 
 Reply of_watch(Reply reply) {
@@ -288,7 +289,7 @@ Ask in_process(Callers& callers) {
     const auto told = callers.told_to(ticket);
     callers.bring(RpcCancelled{.ticket = ticket});
     if (told.empty()) return {.code = -2, .words = "no answer", .bytes = {}};
-    const client::Told& first = told.front();
+    const client::GuestNews& first = told.front();
     if (first.error) {
       return {.code = grpc_code(first.error->code), .words = first.error->detail, .bytes = {}};
     }

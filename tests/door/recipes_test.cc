@@ -46,7 +46,7 @@ class RecipeCallers {
         waiting.pop_front();
       }
       std::vector<RpcEvent> more;
-      for (const client::Told& told : callers.news()) {
+      for (const client::GuestNews& told : callers.news()) {
         (void)recipes.on_response({.events = more, .responses = responses}, told);
       }
       waiting.insert(waiting.end(), more.begin(), more.end());

@@ -119,9 +119,9 @@ TEST(Reflection, DescribesEveryMethodThatIsServedAndNoOther) {
     name.replace(name.find('/'), 1, ".");
     const pb::MethodDescriptor* found = (*pool).FindMethodByName(name);
     ASSERT_NE(found, nullptr) << name;
-    EXPECT_EQ(found->server_streaming(), method.shape != rpc::Shape::Unary) << name;
+    EXPECT_EQ(found->server_streaming(), method.shape != rpc::Streaming::Unary) << name;
     EXPECT_EQ(found->client_streaming(),
-              method.shape == rpc::Shape::Watch || method.shape == rpc::Shape::KeepAlive)
+              method.shape == rpc::Streaming::Watch || method.shape == rpc::Streaming::KeepAlive)
         << name;
   }
   EXPECT_EQ(described, rpc::methods().size() + 11);

@@ -38,7 +38,7 @@ TEST(EtcdctlLine, AFlagOfAnyCommandMayStandBeforeIt) {
 }
 
 client::BeginCall call_of(const std::string& line) {
-  const sim::World world(sim::Config{});
+  const sim::World world(sim::WorldConfig{});
   const auto command = parse_command_text("t", line);
   EXPECT_TRUE(command) << command.error().detail;
   const auto submit = submission_of(command->body, world);
@@ -63,7 +63,7 @@ TEST(EtcdctlLine, EndpointAndDefragAskEachForItself) {
 }
 
 TEST(EtcdctlLine, AnAddressOfNobodyIsAnError) {
-  const sim::World world(sim::Config{});
+  const sim::World world(sim::WorldConfig{});
   const auto command = parse_command_text("t", "get a --endpoints=127.0.0.1:1");
   ASSERT_TRUE(command);
   EXPECT_EQ(submission_of(command->body, world).error().detail,
@@ -92,7 +92,7 @@ TEST(TextTable, CellsAreAsWideAsTheyAreSeen) {
 }
 
 TEST(EtcdctlLine, TheAddressesOfThisMachineAreItsMembers) {
-  const sim::World world(sim::Config{});
+  const sim::World world(sim::WorldConfig{});
   for (const std::string endpoint : {"localhost:2379", "https://localhost:2379", "[::1]:2379",
                                      ":2379", "0.0.0.0:2379", "http://127.0.0.1:2379/", "n1"}) {
     const auto command = parse_command_text("t", "get a --endpoints=" + endpoint);

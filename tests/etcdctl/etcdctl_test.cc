@@ -50,7 +50,7 @@ rpc::RangeResponse range_response(std::int64_t revision, std::vector<rpc::KeyVal
 }
 
 // What the line asks of a client, in the world where it was typed.
-client::Command begun(std::string_view line) {
+client::ClientCommand begun(std::string_view line) {
   const auto parsed = parse_command_text("t", line);
   EXPECT_TRUE(parsed) << parsed.error().detail;
   const auto submit = submission_of(parsed->body, sim::World());

@@ -8,7 +8,7 @@
 namespace orrery::lang {
 namespace {
 
-client::Command command_of(std::string_view line) {
+client::ClientCommand command_of(std::string_view line) {
   const auto command = parse_command_text("t", line);
   EXPECT_TRUE(command) << command.error().detail;
   const auto& typed = get<PlainCommand>(command->body);

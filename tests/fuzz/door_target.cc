@@ -19,7 +19,7 @@ constexpr Nanos kBetween = millis(20);
 
 // One member, with users or without; made once, copied for each input.
 LiveWorld newborn(bool with_users) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 1;
   config.settings = door::live_settings();
   config.settings.users.bcrypt_cost = 4;
@@ -82,7 +82,7 @@ class Callers {
     const BytesView bytes = reader.bytes();
     if (what % 7 == 0) {
       bring(door::RpcCancelled{.ticket = some(reader.byte())});
-    } else if (method.shape == rpc::Shape::Watch) {
+    } else if (method.shape == rpc::Streaming::Watch) {
       watch(caller, bytes, reader.byte());
     } else if (what % 11 == 0) {
       bring(door::RpcBytesRead{.ticket = some(reader.byte()), .bytes = bytes.size()});
@@ -97,7 +97,7 @@ class Callers {
     while (!live_.run_until(now_)) {
     }
     check(live_.world().member(1).status() == server::Status::Running, "the member lives");
-    for (const client::Told& told : live_.take_told()) {
+    for (const client::GuestNews& told : live_.take_told()) {
       check(told.ticket < door::new_ticket(), "only who asked is told something");
     }
   }

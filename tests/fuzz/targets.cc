@@ -60,7 +60,7 @@ Bytes small_db() {
 disk::Disk small_directory() {
   datadir::RestoreOptions options;
   options.skip_hash_check = true;
-  options.release = datadir::Release::V3_4;
+  options.release = datadir::StorageVersion::V3_4;
   auto disk = datadir::restore_snapshot(small_db(), options);
   check(disk.has_value(), "a small store is restored");
   return std::move(*disk);
@@ -167,8 +167,8 @@ void run_v2(BytesView input) {
 }
 
 void run_entry(BytesView input) {
-  (void)datadir::decode_wire("request", input, datadir::Schema::Internal);
-  (void)datadir::decode_wire("request", input, datadir::Schema::V2Request);
+  (void)datadir::decode_wire("request", input, datadir::WireSchema::Internal);
+  (void)datadir::decode_wire("request", input, datadir::WireSchema::V2Request);
   (void)raftpb::decode<raftpb::Entry>(input);
   (void)raftpb::decode<raftpb::ConfChange>(input);
   (void)raftpb::decode<raftpb::ConfChangeV2>(input);

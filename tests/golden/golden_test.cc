@@ -42,7 +42,7 @@ TEST_P(Golden, PrintsWhatStandsInTheFile) {
   auto play = Play::open(kFolder + "/" + GetParam());
   ASSERT_TRUE(play) << play.error().detail;
   while (!play->done()) {
-    const Scene scene = play->next();
+    const LabScene scene = play->next();
     ASSERT_FALSE(scene.outcome.error) << scene.outcome.error->detail;
   }
   EXPECT_GT(play->held(), 0U);

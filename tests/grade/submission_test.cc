@@ -240,7 +240,7 @@ INSTANTIATE_TEST_SUITE_P(
 TEST(Submission, OpensARunThatShowsALostPoint) {
   const Task& task = *find_task("vote");
   const host::Scratch scratch;
-  const auto program = Program::make(
+  const auto program = Executable::make(
       task, (lab_of(task) / "key" / "wrong" / "vote-length.cc").string(), scratch.folder(), {});
   ASSERT_TRUE(program) << program.error().detail;
   const CodeGrade grade = program->grade();

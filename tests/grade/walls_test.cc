@@ -11,7 +11,7 @@ TEST(Confined, GivesWhatAProgramPrintsAndItsStatus) {
   const auto ended = run_confined({"sh", "-c", "echo hello; exit 7"}, {});
 
   ASSERT_TRUE(ended) << ended.error().detail;
-  EXPECT_EQ(ended->how, Ending::Exited);
+  EXPECT_EQ(ended->how, ProcessEnd::Exited);
   EXPECT_EQ(ended->status, 7);
   EXPECT_EQ(ended->printed, "hello\n");
 }
@@ -33,8 +33,8 @@ TEST(Confined, EndsWhatComputesOrPrintsWithoutEnd) {
   const auto loud = run_confined({"yes"}, {.cpu_ms = 2'000, .printed = 1'000});
 
   ASSERT_TRUE(busy && loud);
-  EXPECT_EQ(busy->how, Ending::OutOfTime);
-  EXPECT_EQ(loud->how, Ending::Talked);
+  EXPECT_EQ(busy->how, ProcessEnd::OutOfTime);
+  EXPECT_EQ(loud->how, ProcessEnd::Talked);
   EXPECT_EQ(loud->printed.size(), 1'000U);
 }
 

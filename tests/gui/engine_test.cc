@@ -75,7 +75,7 @@ class EngineLeft : public ::testing::Test {
     // Some releases of Qt make a window that is found again as small as the screen.
     window->resize(1600, 1000);
     window->show();
-    window->show_view(View::Engine);
+    window->show_view(WindowView::Engine);
     Hands::settle();
     return window;
   }
@@ -172,15 +172,15 @@ TEST(Engine, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
   Hands hands;
   hands.session().begin_anew();
   hands.session().execute(u"until leader != none"_s);
-  hands.window().show_view(View::Engine);
+  hands.window().show_view(WindowView::Engine);
   EngineView& engine = hands.window().engine();
   for (const Layout layout : kAllLayouts) {
     for (const QString& name : kPanelsThereWere) {
       engine.set_layout(layout);
       const QString title = engine.title_of(name);
-      const auto command = std::ranges::find_if(hands.window().commands(), [&](const Command& one) {
-        return one.group == u"Panels"_s && one.words == title;
-      });
+      const auto command = std::ranges::find_if(
+          hands.window().commands(),
+          [&](const WindowCommand& one) { return one.group == u"Panels"_s && one.words == title; });
       ASSERT_NE(command, hands.window().commands().end()) << title.toStdString();
       const auto act = command->act;
       act();
@@ -197,7 +197,7 @@ TEST(Engine, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
 TEST(Engine, EveryKeyThatTheWindowHadIsInTheListOfKeys) {
   Hands hands;
   QStringList keys;
-  for (const Command& command : hands.window().commands()) keys << command.keys;
+  for (const WindowCommand& command : hands.window().commands()) keys << command.keys;
   for (const char* key :
        {"N",       "P",       "L",       "Space",  "S",       "I",       "M",
         "F",       "Home",    "End",     "C",      "B",       "G",       "/",
@@ -219,7 +219,7 @@ TEST(Engine, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
         u"watch c --prefix --via n3 --client c4 &"_s, u"settle"_s}) {
     ASSERT_TRUE(hands.session().execute(line)) << line.toStdString();
   }
-  hands.window().show_view(View::Engine);
+  hands.window().show_view(WindowView::Engine);
   EngineView& engine = hands.window().engine();
   std::map<QString, std::set<QString>> told;
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -276,7 +276,7 @@ TEST(Engine, WhatIsNotSeenIsNotDrawn) {
 TEST(Engine, TheFrontPanelsNameIsSeenWithLargeTextToo) {
   Hands hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
-  hands.window().show_view(View::Engine);
+  hands.window().show_view(WindowView::Engine);
   hands.window().set_theme(Theme(Theme::Mode::Light, 200));
   Hands::settle();
   for (const QString& name : hands.window().engine().panel_names()) {
@@ -290,7 +290,7 @@ TEST(Engine, TheFrontPanelsNameIsSeenWithLargeTextToo) {
 
 TEST(Engine, TheLabsQuestionIsSeenWhereverTheLabStood) {
   Hands hands;
-  hands.window().show_view(View::Engine);
+  hands.window().show_view(WindowView::Engine);
   hands.window().engine().desk()->close_panel(u"lab"_s);
   ASSERT_TRUE(hands.session().open_lab(testing::lab_path("01-first-watch")));
   while (!hands.session().lab().waits_for_answer()) ASSERT_TRUE(hands.session().continue_lab());

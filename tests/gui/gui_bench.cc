@@ -41,7 +41,7 @@ double quantile(std::vector<double> times, double share) {
 // Somebody at the window.
 class Person {
  public:
-  explicit Person(View view) {
+  explicit Person(WindowView view) {
     // What is saved goes nowhere else.
     QDir::setCurrent(folder_.path());
     window_.resize(1280, 800);
@@ -105,7 +105,7 @@ class Painted : public QObject {
 
 struct Scene {
   const char* name;
-  View view;
+  WindowView view;
   const char* lines;
 };
 
@@ -118,15 +118,15 @@ constexpr const char* kManyWatchers =
     "until leader != none within 5s;quietly repeat 10000 watch hello &;settle;put hello last &";
 
 constexpr std::array kScenes{
-    Scene{"story/class", View::Story, kClass},
-    Scene{"storage/class", View::Storage, kClass},
-    Scene{"engine/class", View::Engine, kClass},
-    Scene{"story/steps_100000", View::Story, kLong},
-    Scene{"engine/steps_100000", View::Engine, kLong},
-    Scene{"story/revisions_100000", View::Story, kManyRevisions},
-    Scene{"engine/revisions_100000", View::Engine, kManyRevisions},
-    Scene{"story/watchers_10000", View::Story, kManyWatchers},
-    Scene{"engine/watchers_10000", View::Engine, kManyWatchers},
+    Scene{"story/class", WindowView::Story, kClass},
+    Scene{"storage/class", WindowView::Storage, kClass},
+    Scene{"engine/class", WindowView::Engine, kClass},
+    Scene{"story/steps_100000", WindowView::Story, kLong},
+    Scene{"engine/steps_100000", WindowView::Engine, kLong},
+    Scene{"story/revisions_100000", WindowView::Story, kManyRevisions},
+    Scene{"engine/revisions_100000", WindowView::Engine, kManyRevisions},
+    Scene{"story/watchers_10000", WindowView::Story, kManyWatchers},
+    Scene{"engine/watchers_10000", WindowView::Engine, kManyWatchers},
 };
 
 void click_to_paint(benchmark::State& state, const Scene& scene) {
@@ -159,7 +159,7 @@ void panels_of_much(benchmark::State& state) {
   }
   MainWindow window(&session, Theme());
   window.resize(1600, 1000);
-  window.show_view(View::Engine);
+  window.show_view(WindowView::Engine);
   window.show();
   QCoreApplication::processEvents();
   const auto timed = [&window](const auto& act) {
@@ -182,7 +182,7 @@ void panels_of_much(benchmark::State& state) {
 }
 BENCHMARK(panels_of_much)->Name("PanelsOfMuch")->Iterations(1)->Unit(benchmark::kMillisecond);
 
-void start(benchmark::State& state, View view) {
+void start(benchmark::State& state, WindowView view) {
   testing::application();
   for (auto _ : state) {
     Session session;
@@ -194,14 +194,16 @@ void start(benchmark::State& state, View view) {
     benchmark::DoNotOptimize(window.grab());
   }
 }
-BENCHMARK_CAPTURE(start, start_page, View::Start)->Iterations(5)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(start, story, View::Story)->Iterations(5)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(start, engine, View::Engine)->Iterations(5)->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(start, start_page, WindowView::Start)
+    ->Iterations(5)
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(start, story, WindowView::Story)->Iterations(5)->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(start, engine, WindowView::Engine)->Iterations(5)->Unit(benchmark::kMillisecond);
 
 // Of one core, while the election goes on.
 void idle_start_page(benchmark::State& state) {
   constexpr int kIdle = 10'000;  // units: milliseconds
-  Person person(View::Start);
+  Person person(WindowView::Start);
   person.wait(500);
   for (auto _ : state) {
     const double before = work_done();
@@ -227,14 +229,14 @@ void opened_directory(benchmark::State& state) {
   const QString path = qEnvironmentVariable("ORRERY_DIRECTORY");
   if (path.isEmpty()) return state.SkipWithError("ORRERY_DIRECTORY names none");
   for (auto _ : state) {
-    Person person(View::Start);
+    Person person(WindowView::Start);
     const double before = work_done();
     if (!person.window().open(path)) return state.SkipWithError("it can't be opened");
     person.wait(200);
     state.counters["open_ms"] = work_done() - before;
     for (const auto& [name, view] :
-         {std::pair("story", View::Story), std::pair("storage", View::Storage),
-          std::pair("engine", View::Engine)}) {
+         {std::pair("story", WindowView::Story), std::pair("storage", WindowView::Storage),
+          std::pair("engine", WindowView::Engine)}) {
       const double left = work_done();
       person.window().show_view(view);
       person.wait(200);
@@ -280,7 +282,7 @@ void press_often(int count, Person& person, Qt::Key key) {
 
 struct Doing {
   const char* name;
-  View view;
+  WindowView view;
   const char* before;  // lines that are done before anybody listens
   void (*act)(Person& person);
 };
@@ -327,7 +329,7 @@ void open_a_run(Person& person) {
 
 // As the menu does it: the dialog asks for the file.
 void write_a_file(Person& person, const char* entry, const char* file) {
-  for (const Command& one : person.window().commands()) {
+  for (const WindowCommand& one : person.window().commands()) {
     if (one.words != QString::fromUtf8(entry)) continue;
     one.act();
     person.wait(50);
@@ -343,22 +345,24 @@ void export_all(Person& person) {
 }
 
 constexpr std::array kDoings{
-    Doing{"export_100000_steps", View::Story, kLong, export_all},
-    Doing{"save_100000_steps", View::Story, kLong,
+    Doing{"export_100000_steps", WindowView::Story, kLong, export_all},
+    Doing{"save_100000_steps", WindowView::Story, kLong,
           [](Person& person) { write_a_file(person, "Save run\u2026", "all.orrery"); }},
-    Doing{"open_a_lab", View::Start, "", open_a_lab},
-    Doing{"step", View::Story, kClass, [](Person& person) { press_often(40, person, Qt::Key_N); }},
-    Doing{"back", View::Story, kLong, [](Person& person) { press_often(40, person, Qt::Key_P); }},
-    Doing{"step_in_engine", View::Engine, kClass,
+    Doing{"open_a_lab", WindowView::Start, "", open_a_lab},
+    Doing{"step", WindowView::Story, kClass,
           [](Person& person) { press_often(40, person, Qt::Key_N); }},
-    Doing{"play", View::Story, kClass, play},
-    Doing{"play_in_engine", View::Engine, kClass, play},
-    Doing{"run_20000s", View::Story, "", run_20000s},
-    Doing{"jump", View::Story, kLong, jump},
-    Doing{"jump_in_engine", View::Engine, kLong, jump},
-    Doing{"switch_views", View::Start, kClass, switch_views},
-    Doing{"search", View::Story, kManyRevisions, search},
-    Doing{"open_a_run_of_100000_steps", View::Start,
+    Doing{"back", WindowView::Story, kLong,
+          [](Person& person) { press_often(40, person, Qt::Key_P); }},
+    Doing{"step_in_engine", WindowView::Engine, kClass,
+          [](Person& person) { press_often(40, person, Qt::Key_N); }},
+    Doing{"play", WindowView::Story, kClass, play},
+    Doing{"play_in_engine", WindowView::Engine, kClass, play},
+    Doing{"run_20000s", WindowView::Story, "", run_20000s},
+    Doing{"jump", WindowView::Story, kLong, jump},
+    Doing{"jump_in_engine", WindowView::Engine, kLong, jump},
+    Doing{"switch_views", WindowView::Start, kClass, switch_views},
+    Doing{"search", WindowView::Story, kManyRevisions, search},
+    Doing{"open_a_run_of_100000_steps", WindowView::Start,
           "until leader != none within 5s;run 600s;save long.orrery;cluster 3", open_a_run},
 };
 

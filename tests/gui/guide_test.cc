@@ -46,7 +46,7 @@ class Student : public Hands {
   }
 
   Guide& guide() { return window().guide(); }
-  const Lab& lab() { return session().lab(); }
+  const OpenLab& lab() { return session().lab(); }
 
   void go_on_to_question() {
     for (int i = 0; i < 9 && !lab().waits_for_answer(); ++i) press(Qt::Key_L);
@@ -129,14 +129,14 @@ TEST(GuideOfALab, GivesTheCrankToItsReaderAndSaysWhenTheTaskIsDone) {
 
   const std::size_t done_at = hands.session().position();
   hands.press(Qt::Key_P);
-  for (int i = 0; i < 9 && hands.lab().task->state == Task::State::Done; ++i) {
+  for (int i = 0; i < 9 && hands.lab().task->state == TaskState::State::Done; ++i) {
     hands.press(Qt::Key_P);
   }
   EXPECT_TRUE(guide.task()->state().startsWith(u"At step"_s))
       << "what it says holds where the reader is: " << guide.task()->state().toStdString();
   hands.click(guide.task()->to_done());
   EXPECT_LE(hands.session().position(), done_at);
-  EXPECT_EQ(hands.lab().task->state, Task::State::Done);
+  EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
 
   hands.press(Qt::Key_L);
   EXPECT_EQ(hands.lab().part(), 1U);
@@ -168,7 +168,7 @@ TEST(GuideOfALab, ADeedProvesWhatWasAskedBeforeIt) {
   EXPECT_TRUE(is_seen(guide.task()));
   EXPECT_FALSE(is_seen(&guide.verdict())) << "first the world, then the words";
   hands.put(u"c 3"_s);
-  EXPECT_EQ(hands.lab().task->state, Task::State::Done);
+  EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(&guide.verdict()));
   EXPECT_TRUE(guide.verdict().words().startsWith(u"You expected B. It is A"_s))
       << guide.verdict().words().toStdString();
@@ -294,7 +294,7 @@ TEST(GuideOfALab, CodeIsShownAsCodeWhereverTheLabSpeaks) {
   hands.session().execute(u"campaign n2"_s);
   hands.session().execute(u"until leader == n2 within 1s"_s);
   Hands::settle();
-  ASSERT_EQ(hands.lab().task->state, Task::State::Done);
+  ASSERT_EQ(hands.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(&guide.verdict()));
   expect_no_marks("done");
 }
@@ -374,7 +374,7 @@ TEST(FirstMinutes, FirstActsAreButtonsWithTheirLinesBeside) {
   const Deeds& offered = *hands.guide().task()->deeds();
   // What is done needs no more buttons.
   for (std::size_t i = 0; i < offered.buttons().size(); ++i) hands.click(offered.buttons()[i]);
-  EXPECT_EQ(hands.lab().task->state, Task::State::Done) << "no line had to be typed";
+  EXPECT_EQ(hands.lab().task->state, TaskState::State::Done) << "no line had to be typed";
 }
 
 TEST(FirstMinutes, AWordIsExplainedWhereItStands) {
@@ -578,7 +578,7 @@ TEST(ABrokenPromise, IsNotGivenAwayInALabBeforeItsTaskIsDone) {
   hands.session().execute(u"watch k1 --rev=7 --name mine"_s);
   hands.session().execute(u"run 1s"_s);
   Hands::settle();
-  ASSERT_EQ(hands.lab().task->state, Task::State::Done);
+  ASSERT_EQ(hands.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(banner));
 }
 

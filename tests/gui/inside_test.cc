@@ -104,7 +104,7 @@ TEST(Inside, EveryPanelOfOneMemberShowsTheChosenOne) {
   Hands hands;
   hands.session().begin_anew();
   play(hands.session());
-  hands.window().show_view(View::Story);
+  hands.window().show_view(WindowView::Story);
   for (const InsidePanel& row : all_panels()) {
     if (!row.of_one) continue;
     for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -131,7 +131,7 @@ TEST(Inside, EveryPanelOfOneMemberShowsTheChosenOne) {
 TEST(Inside, TheListLeadsToEveryPanelAndEscapeBack) {
   Hands hands;
   hands.session().begin_anew();
-  hands.window().show_view(View::Story);
+  hands.window().show_view(WindowView::Story);
   for (std::size_t i = 0; i < all_panels().size(); ++i) {
     hands.session().take(
         {.words = {}, .look = QString(QString::fromLatin1(kAllPanels)).toStdString()});

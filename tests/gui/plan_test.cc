@@ -42,11 +42,11 @@ QStringList all_panels_of(const Area& root) {
   return out;
 }
 
-TEST(Plan, WhatIsClosedAndOpenedAgainStandsWhereItStood) {
+TEST(DeskPlan, WhatIsClosedAndOpenedAgainStandsWhereItStood) {
   for (const Layout layout : kEveryLayout) {
     const Area root = arrangement_for(layout, false).root;
     for (const QString& panel : all_panels_of(root)) {
-      Plan plan{.root = root};
+      DeskPlan plan{.root = root};
       take_out(plan, panel);
       EXPECT_EQ(find_stack(plan.root, panel), nullptr);
       bring(plan, panel, {});
@@ -61,8 +61,8 @@ TEST(Plan, WhatIsClosedAndOpenedAgainStandsWhereItStood) {
   }
 }
 
-TEST(Plan, APanelIsPutBesideAnotherAndAmongItsTabs) {
-  Plan plan{.root = row_of({stack_of({u"a"_s, u"b"_s}), stack_of({u"c"_s})})};
+TEST(DeskPlan, APanelIsPutBesideAnotherAndAmongItsTabs) {
+  DeskPlan plan{.root = row_of({stack_of({u"a"_s, u"b"_s}), stack_of({u"c"_s})})};
   put(plan, u"c"_s, {.panel = u"a"_s, .side = Side::Behind});
   EXPECT_EQ(plan.root.panels, QStringList({u"a"_s, u"c"_s, u"b"_s}));
   EXPECT_EQ(plan.root.front, u"c"_s);
@@ -73,8 +73,8 @@ TEST(Plan, APanelIsPutBesideAnotherAndAmongItsTabs) {
   EXPECT_EQ(all_panels_of(plan.root), QStringList({u"b"_s, u"c"_s, u"a"_s}));
 }
 
-TEST(Plan, TheLastPanelCanBeClosedAndAnyOneOpened) {
-  Plan plan{.root = stack_of({u"a"_s})};
+TEST(DeskPlan, TheLastPanelCanBeClosedAndAnyOneOpened) {
+  DeskPlan plan{.root = stack_of({u"a"_s})};
   take_out(plan, u"a"_s);
   EXPECT_TRUE(plan.root.panels.isEmpty());
   bring(plan, u"b"_s, u"a"_s);
@@ -82,10 +82,10 @@ TEST(Plan, TheLastPanelCanBeClosedAndAnyOneOpened) {
 }
 
 // Whatever a reader does, in any order.
-TEST(Plan, AnyOrderOfActsKeepsEachPanelOnceAndCanBeReadBack) {
+TEST(DeskPlan, AnyOrderOfActsKeepsEachPanelOnceAndCanBeReadBack) {
   std::mt19937 random(7);
   const QStringList names = all_panels_of(arrangement_for(Layout::Start, false).root);
-  Plan plan{.root = arrangement_for(Layout::Start, false).root};
+  DeskPlan plan{.root = arrangement_for(Layout::Start, false).root};
   const auto any = [&](qsizetype count) {
     return static_cast<qsizetype>(random() % 1'000) % count;
   };
@@ -108,13 +108,13 @@ TEST(Plan, AnyOrderOfActsKeepsEachPanelOnceAndCanBeReadBack) {
       ASSERT_TRUE(stack->panels.isEmpty() || stack->panels.contains(stack->front)) << i;
     }
     if (i % 50 != 0 || all_panels_of(plan.root).isEmpty()) continue;
-    const std::optional<Plan> again = read_plan(to_bytes(plan), names);
+    const std::optional<DeskPlan> again = read_plan(to_bytes(plan), names);
     ASSERT_TRUE(again) << i;
     ASSERT_EQ(to_bytes(*again), to_bytes(plan)) << i;
   }
 }
 
-TEST(Plan, WhatIsNoPlanIsRefusedAsAWhole) {
+TEST(DeskPlan, WhatIsNoPlanIsRefusedAsAWhole) {
   const Area root = arrangement_for(Layout::Hunt, false).root;
   const QStringList known = all_panels_of(root);
   const QByteArray good = to_bytes({.root = root});
@@ -137,7 +137,7 @@ TEST(Plan, WhatIsNoPlanIsRefusedAsAWhole) {
     QByteArray torn = good;
     torn[static_cast<qsizetype>(random() % static_cast<unsigned>(torn.size()))] =
         static_cast<char>(random() % 256);
-    const std::optional<Plan> plan = read_plan(torn, known);
+    const std::optional<DeskPlan> plan = read_plan(torn, known);
     if (!plan) continue;
     for (const auto& [name, at] : places(plan->root)) {
       EXPECT_TRUE(kFreePlace.contains(at)) << name.toStdString() << ' ' << torn.toStdString();
@@ -145,7 +145,7 @@ TEST(Plan, WhatIsNoPlanIsRefusedAsAWhole) {
   }
 }
 
-TEST(Plan, StacksFillTheRoomAndNeverLieOnEachOther) {
+TEST(DeskPlan, StacksFillTheRoomAndNeverLieOnEachOther) {
   for (const Layout layout : kEveryLayout) {
     const Area root = arrangement_for(layout, true).root;
     for (const QRect& room : {kFreePlace, QRect(8, 8, 1264, 600), QRect(0, 0, 500, 300)}) {
@@ -160,7 +160,7 @@ TEST(Plan, StacksFillTheRoomAndNeverLieOnEachOther) {
   }
 }
 
-TEST(Plan, ASeamMovesAsFarAsItsNeighboursGiveWay) {
+TEST(DeskPlan, ASeamMovesAsFarAsItsNeighboursGiveWay) {
   Area root = row_of({stack_of({u"a"_s}, 1), stack_of({u"b"_s}, 1), stack_of({u"c"_s}, 2)});
   const QRect room(0, 0, 824, 300);
   const auto widths = [&] {

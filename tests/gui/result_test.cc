@@ -39,7 +39,7 @@ class LabPoints : public ::testing::Test {
   }
 
   Hands& hands() { return *hands_; }
-  const Lab& lab() { return hands_->session().lab(); }
+  const OpenLab& lab() { return hands_->session().lab(); }
 
   void go_to_task(Qt::Key answer) {
     for (int i = 0; i < 9 && !lab().task; ++i) {
@@ -75,7 +75,7 @@ class LabPoints : public ::testing::Test {
   lab::Grade grade_by_terminal() {
     auto course = lab::Course::open(lab_.folder().toStdString());
     std::string told;
-    auto record = lab::Record::open_usual("small", told);
+    auto record = lab::LabRecord::open_usual("small", told);
     EXPECT_TRUE(course && record);
     auto grade = lab::grade(std::move(*course), *record);
     EXPECT_TRUE(grade);
@@ -91,7 +91,7 @@ class LabPoints : public ::testing::Test {
 TEST_F(LabPoints, SaysTheSameAsTheTerminal) {
   play_badly();
   hands().press(Qt::Key_R, Qt::ControlModifier);
-  ASSERT_EQ(hands().window().view(), View::Result);
+  ASSERT_EQ(hands().window().view(), WindowView::Result);
   ResultPage& page = hands().window().result();
   const lab::Grade grade = grade_by_terminal();
   ASSERT_EQ(page.parts().size(), 3U);
@@ -112,7 +112,7 @@ TEST_F(LabPoints, ALostPointLeadsToItsStep) {
   const lab::LostPoint& lost = grade.parts[2].lost.front();
   ASSERT_GT(lost.step, 0U) << lost.why;
   hands().click(hands().window().result().parts()[2]->ways().front());
-  EXPECT_EQ(hands().window().view(), View::Story);
+  EXPECT_EQ(hands().window().view(), WindowView::Story);
   EXPECT_EQ(hands().session().position(), lost.step);
   EXPECT_TRUE(hands().world().member(2).up()) << "there it can be seen";
   EXPECT_EQ(grade_by_terminal().points(), grade.points()) << "who looks back changes nothing";
@@ -127,7 +127,7 @@ TEST_F(LabPoints, ComesByItselfWhenTheLabIsOver) {
   hands().press(Qt::Key_L);
   hands().press(Qt::Key_L);
   ASSERT_TRUE(lab().is_over());
-  EXPECT_EQ(hands().window().view(), View::Result);
+  EXPECT_EQ(hands().window().view(), WindowView::Result);
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"mine.html"_s);
   ASSERT_TRUE(hands().window().result().save_to(file));
@@ -135,7 +135,7 @@ TEST_F(LabPoints, ComesByItselfWhenTheLabIsOver) {
   ASSERT_TRUE(page.open(QIODevice::ReadOnly));
   EXPECT_TRUE(QString::fromUtf8(page.readAll()).contains(u"Lab 77"_s));
   hands().press(Qt::Key_Escape);
-  EXPECT_EQ(hands().window().view(), View::Story);
+  EXPECT_EQ(hands().window().view(), WindowView::Story);
 }
 
 // -- points are never taken back
@@ -162,7 +162,7 @@ TEST_F(LabPoints, OnlyWhatIsMissingIsVisitedAndTheRestStays) {
   put(u"c 3"_s);
   hands().press(Qt::Key_L);
   EXPECT_TRUE(lab().is_over()) << "part 3 has all its points";
-  EXPECT_EQ(hands().window().view(), View::Result);
+  EXPECT_EQ(hands().window().view(), WindowView::Result);
   EXPECT_EQ(grade_by_terminal().points(), before.most());
 }
 
@@ -200,7 +200,7 @@ TEST_F(LabPoints, ADoubleClickOnContinueSkipsNothing) {
 
 TEST_F(LabPoints, ToSeeAnAnswerWithoutAGuessCostsWhatItSays) {
   while (!lab().waits_for_answer()) hands().press(Qt::Key_L);
-  Question* question = hands().window().guide().question();
+  QuestionCard* question = hands().window().guide().question();
   EXPECT_EQ(question->skip()->text(), u"Show me (costs 1 point)"_s);
   hands().window().guide().proof().finish();
   hands().click(question->skip());

@@ -194,7 +194,7 @@ TEST_F(StageParts, MoreThanTwoMessagesOnALinkAreTheFirstAndTheirNumber) {
   perform({"settle", "hold n1->n2", "hold n3->n2", "repeat 5 put k % &", "run 30ms"});
   const Picture& held = draw();
   const auto more = std::ranges::find_if(
-      held.parts, [](const Part& part) { return part.name.starts_with("more "); });
+      held.parts, [](const ShapeGroup& part) { return part.name.starts_with("more "); });
   ASSERT_NE(more, held.parts.end()) << held.text_twin();
   const QStringList words = words_of(q(more->name));
   ASSERT_EQ(words.size(), 1);
@@ -235,7 +235,7 @@ TEST_F(StageParts, WhoReadsTooSlowlyWaitsAsideWithItsQueue) {
   const Picture& groups = show(draw_watch_groups(scene()));
   EXPECT_TRUE(names(groups, u"Waits aside: 1 watcher,"_s)) << groups.text_twin();
   const auto queue = std::ranges::find_if(
-      groups.parts, [](const Part& part) { return part.name.starts_with("queue "); });
+      groups.parts, [](const ShapeGroup& part) { return part.name.starts_with("queue "); });
   ASSERT_NE(queue, groups.parts.end());
   EXPECT_TRUE(words_of(q(queue->name)).contains(u"When c2 reads again,"_s));
   for (const Shape& bar : shapes_of(q(queue->name))) {
@@ -257,7 +257,7 @@ TEST_F(StageParts, AVoteIsATickACrossOrADashedCircle) {
   for (int step = 0; step < 200 && seen.size() < 3; ++step) {
     perform({"step"});
     const Picture& now = draw();
-    for (const Part& part : now.parts) {
+    for (const ShapeGroup& part : now.parts) {
       if (!q(part.name).contains(u" vote n"_s)) continue;
       for (const Shape& shape : shapes_of(q(part.name))) {
         if (shape.kind == Shape::Kind::Ellipse) seen.emplace(shape.dashed, shape.pen);

@@ -35,7 +35,7 @@ Scene scene_at(const World& now, const World& before, int percent = 100,
 }
 
 World with_members(std::uint32_t count) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = count;
   return World(config);
 }

@@ -61,8 +61,8 @@ class Walk {
   }
 
  private:
-  static sim::Config config_of(std::uint64_t seed) {
-    sim::Config config;
+  static sim::WorldConfig config_of(std::uint64_t seed) {
+    sim::WorldConfig config;
     config.seed = seed;
     config.members = kMembers;
     config.settings.snapshots.count = seed % 2 == 0 ? 40 : 0;

@@ -143,7 +143,7 @@ TEST(DiskView, SelectedRecordsAndPagesAreDecodedAndHaveBytes) {
   const Picture picture = draw_disk(tall_scene_of(world, world));
   const Item* record = find(picture, u"put hello world1"_s);
   ASSERT_NE(record, nullptr);
-  const Node node = inspect(world, record->ref);
+  const InspectorNode node = inspect(world, record->ref);
   EXPECT_EQ(node.value, "entry");
   EXPECT_GE(node.children.size(), 6U);
   EXPECT_NE(bytes_of(world, record->ref).find("hello"), Bytes::npos);

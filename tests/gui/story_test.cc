@@ -33,7 +33,7 @@ Ref member_ref(std::uint32_t member) {
 // A cluster with a leader: three acts.
 void begin_with_leader(Hands& hands) {
   hands.click(hands.window().start().invitations()[1]);
-  ASSERT_EQ(hands.window().view(), View::Story);
+  ASSERT_EQ(hands.window().view(), WindowView::Story);
   hands.click(hands.window().tools().run_to());
   hands.choose(u"a new leader"_s);
   ASSERT_NE(leader_of(hands.world()), 0U);
@@ -235,7 +235,7 @@ TEST(Mended, TheEngineStandsAsItWasLeft) {
   for (const Layout layout : {Layout::Hunt, Layout::Watch, Layout::Start}) {
     MainWindow first(&session, Theme());
     first.resize(1600, 1000);
-    first.show_view(View::Engine);
+    first.show_view(WindowView::Engine);
     first.show();
     Hands::settle();
     first.engine().set_layout(layout);
@@ -245,7 +245,7 @@ TEST(Mended, TheEngineStandsAsItWasLeft) {
     MainWindow second(&session, Theme());
     second.resize(1600, 1000);
     second.engine().restore(kept);
-    second.show_view(View::Engine);
+    second.show_view(WindowView::Engine);
     second.show();
     EXPECT_EQ(look(second), left) << static_cast<int>(layout);
   }
@@ -253,7 +253,7 @@ TEST(Mended, TheEngineStandsAsItWasLeft) {
 
 TEST(Mended, ACutIsMendedAloneByADoubleClickOnIt) {
   Hands hands;
-  hands.window().show_view(View::Engine);
+  hands.window().show_view(WindowView::Engine);
   hands.session().execute(u"cut n1<->n2"_s);
   hands.session().execute(u"cut n1<->n3"_s);
   auto* canvas = qobject_cast<PicturePanel*>(hands.window().engine().panel(u"cluster"_s));
@@ -280,10 +280,10 @@ TEST(Opening, SaysWhichFileAndWhatWouldBeRightAndThePageStaysUsable) {
     const QString words = hands.window().notices().words();
     EXPECT_TRUE(words.contains(path)) << words.toStdString();
     EXPECT_TRUE(hands.window().notices().isVisible());
-    EXPECT_EQ(hands.window().view(), View::Start);
+    EXPECT_EQ(hands.window().view(), WindowView::Start);
   }
   hands.click(hands.window().start().invitations()[1]);
-  EXPECT_EQ(hands.window().view(), View::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
 }
 
 TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
@@ -362,15 +362,15 @@ TEST(ByKeys, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
 TEST(ByKeys, EachViewHasItsKeyAndEscapeLeadsBack) {
   Hands hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
-  EXPECT_EQ(hands.window().view(), View::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
   hands.press(Qt::Key_F6);
-  EXPECT_EQ(hands.window().view(), View::Storage);
+  EXPECT_EQ(hands.window().view(), WindowView::Storage);
   hands.press(Qt::Key_Escape);
-  EXPECT_EQ(hands.window().view(), View::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
   hands.press(Qt::Key_F7);
-  EXPECT_EQ(hands.window().view(), View::Engine);
+  EXPECT_EQ(hands.window().view(), WindowView::Engine);
   hands.press(Qt::Key_F11);
-  EXPECT_EQ(hands.window().view(), View::Lecture);
+  EXPECT_EQ(hands.window().view(), WindowView::Lecture);
   const std::size_t before = hands.session().position();
   hands.press(Qt::Key_PageDown);
   EXPECT_GT(hands.session().position(), before);
@@ -379,7 +379,7 @@ TEST(ByKeys, EachViewHasItsKeyAndEscapeLeadsBack) {
   hands.press(Qt::Key_B);
   EXPECT_TRUE(hands.window().lecture().is_blank());
   hands.press(Qt::Key_Escape);
-  EXPECT_EQ(hands.window().view(), View::Engine);
+  EXPECT_EQ(hands.window().view(), WindowView::Engine);
 }
 
 TEST(ByKeys, TheSearchFindsAKeyAndChoosesIt) {

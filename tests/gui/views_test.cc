@@ -161,10 +161,10 @@ TEST(Inspect, MarksWhatChanged) {
   const World before = elected();
   const World now = with_history();
   const Ref ref{.kind = Ref::Kind::Member, .member = 1};
-  Node node = inspect(now, ref);
+  InspectorNode node = inspect(now, ref);
   mark_changes(node, inspect(before, ref));
   EXPECT_EQ(node.change, Change::Changed);
-  Node same = inspect(now, ref);
+  InspectorNode same = inspect(now, ref);
   mark_changes(same, inspect(now, ref));
   EXPECT_EQ(same.change, Change::Same);
 }
@@ -172,7 +172,7 @@ TEST(Inspect, MarksWhatChanged) {
 TEST(Inspect, AnEntryIsDecodedAndHasBytes) {
   const World world = with_history();
   const Ref ref{.kind = Ref::Kind::Entry, .member = 1, .number = 5};
-  const Node node = inspect(world, ref);
+  const InspectorNode node = inspect(world, ref);
   EXPECT_EQ(node.value, "put hello world1");
   EXPECT_NE(hex_dump(bytes_of(world, ref)).find("hello"), std::string::npos);
 }

@@ -26,7 +26,7 @@ constexpr QSizeF kRoom(1200, 300);
 constexpr QSizeF kHighRoom(1200, 860);
 
 World alone(server::Settings settings = {}) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 1;
   config.settings = settings;
   return elected(config);

@@ -49,7 +49,7 @@ TEST_F(Companions, EndWithWhatTheySaidLast) {
   const Companion::Answers end = one.ask("a\n", 1);
 
   EXPECT_TRUE(end.has_ended);
-  EXPECT_EQ(end.how, Ending::Exited);
+  EXPECT_EQ(end.how, ProcessEnd::Exited);
   EXPECT_EQ(end.status, 3);
   EXPECT_EQ(end.beside, "why\n");
 }
@@ -59,10 +59,10 @@ TEST_F(Companions, AreEndedWhenTheyComputeWaitOrTalkTooLong) {
   const Companion::Limits little_patience{.cpu_ms = 20'000, .idle_ms = 40};
   const Companion::Limits few_words{.line = 1000};
 
-  EXPECT_EQ(shell("while :; do :; done", little_time).ask("a\n", 1).how, Ending::OutOfTime);
-  EXPECT_EQ(shell("read -r a; read -r b", little_patience).ask("a\n", 1).how, Ending::Waited);
+  EXPECT_EQ(shell("while :; do :; done", little_time).ask("a\n", 1).how, ProcessEnd::OutOfTime);
+  EXPECT_EQ(shell("read -r a; read -r b", little_patience).ask("a\n", 1).how, ProcessEnd::Waited);
   EXPECT_EQ(shell("while :; do printf aaaaaaaaaaaaaaaaaaaaaa; done", few_words).ask("a\n", 1).how,
-            Ending::Talked);
+            ProcessEnd::Talked);
 }
 
 TEST_F(Companions, WriteNoFileAndStartNobody) {

@@ -18,7 +18,7 @@ TEST(Confined, AProgramsWordsAndItsStatusComeBack) {
   const auto limited = run_limited(shell("echo out; echo err >&2"), {});
 
   ASSERT_TRUE(confined) << confined.error().detail;
-  EXPECT_EQ(confined->how, Ending::Exited);
+  EXPECT_EQ(confined->how, ProcessEnd::Exited);
   EXPECT_EQ(confined->status, 3);
   EXPECT_EQ(confined->printed, "out\n");
   ASSERT_TRUE(limited) << limited.error().detail;
@@ -54,7 +54,7 @@ TEST(Confined, WhoeverComputesTooLongIsEnded) {
   const auto kernels = run_limited(shell("ulimit -t"), {.cpu_ms = 5'000});
 
   ASSERT_TRUE(ended && kernels);
-  EXPECT_EQ(ended->how, Ending::OutOfTime);
+  EXPECT_EQ(ended->how, ProcessEnd::OutOfTime);
   EXPECT_EQ(kernels->printed, "7\n") << "seconds, should nobody watch any more";
 }
 
@@ -64,14 +64,14 @@ TEST(Confined, WhoeverWaitsTooLongIsEndedEvenIfItComputedBefore) {
   const auto ended = run_limited(shell(computes + "exec sleep 3"), {.idle_ms = 200});
 
   ASSERT_TRUE(ended);
-  EXPECT_EQ(ended->how, Ending::Waited);
+  EXPECT_EQ(ended->how, ProcessEnd::Waited);
 }
 
 TEST(Confined, WhoeverPrintsTooMuchIsEnded) {
   const auto ended = run_limited(shell("while :; do echo words; done"), {.printed = 1'000});
 
   ASSERT_TRUE(ended);
-  EXPECT_EQ(ended->how, Ending::Talked);
+  EXPECT_EQ(ended->how, ProcessEnd::Talked);
   EXPECT_EQ(ended->printed.size(), 1'000U);
 }
 

@@ -70,12 +70,12 @@ std::string on_terminal(const std::string& keys, Child&& child) {
 
 TEST(Terminal, ItsFactsAreTheSystems) {
   const std::string out = on_terminal("", [] {
-    std::printf("%d %d %u", is_terminal(Stream::Out), wants_colour(Stream::Out),
-                terminal_width(Stream::Out));
+    std::printf("%d %d %u", is_terminal(StandardStream::Out), wants_colour(StandardStream::Out),
+                terminal_width(StandardStream::Out));
   });
   const std::string plain = on_terminal("", [] {
     ::setenv("NO_COLOR", "1", 1);
-    std::printf("%d", wants_colour(Stream::Out));
+    std::printf("%d", wants_colour(StandardStream::Out));
   });
 
   EXPECT_EQ(out, "1 1 100");

@@ -147,8 +147,8 @@ TEST(Hunt, AUsersOwnClaimIsFoundBrokenAndStandsInTheScript) {
   const Hunter hunter = hunted(options, 2);
   ASSERT_TRUE(hunter.found());
   EXPECT_EQ(hunter.found()->claim, "always");
-  const Story story = shrink(story_of(hunter.trial()), 100'000);
-  const Written written = write_script(story, cluster_line(options, story.config), 100'000);
+  const HuntStory story = shrink(story_of(hunter.trial()), 100'000);
+  const WrittenScript written = write_script(story, cluster_line(options, story.config), 100'000);
   EXPECT_NE(written.script.find("expect not (all m: m.rev < 4)"), std::string::npos);
 }
 
@@ -177,7 +177,7 @@ TEST(Hunt, WhoWasRemovedBeforeItHeardOfItIsNotAccused) {
 }
 
 TEST(Trial, AClusterWithoutAMajorityMakesNoProgress) {
-  Trial trial{sim::Config{}};
+  Trial trial{sim::WorldConfig{}};
   ASSERT_TRUE(trial.perform(sim::Crash{1, {}}));
   ASSERT_TRUE(trial.perform(sim::Crash{2, {}}));
 
@@ -188,7 +188,7 @@ TEST(Trial, AClusterWithoutAMajorityMakesNoProgress) {
 }
 
 TEST(Trial, AMemberThatCannotReadItsFileEndsItself) {
-  Trial trial{sim::Config{}};
+  Trial trial{sim::WorldConfig{}};
   for (int i = 0; i < 500; ++i) ASSERT_TRUE(trial.perform(*trial.world().next()));
   ASSERT_TRUE(trial.perform(sim::Crash{3, {}}));
   disk::Disk disk = trial.world().member(3).disk();

@@ -35,8 +35,8 @@ struct Act {
 };
 
 // A run in which this happens, until the claim breaks, but for so many steps more at most.
-inline Trial played(const sim::Config& config, const std::vector<Act>& acts, Claims claims = {},
-                    std::uint64_t more = 2'000) {
+inline Trial played(const sim::WorldConfig& config, const std::vector<Act>& acts,
+                    Claims claims = {}, std::uint64_t more = 2'000) {
   Trial trial(config, std::move(claims));
   const auto go_on = [&](std::uint64_t steps) {
     for (std::uint64_t i = 0; i < steps && !trial.found(); ++i) {

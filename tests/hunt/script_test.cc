@@ -38,7 +38,7 @@ Claims own(const char* words) {
 
 std::string script_of(const Trial& trial, const std::string& cluster) {
   if (!trial.found()) return "no claim is broken";
-  const Story story = story_of(trial);
+  const HuntStory story = story_of(trial);
   return write_script(story, cluster, 500'000).script;
 }
 
@@ -47,14 +47,14 @@ TEST(Script, AShrunkRunBreaksTheSameClaim) {
     const HuntOptions options = with(quirk, 200'000);
     const Hunter hunter = hunted(options, 2);
     ASSERT_TRUE(hunter.found());
-    const Story whole = story_of(hunter.trial());
+    const HuntStory whole = story_of(hunter.trial());
     ASSERT_EQ(length_of(whole), hunter.steps());
 
-    const Story story = shrink(whole, 500'000);
+    const HuntStory story = shrink(whole, 500'000);
 
     EXPECT_EQ(story.found.claim, hunter.found()->claim);
     EXPECT_LT(length_of(story), length_of(whole) / 2);
-    const Written written = write_script(story, cluster_line(options, story.config), 500'000);
+    const WrittenScript written = write_script(story, cluster_line(options, story.config), 500'000);
     EXPECT_EQ(stopped_by(written.script), "") << written.script;
     EXPECT_LE(written.lines, story.items.size()) << written.script;
   }
@@ -65,8 +65,8 @@ TEST(Script, IsWrittenAsAPersonWould) {
   const HuntOptions options = with("auth_ops_skip_ci_save", 10'000);
   const Hunter hunter = hunted(options, 2);
   ASSERT_TRUE(hunter.found());
-  const Story story = shrink(story_of(hunter.trial()), 500'000);
-  const Written written = write_script(story, cluster_line(options, story.config), 500'000);
+  const HuntStory story = shrink(story_of(hunter.trial()), 500'000);
+  const WrittenScript written = write_script(story, cluster_line(options, story.config), 500'000);
   for (const char* machine : {"step phase", "perform ", "as c", " &"}) {
     EXPECT_EQ(written.script.find(machine), std::string::npos) << written.script;
   }
@@ -75,7 +75,7 @@ TEST(Script, IsWrittenAsAPersonWould) {
 
 // The third revision needs the flag that deletes more than one key. Who asks whom does not matter, nor does the seed.
 TEST(Script, KeepsOfALineWhatTheClaimNeeds) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.seed = 7;
   const Trial trial = played(config,
                              {{300, "c1 put x1 1 --endpoints=n1"},
@@ -93,7 +93,7 @@ expect not (all m: m.rev < 4)
 }
 
 TEST(Script, GivesNamesToWhatHadNumbers) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 1;
   const Trial trial = played(config,
                              {{100, "c1 put k3 1 --endpoints=n1"},
@@ -110,8 +110,9 @@ expect not (n1.rev < 4)
 }
 
 TEST(Script, SaysWhoIsDownAtTheEnd) {
-  const Trial trial = played(sim::Config{}, {{300, "crash n3 keep all"}, {3'000, "c1 put k1 1"}},
-                             own("not (n3.status == down and n1.rev > 1)"));
+  const Trial trial =
+      played(sim::WorldConfig{}, {{300, "crash n3 keep all"}, {3'000, "c1 put k1 1"}},
+             own("not (n3.status == down and n1.rev > 1)"));
   const std::string script = script_of(trial, "cluster 3");
   EXPECT_NE(script.find(" leads, n3 is down.\ncluster 3\ncrash n3\n"), std::string::npos) << script;
 }
@@ -121,9 +122,9 @@ TEST(Plainer, IsARunOfOneMemberInWhichNobodyPlays) {
   options.members = 3;
   const Hunter hunter = hunted(options, 1);
   ASSERT_TRUE(hunter.found());
-  const Story story = plainer(story_of(hunter.trial()), 500'000, {});
+  const HuntStory story = plainer(story_of(hunter.trial()), 500'000, {});
   EXPECT_EQ(story.config.members, 1U);
-  for (const Item& item : story.items) {
+  for (const StoryItem& item : story.items) {
     const auto* action = get_if<sim::Action>(&item);
     if (action == nullptr) continue;
     EXPECT_EQ(sim::to_text(*action).find("monkey"), std::string::npos);
@@ -134,7 +135,7 @@ TEST(Plainer, IsARunOfOneMemberInWhichNobodyPlays) {
 TEST(Shrink, TriesNoMoreThanItMay) {
   const Hunter hunter = hunted(with("auth_ops_skip_ci_save", 10'000), 2);
   ASSERT_TRUE(hunter.found());
-  const Story whole = story_of(hunter.trial());
+  const HuntStory whole = story_of(hunter.trial());
   EXPECT_EQ(shrink(whole, 0).items, whole.items);
   EXPECT_GT(length_of(shrink(whole, 200)), length_of(shrink(whole, 500'000)));
 }
@@ -149,7 +150,7 @@ TEST(Shrink, EndsWhenNobodyWaitsAnyMore) {
                             return false;
                           },
                       .whose = &asked};
-  const Story whole = story_of(hunter.trial(), none);
+  const HuntStory whole = story_of(hunter.trial(), none);
   EXPECT_EQ(asked, hunter.steps()) << "it is asked at each step, and goes on all the same";
   EXPECT_EQ(shrink(whole, 500'000, none).items, whole.items);
 }

@@ -13,7 +13,7 @@ using namespace testing;
 
 // etcd #6558: members delete a lease's keys in different orders, at the same revision.
 TEST(Trial, DifferencesOfStoresShowWhenItLooks) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.quirks.assign(3, {server::Quirk::LeaseRevokeUnsorted});
   Trial trial = played(config, {{2'000, "c1 lease grant 60"}});
   const auto& leases = trial.world().member(1).running().lessor.leases();
@@ -60,13 +60,13 @@ TEST(Shrink, LeavesNoWaitThatCouldBeHalved) {
   for (const char* quirk : {"auth_ops_skip_ci_save", "defrag_commit_skips_hook"}) {
     const Hunter hunter = hunted(with(quirk, 200'000), 4);
     ASSERT_TRUE(hunter.found()) << quirk;
-    const Story story = shrink(story_of(hunter.trial()), 500'000);
+    const HuntStory story = shrink(story_of(hunter.trial()), 500'000);
     for (std::size_t i = 0; i < story.items.size(); ++i) {
-      std::vector<Item> items = story.items;
-      auto* stretch = get_if<Stretch>(&items[i]);
+      std::vector<StoryItem> items = story.items;
+      auto* stretch = get_if<DefaultSteps>(&items[i]);
       if (stretch == nullptr || stretch->steps < 2) continue;
       stretch->steps /= 2;
-      const auto told = Player(story, items, {}).told();
+      const auto told = StoryPlayer(story, items, {}).told();
       EXPECT_TRUE(!told || size_of(*told) >= size_of(story)) << quirk << ", item " << i;
     }
   }

@@ -116,7 +116,7 @@ TEST_F(Author, StudentsWorldsDifferAndTheirTasksDoNot) {
     EXPECT_EQ(course->variation(), variation_for(lab_.scenario(), student));
     EXPECT_EQ(course->parts().size(), 2U);
     std::string said;
-    ASSERT_TRUE(course->begin(1, [&](const Scene& scene) {
+    ASSERT_TRUE(course->begin(1, [&](const LabScene& scene) {
       for (const lang::Piece& piece : scene.outcome.pieces) said += piece.text;
     }));
     leaders.insert(said.substr(said.find("own. "), 7));
@@ -145,8 +145,8 @@ TEST_F(Author, AHandOutTellsNoAnswerAndCanBeDone) {
   auto whole = Course::open(lab_.folder, "anna");
   ASSERT_TRUE(given && whole) << given.error().detail;
   for (std::size_t part = 0; part < 2; ++part) {
-    ASSERT_TRUE(given->begin(part, [](const Scene&) {}));
-    ASSERT_TRUE(whole->begin(part, [](const Scene&) {}));
+    ASSERT_TRUE(given->begin(part, [](const LabScene&) {}));
+    ASSERT_TRUE(whole->begin(part, [](const LabScene&) {}));
     EXPECT_EQ(given->session().interpreter().world().digest(),
               whole->session().interpreter().world().digest());
     EXPECT_FALSE(given->parts()[part].has_way);
@@ -201,24 +201,24 @@ TEST(Zip, ItsDirectoryLeadsToEachFile) {
 
 TEST_F(Author, ARecordOfOldIsTakenOverUntilThereIsANewOne) {
   std::string told;
-  EXPECT_TRUE(Record::open_usual("first", told)->commands_of(0).empty());
+  EXPECT_TRUE(LabRecord::open_usual("first", told)->commands_of(0).empty());
   ASSERT_TRUE(host::make_folder("orrery/labs"));
   ASSERT_TRUE(host::write_file("orrery/labs/first.crank", "# Part 1\nput a 1\nput a 2\n"));
 
-  auto record = Record::open_usual("first", told);
+  auto record = LabRecord::open_usual("first", told);
   ASSERT_TRUE(record);
   EXPECT_EQ(record->commands_of(0).size(), 2U);
   record->begin(0);
   record->add("put a 3");
   ASSERT_TRUE(record->save());
-  EXPECT_EQ(Record::open_usual("first", told)->commands_of(0).size(), 1U);
+  EXPECT_EQ(LabRecord::open_usual("first", told)->commands_of(0).size(), 1U);
   EXPECT_EQ(told, "");
 }
 
 TEST_F(Author, ARecordKeepsAllLabsAndADamagedOneIsPutAside) {
   std::string told;
   for (const std::string lab : {"first-watch", "first"}) {
-    auto record = Record::open_own("course.json", lab, told);
+    auto record = LabRecord::open_own("course.json", lab, told);
     ASSERT_TRUE(record);
     record->set_student("anna");
     record->begin(1);
@@ -228,7 +228,7 @@ TEST_F(Author, ARecordKeepsAllLabsAndADamagedOneIsPutAside) {
     ASSERT_TRUE(record->save());
   }
   EXPECT_EQ(told, "");
-  const auto back = Record::open("course.json", "first-watch");
+  const auto back = LabRecord::open("course.json", "first-watch");
   ASSERT_TRUE(back);
   EXPECT_EQ(back->student(), "anna");
   EXPECT_EQ(back->commands_of(1).size(), 2U);
@@ -238,8 +238,8 @@ TEST_F(Author, ARecordKeepsAllLabsAndADamagedOneIsPutAside) {
   EXPECT_TRUE(back->commands_of(0).empty());
 
   ASSERT_TRUE(host::write_file("course.json", "{\"first 1 li"));
-  EXPECT_FALSE(Record::open("course.json", "first"));
-  EXPECT_TRUE(Record::open_own("course.json", "first", told));
+  EXPECT_FALSE(LabRecord::open("course.json", "first"));
+  EXPECT_TRUE(LabRecord::open_own("course.json", "first", told));
   EXPECT_NE(told.find("course.json.damaged"), std::string::npos) << told;
   EXPECT_EQ(*host::read_file("course.json.damaged"), "{\"first 1 li");
 }

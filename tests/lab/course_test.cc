@@ -22,7 +22,7 @@ Course open_course(const std::string& what) {
 }
 
 // Plays nobody's scenes.
-void unseen(const Scene& /*scene*/) {}
+void unseen(const LabScene& /*scene*/) {}
 
 void type(Course& course, const std::string& line) {
   const auto command = lang::parse_command_text("console", line);
@@ -42,7 +42,7 @@ TEST_P(EachLab, HasTasksThatAreToBeDoneAndCanBeDone) {
     const bool has_aim = !there.goals.empty() || !there.trials.empty();
     EXPECT_TRUE(has_aim || there.asks);
     int questions = 0;
-    const auto begun = course.begin(part, [&](const Scene& scene) {
+    const auto begun = course.begin(part, [&](const LabScene& scene) {
       questions += holds_alternative<lang::Ask>(scene.outcome.demand) ? 1 : 0;
     });
     ASSERT_TRUE(begun) << begun.error().detail;

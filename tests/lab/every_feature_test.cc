@@ -16,7 +16,7 @@ using sim::testing::leader_of;
 
 class Script {
  public:
-  explicit Script(const sim::Config& config) : line_(config) {
+  explicit Script(const sim::WorldConfig& config) : line_(config) {
     run([](const sim::World& w) { return leader_of(w) != 0 && caught_up(w); });
   }
 
@@ -111,7 +111,7 @@ void use_auth(Script& script) {
 }
 
 Script every_feature(server::Version version) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.version = version;
   config.settings.snapshots.count = 8;
   config.settings.snapshots.catch_up_entries = 3;

@@ -20,7 +20,7 @@ Grade graded(std::string_view record) {
       testing::TempDir() + "orrery-grade-" + std::to_string(::getpid()) + ".crank";
   EXPECT_TRUE(host::write_file(file, record));
   auto course = Course::open(std::string(ORRERY_SOURCE_DIR) + "/labs/01-first-watch");
-  const auto read = Record::open(file);
+  const auto read = LabRecord::open(file);
   EXPECT_TRUE(course && read);
   ::unlink(file.c_str());
   const auto grade = lab::grade(std::move(*course), *read);
@@ -83,7 +83,7 @@ TEST(Grade, WhoOnlyWaitsHasNothingInAnyLab) {
   for (const Lab& lab : labs_in(ORRERY_SOURCE_DIR "/labs")) {
     auto course = Course::open(lab.folder);
     ASSERT_TRUE(course) << lab.name;
-    Record waiting;
+    LabRecord waiting;
     for (std::size_t part = 0; part < course->parts().size(); ++part) {
       waiting.begin(part);
       waiting.add("settle");

@@ -41,7 +41,7 @@ struct Told {
 Told tell(Play& play) {
   Told told;
   while (!play.done()) {
-    const Scene scene = play.next();
+    const LabScene scene = play.next();
     told.output += lang::output_of(scene.outcome);
     told.narration += narrate(scene, {.colour = false, .width = 80});
     told.json += json_line(scene, play.session().interpreter().world());
@@ -54,7 +54,7 @@ TEST(Narration, OnATerminalHelpAndWhyBreakBetweenWords) {
   Play play = play_text("cluster 1\nsettle\nhelp\nwhy\n");
   std::size_t broken = 0;
   while (!play.done()) {
-    const Scene scene = play.next();
+    const LabScene scene = play.next();
     const std::string whole = narrate(scene, {.width = 50});
     const std::string fit = narrate(scene, {.width = 50, .is_terminal = true});
     std::istringstream words_before(whole);

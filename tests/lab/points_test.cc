@@ -23,7 +23,7 @@ namespace {
 TEST(Points, TheCoreHasThemAll) {
   for (const Task& task : all_tasks()) {
     EXPECT_FALSE(task.points.empty());
-    for (const Point& point : task.points) {
+    for (const GradedPoint& point : task.points) {
       EXPECT_EQ(try_point(point), Verdict{}) << task.name << ": " << point.rule;
     }
   }
@@ -32,7 +32,7 @@ TEST(Points, TheCoreHasThemAll) {
 // A story that went wrong with the core's own function would show nothing of a student's.
 TEST(Points, NoStoryGoesWrongInTheCore) {
   for (const Task& task : all_tasks()) {
-    for (Point point : task.points) {
+    for (GradedPoint point : task.points) {
       if (point.story.empty()) continue;
       point.cases = nullptr;
       EXPECT_EQ(try_point(point), Verdict{}) << task.name << ": " << point.rule;
@@ -51,7 +51,7 @@ TEST(Points, AVerdictCrossesTheWallsWhole) {
 
 TEST(Points, ASearchIsSeenToLookAtManyRanges) {
   const auto points = find_task("search")->points;
-  const auto point = std::ranges::find_if(points, [](const Point& one) { return one.look; });
+  const auto point = std::ranges::find_if(points, [](const GradedPoint& one) { return one.look; });
   const sim::Timeline run = played(
       {"cluster 1", "until leader != none within 5s", "repeat 30 watch a% z", "settle", "put m 1"});
 

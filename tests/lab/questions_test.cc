@@ -53,7 +53,7 @@ TEST(Questions, EachIsAnsweredAndMarksTheMomentThatMatters) {
     auto play = Play::open(one.file);
     ASSERT_TRUE(play) << play.error().detail;
     while (!play->done()) {
-      const Scene scene = play->next();
+      const LabScene scene = play->next();
       ASSERT_FALSE(scene.outcome.error) << scene.outcome.error->detail;
     }
     EXPECT_GE(play->held(), 1U) << one.file;

@@ -42,14 +42,14 @@ class Records : public testing::Test {
     return *find_lab(home_ + folder);
   }
 
-  Record record(const std::string& lab = "first-watch") const {
-    return *Record::open(home_ + "course.json", lab);
+  LabRecord record(const std::string& lab = "first-watch") const {
+    return *LabRecord::open(home_ + "course.json", lab);
   }
 
   std::string home_;
 };
 
-Grade graded(const Record& record) {
+Grade graded(const LabRecord& record) {
   auto course = Course::open(kFirst, record.student());
   EXPECT_TRUE(course);
   const auto grade = lab::grade(std::move(*course), record);
@@ -59,7 +59,7 @@ Grade graded(const Record& record) {
 
 std::vector<lang::Ask> questions_of(Course& course, std::size_t part) {
   std::vector<lang::Ask> out;
-  EXPECT_TRUE(course.begin(part, [&](const Scene& scene) {
+  EXPECT_TRUE(course.begin(part, [&](const LabScene& scene) {
     const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
     if (ask != nullptr) out.push_back(*ask);
   }));
@@ -102,7 +102,7 @@ TEST_F(Records, AnAnswerToAHandOutCountsByItsWords) {
       auto course = Course::open(hand_out.folder);
       ASSERT_TRUE(course && answers.size() == 4);
       EXPECT_EQ(course->worlds(), worlds);
-      Record mine;
+      LabRecord mine;
       mine.set_student("carla");  // who she is says nothing of her worlds
       for (std::size_t part = 0; part < 4; ++part) {
         mine.begin(part, course->worlds());
@@ -126,7 +126,7 @@ TEST_F(Records, ARecordOfOldFromAHandOutCountsToo) {
 }
 
 TEST_F(Records, WhatTheQuestionRefusedIsNoAnswer) {
-  Record mine;
+  LabRecord mine;
   mine.begin(0, "");
   for (const char* line : {"answer 9", "answer what", "answer 3"}) mine.add(line);
   EXPECT_EQ(wrong_answers(graded(mine)), 0U);
@@ -159,7 +159,7 @@ TEST_F(Records, WhatAFileClaimsIsWorthNothing) {
 }
 
 TEST_F(Records, TheBestAttemptStaysAndLookingAgainTakesNothingAway) {
-  Record mine = record();
+  LabRecord mine = record();
   mine.begin(3);
   for (const char* line : {"answer 2", "put hello world3 &", "until rev(n1) == 4"}) mine.add(line);
   mine.reach();
@@ -168,13 +168,13 @@ TEST_F(Records, TheBestAttemptStaysAndLookingAgainTakesNothingAway) {
   EXPECT_GT(points, 0U);
 
   for (int again = 0; again < 12; ++again) {
-    Record later = record();
+    LabRecord later = record();
     later.begin(3);
     later.add("step 1");
     ASSERT_TRUE(later.save());
   }
 
-  const Record now = record();
+  const LabRecord now = record();
   const PartGrade grade = graded(now).parts[3];
   EXPECT_EQ(grade.points, points);
   EXPECT_EQ(now.commands_of(3, grade.attempt).size(), 3U);
@@ -184,7 +184,7 @@ TEST_F(Records, TheBestAttemptStaysAndLookingAgainTakesNothingAway) {
 
 // The question in one attempt, the task in another.
 TEST_F(Records, WhatWasRightInAnyAttemptCounts) {
-  Record mine = record();
+  LabRecord mine = record();
   mine.begin(3);
   for (const char* line : {"answer 1", "put hello world3 &", "until rev(n1) == 4"}) mine.add(line);
   const std::size_t before = graded(mine).parts[3].points;
@@ -201,7 +201,7 @@ TEST_F(Records, WhatWasRightInAnyAttemptCounts) {
 
 // However often somebody comes back, and whatever he does then.
 TEST_F(Records, AShortAttemptThatWasRightOutlivesLongOnes) {
-  Record mine = record();
+  LabRecord mine = record();
   mine.begin(1);
   for (const char* line : {"answer 2", "put hello world2 --via=n1 &", "until leader.commit == 6"}) {
     mine.add(line);
@@ -217,7 +217,7 @@ TEST_F(Records, AShortAttemptThatWasRightOutlivesLongOnes) {
 
 TEST_F(Records, OfTheFirstFormatGivesThePointsThatItDeserves) {
   for (const char* name : {"first-format.json", "first-format.crank"}) {
-    const auto old = Record::open(kRecords + name, "first-watch");
+    const auto old = LabRecord::open(kRecords + name, "first-watch");
     ASSERT_TRUE(old) << old.error().detail;
     const Grade grade = graded(*old);
     EXPECT_EQ(grade.parts[0].points, grade.parts[0].most) << name;
@@ -229,7 +229,7 @@ TEST_F(Records, OfTheFirstFormatGivesThePointsThatItDeserves) {
 TEST_F(Records, OfTheFirstFormatLosesNothingWhenItIsWrittenAnew) {
   ASSERT_TRUE(fs::copy_file(kRecords + "first-format.json", home_ + "course.json"));
   const Grade before = graded(record());
-  Record mine = record();
+  LabRecord mine = record();
   mine.begin(1, "");
   mine.add("step 1");
   ASSERT_TRUE(mine.save());
@@ -245,7 +245,7 @@ TEST_F(Records, OfTheFirstFormatLosesNothingWhenItIsWrittenAnew) {
 TEST_F(Records, AreReadAsTheyWereWrittenInBothForms) {
   PartRecords parts;
   for (const char* line : {"put a \"# Part 9\"", "step 1"}) {
-    Record one;
+    LabRecord one;
     one.begin(2, "anna b");
     one.add(line);
     one.reach();
@@ -270,7 +270,7 @@ TEST_F(Records, AreReadAsTheyWereWrittenInBothForms) {
 // Blanks that don't break, and blanks around: a record that was pasted somewhere is the same record.
 TEST_F(Records, AreReadAsEditorsAndWebPagesLeaveThem) {
   PartRecords parts;
-  Record one;
+  LabRecord one;
   one.begin(0, "anna");
   one.add("put a 1");
   one.note_end("57 00000abc");
@@ -308,7 +308,7 @@ TEST_F(Records, OfANewerOrreryIsLeftAlone) {
   const std::string newer = "{\"format\": 3, \"first-watch 1 lines\": \"put a 1\\n\"}";
   ASSERT_TRUE(host::write_file(home_ + "course.json", newer));
   std::string told;
-  auto mine = Record::open_own(home_ + "course.json", "first-watch", told);
+  auto mine = LabRecord::open_own(home_ + "course.json", "first-watch", told);
   ASSERT_TRUE(mine);
   EXPECT_NE(told.find("a newer Orrery has written this record"), std::string::npos) << told;
   EXPECT_EQ(*host::read_file(home_ + "course.json.damaged"), newer);

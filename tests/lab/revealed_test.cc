@@ -36,7 +36,7 @@ class Revealed : public testing::Test {
   std::vector<lang::Ask> asked(const std::string& script) {
     std::vector<lang::Ask> out;
     Course lab = course(script);
-    const auto begun = lab.begin(0, [&](const Scene& scene) {
+    const auto begun = lab.begin(0, [&](const LabScene& scene) {
       const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
       if (ask != nullptr) out.push_back(*ask);
     });
@@ -45,7 +45,7 @@ class Revealed : public testing::Test {
   }
 
   PartGrade graded(const std::string& script, const std::vector<std::string>& lines) {
-    Record record;
+    LabRecord record;
     record.begin(0);
     for (const std::string& line : lines) record.add(line);
     const auto out = grade(course(script), record);
@@ -101,7 +101,7 @@ TEST_F(Revealed, ATypedAnswerIsWhatTheExpressionComesTo) {
 
 TEST_F(Revealed, TwoRightChoicesAreAMistakeOfTheLab) {
   Course lab = course(world() + "ask What?\n* this | true\n* that | true\n\nreveal\n");
-  const auto begun = lab.begin(0, [](const Scene&) {});
+  const auto begun = lab.begin(0, [](const LabScene&) {});
   ASSERT_FALSE(begun);
   EXPECT_NE(begun.error().detail.find("more than one choice is right"), std::string::npos);
 }

@@ -37,7 +37,7 @@ class BesideTheScript : public testing::Test {
     std::optional<Error> error;
     printed_.clear();
     while (!play->done()) {
-      const Scene scene = play->next();
+      const LabScene scene = play->next();
       printed_ += lang::output_of(scene.outcome);
       error = scene.outcome.error;
     }

@@ -15,7 +15,7 @@ Play played() {
   auto play = Play::open(kScript);
   EXPECT_TRUE(play) << play.error().detail;
   while (!play->done()) {
-    const Scene scene = play->next();
+    const LabScene scene = play->next();
     EXPECT_FALSE(scene.outcome.error) << scene.outcome.error->detail;
   }
   return std::move(*play);

@@ -15,7 +15,7 @@ std::vector<std::string> cards_of(const Complaint& complaint) {
   EXPECT_TRUE(found) << found.error().detail;
   std::vector<std::string> out;
   if (!found) return out;
-  for (const Suspect& one : *found) out.emplace_back(one.row->card);
+  for (const SuspectedQuirk& one : *found) out.emplace_back(one.row->card);
   return out;
 }
 
@@ -45,14 +45,15 @@ TEST(Symptoms, WhatADefectNeedsAndIsNotThereSpeaksAgainstIt) {
 TEST(Symptoms, EachDefectHasAScriptToPlay) {
   const auto all = suspects_of({});
   ASSERT_TRUE(all);
-  for (const Suspect& one : *all) EXPECT_TRUE(host::file_exists(one.script)) << one.row->name;
+  for (const SuspectedQuirk& one : *all)
+    EXPECT_TRUE(host::file_exists(one.script)) << one.row->name;
 }
 
 TEST(Symptoms, OfACardsScriptsTheOneWithTheDefectIsPlayed) {
   const auto all = suspects_of({.seen = Symptom::Watch});
   ASSERT_TRUE(all);
   const auto progress = std::ranges::find(*all, "progress_for_future_watch",
-                                          [](const Suspect& one) { return one.row->name; });
+                                          [](const SuspectedQuirk& one) { return one.row->name; });
   ASSERT_NE(progress, all->end());
   EXPECT_TRUE(progress->script.ends_with("/B11a-progress-below-beginning.crank"))
       << progress->script;

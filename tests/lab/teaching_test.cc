@@ -35,7 +35,7 @@ TEST_P(TeachersPage, HasAKeyThatReachesEveryGoal) {
   const std::string file =
       testing::TempDir() + "orrery-key-" + std::to_string(::getpid()) + ".crank";
   ASSERT_TRUE(host::write_file(file, key));
-  const auto record = Record::open(file);
+  const auto record = LabRecord::open(file);
   ::unlink(file.c_str());
   const auto lab = find_lab(GetParam(), labs_in(kSources + "/labs"));
   ASSERT_TRUE(lab) << lab.error().detail;

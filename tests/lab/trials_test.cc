@@ -36,7 +36,7 @@ Score score(std::size_t part, const std::string& line) {
   const auto verdicts = try_claims(*trials, claims(line));
   EXPECT_TRUE(verdicts) << verdicts.error().detail;
   const auto broken = [&](bool is_bad) {
-    return std::ranges::count_if(*verdicts, [&](const Verdict& one) {
+    return std::ranges::count_if(*verdicts, [&](const TrialResult& one) {
       return one.trial.is_bad == is_bad && !one.claim.empty();
     });
   };
@@ -79,9 +79,9 @@ TEST(Trials, AWeakClaimMissesARun) {
 }
 
 TEST(Trials, TheScoreSaysWhatWasCaughtAndWhoWasAccused) {
-  const Verdict caught{.trial = {.file = {}, .is_bad = true, .what = {}}, .claim = "mine"};
-  const Verdict missed{.trial = {.file = {}, .is_bad = true, .what = {}}, .claim = {}};
-  const Verdict accused{.trial = {.file = {}, .is_bad = false, .what = {}}, .claim = "mine"};
+  const TrialResult caught{.trial = {.file = {}, .is_bad = true, .what = {}}, .claim = "mine"};
+  const TrialResult missed{.trial = {.file = {}, .is_bad = true, .what = {}}, .claim = {}};
+  const TrialResult accused{.trial = {.file = {}, .is_bad = false, .what = {}}, .claim = "mine"};
   EXPECT_EQ(score_of({caught, missed, accused}),
             "Your claims catch 1 of 2 runs in which something is wrong, and accuse 1 of 1 in which "
             "nothing is.");

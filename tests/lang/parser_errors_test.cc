@@ -123,7 +123,8 @@ TEST(ParserErrors, APlaceCanBeReadBackOffTheError) {
   const auto command = parse_command_text("dir/a b.crank", "# why\n\n  step fast");
 
   ASSERT_FALSE(command);
-  EXPECT_EQ(place_of(command.error()), (Place{.file = "dir/a b.crank", .line = 3, .column = 8}));
+  EXPECT_EQ(place_of(command.error()),
+            (TextPlace{.file = "dir/a b.crank", .line = 3, .column = 8}));
   EXPECT_EQ(exit_status(command.error()), 2);
 }
 

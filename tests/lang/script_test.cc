@@ -64,7 +64,7 @@ TEST(Script, ABlockIsCommandsAndWhatTheyPrint) {
             (std::vector<std::string>{"SUCCESS", "", "hello", "world1"}));
   EXPECT_EQ(to_text(script.blocks[3].commands[0].body), "expect output\nSUCCESS");
   EXPECT_EQ(script.end_comments, std::vector<std::string>{"# the end"});
-  EXPECT_EQ(script.blocks[0].commands[2].place, (Place{.file = "story.crank", .line = 5}));
+  EXPECT_EQ(script.blocks[0].commands[2].place, (TextPlace{.file = "story.crank", .line = 5}));
 }
 
 TEST(Script, ItsTextReadsBackToIt) {

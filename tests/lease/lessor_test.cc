@@ -102,7 +102,7 @@ TEST_F(LessorTest, AfterPromotionNoMoreThanThreeQuartersOfTheRateEndInOneSecond)
 }
 
 TEST_F(LessorTest, HalfASecondsWorthOfLeasesAreHandedOutAtOnce) {
-  lessor = Lessor(Rules{.revoke_rate = 10});
+  lessor = Lessor(LessorRules{.revoke_rate = 10});
   lessor.promote(Nanos(0), Nanos(0));
   for (int i = 1; i <= 12; ++i) grant(LeaseId(i), 5);
   EXPECT_EQ(lessor.take_expired(seconds(5)).size(), 5U);
@@ -146,7 +146,7 @@ TEST_F(LessorTest, ARowThatIsNoLeaseIsNamed) {
 }
 
 TEST_F(LessorTest, WithCheckpointsANewPrimaryKnowsWhatIsLeft) {
-  lessor = Lessor(Rules{.checkpoints = true, .persist_checkpoints = true});
+  lessor = Lessor(LessorRules{.checkpoints = true, .persist_checkpoints = true});
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 1000);
   EXPECT_EQ(lessor.next_checkpoint(), seconds(300));
@@ -165,7 +165,7 @@ TEST_F(LessorTest, WithCheckpointsANewPrimaryKnowsWhatIsLeft) {
 }
 
 TEST_F(LessorTest, AShortLeaseNeedsNoCheckpoint) {
-  lessor = Lessor(Rules{.checkpoints = true});
+  lessor = Lessor(LessorRules{.checkpoints = true});
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 300);
   EXPECT_FALSE(lessor.next_checkpoint());
@@ -190,7 +190,7 @@ TEST_F(LessorTest, OnlyThePrimaryFindsALeaseExpired) {
 TEST_F(LessorTest, AfterPromotionWhatIsTooMuchForOneSecondEndsALittleLater) {
   const Nanos third_more = Nanos(1'333'333'333);
   const auto ends = [&](const std::vector<std::int64_t>& ttls) {
-    lessor = Lessor(Rules{.revoke_rate = 4});
+    lessor = Lessor(LessorRules{.revoke_rate = 4});
     Backend fresh = Backend::create();
     for (const std::int64_t ttl : ttls) {
       lessor.grant(fresh, LeaseId(1 + static_cast<std::int64_t>(lessor.leases().size())), ttl, {});
@@ -218,7 +218,7 @@ TEST_F(LessorTest, ARestartForgetsWhatTheRowsDoNotHave) {
 }
 
 TEST_F(LessorTest, ALeaseThatWasJustRenewedNeedsNoCheckpoint) {
-  lessor = Lessor(Rules{.checkpoints = true});
+  lessor = Lessor(LessorRules{.checkpoints = true});
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 1000);
   ASSERT_TRUE(lessor.finish_renew(kId, seconds(300)));
@@ -226,7 +226,7 @@ TEST_F(LessorTest, ALeaseThatWasJustRenewedNeedsNoCheckpoint) {
 }
 
 TEST_F(LessorTest, ALeaseThatEndsNowNeedsNoCheckpoint) {
-  lessor = Lessor(Rules{.checkpoints = true});
+  lessor = Lessor(LessorRules{.checkpoints = true});
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 600);
   EXPECT_TRUE(lessor.take_due_checkpoints(seconds(600)).empty());
@@ -234,7 +234,7 @@ TEST_F(LessorTest, ALeaseThatEndsNowNeedsNoCheckpoint) {
 }
 
 TEST_F(LessorTest, ACheckpointPutsOffTheNextOne) {
-  lessor = Lessor(Rules{.checkpoints = true});
+  lessor = Lessor(LessorRules{.checkpoints = true});
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 1000);
   ASSERT_TRUE(lessor.set_checkpoint(backend, kId, 900, seconds(100)));
@@ -246,7 +246,7 @@ TEST_F(LessorTest, ACheckpointPutsOffTheNextOne) {
 
 TEST_F(LessorTest, ALaterLeaderWritesDownWhatIsLeftUnlessItHasTheDefect) {
   for (const bool defect : {false, true}) {
-    lessor = Lessor(Rules{.checkpoints = true, .first_leader_checkpoints_only = defect});
+    lessor = Lessor(LessorRules{.checkpoints = true, .first_leader_checkpoints_only = defect});
     grant(LeaseId(defect ? 1 : 2), 1000);
     lessor.promote(Nanos(0), Nanos(0));
     EXPECT_EQ(lessor.next_checkpoint().has_value(), !defect);
@@ -254,14 +254,14 @@ TEST_F(LessorTest, ALaterLeaderWritesDownWhatIsLeftUnlessItHasTheDefect) {
 }
 
 TEST(LeaseRules, EachIsPartOfTheDigest) {
-  const Digest usual = digest_of(Rules{});
-  EXPECT_NE(digest_of(Rules{.min_ttl = 3}), usual);
-  EXPECT_NE(digest_of(Rules{.revoke_rate = 3}), usual);
-  EXPECT_NE(digest_of(Rules{.retry = seconds(1)}), usual);
-  EXPECT_NE(digest_of(Rules{.checkpoints = true}), usual);
-  EXPECT_NE(digest_of(Rules{.checkpoint_interval = seconds(1)}), usual);
-  EXPECT_NE(digest_of(Rules{.persist_checkpoints = true}), usual);
-  EXPECT_NE(digest_of(Rules{.first_leader_checkpoints_only = true}), usual);
+  const Digest usual = digest_of(LessorRules{});
+  EXPECT_NE(digest_of(LessorRules{.min_ttl = 3}), usual);
+  EXPECT_NE(digest_of(LessorRules{.revoke_rate = 3}), usual);
+  EXPECT_NE(digest_of(LessorRules{.retry = seconds(1)}), usual);
+  EXPECT_NE(digest_of(LessorRules{.checkpoints = true}), usual);
+  EXPECT_NE(digest_of(LessorRules{.checkpoint_interval = seconds(1)}), usual);
+  EXPECT_NE(digest_of(LessorRules{.persist_checkpoints = true}), usual);
+  EXPECT_NE(digest_of(LessorRules{.first_leader_checkpoints_only = true}), usual);
 }
 
 }  // namespace

@@ -20,7 +20,7 @@ Result<mvcc::Store::Applied> apply_to_store(mvcc::Kit& kit, const rpc::Request& 
 }
 
 // What the store's rows say happened in the revisions that are left.
-std::vector<mvccpb::Event> events_of(const State& state, std::int64_t from) {
+std::vector<mvccpb::Event> events_of(const ModelState& state, std::int64_t from) {
   std::vector<mvccpb::Event> out;
   for (auto it = state.history.lower_bound(from); it != state.history.end(); ++it) {
     for (const auto& event : it->second.events) out.push_back(event);
@@ -46,7 +46,7 @@ class Pair {
     const rpc::Request request = requests_.next(model_.revision, model_.compact_revision);
     const mvcc::Kit before = kit_;
     const Result<mvcc::Store::Applied> applied = apply_to_store(kit_, request);
-    const Outcome outcome = apply(model_, request);
+    const ModelOutcome outcome = apply(model_, request);
 
     ASSERT_EQ(applied.has_value(), outcome.answer.has_value());
     if (!applied) {
@@ -91,7 +91,7 @@ class Pair {
  private:
   RandomRequests requests_;
   mvcc::Kit kit_;
-  State model_;
+  ModelState model_;
 };
 
 // A million requests with ORRERY_LONG.

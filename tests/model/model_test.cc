@@ -16,17 +16,17 @@ using mvcc::put_of;
 using mvcc::range_of;
 using mvcc::txn_of;
 
-State after(State state, const std::vector<rpc::Request>& requests) {
+ModelState after(ModelState state, const std::vector<rpc::Request>& requests) {
   for (const auto& request : requests) {
-    Outcome outcome = apply(std::move(state), request);
+    ModelOutcome outcome = apply(std::move(state), request);
     EXPECT_TRUE(outcome.answer.has_value());
     state = std::move(outcome.state);
   }
   return state;
 }
 
-rpc::RangeResponse read(const State& state, const rpc::RangeRequest& range) {
-  const Outcome outcome = apply(state, range);
+rpc::RangeResponse read(const ModelState& state, const rpc::RangeRequest& range) {
+  const ModelOutcome outcome = apply(state, range);
   EXPECT_EQ(outcome.state, state) << "a read changes nothing";
   return get<rpc::RangeResponse>(outcome.answer.value());
 }
@@ -37,9 +37,9 @@ TEST(Model, StartsAtRevisionOneAndEveryChangeAddsOne) {
 }
 
 TEST(Model, IsAFunctionOfItsArguments) {
-  const State state = after(initial(), {put_of("a"), put_of("b")});
-  const Outcome once = apply(state, delete_of("a"));
-  const Outcome again = apply(state, delete_of("a"));
+  const ModelState state = after(initial(), {put_of("a"), put_of("b")});
+  const ModelOutcome once = apply(state, delete_of("a"));
+  const ModelOutcome again = apply(state, delete_of("a"));
 
   EXPECT_EQ(once.state, again.state);
   EXPECT_EQ(digest_of(once.state), digest_of(again.state));
@@ -48,7 +48,7 @@ TEST(Model, IsAFunctionOfItsArguments) {
 }
 
 TEST(Model, RemembersEveryRevisionUntilCompacted) {
-  State state = after(initial(), {put_of("a", "1"), put_of("a", "2"), delete_of("a")});
+  ModelState state = after(initial(), {put_of("a", "1"), put_of("a", "2"), delete_of("a")});
 
   EXPECT_EQ(read(state, range_of("a", {}, 2)).kvs.at(0).value.view(), "1");
   EXPECT_EQ(read(state, range_of("a", {}, 3)).kvs.at(0).version, 2);
@@ -61,7 +61,7 @@ TEST(Model, RemembersEveryRevisionUntilCompacted) {
 }
 
 TEST(Model, ARevisionKnowsItsEvents) {
-  const State state =
+  const ModelState state =
       after(initial(), {put_of("a"), txn_of({op(delete_of("a")), op(put_of("b"))})});
 
   const auto& events = state.history.find(3)->events;
@@ -72,11 +72,11 @@ TEST(Model, ARevisionKnowsItsEvents) {
 }
 
 TEST(Model, AnErrorChangesNothing) {
-  const State state = after(initial(), {put_of("a")});
+  const ModelState state = after(initial(), {put_of("a")});
   rpc::PutRequest leased = put_of("b");
   leased.lease = LeaseId(1);
 
-  const Outcome outcome = apply(state, txn_of({op(put_of("c")), op(leased)}));
+  const ModelOutcome outcome = apply(state, txn_of({op(put_of("c")), op(leased)}));
 
   EXPECT_EQ(outcome.answer.error().code, Errc::LeaseNotFound);
   EXPECT_EQ(outcome.state, state);
@@ -87,8 +87,8 @@ TEST(Model, ComparesLookAtTheStateBeforeTheTransaction) {
   const auto absent = compare_of(rpc::CompareTarget::Create, "a", CompareResult::Equal, 0);
   const rpc::TxnRequest lock = txn_of({op(put_of("a", "me"))}, {op(range_of("a"))}, {absent});
 
-  const Outcome first = apply(initial(), lock);
-  const Outcome second = apply(first.state, lock);
+  const ModelOutcome first = apply(initial(), lock);
+  const ModelOutcome second = apply(first.state, lock);
 
   EXPECT_TRUE(get<rpc::TxnResponse>(*first.answer).succeeded);
   EXPECT_FALSE(get<rpc::TxnResponse>(*second.answer).succeeded);
@@ -103,14 +103,14 @@ TEST(Model, AnInnerTransactionHasTheRoomThatTheOuterOneLeaves) {
   const rpc::TxnRequest two = txn_of({op(put_of("b")), op(put_of("c"))}, {}, {});
 
   EXPECT_TRUE(apply(initial(), outer_of(one), 3).answer.has_value());
-  const Outcome refused = apply(initial(), outer_of(two), 3);
+  const ModelOutcome refused = apply(initial(), outer_of(two), 3);
   ASSERT_FALSE(refused.answer.has_value());
   EXPECT_EQ(refused.answer.error().code, Errc::TooManyOps);
   EXPECT_TRUE(apply(initial(), outer_of(two), 4).answer.has_value());
 }
 
 TEST(Model, RevokingALeaseDeletesItsKeysInOneRevision) {
-  State state = initial();
+  ModelState state = initial();
   state.leases.put(LeaseId(7), 60);
   rpc::PutRequest leased = put_of("b");
   leased.lease = LeaseId(7);
@@ -118,7 +118,7 @@ TEST(Model, RevokingALeaseDeletesItsKeysInOneRevision) {
   leased.key = Blob("c");
   state = after(state, {leased});
 
-  const State revoked = revoke(state, LeaseId(7));
+  const ModelState revoked = revoke(state, LeaseId(7));
 
   EXPECT_EQ(revoked.revision, 5);
   EXPECT_EQ(revoked.keys.size(), 1U);

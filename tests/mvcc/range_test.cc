@@ -244,13 +244,13 @@ TEST(Range, TheLimitCutsWhatTheFiltersLeave) {
   EXPECT_TRUE(response.more);
 }
 
-TEST(Interval, HoldsItsKeysAndNoOthers) {
-  EXPECT_TRUE(Interval::of("b", "").contains("b"));
-  EXPECT_FALSE(Interval::of("b", "").contains("b1"));
-  EXPECT_TRUE(Interval::of("b", "d").contains("c"));
-  EXPECT_FALSE(Interval::of("b", "d").contains("a"));
-  EXPECT_FALSE(Interval::of("b", "d").contains("d"));
-  EXPECT_TRUE(Interval::of("b", from_key()).contains("z"));
+TEST(KeyInterval, HoldsItsKeysAndNoOthers) {
+  EXPECT_TRUE(KeyInterval::of("b", "").contains("b"));
+  EXPECT_FALSE(KeyInterval::of("b", "").contains("b1"));
+  EXPECT_TRUE(KeyInterval::of("b", "d").contains("c"));
+  EXPECT_FALSE(KeyInterval::of("b", "d").contains("a"));
+  EXPECT_FALSE(KeyInterval::of("b", "d").contains("d"));
+  EXPECT_TRUE(KeyInterval::of("b", from_key()).contains("z"));
 }
 
 }  // namespace

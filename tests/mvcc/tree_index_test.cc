@@ -29,20 +29,20 @@ using Keys = std::vector<std::string>;
 
 TEST(TreeIndex, RangeGivesTheKeysThatExistedThen) {
   const TreeIndex index = three_keys();
-  const Interval all = Interval::of("a", BytesView("\0", 1));
+  const KeyInterval all = KeyInterval::of("a", BytesView("\0", 1));
 
   EXPECT_EQ(keys(index.range(all, 1, 0)), Keys{});
   EXPECT_EQ(keys(index.range(all, 4, 0)), (Keys{"a", "b", "c"}));
   EXPECT_EQ(keys(index.range(all, 5, 0)), (Keys{"a", "c"}));
   EXPECT_EQ(index.range(all, 5, 0).hits.at(1).modified, (Revision{4, 0}));
-  EXPECT_EQ(keys(index.range(Interval::of("b", "c"), 4, 0)), Keys{"b"});
-  EXPECT_EQ(keys(index.range(Interval::of("c", "a"), 4, 0)), Keys{});
-  EXPECT_EQ(keys(index.range(Interval::of("b", {}), 4, 0)), Keys{"b"});
+  EXPECT_EQ(keys(index.range(KeyInterval::of("b", "c"), 4, 0)), Keys{"b"});
+  EXPECT_EQ(keys(index.range(KeyInterval::of("c", "a"), 4, 0)), Keys{});
+  EXPECT_EQ(keys(index.range(KeyInterval::of("b", {}), 4, 0)), Keys{"b"});
 }
 
 TEST(TreeIndex, TheLimitCutsTheHitsAndNotTheTotal) {
   const TreeIndex index = three_keys();
-  const Interval all = Interval::of("a", BytesView("\0", 1));
+  const KeyInterval all = KeyInterval::of("a", BytesView("\0", 1));
 
   const TreeIndex::Hits hits = index.range(all, 4, 2);
 

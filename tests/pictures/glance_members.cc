@@ -159,8 +159,8 @@ void hear_now(const sim::World& world, Statements& said) {
   said.say("now", leader + " term", part(now, " leads term ", "."));
 }
 
-void hear_inspector(const Node& node, const std::string& who, Statements& said) {
-  for (const Node& one : node.children) {
+void hear_inspector(const InspectorNode& node, const std::string& who, Statements& said) {
+  for (const InspectorNode& one : node.children) {
     const std::string& name = one.name;
     if (name == "term") said.say("inspector", who + " term", one.value);
     if (name == "last index") said.say("inspector", who + " last", one.value);
@@ -235,7 +235,7 @@ void hear_members(const sim::World& world, Statements& said) {
   }
   hear_now(world, said);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const Node node = inspect(world, {.kind = Ref::Kind::Member, .member = no});
+    const InspectorNode node = inspect(world, {.kind = Ref::Kind::Member, .member = no});
     hear_inspector(node, text("n{}", no), said);
     if (!world.member(no).up()) continue;
     scene.member = no;

@@ -112,7 +112,7 @@ TEST(Motion, AMessageLeavesWhoSendsIt) {
   const Shape* card = shape_of(sent, "c1 card");
   ASSERT_TRUE(card != nullptr && shape_of(sent, part) != nullptr);
   EXPECT_EQ(shape_of(stage_of(before, before), part), nullptr);
-  const auto listed = std::ranges::find(sent.parts, part, &Part::name);
+  const auto listed = std::ranges::find(sent.parts, part, &ShapeGroup::name);
   EXPECT_EQ(listed->elsewhere, card->at.centre());
 }
 
@@ -130,7 +130,7 @@ TEST(Motion, AMessageTravelsToWhoTakesIt) {
   EXPECT_EQ(shape_of(taken, part), nullptr);
   const Shape* member = shape_of(taken, "n1 body");
   ASSERT_NE(member, nullptr);
-  const auto listed = std::ranges::find(taken.parts, part, &Part::name);
+  const auto listed = std::ranges::find(taken.parts, part, &ShapeGroup::name);
   ASSERT_NE(listed, taken.parts.end());
   EXPECT_EQ(listed->elsewhere, member->at.centre());
 }
@@ -146,9 +146,9 @@ bool brings_vote(const World& world) {
 
 TEST(Motion, AVoteLandsInItsCircle) {
   const auto [before, now] = step_that(
-      World(sim::Config{}), [](const World& a, const World& /*b*/) { return brings_vote(a); });
+      World(sim::WorldConfig{}), [](const World& a, const World& /*b*/) { return brings_vote(a); });
   const Picture picture = stage_of(now, before);
-  const auto vote = std::ranges::find_if(picture.parts, [&](const Part& part) {
+  const auto vote = std::ranges::find_if(picture.parts, [&](const ShapeGroup& part) {
     return part.name.starts_with("message ") && part.elsewhere &&
            shape_of(picture, part.name) == nullptr;
   });
@@ -223,7 +223,7 @@ TEST(Motion, AWatcherWalksToAnotherGroup) {
   const Picture from = draw_watch_groups(scene_with(before, before));
   const Picture to = draw_watch_groups(scene_with(now, before));
   const auto card = std::ranges::find_if(
-      to.parts, [](const Part& part) { return part.name.starts_with("watcher "); });
+      to.parts, [](const ShapeGroup& part) { return part.name.starts_with("watcher "); });
   ASSERT_NE(card, to.parts.end());
   const Shape* was = shape_of(from, card->name);
   const Shape* is = shape_of(to, card->name);

@@ -69,8 +69,8 @@ constexpr std::array kRooms{
     Room{"beside the guide at 1280x800", {952, 456}}, Room{"without a guide", {1280, 456}},
     Room{"beside the guide at 1024x700", {696, 356}}, Room{"at 1920x1080", {1592, 736}}};
 
-Company company(std::size_t members, std::size_t clients) {
-  Company out{.members = members};
+Headcount company(std::size_t members, std::size_t clients) {
+  Headcount out{.members = members};
   for (std::size_t i = 0; i < clients; ++i) out.clients.push_back(i % members);
   return out;
 }
@@ -134,7 +134,7 @@ TEST(StagePlan, EachSideOfACutNetworkHasItsPanel) {
       for (const std::size_t clients : {0U, 1U, 3U}) {
         SCOPED_TRACE(::testing::Message()
                      << room.name << ", " << members << " members, " << clients << " clients");
-        Company who = company(members, clients);
+        Headcount who = company(members, clients);
         for (std::size_t i = (members + 1) / 2; i < members; ++i) who.other_side.push_back(i);
         const StageSizes sizes = sizes_at(1);
         const StagePlan plan = plan_stage(who, room.size, sizes);
@@ -155,7 +155,7 @@ TEST(StagePlan, EachSideOfACutNetworkHasItsPanel) {
 TEST(StagePlan, OnAPhoneTheSidesOfACutNetworkStandAboveEachOther) {
   for (const std::size_t first_cut_off : {1U, 2U}) {
     for (const std::size_t clients : {0U, 1U, 3U}) {
-      Company who = company(3, clients);
+      Headcount who = company(3, clients);
       for (std::size_t i = first_cut_off; i < 3; ++i) who.other_side.push_back(i);
 
       const StagePlan plan = plan_stage(who, Size(390, 470), sizes_at(1));
@@ -194,13 +194,13 @@ TEST(Places, AMessageLiesWhereItsDelayPutsItUnlessSomethingIsThere) {
 TEST(Places, AClientsLineGoesPastWhatStandsBetween) {
   const Rect card(20, 20, 200, 80);
   const Point centre(500, 60);
-  const Reach straight = reach_for(card, centre, 40, {});
+  const ClientReach straight = reach_for(card, centre, 40, {});
   EXPECT_TRUE(straight.is_free);
   EXPECT_EQ(straight.line.p1().y(), 60);
   EXPECT_NEAR(straight.line.p2().y(), 60, 0.001);
 
   const Rect log(300, 50, 60, 20);
-  const Reach past = reach_for(card, centre, 40, {log});
+  const ClientReach past = reach_for(card, centre, 40, {log});
   EXPECT_TRUE(past.is_free);
   EXPECT_FALSE(meets(log, past.line));
 

@@ -15,7 +15,7 @@ namespace orrery::programs {
 namespace {
 
 sim::World world_of(const std::string& script, std::uint32_t members = 1) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = members;
   config.program = "/bin/sh -c '" + script + "'";
   return sim::World(config);
@@ -89,7 +89,7 @@ TEST_F(Companies, SayHowAProgramEnded) {
 }
 
 TEST_F(Companies, SayThatThereIsNoSuchProgram) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 1;
   config.program = "no-such-program-here node.py";
   sim::World world(config);

@@ -21,7 +21,7 @@ std::string ask_alarm(World& world, const rpc::AlarmRequest& request) {
 }
 
 TEST(Quota, ItsWholeLife) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.store.quota_bytes = 1'000'000;
   World world = elected(config);
   int puts = 0;

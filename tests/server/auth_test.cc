@@ -101,7 +101,7 @@ TEST(AuthCluster, From35OnNoPasswordStandsInTheLog) {
 }
 
 TEST(AuthCluster, In34ThePasswordStandsInTheLogAndEachMemberHashesItself) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.version = Version::V3_4;
   World world = elected(config);
   ASSERT_EQ(ask_auth(world, rpc::AuthUserAddRequest{"eve", "se-cret", std::nullopt, ""}), "ok");
@@ -113,7 +113,7 @@ TEST(AuthCluster, In34ThePasswordStandsInTheLogAndEachMemberHashesItself) {
 
 TEST(AuthCluster, In34ALongPasswordIsHashedByItsBeginning) {
   const std::string heard(auth::kLongestPassword, 'x');
-  sim::Config config;
+  sim::WorldConfig config;
   config.version = Version::V3_4;
   World world = elected(config);
   const rpc::AuthUserAddRequest eve{"eve", heard + "rest", std::nullopt, ""};
@@ -182,7 +182,7 @@ TEST(AuthCluster, ExpiredLeasesAreRevokedAsRoot) {
 
 TEST(AuthCluster, From37OnNobodyEndsALeaseUnnamedButAllMayAskForTheStatus) {
   for (const Version version : {Version::V3_6, Version::V3_7}) {
-    sim::Config config;
+    sim::WorldConfig config;
     config.members = 1;
     config.version = version;
     World world = elected(config);

@@ -70,7 +70,7 @@ TEST(Birth, NothingOfItIsLostInACrash) {
 }
 
 TEST(Birth, AMemberWithoutItsLogCannotStart) {
-  sim::Config config;
+  sim::WorldConfig config;
   const ClusterPlan plan = plan_cluster(1, Version::V3_6);
   Member member(1, plan);
   const Guards guards;

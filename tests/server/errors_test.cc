@@ -170,7 +170,7 @@ TEST(Errors, ALeaderThatHeardOfTooFewAddsNobody) {
 TEST(Errors, ATransferToAMemberThatIsDownTakesTooLong) {
   Settings settings;
   settings.calls.client_timeout = millis(700);  // the client's patience, shorter than raft's
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings = settings;
   World world = elected(config);
   const std::uint32_t leader = leader_of(world);
@@ -206,7 +206,7 @@ TEST(Errors, AProposalLostWithItsLeaderSaysSo) {
   Settings settings;
   settings.calls.client_timeout = seconds(60);
   settings.calls.request_timeout = seconds(3);
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings = settings;
   World world = elected(config);
   const std::uint32_t leader = leader_of(world);

@@ -88,7 +88,7 @@ TEST(Handler, AnEmptyKeyIsRefusedBeforeRaftHearsOfIt) {
 }
 
 TEST(Handler, AProposalThatIsNeverCommittedTimesOut) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.calls.client_timeout = seconds(20);
   World world = elected(config);
   const std::uint32_t leader = leader_of(world);
@@ -116,7 +116,7 @@ TEST(Handler, AProposalWaitsUntilThereIsALeader) {
 }
 
 TEST(Handler, AProposalGivesUpWhenNoLeaderComes) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.calls.client_timeout = seconds(20);
   World world(config);
   cut_off(world, 2);
@@ -128,7 +128,7 @@ TEST(Handler, AProposalGivesUpWhenNoLeaderComes) {
 }
 
 TEST(Handler, ATimeoutDoesNotMeanThatNothingHappens) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.calls.client_timeout = seconds(20);
   config.members = 1;
   World world = elected(config);

@@ -31,7 +31,7 @@ inline const Running& memory(const World& world, std::uint32_t no) {
 
 // A cluster of one, elected: every lane is on the same member, and nothing waits for a peer.
 inline World alone(const Settings& settings = {}) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 1;
   config.settings = settings;
   return elected(config);
@@ -52,7 +52,7 @@ inline void hold(World& world, const sim::RunLane& what) {
 }
 
 inline void unhold(World& world, const sim::RunLane& what) {
-  (void)world.perform(sim::Release{what});
+  (void)world.perform(sim::LetGo{what});
 }
 
 // What is said to people on the way to the condition, a sentence each.

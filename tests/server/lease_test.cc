@@ -52,7 +52,7 @@ TEST(LeaseCluster, AFollowerForwardsARenewalToTheLeader) {
 
 // Its successor knows nothing of the time that it would promise.
 TEST(LeaseCluster, WhoWasReplacedAndHasNotSeenItRenewsNothing) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.later.confirms_renewals = true;
   World world = elected(config);
   const std::uint32_t old = leader_of(world);

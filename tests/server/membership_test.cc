@@ -196,7 +196,7 @@ TEST(Members, ARemovedMemberStopsAndItsIdNeverComesBack) {
 // It has no vote and asks for none: only its streams, opened anew, bring it to the others.
 TEST(Members, ALearnerThatWasRemovedWhileItWasCutOffHearsOfItLater) {
   for (const bool reopens : {false, true}) {
-    sim::Config config;
+    sim::WorldConfig config;
     config.settings.later.reopens_streams = reopens;
     World world = elected(config);
     stay_connected(world);
@@ -235,7 +235,7 @@ TEST(Members, ARestartKnowsTheMembersFromItsRows) {
 // etcd #19557: rows of 3.5 that call a voter a learner; see the defect member_update_not_overwritten.
 TEST(Members, Before36ARestartBelievesItsLogAndWritesItsRowsAnew) {
   for (const bool believes : {false, true}) {
-    sim::Config config;
+    sim::WorldConfig config;
     config.version = Version::V3_5;
     config.settings.later.believes_log = believes;
     config.quirks.assign(3, {Quirk::MemberUpdateNotOverwritten});
@@ -273,7 +273,7 @@ TEST(Members, LeadershipIsHandedOver) {
 
 // A cluster of this release whose follower `down` has been dead for a second.
 World with_one_down(Version version, std::uint32_t members, std::uint32_t& down) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = members;
   config.version = version;
   World world = elected(config);
@@ -296,7 +296,7 @@ TEST(Members, OnlyBefore35EveryVoterMustBeConnectedForOneMore) {
 
 // A follower has no messages of the others, but it sees that the newcomer has never started.
 TEST(Members, Before35AFollowerAddsNobodyWhileANewcomerIsAwaited) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.version = Version::V3_4;
   World world = elected(config);
   stay_connected(world);
@@ -308,7 +308,7 @@ TEST(Members, Before35AFollowerAddsNobodyWhileANewcomerIsAwaited) {
 
 TEST(Members, Only34ForgetsWithAnUpdateThatAMemberLearns) {
   for (const Version version : {Version::V3_4, Version::V3_6}) {
-    sim::Config config;
+    sim::WorldConfig config;
     config.version = version;
     World world = elected(config);
     stay_connected(world);

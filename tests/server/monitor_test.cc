@@ -16,7 +16,7 @@ std::string downgrade(World& world, rpc::DowngradeAction action, const std::stri
 }
 
 World cluster_of(Version version, const Settings& settings = {}) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.version = version;
   config.settings = settings;
   return elected(config);

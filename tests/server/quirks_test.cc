@@ -123,7 +123,7 @@ TEST(Presets, AMixedClusterHasOneMemberThatLooks) {
 }
 
 TEST(MemberQuirks, OutliveARestartAndChangeWithTheBinary) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 2;
   config.version = Version::V3_4;
   config.quirks = {{}, {AuthOpsSkipCiSave, CompactDropsTombstoneAtRev}};

@@ -89,12 +89,12 @@ std::string first_answer(World& world, std::uint32_t member) {
   EXPECT_TRUE(world.perform(sim::Hold{down}));
   EXPECT_TRUE(run_until(world, [&](const World& w) { return flying(w) != nullptr; }));
   const auto answer = get<CallAnswer>(flying(world)->payload);
-  EXPECT_TRUE(world.perform(sim::Release{down}));
+  EXPECT_TRUE(world.perform(sim::LetGo{down}));
   return answer.error ? answer.error->detail : "ok";
 }
 
 TEST(Read, ANewLeaderEndsTheRound) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.calls.client_timeout = seconds(20);
   World world = elected(config);
   const std::uint32_t leader = leader_of(world);
@@ -115,7 +115,7 @@ TEST(Read, ANewLeaderEndsTheRound) {
 }
 
 TEST(Read, AsksAgainEachHalfSecondAndTimesOut) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.calls.client_timeout = seconds(20);
   World world = elected(config);
   const std::uint32_t leader = leader_of(world);

@@ -15,7 +15,7 @@ using namespace testing;
 constexpr std::uint32_t kGuest = 2;  // the client whose calls and streams are left
 
 sim::Submit guest(client::GuestCommand command) {
-  return {kGuest, client::Command(std::move(command))};
+  return {kGuest, client::ClientCommand(std::move(command))};
 }
 
 sim::Submit watches(client::Ticket ticket, std::string_view key) {

@@ -15,7 +15,7 @@ constexpr const char* kNobody = "etcdserver: user name is empty";
 World world_as(std::string_view release) {
   const auto found = find_release(release);
   EXPECT_TRUE(found) << release;
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 1;
   config.version = found->release.line;
   config.patch = found->release.patch;

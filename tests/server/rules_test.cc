@@ -107,7 +107,7 @@ std::string section() {
     out += text("| {} |{} {} |\n", row.sentence, since_cells(row.since), row.source);
   }
   out += "\n| flag | since | | | |\n| --- | --- | --- | --- | --- |\n";
-  for (const FlagRow& row : late_flags()) {
+  for (const ReleasedFlag& row : late_flags()) {
     out += text("| `--{}` |{}\n", row.name, since_cells(row.since));
   }
   out +=

@@ -21,7 +21,7 @@ Settings often(std::uint64_t count = 5, std::uint64_t catch_up = 2) {
 }
 
 World cluster(Version version, const Settings& settings) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.version = version;
   config.settings = settings;
   return elected(config);

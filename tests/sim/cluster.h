@@ -13,14 +13,14 @@
 namespace orrery::sim::testing {
 
 // Where three members listen.
-inline const std::vector<server::Place> kPlaces{
+inline const std::vector<server::PeerPlace> kPlaces{
     {"a", "http://10.0.0.1:2380", "http://10.0.0.1:2379"},
     {"b", "http://10.0.0.2:2380", "http://10.0.0.2:2379"},
     {"c", "http://10.0.0.3:2380", "http://10.0.0.3:2379"}};
 
 // The world of a process with one of them, from 0; the others live outside.
-inline Config process_with(std::size_t at) {
-  Config config;
+inline WorldConfig process_with(std::size_t at) {
+  WorldConfig config;
   config.seed = at + 1;
   config.members = 1;
   config.settings.members.others_outside = true;
@@ -111,7 +111,7 @@ inline bool caught_up(const World& world) {
 }
 
 // A cluster that has elected its leader.
-inline World elected(const Config& config = {}) {
+inline World elected(const WorldConfig& config = {}) {
   World world(config);
   run_until(world, [](const World& w) { return leader_of(w) != 0 && caught_up(w); });
   return world;

@@ -14,8 +14,8 @@ namespace {
 using namespace testing;
 using Peer = server::ClusterPlan::Peer;
 
-Config cluster_at(std::uint32_t members, std::vector<server::Place> places) {
-  Config config;
+WorldConfig cluster_at(std::uint32_t members, std::vector<server::PeerPlace> places) {
+  WorldConfig config;
   config.members = members;
   config.places = std::move(places);
   return config;
@@ -23,7 +23,7 @@ Config cluster_at(std::uint32_t members, std::vector<server::Place> places) {
 
 // One in which a key was written, and in which each member has told the log its name and where clients find it, as
 // members do that are processes of their own.
-World used(Config config) {
+World used(WorldConfig config) {
   config.settings.members.others_outside = true;
   World world = elected(config);
   EXPECT_TRUE(world.perform(put("a", "1")));
@@ -69,7 +69,7 @@ TEST(Install, ItsNameAndClientAddressAreThoseItIsTold) {
 }
 
 TEST(Install, MembersWhoseAddressesAreToldAreFoundByThem) {
-  Config another = cluster_at(3, kPlaces);
+  WorldConfig another = cluster_at(3, kPlaces);
   another.token = "another";
   const World old = used(another);
   World world(cluster_at(3, kPlaces));
@@ -89,7 +89,7 @@ TEST(Install, MembersWhoseAddressesAreToldAreFoundByThem) {
 TEST(Install, AmongOthersOutsideAMemberKnowsThemAll) {
   const World old = used(cluster_at(3, kPlaces));
   const server::ClusterPlan& plan = old.member(1).plan();
-  Config config = cluster_at(1, {});
+  WorldConfig config = cluster_at(1, {});
   config.settings.members.others_outside = true;
   World world(config);
   config.places = {{.name = {}, .peer_url = {}, .client_url = "http://10.0.0.9:2379"}};

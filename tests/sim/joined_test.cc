@@ -12,8 +12,8 @@
 namespace orrery::sim {
 namespace {
 
-Config three_worlds() {
-  Config common;
+WorldConfig three_worlds() {
+  WorldConfig common;
   for (std::uint32_t no = 1; no <= 3; ++no) {
     common.worlds.push_back(testing::process_with(no - 1));
     common.worlds.back().joins_as = no;

@@ -148,7 +148,7 @@ void LogModel::take(const rpc::InternalRequest& entry) {
       holds_alternative<rpc::MaintenanceRequest>(entry.request)) {
     return;
   }
-  model::Outcome outcome = model::apply(state_, entry.request);
+  model::ModelOutcome outcome = model::apply(state_, entry.request);
   if (outcome.answer) state_ = std::move(outcome.state);
 }
 

@@ -44,7 +44,7 @@ class LogModel {
   bool permit(const rpc::AuthRoleGrantPermissionRequest& request);
   std::string difference_in_auth(const server::Running& run) const;
 
-  model::State state_ = model::initial();
+  model::ModelState state_ = model::initial();
   bool enabled_ = false;
   std::uint64_t auth_revision_ = 1;
   std::map<std::string, User> users_;

@@ -15,8 +15,8 @@ namespace {
 using testing::get;
 using testing::put;
 
-Config of_programs(std::uint32_t members = 2) {
-  Config config;
+WorldConfig of_programs(std::uint32_t members = 2) {
+  WorldConfig config;
   config.members = members;
   config.program = "whoever";
   return config;

@@ -142,7 +142,7 @@ void RandomRun::use_locks() {
     }
     return;
   }
-  client::Hold hold;
+  client::LockHold hold;
   hold.name = Blob("mutex");
   hold.ttl = static_cast<std::int64_t>(pick(3) + 2);
   client::BeginProgram begin{.line = "lock mutex", .name = text("lock{}", ++locks_), .work = hold};
@@ -154,8 +154,8 @@ void RandomRun::use_locks() {
 void RandomRun::write_fenced() {
   for (const auto& [no, client] : world_.clients()) {
     for (const auto& [number, program] : client->programs()) {
-      const auto* hold = get_if<client::Hold>(&program.work);
-      const bool holds = hold != nullptr && hold->phase == client::Hold::Phase::Held;
+      const auto* hold = get_if<client::LockHold>(&program.work);
+      const bool holds = hold != nullptr && hold->phase == client::LockHold::Phase::Held;
       if (!holds || pick(2) == 0) continue;
       rpc::TxnRequest txn;
       rpc::Compare fence;

@@ -8,8 +8,8 @@
 namespace orrery::sim::testing {
 namespace {
 
-Config config_of(std::uint64_t seed) {
-  Config config;
+WorldConfig config_of(std::uint64_t seed) {
+  WorldConfig config;
   config.seed = seed;
   config.members = 5;
   config.settings.compaction.batch = 3;
@@ -214,7 +214,7 @@ Counts RandomRun::counts() const {
       if (watch.resumed > 0) out["watch resumed"] += watch.resumed;
     }
     for (const auto& [number, program] : client->programs()) {
-      const auto* hold = get_if<client::Hold>(&program.work);
+      const auto* hold = get_if<client::LockHold>(&program.work);
       if (hold != nullptr && hold->revision != 0) ++out["lock asked for"];
     }
   }

@@ -60,8 +60,8 @@ class Schedule {
   }
 
  private:
-  static Config config(std::uint64_t seed) {
-    Config config;
+  static WorldConfig config(std::uint64_t seed) {
+    WorldConfig config;
     config.seed = seed;
     config.members = seed % 4 == 0 ? 5 : 3;
     config.settings.compaction.batch = 3;

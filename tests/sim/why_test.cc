@@ -118,7 +118,7 @@ TEST(Why, AVoteIsRefusedToALogThatIsBehind) {
 }
 
 TEST(Why, AnEntryIsNotCommittedByOneAcknowledgement) {
-  Config five;
+  WorldConfig five;
   five.members = 5;
   World world = elected(five);
   const std::uint32_t leader = leader_of(world);

@@ -28,7 +28,7 @@ TEST(World, ElectsOneLeader) {
 }
 
 TEST(World, MembersFindEachOtherWhereverTheyListen) {
-  Config config;
+  WorldConfig config;
   config.places = {{.name = "a", .peer_url = "http://localhost:2380", .client_url = {}},
                    {.name = "b", .peer_url = "http://10.0.0.2:2380", .client_url = {}}};
   World world(config);

@@ -72,7 +72,7 @@ class Three {
  private:
   void ask(const rpc::Request& request) {
     SCOPED_TRACE(text("request {}, a {}", tally_.requests(), kind_of(request)));
-    const model::Outcome outcome = model::apply(model_, request);
+    const model::ModelOutcome outcome = model::apply(model_, request);
     const mvcc::Kit before = kit_;
     const Answer ours = ours_to(request);
     if (panics(before, request, outcome)) {
@@ -106,7 +106,7 @@ class Three {
 
   // Passes every check and then fails in the middle of its changes.
   static bool panics(const mvcc::Kit& kit, const rpc::Request& request,
-                     const model::Outcome& outcome) {
+                     const model::ModelOutcome& outcome) {
     if (outcome.answer || !mvcc::validate(request) ||
         holds_alternative<rpc::CompactionRequest>(request)) {
       return false;
@@ -121,7 +121,7 @@ class Three {
 
   model::RandomRequests requests_;
   mvcc::Kit kit_;
-  model::State model_;
+  model::ModelState model_;
   Gateway stock_;
   Tally tally_;
 };

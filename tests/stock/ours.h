@@ -12,7 +12,7 @@
 namespace orrery::stock {
 
 inline sim::World world_of(std::uint32_t members, server::Version version) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = members;
   config.version = version;
   return sim::World(config);

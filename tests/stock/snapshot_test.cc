@@ -90,7 +90,7 @@ TEST_F(Snapshot, WeAcceptEtcdctls) {
   expect_equal(*ours, their_status(file));
   const datadir::RestoreOptions options{.name = "n1",
                                         .cluster = {{.name = "n1", .url = "http://127.0.0.1:1"}},
-                                        .release = datadir::Release::V3_4};
+                                        .release = datadir::StorageVersion::V3_4};
   const auto restored = datadir::restore_snapshot(*bytes, options);
   ASSERT_TRUE(restored) << restored.error().detail;
   ASSERT_TRUE(host::write_data_dir(*restored, scratch / "restored"));

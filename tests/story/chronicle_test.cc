@@ -220,7 +220,7 @@ TEST(Lately, IsToldWithALab) {
   Reasons reasons;
   std::string told;
   while (!play.done()) {
-    const lab::Scene scene = play.next();
+    const lab::LabScene scene = play.next();
     told += lab::narrate(play.landmarks(scene, 6), reasons, {.colour = false, .width = 80});
   }
 

@@ -35,8 +35,8 @@ class ToldPrograms : public ::testing::Test {
   sim::Timeline run_;
 
  private:
-  static sim::Config config() {
-    sim::Config out;
+  static sim::WorldConfig config() {
+    sim::WorldConfig out;
     out.members = 3;
     out.program = "whoever";
     return out;

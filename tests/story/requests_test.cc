@@ -43,7 +43,7 @@ TEST(Requests, ARangeIsSaidWithItsLimits) {
 }
 
 TEST(Requests, TheTableHasWhatCameFromOutsideUpToTheCursor) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 1;
   sim::Timeline timeline(config);
   rpc::WatchCreateRequest watch;

@@ -40,7 +40,7 @@ std::string retell(const std::string& file, const Look& look) {
   if (!play) return play.error().detail;
   sim::Timeline last;
   while (!play->done()) {
-    const lab::Scene scene = play->next();
+    const lab::LabScene scene = play->next();
     if (scene.outcome.error) return scene.outcome.error->detail;
     // Another run begins: the one before is over.
     if (holds_alternative<lang::Cluster>(scene.command.body)) walk(last, look);

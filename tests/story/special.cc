@@ -18,7 +18,7 @@ void tell_nobody(const Step& /*step*/) {}
 
 const Look kNobody = tell_nobody;
 
-Tale after_two_puts(const sim::Config& config, const Look& look, std::string_view last) {
+Tale after_two_puts(const sim::WorldConfig& config, const Look& look, std::string_view last) {
   Tale tale(config, look);
   tale.run(seconds(3));
   tale.say("c1 put a 1");
@@ -31,7 +31,7 @@ Tale after_two_puts(const sim::Config& config, const Look& look, std::string_vie
 // The store of n1 differs from the others': found from time to time, or when it starts. It gets the disk that it would
 // have, had the last value been another.
 void tell_corruption(const Look& look, bool at_start) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.checks.every = seconds(5);
   config.settings.checks.compactions_every = seconds(7);
   config.settings.checks.at_start = at_start;
@@ -46,7 +46,7 @@ void tell_corruption(const Look& look, bool at_start) {
 
 // The same by the hashes that compactions leave.
 void tell_compared_corruption(const Look& look) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.checks.compactions_every = seconds(7);
   const Tale other = after_two_puts(config, kNobody, "3");
   Tale tale = after_two_puts(config, look, "2");
@@ -59,7 +59,7 @@ void tell_compared_corruption(const Look& look) {
 }
 
 void tell_checkpoints(const Look& look) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.leases.checkpoints = true;
   config.settings.leases.checkpoint_interval = seconds(1);
   Tale tale(config, look);
@@ -71,7 +71,7 @@ void tell_checkpoints(const Look& look) {
 
 // A member whose cluster has others, in processes of their own, hears something from one.
 void tell_others(const Look& look) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 1;
   config.settings.members.others_outside = true;
   Tale tale(config, look);
@@ -82,7 +82,7 @@ void tell_others(const Look& look) {
 
 // Somebody logs in; a role is added between the look at the password and the login's end.
 void tell_login(const Look& look) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.users.token_ttl = 10;
   Tale tale(config, look);
   tale.run(seconds(3));
@@ -103,12 +103,12 @@ void tell_login(const Look& look) {
   ASSERT_TRUE(lane);
   tale.perform(sim::Hold{*lane});
   tale.say("c3 role add r --user=root:secret --endpoints=n2");
-  tale.perform(sim::Release{*lane});
+  tale.perform(sim::LetGo{*lane});
   tale.run(seconds(15));  // the login is forgotten
 }
 
 void tell_compactor(const Look& look) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.settings.compaction.every = seconds(20);
   Tale tale(config, look);
   tale.run(seconds(3));
@@ -117,7 +117,7 @@ void tell_compactor(const Look& look) {
 
 // Programs from outside ask, watch, read, and leave.
 void tell_guests(const Look& look) {
-  Tale tale(sim::Config{}, look);
+  Tale tale(sim::WorldConfig{}, look);
   tale.run(seconds(3));
   rpc::PutRequest put;
   put.key = Blob("hello");
@@ -125,7 +125,7 @@ void tell_guests(const Look& look) {
   rpc::WatchCreateRequest create;
   create.key = Blob("hello");
   const auto submit = [&](client::GuestCommand command) {
-    tale.perform(sim::Submit{9, client::Command(std::move(command))});
+    tale.perform(sim::Submit{9, client::ClientCommand(std::move(command))});
   };
   submit(client::GuestWatch{.ticket = 1, .via = 1, .request = create, .token = {}});
   tale.run(seconds(1));
@@ -149,7 +149,7 @@ void tell_guests(const Look& look) {
 }
 
 void tell_full_segment(const Look& look) {
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = 1;
   Tale tale(config, look);
   tale.run(seconds(3));

@@ -14,7 +14,7 @@ namespace orrery::story::testing {
 
 class Tale {
  public:
-  Tale(const sim::Config& config, const Look& look) : world_(config), look_(look) {}
+  Tale(const sim::WorldConfig& config, const Look& look) : world_(config), look_(look) {}
 
   const sim::World& world() const { return world_; }
 

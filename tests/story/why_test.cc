@@ -90,7 +90,7 @@ class Asker {
   void hear(const Step& step) {
     if (step.position == 1) run_ = sim::Timeline(step.before.config());
     ASSERT_TRUE(run_.perform(step.action));
-    const Scene scene(step.before, step.action, step.after);
+    const StepScene scene(step.before, step.action, step.after);
     const auto said = spoken_of(scene);
     for (const Spoken& one : said) hear_beside(scene, one);
     if (said.empty()) return;
@@ -116,7 +116,7 @@ class Asker {
 
  private:
   // Some are only told behind another one.
-  void hear_beside(const Scene& scene, const Spoken& one) {
+  void hear_beside(const StepScene& scene, const Spoken& one) {
     if (!answered_.insert(one.row).second) return;
     const std::string answer = because(scene, one).text;
     if (answer.empty() || answer.find('{') != std::string::npos) {

@@ -24,7 +24,7 @@ bool is_small(std::uint64_t seed) {
   return seed % 5 == 3;
 }
 
-sim::Config wild_config(std::uint64_t seed) {
+sim::WorldConfig wild_config(std::uint64_t seed) {
   hunt::HuntOptions options;
   options.members = seed % 4 == 0 ? 1 : seed % 4 == 1 ? 5 : 3;
   if (seed % 7 == 6) {

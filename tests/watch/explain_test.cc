@@ -43,9 +43,9 @@ TEST(Explain, SaysOfEachWatcherWhyItHearsOfTheEvent) {
 
   const EventVerdicts all = verdicts_of(store, put_at(10, "a"));
 
-  const std::vector<Verdict> expected = {Verdict::Accepted, Verdict::OtherKey,
-                                         Verdict::Accepted, Verdict::BelowMinRevision,
-                                         Verdict::Filtered, Verdict::Accepted};
+  const std::vector<Admission> expected = {Admission::Accepted, Admission::OtherKey,
+                                           Admission::Accepted, Admission::BelowMinRevision,
+                                           Admission::Filtered, Admission::Accepted};
   ASSERT_EQ(all.verdicts.size(), expected.size());
   for (std::size_t i = 0; i < expected.size(); ++i) {
     EXPECT_EQ(all.verdicts[i].match.verdict, expected[i]) << i;

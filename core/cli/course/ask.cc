@@ -72,12 +72,12 @@ int ask(const AskOptions& options) {
     }
     story::Reasons reasons;
     while (!play->done()) {
-      const lab::Scene scene = play->next();
+      const lab::LabScene scene = play->next();
       if (!tell_scene(scene, *play, style, reasons)) return kHolds;
       if (scene.outcome.error) return stopped(*scene.outcome.error);
     }
   }
-  if (!host::is_terminal(host::Stream::In)) return kHolds;
+  if (!host::is_terminal(host::StandardStream::In)) return kHolds;
   Conversation conversation(play->session(), style);
   if (!conversation.take("jump here")) return conversation.status();
   return conversation.converse(

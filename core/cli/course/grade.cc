@@ -62,8 +62,8 @@ std::string json_of(const lab::Grade& grade, const std::string& lab, const std::
 // `file`: empty = the usual one
 int grade_one(const GradeOptions& options, const lab::Lab& lab, const std::string& file) {
   std::string told;
-  const auto record =
-      file.empty() ? lab::Record::open_usual(lab.record_name(), told) : lab::record_of(lab, file);
+  const auto record = file.empty() ? lab::LabRecord::open_usual(lab.record_name(), told)
+                                   : lab::record_of(lab, file);
   if (!told.empty()) err(told);
   if (!record) return stopped(record.error());
   auto course =

@@ -44,7 +44,7 @@ std::string as_lines(const std::vector<std::string>& sentences) {
 
 // All that one student has handed in as records, in one.
 struct Recorded {
-  lab::Record record = {};
+  lab::LabRecord record = {};
   std::string trouble = {};  // empty = one at least could be read
   std::string notes = {};
 };
@@ -117,7 +117,7 @@ class Class {
   }
 
   std::vector<lab::CohortRow> grade() {
-    const bool is_watched = host::is_terminal(host::Stream::Err);
+    const bool is_watched = host::is_terminal(host::StandardStream::Err);
     const auto tell = [&](std::size_t done) {
       if (is_watched) err(text("\r{} of {} ", done, all_.size()));
     };
@@ -189,7 +189,7 @@ class Class {
   }
 
   void keep_feedback(std::size_t at, const lab::Course& course, const lab::CohortRow& row,
-                     const lab::Grade& grade, const lab::Record& record) const {
+                     const lab::Grade& grade, const lab::LabRecord& record) const {
     lab::Living living;
     if (options_.whole) living.whole = core_;
     if (has_common_core()) {

@@ -21,8 +21,8 @@ namespace orrery::cli {
 namespace {
 
 using lab::code::CodeGrade;
+using lab::code::Executable;
 using lab::code::LostRule;
-using lab::code::Program;
 using lab::code::Task;
 
 // The file's name says which function it is.
@@ -127,7 +127,7 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
   return bytes ? host::write_file(options.save + "/orrery.wasm", *bytes) : fail(bytes.error());
 }
 
-int see(const GradeOptions& options, const Program& program, const std::string& run) {
+int see(const GradeOptions& options, const Executable& program, const std::string& run) {
   if (!host::file_exists(run)) {
     return stopped({Errc::WrongUse, text("there is no run {}: `orrery grade {} {}` says which lost "
                                          "points have one",
@@ -146,9 +146,9 @@ int grade_code(const GradeOptions& options) {
   const auto task = task_of(*lab, file);
   if (!task) return stopped(task.error());
   const host::Scratch scratch;
-  const auto program =
-      Program::make(**task, file, scratch.folder(),
-                    {.build = options.build, .given = lab::code::given_file(lab->folder, **task)});
+  const auto program = Executable::make(
+      **task, file, scratch.folder(),
+      {.build = options.build, .given = lab::code::given_file(lab->folder, **task)});
   if (!program) return stopped(program.error());
   const std::string folder = folder_for_runs(options, *lab);
   if (options.see > 0) return see(options, *program, run_of(folder, **task, options.see));

@@ -99,7 +99,7 @@ int see_program(const GradeOptions& options, const std::string& file) {
   // There it is started from here on.
   std::error_code stays;
   if (options.program.empty()) std::filesystem::current_path(options.files.front(), stays);
-  lab::Session session;
+  lab::HostSession session;
   session.interpreter().adopt(*std::move(run));
   const sim::Timeline& timeline = session.interpreter().timeline();
   // The runs that are kept are those of whoever was graded last.

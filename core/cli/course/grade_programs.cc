@@ -27,7 +27,7 @@ namespace {
 lab::CohortPart graded_member(const lab::Lab& lab, const lab::ladder::Stage& stage,
                               const std::string& folder) {
   lab::CohortPart out{.function = "program"};
-  for (const lab::ladder::Rule& rule : stage.rules) out.most += rule.points;
+  for (const lab::ladder::StageRule& rule : stage.rules) out.most += rule.points;
   const auto grade = grade_hand_in(lab, stage, folder);
   if (!grade) {
     out.lost = grade.error().detail + "\n";
@@ -68,7 +68,7 @@ std::optional<int> grade_programs(const GradeOptions& options, const lab::Lab& f
   const std::vector<std::string> names = folders_with_programs(options.folder);
   if (stage == nullptr || names.empty()) return std::nullopt;
   const std::string place = std::filesystem::absolute(options.folder);
-  const bool is_watched = host::is_terminal(host::Stream::Err);
+  const bool is_watched = host::is_terminal(host::StandardStream::Err);
   const auto tell = [&](std::size_t done) {
     if (is_watched) err(text("\r{} of {} ", done, names.size()));
   };
@@ -80,7 +80,7 @@ std::optional<int> grade_programs(const GradeOptions& options, const lab::Lab& f
   const auto line_of = [&](std::size_t at) {
     const std::string folder = text("{}/{}", place, names[at]);
     // Whose it is, a record beside the program says.
-    const auto record = lab::Record::open(folder + "/course.json");
+    const auto record = lab::LabRecord::open(folder + "/course.json");
     lab::CohortRow row{.name = owners[at].name,
                        .student = record ? record->student() : "",
                        .trouble = {},

@@ -71,7 +71,7 @@ std::string make_program(const std::string& line, const std::string& folder,
       .own = folder, .readable = {"/etc", "/dev/null"}, .runnable = languages.runnable()};
   const auto ended = host::run_limited(programs::words_of(line), kLimits, rooms);
   if (!ended) return text("{}: {}\n", line, ended.error().detail);
-  if (ended->how == host::Ending::Exited && ended->status == 0) return "";
+  if (ended->how == host::ProcessEnd::Exited && ended->status == 0) return "";
   return text("{} didn't work: {}\n", line, ended->printed.substr(0, 2'000));
 }
 

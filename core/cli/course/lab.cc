@@ -40,13 +40,13 @@ int list_labs() {
 class Lesson {
  public:
   // `grade`: the command that tells what all of it is worth; empty = there is none.
-  Lesson(lab::Course& course, lab::Record& record, std::string grade)
+  Lesson(lab::Course& course, lab::LabRecord& record, std::string grade)
       : course_(course),
         record_(record),
         conversation_(course.session(), terminal_style()),
         grade_(std::move(grade)) {
     course_.set_look_up(goes_on);
-    conversation_.set_guide([this](lang::Guide wish) { return guide(wish); },
+    conversation_.set_guide([this](lang::Guidance wish) { return guide(wish); },
                             [this](const lang::Command& command) { follow(command); });
   }
 
@@ -74,7 +74,7 @@ class Lesson {
     was_done_ = false;
     leads_there_ = true;
     const auto begun =
-        course_.begin(part, [this](const lab::Scene& scene) { set_the_scene(scene); });
+        course_.begin(part, [this](const lab::LabScene& scene) { set_the_scene(scene); });
     if (!begun) return stopped(begun.error());
     if (conversation_.is_left()) return kHolds;
     course_.set_look_up(goes_on);
@@ -87,7 +87,7 @@ class Lesson {
 
   // What stands below the task is answered with the crank in hand. So is every question in a pipe, by the line that
   // follows: `answer 2`.
-  void set_the_scene(const lab::Scene& scene) {
+  void set_the_scene(const lab::LabScene& scene) {
     if (conversation_.is_left()) return;
     has_crank_ = has_crank_ || lang::arguments_of(scene.command.body, "task") != nullptr;
     const auto* question = get_if<lang::Ask>(&scene.outcome.demand);
@@ -137,18 +137,18 @@ class Lesson {
     return conversation_.take(text("jump {}", step)) ? kHolds : conversation_.status();
   }
 
-  int guide(lang::Guide wish) {
-    if (wish == lang::Guide::Again) {
+  int guide(lang::Guidance wish) {
+    if (wish == lang::Guidance::Again) {
       out(lab::narrate(course_.again(), terminal_style()));
       is_done_ = course_.is_reached();
       return kHolds;
     }
-    if (wish == lang::Guide::ShowMe && !course_.parts()[course_.part()].has_way) {
+    if (wish == lang::Guidance::ShowMe && !course_.parts()[course_.part()].has_way) {
       out("This copy of the lab was made for students: it shows no way.\n");
       return kHolds;
     }
-    if (wish == lang::Guide::ShowMe) {
-      const auto done = course_.show_way([this](const lab::Scene& scene) {
+    if (wish == lang::Guidance::ShowMe) {
+      const auto done = course_.show_way([this](const lab::LabScene& scene) {
         if (conversation_.is_left()) return;
         const Heard heard = show_scene(scene, terminal_style(), &conversation_.reader());
         if (heard.quits) conversation_.leave();
@@ -238,7 +238,7 @@ class Lesson {
   }
 
   lab::Course& course_;
-  lab::Record& record_;
+  lab::LabRecord& record_;
   Conversation conversation_;
   std::string grade_;
   std::optional<lang::Ask> open_question_;  // the world has not shown its answer
@@ -254,14 +254,14 @@ class Lesson {
 };
 
 // Of what is typed at a terminal, or where somebody names a file.
-Result<lab::Record> record_of(const LabOptions& options) {
+Result<lab::LabRecord> record_of(const LabOptions& options) {
   const auto lab = lab::find_lab(options.what);
   const std::string name = lab ? lab->record_name() : "";
   std::string told;
-  const bool is_typed = host::is_terminal(host::Stream::In) || options.step > 0;
+  const bool is_typed = host::is_terminal(host::StandardStream::In) || options.step > 0;
   const bool is_usual = options.record.empty() && lab && is_typed && !lab::usual_record().empty();
-  auto record = is_usual ? lab::Record::open_usual(name, told)
-                         : lab::Record::open_own(options.record, name, told);
+  auto record = is_usual ? lab::LabRecord::open_usual(name, told)
+                         : lab::LabRecord::open_own(options.record, name, told);
   if (!told.empty()) err(told);
   const auto handed_to = lab ? lab::student_in(lab->scenario()) : std::nullopt;
   const std::string student = options.student.empty() ? handed_to.value_or("") : options.student;
@@ -269,7 +269,7 @@ Result<lab::Record> record_of(const LabOptions& options) {
   return record;
 }
 
-std::string grade_command(const LabOptions& options, const lab::Record& record) {
+std::string grade_command(const LabOptions& options, const lab::LabRecord& record) {
   const auto lab = lab::find_lab(options.what);
   if (!lab || record.file().empty()) return {};
   const std::string own = options.record.empty() ? "" : " " + lang::word_text(record.file());

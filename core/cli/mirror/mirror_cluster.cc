@@ -93,7 +93,7 @@ Reply MirroredCluster::send(std::size_t endpoint, const rpc::Request& request,
   const rpc::Method* method = rpc::method_of(request);
   const Bytes bytes = method->encode(request);
   GrpcClient& caller = callers_[endpoint];
-  if (method->shape == rpc::Shape::Unary) {
+  if (method->shape == rpc::Streaming::Unary) {
     return caller.ask(method->path, bytes, kPatience, token);
   }
   return caller.ask_stream(method->path, bytes, kPatience, token);

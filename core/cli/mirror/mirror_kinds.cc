@@ -12,7 +12,7 @@ namespace orrery::cli {
 
 namespace {
 
-MirrorKind kind_of_client(const client::Command& begun) {
+MirrorKind kind_of_client(const client::ClientCommand& begun) {
   if (const auto* call = get_if<client::BeginCall>(&begun)) {
     const auto* asked = get_if<rpc::MaintenanceRequest>(&call->request);
     const bool is_file = asked != nullptr && holds_alternative<rpc::SnapshotRequest>(*asked);

@@ -16,7 +16,7 @@ namespace orrery::cli {
 namespace {
 
 using lab::Complaint;
-using lab::Suspect;
+using lab::SuspectedQuirk;
 
 // Nothing = it is not known.
 Result<std::optional<bool>> yes_or_no(const std::string& word) {
@@ -109,21 +109,21 @@ bool ask(host::Console& console, const Question& question, Complaint& complaint)
   }
 }
 
-void show(const std::vector<Suspect>& suspects) {
+void show(const std::vector<SuspectedQuirk>& suspects) {
   if (suspects.empty()) {
     out("No defect of the museum fits. `orrery hunt` looks for others.\n");
     return;
   }
   int number = 0;
-  for (const Suspect& one : suspects) {
+  for (const SuspectedQuirk& one : suspects) {
     out(text("{:>3}  {}  {}\n     {}\n     etcd {} ({}), mended by {}\n", ++number, one.row->card,
              one.row->name, one.row->sentence, one.row->issue, one.row->affected, one.row->fix));
     if (!one.script.empty()) out(text("     orrery play {}\n", one.script));
   }
 }
 
-void show_json(const std::vector<Suspect>& suspects) {
-  for (const Suspect& one : suspects) {
+void show_json(const std::vector<SuspectedQuirk>& suspects) {
+  for (const SuspectedQuirk& one : suspects) {
     out(text(R"({{"card":{},"quirk":{},"issue":{},"affected":{},"sentence":{},"script":{}}})",
              json_string(std::string(one.row->card)), json_string(std::string(one.row->name)),
              json_string(std::string(one.row->issue)), json_string(std::string(one.row->affected)),
@@ -132,7 +132,7 @@ void show_json(const std::vector<Suspect>& suspects) {
   }
 }
 
-void play_some(host::Console& console, const std::vector<Suspect>& suspects) {
+void play_some(host::Console& console, const std::vector<SuspectedQuirk>& suspects) {
   while (const auto line = console.read_line("Number to play, Enter to end > ")) {
     std::size_t number = 0;
     std::from_chars(line->data(), line->data() + line->size(), number);
@@ -159,7 +159,8 @@ int symptoms(const SymptomsOptions& options) {
     if (!taken) return stopped(taken.error());
   }
   // Who gives flags in a script is not asked for more.
-  const bool asks = !options.json && (host::is_terminal(host::Stream::In) || !says_something);
+  const bool asks =
+      !options.json && (host::is_terminal(host::StandardStream::In) || !says_something);
   std::optional<host::Console> console;
   if (asks) console.emplace("", [](const std::string&) { return host::Candidates{}; });
   for (const Question& question : questions()) {

@@ -142,7 +142,7 @@ Result<void> keep(const HuntCommand& command, const std::string& line, const Tri
 int hunt_with_client(const HuntCommand& asked) {
   HuntCommand command = asked;
   if (command.options.members == 0) command.options.members = 3;
-  sim::Config config;
+  sim::WorldConfig config;
   config.members = command.options.members;
   if (const auto set = etcd::set_release(command.options.release, config); !set)
     return stopped(set.error());

@@ -113,7 +113,7 @@ std::vector<std::pair<std::string, std::string>> puts_in(const sim::World& world
   return out;
 }
 
-door::LiveServerOptions server_options(const sim::Config& config) {
+door::LiveServerOptions server_options(const sim::WorldConfig& config) {
   door::LiveServerOptions out;
   out.config = config;
   out.config.settings = door::live_settings();
@@ -128,7 +128,7 @@ door::LiveServerOptions server_options(const sim::Config& config) {
 
 }  // namespace
 
-Result<TriedClient> try_client(const std::string& program, const sim::Config& config,
+Result<TriedClient> try_client(const std::string& program, const sim::WorldConfig& config,
                                const std::vector<std::string>& lines) {
   std::vector<lang::Condition> conditions;
   for (const std::string& line : lines) {

@@ -26,7 +26,7 @@ struct TriedClient {
 inline constexpr int kMostSeconds = 60;  // for one run of the program
 
 // `lines`: of the command `when`. Errors: a line, an address, a program that can't be started.
-Result<TriedClient> try_client(const std::string& program, const sim::Config& config,
+Result<TriedClient> try_client(const std::string& program, const sim::WorldConfig& config,
                                const std::vector<std::string>& lines);
 
 }  // namespace orrery::cli

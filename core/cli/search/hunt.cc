@@ -195,7 +195,7 @@ class Hunt {
   Seeds seeds_;
   std::uint64_t at_ = 0;  // the next one
   Clock::time_point began_ = Clock::now();
-  bool shows_ = host::is_terminal(host::Stream::Err);
+  bool shows_ = host::is_terminal(host::StandardStream::Err);
   std::uint64_t done_ = 0;
   std::uint64_t lost_ = 0;
   std::uint64_t steps_ = 0;

@@ -65,7 +65,7 @@ class Shortening {
   std::string_view what_;
   Clock::time_point until_;
   Clock::time_point said_ = Clock::now();
-  bool shows_ = host::is_terminal(host::Stream::Err);
+  bool shows_ = host::is_terminal(host::StandardStream::Err);
   bool is_said_ = false;
 };
 
@@ -95,17 +95,17 @@ struct Shrunk {
 // The shorter run as a script: in a file beside the saved run, or to be printed.
 Result<Shrunk> shrink_run(const HuntCommand& command, const hunt::Hunter& hunter,
                           std::uint64_t seed) {
-  const hunt::Story whole = hunt::story_of(hunter.trial());
+  const hunt::HuntStory whole = hunt::story_of(hunter.trial());
   err(text("seed {}, step {}: {}: {}\nlooking for a shorter run, {} s at most\n", seed,
            hunter.steps(), hunter.found()->claim, hunter.found()->sentence, command.patience));
   const auto shorter = [&] {
     Shortening shortening("leaving things out", shrinking(command));
     return hunt::shrink(whole, kShrinkBudget, shortening.patience());
   };
-  const hunt::Story story = shorter();
+  const hunt::HuntStory story = shorter();
   Shortening saying("finding plainer words",
                     std::chrono::seconds(command.patience) - shrinking(command));
-  const hunt::Written written = hunt::write_script(
+  const hunt::WrittenScript written = hunt::write_script(
       story, hunt::cluster_line(command.options, story.config), kScribeBudget, saying.patience());
   Shrunk out{.from = hunt::length_of(whole),
              .to = written.steps,

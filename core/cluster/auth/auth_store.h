@@ -32,21 +32,21 @@ using backend::Backend;
 
 inline constexpr std::string_view kRoot = "root";  // the user, and the role
 
-struct Rules {
+struct AuthRules {
   bool checks_ranges = true;     // refuse permissions on empty keys and inverted ranges (from 3.5)
   bool jwt = false;              // tokens are JWTs, not simple ones
   std::int64_t token_ttl = 300;  // units: seconds
   std::string jwt_key;           // the cluster's secret
 
   ORRERY_FIELDS(checks_ranges, jwt, token_ttl, jwt_key);
-  friend bool operator==(const Rules&, const Rules&) = default;
+  friend bool operator==(const AuthRules&, const AuthRules&) = default;
 };
 
 class AuthStore {
  public:
   AuthStore() = default;
 
-  explicit AuthStore(Rules rules) : rules_(std::move(rules)) {}
+  explicit AuthStore(AuthRules rules) : rules_(std::move(rules)) {}
 
   bool enabled() const { return enabled_; }
   std::uint64_t revision() const { return revision_; }
@@ -54,7 +54,7 @@ class AuthStore {
   const OrderedMap<std::string, rpc::RoleRow>& roles() const { return roles_; }
   const OrderedMap<std::string, Permissions>& cache() const { return cache_; }
   const SimpleTokens& tokens() const { return tokens_; }
-  const Rules& rules() const { return rules_; }
+  const AuthRules& rules() const { return rules_; }
 
   // -- switching. Errors: RootUserNotExist, RootRoleNotExist
   Result<void> enable(Backend& backend, const Guards& guards = {});
@@ -131,7 +131,7 @@ class AuthStore {
   void add_to_cache(const std::string& user);
   void refresh_cache();
 
-  Rules rules_;
+  AuthRules rules_;
   bool enabled_ = false;
   std::uint64_t revision_ = 1;
   OrderedMap<std::string, rpc::UserRow> users_;

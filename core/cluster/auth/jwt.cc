@@ -46,7 +46,7 @@ std::optional<std::int64_t> number_in(const Json& object, const char* name) {
 
 }  // namespace
 
-std::string jwt_body(std::string_view algorithm, const Claims& claims) {
+std::string jwt_body(std::string_view algorithm, const TokenClaims& claims) {
   const std::string header = text(R"({{"alg":"{}","typ":"JWT"}})", algorithm);
   const std::string said =
       text(R"({{"exp":{},"revision":{},"username":{}}})", claims.expires.value_or(0),

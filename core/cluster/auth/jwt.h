@@ -10,7 +10,7 @@
 
 namespace orrery::auth {
 
-struct Claims {
+struct TokenClaims {
   std::string username;
   std::uint64_t revision = 0;  // of the auth store, when the user logged in
   // units: seconds. None = not said, and then no limit.
@@ -18,18 +18,18 @@ struct Claims {
   std::optional<std::int64_t> not_before = {};
   std::optional<std::int64_t> issued_at = {};
 
-  friend bool operator==(const Claims&, const Claims&) = default;
+  friend bool operator==(const TokenClaims&, const TokenClaims&) = default;
 };
 
 struct Jwt {
   std::string algorithm;     // "HS256"
   std::string signed_bytes;  // header and claims as they stand in the token
   std::string signature;     // its bytes
-  Claims claims;
+  TokenClaims claims;
 };
 
 // Header and claims, as they are to be signed; byte for byte as etcd's library writes them.
-std::string jwt_body(std::string_view algorithm, const Claims& claims);
+std::string jwt_body(std::string_view algorithm, const TokenClaims& claims);
 // The token.
 std::string join_jwt(std::string_view body, std::string_view signature);
 // Whoever has signed it. None: it has not three parts, or no username, or no revision.

@@ -32,11 +32,11 @@ Meta initial_meta(std::uint64_t txid) {
 }
 
 // The changes to one bucket in the form the tree writer takes; views into `rows`.
-std::vector<Change> to_changes(const Rows& rows) {
-  std::vector<Change> out;
+std::vector<RowChange> to_changes(const Rows& rows) {
+  std::vector<RowChange> out;
   out.reserve(rows.size());
   for (const auto& [key, value] : rows) {
-    Change change{.key = key.view(), .value = std::nullopt, .flags = 0};
+    RowChange change{.key = key.view(), .value = std::nullopt, .flags = 0};
     if (value) change.value = value->view();
     out.push_back(change);
   }

@@ -25,7 +25,7 @@ bool is_inlineable(const Node& root) {
                               [](const Element& e) { return (e.flags & kBucketElement) != 0; });
 }
 
-Element to_element(const Change& change) {
+Element to_element(const RowChange& change) {
   Element out;
   out.key = change.key;
   out.value = *change.value;
@@ -42,11 +42,11 @@ Element element_of(PageView leaf, std::size_t i) {
 }
 
 // The rows of a leaf page with the changes in them.
-Node merged_leaf(PageView page, std::span<const Change> changes) {
+Node merged_leaf(PageView page, std::span<const RowChange> changes) {
   Node out;
   out.elements.reserve(page.count() + changes.size());
   std::size_t at = 0;
-  for (const Change& change : changes) {
+  for (const RowChange& change : changes) {
     for (; at < page.count() && comes_before(page.leaf_key(at), change.key); ++at) {
       out.elements.push_back(element_of(page, at));
     }
@@ -66,7 +66,8 @@ TreeWriter::TreeWriter(const PageFile& committed, FreeList free)
   ++file_.meta.txid;
 }
 
-void TreeWriter::change_bucket(Bucket bucket, std::span<const Change> changes, std::size_t fill) {
+void TreeWriter::change_bucket(Bucket bucket, std::span<const RowChange> changes,
+                               std::size_t fill) {
   const BucketRoot before = committed_.root_of(bucket).value_or(BucketRoot{});
   std::unique_ptr<Node> root = rebuild(before, changes);
   BucketRoot after{.root = {}, .sequence = before.sequence, .inline_page = {}};
@@ -83,7 +84,7 @@ void TreeWriter::change_bucket(Bucket bucket, std::span<const Change> changes, s
 
 void TreeWriter::finish() {
   if (!bucket_values_.empty()) {
-    std::vector<Change> changes;
+    std::vector<RowChange> changes;
     changes.reserve(bucket_values_.size());
     for (const auto& [name, value] : bucket_values_) {
       changes.push_back({.key = name, .value = BytesView(value), .flags = kBucketElement});
@@ -98,7 +99,8 @@ void TreeWriter::finish() {
 }
 
 // The tree's root as a node with all changes in it and no node too small.
-std::unique_ptr<Node> TreeWriter::rebuild(const BucketRoot& root, std::span<const Change> changes) {
+std::unique_ptr<Node> TreeWriter::rebuild(const BucketRoot& root,
+                                          std::span<const RowChange> changes) {
   std::unique_ptr<Node> out;
   if (root.root != PageId{}) {
     out = take(root.root);
@@ -124,17 +126,17 @@ void TreeWriter::release_page(PageId page) {
   file_.pages.edit(page.value()) = Blob{};
 }
 
-void TreeWriter::apply(Node& node, std::span<const Change> changes) {
+void TreeWriter::apply(Node& node, std::span<const RowChange> changes) {
   if (node.is_leaf) return apply_to_leaf(node, changes);
   // One child behind: while it is changed, the next one's page is on its way from memory.
   std::size_t waiting = 0;
-  std::span<const Change> for_waiting;
+  std::span<const RowChange> for_waiting;
   for (std::size_t i = 0; i < node.elements.size() && !changes.empty(); ++i) {
     auto end = changes.end();
     if (i + 1 < node.elements.size()) {
       const BytesView next_key = node.elements[i + 1].key;
       end = std::ranges::find_if_not(
-          changes, [&](const Change& change) { return comes_before(change.key, next_key); });
+          changes, [&](const RowChange& change) { return comes_before(change.key, next_key); });
     }
     const auto count = static_cast<std::size_t>(end - changes.begin());
     if (count == 0) continue;
@@ -149,7 +151,7 @@ void TreeWriter::apply(Node& node, std::span<const Change> changes) {
 }
 
 // A leaf that nothing has touched yet goes from its page to its changed form at once.
-void TreeWriter::apply_to_child(Element& child, std::span<const Change> changes) {
+void TreeWriter::apply_to_child(Element& child, std::span<const RowChange> changes) {
   if (child.node == nullptr && committed_.page(child.page).is_leaf()) {
     release_page(child.page);
     child.node = std::make_unique<Node>(merged_leaf(committed_.page(child.page), changes));
@@ -159,11 +161,11 @@ void TreeWriter::apply_to_child(Element& child, std::span<const Change> changes)
   apply(*child.node, changes);
 }
 
-void TreeWriter::apply_to_leaf(Node& leaf, std::span<const Change> changes) {
+void TreeWriter::apply_to_leaf(Node& leaf, std::span<const RowChange> changes) {
   std::vector<Element> old = std::exchange(leaf.elements, {});
   leaf.elements.reserve(old.size() + changes.size());
   auto at = old.begin();
-  for (const Change& change : changes) {
+  for (const RowChange& change : changes) {
     for (; at != old.end() && comes_before(at->key, change.key); ++at) {
       leaf.elements.push_back(std::move(*at));
     }

@@ -22,7 +22,7 @@
 namespace orrery::backend {
 
 // One row's change; nothing = erased.
-struct Change {
+struct RowChange {
   BytesView key;
   std::optional<BytesView> value;
   std::uint32_t flags = 0;  // kBucketElement for a row of the root bucket
@@ -40,7 +40,7 @@ class TreeWriter {
   TreeWriter(const PageFile& committed, FreeList free);
 
   // Applies changes (ascending, unique keys) to a bucket, which is created if it is absent.
-  void change_bucket(Bucket bucket, std::span<const Change> changes, std::size_t fill);
+  void change_bucket(Bucket bucket, std::span<const RowChange> changes, std::size_t fill);
   // Writes the root bucket and drops a stored freelist; afterwards file() and free() are complete but for
   // the meta page.
   void finish();
@@ -54,14 +54,14 @@ class TreeWriter {
 
  private:
   std::unique_ptr<Node> take(PageId page);
-  void apply(Node& node, std::span<const Change> changes);
-  void apply_to_child(Element& child, std::span<const Change> changes);
-  void apply_to_leaf(Node& leaf, std::span<const Change> changes);
+  void apply(Node& node, std::span<const RowChange> changes);
+  void apply_to_child(Element& child, std::span<const RowChange> changes);
+  void apply_to_leaf(Node& leaf, std::span<const RowChange> changes);
   void rebalance(Node& node);
   void merge_child(Node& parent, std::size_t i);
   Node& changing_child(Node& parent, std::size_t i);
   void collapse_root(std::unique_ptr<Node>& root);
-  std::unique_ptr<Node> rebuild(const BucketRoot& root, std::span<const Change> changes);
+  std::unique_ptr<Node> rebuild(const BucketRoot& root, std::span<const RowChange> changes);
   std::vector<Element> spill(Node& node, std::size_t fill);
   PageId spill_root(std::unique_ptr<Node> root, std::size_t fill);
   PageId write_image();

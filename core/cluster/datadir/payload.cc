@@ -72,8 +72,8 @@ Result<rpc::InternalRequest> from_v2(const rpc::V2Request& request) {
 
 }  // namespace
 
-Bytes encode_payload(Release release, const rpc::InternalRequest& request) {
-  const auto v2 = release != Release::V3_6 ? as_v2(request) : std::nullopt;
+Bytes encode_payload(StorageVersion release, const rpc::InternalRequest& request) {
+  const auto v2 = release != StorageVersion::V3_6 ? as_v2(request) : std::nullopt;
   return v2 ? rpc::encode(*v2) : rpc::encode(request);
 }
 
@@ -87,9 +87,9 @@ Result<rpc::InternalRequest> decode_payload(BytesView payload) {
 
 // Only a v3 request has a header, only a v2 request a method.
 bool is_v2_request(BytesView payload) {
-  const auto v3 = decode_wire("", payload, Schema::Internal);
+  const auto v3 = decode_wire("", payload, WireSchema::Internal);
   if (v3 && v3->find("header") != nullptr) return false;
-  const auto v2 = decode_wire("", payload, Schema::V2Request);
+  const auto v2 = decode_wire("", payload, WireSchema::V2Request);
   const Tree* const method = v2 ? v2->find("method") : nullptr;
   return method != nullptr && method->kind == Tree::Kind::Words;
 }

@@ -12,7 +12,7 @@
 
 namespace orrery::datadir {
 
-Bytes encode_payload(Release release, const rpc::InternalRequest& request);
+Bytes encode_payload(StorageVersion release, const rpc::InternalRequest& request);
 // Whatever release wrote it. Errors: Errc::WrongUse, a request of the v2 store that says nothing about members;
 // Errc::Corrupt, no request.
 Result<rpc::InternalRequest> decode_payload(BytesView payload);

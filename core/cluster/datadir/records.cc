@@ -117,7 +117,8 @@ std::optional<Bytes> re_encode_request(BytesView payload) {
     if (request.error().code != Errc::WrongUse) return std::nullopt;
     return Bytes(payload);
   }
-  return encode_payload(is_v2_request(payload) ? Release::V3_4 : Release::V3_6, *request);
+  return encode_payload(is_v2_request(payload) ? StorageVersion::V3_4 : StorageVersion::V3_6,
+                        *request);
 }
 
 // An entry is made of parts of its own: all of them pass through our codecs.
@@ -172,10 +173,10 @@ Tree describe_payload(const raftpb::Entry& entry) {
     return out;
   }
   if (is_v2_request(entry.data)) {
-    out.add(*decode_wire("v2_request", entry.data, Schema::V2Request));
+    out.add(*decode_wire("v2_request", entry.data, WireSchema::V2Request));
     return out;
   }
-  auto request = decode_wire("request", entry.data, Schema::Internal);
+  auto request = decode_wire("request", entry.data, WireSchema::Internal);
   if (!request) {
     add_error(out, request.error()).add(bytes("data", entry.data));
     return out;

@@ -1,4 +1,4 @@
-// Release: the line of etcd whose layout a data directory follows.
+// StorageVersion: the line of etcd whose layout a data directory follows.
 //   used by: restore.h    uses: nothing
 //   from: etcd server/storage/schema/schema.go (the fields of each storage version); 3.4 mvcc/backend
 #pragma once
@@ -7,7 +7,7 @@
 
 namespace orrery::datadir {
 
-enum class Release : std::uint8_t {
+enum class StorageVersion : std::uint8_t {
   V3_4,  // membership in the v2 store inside .snap
   V3_5,  // the same, and in the bucket `members`; term and confState in `meta`
   V3_6,  // and 3.7: the same; .snap without what users wrote

@@ -54,13 +54,13 @@ void forget_rows(backend::Backend& backend, backend::Bucket bucket) {
   for (const Bytes& key : keys) backend.erase(bucket, key);
 }
 
-Result<Bytes> rewritten_db(BytesView db, const Plan& plan, Release release) {
+Result<Bytes> rewritten_db(BytesView db, const Plan& plan, StorageVersion release) {
   auto backend = backend::Backend::open(blocks_of(db));
   if (!backend) return fail(backend.error());
   forget_rows(*backend, backend::Bucket::Members);
   forget_rows(*backend, backend::Bucket::MembersRemoved);
   backend->put(backend::Bucket::Meta, "consistent_index", Blob(big_endian(plan.last().value())));
-  if (release != Release::V3_4) {
+  if (release != StorageVersion::V3_4) {
     backend->put(backend::Bucket::Meta, "term", Blob(big_endian(1)));
     backend->put(backend::Bucket::Meta, "confState", Blob(to_json(plan.conf_state)));
     for (const MemberInfo& member : plan.members) {
@@ -79,7 +79,7 @@ Result<Bytes> rewritten_db(BytesView db, const Plan& plan, Release release) {
   return out;
 }
 
-Result<void> write_log(disk::Disk& disk, const Plan& plan, Release release) {
+Result<void> write_log(disk::Disk& disk, const Plan& plan, StorageVersion release) {
   std::vector<NodeId> ids;
   for (const MemberInfo& member : plan.members) ids.push_back(member.id);
   const walpb::Metadata metadata{.node_id = plan.self, .cluster_id = cluster_id(ids)};
@@ -98,7 +98,7 @@ Result<void> write_log(disk::Disk& disk, const Plan& plan, Release release) {
   if (!path) return fail(path.error());
   if (const auto synced = wal::sync_snap(disk, *path); !synced) return synced;
   walpb::Snapshot position{.index = plan.last(), .term = Term(1), .conf_state = {}};
-  if (release != Release::V3_4) position.conf_state = plan.conf_state;
+  if (release != StorageVersion::V3_4) position.conf_state = plan.conf_state;
   if (const auto noted = wal->write_snapshot(disk, position); !noted) return noted;
   return wal->sync(disk);
 }

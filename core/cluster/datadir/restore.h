@@ -26,7 +26,7 @@ struct RestoreOptions {
   std::vector<Peer> cluster = {{.name = "default", .url = "http://localhost:2380"}};
   std::string token = "etcd-cluster";
   bool skip_hash_check = false;
-  Release release = Release::V3_6;
+  StorageVersion release = StorageVersion::V3_6;
 };
 
 // "n1=http://127.0.0.1:2380,n2=http://127.0.0.1:22380"

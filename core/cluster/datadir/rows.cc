@@ -17,7 +17,7 @@ Tree raw(Tree out, BytesView key, BytesView value) {
 }
 
 // The members of `value` as a message, or the value as bytes with the reason.
-void add_message(Tree& out, BytesView value, Schema schema) {
+void add_message(Tree& out, BytesView value, WireSchema schema) {
   auto message = decode_wire("value", value, schema);
   if (!message) {
     out.add(bytes("value", value)).add(words("error", message.error().detail));
@@ -31,7 +31,7 @@ Tree key_row(Tree out, BytesView key, BytesView value) {
   if (!row) return raw(std::move(out), key, value);
   out.add(words("revision", mvcc::to_text(row->revision)));
   if (row->tombstone) out.add(boolean("tombstone", true));
-  add_message(out, value, Schema::KeyValue);
+  add_message(out, value, WireSchema::KeyValue);
   return out;
 }
 
@@ -62,7 +62,7 @@ Tree lease_row(Tree out, BytesView key, BytesView value) {
   const auto lease = from_big_endian(key);
   if (!lease) return raw(std::move(out), key, value);
   out.add(id("lease", *lease));
-  add_message(out, value, Schema::Lease);
+  add_message(out, value, WireSchema::Lease);
   return out;
 }
 
@@ -78,7 +78,7 @@ Tree auth_row(Tree out, BytesView key, BytesView value) {
   return out;
 }
 
-Tree message_row(Tree out, BytesView value, Schema schema) {
+Tree message_row(Tree out, BytesView value, WireSchema schema) {
   add_message(out, value, schema);
   return out;
 }
@@ -96,9 +96,9 @@ Tree describe_row(std::string_view bucket, BytesView key, BytesView value) {
   if (bucket == "meta") return meta_row(std::move(out), key, value);
   if (bucket == "lease") return lease_row(std::move(out), key, value);
   if (bucket == "auth") return auth_row(std::move(out), key, value);
-  if (bucket == "authUsers") return message_row(std::move(out), value, Schema::AuthUser);
-  if (bucket == "authRoles") return message_row(std::move(out), value, Schema::AuthRole);
-  if (bucket == "alarm") return message_row(std::move(out), key, Schema::AlarmMember);
+  if (bucket == "authUsers") return message_row(std::move(out), value, WireSchema::AuthUser);
+  if (bucket == "authRoles") return message_row(std::move(out), value, WireSchema::AuthRole);
+  if (bucket == "alarm") return message_row(std::move(out), key, WireSchema::AlarmMember);
   if (bucket == "members") return named_row(std::move(out), key, json("value", value));
   if (bucket == "cluster" && key == "downgrade") {
     return named_row(std::move(out), key, json("value", value));

@@ -13,16 +13,16 @@ namespace {
 enum class As : std::uint8_t { Int, Uint, Id, Bool, Words, Bytes, Message, Enum };
 
 struct Row {
-  Schema schema;
+  WireSchema schema;
   std::uint32_t number;
   std::string_view name;
   As as;
-  Schema message = Schema::Unknown;  // As::Message
-  std::string_view names = {};       // As::Enum: the words for 0, 1, ..., separated by spaces
+  WireSchema message = WireSchema::Unknown;  // As::Message
+  std::string_view names = {};  // As::Enum: the words for 0, 1, ..., separated by spaces
 };
 
 using enum As;
-using S = Schema;
+using S = WireSchema;
 
 constexpr std::array kRows{
     Row{S::Internal, 100, "header", Message, S::Header},
@@ -182,7 +182,7 @@ constexpr std::array kRows{
 // Deep enough for etcd's nested transactions, shallow enough for the stack.
 constexpr int kMaxDepth = 64;
 
-const Row* find_row(Schema schema, std::uint64_t number) {
+const Row* find_row(WireSchema schema, std::uint64_t number) {
   for (const Row& row : kRows) {
     if (row.schema == schema && row.number == number) return &row;
   }
@@ -216,10 +216,10 @@ Tree number_tree(const Row& row, std::uint64_t value) {
   return number(std::move(name), value);
 }
 
-Result<Tree> decode_at(std::string name, BytesView whole, Schema schema, int depth);
+Result<Tree> decode_at(std::string name, BytesView whole, WireSchema schema, int depth);
 
-Result<Tree> field_tree(const wire::Field& field, Schema schema, int depth) {
-  const bool is_number = field.type == wire::Type::Number;
+Result<Tree> field_tree(const wire::Field& field, WireSchema schema, int depth) {
+  const bool is_number = field.type == wire::WireType::Number;
   const Row* row = find_row(schema, field.number);
   if (row == nullptr) {
     std::string name = text("field {}", field.number);
@@ -232,7 +232,7 @@ Result<Tree> field_tree(const wire::Field& field, Schema schema, int depth) {
   return bytes(std::string(row->name), field.bytes);
 }
 
-Result<Tree> decode_at(std::string name, BytesView whole, Schema schema, int depth) {
+Result<Tree> decode_at(std::string name, BytesView whole, WireSchema schema, int depth) {
   if (depth == 0) return fail(Errc::Corrupt, text("{}: nested too deeply", name));
   Tree out = object(std::move(name));
   for (BytesView rest = whole; !rest.empty();) {
@@ -250,7 +250,7 @@ Result<Tree> decode_at(std::string name, BytesView whole, Schema schema, int dep
 
 }  // namespace
 
-Result<Tree> decode_wire(std::string name, BytesView bytes, Schema schema) {
+Result<Tree> decode_wire(std::string name, BytesView bytes, WireSchema schema) {
   return decode_at(std::move(name), bytes, schema, kMaxDepth);
 }
 

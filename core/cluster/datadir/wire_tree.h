@@ -14,7 +14,7 @@
 
 namespace orrery::datadir {
 
-enum class Schema : std::uint8_t {
+enum class WireSchema : std::uint8_t {
   Unknown,
   Internal,  // etcdserverpb.InternalRaftRequest
   Header,
@@ -56,6 +56,6 @@ enum class Schema : std::uint8_t {
 };
 
 // The fields in the order of the bytes. Errc::Corrupt with the offset when they are no message.
-Result<Tree> decode_wire(std::string name, BytesView bytes, Schema schema);
+Result<Tree> decode_wire(std::string name, BytesView bytes, WireSchema schema);
 
 }  // namespace orrery::datadir

@@ -14,7 +14,7 @@ std::uint32_t sectors(std::uint64_t offset, std::uint64_t size) {
   return static_cast<std::uint32_t>((offset + size - 1) / kSectorBytes - offset / kSectorBytes + 1);
 }
 
-std::uint32_t pieces_of(const Change& change) {
+std::uint32_t pieces_of(const FileChange& change) {
   return visit(Overloaded{
                    [](const Write& w) { return sectors(w.offset, w.bytes.size()); },
                    [](const Resize&) { return std::uint32_t{1}; },
@@ -29,7 +29,7 @@ std::uint64_t landing(const Write& write) {
       std::max<std::int64_t>(static_cast<std::int64_t>(write.offset) + shift, 0));
 }
 
-void apply_change(Content& content, const Change& change, bool on_medium) {
+void apply_change(Content& content, const FileChange& change, bool on_medium) {
   visit(Overloaded{
             [&](const Write& w) { content.write(on_medium ? landing(w) : w.offset, w.bytes); },
             [&](const Resize& r) { content.resize(r.size); },
@@ -49,17 +49,17 @@ void apply_kept(Content& content, const Write& write, const Keep& keep, std::uin
   }
 }
 
-bool small(const Change& change) {
+bool small(const FileChange& change) {
   const Write* write = get_if<Write>(&change);
   return write != nullptr && write->bytes.size() < kBlockBytes;
 }
 
 // Applies changes `first`... as a program sees them, neighbouring small writes at once.
-void apply_seen(Content& content, const Sequence<Change>& changes, std::size_t first) {
+void apply_seen(Content& content, const Sequence<FileChange>& changes, std::size_t first) {
   Bytes run;
   std::uint64_t run_offset = 0;
   for (std::size_t i = first; i < changes.size(); ++i) {
-    const Change& change = changes[i];
+    const FileChange& change = changes[i];
     const Write* write = get_if<Write>(&change);
     const bool joins = write != nullptr && small(change);
     if (joins && !run.empty() && write->offset == run_offset + run.size()) {
@@ -101,7 +101,7 @@ void File::fold() {
 }
 
 // Not inlined: g++ 12 would take the alternative that is not there for an uninitialised one.
-[[gnu::noinline]] void File::enqueue(Change change) {
+[[gnu::noinline]] void File::enqueue(FileChange change) {
   pending_.push_back(std::move(change));
 }
 
@@ -125,7 +125,7 @@ void File::fsync() {
   if (pending_.empty()) return;
   fold();
   if (misdirected_ || diverged_) {
-    for (const Change& change : pending_) apply_change(durable_, change, true);
+    for (const FileChange& change : pending_) apply_change(durable_, change, true);
     misdirected_ = false;
     diverged_ = !(durable_ == cached_);
   } else {
@@ -152,13 +152,13 @@ std::uint64_t File::stored_size() const {
 
 std::uint32_t File::pieces() const {
   std::uint32_t out = 0;
-  for (const Change& change : pending_) out += pieces_of(change);
+  for (const FileChange& change : pending_) out += pieces_of(change);
   return out;
 }
 
 void File::crash(const Keep& keep) {
   std::uint32_t piece = 0;
-  for (const Change& change : pending_) {
+  for (const FileChange& change : pending_) {
     if (const Write* write = get_if<Write>(&change)) {
       apply_kept(durable_, *write, keep, piece);
     } else if (keeps(keep, piece)) {

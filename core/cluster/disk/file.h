@@ -38,7 +38,7 @@ struct Resize {
   friend bool operator==(const Resize&, const Resize&) = default;
 };
 
-using Change = OneOf<Write, Resize>;
+using FileChange = OneOf<Write, Resize>;
 
 class File {
  public:
@@ -57,7 +57,7 @@ class File {
 
   const Content& durable() const { return durable_; }
 
-  const Sequence<Change>& pending() const { return pending_; }
+  const Sequence<FileChange>& pending() const { return pending_; }
 
   bool synced() const { return pending_.empty(); }
 
@@ -76,12 +76,12 @@ class File {
  private:
   // The content with every pending change in it.
   Content cached() const;
-  void enqueue(Change change);
+  void enqueue(FileChange change);
   void fold();
 
   Content durable_;
-  Sequence<Change> pending_;  // what a crash may lose, in order of writing
-  Content cached_;            // durable_ and the first folded_ pending changes
+  Sequence<FileChange> pending_;  // what a crash may lose, in order of writing
+  Content cached_;                // durable_ and the first folded_ pending changes
   std::size_t folded_ = 0;
   std::uint64_t size_ = 0;    // of the cached content
   bool misdirected_ = false;  // a pending write will go astray

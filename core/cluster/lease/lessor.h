@@ -36,7 +36,7 @@ inline constexpr std::int64_t kMaxTtl = 9'000'000'000;  // units: seconds
 inline constexpr std::size_t kCheckpointBatch = 1000;
 
 // What a member's lessor is told once. A TTL below min_ttl is raised to it.
-struct Rules {
+struct LessorRules {
   std::int64_t min_ttl = 2;         // 1.5 election timeouts, rounded up. units: seconds
   std::int64_t revoke_rate = 1000;  // leases a second
   Nanos retry = seconds(3);         // until an expired lease is handed out again
@@ -58,7 +58,7 @@ struct Rules {
     }
     if (reads_checkpoints) f("reads_checkpoints", reads_checkpoints);
   }
-  friend bool operator==(const Rules&, const Rules&) = default;
+  friend bool operator==(const LessorRules&, const LessorRules&) = default;
 };
 
 struct Lease {
@@ -80,7 +80,7 @@ class Lessor {
  public:
   Lessor() = default;
 
-  explicit Lessor(Rules rules) : rules_(rules) {}
+  explicit Lessor(LessorRules rules) : rules_(rules) {}
 
   // -- leases
   // Errors: LeaseNotFound (id 0), LeaseTtlTooLarge, LeaseExist.
@@ -130,7 +130,7 @@ class Lessor {
 
   const OrderedMap<LeaseId, Lease>& leases() const { return leases_; }
   const OrderedMap<Blob, LeaseId>& items() const { return items_; }
-  const Rules& rules() const { return rules_; }
+  const LessorRules& rules() const { return rules_; }
 
   ORRERY_FIELDS(rules_, primary_, leases_, items_, queue_, checkpoints_);
   friend bool operator==(const Lessor&, const Lessor&) = default;
@@ -147,7 +147,7 @@ class Lessor {
   void schedule_checkpoint(LeaseId id, Lease& lease, Nanos now);
   void spread(Nanos now, Nanos extend);
 
-  Rules rules_;
+  LessorRules rules_;
   bool primary_ = false;
   OrderedMap<LeaseId, Lease> leases_;
   OrderedMap<Blob, LeaseId> items_;

@@ -163,7 +163,7 @@ class Planner {
   // Every key of the interval must satisfy it. With no key, a value is never equal to anything, not even
   // unequal; the numbers of a missing key are zero.
   bool is_true(const rpc::Compare& compare) const {
-    const Interval interval = Interval::of(compare.key, compare.range_end);
+    const KeyInterval interval = KeyInterval::of(compare.key, compare.range_end);
     const auto found = store_.index().range(interval, store_.current_revision(), 0, guards_);
     if (found.hits.empty()) {
       const bool comparable = compare.target != rpc::CompareTarget::Value;

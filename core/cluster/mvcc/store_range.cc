@@ -102,7 +102,7 @@ Result<rpc::RangeResponse> Store::range(const Backend& backend, View view,
   }
   rpc::RangeResponse response;
   response.header.revision = now;
-  const Interval interval = Interval::of(request.key, request.range_end);
+  const KeyInterval interval = KeyInterval::of(request.key, request.range_end);
   if (request.count_only) {
     response.count = index_.count(interval, at);
     return response;

@@ -163,7 +163,7 @@ Result<DeleteCursor> Store::begin_delete(const Backend& backend, const TxnCursor
                                          const rpc::DeleteRangeRequest& op,
                                          const Guards& guards) const {
   DeleteCursor deleting;
-  const Interval interval = Interval::of(op.key, op.range_end);
+  const KeyInterval interval = KeyInterval::of(op.key, op.range_end);
   const std::int64_t at = cursor.txn.revision();
   for (const TreeIndex::Hit& hit : index_.range(interval, at, 0, guards).hits) {
     deleting.keys.push_back(hit.key);

@@ -10,8 +10,8 @@ namespace {
 
 // visit(key, index) for each key of the interval, in order.
 template <class Visit>
-void visit_keys(const TreeIndex::Map& keys, const Interval& interval, Visit&& visit) {
-  if (interval.kind == Interval::Kind::Single) {
+void visit_keys(const TreeIndex::Map& keys, const KeyInterval& interval, Visit&& visit) {
+  if (interval.kind == KeyInterval::Kind::Single) {
     const auto it = keys.lower_bound(KeyQuery(interval.key));
     if (it != keys.end() && it->first == interval.key) visit(it->first, it->second);
     return;
@@ -60,7 +60,7 @@ std::optional<KeyIndex::Found> TreeIndex::find(BytesView key, std::int64_t at,
   return index->find(at, guards);
 }
 
-TreeIndex::Hits TreeIndex::range(const Interval& interval, std::int64_t at, std::int64_t limit,
+TreeIndex::Hits TreeIndex::range(const KeyInterval& interval, std::int64_t at, std::int64_t limit,
                                  const Guards& guards) const {
   Hits out;
   visit_keys(keys_, interval, [&](const IndexKey& key, const KeyIndex& index) {
@@ -72,7 +72,7 @@ TreeIndex::Hits TreeIndex::range(const Interval& interval, std::int64_t at, std:
   return out;
 }
 
-std::int64_t TreeIndex::count(const Interval& interval, std::int64_t at) const {
+std::int64_t TreeIndex::count(const KeyInterval& interval, std::int64_t at) const {
   std::int64_t total = 0;
   visit_keys(keys_, interval, [&](const IndexKey&, const KeyIndex& index) {
     if (index.find(at)) ++total;

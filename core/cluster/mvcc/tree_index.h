@@ -1,5 +1,5 @@
 // TreeIndex: all keys in byte order, each with its history.
-//   used by: Store    uses: IndexKey, KeyIndex, Interval, base/ordered_map.h (etcd's B-tree of degree 32 too)
+//   used by: Store    uses: IndexKey, KeyIndex, KeyInterval, base/ordered_map.h (etcd's B-tree of degree 32 too)
 //   ideas:   a read at a revision asks each key of the interval whether it existed then; rows are not
 //            touched before the answer is known.
 //   invariant: no key with an empty history is in the tree.
@@ -48,9 +48,9 @@ class TreeIndex {
   std::optional<KeyIndex::Found> find(BytesView key, std::int64_t at,
                                       const Guards& guards = {}) const;
   // The keys of the interval that existed at revision `at`. limit 0 = none.
-  Hits range(const Interval& interval, std::int64_t at, std::int64_t limit,
+  Hits range(const KeyInterval& interval, std::int64_t at, std::int64_t limit,
              const Guards& guards = {}) const;
-  std::int64_t count(const Interval& interval, std::int64_t at) const;
+  std::int64_t count(const KeyInterval& interval, std::int64_t at) const;
 
   // Forgets what cannot be seen at or above `at`; the answer is the rows <= `at` that stay.
   KeepSet compact(std::int64_t at, const Rules& rules);

@@ -17,7 +17,7 @@ bool take_group(BytesView& rest, Field& out, int depth) {
   const BytesView whole = rest;
   Field inner;
   while (depth > 0 && take_any(rest, inner, depth - 1)) {
-    if (inner.type != Type::EndGroup) continue;
+    if (inner.type != WireType::EndGroup) continue;
     out.bytes = whole.substr(0, whole.size() - rest.size());
     return inner.number == out.number;
   }
@@ -29,17 +29,17 @@ bool take_any(BytesView& rest, Field& out, int depth) {
   std::uint64_t tag = 0;
   if (!take_varint(rest, tag, kMostOfTag)) return false;
   out.number = static_cast<std::uint32_t>(tag) >> 3U;
-  out.type = static_cast<Type>(tag & 7U);
+  out.type = static_cast<WireType>(tag & 7U);
   if (out.number == 0) return false;
   std::uint64_t size = 0;
   switch (out.type) {
-    case Type::Number: return take_varint(rest, out.value);
-    case Type::Fixed64: return take_bytes(rest, 8, out.bytes);
-    case Type::Bytes:
+    case WireType::Number: return take_varint(rest, out.value);
+    case WireType::Fixed64: return take_bytes(rest, 8, out.bytes);
+    case WireType::Bytes:
       return take_varint(rest, size, kMostOfTag) && take_bytes(rest, size, out.bytes);
-    case Type::Group: return take_group(rest, out, depth);
-    case Type::EndGroup: return true;
-    case Type::Fixed32: return take_bytes(rest, 4, out.bytes);
+    case WireType::Group: return take_group(rest, out, depth);
+    case WireType::EndGroup: return true;
+    case WireType::Fixed32: return take_bytes(rest, 4, out.bytes);
   }
   return false;
 }
@@ -47,7 +47,7 @@ bool take_any(BytesView& rest, Field& out, int depth) {
 }  // namespace
 
 bool take_field(BytesView& rest, Field& out, int depth) {
-  return take_any(rest, out, depth) && out.type != Type::EndGroup;
+  return take_any(rest, out, depth) && out.type != WireType::EndGroup;
 }
 
 }  // namespace orrery::wire

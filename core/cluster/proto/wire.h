@@ -11,7 +11,7 @@
 
 namespace orrery::wire {
 
-enum class Type : std::uint8_t {
+enum class WireType : std::uint8_t {
   Number = 0,
   Fixed64 = 1,
   Bytes = 2,
@@ -47,7 +47,7 @@ inline void append_bytes_field(Bytes& out, unsigned field, BytesView bytes) {
 // One field as it stands in the bytes.
 struct Field {
   std::uint32_t number = 0;
-  Type type = Type::Number;
+  WireType type = WireType::Number;
   std::uint64_t value = 0;  // of a number
   BytesView bytes;          // of all others
 };

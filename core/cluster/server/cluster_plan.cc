@@ -60,7 +60,7 @@ std::uint32_t ClusterPlan::number_of(NodeId id) const {
 
 namespace {
 
-void move_to(ClusterPlan::Peer& peer, const Place& place) {
+void move_to(ClusterPlan::Peer& peer, const PeerPlace& place) {
   if (!place.name.empty()) peer.name = place.name;
   if (!place.peer_url.empty()) peer.peer_url = place.peer_url;
   if (!place.client_url.empty()) peer.client_url = place.client_url;
@@ -68,8 +68,8 @@ void move_to(ClusterPlan::Peer& peer, const Place& place) {
 
 }  // namespace
 
-ClusterPlan plan_cluster(std::uint32_t members, Version version, const std::vector<Place>& places,
-                         const std::string& token) {
+ClusterPlan plan_cluster(std::uint32_t members, Version version,
+                         const std::vector<PeerPlace>& places, const std::string& token) {
   ClusterPlan plan;
   plan.version = version;
   plan.founders = members;

@@ -83,19 +83,19 @@ struct ClusterPlan {
 };
 
 // Where a member is to be found; what is empty is as usual (n1, http://127.0.0.1:2380, ...).
-struct Place {
+struct PeerPlace {
   std::string name;
   std::string peer_url;
   std::string client_url;
 
   ORRERY_FIELDS(name, peer_url, client_url);
-  friend bool operator==(const Place&, const Place&) = default;
+  friend bool operator==(const PeerPlace&, const PeerPlace&) = default;
 };
 
 // Ids as etcd derives them: SHA-1 over peer URL and cluster token, over the member ids. `places`: n1 first, for as many
 // as differ from the usual. An empty token is the usual one.
 ClusterPlan plan_cluster(std::uint32_t members, Version version,
-                         const std::vector<Place>& places = {}, const std::string& token = {});
+                         const std::vector<PeerPlace>& places = {}, const std::string& token = {});
 
 enum class Status : std::uint8_t { Down, Running, Panicked };
 std::string_view to_text(Status status);

@@ -25,7 +25,7 @@ std::uint64_t meta_number(const backend::Backend& backend, BytesView key) {
   return value ? from_big_endian(value->view()).value_or(0) : 0;
 }
 
-lease::Rules lease_rules(const Context& context) {
+lease::LessorRules lease_rules(const Context& context) {
   const Settings& settings = context.settings();
   const std::int64_t election = settings.raft.election_timeout().value();
   const Release release = context.member.plan().release();
@@ -41,7 +41,7 @@ lease::Rules lease_rules(const Context& context) {
           .reads_checkpoints = release.patch.has_value()};
 }
 
-auth::Rules auth_rules(const Context& context) {
+auth::AuthRules auth_rules(const Context& context) {
   const Settings& settings = context.settings();
   return {.checks_ranges = context.follows(Rule::EmptyRangesAreRefused),
           .jwt = settings.users.jwt_tokens,

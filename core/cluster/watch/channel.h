@@ -37,11 +37,11 @@ struct WatchBatch {
 };
 
 template <class T, std::uint64_t kDefaultSlots>
-class Channel {
+class BufferedChannel {
  public:
-  Channel() = default;
+  BufferedChannel() = default;
 
-  explicit Channel(std::uint64_t slots) : slots_(slots) {}
+  explicit BufferedChannel(std::uint64_t slots) : slots_(slots) {}
 
   std::uint64_t slots() const { return slots_; }
 
@@ -69,14 +69,14 @@ class Channel {
 
   ORRERY_FIELDS(slots_, queue_);
 
-  friend bool operator==(const Channel&, const Channel&) = default;
+  friend bool operator==(const BufferedChannel&, const BufferedChannel&) = default;
 
  private:
   std::uint64_t slots_ = kDefaultSlots;
   Sequence<T> queue_{};
 };
 
-using EventChannel = Channel<WatchBatch, kEventSlots>;
-using ControlChannel = Channel<rpc::WatchResponse, kControlSlots>;
+using EventChannel = BufferedChannel<WatchBatch, kEventSlots>;
+using ControlChannel = BufferedChannel<rpc::WatchResponse, kControlSlots>;
 
 }  // namespace orrery::watch

@@ -38,18 +38,20 @@ bool filtered(const Watcher& watcher, const Event& event) {
 Match explain_match(const Watcher& watcher, const Event& event, const Guards& guards) {
   const std::int64_t revision = event.kv.mod_revision;
   if (!guards(watcher.covers(event.kv.key), "the event's key is in the watcher's range")) {
-    return {Verdict::OtherKey, text("{} is not in {}", quoted(event.kv.key), range_text(watcher))};
+    return {Admission::OtherKey,
+            text("{} is not in {}", quoted(event.kv.key), range_text(watcher))};
   }
   if (!guards(watcher.min_revision <= revision, "the watcher has not seen the revision yet",
               {{"minRev", watcher.min_revision}, {"event revision", revision}})) {
-    return {Verdict::BelowMinRevision, text("minRev {} > {}", watcher.min_revision, revision)};
+    return {Admission::BelowMinRevision, text("minRev {} > {}", watcher.min_revision, revision)};
   }
   if (!guards(!filtered(watcher, event), "no filter of the watcher drops the event")) {
-    return {Verdict::Filtered, event.type == EventType::Put ? "the watch has the filter NOPUT"
-                                                            : "the watch has the filter NODELETE"};
+    return {Admission::Filtered, event.type == EventType::Put
+                                     ? "the watch has the filter NOPUT"
+                                     : "the watch has the filter NODELETE"};
   }
-  return {Verdict::Accepted, text("{} is in {} and minRev {} <= {}", quoted(event.kv.key),
-                                  range_text(watcher), watcher.min_revision, revision)};
+  return {Admission::Accepted, text("{} is in {} and minRev {} <= {}", quoted(event.kv.key),
+                                    range_text(watcher), watcher.min_revision, revision)};
 }
 
 }  // namespace orrery::watch

@@ -88,7 +88,7 @@ std::string range_text(const Watcher& watcher);
 // Does a filter of the watcher keep this event from it?
 bool filtered(const Watcher& watcher, const Event& event);
 
-enum class Verdict : std::uint8_t {
+enum class Admission : std::uint8_t {
   Accepted,
   OtherKey,          // the key lies outside the watcher's range
   BelowMinRevision,  // the watcher has it already, or never asked for it
@@ -97,10 +97,10 @@ enum class Verdict : std::uint8_t {
 
 // What a watcher says to one event, and the reason as a sentence: "minRev 12 > 10".
 struct Match {
-  Verdict verdict = Verdict::Accepted;
+  Admission verdict = Admission::Accepted;
   std::string reason;
 
-  bool accepted() const { return verdict == Verdict::Accepted; }
+  bool accepted() const { return verdict == Admission::Accepted; }
 
   friend bool operator==(const Match&, const Match&) = default;
 };

@@ -27,7 +27,7 @@ std::string without_duration(const std::string& line, std::optional<Nanos>& last
   return lasting ? line.substr(0, last - 4) : line;
 }
 
-Result<PlainCommand> fault_in(const Place& place, const std::string& line) {
+Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {
   const std::string words = std::string(std::max(place.column, 1U) - 1, ' ') + line;
   auto command = parse_command({.file = place.file, .number = place.line, .text = words});
   if (!command) return fail(command.error());

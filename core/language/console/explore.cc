@@ -25,7 +25,7 @@ struct Origin {
 struct Frontier {
   std::size_t no = 0;
   sim::World world;
-  sim::Content content;
+  sim::WorldContent content;
   checks::WorldChecks checks;       // only where the condition asks for violations
   std::vector<std::string> broken;  // claims, on the way here
   std::uint32_t crashes = 0;
@@ -97,7 +97,7 @@ class Explorer {
   std::optional<std::size_t> follow(const Frontier& here, const sim::Action& action) {
     sim::World world = here.world;
     if (!world.perform(action)) return std::nullopt;
-    sim::Content content = sim::content_of(world, here.world, here.content);
+    sim::WorldContent content = sim::content_of(world, here.world, here.content);
     if (!seen_.insert(content.digest()).second) return std::nullopt;
     Frontier next{.no = origins_.size(),
                   .world = std::move(world),

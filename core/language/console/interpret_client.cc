@@ -9,7 +9,7 @@ namespace orrery::lang {
 
 namespace {
 
-std::string_view kind_of(const client::Command& command) {
+std::string_view kind_of(const client::ClientCommand& command) {
   if (holds_alternative<client::BeginWatch>(command)) return "watch";
   return holds_alternative<client::BeginPoll>(command) ? "poll" : "program";
 }
@@ -42,7 +42,7 @@ void Interpreter::remember(const sim::Submit& submit) {
 }
 
 // What a person would wait for.
-Result<void> Interpreter::await(const client::Command& command) {
+Result<void> Interpreter::await(const client::ClientCommand& command) {
   const auto until = [&](const Goal& goal, std::int64_t patience, const std::string& failed) {
     const auto stop = advance(goal, world().now() + seconds(patience).value());
     if (stop && *stop == Stop::TimeUp && !failed.empty()) {

@@ -38,7 +38,7 @@ std::uint32_t client_told(const sim::Action& action) {
   return 0;
 }
 
-Error placed(Error error, const Place& place) {
+Error placed(Error error, const TextPlace& place) {
   if (place_of(error)) return error;
   return fail_at(place, error.detail, error.code).value();
 }
@@ -52,9 +52,9 @@ bool rests(const client::Client& client, const client::Program& program) {
   };
   return visit(
       Overloaded{
-          [&](const client::Hold& hold) {
-            if (hold.phase == client::Hold::Phase::Held) return true;
-            return hold.phase == client::Hold::Phase::WatchOwner && is_open(hold.awaited);
+          [&](const client::LockHold& hold) {
+            if (hold.phase == client::LockHold::Phase::Held) return true;
+            return hold.phase == client::LockHold::Phase::WatchOwner && is_open(hold.awaited);
           },
           [&](const client::Observe& observe) { return is_open(observe.watch); },
           [&](const client::ListWatch& list) { return !list.listing && is_open(list.watch); },
@@ -240,7 +240,7 @@ bool Interpreter::reached(const Goal& goal) {
 
 // etcdctl's own programs print bare lines, as on a terminal of their own; the others say who speaks.
 void Interpreter::print_program(const client::Program& program, std::size_t known) {
-  const bool bare = holds_alternative<client::Hold>(program.work) ||
+  const bool bare = holds_alternative<client::LockHold>(program.work) ||
                     holds_alternative<client::Observe>(program.work) ||
                     holds_alternative<client::KeepAlive>(program.work);
   for (std::size_t i = known; i < program.lines.size(); ++i) {

@@ -1,5 +1,5 @@
 // Interpreter: carries out commands on a timeline: the one way in which people, scripts and tests drive a world.
-//   used by: lab (scripts, labs), cli (console), gui's session    uses: parser.h's Command, sim, submission.h
+//   used by: lab (scripts, labs), cli (console), gui's session    uses: parser.h's ClientCommand, sim, submission.h
 //   ideas:   a command becomes actions, performed one by one through one function, perform(), which marks the line in
 //            the timeline, prints what reaches clients, and looks at the claims. A call runs the default schedule until
 //            its answer is there, unless it ends in "&"; answers and watch responses print when they arrive, whatever
@@ -90,7 +90,7 @@ class Interpreter {
   // Performs at the tip of the live line; a cursor elsewhere stays where it is.
   Outcome let_in(const sim::Action& action, std::string line);
   // What the steps of the live line have told callers since the last time.
-  std::vector<client::Told> take_told();
+  std::vector<client::GuestNews> take_told();
 
   // What `load n1 FOLDER` does with the disk that was read: the member gets it and starts.
   Outcome install(const LoadMember& load, const disk::Disk& disk);
@@ -264,7 +264,7 @@ class Interpreter {
 
   // -- interpret_client.cc
   void remember(const sim::Submit& submit);
-  Result<void> await(const client::Command& command);
+  Result<void> await(const client::ClientCommand& command);
   void print_program(const client::Program& program, std::size_t known);
 
   // -- watched_claims.cc
@@ -287,9 +287,9 @@ class Interpreter {
   bool break_met_ = false;                                              // by the step just made
   OrderedMap<std::string, std::pair<std::string, std::size_t>> marks_;  // name: branch, position
   std::optional<sim::BranchNo> live_line_;
-  std::vector<client::Told> told_;  // by steps of the live line
-  std::optional<Asked> asked_;      // the last question
-  std::optional<sim::World> task_;  // where the last task began
+  std::vector<client::GuestNews> told_;  // by steps of the live line
+  std::optional<Asked> asked_;           // the last question
+  std::optional<sim::World> task_;       // where the last task began
   std::string task_words_;
   OneOf<std::monostate, Answered, std::string> last_;  // the last call, or the last watch
   LookUp look_up_ = nullptr;

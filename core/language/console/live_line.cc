@@ -53,7 +53,7 @@ Outcome Interpreter::let_in(const sim::Action& action, std::string line) {
   return std::move(outcome_);
 }
 
-std::vector<client::Told> Interpreter::take_told() {
+std::vector<client::GuestNews> Interpreter::take_told() {
   return std::exchange(told_, {});
 }
 

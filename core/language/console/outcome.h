@@ -63,7 +63,7 @@ struct WriteFile {
 };
 
 // Looks into such a file: no world is asked.
-struct SnapshotStatus {
+struct InspectSnapshot {
   std::string file;
   client::PrintStyle style;
 };
@@ -76,13 +76,13 @@ struct Door {
 };
 
 // What the student of a lab's part wants: its first moment again, to see one way to do it, or the next part.
-enum class Guide : std::uint8_t { Again, ShowMe, Continue };
+enum class Guidance : std::uint8_t { Again, ShowMe, Continue };
 
 // Whoever reads the lines is to end.
 struct Quit {};
 
 using Demand = OneOf<std::monostate, Save, Load, Eject, LoadMember, Ask, Quit, WriteFile,
-                     SnapshotStatus, Door, Include, Guide, Open>;
+                     InspectSnapshot, Door, Include, Guidance, Open>;
 
 struct Outcome {
   std::vector<Piece> pieces;

@@ -103,10 +103,10 @@ void set_free(sim::World& world) {
   const auto held = world.held();
   for (const auto& [subject, on] : held) {
     if (subject.kind == sim::Subject::Kind::Message) {
-      (void)world.perform(sim::Release{subject.channel});
+      (void)world.perform(sim::LetGo{subject.channel});
     }
     if (subject.kind != sim::Subject::Kind::Lane) continue;
-    (void)world.perform(sim::Release{sim::RunLane{.member = subject.owner, .lane = subject.lane}});
+    (void)world.perform(sim::LetGo{sim::RunLane{.member = subject.owner, .lane = subject.lane}});
   }
 }
 

@@ -28,7 +28,7 @@ Result<std::string> hidden_word(const sim::World& world, const std::string& user
                                 const std::string& password) {
   std::string known = stored_hash(world, user, password);
   if (!known.empty()) return known;
-  const sim::Config& config = world.config();
+  const sim::WorldConfig& config = world.config();
   const std::uint64_t salt =
       draw(config.seed, Purpose::PasswordSalt, digest_bytes(user), std::uint64_t{0});
   return auth::hash_password(password, config.settings.users.bcrypt_cost, salt);

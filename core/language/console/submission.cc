@@ -234,7 +234,7 @@ bool is_submission(const CommandBody& body) {
 Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& world) {
   if (!is_submission(body)) return fail(Errc::WrongUse, "no command of a client's");
   auto typed = get<PlainCommand>(body);
-  client::Command command = *typed.row->begin(typed.arguments);
+  client::ClientCommand command = *typed.row->begin(typed.arguments);
   return visit(
       [&](auto& one) -> Result<sim::Submit> {
         if constexpr (requires { one.line; }) {

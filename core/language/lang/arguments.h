@@ -19,7 +19,7 @@ namespace orrery::lang {
 struct Capture {
   std::string name;  // of the placeholder, the fixed word or the flag ("--prefix")
   std::string text;  // what stood there
-  Place place;
+  TextPlace place;
   Expression expression;  // EXPR only
 };
 
@@ -27,11 +27,11 @@ class Arguments {
  public:
   Arguments() = default;
 
-  Arguments(Place command, std::vector<Capture> captures, std::vector<SourceLine> block)
+  Arguments(TextPlace command, std::vector<Capture> captures, std::vector<SourceLine> block)
       : command_(std::move(command)), captures_(std::move(captures)), block_(std::move(block)) {}
 
   // Of the command's first word.
-  const Place& place() const { return command_; }
+  const TextPlace& place() const { return command_; }
 
   const std::vector<SourceLine>& block() const { return block_; }
 
@@ -66,7 +66,7 @@ class Arguments {
   }
 
  private:
-  Place command_;
+  TextPlace command_;
   std::vector<Capture> captures_;
   std::vector<SourceLine> block_;  // the lines after the command's own, see Block
 };

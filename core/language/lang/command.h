@@ -79,7 +79,7 @@ using CommandKinds = Kinds<PlainCommand, Cluster, Say, Ask>;
 using CommandBody = Choice<CommandKinds, false>;
 
 struct Command {
-  Place place;  // of its first word
+  TextPlace place;  // of its first word
   CommandBody body;
 
   // The place is no part of the meaning.

@@ -21,10 +21,10 @@ class UsageReader {
   Pattern sequence() {
     Pattern out;
     while (!at_end() && !is_closing(usage_.front())) {
-      Element element = one();
+      UsageElement element = one();
       if (usage_.starts_with("...")) {
         usage_.remove_prefix(3);
-        element = Element{.kind = ElementKind::Repeat, .text = {}, .branches = {{element}}};
+        element = UsageElement{.kind = ElementKind::Repeat, .text = {}, .branches = {{element}}};
       }
       out.push_back(std::move(element));
     }
@@ -38,7 +38,7 @@ class UsageReader {
     while (!usage_.empty() && usage_.front() == ' ') usage_.remove_prefix(1);
   }
 
-  Element one() {
+  UsageElement one() {
     if (usage_.front() == '[') return group(ElementKind::Optional, ']');
     if (usage_.front() == '(') return group(ElementKind::Choice, ')');
     std::size_t length = 0;
@@ -51,12 +51,12 @@ class UsageReader {
     usage_.remove_prefix(length);
     const char first = word.front() == '#' ? word.at(1) : word.front();
     const bool upper = first >= 'A' && first <= 'Z';
-    return Element{
+    return UsageElement{
         .kind = upper ? ElementKind::Placeholder : ElementKind::Word, .text = word, .branches = {}};
   }
 
-  Element group(ElementKind kind, char close) {
-    Element out{.kind = kind, .text = {}, .branches = {}};
+  UsageElement group(ElementKind kind, char close) {
+    UsageElement out{.kind = kind, .text = {}, .branches = {}};
     do {
       usage_.remove_prefix(1);
       out.branches.push_back(sequence());

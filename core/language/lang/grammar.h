@@ -17,13 +17,13 @@ namespace orrery::lang {
 
 enum class ElementKind : std::uint8_t { Word, Placeholder, Optional, Choice, Repeat };
 
-struct Element {
+struct UsageElement {
   ElementKind kind = ElementKind::Word;
-  std::string text;                            // Word, Placeholder
-  std::vector<std::vector<Element>> branches;  // Optional, Choice: several; Repeat: one
+  std::string text;                                 // Word, Placeholder
+  std::vector<std::vector<UsageElement>> branches;  // Optional, Choice: several; Repeat: one
 };
 
-using Pattern = std::vector<Element>;
+using Pattern = std::vector<UsageElement>;
 
 // requires: a well-formed usage (a broken one is a fault of the table: check() throws)
 Pattern parse_usage(std::string_view usage);

@@ -13,7 +13,7 @@ namespace orrery::lang {
 namespace {
 
 void collect(const Pattern& pattern, std::vector<std::string>& names) {
-  for (const Element& element : pattern) {
+  for (const UsageElement& element : pattern) {
     const bool is_new = std::ranges::find(names, element.text) == names.end();
     if (element.kind == ElementKind::Placeholder && is_new) names.push_back(element.text);
     for (const Pattern& branch : element.branches) collect(branch, names);

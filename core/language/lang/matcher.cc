@@ -72,7 +72,7 @@ Result<std::vector<Capture>> Matcher::match(const Pattern& pattern) {
 }
 
 Result<void> Matcher::sequence(const Pattern& pattern) {
-  const auto is_option = [](const Element& one) { return one.kind == ElementKind::Optional; };
+  const auto is_option = [](const UsageElement& one) { return one.kind == ElementKind::Optional; };
   for (auto at = pattern.begin(); at != pattern.end();) {
     const auto end = std::find_if_not(at, pattern.end(), is_option);
     auto done = end == at ? flags().and_then([&] { return element(*at); }) : options({at, end});
@@ -83,7 +83,7 @@ Result<void> Matcher::sequence(const Pattern& pattern) {
 }
 
 // Whichever comes next on the line. Their captures stand as the usage line has them, so both orders are one command.
-Result<void> Matcher::options(std::span<const Element> row) {
+Result<void> Matcher::options(std::span<const UsageElement> row) {
   std::vector<std::vector<Capture>> found(row.size());
   std::vector<bool> is_taken(row.size());
   while (true) {
@@ -107,7 +107,7 @@ Result<void> Matcher::options(std::span<const Element> row) {
   return {};
 }
 
-Result<void> Matcher::element(const Element& element) {
+Result<void> Matcher::element(const UsageElement& element) {
   switch (element.kind) {
     case ElementKind::Word: return fixed_word(element);
     case ElementKind::Placeholder: return placeholder_value(element);
@@ -126,14 +126,14 @@ Result<void> Matcher::element(const Element& element) {
   return {};
 }
 
-Result<void> Matcher::branch(const Element& element) {
+Result<void> Matcher::branch(const UsageElement& element) {
   for (const Pattern& one : element.branches) {
     if (starts(one.front())) return sequence(one);
   }
   return unexpected_here();
 }
 
-Result<void> Matcher::fixed_word(const Element& element) {
+Result<void> Matcher::fixed_word(const UsageElement& element) {
   note(element);
   if (scanner_.peek() != element.text) return unexpected_here();
   captures_.push_back(
@@ -142,13 +142,13 @@ Result<void> Matcher::fixed_word(const Element& element) {
   return {};
 }
 
-Result<void> Matcher::placeholder_value(const Element& element) {
+Result<void> Matcher::placeholder_value(const UsageElement& element) {
   note(element);
   if (scanner_.at_end() && element.text != "TEXT") return unexpected_here();
   if (is_claim_kind(element.text)) return expression(element);
   if (is_text_kind(element.text)) return whole_rest(element);
   if (element.text == "GROUPS") return groups(element);
-  const Place place = scanner_.place();
+  const TextPlace place = scanner_.place();
   const std::size_t before = scanner_.offset();
   auto word = scanner_.word();
   if (!word) return fail(word.error());
@@ -161,8 +161,8 @@ Result<void> Matcher::placeholder_value(const Element& element) {
   return {};
 }
 
-Result<void> Matcher::whole_rest(const Element& element) {
-  const Place place = scanner_.place();
+Result<void> Matcher::whole_rest(const UsageElement& element) {
+  const TextPlace place = scanner_.place();
   std::string rest = scanner_.rest();
   if (!common_.empty() && rest.ends_with(" &")) {
     rest.resize(rest.size() - 2);
@@ -174,8 +174,8 @@ Result<void> Matcher::whole_rest(const Element& element) {
 }
 
 // Names and bars to the end of the line.
-Result<void> Matcher::groups(const Element& element) {
-  const Place place = scanner_.place();
+Result<void> Matcher::groups(const UsageElement& element) {
+  const TextPlace place = scanner_.place();
   std::string all;
   bool name_next = true;
   while (!scanner_.at_end()) {
@@ -191,8 +191,8 @@ Result<void> Matcher::groups(const Element& element) {
   return {};
 }
 
-Result<void> Matcher::expression(const Element& element) {
-  const Place place = scanner_.place();
+Result<void> Matcher::expression(const UsageElement& element) {
+  const TextPlace place = scanner_.place();
   const std::size_t begin = scanner_.offset();
   auto parsed = element.text == "EXPR"    ? parse_any(scanner_)
                 : element.text == "CLAIM" ? parse_claim(scanner_, Temporal::AllowedAtRoot)
@@ -296,7 +296,7 @@ Result<void> Matcher::flag_value(const FlagRow& row, const Word& word, std::size
   return {};
 }
 
-bool Matcher::starts(const Element& element) const {
+bool Matcher::starts(const UsageElement& element) const {
   if (scanner_.at_end()) return false;
   switch (element.kind) {
     case ElementKind::Word: return scanner_.peek() == element.text;
@@ -310,7 +310,7 @@ bool Matcher::starts(const Element& element) const {
   return false;
 }
 
-void Matcher::note(const Element& element) {
+void Matcher::note(const UsageElement& element) {
   if (scanner_.offset() != expected_at_) {
     expected_ = {};
     expected_at_ = scanner_.offset();

@@ -35,22 +35,22 @@ class Matcher {
 
  private:
   Result<void> sequence(const Pattern& pattern);
-  Result<void> element(const Element& element);
-  Result<void> options(std::span<const Element> row);
-  Result<void> branch(const Element& element);
-  Result<void> fixed_word(const Element& element);
-  Result<void> placeholder_value(const Element& element);
-  Result<void> whole_rest(const Element& element);
-  Result<void> groups(const Element& element);
-  Result<void> expression(const Element& element);
+  Result<void> element(const UsageElement& element);
+  Result<void> options(std::span<const UsageElement> row);
+  Result<void> branch(const UsageElement& element);
+  Result<void> fixed_word(const UsageElement& element);
+  Result<void> placeholder_value(const UsageElement& element);
+  Result<void> whole_rest(const UsageElement& element);
+  Result<void> groups(const UsageElement& element);
+  Result<void> expression(const UsageElement& element);
   bool ends_in_background();
   Result<void> flags();
   Result<void> flag(const Word& word);
   Result<void> flag_value(const FlagRow& row, const Word& word, std::size_t value_at);
 
   // Can the element begin with the word that stands next?
-  bool starts(const Element& element) const;
-  void note(const Element& element);
+  bool starts(const UsageElement& element) const;
+  void note(const UsageElement& element);
   const FlagRow* find_flag(std::string_view name, char letter) const;
   tl::unexpected<Error> unexpected_here() const;
 

@@ -43,7 +43,7 @@ std::string unknown_command(std::string_view name) {
 struct Head {
   const CommandRow* row = nullptr;
   std::string client;
-  Place place;
+  TextPlace place;
 };
 
 Result<Head> parse_head(Scanner& scanner) {
@@ -52,7 +52,7 @@ Result<Head> parse_head(Scanner& scanner) {
   auto client = client_prefix(scanner);
   if (!client) return fail(client.error());
   head.client = std::move(*client);
-  const Place at = scanner.place();
+  const TextPlace at = scanner.place();
   const std::string name(scanner.peek());
   head.row = find_command(name);
   if (head.row == nullptr) {

@@ -117,7 +117,7 @@ class ScriptReader {
 
   // Between two pairs of dividers.
   Result<void> read_long_expectation(ScriptBlock& block) {
-    const Place start = take().place(0);
+    const TextPlace start = take().place(0);
     block.expected_line = at_end() ? 0 : here().number;
     while (at_ + 1 < lines_.size()) {
       if (is_divider(lines_[at_]) && is_divider(lines_[at_ + 1])) {
@@ -143,9 +143,9 @@ void add_line(std::string& out, std::string_view line) {
 tl::unexpected<Error> no_text(std::string_view file, std::string_view text, std::size_t at) {
   const std::string_view before = text.substr(0, at);
   const std::size_t line_begin = before.rfind('\n') + 1;
-  const Place place{.file = std::string(file),
-                    .line = static_cast<std::uint32_t>(1 + std::ranges::count(before, '\n')),
-                    .column = static_cast<std::uint32_t>(at - line_begin + 1)};
+  const TextPlace place{.file = std::string(file),
+                        .line = static_cast<std::uint32_t>(1 + std::ranges::count(before, '\n')),
+                        .column = static_cast<std::uint32_t>(at - line_begin + 1)};
   const std::string byte =
       orrery::text("\\x{:02x}", static_cast<unsigned>(static_cast<unsigned char>(text[at])));
   return fail_at(place, orrery::text("expected UTF-8 text, found the byte {0}: save the file as "
@@ -202,9 +202,9 @@ Result<void> compare_output(std::string_view file, const ScriptBlock& block,
   if (lines == block.expected) return {};
   const auto differ = std::ranges::mismatch(lines, block.expected);
   const auto i = static_cast<std::size_t>(differ.in1 - lines.begin());
-  const Place place{.file = std::string(file),
-                    .line = block.expected_line + static_cast<std::uint32_t>(i),
-                    .column = 1};
+  const TextPlace place{.file = std::string(file),
+                        .line = block.expected_line + static_cast<std::uint32_t>(i),
+                        .column = 1};
   return fail_at(place, text("expected {}, found {}", shown(block.expected, i), shown(lines, i)),
                  Errc::Expectation);
 }

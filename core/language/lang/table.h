@@ -66,7 +66,7 @@ struct CommandRow {
   Result<Actions> (*actions)(const sim::World& world, const Arguments& arguments) = nullptr;
   // What a client of the world is to begin: etcdctl's commands, and those like them. Who asks whom, and the line that
   // it is remembered by, are added to it (console/submission.h). Its errors are found when the line is read.
-  Result<client::Command> (*begin)(const Arguments& arguments) = nullptr;
+  Result<client::ClientCommand> (*begin)(const Arguments& arguments) = nullptr;
   // Makes the struct of a command that has one (command.h).
   Result<CommandBody> (*build)(const Arguments& arguments) = nullptr;
 

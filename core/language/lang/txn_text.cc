@@ -267,7 +267,7 @@ Result<TxnParts> parse_block(const std::vector<SourceLine>& lines) {
 }
 
 // What follows the word "if"; `place` is where it begins.
-Result<TxnParts> parse_line(const std::string& text, const Place& place) {
+Result<TxnParts> parse_line(const std::string& text, const TextPlace& place) {
   const std::size_t begin = place.column - 1;
   const SourceLine line{
       .file = place.file, .number = place.line, .text = std::string(begin, ' ') + text};

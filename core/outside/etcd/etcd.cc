@@ -57,7 +57,7 @@ int print_version(const server::Release& release) {
 
 // Flags that can be read, and ask for what cannot be.
 int refuse_flags(const EtcdLog& log, const std::string& why) {
-  log.say(log.is_plain() ? LogLevel::Error : LogLevel::Warn, "etcdmain",
+  log.say(log.is_plain() ? ZapLevel::Error : ZapLevel::Warn, "etcdmain",
           text("error verifying flags, {}. See 'etcd --help'.", why), "failed to verify flags",
           text(R"(,"error":{})", quoted(why)));
   return host::kDoesNotHold;
@@ -65,9 +65,9 @@ int refuse_flags(const EtcdLog& log, const std::string& why) {
 
 // Who was removed has nothing more to do, and that is no failure.
 int end_removed(const EtcdLog& log, const Error& error) {
-  log.say(LogLevel::Warn, "etcdserver", text("server error: {}", error.detail), "server error",
+  log.say(ZapLevel::Warn, "etcdserver", text("server error: {}", error.detail), "server error",
           text(R"(,"error":{})", quoted(error.detail)));
-  log.say(LogLevel::Warn, "etcdserver", "the data-dir used by this member must be removed.",
+  log.say(ZapLevel::Warn, "etcdserver", "the data-dir used by this member must be removed.",
           "data-dir used by this member must be removed", "");
   return host::kHolds;
 }
@@ -90,10 +90,10 @@ std::string unwritten(const Error& error) {
 int end_unwritten(const EtcdLog& log, const std::string& why) {
   const std::string field = text(R"(,"error":{})", quoted(why));
   if (why.find(".wal: ") != std::string::npos) {
-    log.say(LogLevel::Fatal, "etcdserver", "failed to save state and entries error: " + why,
+    log.say(ZapLevel::Fatal, "etcdserver", "failed to save state and entries error: " + why,
             "failed to save Raft hard state and entries", field);
   } else {
-    log.say(LogLevel::Fatal, "mvcc/backend", text("cannot commit tx ({})", why),
+    log.say(ZapLevel::Fatal, "mvcc/backend", text("cannot commit tx ({})", why),
             "failed to commit tx", field);
   }
   return host::kDoesNotHold;
@@ -108,7 +108,7 @@ int end_fatally(const EtcdLog& log, const Error& error) {
   if (error.code == Errc::Stopped && error.detail.find("removed") != std::string::npos) {
     return end_removed(log, error);
   }
-  log.say(LogLevel::Fatal, "etcdmain", error.detail, "discovery failed",
+  log.say(ZapLevel::Fatal, "etcdmain", error.detail, "discovery failed",
           text(R"(,"error":{})", quoted(error.detail)));
   return host::kDoesNotHold;
 }
@@ -149,7 +149,7 @@ host::DiskMirror::KeepWaiting wait_for_folder(const EtcdLog& log, const std::str
     if (!is_told && std::chrono::steady_clock::now() - since >= kSilence) {
       is_told = true;
       const std::string db = folder + "/member/snap/db";
-      log.say(LogLevel::Warn, "etcdserver",
+      log.say(ZapLevel::Warn, "etcdserver",
               text("another etcd process is using {} and holds the file lock, or loading backend "
                    "file is taking >10 seconds",
                    quoted(db)),
@@ -169,20 +169,20 @@ Result<int> serve_etcd(const EtcdLog& log, const door::LiveServerOptions& option
     return fail(door.error());
   }
   if (!(*door)->why_alone().empty()) {
-    log.say(LogLevel::Info, "embed", "no other member can join: " + (*door)->why_alone(),
+    log.say(ZapLevel::Info, "embed", "no other member can join: " + (*door)->why_alone(),
             "no other member can join", text(R"(,"error":{})", quoted((*door)->why_alone())));
   }
   if (options.defrag_bytes > 0 && !(*door)->has_defragmented()) {
-    log.say(LogLevel::Info, "etcdserver", "Skipping defragmentation", "Skipping defragmentation",
+    log.say(ZapLevel::Info, "etcdserver", "Skipping defragmentation", "Skipping defragmentation",
             text(R"(,"bootstrap-defrag-threshold-bytes":{})", options.defrag_bytes));
   }
   if (const std::string record = (*door)->record(); !record.empty()) {
-    log.say(LogLevel::Info, "embed", "the run is recorded in " + record, "the run is recorded",
+    log.say(ZapLevel::Info, "embed", "the run is recorded in " + record, "the run is recorded",
             text(R"(,"path":{})", quoted(record)));
   }
   say_ready(log, **door);
   if (host::tell_service_manager("READY=1")) {
-    log.say(LogLevel::Info, "etcdmain", "notified init daemon", "successfully notified init daemon",
+    log.say(ZapLevel::Info, "etcdmain", "notified init daemon", "successfully notified init daemon",
             "");
   }
   const auto console = has_console ? std::make_unique<LiveConsole>(**door) : nullptr;
@@ -190,14 +190,14 @@ Result<int> serve_etcd(const EtcdLog& log, const door::LiveServerOptions& option
   if (!signal) return fail(signal.error());
   if (*signal == 0) return 0;
   const std::string_view name = *signal == SIGINT ? "interrupt" : "terminated";
-  log.say(LogLevel::Info, "pkg/osutil", text("received {} signal, shutting down...", name),
+  log.say(ZapLevel::Info, "pkg/osutil", text("received {} signal, shutting down...", name),
           "received signal; shutting down", text(R"(,"signal":"{}")", name));
   return signal;
 }
 
 void say_trouble(const EtcdLog& log, const door::Trouble& trouble) {
   const bool is_error = log.is_plain() ? trouble.is_plain_error : trouble.is_error;
-  log.say(is_error ? LogLevel::Error : LogLevel::Warn, trouble.package, trouble.plain,
+  log.say(is_error ? ZapLevel::Error : ZapLevel::Warn, trouble.package, trouble.plain,
           trouble.words, trouble.fields);
 }
 
@@ -206,25 +206,25 @@ Result<EtcdOptions> with_members_found(const EtcdLog& log, const EtcdOptions& op
                                        server::Version version) {
   const bool has_url = !options.discovery.empty();
   if (!has_url && options.discovery_service.endpoints.empty()) return options;
-  const auto say = [&](LogLevel level, const std::string& words) {
+  const auto say = [&](ZapLevel level, const std::string& words) {
     log.say(level, has_url ? "discovery" : "v3discovery", words, words, "");
   };
   if (host::folder_exists(data_dir_of(options) + "/member")) {
-    say(LogLevel::Warn,
+    say(ZapLevel::Warn,
         "discovery token is ignored since cluster already initialized; valid logs are found");
     return options;
   }
   if (!has_url) {
-    say(LogLevel::Info, "Bootstrapping cluster using v3 discovery.");
-    return discover_cluster(options, [&](const std::string& words) { say(LogLevel::Warn, words); });
+    say(ZapLevel::Info, "Bootstrapping cluster using v3 discovery.");
+    return discover_cluster(options, [&](const std::string& words) { say(ZapLevel::Warn, words); });
   }
   if (options.initial_cluster_state == "existing") {
     return fail(Errc::Unmapped,
                 "discovery URL should not be set when joining existing initial cluster");
   }
-  if (version >= server::Version::V3_6) say(LogLevel::Warn, "V2 discovery is deprecated!");
+  if (version >= server::Version::V3_6) say(ZapLevel::Warn, "V2 discovery is deprecated!");
   return discover_at_url(options, [&log](const DiscoveryNews& news) {
-    log.say(news.is_warning ? LogLevel::Warn : LogLevel::Info, "discovery", news.plain, news.words,
+    log.say(news.is_warning ? ZapLevel::Warn : ZapLevel::Info, "discovery", news.plain, news.words,
             news.fields);
   });
 }
@@ -246,7 +246,7 @@ void tell_slow_calls(const EtcdLog& log, const EtcdOptions& options, server::Ver
   grpc.slow_time = std::chrono::nanoseconds(most.value());
   grpc.on_slow = [&log](const door::SlowCall& call) {
     const double spent = static_cast<double>(call.time.count()) / 1e6;
-    log.say(LogLevel::Warn, "etcdserver/api/v3rpc", "request stats", "request stats",
+    log.say(ZapLevel::Warn, "etcdserver/api/v3rpc", "request stats", "request stats",
             text(R"(,"time spent":"{}ms","method":"{}","request size":{},"response size":{})",
                  spent, call.path, call.request_bytes, call.response_bytes));
   };
@@ -279,7 +279,7 @@ int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version
   wanted->on_snapshot = [&log, version](Index newest) { say_snapshot(log, version, newest); };
   wanted->record = options.record;
   wanted->on_record_lost = [&log](const Error& error) {
-    log.say(LogLevel::Warn, "embed", "the record ends here: " + error.detail,
+    log.say(ZapLevel::Warn, "embed", "the record ends here: " + error.detail,
             "the record ends here", text(R"(,"error":{})", quoted(error.detail)));
   };
   hold_back_signals();
@@ -300,7 +300,7 @@ bool read_surroundings(EtcdFlags& flags, const GoFlags::Variables& variables, co
     return false;
   }
   for (const std::string& variable : around->unknown) {
-    log.say(LogLevel::Warn, "pkg/flags", "unrecognized environment variable " + variable,
+    log.say(ZapLevel::Warn, "pkg/flags", "unrecognized environment variable " + variable,
             "unrecognized environment variable",
             text(R"(,"environment-variable":{})", quoted(variable)));
   }
@@ -308,7 +308,7 @@ bool read_surroundings(EtcdFlags& flags, const GoFlags::Variables& variables, co
   constexpr std::string_view kCure =
       "is shadowed by corresponding command-line flag (either unset environment variable or "
       "disable flag)";
-  log.say(LogLevel::Fatal, "pkg/flags",
+  log.say(ZapLevel::Fatal, "pkg/flags",
           text("conflicting environment variable {} {}", quoted(around->conflicting), kCure),
           text("conflicting environment variable {}", kCure),
           text(R"(,"environment-variable":{})", quoted(around->conflicting)));
@@ -326,7 +326,7 @@ std::string config_file_of(const EtcdFlags& flags, const GoFlags::Variables& var
 void say_loaded(const EtcdLog& log, const std::string& file) {
   constexpr std::string_view kIgnored =
       "ther configuration command line flags and environment variables will be ignored if provided";
-  log.say(LogLevel::Info, "etcdmain",
+  log.say(ZapLevel::Info, "etcdmain",
           text("Loading server configuration from {}. O{}.", quoted(file), kIgnored),
           text("loaded server configuration, o{}", kIgnored), text(R"(,"path":{})", quoted(file)));
 }

@@ -14,24 +14,24 @@ namespace {
 
 struct LevelRow {
   std::string_view name;
-  LogLevel level;
+  ZapLevel level;
   char letter;  // capnslog's
 };
 
 constexpr std::array kLevels{
-    LevelRow{"debug", LogLevel::Debug, 'D'}, LevelRow{"info", LogLevel::Info, 'I'},
-    LevelRow{"warn", LogLevel::Warn, 'W'},   LevelRow{"error", LogLevel::Error, 'E'},
-    LevelRow{"panic", LogLevel::Panic, 'C'}, LevelRow{"fatal", LogLevel::Fatal, 'C'},
-    LevelRow{"dpanic", LogLevel::Panic, 'C'}};
+    LevelRow{"debug", ZapLevel::Debug, 'D'}, LevelRow{"info", ZapLevel::Info, 'I'},
+    LevelRow{"warn", ZapLevel::Warn, 'W'},   LevelRow{"error", ZapLevel::Error, 'E'},
+    LevelRow{"panic", ZapLevel::Panic, 'C'}, LevelRow{"fatal", ZapLevel::Fatal, 'C'},
+    LevelRow{"dpanic", ZapLevel::Panic, 'C'}};
 
-std::optional<LogLevel> level_of(std::string_view word) {
+std::optional<ZapLevel> level_of(std::string_view word) {
   for (const LevelRow& row : kLevels) {
     if (row.name == word) return row.level;
   }
   return std::nullopt;
 }
 
-const LevelRow& row_of(LogLevel level) {
+const LevelRow& row_of(ZapLevel level) {
   return kLevels.at(static_cast<std::size_t>(level));
 }
 
@@ -63,8 +63,8 @@ EtcdLog::EtcdLog(const EtcdOptions& options, server::Version version)
            (options.logger != "capnslog" && version != server::Version::V3_4)),
       console_(options.log_format == "console"),
       version_(version),
-      least_(options.debug ? LogLevel::Debug
-                           : level_of(options.log_level).value_or(LogLevel::Info)),
+      least_(options.debug ? ZapLevel::Debug
+                           : level_of(options.log_level).value_or(ZapLevel::Info)),
       outputs_(options.log_output.empty() ? options.log_outputs : options.log_output) {}
 
 // "2026-12-18 14:57:22.770459"; with zap "2026-12-18T14:57:23.907Z", from 3.6 on to the microsecond.
@@ -81,7 +81,7 @@ std::string EtcdLog::stamp() const {
   return text("{}.{:03}Z", second, now.tv_nsec / 1'000'000);
 }
 
-void EtcdLog::say(LogLevel level, std::string_view package,  // NOLINT(readability-function-size)
+void EtcdLog::say(ZapLevel level, std::string_view package,  // NOLINT(readability-function-size)
                   const std::string& plain, std::string_view words, const std::string& fields,
                   const std::source_location& caller) const {
   if (!is_heard(level)) return;

@@ -16,7 +16,7 @@
 
 namespace orrery::etcd {
 
-enum class LogLevel : std::uint8_t { Debug, Info, Warn, Error, Panic, Fatal };
+enum class ZapLevel : std::uint8_t { Debug, Info, Warn, Error, Panic, Fatal };
 
 class EtcdLog {
  public:
@@ -24,10 +24,10 @@ class EtcdLog {
   EtcdLog(const EtcdOptions& options, server::Version version);
 
   // `plain` is the line as before 3.5; `words` and `fields` (JSON, with a comma before each) as from then on.
-  void say(LogLevel level, std::string_view package, const std::string& plain,
+  void say(ZapLevel level, std::string_view package, const std::string& plain,
            std::string_view words, const std::string& fields,
            const std::source_location& caller = std::source_location::current()) const;
-  bool is_heard(LogLevel level) const { return level >= least_; }
+  bool is_heard(ZapLevel level) const { return level >= least_; }
   // Of the same form, for who looks at the program.
   EtcdLog at_terminal() const {
     EtcdLog out = *this;
@@ -43,7 +43,7 @@ class EtcdLog {
   bool zap_;
   bool console_;  // zap's other form: the same in columns
   server::Version version_;
-  LogLevel least_;
+  ZapLevel least_;
   std::string outputs_;
 };
 

@@ -31,9 +31,10 @@ tl::unexpected<Error> not_here(std::string words) {
   return fail(Errc::WrongUse, std::move(words));
 }
 
-Result<std::vector<door::Address>> addresses_of(const EtcdOptions& options, const std::string& flag,
-                                                const std::string& urls) {
-  std::vector<door::Address> out;
+Result<std::vector<door::SocketAddress>> addresses_of(const EtcdOptions& options,
+                                                      const std::string& flag,
+                                                      const std::string& urls) {
+  std::vector<door::SocketAddress> out;
   if (urls.empty()) return out;
   const auto parsed = parse_urls(urls);
   if (!parsed) return fail(parsed.error());
@@ -167,11 +168,11 @@ bool has_certificate(const EtcdOptions& options) {
 }
 
 Result<door::TlsOptions> tls_of(const EtcdOptions& options,
-                                const std::vector<door::Address>& clients) {
+                                const std::vector<door::SocketAddress>& clients) {
   if (has_certificate(options)) return options.tls;
   std::vector<std::string> hosts;
   hosts.reserve(clients.size());
-  for (const door::Address& address : clients) hosts.push_back(address.host);
+  for (const door::SocketAddress& address : clients) hosts.push_back(address.host);
   const auto made = door::self_signed(data_dir_of(options) + "/fixtures/client", hosts,
                                       options.self_signed_cert_validity);
   if (!made) return fail(made.error());
@@ -240,10 +241,10 @@ void add_places(door::LiveServerOptions& out, const EtcdOptions& options,
                 const EtcdCluster& cluster, door::MemberAddresses addresses) {
   const std::string folder = data_dir_of(options);
   const bool is_alone = options.members == 1;
-  const door::Address& first = addresses.clients.front();
-  const door::Address free{.host = first.host.starts_with("unix:") ? "127.0.0.1" : first.host,
-                           .port = 0,
-                           .is_secure = first.is_secure};
+  const door::SocketAddress& first = addresses.clients.front();
+  const door::SocketAddress free{.host = first.host.starts_with("unix:") ? "127.0.0.1" : first.host,
+                                 .port = 0,
+                                 .is_secure = first.is_secure};
   out.places.push_back({.addresses = std::move(addresses),
                         .data_dir = is_alone ? folder : folder + "/n1",
                         .wal_dir = is_alone ? options.wal_dir : std::string()});
@@ -342,7 +343,7 @@ Result<door::LiveServerOptions> etcd_server_options(const EtcdOptions& options) 
   out.grpc.counts_times = options.metrics == "extensive";
   const bool wants_tls = [&] {
     for (const auto* list : {&addresses->clients, &addresses->http, &addresses->metrics}) {
-      if (std::ranges::any_of(*list, &door::Address::is_secure)) return true;
+      if (std::ranges::any_of(*list, &door::SocketAddress::is_secure)) return true;
     }
     return false;
   }();

@@ -164,7 +164,7 @@ SettingKind kind_for(GoType type) {
   return SettingKind::Text;
 }
 
-tl::unexpected<Error> wrong_type(const Setting& setting, std::string_view go_type,
+tl::unexpected<Error> wrong_type(const FileSetting& setting, std::string_view go_type,
                                  bool wants_number = false) {
   const SettingGroup* group = group_of(setting.name);
   std::string_view outer = group == nullptr ? "configYAML" : group->go_type;
@@ -188,7 +188,7 @@ GoType type_of_setting(const EtcdFlag& row) {
   return is_list ? GoType::List : row.type;
 }
 
-Result<std::string> value_of(const Setting& setting, const EtcdFlag& row) {
+Result<std::string> value_of(const FileSetting& setting, const EtcdFlag& row) {
   const GoType type = type_of_setting(row);
   const bool is_right = setting.kind == kind_for(type) &&
                         (setting.kind != SettingKind::Number || fits(type, setting.value));
@@ -204,7 +204,7 @@ Result<std::vector<FlagSetting>> read_etcd_settings(std::string_view bytes,
   const auto settings = parse_settings(bytes);
   if (!settings) return fail(settings.error());
   std::vector<FlagSetting> out;
-  for (const Setting& setting : *settings) {
+  for (const FileSetting& setting : *settings) {
     const auto* group = std::ranges::find(kGroups, setting.name, &SettingGroup::name);
     if (group != kGroups.end()) {
       if (setting.kind == SettingKind::Map) continue;

@@ -8,13 +8,13 @@
 namespace orrery::etcd {
 
 void say_snapshot(const EtcdLog& log, server::Version version, Index newest) {
-  log.say(LogLevel::Info, "etcdserver", text("saved snapshot at index {}", newest.value()),
+  log.say(ZapLevel::Info, "etcdserver", text("saved snapshot at index {}", newest.value()),
           version >= server::Version::V3_6 ? "saved snapshot to disk" : "saved snapshot",
           text(R"(,"snapshot-index":{})", newest.value()));
 }
 
 void say_refusal(const EtcdLog& log, const door::TlsRefusal& refusal) {
-  log.say(LogLevel::Warn, "embed",
+  log.say(ZapLevel::Warn, "embed",
           text(R"(rejected connection from {} (error {}, ServerName ""))", quoted(refusal.address),
                quoted(refusal.reason)),
           "rejected connection on client endpoint",
@@ -24,7 +24,7 @@ void say_refusal(const EtcdLog& log, const door::TlsRefusal& refusal) {
 
 void say_full(const EtcdLog& log) {
   const door::ProcessFacts facts = door::facts_of_process();
-  log.say(LogLevel::Warn, "etcdserver",
+  log.say(ZapLevel::Warn, "etcdserver",
           text("80% of the file descriptor limit is used [used = {}, limit = {}]", facts.open_files,
                facts.most_files),
           "80% of file descriptors are used",
@@ -36,7 +36,7 @@ void say_panic(const EtcdLog& log, const std::string& text) {
   const std::size_t colon = std::min(text.find(": "), text.size());
   std::string why = text.substr(std::min(colon + 2, text.size()));
   if (why == kNoFile) why = orrery::text("failed to find database snapshot file ({})", kNoFile);
-  log.say(LogLevel::Panic, "etcdserver", text, text.substr(0, colon),
+  log.say(ZapLevel::Panic, "etcdserver", text, text.substr(0, colon),
           why.empty() ? "" : orrery::text(R"(,"error":{})", quoted(why)));
 }
 

@@ -120,7 +120,7 @@ void say_ignored_certificates(const EtcdLog& log, const std::string& whose,
     if (url.is_secure()) continue;
     const std::string field = text(R"(,"{}-url":{})", whose, quoted(url.words));
     if (!tls.empty()) {
-      log.say(LogLevel::Warn, "embed",
+      log.say(ZapLevel::Warn, "embed",
               text("The scheme of {} url {} is HTTP while peer key/cert files are presented. "
                    "Ignored {}key/cert files.",
                    whose, url.words, is_peers ? "peer " : ""),
@@ -130,7 +130,7 @@ void say_ignored_certificates(const EtcdLog& log, const std::string& whose,
     }
     if (tls.client_cert_auth) {
       log.say(
-          LogLevel::Warn, "embed",
+          ZapLevel::Warn, "embed",
           text("The scheme of {} url {} is HTTP while client cert auth ({}client-cert-auth) is "
                "enabled. Ignored client cert auth for this url.",
                whose, url.words, tls.flags),
@@ -149,34 +149,34 @@ void say_published(const EtcdLog& log, const sim::World& world) {
     const std::string attributes =
         text("{{Name:{} ClientURLs:[{}]}}", self.name, joined(self.client_urls(), " "));
     const std::string cluster = text("{:x}", member.plan().cluster_id);
-    log.say(LogLevel::Info, "etcdserver", text("published {} to cluster {}", attributes, cluster),
+    log.say(ZapLevel::Info, "etcdserver", text("published {} to cluster {}", attributes, cluster),
             "published local member to cluster through raft",
             text(R"(,"local-member-id":"{:x}","local-member-attributes":"{}","cluster-id":"{}")",
                  self.id.value(), attributes, cluster));
   }
   const std::string& full = world.member(1).running().membership.version();
   const std::string version = full.substr(0, full.rfind('.'));
-  log.say(LogLevel::Info, "etcdserver/membership",
+  log.say(ZapLevel::Info, "etcdserver/membership",
           text("set the initial cluster version to {}", version), "set initial cluster version",
           text(R"(,"cluster-version":"{}")", version));
-  log.say(LogLevel::Info, "etcdserver/api", text("enabled capabilities for version {}", version),
+  log.say(ZapLevel::Info, "etcdserver/api", text("enabled capabilities for version {}", version),
           "enabled capabilities for version", text(R"(,"cluster-version":"{}")", version));
 }
 
-std::string shown_address(const door::Address& address) {
+std::string shown_address(const door::SocketAddress& address) {
   constexpr std::string_view kFile = "unix:";
   if (address.host.starts_with(kFile)) return address.host.substr(kFile.size());
   return text("{}:{}", address.host, address.port);
 }
 
-void say_serving(const EtcdLog& log, const door::Address& address, std::string_view traffic) {
+void say_serving(const EtcdLog& log, const door::SocketAddress& address, std::string_view traffic) {
   const std::string where = shown_address(address);
   const std::string fields = text(R"(,"traffic":"{}","address":"{}")", traffic, where);
   if (address.is_secure) {
-    log.say(LogLevel::Info, "embed", "serving client requests on " + where,
+    log.say(ZapLevel::Info, "embed", "serving client requests on " + where,
             "serving client traffic securely", fields);
   } else {
-    log.say(LogLevel::Info, "embed",
+    log.say(ZapLevel::Info, "embed",
             text("serving insecure client requests on {}, this is strongly discouraged!", where),
             "serving client traffic insecurely; this is strongly discouraged!", fields);
   }
@@ -187,16 +187,16 @@ void say_serving(const EtcdLog& log, const door::Address& address, std::string_v
 void say_start(const EtcdLog& log, const EtcdFlags& flags, Version version) {
   const std::string number = number_of(flags.options());
   for (const std::string& flag : flags.strangers()) {
-    log.say(LogLevel::Warn, "orrery",
+    log.say(ZapLevel::Warn, "orrery",
             text("{} is no flag of etcd {}; with --as it would be refused", flag, number),
             "this flag is of another release; with --as it would be refused",
             text(R"(,"flag":"{}","etcd-version":"{}")", flag, number));
   }
   for (const std::string& words : flags.deprecations()) {
-    log.say(LogLevel::Warn, "etcdmain", words, words, "");
+    log.say(ZapLevel::Warn, "etcdmain", words, words, "");
   }
   for (const EtcdFlags::Idle& idle : flags.without_effect()) {
-    log.say(LogLevel::Warn, "orrery",
+    log.say(ZapLevel::Warn, "orrery",
             text("{} has no effect here; it would have {}", idle.name, idle.would),
             "this flag has no effect here",
             text(R"(,"flag":"{}","it-would-have":{})", idle.name, quoted(idle.would)));
@@ -204,30 +204,30 @@ void say_start(const EtcdLog& log, const EtcdFlags& flags, Version version) {
   const EtcdOptions& options = flags.options();
   say_ignored_certificates(log, "peer", options.listen_peer_urls, options.peer_tls.own);
   say_ignored_certificates(log, "client", options.listen_client_urls, options.tls);
-  log.say(LogLevel::Info, "etcdmain", "etcd Version: " + number_of(options),
+  log.say(ZapLevel::Info, "etcdmain", "etcd Version: " + number_of(options),
           "starting an etcd server", settings_of(options, version));
 }
 
 void say_ready(const EtcdLog& log, const door::LiveServer& door) {
   const sim::World& world = door.live().world();
   if (!door.lost_log().empty()) {
-    log.say(LogLevel::Warn, "orrery", door.lost_log(), door.lost_log(), "");
+    log.say(ZapLevel::Warn, "orrery", door.lost_log(), door.lost_log(), "");
   }
   say_published(log, world);
   // Who waits for it may ask at once.
-  log.say(LogLevel::Info, "embed", "ready to serve client requests",
+  log.say(ZapLevel::Info, "embed", "ready to serve client requests",
           "ready to serve client requests", "");
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const door::MemberAddresses& addresses = door.addresses_of(no);
-    for (const door::Address& metrics : addresses.metrics) {
+    for (const door::SocketAddress& metrics : addresses.metrics) {
       const std::string url =
           text("{}://{}", metrics.is_secure ? "https" : "http", shown_address(metrics));
-      log.say(LogLevel::Info, "embed", "listening for metrics on " + url, "serving metrics",
+      log.say(ZapLevel::Info, "embed", "listening for metrics on " + url, "serving metrics",
               text(R"(,"address":"{}")", url));
     }
-    for (const door::Address& http : addresses.http) say_serving(log, http, "http");
+    for (const door::SocketAddress& http : addresses.http) say_serving(log, http, "http");
     const std::string_view traffic = addresses.http.empty() ? "grpc+http" : "grpc";
-    for (const door::Address& client : addresses.clients) say_serving(log, client, traffic);
+    for (const door::SocketAddress& client : addresses.clients) say_serving(log, client, traffic);
   }
 }
 
@@ -241,9 +241,9 @@ void say_undiscovered(const EtcdLog& log, const EtcdOptions& options, const std:
   };
   const std::string cause = why.substr(inner, why.size() - 1 - inner);
   const auto advise = [&log](const std::string& plain, std::string_view words) {
-    log.say(log.is_plain() ? LogLevel::Info : LogLevel::Warn, "etcdmain", plain, words, "");
+    log.say(log.is_plain() ? ZapLevel::Info : ZapLevel::Warn, "etcdmain", plain, words, "");
   };
-  const LogLevel level = log.is_plain() ? LogLevel::Error : LogLevel::Warn;
+  const ZapLevel level = log.is_plain() ? ZapLevel::Error : ZapLevel::Warn;
   if (why.find("found duplicate id") != std::string::npos) {
     log.say(level, "etcdmain",
             text("member {} has previously registered with discovery service token ({}).",

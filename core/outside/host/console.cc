@@ -108,7 +108,7 @@ int wait_for_key() {
 }  // namespace
 
 Console::Console(std::string history, CompleteLine complete, KeepLine keep)
-    : interactive_(is_terminal(Stream::In) && is_terminal(Stream::Out)),
+    : interactive_(is_terminal(StandardStream::In) && is_terminal(StandardStream::Out)),
       history_(std::move(history)) {
   if (!interactive_) return;
   session().complete = std::move(complete);

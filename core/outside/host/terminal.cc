@@ -10,11 +10,11 @@ namespace orrery::host {
 
 namespace {
 
-int number_of(Stream stream) {
+int number_of(StandardStream stream) {
   switch (stream) {
-    case Stream::In: return STDIN_FILENO;
-    case Stream::Out: return STDOUT_FILENO;
-    case Stream::Err: return STDERR_FILENO;
+    case StandardStream::In: return STDIN_FILENO;
+    case StandardStream::Out: return STDOUT_FILENO;
+    case StandardStream::Err: return STDERR_FILENO;
   }
   return STDOUT_FILENO;
 }
@@ -26,16 +26,16 @@ std::string_view environment(const char* name) {
 
 }  // namespace
 
-bool is_terminal(Stream stream) {
+bool is_terminal(StandardStream stream) {
   return ::isatty(number_of(stream)) == 1;
 }
 
-bool wants_colour(Stream stream) {
+bool wants_colour(StandardStream stream) {
   return is_terminal(stream) && environment("NO_COLOR").empty() && environment("TERM") != "dumb" &&
          !environment("TERM").empty();
 }
 
-std::uint32_t terminal_width(Stream stream) {
+std::uint32_t terminal_width(StandardStream stream) {
   winsize size = {};
   if (::ioctl(number_of(stream), TIOCGWINSZ, &size) != 0 || size.ws_col == 0) return 80;
   return size.ws_col;

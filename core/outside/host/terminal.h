@@ -9,12 +9,12 @@
 
 namespace orrery::host {
 
-enum class Stream : std::uint8_t { In, Out, Err };
+enum class StandardStream : std::uint8_t { In, Out, Err };
 
-bool is_terminal(Stream stream);
-bool wants_colour(Stream stream);
+bool is_terminal(StandardStream stream);
+bool wants_colour(StandardStream stream);
 // Columns of the terminal; 80 when the stream is none or does not say.
-std::uint32_t terminal_width(Stream stream);
+std::uint32_t terminal_width(StandardStream stream);
 // A line typed on the terminal that it does not show; none at the end of input.
 std::optional<std::string> read_hidden(const std::string& prompt);
 

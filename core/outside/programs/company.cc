@@ -17,7 +17,7 @@ namespace orrery::programs {
 namespace {
 
 using host::Companion;
-using host::Ending;
+using host::ProcessEnd;
 using server::ProgramState;
 
 // Words that stand in a saved run's line.
@@ -40,15 +40,17 @@ std::string last_words(const std::string& beside) {
 std::string how_it_ended(const Companion::Answers& answers, const std::string& who) {
   const std::string words = last_words(answers.beside);
   switch (answers.how) {
-    case Ending::OutOfTime: return text("{} had no answer to EVENT after 2 s of computing", who);
-    case Ending::Waited: return text("{} had no answer to EVENT after 5 s of waiting", who);
-    case Ending::Talked: return text("{} answered EVENT with more than 1 MB in a line", who);
-    case Ending::Crashed:
-    case Ending::Overstepped:
-    case Ending::Exited: break;
+    case ProcessEnd::OutOfTime:
+      return text("{} had no answer to EVENT after 2 s of computing", who);
+    case ProcessEnd::Waited: return text("{} had no answer to EVENT after 5 s of waiting", who);
+    case ProcessEnd::Talked: return text("{} answered EVENT with more than 1 MB in a line", who);
+    case ProcessEnd::Crashed:
+    case ProcessEnd::Overstepped:
+    case ProcessEnd::Exited: break;
   }
-  const std::string how = answers.how == Ending::Crashed ? text("signal {}", answers.status)
-                                                         : text("exit status {}", answers.status);
+  const std::string how = answers.how == ProcessEnd::Crashed
+                              ? text("signal {}", answers.status)
+                              : text("exit status {}", answers.status);
   return text("{} ended in EVENT ({}){}{}", who, how, words.empty() ? "" : ": ", words);
 }
 
@@ -143,7 +145,7 @@ Result<sim::Reply> Company::Players::answer(const sim::World& world, std::uint32
   if (answers.has_ended) {
     player.process.reset();
     // Whoever can't even be started is no member that goes wrong.
-    if (!was_there && answers.lines.empty() && answers.how == Ending::Exited &&
+    if (!was_there && answers.lines.empty() && answers.how == ProcessEnd::Exited &&
         answers.status == 127) {
       return fail(Errc::WrongUse,
                   text("{}: there is no such program", words_of(player.program).front()));

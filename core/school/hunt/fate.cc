@@ -319,9 +319,9 @@ void Hunter::let_go() {
   while (!found() && !world().held().empty()) {
     const sim::Subject subject = world().held().begin()->first;
     if (subject.kind == sim::Subject::Kind::Message) {
-      perform(sim::Release{subject.channel});
+      perform(sim::LetGo{subject.channel});
     } else {
-      perform(sim::Release{sim::RunLane{.member = subject.owner, .lane = subject.lane}});
+      perform(sim::LetGo{sim::RunLane{.member = subject.owner, .lane = subject.lane}});
     }
   }
 }

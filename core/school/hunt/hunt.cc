@@ -71,8 +71,8 @@ bool is_dangerous(const HuntOptions& options, std::uint64_t seed) {
 
 }  // namespace
 
-Result<sim::Config> config_of(const HuntOptions& options, std::uint64_t seed) {
-  sim::Config config;
+Result<sim::WorldConfig> config_of(const HuntOptions& options, std::uint64_t seed) {
+  sim::WorldConfig config;
   config.seed = seed;
   config.program = options.program;
   if (!options.program.empty()) {
@@ -99,7 +99,7 @@ Result<sim::Config> config_of(const HuntOptions& options, std::uint64_t seed) {
   return config;
 }
 
-std::string cluster_line(const HuntOptions& options, const sim::Config& config) {
+std::string cluster_line(const HuntOptions& options, const sim::WorldConfig& config) {
   std::string out = text("cluster {} --seed {}", config.members, config.seed);
   if (!config.program.empty()) return out + " --program " + lang::word_text(config.program);
   if (!options.release.empty()) out += " --as " + options.release;
@@ -116,7 +116,7 @@ std::string cluster_line(const HuntOptions& options, const sim::Config& config) 
   return out + text(" --compaction-batch-limit {}", settings.compaction.batch);
 }
 
-Hunter::Hunter(const sim::Config& config, std::uint64_t seed, const HuntOptions& options)
+Hunter::Hunter(const sim::WorldConfig& config, std::uint64_t seed, const HuntOptions& options)
     : seed_(seed),
       only_(habits_for(options, seed)),
       calm_(options.calm),

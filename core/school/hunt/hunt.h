@@ -43,10 +43,10 @@ struct HuntOptions {
 };
 
 // Errors: what binaries_of says.
-Result<sim::Config> config_of(const HuntOptions& options, std::uint64_t seed);
+Result<sim::WorldConfig> config_of(const HuntOptions& options, std::uint64_t seed);
 
 // The script line that begins such a world.
-std::string cluster_line(const HuntOptions& options, const sim::Config& config);
+std::string cluster_line(const HuntOptions& options, const sim::WorldConfig& config);
 
 // So often clients act and fate strikes. units: of 1000 steps
 struct Tempo {
@@ -57,7 +57,7 @@ struct Tempo {
 class Hunter {
  public:
   // Of the options only the habits, the claims and the calm matter from here on.
-  Hunter(const sim::Config& config, std::uint64_t seed, const HuntOptions& options = {});
+  Hunter(const sim::WorldConfig& config, std::uint64_t seed, const HuntOptions& options = {});
 
   // So many steps more, or until a claim breaks.
   void play(std::uint64_t more);

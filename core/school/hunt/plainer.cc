@@ -23,13 +23,13 @@ constexpr std::uint64_t kOfALength = 160'000;  // all runs of one length togethe
 constexpr std::uint64_t kLooked = 100;         // between two looks at who waits
 
 // One such member alone, whose compactions take many steps: there a run is plainest. Nothing where members differ.
-std::optional<sim::Config> alone(const sim::Config& config) {
+std::optional<sim::WorldConfig> alone(const sim::WorldConfig& config) {
   const bool are_alike =
       std::ranges::adjacent_find(config.quirks, std::ranges::not_equal_to()) == config.quirks.end();
   if (!are_alike || !config.program.empty() || !config.places.empty() || !config.worlds.empty()) {
     return std::nullopt;
   }
-  sim::Config out = config;
+  sim::WorldConfig out = config;
   out.members = 1;
   out.settings.compaction.batch = 2;
   if (!out.quirks.empty()) out.quirks.resize(1);
@@ -37,8 +37,9 @@ std::optional<sim::Config> alone(const sim::Config& config) {
 }
 
 // Another run in such a world, so long at most, that breaks the same claim.
-std::optional<Story> other(const Story& story, const sim::Config& config, std::uint64_t chance,
-                           std::uint64_t steps, bool calm, const Patience& patience) {
+std::optional<HuntStory> other(const HuntStory& story, const sim::WorldConfig& config,
+                               std::uint64_t chance, std::uint64_t steps, bool calm,
+                               const Patience& patience) {
   HuntOptions options;
   options.claims = story.claims;
   options.claims.alone = story.found.claim;
@@ -58,14 +59,14 @@ std::optional<Story> other(const Story& story, const sim::Config& config, std::u
 }
 
 // Of the shortest that do, the one in which the least happens.
-std::optional<Story> shortest(const Story& story, const sim::Config& config, bool calm,
-                              std::uint64_t budget, const Patience& patience) {
+std::optional<HuntStory> shortest(const HuntStory& story, const sim::WorldConfig& config, bool calm,
+                                  std::uint64_t budget, const Patience& patience) {
   const bool are_programs = !config.program.empty();
   const std::uint64_t longest = are_programs ? kLongOfPrograms : kLong;
   if (are_programs) budget = std::min(budget, kOfPrograms);
   for (std::uint64_t steps = are_programs ? kShortOfPrograms : kShort; steps <= longest;
        steps *= are_programs ? 2 : 4) {
-    std::optional<Story> best;
+    std::optional<HuntStory> best;
     std::size_t finds = 0;
     for (std::uint64_t chance = 1; chance <= budget / steps && finds < kFinds; ++chance) {
       if (!patience.lasts(0, 0)) return std::nullopt;
@@ -80,10 +81,10 @@ std::optional<Story> shortest(const Story& story, const sim::Config& config, boo
 
 }  // namespace
 
-Story plainer(const Story& story, std::uint64_t budget, const Patience& patience) {
+HuntStory plainer(const HuntStory& story, std::uint64_t budget, const Patience& patience) {
   const std::uint64_t of_a_length = std::min(kOfALength, budget / 8);
   const auto lone = compares_members(story.found.claim) ? std::nullopt : alone(story.config);
-  std::optional<Story> out;
+  std::optional<HuntStory> out;
   if (lone) out = shortest(story, *lone, true, of_a_length, patience);
   const bool knows_calm = story.config.program.empty();
   if (!out && knows_calm) out = shortest(story, story.config, true, of_a_length, patience);

@@ -13,6 +13,6 @@
 namespace orrery::hunt {
 
 // The story itself, where none is found for an eighth of the budget each. units: steps
-Story plainer(const Story& story, std::uint64_t budget, const Patience& patience);
+HuntStory plainer(const HuntStory& story, std::uint64_t budget, const Patience& patience);
 
 }  // namespace orrery::hunt

@@ -9,11 +9,12 @@ namespace orrery::hunt {
 
 using sim::Action;
 
-Player::Player(const Story& story, const std::vector<Item>& items, const Effort& effort)
+StoryPlayer::StoryPlayer(const HuntStory& story, const std::vector<StoryItem>& items,
+                         const Effort& effort)
     : story_(story), effort_(effort), trial_(story.config, story.claims) {
-  for (const Item& item : items) {
+  for (const StoryItem& item : items) {
     if (trial_.found() || !goes_on()) return;
-    if (const auto* stretch = get_if<Stretch>(&item)) {
+    if (const auto* stretch = get_if<DefaultSteps>(&item)) {
       play(*stretch);
     } else {
       play(get<Action>(item));
@@ -22,19 +23,20 @@ Player::Player(const Story& story, const std::vector<Item>& items, const Effort&
   if (story.at_rest && !trial_.found()) trial_.come_to_rest();
 }
 
-std::optional<Story> Player::told() && {
+std::optional<HuntStory> StoryPlayer::told() && {
   if (!trial_.found() || trial_.found()->claim != story_.found.claim) return std::nullopt;
   if (trial_.found_at_rest() != story_.at_rest) return std::nullopt;
-  return Story{story_.config, std::move(played_), *trial_.found(), story_.at_rest, story_.claims};
+  return HuntStory{story_.config, std::move(played_), *trial_.found(), story_.at_rest,
+                   story_.claims};
 }
 
-bool Player::goes_on() {
+bool StoryPlayer::goes_on() {
   const std::uint64_t tried = std::min(effort_.used + steps(), effort_.budget);
   is_awaited_ = is_awaited_ && effort_.patience.lasts(tried, effort_.budget);
   return is_awaited_;
 }
 
-void Player::play(const Stretch& stretch) {
+void StoryPlayer::play(const DefaultSteps& stretch) {
   for (std::uint64_t i = 0; i < stretch.steps && !trial_.found() && goes_on(); ++i) {
     const auto next = trial_.world().next();
     if (!next) return;
@@ -43,7 +45,7 @@ void Player::play(const Stretch& stretch) {
   }
 }
 
-void Player::play(const Action& action) {
+void StoryPlayer::play(const Action& action) {
   const bool is_default = is_next(trial_.world(), action);
   if (is_act(action) && !can_be_said(action)) return;
   if (!trial_.perform(action)) return;
@@ -52,7 +54,7 @@ void Player::play(const Action& action) {
 }
 
 // As a line of a script: one that cancels a watch which nobody has any more is refused there.
-bool Player::can_be_said(const Action& action) const {
+bool StoryPlayer::can_be_said(const Action& action) const {
   return lang::parse_any_action(sim::to_text(action), trial_.world()).has_value();
 }
 

@@ -1,4 +1,4 @@
-// Player: plays a story, and writes down what of it happened.
+// StoryPlayer: plays a story, and writes down what of it happened.
 //   used by: shrink.cc, retell.cc    uses: shrink.h, trial.h
 #pragma once
 
@@ -19,28 +19,28 @@ struct Effort {
   Patience patience = {};
 };
 
-class Player {
+class StoryPlayer {
  public:
   // These items in place of the story's own, until its claim breaks or nobody waits any more.
-  Player(const Story& story, const std::vector<Item>& items, const Effort& effort);
+  StoryPlayer(const HuntStory& story, const std::vector<StoryItem>& items, const Effort& effort);
 
   bool is_awaited() const { return is_awaited_; }
   std::uint64_t steps() const { return trial_.actions().size(); }
 
   // The story as it was played; nothing, if another claim broke or none.
-  std::optional<Story> told() &&;
+  std::optional<HuntStory> told() &&;
 
  private:
   bool goes_on();
-  void play(const Stretch& stretch);
+  void play(const DefaultSteps& stretch);
   void play(const sim::Action& action);
   bool can_be_said(const sim::Action& action) const;
 
-  const Story& story_;
+  const HuntStory& story_;
   Effort effort_;
   bool is_awaited_ = true;
   Trial trial_;
-  std::vector<Item> played_;
+  std::vector<StoryItem> played_;
 };
 
 }  // namespace orrery::hunt

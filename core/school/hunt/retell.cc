@@ -17,23 +17,23 @@ constexpr std::uint64_t kAttempts = 120;
 
 class Teller {
  public:
-  explicit Teller(const Story& story) : seed_(story.config.seed) {}
+  explicit Teller(const HuntStory& story) : seed_(story.config.seed) {}
 
   // Without some that follow each other: half of all, a quarter, ..., none.
-  std::vector<Item> tell(const Story& story) {
-    std::vector<const Item*> deeds;
-    for (const Item& item : story.items) {
+  std::vector<StoryItem> tell(const HuntStory& story) {
+    std::vector<const StoryItem*> deeds;
+    for (const StoryItem& item : story.items) {
       if (is_deed(item)) deeds.push_back(&item);
     }
     const std::size_t all = deeds.size();
     const std::size_t gone = all >> (1 + pick(static_cast<std::uint64_t>(std::bit_width(all))));
     const std::size_t from = pick(all - gone + 1);
     const std::uint64_t pause = kPauses[pick(kPauses.size())];
-    std::vector<Item> out;
+    std::vector<StoryItem> out;
     for (std::size_t i = 0; i < all; ++i) {
       if (i >= from && i < from + gone) continue;
       out.push_back(*deeds[i]);
-      out.emplace_back(Stretch{1 + pick(2 * pause)});
+      out.emplace_back(DefaultSteps{1 + pick(2 * pause)});
     }
     return out;
   }
@@ -47,20 +47,20 @@ class Teller {
   std::uint64_t draws_ = 0;
 };
 
-bool is_simpler(const Story& one, const Story& other) {
+bool is_simpler(const HuntStory& one, const HuntStory& other) {
   return std::pair(one.items.size(), length_of(one)) <
          std::pair(other.items.size(), length_of(other));
 }
 
 }  // namespace
 
-Story retold(const Story& story, std::uint64_t budget, const Patience& patience) {
-  Story out = story;
+HuntStory retold(const HuntStory& story, std::uint64_t budget, const Patience& patience) {
+  HuntStory out = story;
   Teller teller(story);
   std::uint64_t used = 0;
   std::uint64_t attempts = kFirstAttempts;
   while (attempts-- > 0 && used < budget) {
-    Player player(out, teller.tell(out), {budget, used, patience});
+    StoryPlayer player(out, teller.tell(out), {budget, used, patience});
     used += player.steps();
     if (!player.is_awaited()) return out;
     auto told = std::move(player).told();

@@ -13,6 +13,6 @@
 namespace orrery::hunt {
 
 // The story itself, where it can't be told so in so many steps.
-Story retold(const Story& story, std::uint64_t budget, const Patience& patience);
+HuntStory retold(const HuntStory& story, std::uint64_t budget, const Patience& patience);
 
 }  // namespace orrery::hunt

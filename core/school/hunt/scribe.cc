@@ -148,7 +148,7 @@ void rename(Draft& draft, const std::string& from, const std::string& to) {
 }
 
 // How a script says that the claim is broken.
-std::string broken(const Story& story) {
+std::string broken(const HuntStory& story) {
   const Violation& found = story.found;
   if (found.claim == "NobodyPanics") {
     return text("expect {}.status == panicked\n",
@@ -185,19 +185,19 @@ std::string cast_of(const sim::World& world) {
 
 class Scribe {
  public:
-  Scribe(const Story& story, std::string cluster_line, std::uint64_t budget,
+  Scribe(const HuntStory& story, std::string cluster_line, std::uint64_t budget,
          const Patience& patience)
       : story_(story), budget_(budget), whole_budget_(budget), patience_(patience) {
     draft_.cluster = std::move(cluster_line);
-    for (const Item& item : story.items) {
-      const auto* stretch = get_if<Stretch>(&item);
+    for (const StoryItem& item : story.items) {
+      const auto* stretch = get_if<DefaultSteps>(&item);
       draft_.lines.push_back(stretch != nullptr ? text("step phase {}", stretch->steps)
                                                 : line_of(get<sim::Action>(item)));
     }
     if (story.at_rest) draft_.lines.emplace_back("settle");
   }
 
-  Written written() && {
+  WrittenScript written() && {
     // Words that mean something else than the action did: then the actions themselves stand there.
     if (!tries(Draft(draft_), kAnyWeight)) return as_it_was();
     tries(as_a_person_would(), weight(draft_));
@@ -315,17 +315,17 @@ class Scribe {
     }
   }
 
-  Written said(const Draft& draft, const Played& played) const {
+  WrittenScript said(const Draft& draft, const Played& played) const {
     const std::string& sentence = played.found.empty() ? story_.found.sentence : played.found;
     std::string head = text("# {}: {}\n", story_.found.claim, sentence);
     if (!played.cast.empty()) head += text("# At the end {}.\n", played.cast);
     return {.script = head + whole(draft), .lines = draft.lines.size(), .steps = played.steps};
   }
 
-  Written as_it_was() const {
+  WrittenScript as_it_was() const {
     Draft out{.cluster = draft_.cluster, .lines = {}};
-    for (const Item& item : story_.items) {
-      const auto* stretch = get_if<Stretch>(&item);
+    for (const StoryItem& item : story_.items) {
+      const auto* stretch = get_if<DefaultSteps>(&item);
       out.lines.push_back(stretch != nullptr
                               ? text("step phase {}", stretch->steps)
                               : text("perform {}", sim::to_text(get<sim::Action>(item))));
@@ -334,7 +334,7 @@ class Scribe {
     return said(out, {.steps = length_of(story_), .found = {}, .cast = {}});
   }
 
-  const Story& story_;
+  const HuntStory& story_;
   std::uint64_t budget_;  // units: steps
   std::uint64_t whole_budget_;
   const Patience& patience_;
@@ -344,8 +344,8 @@ class Scribe {
 
 }  // namespace
 
-Written write_script(const Story& story, const std::string& cluster_line, std::uint64_t budget,
-                     const Patience& patience) {
+WrittenScript write_script(const HuntStory& story, const std::string& cluster_line,
+                           std::uint64_t budget, const Patience& patience) {
   return Scribe(story, cluster_line, budget, patience).written();
 }
 

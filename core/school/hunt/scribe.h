@@ -13,14 +13,14 @@
 
 namespace orrery::hunt {
 
-struct Written {
+struct WrittenScript {
   std::string script;
   std::uint64_t lines = 0;  // without comments, `cluster` and what looks for the claim
   std::uint64_t steps = 0;  // that it takes until the claim is broken
 };
 
 // Until nothing can be said in plainer words, so many steps were tried, or nobody waits any more.
-Written write_script(const Story& story, const std::string& cluster_line, std::uint64_t budget,
-                     const Patience& patience = {});
+WrittenScript write_script(const HuntStory& story, const std::string& cluster_line,
+                           std::uint64_t budget, const Patience& patience = {});
 
 }  // namespace orrery::hunt

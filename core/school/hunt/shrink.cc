@@ -12,26 +12,26 @@ namespace orrery::hunt {
 namespace {
 
 using sim::Action;
-using Items = std::vector<Item>;
+using Items = std::vector<StoryItem>;
 
-bool is_stretch(const Item& item) {
-  return holds_alternative<Stretch>(item);
+bool is_stretch(const StoryItem& item) {
+  return holds_alternative<DefaultSteps>(item);
 }
 
-bool is_pick(const Item& item) {
+bool is_pick(const StoryItem& item) {
   return !is_stretch(item) && !is_deed(item);
 }
 
 class Shrinker {
  public:
-  Shrinker(Story story, std::uint64_t budget, const Patience& patience)
+  Shrinker(HuntStory story, std::uint64_t budget, const Patience& patience)
       : story_(std::move(story)), budget_(budget), whole_budget_(budget), patience_(patience) {}
 
-  Story shrunk() && {
+  HuntStory shrunk() && {
     for (std::uint64_t before = 0; before != size() && budget_ > 0;) {
       before = size();
       for (std::size_t places = story_.items.size(); places > 0; places /= 2) {
-        leave_out([](const Item&) { return true; }, places);
+        leave_out([](const StoryItem&) { return true; }, places);
         leave_out(is_pick, places);
         leave_out(is_deed, places);
         leave_out(is_stretch, places);
@@ -46,7 +46,7 @@ class Shrinker {
 
   bool tries(const Items& items) {
     if (budget_ == 0) return false;
-    Player player(story_, items, {whole_budget_, whole_budget_ - budget_, patience_});
+    StoryPlayer player(story_, items, {whole_budget_, whole_budget_ - budget_, patience_});
     budget_ -= player.is_awaited() ? std::min(budget_, player.steps()) : budget_;
     if (!player.is_awaited()) return false;
     auto told = std::move(player).told();
@@ -85,14 +85,14 @@ class Shrinker {
   bool halve(std::size_t i) {
     if (budget_ == 0) return false;
     Items shorter = story_.items;
-    auto* stretch = get_if<Stretch>(&shorter[i]);
+    auto* stretch = get_if<DefaultSteps>(&shorter[i]);
     if (stretch == nullptr || stretch->steps < 2) return false;
     stretch->steps /= 2;
     const std::uint64_t before = size();
     return tries(shorter) && size() < before;
   }
 
-  Story story_;
+  HuntStory story_;
   std::uint64_t budget_;  // units: steps
   std::uint64_t whole_budget_;
   const Patience& patience_;
@@ -100,12 +100,12 @@ class Shrinker {
 
 }  // namespace
 
-void add_steps(std::vector<Item>& items, std::uint64_t steps) {
+void add_steps(std::vector<StoryItem>& items, std::uint64_t steps) {
   if (steps == 0) return;
-  if (items.empty() || !holds_alternative<Stretch>(items.back())) {
-    items.emplace_back(Stretch{});
+  if (items.empty() || !holds_alternative<DefaultSteps>(items.back())) {
+    items.emplace_back(DefaultSteps{});
   }
-  get<Stretch>(items.back()).steps += steps;
+  get<DefaultSteps>(items.back()).steps += steps;
 }
 
 bool is_next(const sim::World& world, const Action& action) {
@@ -113,26 +113,26 @@ bool is_next(const sim::World& world, const Action& action) {
   return next && *next == action;
 }
 
-bool is_deed(const Item& item) {
+bool is_deed(const StoryItem& item) {
   const auto* action = get_if<Action>(&item);
   return action != nullptr && is_act(*action);
 }
 
-std::uint64_t length_of(const Story& story) {
+std::uint64_t length_of(const HuntStory& story) {
   std::uint64_t out = 0;
-  for (const Item& item : story.items) {
-    const auto* stretch = get_if<Stretch>(&item);
+  for (const StoryItem& item : story.items) {
+    const auto* stretch = get_if<DefaultSteps>(&item);
     out += stretch != nullptr ? stretch->steps : 1;
   }
   return out;
 }
 
-std::uint64_t size_of(const Story& story) {
+std::uint64_t size_of(const HuntStory& story) {
   return story.items.size() + length_of(story);
 }
 
-Story story_of(const Trial& trial, const Patience& patience) {
-  Story out{trial.config(), {}, *trial.found(), trial.found_at_rest(), trial.claims()};
+HuntStory story_of(const Trial& trial, const Patience& patience) {
+  HuntStory out{trial.config(), {}, *trial.found(), trial.found_at_rest(), trial.claims()};
   sim::World world(trial.config());
   for (const Action& action : trial.actions()) {
     // Who waits for nothing gets it as it was.
@@ -152,9 +152,9 @@ Story story_of(const Trial& trial, const Patience& patience) {
   return out;
 }
 
-Story shrink(const Story& story, std::uint64_t budget, const Patience& patience) {
-  const Story plain = plainer(story, budget, patience);
-  const Story anew = retold(plain, budget, patience);
+HuntStory shrink(const HuntStory& story, std::uint64_t budget, const Patience& patience) {
+  const HuntStory plain = plainer(story, budget, patience);
+  const HuntStory anew = retold(plain, budget, patience);
   return Shrinker(anew, budget, patience).shrunk();
 }
 

@@ -19,38 +19,38 @@
 namespace orrery::hunt {
 
 // So many actions of the default schedule.
-struct Stretch {
+struct DefaultSteps {
   std::uint64_t steps = 0;
-  friend bool operator==(const Stretch&, const Stretch&) = default;
+  friend bool operator==(const DefaultSteps&, const DefaultSteps&) = default;
 };
 
-using Item = OneOf<Stretch, sim::Action>;
+using StoryItem = OneOf<DefaultSteps, sim::Action>;
 
-struct Story {
-  sim::Config config;
-  std::vector<Item> items;
+struct HuntStory {
+  sim::WorldConfig config;
+  std::vector<StoryItem> items;
   Violation found;
   bool at_rest = false;  // the claim breaks when all has come to rest behind the last item
   Claims claims = {};
 };
 
 // Somebody's, a client's or fate's.
-bool is_deed(const Item& item);
+bool is_deed(const StoryItem& item);
 // Is it what the default schedule would do? Then it belongs to a stretch.
 bool is_next(const sim::World& world, const sim::Action& action);
 // More of the default schedule behind the others.
-void add_steps(std::vector<Item>& items, std::uint64_t steps);
+void add_steps(std::vector<StoryItem>& items, std::uint64_t steps);
 
 // requires: trial.found()
-Story story_of(const Trial& trial, const Patience& patience = {});
+HuntStory story_of(const Trial& trial, const Patience& patience = {});
 
 // Until nothing more can be left out, so many steps were tried, or nobody waits any more. The result breaks the same
 // claim, perhaps with another sentence.
-Story shrink(const Story& story, std::uint64_t budget, const Patience& patience = {});
+HuntStory shrink(const HuntStory& story, std::uint64_t budget, const Patience& patience = {});
 
 // How many actions it has.
-std::uint64_t length_of(const Story& story);
+std::uint64_t length_of(const HuntStory& story);
 // How much there is to read and to play.
-std::uint64_t size_of(const Story& story);
+std::uint64_t size_of(const HuntStory& story);
 
 }  // namespace orrery::hunt

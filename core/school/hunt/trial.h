@@ -33,7 +33,7 @@ inline constexpr const char* kOwnClaim = "always";
 
 class Trial {
  public:
-  explicit Trial(const sim::Config& config, Claims claims = {})
+  explicit Trial(const sim::WorldConfig& config, Claims claims = {})
       : config_(config), claims_(std::move(claims)), world_(config) {
     hear_programs();
   }
@@ -46,7 +46,7 @@ class Trial {
   // That it never comes to rest is a broken claim too: Progress.
   void come_to_rest();
 
-  const sim::Config& config() const { return config_; }
+  const sim::WorldConfig& config() const { return config_; }
   const Claims& claims() const { return claims_; }
   const sim::World& world() const { return world_; }
   // What happened, in its order; after its last action the claim broke, if one is broken.
@@ -61,7 +61,7 @@ class Trial {
   void judge(Violations violations);
   void judge_own_claims();
 
-  sim::Config config_;
+  sim::WorldConfig config_;
   Claims claims_;
   sim::World world_;
   checks::WorldChecks checks_;

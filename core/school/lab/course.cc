@@ -218,7 +218,7 @@ Result<void> Course::approach(std::size_t part) {
   // One that stopped at an error begins anew, and says it again.
   Play stage = part > part_ && !farthest.done() ? farthest : script_;
   while (stage.position() < parts_[part].first && !stage.done()) {
-    const Scene scene = stage.next();
+    const LabScene scene = stage.next();
     if (scene.outcome.error) return fail(*scene.outcome.error);
   }
   stage_ = std::move(stage);
@@ -238,10 +238,10 @@ void Course::begin_way(std::size_t until) {
   way_end_ = until;
 }
 
-Result<std::optional<Scene>> Course::next_scene() {
-  if (!has_next_scene()) return std::optional<Scene>();
+Result<std::optional<LabScene>> Course::next_scene() {
+  if (!has_next_scene()) return std::optional<LabScene>();
   Play& shown = way_ ? *way_ : stage_;
-  Scene scene = shown.next();
+  LabScene scene = shown.next();
   if (scene.outcome.error) return fail(*scene.outcome.error);
   hand_over(shown);
   return std::optional(std::move(scene));
@@ -282,7 +282,7 @@ Result<void> Course::show_way(const ShowScene& show) {
 }
 
 void Course::answer(const std::string& words) {
-  for (Session* one : {&(way_ ? *way_ : stage_).session(), &student_}) {
+  for (HostSession* one : {&(way_ ? *way_ : stage_).session(), &student_}) {
     (void)one->interpreter().answer(words);
   }
 }
@@ -311,7 +311,7 @@ std::vector<std::string> Course::over_limits() const {
   return out;
 }
 
-const Result<std::vector<Verdict>>& Course::verdicts() {
+const Result<std::vector<TrialResult>>& Course::verdicts() {
   const auto& claims = student_.interpreter().claims();
   std::string words = text("{}", part_);
   for (const lang::WatchedClaim& one : claims) words += " " + lang::to_text(one.claim);
@@ -348,7 +348,7 @@ bool Course::stands_before_turn() const {
 bool Course::is_reached() {
   lang::Interpreter& run = student_.interpreter();
   if (!parts_[part_].trials.empty()) {
-    return verdicts() && std::ranges::all_of(*verdicts(), &Verdict::is_just);
+    return verdicts() && std::ranges::all_of(*verdicts(), &TrialResult::is_just);
   }
   const Part& part = parts_[part_];
   if (part.goals.empty() && !part.asks) return false;

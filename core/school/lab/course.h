@@ -33,13 +33,13 @@ struct Part {
   std::size_t behind = 0;  // and what follows from it before this one: the next part's first
   std::vector<lang::Expression> goals;
   std::vector<Limit> limits;
-  std::vector<Trial> trials;  // for the claims that the task asks for, in place of goals
-  bool asks = false;          // something that is answered with the crank in hand
-  bool has_way = false;       // the script shows one; a hand-out doesn't
+  std::vector<KeyTrial> trials;  // for the claims that the task asks for, in place of goals
+  bool asks = false;             // something that is answered with the crank in hand
+  bool has_way = false;          // the script shows one; a hand-out doesn't
 };
 
 // Somebody shows it. Passed down, never a member.
-using ShowScene = std::function<void(const Scene& scene)>;
+using ShowScene = std::function<void(const LabScene& scene)>;
 
 class Course {
  public:
@@ -67,7 +67,7 @@ class Course {
   // at a time, each already there in the student's session. None = the crank is the student's.
   // Errors: the script's own. requires: part < parts().size()
   Result<void> approach(std::size_t part);
-  Result<std::optional<Scene>> next_scene();
+  Result<std::optional<LabScene>> next_scene();
   bool has_next_scene() const;
   // From here on next_scene() shows one way to do the part, from its beginning to the command `until`.
   void begin_way(std::size_t until);
@@ -92,9 +92,9 @@ class Course {
   // One sentence on what is missing for that; empty = nothing is.
   std::string left_undone();
   // Of his claims, on each of the part's trials: tried anew when they have changed. Errors: a trial's own.
-  const Result<std::vector<Verdict>>& verdicts();
+  const Result<std::vector<TrialResult>>& verdicts();
 
-  Session& session() { return student_; }
+  HostSession& session() { return student_; }
 
   // For all that is played here: Interpreter::set_look_up.
   void set_look_up(lang::Interpreter::LookUp look_up, void* whose = nullptr);
@@ -114,7 +114,7 @@ class Course {
   Play stage_;               // where the part at hand begins
   std::optional<Play> way_;  // one way to do it, as far as it is shown
   std::size_t way_end_ = 0;
-  Session student_;
+  HostSession student_;
   Variation variation_;
   std::string file_;
   std::string worlds_;
@@ -122,7 +122,7 @@ class Course {
   std::vector<Part> parts_;
   std::size_t part_ = 0;
   std::string tried_;  // the claims that were tried last, as text
-  Result<std::vector<Verdict>> verdicts_;
+  Result<std::vector<TrialResult>> verdicts_;
 };
 
 }  // namespace orrery::lab

@@ -143,7 +143,7 @@ Result<void> grade_trials(Course& course, PartGrade& out) {
   if (!verdicts) return fail(verdicts.error());
   std::size_t accused = 0;
   std::size_t caught = 0;
-  for (const Verdict& one : *verdicts) {
+  for (const TrialResult& one : *verdicts) {
     out.most += one.trial.is_bad ? 1U : 0U;
     caught += one.trial.is_bad && one.is_just() ? 1U : 0U;
     accused += one.trial.is_bad || one.is_just() ? 0U : 1U;
@@ -189,7 +189,7 @@ Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
                                  const std::vector<lang::Command>& commands, bool as_written) {
   AttemptGrade out;
   std::vector<SeenQuestion> questions;
-  const auto begun = course.begin(part, [&](const Scene& scene) {
+  const auto begun = course.begin(part, [&](const LabScene& scene) {
     const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
     if (ask == nullptr) return;
     questions.push_back(seen_question(*ask, scene.command.body, course.session().interpreter()));
@@ -364,12 +364,12 @@ bool play_again(Course& course, const std::vector<lang::Command>& commands,
 
 std::size_t task_worth(Course& course) {
   const Part& part = course.parts()[course.part()];
-  const auto bad = std::ranges::count_if(part.trials, &Trial::is_bad);
+  const auto bad = std::ranges::count_if(part.trials, &KeyTrial::is_bad);
   return wanted_of(part, course.session().interpreter()).open.size() + part.limits.size() +
          static_cast<std::size_t>(bad);
 }
 
-Result<Grade> grade(Course course, const Record& record) {
+Result<Grade> grade(Course course, const LabRecord& record) {
   Grade out;
   const std::size_t parts = course.parts().size();
   Courses courses(std::move(course));

@@ -40,7 +40,7 @@ struct Grade {
 
 // Each attempt is played in the worlds that the record names for it; one that names none in the course's. Errors: the
 // lab's own script does not play.
-Result<Grade> grade(Course course, const Record& record);
+Result<Grade> grade(Course course, const LabRecord& record);
 
 // How many points the task of the course's part is worth to a student who has just got the crank.
 std::size_t task_worth(Course& course);

@@ -122,7 +122,7 @@ std::string narrate(const lang::Outcome& outcome, const Style& style) {
   return out;
 }
 
-std::string narrate(const Scene& scene, const Style& style) {
+std::string narrate(const LabScene& scene, const Style& style) {
   std::string out;
   if (!is_silent(scene.command.body)) {
     out = painted(style, kBold, "> " + scene.line.substr(0, scene.line.find('\n'))) + "\n";
@@ -171,7 +171,7 @@ std::string answer_text(const lang::Ask& ask, const std::optional<std::string>& 
          wrapped(ask.explanation, 2, style);
 }
 
-std::string json_line(const Scene& scene, const sim::World& world) {
+std::string json_line(const LabScene& scene, const sim::World& world) {
   std::vector<std::string> output;
   std::vector<std::string> json;
   std::vector<std::string> errors;

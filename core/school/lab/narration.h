@@ -21,7 +21,7 @@ struct Style {
 };
 
 // The command, and what came of it.
-std::string narrate(const Scene& scene, const Style& style);
+std::string narrate(const LabScene& scene, const Style& style);
 std::string narrate(const lang::Outcome& outcome, const Style& style);
 std::string narrate(const lang::CommandBody& command, const lang::Outcome& outcome,
                     const Style& style);
@@ -36,6 +36,6 @@ std::string answer_text(const lang::Ask& ask, const std::optional<std::string>& 
                         const Style& style);
 
 // One object, one line: command, line number, output, events of a JSON watch, error, step and clock.
-std::string json_line(const Scene& scene, const sim::World& world);
+std::string json_line(const LabScene& scene, const sim::World& world);
 
 }  // namespace orrery::lab

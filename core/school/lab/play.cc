@@ -25,7 +25,7 @@ bool begins_anew(const lang::CommandBody& body) {
 }  // namespace
 
 Result<Play> Play::open(const std::string& file, const Variation& variation) {
-  Session session;
+  HostSession session;
   session.vary(variation);
   auto script = session.read_script(file);
   if (!script) return fail(script.error());
@@ -43,11 +43,11 @@ void Play::skip_empty_blocks() {
   }
 }
 
-Scene Play::next() {
+LabScene Play::next() {
   skip_empty_blocks();
   check(!done(), "the play has another scene");
   const lang::ScriptBlock& block = script_.blocks[block_];
-  Scene scene{.command = block.commands[command_], .line = {}, .outcome = {}};
+  LabScene scene{.command = block.commands[command_], .line = {}, .outcome = {}};
   scene.line = lang::to_text(scene.command.body);
   ++position_;
   if (looks_at_claims_ && begins_anew(scene.command.body)) {
@@ -77,7 +77,7 @@ Scene Play::next() {
 }
 
 // Whoever puts the question knows the answer: the script is played on to where the world shows it. A hand-out doesn't.
-void Play::foresee(Scene& scene) const {
+void Play::foresee(LabScene& scene) const {
   auto* asked = get_if<lang::Ask>(&scene.outcome.demand);
   if (asked == nullptr || asked->is_revealed()) return;
   Play ahead = *this;
@@ -85,7 +85,7 @@ void Play::foresee(Scene& scene) const {
   ahead.looks_at_claims_ = false;
   ahead.skip_empty_blocks();
   while (!ahead.done()) {
-    const Scene next = ahead.next();
+    const LabScene next = ahead.next();
     scene.outcome.error = next.outcome.error;
     if (next.outcome.error) return;
     if (holds_alternative<lang::Ask>(next.command.body)) return;
@@ -118,13 +118,13 @@ std::vector<BrokenClaim> Play::broken_claims() {
   return out;
 }
 
-std::vector<story::Told> Play::landmarks(const Scene& scene, std::size_t most) const {
+std::vector<story::Told> Play::landmarks(const LabScene& scene, std::size_t most) const {
   return story::told_lately(session_.interpreter().timeline(),
                             {.from = scene.from, .most = most, .limit = story::Rank::Landmark});
 }
 
 Result<lang::Script> rewrite(lang::Script script) {
-  Session session;
+  HostSession session;
   return lang::play_script(std::move(script), lang::PlayMode::Rewrite,
                            [&](const lang::Command& command) -> Result<std::string> {
                              const lang::Outcome outcome =

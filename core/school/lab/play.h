@@ -17,7 +17,7 @@
 
 namespace orrery::lab {
 
-struct Scene {
+struct LabScene {
   lang::Command command;
   std::string line;  // the command as text, with the lines that belong to it
   lang::Outcome outcome;
@@ -42,16 +42,16 @@ class Play {
 
   // Performs the next command, and compares the output where its block ends. A question comes with its answer, although
   // the world shows it only at `reveal`. requires: !done()
-  Scene next();
+  LabScene next();
 
   const lang::Script& script() const { return script_; }
 
   // Commands performed so far.
   std::size_t position() const { return position_; }
 
-  const Session& session() const { return session_; }
+  const HostSession& session() const { return session_; }
 
-  Session& session() { return session_; }
+  HostSession& session() { return session_; }
 
   // From here on the claims of each world are looked at before it ends: every step of it, which takes time.
   void look_at_claims() { looks_at_claims_ = true; }
@@ -61,18 +61,18 @@ class Play {
 
   // What became true by this scene, and what was done to members and links: the last landmarks, at most so many.
   // requires: it is the last one
-  std::vector<story::Told> landmarks(const Scene& scene, std::size_t most) const;
+  std::vector<story::Told> landmarks(const LabScene& scene, std::size_t most) const;
 
   // Commands like expect and always that have held so far.
   std::size_t held() const { return held_; }
 
  private:
   void skip_empty_blocks();
-  void foresee(Scene& scene) const;
+  void foresee(LabScene& scene) const;
   void find_broken(std::vector<BrokenClaim>& found, std::uint32_t ended_by);
 
   lang::Script script_;
-  Session session_;
+  HostSession session_;
   std::size_t block_ = 0;
   std::size_t command_ = 0;  // within the block
   std::size_t position_ = 0;

@@ -61,9 +61,9 @@ std::string answer_line(const lang::Ask& ask, std::string_view answer) {
   return "answer " + words;
 }
 
-Result<Record> Record::open(std::string file, std::string lab) {
+Result<LabRecord> LabRecord::open(std::string file, std::string lab) {
   if (!host::file_exists(file)) {
-    Record out;
+    LabRecord out;
     out.file_ = std::move(file);
     out.lab_ = std::move(lab);
     return out;
@@ -73,8 +73,8 @@ Result<Record> Record::open(std::string file, std::string lab) {
   return read(std::move(file), *bytes, std::move(lab));
 }
 
-Result<Record> Record::read(std::string file, std::string_view bytes, std::string lab) {
-  Record out;
+Result<LabRecord> LabRecord::read(std::string file, std::string_view bytes, std::string lab) {
+  LabRecord out;
   out.file_ = std::move(file);
   out.lab_ = std::move(lab);
   auto read = read_record(out.file_, bytes);
@@ -90,20 +90,20 @@ Result<Record> Record::read(std::string file, std::string_view bytes, std::strin
   return out;
 }
 
-Result<Record> Record::open_own(std::string file, std::string lab, std::string& told) {
+Result<LabRecord> LabRecord::open_own(std::string file, std::string lab, std::string& told) {
   auto out = open(file, lab);
   if (out || out.error().code != Errc::Syntax) return out;
   const auto aside = put_aside(file);
   if (!aside) return fail(aside.error());
   told = text("{}\nIt is kept as {}, and a new record begins.\n", out.error().detail, *aside);
-  Record fresh;
+  LabRecord fresh;
   fresh.file_ = std::move(file);
   fresh.lab_ = std::move(lab);
   fresh.is_changed_ = true;
   return fresh;
 }
 
-Result<Record> Record::open_usual(const std::string& lab, std::string& told) {
+Result<LabRecord> LabRecord::open_usual(const std::string& lab, std::string& told) {
   const std::string file = usual_record();
   auto out = open_own(file, lab, told);
   const std::string old_file = text("{}/orrery/labs/{}.crank", host::data_home(), lab);
@@ -113,13 +113,13 @@ Result<Record> Record::open_usual(const std::string& lab, std::string& told) {
   return out;
 }
 
-void Record::begin(std::size_t part, std::string worlds) {
+void LabRecord::begin(std::size_t part, std::string worlds) {
   part_ = part;
   worlds_ = std::move(worlds);
   is_fresh_ = true;
 }
 
-void Record::add(std::string line) {
+void LabRecord::add(std::string line) {
   auto command = lang::parse_command_text("", line);
   check(command.has_value(), "a command's line can be read again");
   PartRecord& record = parts_[part_];
@@ -134,7 +134,7 @@ void Record::add(std::string line) {
   is_changed_ = true;
 }
 
-void Record::reach() {
+void LabRecord::reach() {
   PartRecord& record = parts_[part_];
   if (is_fresh_ || record.attempts.empty()) return;
   Attempt& now = record.attempts.back();
@@ -142,7 +142,7 @@ void Record::reach() {
   now.is_reached = true;
 }
 
-void Record::note_end(const std::string& end) {
+void LabRecord::note_end(const std::string& end) {
   const auto now = parts_.find(part_);
   const bool has_lines = !is_fresh_ && now != parts_.end() && !now->second.attempts.empty();
   if (!has_lines) return;
@@ -150,7 +150,7 @@ void Record::note_end(const std::string& end) {
   last.end = end.empty() ? "" : text("{} {}", end, lines_digest(last.commands));
 }
 
-Result<void> Record::save() const {
+Result<void> LabRecord::save() const {
   if (!is_changed_) return {};
   const std::string folder = host::folder_of(file_);
   if (!folder.empty()) {
@@ -171,21 +171,21 @@ Result<void> Record::save() const {
   return host::write_file(file_, to_json(*all));
 }
 
-std::string Record::what_instead() const {
+std::string LabRecord::what_instead() const {
   if (!parts_.empty() || others_.empty()) return {};
   std::string names;
   for (const auto& [name, _] : others_) names += (names.empty() ? "" : ", ") + name;
   return text("Nothing in it is of the lab {}: it is a record of {}.", lab_, names);
 }
 
-void Record::take_unknown(const std::vector<std::string>& known) {
+void LabRecord::take_unknown(const std::vector<std::string>& known) {
   for (const auto& [name, parts] : others_) {
     if (std::ranges::find(known, name) != known.end()) continue;
     for (const auto& [number, part] : parts) parts_.try_emplace(number, part);
   }
 }
 
-std::string Record::worlds() const {
+std::string LabRecord::worlds() const {
   for (const auto& [_, part] : parts_) {
     for (const Attempt& one : part.attempts) {
       if (one.worlds) return *one.worlds;
@@ -194,7 +194,7 @@ std::string Record::worlds() const {
   return student_;
 }
 
-void Record::join(const Record& other) {
+void LabRecord::join(const LabRecord& other) {
   if (student_.empty()) student_ = other.student_;
   for (const auto& [number, theirs] : other.parts_) {
     PartRecord& own = parts_[number];
@@ -207,24 +207,24 @@ void Record::join(const Record& other) {
   }
 }
 
-PartRecord Record::part(std::size_t part) const {
+PartRecord LabRecord::part(std::size_t part) const {
   const auto found = parts_.find(part);
   return found == parts_.end() ? PartRecord() : found->second;
 }
 
-Attempt Record::attempt(std::size_t part, std::size_t number) const {
+Attempt LabRecord::attempt(std::size_t part, std::size_t number) const {
   const std::vector<Attempt> all = this->part(part).attempts;
   if (number == 0) number = all.size();
   return number == 0 || number > all.size() ? Attempt() : all[number - 1];
 }
 
-Result<Record> record_of(const Lab& lab, const std::string& file) {
+Result<LabRecord> record_of(const Lab& lab, const std::string& file) {
   const auto bytes = host::read_file(file);
   return bytes ? record_of(lab, file, *bytes) : fail(bytes.error());
 }
 
-Result<Record> record_of(const Lab& lab, const std::string& file, std::string_view bytes) {
-  auto out = Record::read(file, bytes, lab.record_name());
+Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string_view bytes) {
+  auto out = LabRecord::read(file, bytes, lab.record_name());
   if (!out) return out;
   std::vector<std::string> known;
   for (const Lab& one : all_labs()) known.push_back(one.name);

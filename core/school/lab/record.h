@@ -1,4 +1,4 @@
-// Record: what a student has typed in each part of a lab, how often it was begun, where help was taken.
+// LabRecord: what a student has typed in each part of a lab, how often it was begun, where help was taken.
 //   used by: cli (lab writes it, grade reads it), grade.h    uses: record_text.h (its two forms), host
 //   ideas:   the lines, and whose worlds they were typed in, are all that there is to know: playing them again gives
 //            the same run. Whoever begins a part anew adds an attempt, and loses none.
@@ -55,16 +55,16 @@ std::string end_of(const sim::Timeline& run);
 // The line that keeps an answer: of a choice its words, too, since its number is another in another world.
 std::string answer_line(const lang::Ask& ask, std::string_view answer);
 
-class Record {
+class LabRecord {
  public:
   // What the file holds so far of this lab; a missing file holds nothing.
-  static Result<Record> open(std::string file, std::string lab = {});
+  static Result<LabRecord> open(std::string file, std::string lab = {});
   // The same of bytes that were read already; `file` is how they are called.
-  static Result<Record> read(std::string file, std::string_view bytes, std::string lab);
+  static Result<LabRecord> read(std::string file, std::string_view bytes, std::string lab);
   // The same for whoever will write it. A damaged one is kept aside, and a new one begun: `told` says so.
-  static Result<Record> open_own(std::string file, std::string lab, std::string& told);
+  static Result<LabRecord> open_own(std::string file, std::string lab, std::string& told);
   // What lies where records usually do, be it from the time when each lab had a file of its own.
-  static Result<Record> open_usual(const std::string& lab, std::string& told);
+  static Result<LabRecord> open_usual(const std::string& lab, std::string& told);
 
   // From here on lines are of this part, counted from 0, in the worlds of a student (Course::worlds).
   void begin(std::size_t part, std::string worlds = {});
@@ -84,7 +84,7 @@ class Record {
   // In whose worlds it was done first; of the first format the student's own.
   std::string worlds() const;
   // What the same person has done elsewhere: as attempts before the latest.
-  void join(const Record& other);
+  void join(const LabRecord& other);
 
   PartRecord part(std::size_t part) const;
   bool is_empty() const { return parts_.empty(); }
@@ -112,8 +112,8 @@ class Record {
 };
 
 // What the file has of this lab, also where a hand-out was done in a folder of another name.
-Result<Record> record_of(const Lab& lab, const std::string& file);
-Result<Record> record_of(const Lab& lab, const std::string& file, std::string_view bytes);
+Result<LabRecord> record_of(const Lab& lab, const std::string& file);
+Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string_view bytes);
 
 // Where a person's record lies unless somebody says otherwise; empty = there is no home.
 std::string usual_record();

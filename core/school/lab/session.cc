@@ -51,7 +51,7 @@ bool holds_disks(const sim::Timeline& timeline) {
   return false;
 }
 
-lang::Outcome Session::execute(const lang::Command& command, std::string line) {
+lang::Outcome HostSession::execute(const lang::Command& command, std::string line) {
   lang::Outcome outcome = interpreter_.execute(command, std::move(line));
   const std::vector<lang::Piece> own = outcome.pieces;
   const auto done = do_demand(outcome, command.place);
@@ -67,7 +67,7 @@ lang::Outcome Session::execute(const lang::Command& command, std::string line) {
 }
 
 // What needs files is done and is no demand any more.
-Result<void> Session::do_demand(lang::Outcome& outcome, const lang::Place& from) {
+Result<void> HostSession::do_demand(lang::Outcome& outcome, const lang::TextPlace& from) {
   const lang::Demand demand = std::exchange(outcome.demand, {});
   const auto written = [&](const std::string& name, Result<void> done) {
     if (done) written_.insert(name);
@@ -91,10 +91,10 @@ Result<void> Session::do_demand(lang::Outcome& outcome, const lang::Place& from)
           [&](const lang::LoadMember& one) {
             return load_member(one, find(one.folder, from), outcome);
           },
-          [&](const lang::SnapshotStatus& one) {
+          [&](const lang::InspectSnapshot& one) {
             return snapshot_status(one, find(one.file, from), outcome);
           },
-          [&](const lang::Guide& wish) -> Result<void> {
+          [&](const lang::Guidance& wish) -> Result<void> {
             if (!is_guided_) {
               return fail(Errc::WrongUse, "that is for a lab's part: `orrery lab` lists the labs");
             }
@@ -109,13 +109,13 @@ Result<void> Session::do_demand(lang::Outcome& outcome, const lang::Place& from)
 }
 
 // Beside the script that names it; otherwise as the caller's folder has it.
-std::string Session::find(const std::string& named, const lang::Place& from) const {
+std::string HostSession::find(const std::string& named, const lang::TextPlace& from) const {
   const std::string beside = host::folder_of(from.file) + named;
   const bool is_whole = named.starts_with('/') || written_.contains(named);
   return !is_whole && host::file_exists(beside) ? beside : named;
 }
 
-Result<void> Session::save(const std::string& file, bool is_private) const {
+Result<void> HostSession::save(const std::string& file, bool is_private) const {
   if (file.ends_with(".crank")) return write_script(interpreter_.timeline(), file, patience_);
   const lang::SavedRun run = lang::record(interpreter_.timeline(), patience_);
   if (!patience_.lasts(0, 0)) return fail(Errc::Budget, text("{}: saving was stopped", file));
@@ -123,14 +123,14 @@ Result<void> Session::save(const std::string& file, bool is_private) const {
   return host::write_file(file, lang::to_text(run), {.is_private = has_data});
 }
 
-Result<void> Session::eject(const lang::Eject& eject) const {
+Result<void> HostSession::eject(const lang::Eject& eject) const {
   const sim::World& world = interpreter_.world();
   const std::uint32_t no = lang::member_number(world, eject.member);
   return host::write_data_dir(world.member(no).disk(), eject.folder);
 }
 
-Result<void> Session::snapshot_status(const lang::SnapshotStatus& asked, const std::string& file,
-                                      lang::Outcome& outcome) {
+Result<void> HostSession::snapshot_status(const lang::InspectSnapshot& asked,
+                                          const std::string& file, lang::Outcome& outcome) {
   const auto bytes = host::read_unpacked(file);
   if (!bytes) return fail(bytes.error());
   const lang::Printed printed = lang::print_snapshot_status(*bytes, asked.style);
@@ -140,8 +140,8 @@ Result<void> Session::snapshot_status(const lang::SnapshotStatus& asked, const s
   return {};
 }
 
-Result<void> Session::load_member(const lang::LoadMember& load, const std::string& folder,
-                                  lang::Outcome& outcome) {
+Result<void> HostSession::load_member(const lang::LoadMember& load, const std::string& folder,
+                                      lang::Outcome& outcome) {
   const auto disk = host::read_dir(folder, host::Kept::InCopies, patience_);
   if (!disk) return fail(disk.error());
   outcome = interpreter_.install(load, *disk);
@@ -150,7 +150,7 @@ Result<void> Session::load_member(const lang::LoadMember& load, const std::strin
 }
 
 // The members get their disks in turn; no time passes before the last of them runs.
-Result<void> Session::open(const std::vector<std::string>& paths, lang::Outcome& outcome) {
+Result<void> HostSession::open(const std::vector<std::string>& paths, lang::Outcome& outcome) {
   const std::string& first = paths.front();
   const bool is_file = host::file_exists(first) && !host::folder_exists(first);
   if (paths.size() == 1 && is_file && !holds_members(first)) return load(first, outcome);
@@ -168,7 +168,7 @@ Result<void> Session::open(const std::vector<std::string>& paths, lang::Outcome&
   return {};
 }
 
-Result<void> Session::load(const std::string& file, lang::Outcome& outcome) {
+Result<void> HostSession::load(const std::string& file, lang::Outcome& outcome) {
   const auto bytes = host::read_file(file);
   if (!bytes) return fail(bytes.error());
   if (!is_run(*bytes, file)) {
@@ -183,20 +183,20 @@ Result<void> Session::load(const std::string& file, lang::Outcome& outcome) {
   return {};
 }
 
-Result<lang::Script> Session::read_script(const std::string& file) const {
+Result<lang::Script> HostSession::read_script(const std::string& file) const {
   const auto bytes = host::read_file(file);
   if (!bytes) return fail(bytes.error());
   return lang::read_script(file, varied(*bytes, variation_));
 }
 
-Result<void> Session::include(const std::string& file, lang::Outcome& outcome) {
+Result<void> HostSession::include(const std::string& file, lang::Outcome& outcome) {
   const auto script = read_script(file);
   if (!script) return fail(script.error());
   return include(*script, outcome);
 }
 
 // What the script's own lines would print and expect; a question or an end is for the one who reads, not for a file.
-Result<void> Session::include(const lang::Script& script, lang::Outcome& outcome) {
+Result<void> HostSession::include(const lang::Script& script, lang::Outcome& outcome) {
   if (depth_ == kDeepest) {
     return fail(Errc::WrongUse, text("{}: {} scripts deep; does one of them include itself?",
                                      script.file, kDeepest));

@@ -1,5 +1,5 @@
-// Session: an interpreter and the host's files: what `save`, `load`, `open`, `include`, `eject` and `snapshot` want is
-//          done here.
+// HostSession: an interpreter and the host's files: what `save`, `load`, `open`, `include`, `eject` and `snapshot`
+//              want is done here.
 //   used by: play.h, course.h, cli (console), gui    uses: lang, host
 //   ideas:   a script names files as they lie beside it, whoever plays it from wherever; what the session itself has
 //            written lies where it was told to write.
@@ -18,9 +18,9 @@
 
 namespace orrery::lab {
 
-class Session {
+class HostSession {
  public:
-  Session() { interpreter_.set_programs(company_->programs()); }
+  HostSession() { interpreter_.set_programs(company_->programs()); }
 
   // What it still demands (a question, the end) is the caller's.
   lang::Outcome execute(const lang::Command& command, std::string line);
@@ -45,8 +45,8 @@ class Session {
   void let_guide() { is_guided_ = true; }
 
  private:
-  Result<void> do_demand(lang::Outcome& outcome, const lang::Place& from);
-  std::string find(const std::string& named, const lang::Place& from) const;
+  Result<void> do_demand(lang::Outcome& outcome, const lang::TextPlace& from);
+  std::string find(const std::string& named, const lang::TextPlace& from) const;
   Result<void> load(const std::string& file, lang::Outcome& outcome);
   Result<void> open(const std::vector<std::string>& paths, lang::Outcome& outcome);
   Result<void> include(const std::string& file, lang::Outcome& outcome);
@@ -54,7 +54,7 @@ class Session {
   Result<void> eject(const lang::Eject& eject) const;
   Result<void> load_member(const lang::LoadMember& load, const std::string& folder,
                            lang::Outcome& outcome);
-  static Result<void> snapshot_status(const lang::SnapshotStatus& asked, const std::string& file,
+  static Result<void> snapshot_status(const lang::InspectSnapshot& asked, const std::string& file,
                                       lang::Outcome& outcome);
 
   // Of members that are programs. Copies share it: it tells each process what that must know.

@@ -16,16 +16,16 @@ namespace {
 constexpr std::string_view kBad = "# bad: ";
 constexpr std::string_view kGood = "# good: ";
 
-Result<Trial> trial_in(const std::string& file) {
+Result<KeyTrial> trial_in(const std::string& file) {
   const auto bytes = host::read_file(file);
   if (!bytes) return fail(bytes.error());
   const std::string script = lang::utf8_text(*bytes);
   const std::string first = script.substr(0, script.find('\n'));
   if (first.starts_with(kBad)) {
-    return Trial{.file = file, .is_bad = true, .what = first.substr(kBad.size())};
+    return KeyTrial{.file = file, .is_bad = true, .what = first.substr(kBad.size())};
   }
   if (first.starts_with(kGood)) {
-    return Trial{.file = file, .is_bad = false, .what = first.substr(kGood.size())};
+    return KeyTrial{.file = file, .is_bad = false, .what = first.substr(kGood.size())};
   }
   return fail(Errc::Syntax, text("{}:1:1: expected \"{}\" or \"{}\" and what happens in this run",
                                  file, kBad, kGood));
@@ -39,13 +39,13 @@ const lang::WatchedClaim* broken_in(const Play& play) {
   return broken == claims.end() ? nullptr : &*broken;
 }
 
-Result<Verdict> try_on(const Trial& trial, const std::vector<lang::WatchedClaim>& claims) {
+Result<TrialResult> try_on(const KeyTrial& trial, const std::vector<lang::WatchedClaim>& claims) {
   auto play = Play::open(trial.file);
   if (!play) return fail(play.error());
-  Verdict out{.trial = trial, .claim = {}};
+  TrialResult out{.trial = trial, .claim = {}};
   bool is_stated = false;
   while (!play->done()) {
-    const Scene scene = play->next();
+    const LabScene scene = play->next();
     if (!is_stated && !scene.outcome.error) {
       // One that is broken from the beginning is an error of its own, and found below.
       for (const lang::WatchedClaim& one : claims) {
@@ -73,9 +73,9 @@ std::string key_of(const std::string& lab) {
 
 }  // namespace
 
-Result<std::vector<Trial>> trials_of(const std::string& folder, std::size_t part) {
+Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t part) {
   const std::string runs = key_of(folder) + "/mutants";
-  std::vector<Trial> out;
+  std::vector<KeyTrial> out;
   if (!host::folder_exists(runs)) return out;
   std::vector<std::string> names = host::names_in(runs);
   std::ranges::sort(names);
@@ -88,10 +88,10 @@ Result<std::vector<Trial>> trials_of(const std::string& folder, std::size_t part
   return out;
 }
 
-Result<std::vector<Verdict>> try_claims(const std::vector<Trial>& trials,
-                                        const std::vector<lang::WatchedClaim>& claims) {
-  std::vector<Verdict> out;
-  for (const Trial& trial : trials) {
+Result<std::vector<TrialResult>> try_claims(const std::vector<KeyTrial>& trials,
+                                            const std::vector<lang::WatchedClaim>& claims) {
+  std::vector<TrialResult> out;
+  for (const KeyTrial& trial : trials) {
     auto verdict = try_on(trial, claims);
     if (!verdict) return fail(verdict.error());
     out.push_back(std::move(*verdict));
@@ -99,9 +99,9 @@ Result<std::vector<Verdict>> try_claims(const std::vector<Trial>& trials,
   return out;
 }
 
-std::string score_of(const std::vector<Verdict>& verdicts) {
+std::string score_of(const std::vector<TrialResult>& verdicts) {
   const auto count = [&](bool is_bad, bool is_broken) {
-    return std::ranges::count_if(verdicts, [&](const Verdict& one) {
+    return std::ranges::count_if(verdicts, [&](const TrialResult& one) {
       return one.trial.is_bad == is_bad && (!is_broken || !one.claim.empty());
     });
   };

@@ -15,14 +15,14 @@
 
 namespace orrery::lab {
 
-struct Trial {
+struct KeyTrial {
   std::string file;
   bool is_bad = false;
   std::string what;  // "a deletion is lost"
 };
 
-struct Verdict {
-  Trial trial;
+struct TrialResult {
+  KeyTrial trial;
   std::string claim;       // the first that broke; empty = all held
   std::uint64_t step = 0;  // after which it broke
 
@@ -31,13 +31,13 @@ struct Verdict {
 
 // Of a part, counted from 0, in the order of their names; empty = it asks for no claims. `folder` is the lab's, with a
 // slash. Errors: Syntax, for a run that doesn't say what it is.
-Result<std::vector<Trial>> trials_of(const std::string& folder, std::size_t part);
+Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t part);
 
 // Errors: a run that doesn't play without the claims either.
-Result<std::vector<Verdict>> try_claims(const std::vector<Trial>& trials,
-                                        const std::vector<lang::WatchedClaim>& claims);
+Result<std::vector<TrialResult>> try_claims(const std::vector<KeyTrial>& trials,
+                                            const std::vector<lang::WatchedClaim>& claims);
 
 // "Your claims catch 1 of 2 runs in which something is wrong, and accuse 3 of 3 in which nothing is."
-std::string score_of(const std::vector<Verdict>& verdicts);
+std::string score_of(const std::vector<TrialResult>& verdicts);
 
 }  // namespace orrery::lab

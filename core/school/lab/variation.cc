@@ -132,7 +132,7 @@ std::string trouble_with(const std::string& file, const Variation& variation) {
   auto play = Play::open(file, variation);
   if (!play) return play.error().detail;
   while (!play->done()) {
-    const Scene scene = play->next();
+    const LabScene scene = play->next();
     if (scene.outcome.error) return scene.outcome.error->detail;
   }
   return {};

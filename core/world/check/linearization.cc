@@ -49,17 +49,17 @@ bool promises_order(const rpc::Request& request) {
 
 }  // namespace
 
-std::optional<Effect> effect_of(const rpc::Request& request, const rpc::Response& response,
-                                Nanos invoked, Nanos returned) {
+std::optional<AnsweredCall> effect_of(const rpc::Request& request, const rpc::Response& response,
+                                      Nanos invoked, Nanos returned) {
   const rpc::ResponseHeader* header = rpc::header_of(response);
   if (header == nullptr || !promises_order(request)) return std::nullopt;
-  return Effect{.invoked = invoked,
-                .returned = returned,
-                .revision = header->revision,
-                .writes = wrote(response)};
+  return AnsweredCall{.invoked = invoked,
+                      .returned = returned,
+                      .revision = header->revision,
+                      .writes = wrote(response)};
 }
 
-std::vector<std::optional<Nanos>> linearization_points(std::span<const Effect> effects) {
+std::vector<std::optional<Nanos>> linearization_points(std::span<const AnsweredCall> effects) {
   std::vector<std::size_t> order(effects.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::ranges::stable_sort(order, {}, [&](std::size_t i) {

@@ -18,7 +18,7 @@
 namespace orrery::checks {
 
 // A call that was answered.
-struct Effect {
+struct AnsweredCall {
   Nanos invoked;
   Nanos returned;
   std::int64_t revision = 0;  // of the store, as the answer's header tells
@@ -26,10 +26,10 @@ struct Effect {
 };
 
 // Nothing: the call promises no order (a serializable read, a call of another service), or it failed.
-std::optional<Effect> effect_of(const rpc::Request& request, const rpc::Response& response,
-                                Nanos invoked, Nanos returned);
+std::optional<AnsweredCall> effect_of(const rpc::Request& request, const rpc::Response& response,
+                                      Nanos invoked, Nanos returned);
 
 // A moment for each, in the order given; nothing where none fits between invocation and return.
-std::vector<std::optional<Nanos>> linearization_points(std::span<const Effect> effects);
+std::vector<std::optional<Nanos>> linearization_points(std::span<const AnsweredCall> effects);
 
 }  // namespace orrery::checks

@@ -1,4 +1,4 @@
-// Past: what the claims about a step look back at, taken before the step.
+// RaftPast: what the claims about a step look back at, taken before the step.
 //   used by: world_checks.h, member_claims.h, service_claims.h, lease_ends.h, hunt (Trial)
 //   uses:    sim, raft/claims/past.h
 //   ideas:   a copy of the world would make each member copy what the step changes; this holds numbers, and maps that
@@ -37,7 +37,7 @@ struct MemberPast {
   bool panicked = false;
   std::uint64_t restarts = 0;
   // -- of one that is up:
-  raft::Past raft;
+  raft::RaftPast raft;
   Gauges gauges;
   bool at_rest = false;
   bool store_is_free = false;

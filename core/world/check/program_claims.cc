@@ -92,7 +92,7 @@ Violations WorldChecks::observe_programs(const Past& before, const sim::World& a
   for (const MemberPast& then : before.members()) {
     const server::Member& now = after.member(then.no);
     if (!now.up()) continue;
-    const raft::Past was = then.is_same_life(now) ? then.raft : raft::Past{};
+    const raft::RaftPast was = then.is_same_life(now) ? then.raft : raft::RaftPast{};
     if (then.is_same_life(now)) collect(raft::step_violations(was, now.running().raft));
     collect(record_.observe(was, now.running().raft));
     collect(programs_.observe(now));

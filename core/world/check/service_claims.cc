@@ -147,8 +147,8 @@ const Running* newest_store(const World& world) {
 }
 
 bool holds_now(const client::Program& program) {
-  const auto* hold = get_if<client::Hold>(&program.work);
-  return hold != nullptr && !program.over && hold->phase == client::Hold::Phase::Held;
+  const auto* hold = get_if<client::LockHold>(&program.work);
+  return hold != nullptr && !program.over && hold->phase == client::LockHold::Phase::Held;
 }
 
 // After each step, so that nobody's store is read before there are two who could quarrel.
@@ -163,7 +163,7 @@ void judge_holders(const World& world, Violations& out) {
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, program] : client->programs()) {
       if (!holds_now(program)) continue;
-      const auto& hold = get<client::Hold>(program.work);
+      const auto& hold = get<client::LockHold>(program.work);
       const auto found = newest->store.find(newest->backend, backend::View::Read, hold.key.view(),
                                             newest->store.current_revision());
       holders.push_back({.program = text("{} of c{}", program.name, no),

@@ -292,7 +292,7 @@ Violations WorldChecks::observe(const Past& before, const World& after) {
       add_for(out, now, gauge_step_violations(then->gauges, gauges));
       add_for(out, now, record_.observe(then->raft, now.running().raft));
     } else {
-      add_for(out, now, record_.observe(raft::Past{}, now.running().raft));
+      add_for(out, now, record_.observe(raft::RaftPast{}, now.running().raft));
     }
     add_for(out, now, gauge_violations(gauges));
     add(out, stores_.observe(then, now));

@@ -100,18 +100,18 @@ struct Watch {
 std::string_view to_text(Watch::State state);
 
 // To a member, for watch streams.
-struct Connection {
+struct WatchConnection {
   bool open = false;
   std::uint64_t taken = 0;        // bytes whose credit is not given yet
   std::uint32_t window = 65'535;  // of its streams, as the watch that opened it had it
   std::uint32_t frame = 0;        // likewise
 
   ORRERY_FIELDS(open, taken, window, frame);
-  friend bool operator==(const Connection&, const Connection&) = default;
+  friend bool operator==(const WatchConnection&, const WatchConnection&) = default;
 };
 
 // What a generation of watching has cost a client.
-struct Traffic {
+struct WatchCost {
   std::uint64_t connections = 0;  // open now
   std::uint64_t opened = 0;       // ever
   std::uint64_t requests = 0;
@@ -120,10 +120,10 @@ struct Traffic {
   std::uint64_t events = 0;
   std::uint64_t lost = 0;  // revisions or indexes that it wanted and that are gone
 
-  Traffic& operator+=(const Traffic& other);
+  WatchCost& operator+=(const WatchCost& other);
 
   ORRERY_FIELDS(connections, opened, requests, bytes_sent, bytes_received, events, lost);
-  friend bool operator==(const Traffic&, const Traffic&) = default;
+  friend bool operator==(const WatchCost&, const WatchCost&) = default;
 };
 
 struct Poll {

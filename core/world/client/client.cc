@@ -87,13 +87,13 @@ void join_chunks(Call& call, CallAnswer& last) {
 
 }  // namespace
 
-std::string line_of(const Command& command) {
+std::string line_of(const ClientCommand& command) {
   return visit(Overloaded{[](const GuestCommand& guest) { return to_text(guest); },
                           [](const auto& held) { return held.line; }},
                command);
 }
 
-const std::string* new_watch_name(const Command& command) {
+const std::string* new_watch_name(const ClientCommand& command) {
   if (const auto* watch = get_if<BeginWatch>(&command)) return &watch->name;
   if (const auto* poll = get_if<BeginPoll>(&command)) return &poll->name;
   if (const auto* program = get_if<BeginProgram>(&command)) return &program->name;
@@ -118,7 +118,7 @@ void Client::set_timer(TimerId id, std::optional<Nanos> due) {
   errands_.timers.push_back({.id = id, .was = was, .is = due});
 }
 
-void Client::submit(Step& step, const Command& command) {
+void Client::submit(Step& step, const ClientCommand& command) {
   visit([&](const auto& held) { begin(step, held); }, command);
 }
 
@@ -265,7 +265,7 @@ void Client::finish(Step& step, std::uint64_t number, CallAnswer answer) {
   errands_.closed.push_back(number);
   set_timer({TimerId::Kind::Call, number}, std::nullopt);
   if (call->program == 0) return;
-  Notice notice;
+  Unheard notice;
   notice.call = number;
   notice.answer = *call->answer;
   tell_program(step, call->program, notice);
@@ -278,7 +278,8 @@ void Client::on(Step& step, std::uint32_t from, const server::ConnectionReset& r
     if (call != nullptr && call->via == from) lost.push_back(number);
   }
   for (const std::uint64_t number : lost) connection_lost(step, number, reset.refused);
-  if (Connection* connection = connections_.edit(from); connection != nullptr && connection->open) {
+  if (WatchConnection* connection = connections_.edit(from);
+      connection != nullptr && connection->open) {
     connection->open = false;
     connection->taken = 0;
     --new_traffic_.connections;
@@ -307,7 +308,7 @@ void Client::wake(Step& step, TimerId timer) {
   switch (timer.kind) {
     case TimerId::Kind::Call: return send_call(step, timer.no);
     case TimerId::Kind::Watch: return begin_watch(step, timer.no);
-    case TimerId::Kind::Program: return tell_program(step, timer.no, Notice{});
+    case TimerId::Kind::Program: return tell_program(step, timer.no, Unheard{});
   }
 }
 

@@ -55,7 +55,7 @@ struct Errands {
   std::vector<std::uint64_t> closed;
   std::vector<TimerMove> timers;
   std::vector<std::uint32_t> restarts;  // members that the monkey restarts
-  std::vector<Told> told;               // to guests
+  std::vector<GuestNews> told;          // to guests
 
   template <class F>
   void fields(F&& f) const {
@@ -70,7 +70,7 @@ class Client {
   Client() = default;
   Client(std::uint32_t no, std::uint32_t endpoints) : no_(no), endpoints_(endpoints) {}
 
-  void submit(server::Step& step, const Command& command);
+  void submit(server::Step& step, const ClientCommand& command);
   void receive(server::Step& step, const server::Packet& packet);
   // The call's deadline has passed without an answer.
   void time_out(server::Step& step, std::uint64_t call);
@@ -96,8 +96,8 @@ class Client {
   bool has(std::string_view name) const;
   const OrderedMap<TimerId, Nanos>& timers() const { return timers_; }
   // Of v2's long polls, and of v3's streams.
-  const Traffic& old_traffic() const { return old_traffic_; }
-  const Traffic& new_traffic() const { return new_traffic_; }
+  const WatchCost& old_traffic() const { return old_traffic_; }
+  const WatchCost& new_traffic() const { return new_traffic_; }
   const Guests& guests() const { return guests_; }
   // The client as a common world shows it, where the only member of its own world has this number.
   void stand_at(std::uint32_t member);
@@ -180,7 +180,7 @@ class Client {
   void poll_connection_lost(server::Step& step, std::uint32_t from);
 
   // -- programs.cc
-  void tell_program(server::Step& step, std::uint64_t number, const Notice& notice);
+  void tell_program(server::Step& step, std::uint64_t number, const Unheard& notice);
   void stop_program(server::Step& step, std::string_view name);
   void pause_program(server::Step& step, std::string_view name, bool paused);
   void after_program(std::uint64_t number);
@@ -195,14 +195,14 @@ class Client {
   OrderedMap<std::uint64_t, Poll> polls_;
   OrderedMap<std::uint64_t, Program> programs_;
   OrderedMap<TimerId, Nanos> timers_;
-  OrderedMap<std::uint32_t, Connection> connections_;  // by member
+  OrderedMap<std::uint32_t, WatchConnection> connections_;  // by member
   Errands errands_;
   std::uint64_t next_call_ = 1;
   std::uint64_t next_stream_ = 1;
   std::uint64_t asked_ = 0;  // creations of watches so far
   std::uint64_t turns_ = 0;  // calls of programs so far: the endpoints take turns
-  Traffic old_traffic_;
-  Traffic new_traffic_;
+  WatchCost old_traffic_;
+  WatchCost new_traffic_;
   Guests guests_;
 };
 

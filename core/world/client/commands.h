@@ -102,11 +102,11 @@ struct BeginProgram {
   friend bool operator==(const BeginProgram&, const BeginProgram&) = default;
 };
 
-using Command = OneOf<BeginCall, BeginWatch, CancelWatch, AskProgress, PauseWatch, BeginPoll,
-                      BeginProgram, GuestCommand>;
+using ClientCommand = OneOf<BeginCall, BeginWatch, CancelWatch, AskProgress, PauseWatch, BeginPoll,
+                            BeginProgram, GuestCommand>;
 // The command as one line, without its client.
-std::string line_of(const Command& command);
+std::string line_of(const ClientCommand& command);
 // The name that a watch, poll or program to be begun wants; null = the command begins none.
-const std::string* new_watch_name(const Command& command);
+const std::string* new_watch_name(const ClientCommand& command);
 
 }  // namespace orrery::client

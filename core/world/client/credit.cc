@@ -33,7 +33,7 @@ void Client::take_bytes(Step& step, Watch& watch, std::uint64_t bytes) {
 
 // The window is the stream's: what any of its watches has read counts.
 void Client::give_credit(Step& step, const Watch& watch) {
-  const Connection* connection = connections_.find(watch.via);
+  const WatchConnection* connection = connections_.find(watch.via);
   if (connection == nullptr) return;
   std::uint64_t read = 0;
   for (const std::uint64_t number : watches_on(watch.stream)) {

@@ -74,7 +74,7 @@ void Guests::take_bytes(Step& step, const Packet& packet, std::uint64_t bytes) {
           server::WindowUpdate{.stream = 0, .bytes = std::exchange(taken, 0)});
 }
 
-bool Guests::receive(Step& step, const Packet& packet, std::vector<Told>& told) {
+bool Guests::receive(Step& step, const Packet& packet, std::vector<GuestNews>& told) {
   if (const auto* answer = get_if<server::CallAnswer>(&packet.payload)) {
     if (!calls_.erase(answer->call)) return false;
     told.push_back({.ticket = answer->call, .what = answer->response, .error = answer->error});
@@ -112,7 +112,7 @@ bool Guests::receive(Step& step, const Packet& packet, std::vector<Told>& told) 
 }
 
 // The member's process has ended: whoever waits for it is told so.
-void Guests::lose(std::uint32_t via, std::vector<Told>& told) {
+void Guests::lose(std::uint32_t via, std::vector<GuestNews>& told) {
   const Error gone = fail(Errc::Stopped).value();
   std::vector<Ticket> calls;
   for (const auto& [ticket, call] : calls_) {

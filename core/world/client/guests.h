@@ -1,7 +1,7 @@
 // Guests: callers from outside the world, let in by the front door: what they have asked, and what they are told.
 //   used by: client.h (a client has the guests of one connection), sim (hands on what they are told), door
 //   ideas:   a guest's program lives outside: its requests, credit and farewells come as commands (actions, so they are
-//            recorded), its answers leave as `Told` with the very step that brought them, and nothing of a call that
+//            recorded), its answers leave as `GuestNews` with the step that brought them, and nothing of a call that
 //            is answered stays behind. A guest talks to one member and is never moved to another: that is the affair of
 //            the program outside.    also in: guest_text.cc
 //   text:    guest 17 n1 ask /etcdserverpb.KV/Put BASE64 [TOKEN]     a unary call
@@ -71,7 +71,7 @@ std::string to_text(const GuestCommand& command);
 Result<GuestCommand> parse_guest(std::string_view line);
 
 // What a step had to say to somebody outside.
-struct Told {
+struct GuestNews {
   Ticket ticket = 0;
   OneOf<rpc::Response, rpc::WatchResponse> what = {};  // meaningless with an error
   std::optional<Error> error = {};
@@ -80,7 +80,7 @@ struct Told {
   std::uint64_t bytes = 0;
 
   ORRERY_FIELDS(ticket, what, error, is_last, bytes);
-  friend bool operator==(const Told&, const Told&) = default;
+  friend bool operator==(const GuestNews&, const GuestNews&) = default;
 };
 
 class Guests {
@@ -112,7 +112,7 @@ class Guests {
 
   void submit(server::Step& step, std::uint32_t client, const GuestCommand& command);
   // A packet that is none of a guest's is left to the client. `told` gets what there is to say outside.
-  bool receive(server::Step& step, const server::Packet& packet, std::vector<Told>& told);
+  bool receive(server::Step& step, const server::Packet& packet, std::vector<GuestNews>& told);
 
   // Whoever stands at n1's endpoint stands at this member's.
   void stand_at(std::uint32_t member);
@@ -126,7 +126,7 @@ class Guests {
   void begin(server::Step& step, std::uint32_t client, const GuestRead& read);
   void begin(server::Step& step, std::uint32_t client, const GuestEnd& end);
   void take_bytes(server::Step& step, const server::Packet& packet, std::uint64_t bytes);
-  void lose(std::uint32_t via, std::vector<Told>& told);
+  void lose(std::uint32_t via, std::vector<GuestNews>& told);
 
   OrderedMap<Ticket, Call> calls_;
   OrderedMap<Ticket, Stream> streams_;

@@ -51,31 +51,31 @@ class Hands {
 };
 
 // What a work is told. Each returns at once; what comes of it are calls, watches and sleeps.
-void start(Hands& hands, Hold& work);
+void start(Hands& hands, LockHold& work);
 void start(Hands& hands, Observe& work);
 void start(Hands& hands, KeepAlive& work);
 void start(Hands& hands, Transfer& work);
 void start(Hands& hands, ListWatch& work);
 void start(Hands& hands, Monkey& work);
 // The answer to the question, or to one asked beside it.
-void answered(Hands& hands, Hold& work, const Notice& notice);
-void answered(Hands& hands, Observe& work, const Notice& notice);
-void answered(Hands& hands, KeepAlive& work, const Notice& notice);
-void answered(Hands& hands, Transfer& work, const Notice& notice);
-void answered(Hands& hands, ListWatch& work, const Notice& notice);
-void answered(Hands& hands, Monkey& work, const Notice& notice);
-void told(Hands& hands, Hold& work, const Notice& notice);
-void told(Hands& hands, Observe& work, const Notice& notice);
-void told(Hands& hands, ListWatch& work, const Notice& notice);
+void answered(Hands& hands, LockHold& work, const Unheard& notice);
+void answered(Hands& hands, Observe& work, const Unheard& notice);
+void answered(Hands& hands, KeepAlive& work, const Unheard& notice);
+void answered(Hands& hands, Transfer& work, const Unheard& notice);
+void answered(Hands& hands, ListWatch& work, const Unheard& notice);
+void answered(Hands& hands, Monkey& work, const Unheard& notice);
+void told(Hands& hands, LockHold& work, const Unheard& notice);
+void told(Hands& hands, Observe& work, const Unheard& notice);
+void told(Hands& hands, ListWatch& work, const Unheard& notice);
 // Its connection broke: does it forget how far it had come? Then it watches anew.
 bool forgets_its_place(const ListWatch& work, std::uint64_t watch);
 void watch_lost(Hands& hands, ListWatch& work);
 // The time of sleep_until has come.
-void woken(Hands& hands, Hold& work);
+void woken(Hands& hands, LockHold& work);
 void woken(Hands& hands, KeepAlive& work);
 void woken(Hands& hands, Monkey& work);
 // The program was canceled: it tidies up, and ends.
-void stop(Hands& hands, Hold& work);
+void stop(Hands& hands, LockHold& work);
 void stop(Hands& hands, Observe& work);
 void stop(Hands& hands, ListWatch& work);
 

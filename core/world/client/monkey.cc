@@ -88,7 +88,7 @@ void start(Hands& hands, Monkey& work) {
   act(hands, work);
 }
 
-void answered(Hands& hands, Monkey& work, const Notice& notice) {
+void answered(Hands& hands, Monkey& work, const Unheard& notice) {
   const auto& error = notice.answer.error;
   if (error) hands.say(text("{:>6} ms  - {}", hands.now().value() / 1'000'000, error->detail));
   if (work.deeds != 0 && work.done >= work.deeds) return hands.end(0);

@@ -54,7 +54,7 @@ void start(Hands& hands, Observe& work) {
   find_leader(hands, work);
 }
 
-void answered(Hands& hands, Observe& work, const Notice& notice) {
+void answered(Hands& hands, Observe& work, const Unheard& notice) {
   if (notice.call != hands.program().asked || work.phase != ObservePhase::Find) return;
   if (notice.answer.error) return hands.fail_with(notice.answer.error->detail);
   const auto& found = get<rpc::RangeResponse>(notice.answer.response);
@@ -63,7 +63,7 @@ void answered(Hands& hands, Observe& work, const Notice& notice) {
   follow(hands, work, found.kvs.front().key, found.header.revision + 1);
 }
 
-void told(Hands& hands, Observe& work, const Notice& notice) {
+void told(Hands& hands, Observe& work, const Unheard& notice) {
   if (notice.watch != work.watch) return;
   if (notice.response.canceled) return find_leader(hands, work);
   for (const mvccpb::Event& event : notice.response.events) {
@@ -91,7 +91,7 @@ void start(Hands& hands, KeepAlive& work) {
   ask_renewal(hands, work);
 }
 
-void answered(Hands& hands, KeepAlive& work, const Notice& notice) {
+void answered(Hands& hands, KeepAlive& work, const Unheard& notice) {
   if (notice.answer.error) return hands.fail_with(notice.answer.error->detail);
   const auto& lease = get<rpc::LeaseResponse>(notice.answer.response);
   const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);

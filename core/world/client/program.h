@@ -27,7 +27,7 @@
 namespace orrery::client {
 
 // A lock, or a leadership: a key under a lease; of all keys below the name the oldest holds.
-struct Hold {
+struct LockHold {
   enum class Kind : std::uint8_t { Lock, Election };
   enum class Phase : std::uint8_t {
     Grant,       // a lease is asked for
@@ -57,9 +57,9 @@ struct Hold {
 
   ORRERY_FIELDS(kind, phase, name, value, command, ttl, lease, key, revision, awaited, renew_at,
                 renewal);
-  friend bool operator==(const Hold&, const Hold&) = default;
+  friend bool operator==(const LockHold&, const LockHold&) = default;
 };
-std::string_view to_text(Hold::Phase phase);
+std::string_view to_text(LockHold::Phase phase);
 
 // Follows who leads an election.
 struct Observe {
@@ -151,17 +151,17 @@ struct Monkey {
   friend bool operator==(const Monkey&, const Monkey&) = default;
 };
 
-using Work = OneOf<Hold, Observe, KeepAlive, Transfer, ListWatch, Monkey>;
+using Work = OneOf<LockHold, Observe, KeepAlive, Transfer, ListWatch, Monkey>;
 
 // What a paused program has not heard yet.
-struct Notice {
+struct Unheard {
   std::uint64_t call = 0;  // or:
   std::uint64_t watch = 0;
   server::CallAnswer answer;
   rpc::WatchResponse response;
 
   ORRERY_FIELDS(call, watch, answer, response);
-  friend bool operator==(const Notice&, const Notice&) = default;
+  friend bool operator==(const Unheard&, const Unheard&) = default;
 };
 
 struct ProgramLine {
@@ -186,7 +186,7 @@ struct Program {
   std::uint64_t asked = 0;               // the call whose answer is waited for; 0 = none
   std::optional<rpc::Request> question;  // of that call, for another try
   std::optional<Nanos> retry_at;  // when the question is asked again, or the next deed is due
-  Sequence<Notice> inbox;
+  Sequence<Unheard> inbox;
   Sequence<ProgramLine> lines;
 
   ORRERY_FIELDS(line, name, via, login, token, work, paused, over, stopping, status, asked,

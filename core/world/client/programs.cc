@@ -122,7 +122,7 @@ void Client::begin(server::Step& step, const BeginProgram& command) {
 
 namespace {
 
-void hear_answer(Hands& hands, const Notice& notice) {
+void hear_answer(Hands& hands, const Unheard& notice) {
   Program& program = hands.program();
   const bool is_main = notice.call == program.asked;
   const bool again = is_main && notice.answer.error && is_transient(*notice.answer.error) &&
@@ -132,8 +132,8 @@ void hear_answer(Hands& hands, const Notice& notice) {
   visit([&](auto& work) { answered(hands, work, notice); }, program.work);
 }
 
-void hear_watch(Hands& hands, const Notice& notice) {
-  visit(Overloaded{[&](Hold& work) { told(hands, work, notice); },
+void hear_watch(Hands& hands, const Unheard& notice) {
+  visit(Overloaded{[&](LockHold& work) { told(hands, work, notice); },
                    [&](Observe& work) { told(hands, work, notice); },
                    [&](ListWatch& work) { told(hands, work, notice); }, [](auto&) {}},
         hands.program().work);
@@ -152,10 +152,10 @@ void hear_bell(Hands& hands) {
             program.work);
     }
   }
-  if (auto* hold = get_if<Hold>(&program.work)) woken(hands, *hold);
+  if (auto* hold = get_if<LockHold>(&program.work)) woken(hands, *hold);
 }
 
-void hear(Hands& hands, const Notice& notice) {
+void hear(Hands& hands, const Unheard& notice) {
   if (notice.call != 0) return hear_answer(hands, notice);
   if (notice.watch != 0) return hear_watch(hands, notice);
   hear_bell(hands);
@@ -163,7 +163,7 @@ void hear(Hands& hands, const Notice& notice) {
 
 }  // namespace
 
-void Client::tell_program(server::Step& step, std::uint64_t number, const Notice& notice) {
+void Client::tell_program(server::Step& step, std::uint64_t number, const Unheard& notice) {
   Program& program = *programs_.edit(number);
   if (program.over) return;
   if (notice.call != 0) program.token = calls_.find(notice.call)->token;
@@ -180,7 +180,7 @@ void Client::tell_program(server::Step& step, std::uint64_t number, const Notice
 void Client::after_program(std::uint64_t number) {
   const Program& program = *programs_.find(number);
   std::optional<Nanos> due = program.retry_at;
-  const auto* hold = get_if<Hold>(&program.work);
+  const auto* hold = get_if<LockHold>(&program.work);
   if (hold != nullptr && hold->renew_at)
     due = due ? std::min(*due, *hold->renew_at) : hold->renew_at;
   if (program.over || program.paused) due.reset();
@@ -205,7 +205,7 @@ void Client::stop_program(server::Step& step, std::string_view name) {
     const std::uint64_t no = number;
     Hands hands(*this, step, no);
     hands.program().stopping = true;
-    visit(Overloaded{[&](Hold& work) { stop(hands, work); },
+    visit(Overloaded{[&](LockHold& work) { stop(hands, work); },
                      [&](Observe& work) { stop(hands, work); },
                      [&](ListWatch& work) { stop(hands, work); }, [&](auto&) { hands.end(0); }},
           hands.program().work);
@@ -219,10 +219,10 @@ void Client::pause_program(server::Step& step, std::string_view name, bool pause
     const std::uint64_t no = number;
     programs_.edit(no)->paused = paused;
     if (paused) return after_program(no);
-    const Sequence<Notice> unheard = programs_.find(no)->inbox;
+    const Sequence<Unheard> unheard = programs_.find(no)->inbox;
     programs_.edit(no)->inbox.clear();
-    for (const Notice& notice : unheard) tell_program(step, no, notice);
-    return tell_program(step, no, Notice{});
+    for (const Unheard& notice : unheard) tell_program(step, no, notice);
+    return tell_program(step, no, Unheard{});
   }
 }
 

@@ -50,7 +50,7 @@ std::string_view to_text(Watch::State state) {
   return "";
 }
 
-Traffic& Traffic::operator+=(const Traffic& other) {
+WatchCost& WatchCost::operator+=(const WatchCost& other) {
   connections += other.connections;
   opened += other.opened;
   requests += other.requests;
@@ -90,7 +90,7 @@ void Client::put_on_stream(std::uint64_t number, Watch& watch, std::uint64_t str
 }
 
 void Client::send_watch_call(Step& step, const Watch& watch, server::WatchCall call) {
-  Connection& connection = connections_.at_or_new(watch.via);
+  WatchConnection& connection = connections_.at_or_new(watch.via);
   if (!connection.open) {
     connection.open = true;
     connection.window = watch.window;
@@ -320,7 +320,7 @@ void Client::read_response(Step& step, std::uint64_t number, const rpc::WatchRes
   // Whoever reads the watch is not told that it had to be created anew.
   if (!resumes || response.canceled) watch.responses.push_back(response);
   if (watch.program == 0 || resumes) return;
-  Notice notice;
+  Unheard notice;
   notice.watch = number;
   notice.response = response;
   tell_program(step, watch.program, notice);

@@ -106,7 +106,7 @@ void start(Hands& hands, Transfer& work) {
   read(hands, work, TransferPhase::ReadFrom);
 }
 
-void answered(Hands& hands, Transfer& work, const Notice& notice) {
+void answered(Hands& hands, Transfer& work, const Unheard& notice) {
   const server::CallAnswer& answer = notice.answer;
   if (answer.error) {
     // A commit without an answer may have happened: it must not be made twice.

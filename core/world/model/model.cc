@@ -36,11 +36,11 @@ std::vector<KeyValue> select(const Keys& keys, BytesView begin, BytesView end) {
 
 // Changes gather here; `before` is what compares and checks look at.
 struct Draft {
-  const State& before;
+  const ModelState& before;
   Keys keys;
   Sequence<mvccpb::Event> events;
 
-  explicit Draft(const State& state) : before(state), keys(state.keys) {}
+  explicit Draft(const ModelState& state) : before(state), keys(state.keys) {}
 
   std::int64_t next_revision() const { return before.revision + 1; }
   std::int64_t revision() const { return events.empty() ? before.revision : next_revision(); }
@@ -63,7 +63,7 @@ struct Draft {
   }
 };
 
-State finish(State state, Draft draft) {
+ModelState finish(ModelState state, Draft draft) {
   if (draft.events.empty()) return state;
   ++state.revision;
   state.keys = draft.keys;
@@ -123,7 +123,7 @@ rpc::RangeResponse answer(const rpc::RangeRequest& range, const Keys& keys, std:
   return response;
 }
 
-Result<void> check_revision(const State& state, std::int64_t revision) {
+Result<void> check_revision(const ModelState& state, std::int64_t revision) {
   if (revision > state.revision) return fail(Errc::FutureRev);
   if (revision < state.compact_revision) return fail(Errc::Compacted);
   return {};
@@ -137,7 +137,7 @@ rpc::RangeResponse run(const Draft& draft, const rpc::RangeRequest& range) {
 
 // ---- put and delete
 
-Result<void> check_lease(const State& state, const rpc::PutRequest& put) {
+Result<void> check_lease(const ModelState& state, const rpc::PutRequest& put) {
   const bool known = put.lease == LeaseId() || state.leases.contains(put.lease);
   return known ? Result<void>() : fail(Errc::LeaseNotFound);
 }
@@ -197,7 +197,7 @@ std::strong_ordering compare_with(const KeyValue& kv, const rpc::Compare& compar
 }
 
 // A missing key counts as zeros, but has no value that could be compared.
-bool holds(const State& state, const rpc::Compare& compare) {
+bool holds(const ModelState& state, const rpc::Compare& compare) {
   std::vector<KeyValue> kvs = select(state.keys, compare.key, compare.range_end);
   if (kvs.empty() && compare.target == rpc::CompareTarget::Value) return false;
   if (kvs.empty()) kvs.emplace_back();
@@ -206,14 +206,14 @@ bool holds(const State& state, const rpc::Compare& compare) {
   });
 }
 
-bool succeeds(const State& before, const rpc::TxnRequest& txn) {
+bool succeeds(const ModelState& before, const rpc::TxnRequest& txn) {
   return std::ranges::all_of(txn.compare,
                              [&](const rpc::Compare& compare) { return holds(before, compare); });
 }
 
 // Hands each operation that will be done to `look`, those of inner transactions too.
 template <class Look>
-Result<void> check_each(const State& before, const rpc::TxnRequest& txn, const Look& look) {
+Result<void> check_each(const ModelState& before, const rpc::TxnRequest& txn, const Look& look) {
   for (const rpc::RequestOp& op : succeeds(before, txn) ? txn.success : txn.failure) {
     const auto* inner = get_if<rpc::TxnRequest>(&op.request);
     const Result<void> valid =
@@ -224,7 +224,7 @@ Result<void> check_each(const State& before, const rpc::TxnRequest& txn, const L
 }
 
 // Everything that can go wrong is looked for before anything is done: first in all puts, then in all ranges.
-Result<void> check_txn(const State& before, const rpc::TxnRequest& txn) {
+Result<void> check_txn(const ModelState& before, const rpc::TxnRequest& txn) {
   const auto check_put = Overloaded{
       [&](const rpc::PutRequest& put) {
         const Result<void> kept = check_kept(before.keys, put);
@@ -273,7 +273,7 @@ Result<rpc::TxnResponse> run(Draft& draft, const rpc::TxnRequest& txn) {
 
 // ---- one request
 
-Result<void> check_request(const State& state, const rpc::Request& request) {
+Result<void> check_request(const ModelState& state, const rpc::Request& request) {
   return visit(Overloaded{
                    [&](const rpc::RangeRequest& range) {
                      return range.revision <= 0 ? Result<void>()
@@ -297,7 +297,7 @@ Result<void> check_request(const State& state, const rpc::Request& request) {
                request);
 }
 
-State compact(State state, std::int64_t revision) {
+ModelState compact(ModelState state, std::int64_t revision) {
   state.compact_revision = revision;
   while (!state.history.empty() && state.history.begin()->first < revision) {
     const std::int64_t oldest = state.history.begin()->first;
@@ -308,13 +308,13 @@ State compact(State state, std::int64_t revision) {
 
 }  // namespace
 
-State initial() {
-  State state;
+ModelState initial() {
+  ModelState state;
   state.history.put(state.revision, {});
   return state;
 }
 
-Outcome apply(State state, const rpc::Request& request, std::size_t max_txn_ops) {
+ModelOutcome apply(ModelState state, const rpc::Request& request, std::size_t max_txn_ops) {
   if (const auto refusal = refuse(request, max_txn_ops)) return {state, fail(*refusal)};
   const Result<void> valid = check_request(state, request);
   if (!valid) return {state, fail(valid.error())};
@@ -337,12 +337,12 @@ Outcome apply(State state, const rpc::Request& request, std::size_t max_txn_ops)
   return {finish(state, std::move(draft)), std::move(answer)};
 }
 
-State revoke(const State& state, LeaseId lease) {
+ModelState revoke(const ModelState& state, LeaseId lease) {
   Draft draft(state);
   for (const auto& [key, kv] : state.keys) {
     if (kv.lease == lease) draft.erase(key);
   }
-  State after = finish(state, std::move(draft));
+  ModelState after = finish(state, std::move(draft));
   after.leases.erase(lease);
   return after;
 }

@@ -30,7 +30,7 @@ struct Moment {
   friend bool operator==(const Moment&, const Moment&) = default;
 };
 
-struct State {
+struct ModelState {
   std::int64_t revision = 1;           // of the last change
   std::int64_t compact_revision = -1;  // reads below it are refused; -1 = never compacted
   Keys keys;                           // now
@@ -39,23 +39,24 @@ struct State {
   OrderedMap<LeaseId, std::int64_t> leases;
 
   ORRERY_FIELDS(revision, compact_revision, keys, history, leases);
-  friend bool operator==(const State&, const State&) = default;
+  friend bool operator==(const ModelState&, const ModelState&) = default;
 };
 
-struct Outcome {
-  State state;  // unchanged when the answer is an error
+struct ModelOutcome {
+  ModelState state;  // unchanged when the answer is an error
   Result<rpc::Response> answer;
 };
 
 inline constexpr std::size_t kMaxTxnOps = 128;
 
 // An empty store.
-State initial();
+ModelState initial();
 
 // What the request does and what it is answered. Headers: only the revision.
-Outcome apply(State state, const rpc::Request& request, std::size_t max_txn_ops = kMaxTxnOps);
+ModelOutcome apply(ModelState state, const rpc::Request& request,
+                   std::size_t max_txn_ops = kMaxTxnOps);
 
 // The lease and its keys go, all under one revision.
-State revoke(const State& state, LeaseId lease);
+ModelState revoke(const ModelState& state, LeaseId lease);
 
 }  // namespace orrery::model

@@ -289,7 +289,7 @@ constexpr std::array kVerbs{Verb{"deliver", read_message_action<Deliver>},
                             Verb{"cut", read_link_action<Cut>},
                             Verb{"mend", read_link_action<Mend>},
                             Verb{"hold", read_hold<Hold>},
-                            Verb{"release", read_hold<Release>},
+                            Verb{"release", read_hold<LetGo>},
                             Verb{"delay", read_delay},
                             Verb{"clock", read_clock},
                             Verb{"wait", read_wait},
@@ -344,7 +344,7 @@ std::string to_text(const Action& action) {
             return text("cut {}->{}", server::to_text(a.from), server::to_text(a.to));
           },
           [](const Hold& a) { return "hold " + subject_text(a.what); },
-          [](const Release& a) { return "release " + subject_text(a.what); },
+          [](const LetGo& a) { return "release " + subject_text(a.what); },
           [](const Delay& a) { return text("delay {} {}ns", to_text(a.message), a.by.value()); },
           [](const Wait& a) {
             const std::string whose = a.member == 0 ? "" : text(" n{}", a.member);

@@ -81,7 +81,7 @@ struct RunLane {
 // A client begins a call or a watch, or ends one.
 struct Submit {
   std::uint32_t client = 0;
-  client::Command command;
+  client::ClientCommand command;
 
   ORRERY_FIELDS(client, command);
   friend bool operator==(const Submit&, const Submit&) = default;
@@ -172,11 +172,11 @@ struct Hold {
   friend bool operator==(const Hold&, const Hold&) = default;
 };
 
-struct Release {
+struct LetGo {
   OneOf<ChannelId, RunLane> what;
 
   ORRERY_FIELDS(what);
-  friend bool operator==(const Release&, const Release&) = default;
+  friend bool operator==(const LetGo&, const LetGo&) = default;
 };
 
 // The message, and so everything behind it on its channel, is due this much later.
@@ -234,7 +234,7 @@ struct Wait {
 
 using ActionKinds =
     Kinds<Deliver, Drop, Duplicate, RunLane, Submit, ClientTimeout, Crash, Restart, Cut, Mend, Hold,
-          Release, Delay, Join, Install, ClientWake, SetClock, Wait, Arrive, Reply>;
+          LetGo, Delay, Join, Install, ClientWake, SetClock, Wait, Arrive, Reply>;
 using Action = Choice<ActionKinds>;
 
 // One line, e.g. "deliver n1->n2 append#17", "run n1 apply", "crash n2 keep none", "c1 put hello world1".

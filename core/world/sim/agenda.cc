@@ -69,7 +69,7 @@ Result<void> World::act(Effects& /*effects*/, const Hold& action) {
   return {};
 }
 
-Result<void> World::act(Effects& /*effects*/, const Release& action) {
+Result<void> World::act(Effects& /*effects*/, const LetGo& action) {
   if (!held_.erase(subject_of(action.what))) {
     return fail(Errc::WrongUse, text("{}: it is not held", to_text(Action(action))));
   }
@@ -199,7 +199,7 @@ void World::unschedule_head(const ChannelId& id) {
 void World::run_errands(Effects& effects, server::Step& step, std::uint32_t client) {
   flush(step);
   client::Errands errands = edit_client(client).take_errands();
-  for (client::Told& told : errands.told) told_.push_back(std::move(told));
+  for (client::GuestNews& told : errands.told) told_.push_back(std::move(told));
   const auto& calls = (*clients_.find(client))->calls();
   for (const std::uint64_t call : errands.opened) {
     agenda_.put(AgendaKey{calls.find(call)->deadline, deadline_subject(client, call)}, true);

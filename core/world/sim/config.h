@@ -1,4 +1,4 @@
-// Config: all that decides how a world begins.
+// WorldConfig: all that decides how a world begins.
 //   used by: world.h, saved runs    uses: server
 #pragma once
 
@@ -14,20 +14,20 @@
 
 namespace orrery::sim {
 
-struct Config {
+struct WorldConfig {
   std::uint64_t seed = 1;
   std::uint32_t members = 3;
   server::Version version = server::Version::V3_6;
   std::optional<int> patch =
       {};  // of the version; none = as worlds of before (server/release/rules.h)
   server::Settings settings;
-  std::vector<server::Place> places;          // n1 first; who has none has the usual one
+  std::vector<server::PeerPlace> places;      // n1 first; who has none has the usual one
   std::string token;                          // of the cluster; empty = the usual one
   std::vector<server::QuirkSet> quirks = {};  // n1 first; who has none has no defect of etcd's
   std::string program = {};  // the words that start whoever plays the members; empty = etcd
 
   // -- of members that ran in processes of their own (joined.h)
-  std::vector<Config> worlds = {};  // not empty: this world shows those as one cluster
+  std::vector<WorldConfig> worlds = {};  // not empty: this world shows those as one cluster
   std::uint32_t joins_as = 0;  // of such a world: the number that its member has in the common one
   Nanos ahead = {};            // how much more the common clock shows than its own
 
@@ -44,7 +44,7 @@ struct Config {
     if (patch) f("patch", *patch);
     if (!program.empty()) f("program", program);
   }
-  friend bool operator==(const Config&, const Config&) = default;
+  friend bool operator==(const WorldConfig&, const WorldConfig&) = default;
 };
 
 }  // namespace orrery::sim

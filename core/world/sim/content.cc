@@ -94,16 +94,16 @@ Digest of_rest(const World& world) {
 
 }  // namespace
 
-Content content_of(const World& world) {
-  Content out{.members = {}, .rest = of_rest(world)};
+WorldContent content_of(const World& world) {
+  WorldContent out{.members = {}, .rest = of_rest(world)};
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     out.members.push_back(of_member(world.member(no)));
   }
   return out;
 }
 
-Content content_of(const World& world, const World& before, const Content& known) {
-  Content out{.members = known.members, .rest = of_rest(world)};
+WorldContent content_of(const World& world, const World& before, const WorldContent& known) {
+  WorldContent out{.members = known.members, .rest = of_rest(world)};
   out.members.resize(world.member_count());
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (no <= before.member_count() && world.shares_member(before, no)) continue;

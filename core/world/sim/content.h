@@ -1,4 +1,4 @@
-// Content: what a world holds, apart from when: two orders of steps that end alike are one state.
+// WorldContent: what a world holds, apart from when: two orders of steps that end alike are one state.
 //   used by: console (find)    uses: world.h
 //   ideas:   members, clients and messages count, with all that they keep; clocks, deadlines, the agenda and the number
 //            of steps do not. A member that a step left alone has the digest that it had.
@@ -12,15 +12,15 @@
 
 namespace orrery::sim {
 
-struct Content {
+struct WorldContent {
   std::vector<Digest> members;  // n1 first
   Digest rest = 0;
 
   Digest digest() const { return digest_of(members) ^ rest; }
 };
 
-Content content_of(const World& world);
+WorldContent content_of(const World& world);
 // The same, of a world that came from `before` by few steps.
-Content content_of(const World& world, const World& before, const Content& known);
+WorldContent content_of(const World& world, const World& before, const WorldContent& known);
 
 }  // namespace orrery::sim

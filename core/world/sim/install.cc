@@ -29,7 +29,7 @@ server::ClusterPlan plan_by_address(server::ClusterPlan plan, const datadir::Ide
 // The plan under which the directory's owner is member `no`; nothing to change when it is that already.
 Result<server::ClusterPlan> plan_with(const server::ClusterPlan& plan, std::uint32_t no,
                                       const datadir::Identity& identity,
-                                      const server::Place& place) {
+                                      const server::PeerPlace& place) {
   const auto& known = plan.peers[no - 1];
   if (known.id == identity.node && plan.cluster_id == identity.cluster) return plan;
   const auto self = std::ranges::find(identity.members, identity.node, &datadir::MemberInfo::id);
@@ -59,7 +59,7 @@ Result<server::ClusterPlan> plan_with(const server::ClusterPlan& plan, std::uint
 // The directory's member goes on with the others that it knows, who live outside.
 server::ClusterPlan plan_among_others(const server::ClusterPlan& plan,
                                       const datadir::Identity& identity,
-                                      const server::Place& place) {
+                                      const server::PeerPlace& place) {
   if (plan.peers.front().id == identity.node && plan.cluster_id == identity.cluster) return plan;
   server::ClusterPlan out = plan;
   out.cluster_id = identity.cluster;
@@ -92,7 +92,8 @@ Result<void> World::act(Effects& effects, const Install& action) {
   const auto identity = datadir::read_identity(disk);
   if (!identity) return fail(identity.error());
   const bool has_place = action.member <= config_.places.size();
-  const server::Place place = has_place ? config_.places[action.member - 1] : server::Place{};
+  const server::PeerPlace place =
+      has_place ? config_.places[action.member - 1] : server::PeerPlace{};
   const server::ClusterPlan& known = member(action.member).plan();
   auto plan = config_.settings.members.others_outside
                   ? Result<server::ClusterPlan>(plan_among_others(known, *identity, place))

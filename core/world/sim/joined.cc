@@ -40,8 +40,8 @@ std::string renamed(std::string sentence, std::uint32_t member) {
 }
 
 // As the member's own world has it, where nobody but the member is.
-Result<client::Command> own_command(client::Command command, std::uint32_t client,
-                                    std::uint32_t member) {
+Result<client::ClientCommand> own_command(client::ClientCommand command, std::uint32_t client,
+                                          std::uint32_t member) {
   bool is_possible = true;
   const auto turn = [&](std::uint32_t& via) {
     is_possible = is_possible && (via == 0 || via == member);
@@ -267,7 +267,7 @@ Action Joined::common_action(const World& common, std::uint32_t member, Action o
 
 bool Joined::is_of_links(const Action& action) {
   return holds_alternative<Cut>(action) || holds_alternative<Mend>(action) ||
-         holds_alternative<Hold>(action) || holds_alternative<Release>(action);
+         holds_alternative<Hold>(action) || holds_alternative<LetGo>(action);
 }
 
 // A caller's record says when it called; a person calls now.
@@ -316,7 +316,7 @@ Result<void> Joined::perform(World& common, const Action& action, const Guards& 
           [&](const Cut&) { return refused(); },
           [&](const Mend&) { return refused(); },
           [&](const Hold&) { return refused(); },
-          [&](const Release&) { return refused(); },
+          [&](const LetGo&) { return refused(); },
           [&](const Delay&) { return refused(); },
           [&](const SetClock& a) { return in(a.member, SetClock{.member = 1, .pace = a.pace}); },
           [&](const Wait& a) { return joined.wait(common, a, guards); },

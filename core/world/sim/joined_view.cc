@@ -82,7 +82,7 @@ Joined::Before::Before(const World& world)
 
 void Joined::begin(World& common) {
   Joined joined;
-  for (const Config& config : common.config_.worlds) {
+  for (const WorldConfig& config : common.config_.worlds) {
     joined.worlds.push_back(Shared<World>(World(config)));
     if (config.joins_as != joined.current.size() + 1) continue;
     joined.current.push_back(joined.worlds.size() - 1);
@@ -201,7 +201,7 @@ void Joined::show(World& common, std::uint32_t no, const Before& before) {
   difference(before.channels, world.network().channels(),
              [&](const ChannelId& id, const auto*, const auto*) { changed.push_back(id); });
   for (const ChannelId& id : changed) show_channel(common, common_channel(no, id));
-  for (const client::Told& told : world.told()) common.told_.push_back(told);
+  for (const client::GuestNews& told : world.told()) common.told_.push_back(told);
 }
 
 // Raft's own messages are in flight before they arrive.

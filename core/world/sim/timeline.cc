@@ -38,7 +38,7 @@ Grid grid_for(const World& world) {
 
 }  // namespace
 
-Timeline::Timeline(const Config& config) : config_(config), world_(config) {
+Timeline::Timeline(const WorldConfig& config) : config_(config), world_(config) {
   branches_.push_back(
       Branch{.name = "main", .parent = 0, .fork = 0, .actions = {}, .commands = {}});
   checkpoints_.emplace_back();

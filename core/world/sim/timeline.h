@@ -42,10 +42,10 @@ struct Branch {
 
 class Timeline {
  public:
-  Timeline() : Timeline(Config{}) {}
-  explicit Timeline(const Config& config);
+  Timeline() : Timeline(WorldConfig{}) {}
+  explicit Timeline(const WorldConfig& config);
 
-  const Config& config() const { return config_; }
+  const WorldConfig& config() const { return config_; }
   // The world at the cursor.
   const World& world() const { return world_; }
   std::size_t position() const { return position_; }
@@ -83,7 +83,7 @@ class Timeline {
   void place_checkpoint();
   void thin(Checkpoints& checkpoints) const;
 
-  Config config_;
+  WorldConfig config_;
   std::vector<Branch> branches_;
   std::vector<Checkpoints> checkpoints_;  // by branch, positions in its own part
   BranchNo branch_ = 0;

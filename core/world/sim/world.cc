@@ -16,7 +16,7 @@ using server::Member;
 using server::Packet;
 using server::Step;
 
-World::World() : World(Config{}) {}
+World::World() : World(WorldConfig{}) {}
 World::World(const World& other) = default;
 World::World(World&& other) noexcept = default;
 World& World::operator=(const World& other) = default;
@@ -33,7 +33,7 @@ bool operator==(const World& a, const World& b) {
   return all(a) == all(b);
 }
 
-World::World(Config config) : config_(std::move(config)) {
+World::World(WorldConfig config) : config_(std::move(config)) {
   if (!config_.worlds.empty()) {
     Joined::begin(*this);
     return;

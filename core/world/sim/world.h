@@ -75,7 +75,7 @@ struct Explanation {
 class World {
  public:
   World();
-  explicit World(Config config);
+  explicit World(WorldConfig config);
   // Declared here, compiled once: all that a world holds hangs on them.
   World(const World& other);
   World(World&& other) noexcept;
@@ -99,7 +99,7 @@ class World {
   Result<void> perform(const Action& action, std::vector<std::string>* notes = nullptr);
   Explanation explain(const Action& action) const;
 
-  const Config& config() const { return config_; }
+  const WorldConfig& config() const { return config_; }
   Nanos now() const { return now_; }
   // What the member's clock shows, now or at another moment of the world's.
   Nanos clock_of(std::uint32_t no) const { return clock_of(no, now_); }
@@ -118,7 +118,7 @@ class World {
   // What the default schedule leaves alone.
   const OrderedMap<Subject, bool>& held() const { return held_; }
   // What the last action had to say to guests: gone with the next one.
-  const std::vector<client::Told>& told() const { return told_; }
+  const std::vector<client::GuestNews>& told() const { return told_; }
   // Of members that live in processes of their own.
   const Elsewhere& elsewhere() const { return elsewhere_; }
   // The number of the member with this Raft id; 0 = none.
@@ -157,7 +157,7 @@ class World {
   Result<void> act(Effects& effects, const Cut& action);
   Result<void> act(Effects& effects, const Mend& action);
   Result<void> act(Effects& effects, const Hold& action);
-  Result<void> act(Effects& effects, const Release& action);
+  Result<void> act(Effects& effects, const LetGo& action);
   Result<void> act(Effects& effects, const Delay& action);
   Result<void> act(Effects& effects, const SetClock& action);
   Result<void> act(Effects& effects, const Wait& action);
@@ -191,7 +191,7 @@ class World {
   // What the client's step has left for the world to do, messages first.
   void run_errands(Effects& effects, server::Step& step, std::uint32_t client);
 
-  Config config_;
+  WorldConfig config_;
   Nanos now_;
   std::uint64_t steps_ = 0;
   std::vector<Shared<server::Member>> members_;  // n1 first
@@ -200,7 +200,7 @@ class World {
   OrderedMap<AgendaKey, bool> agenda_;
   OrderedMap<Subject, bool> held_;
   OrderedMap<std::uint32_t, Clock> clocks_;
-  std::vector<client::Told> told_;
+  std::vector<client::GuestNews> told_;
   Elsewhere elsewhere_;
 };
 

@@ -75,7 +75,7 @@ constexpr auto kActs = std::to_array<Row>({
 });
 
 // Of a member in another process.
-bool hears_loss(const Scene& s, Values& v) {
+bool hears_loss(const StepScene& s, Values& v) {
   if (s.member == 0 || s.arrived<server::ConnectionReset>() == nullptr) return false;
   v.set_member("m", s.message->from.no);
   return true;

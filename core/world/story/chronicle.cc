@@ -212,9 +212,10 @@ void Chronicle::follow_calls(const sim::World& before, std::uint32_t client) {
              [&](std::uint64_t ticket, const auto* then, const auto* now) {
                if (then == nullptr) open(ticket, now->request);
                if (now != nullptr) return;
-               const bool well = std::ranges::any_of(world_->told(), [&](const client::Told& told) {
-                 return told.ticket == ticket && !told.error;
-               });
+               const bool well =
+                   std::ranges::any_of(world_->told(), [&](const client::GuestNews& told) {
+                     return told.ticket == ticket && !told.error;
+                   });
                close_call(client, ticket, well ? Tone::Safe : Tone::Lost);
              });
 }

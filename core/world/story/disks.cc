@@ -52,7 +52,7 @@ bool is_on_its_way(const sim::World& world, raft::EntryId wanted) {
   return false;
 }
 
-bool may_exist(const Scene& scene, raft::EntryId wanted) {
+bool may_exist(const StepScene& scene, raft::EntryId wanted) {
   const sim::World& world = scene.after;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
@@ -64,7 +64,7 @@ bool may_exist(const Scene& scene, raft::EntryId wanted) {
 }
 
 // What the step took from its member's log.
-std::optional<Span> lost_by_member(const Scene& scene) {
+std::optional<Span> lost_by_member(const StepScene& scene) {
   if (const raftpb::Message* append = scene.arrived(raftpb::MessageType::App)) {
     return taken_from(scene, *append).thrown_away;
   }
@@ -80,7 +80,7 @@ std::optional<Span> lost_by_member(const Scene& scene) {
 
 }  // namespace
 
-bool has_synced(const Scene& scene) {
+bool has_synced(const StepScene& scene) {
   if (!scene.runs() || !scene.on_lane(server::LaneKind::Raft)) return false;
   const server::RaftLane& lane = scene.was->raft_lane;
   return lane.phase == RaftPhase::WalSync ||
@@ -118,7 +118,7 @@ std::size_t disks_with(const sim::World& world, const Running& leader, raft::Ent
   return out;
 }
 
-Taken taken_from(const Scene& scene, const raftpb::Message& append) {
+Taken taken_from(const StepScene& scene, const raftpb::Message& append) {
   const raft::Log& was = scene.was->raft.log();
   const raft::Log& is = scene.is->raft.log();
   const auto fresh = std::ranges::find_if(append.entries, [&](const raftpb::Entry& entry) {
@@ -132,7 +132,7 @@ Taken taken_from(const Scene& scene, const raftpb::Message& append) {
   return out;
 }
 
-std::optional<Span> gone_for_good(const Scene& scene) {
+std::optional<Span> gone_for_good(const StepScene& scene) {
   const auto lost = lost_by_member(scene);
   if (!lost || lost->last - lost->first >= kMostLookedAt) return std::nullopt;
   const raft::Log& log = scene.was->raft.log();

@@ -13,7 +13,7 @@
 namespace orrery::story {
 
 // Did this step of the raft lane make what it had written durable?
-bool has_synced(const Scene& scene);
+bool has_synced(const StepScene& scene);
 
 // The last entry of the log that no crash can take.
 Index end_on_disk(const server::Running& run);
@@ -31,11 +31,11 @@ struct Taken {
   std::optional<Span> added;
   std::optional<Span> thrown_away;
 };
-Taken taken_from(const Scene& scene, const raftpb::Message& append);
+Taken taken_from(const StepScene& scene, const raftpb::Message& append);
 
 // Of the entries that the step took from its member: those that clients wanted and that are nowhere now, neither in a
 // log nor on their way. Nothing is claimed while somebody is down whose disk may have them.
-std::optional<Span> gone_for_good(const Scene& scene);
+std::optional<Span> gone_for_good(const StepScene& scene);
 // A disk that was replaced may have held what was promised; so may a member with a defect have promised too much.
 bool promises_are_known(const sim::World& world);
 

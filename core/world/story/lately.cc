@@ -17,7 +17,7 @@ bool matters(const Telling& telling, Rank limit) {
 
 }  // namespace
 
-std::vector<Told> told_lately(const sim::Timeline& timeline, const Stretch& stretch) {
+std::vector<Told> told_lately(const sim::Timeline& timeline, const Lookback& stretch) {
   sim::Timeline own = timeline;  // its cursor may move
   std::vector<Told> out;
   std::size_t end = timeline.position();

@@ -13,14 +13,14 @@
 
 namespace orrery::story {
 
-struct Stretch {
+struct Lookback {
   std::size_t from = 0;  // only what happened behind this position
   std::size_t most = 0;  // so many of them, the last ones
   Rank limit = Rank::Story;
 };
 
 // The oldest first. Each has a sentence of this rank or one before it, first or beside.
-std::vector<Told> told_lately(const sim::Timeline& timeline, const Stretch& stretch);
+std::vector<Told> told_lately(const sim::Timeline& timeline, const Lookback& stretch);
 
 // What a reader has been told already: a reason goes with the first two sentences of a kind.
 class Reasons {

@@ -14,7 +14,7 @@ constexpr Tone kLost = Tone::Lost;
 
 // Each member learns by itself what the log says: the first one's is a mark.
 template <Finder kFinds>
-bool is_first(const Scene& s, Values& v) {
+bool is_first(const StepScene& s, Values& v) {
   return kFinds(s, v) && is_first_to_apply(s);
 }
 

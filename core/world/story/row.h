@@ -48,7 +48,7 @@ class Values {
   About about_;
 };
 
-using Finder = bool (*)(const Scene& scene, Values& values);
+using Finder = bool (*)(const StepScene& scene, Values& values);
 
 enum class Speaks : std::uint8_t {
   Always,
@@ -83,7 +83,7 @@ struct Spoken {
   Values values;
 };
 // The first speaks, at most two more follow.
-std::vector<Spoken> spoken_of(const Scene& scene);
+std::vector<Spoken> spoken_of(const StepScene& scene);
 
 // What became true; from the top, the first that fits speaks.
 std::span<const Row> outcomes();

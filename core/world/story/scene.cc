@@ -27,7 +27,8 @@ std::uint32_t started_member(const sim::World& before, const sim::World& after) 
 
 }  // namespace
 
-Scene::Scene(const sim::World& world_before, const sim::Action& what, const sim::World& world_after)
+StepScene::StepScene(const sim::World& world_before, const sim::Action& what,
+                     const sim::World& world_after)
     : before(world_before), action(what), after(world_after) {
   const auto of_message = [&](const sim::MessageId& id) {
     message = id;
@@ -65,12 +66,12 @@ Scene::Scene(const sim::World& world_before, const sim::Action& what, const sim:
   if (payload != nullptr) raft_message = get_if<raftpb::Message>(payload);
 }
 
-const raftpb::Message* Scene::arrived(raftpb::MessageType type) const {
+const raftpb::Message* StepScene::arrived(raftpb::MessageType type) const {
   if (raft_message == nullptr || !is_arrival() || !runs()) return nullptr;
   return raft_message->type == type ? raft_message : nullptr;
 }
 
-std::string Scene::name(NodeId id) const {
+std::string StepScene::name(NodeId id) const {
   const std::uint32_t no = after.number_of(id);
   return no == 0 ? "a stranger" : text("n{}", no);
 }

@@ -1,4 +1,4 @@
-// Scene: a step as the finders see it: both worlds, and whom it happened to.
+// StepScene: a step as the finders see it: both worlds, and whom it happened to.
 //   used by: row.h, see_*.cc    uses: sim
 //   note:    lives within one call of tell(): never part of a world.
 #pragma once
@@ -11,8 +11,8 @@
 
 namespace orrery::story {
 
-struct Scene {
-  Scene(const sim::World& world_before, const sim::Action& what, const sim::World& world_after);
+struct StepScene {
+  StepScene(const sim::World& world_before, const sim::Action& what, const sim::World& world_after);
 
   const sim::World& before;
   const sim::Action& action;

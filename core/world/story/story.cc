@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kMostBesides = 2;
 
 // What nobody has to find: who acts, and for whom.
-void tell_who(const Scene& scene, Values& values) {
+void tell_who(const StepScene& scene, Values& values) {
   if (scene.member != 0) {
     values.set("n", text("n{}", scene.member));
     auto& members = values.about().members;
@@ -37,7 +37,7 @@ Sentence sentence_of(const Spoken& one) {
 }
 
 // The rows that are true, at most so many.
-std::vector<Spoken> find(const Scene& scene, std::span<const Row> rows, std::size_t most) {
+std::vector<Spoken> find(const StepScene& scene, std::span<const Row> rows, std::size_t most) {
   std::vector<Spoken> out;
   bool spoke = false;  // the row above, or the one that it stands in for
   for (const Row& row : rows) {
@@ -59,7 +59,7 @@ bool is_about(const Row& row, std::string_view lane, std::string_view position) 
          row.kind.ends_with(position) && row.kind[lane.size()] == ' ';
 }
 
-std::vector<Spoken> find_work(const Scene& scene) {
+std::vector<Spoken> find_work(const StepScene& scene) {
   if (!scene.runs() || scene.lane == nullptr) return {};
   const std::string_view lane = server::to_text(scene.lane->kind);
   const std::string position = server::position_of(scene.before.member(scene.member), *scene.lane);
@@ -75,11 +75,11 @@ std::vector<Spoken> find_work(const Scene& scene) {
 }
 
 // What somebody's program does, or has done to it.
-bool is_of_program(const Scene& scene) {
+bool is_of_program(const StepScene& scene) {
   return !scene.after.config().program.empty() && scene.member != 0 && scene.client == 0;
 }
 
-std::vector<Spoken> find_own(const Scene& scene) {
+std::vector<Spoken> find_own(const StepScene& scene) {
   if (is_of_program(scene)) {
     std::vector<Spoken> said = find(scene, programs(), 1);
     if (!said.empty()) return said;
@@ -137,7 +137,7 @@ std::string Values::fill(std::string_view pattern) const {
   return out;
 }
 
-std::vector<Spoken> spoken_of(const Scene& scene) {
+std::vector<Spoken> spoken_of(const StepScene& scene) {
   // People's own acts come first, and what became true by them follows; otherwise what became true speaks.
   const bool by_people = is_act_of_people(scene.action);
   if (!by_people && is_of_program(scene)) return find_own(scene);
@@ -149,7 +149,7 @@ std::vector<Spoken> spoken_of(const Scene& scene) {
 }
 
 Telling tell(const sim::World& before, const sim::Action& action, const sim::World& after) {
-  const std::vector<Spoken> all = spoken_of(Scene(before, action, after));
+  const std::vector<Spoken> all = spoken_of(StepScene(before, action, after));
   if (all.empty()) return {};
   Telling out{.said = sentence_of(all.front()), .more = {}};
   for (std::size_t i = 1; i < all.size(); ++i) out.more.push_back(sentence_of(all[i]));

@@ -11,13 +11,13 @@ __attribute__((import_module("page"), import_name("height"))) double page_height
 }
 
 double BrowserRuler::width(std::string_view words, pictures::Face face) const {
-  const pictures::Type type = pictures::type_of(face);
+  const pictures::Font type = pictures::type_of(face);
   return page_width(words.data(), words.size(), type.pixels * percent_ / 100, type.weight,
                     type.mono ? 1 : 0);
 }
 
 double BrowserRuler::height(pictures::Face face) const {
-  const pictures::Type type = pictures::type_of(face);
+  const pictures::Font type = pictures::type_of(face);
   return page_height(type.pixels * percent_ / 100, type.weight, type.mono ? 1 : 0);
 }
 

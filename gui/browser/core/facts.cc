@@ -77,9 +77,9 @@ Json goals(Visit& visit, const Json& question) {
   return {{"goals", std::move(out)}, {"own", pictures::kOwnGoal}};
 }
 
-Json node_json(const pictures::Node& node) {
+Json node_json(const pictures::InspectorNode& node) {
   Json inside = Json::array();
-  for (const pictures::Node& one : node.children) inside.push_back(node_json(one));
+  for (const pictures::InspectorNode& one : node.children) inside.push_back(node_json(one));
   return {{"name", node.name}, {"value", node.value}, {"inside", std::move(inside)}};
 }
 
@@ -125,7 +125,7 @@ Json inks(pictures::Mode mode) {
 Json look(Visit&, const Json&) {
   Json faces = Json::array();
   for (std::size_t i = 0; i < pictures::kFaces; ++i) {
-    const pictures::Type type = pictures::type_of(static_cast<pictures::Face>(i));
+    const pictures::Font type = pictures::type_of(static_cast<pictures::Face>(i));
     faces.push_back({type.pixels, type.weight, type.mono});
   }
   Json icons = Json::array();
@@ -157,14 +157,14 @@ Json why(Visit& visit, const Json& question) {
 }
 
 constexpr std::array kFacts{
-    Question{"choices", choices}, Question{"complete", complete}, Question{"find", find},
-    Question{"look", look},       Question{"smaller", smaller},   Question{"goals", goals},
-    Question{"thing", thing},     Question{"claims", claims},     Question{"why", why},
+    FactRow{"choices", choices}, FactRow{"complete", complete}, FactRow{"find", find},
+    FactRow{"look", look},       FactRow{"smaller", smaller},   FactRow{"goals", goals},
+    FactRow{"thing", thing},     FactRow{"claims", claims},     FactRow{"why", why},
 };
 
 }  // namespace
 
-std::span<const Question> facts() {
+std::span<const FactRow> facts() {
   return kFacts;
 }
 

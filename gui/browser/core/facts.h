@@ -11,12 +11,12 @@
 
 namespace orrery::browser {
 
-struct Question {
+struct FactRow {
   std::string_view name;
   nlohmann::json (*answer)(Visit& visit, const nlohmann::json& question);
 };
 
-std::span<const Question> facts();
+std::span<const FactRow> facts();
 
 nlohmann::json sentence_json(const story::Sentence& said);
 

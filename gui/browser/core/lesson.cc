@@ -23,19 +23,19 @@ std::string words_said(const lang::Outcome& outcome) {
 
 }  // namespace
 
-Result<Lesson> Lesson::open(const std::string& lab, const std::string& kept) {
+Result<PageLesson> PageLesson::open(const std::string& lab, const std::string& kept) {
   const auto found = lab::find_lab(lab);
   if (!found) return fail(found.error());
   if (!kept.empty()) page_files()[kRecord] = kept;
-  auto record = lab::Record::open(kRecord, found->name);
+  auto record = lab::LabRecord::open(kRecord, found->name);
   if (!record) return fail(record.error());
   // Who has a name there has worlds of their own.
   auto course = lab::Course::open(found->folder, record->student());
   if (!course) return fail(course.error());
-  return Lesson(std::move(*course), std::move(*record));
+  return PageLesson(std::move(*course), std::move(*record));
 }
 
-void Lesson::begin_part(Visit& visit, std::size_t part) {
+void PageLesson::begin_part(Visit& visit, std::size_t part) {
   if (part >= course_.parts().size()) return;
   task_ = Task::None;
   said_.clear();
@@ -52,7 +52,7 @@ void Lesson::begin_part(Visit& visit, std::size_t part) {
   tell_on(visit);
 }
 
-void Lesson::go_on(Visit& visit) {
+void PageLesson::go_on(Visit& visit) {
   if (question_ && !answered_ && task_ == Task::None) return;
   const bool turns_page = task_ != Task::None || is_part_over_;
   if (!turns_page) return tell_on(visit);
@@ -61,7 +61,7 @@ void Lesson::go_on(Visit& visit) {
 }
 
 // The scenes up to the next one that is for the reader.
-void Lesson::tell_on(Visit& visit) {
+void PageLesson::tell_on(Visit& visit) {
   question_.reset();
   answered_.reset();
   while (tell_next(visit)) {
@@ -70,7 +70,7 @@ void Lesson::tell_on(Visit& visit) {
 }
 
 // False = the lab waits for its reader.
-bool Lesson::tell_next(Visit& visit) {
+bool PageLesson::tell_next(Visit& visit) {
   const auto scene = course_.next_scene();
   if (!scene) {
     said_ = scene.error().detail;
@@ -80,7 +80,7 @@ bool Lesson::tell_next(Visit& visit) {
   return *scene ? show_scene(visit, **scene) : turn_page();
 }
 
-bool Lesson::show_scene(Visit& visit, const lab::Scene& scene) {
+bool PageLesson::show_scene(Visit& visit, const lab::LabScene& scene) {
   if (const auto* ask = get_if<lang::Ask>(&scene.outcome.demand)) {
     question_ = *ask;
     return false;
@@ -94,13 +94,13 @@ bool Lesson::show_scene(Visit& visit, const lab::Scene& scene) {
     constexpr std::string_view kMark = "Task: ";
     if (given_.starts_with(kMark)) given_.erase(0, kMark.size());
   }
-  visit.say(Line::Kind::Command, scene.line);
+  visit.say(VisitLine::Kind::Command, scene.line);
   visit.show(scene.outcome);
   return true;
 }
 
 // Behind a part's beginning comes its reader's turn; where it has no task, the lab's own way.
-bool Lesson::turn_page() {
+bool PageLesson::turn_page() {
   if (!shows_way_ && !given_.empty()) {
     hand_over();
     return false;
@@ -114,14 +114,14 @@ bool Lesson::turn_page() {
   return false;
 }
 
-void Lesson::hand_over() {
+void PageLesson::hand_over() {
   shows_way_ = false;
   is_part_over_ = false;
   task_ = Task::Open;
   look_at_task();
 }
 
-void Lesson::answer(const std::string& words) {
+void PageLesson::answer(const std::string& words) {
   if (!question_ || answered_) return;
   answered_ = words;
   course_.answer(words);
@@ -130,7 +130,7 @@ void Lesson::answer(const std::string& words) {
   hear_answer();
 }
 
-void Lesson::again(Visit& visit) {
+void PageLesson::again(Visit& visit) {
   if (given_.empty()) return;
   record_.add("again");
   course_.again();
@@ -139,7 +139,7 @@ void Lesson::again(Visit& visit) {
   visit.go_to(&course_.session());
 }
 
-void Lesson::show_way(Visit& visit) {
+void PageLesson::show_way(Visit& visit) {
   if (task_ == Task::None || !course_.parts()[course_.part()].has_way) return;
   record_.add("show me");
   course_.begin_way(course_.parts()[course_.part()].behind);
@@ -149,11 +149,11 @@ void Lesson::show_way(Visit& visit) {
   tell_on(visit);
 }
 
-void Lesson::follow(Visit& visit) {
+void PageLesson::follow(Visit& visit) {
   const std::vector<lang::Command> deeds = visit.take_deeds();
   if (const auto wish = visit.take_wish()) {
-    if (*wish == lang::Guide::Again) return again(visit);
-    if (*wish == lang::Guide::ShowMe) return show_way(visit);
+    if (*wish == lang::Guidance::Again) return again(visit);
+    if (*wish == lang::Guidance::ShowMe) return show_way(visit);
     return go_on(visit);
   }
   if (task_ == Task::None) return;
@@ -164,12 +164,12 @@ void Lesson::follow(Visit& visit) {
   look_at_task();
 }
 
-void Lesson::hear_answer() {
+void PageLesson::hear_answer() {
   const auto& asked = course_.session().interpreter().asked();
   if (question_ && asked && asked->ask.question == question_->question) question_ = asked->ask;
 }
 
-void Lesson::look_at_task() {
+void PageLesson::look_at_task() {
   hear_answer();
   const lab::Part& part = course_.parts()[course_.part()];
   if (part.goals.empty() && part.trials.empty() && !part.asks) {
@@ -183,11 +183,11 @@ void Lesson::look_at_task() {
   }
 }
 
-Result<lab::Grade> Lesson::grade() {
+Result<lab::Grade> PageLesson::grade() {
   return lab::grade(course_, record_);
 }
 
-Result<std::string> Lesson::record_text() const {
+Result<std::string> PageLesson::record_text() const {
   const auto saved = record_.save();
   if (!saved) return fail(saved.error());
   return page_files()[kRecord];

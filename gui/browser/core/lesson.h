@@ -1,6 +1,6 @@
-// Lesson: a lab in a page, part by part: what it tells and asks, what it gives its reader to do, and the record of
+// PageLesson: a lab in a page, part by part: what it tells and asks, what it gives its reader to do, and the record of
 //         that.
-//   used by: requests.cc    uses: lab (Course, Record, Grade), visit.h
+//   used by: requests.cc    uses: lab (Course, LabRecord, Grade), visit.h
 //   ideas:   a lab tells until it says or asks something, and then waits; or until it hands the crank to its reader,
 //            who acts through the visit. follow() is told of each act. The record is a text that `orrery grade`
 //            reads, and that the page keeps where browsers keep such things.
@@ -18,13 +18,13 @@
 
 namespace orrery::browser {
 
-class Lesson {
+class PageLesson {
  public:
   // Free: nothing in the task can be checked. Undone: it was done at a step before, and isn't here.
   enum class Task : std::uint8_t { None, Free, Open, Done, Undone };
 
   // `kept`: a record of an earlier visit; empty = there is none. Errors: the lab's, or the record's own.
-  static Result<Lesson> open(const std::string& lab, const std::string& kept);
+  static Result<PageLesson> open(const std::string& lab, const std::string& kept);
 
   // -- what can be done with the lab; the visit comes to where it stands then
   void begin_part(Visit& visit, std::size_t part);
@@ -51,24 +51,24 @@ class Lesson {
   std::string left_undone() { return course_.left_undone(); }
   bool is_part_over() const { return is_part_over_; }
   bool is_over() const { return is_over_; }
-  const lab::Record& record() const { return record_; }
+  const lab::LabRecord& record() const { return record_; }
   // The record as a file.
   Result<std::string> record_text() const;
 
  private:
-  Lesson(lab::Course course, lab::Record record)
+  PageLesson(lab::Course course, lab::LabRecord record)
       : course_(std::move(course)), record_(std::move(record)) {}
 
   void tell_on(Visit& visit);
   bool tell_next(Visit& visit);
-  bool show_scene(Visit& visit, const lab::Scene& scene);
+  bool show_scene(Visit& visit, const lab::LabScene& scene);
   bool turn_page();
   void hand_over();
   void look_at_task();
   void hear_answer();  // which the world may have shown
 
   lab::Course course_;
-  lab::Record record_;
+  lab::LabRecord record_;
   std::string said_;
   std::string given_;
   std::optional<lang::Ask> question_;

@@ -12,13 +12,13 @@ namespace {
 using Json = nlohmann::json;
 
 // There for as long as the page: a visit's run may be the lab's.
-std::optional<Lesson>& lesson() {
-  static std::optional<Lesson> one;
+std::optional<PageLesson>& lesson() {
+  static std::optional<PageLesson> one;
   return one;
 }
 
 // What is right is told once it was answered.
-Json question_json(const Lesson& lesson) {
+Json question_json(const PageLesson& lesson) {
   if (!lesson.question()) return nullptr;
   const lang::Ask& ask = *lesson.question();
   Json out{{"text", ask.question}, {"choices", ask.choices}};
@@ -30,7 +30,7 @@ Json question_json(const Lesson& lesson) {
   return out;
 }
 
-Json parts_json(const Lesson& lesson) {
+Json parts_json(const PageLesson& lesson) {
   Json out = Json::array();
   for (std::size_t i = 0; i < lesson.course().parts().size(); ++i) {
     const lab::Part& part = lesson.course().parts()[i];
@@ -42,9 +42,10 @@ Json parts_json(const Lesson& lesson) {
   return out;
 }
 
-Json stand_of(Lesson& lesson) {
+Json stand_of(PageLesson& lesson) {
   static constexpr std::array kTasks{"", "free", "open", "done", "undone"};
-  const bool is_open = lesson.task() == Lesson::Task::Open || lesson.task() == Lesson::Task::Undone;
+  const bool is_open =
+      lesson.task() == PageLesson::Task::Open || lesson.task() == PageLesson::Task::Undone;
   return {{"title", lesson.course().title()},
           {"parts", parts_json(lesson)},
           {"part", lesson.course().part()},
@@ -59,7 +60,7 @@ Json stand_of(Lesson& lesson) {
           {"over", lesson.is_over()}};
 }
 
-Json grade_json(Lesson& lesson) {
+Json grade_json(PageLesson& lesson) {
   const auto grade = lesson.grade();
   if (!grade) return {{"error", grade.error().detail}};
   Json parts = Json::array();
@@ -77,8 +78,8 @@ Json grade_json(Lesson& lesson) {
 }
 
 Json open(Visit& visit, const Json& question) {
-  auto opened =
-      Lesson::open(question.at("lab").get<std::string>(), question.value("record", std::string()));
+  auto opened = PageLesson::open(question.at("lab").get<std::string>(),
+                                 question.value("record", std::string()));
   if (!opened) return {{"error", opened.error().detail}};
   visit.go_to(nullptr);
   lesson() = std::move(*opened);

@@ -30,7 +30,7 @@ Visit& visit() {
 }
 
 Json told_json(Visit& visit) {
-  const Told told = visit.told();
+  const WayHere told = visit.told();
   Json more = Json::array();
   for (const story::Sentence& one : told.telling.more) more.push_back(sentence_json(one));
   Json out = sentence_json(told.telling.said);
@@ -44,7 +44,7 @@ Json told_json(Visit& visit) {
 Json stand_json(Visit& visit) {
   static constexpr std::array kKinds{"command", "output", "error", "note"};
   Json lines = Json::array();
-  for (const Line& one : visit.take_lines()) {
+  for (const VisitLine& one : visit.take_lines()) {
     lines.push_back({{"kind", kKinds.at(static_cast<std::size_t>(one.kind))}, {"text", one.text}});
   }
   const sim::Timeline& timeline = visit.timeline();
@@ -133,7 +133,7 @@ Json play(Visit&, const Json& question) {
   auto play = orrery::lab::Play::open(question.at("path").get<std::string>());
   if (!play) return {{"error", play.error().detail}};
   while (!play->done()) {
-    const orrery::lab::Scene scene = play->next();
+    const orrery::lab::LabScene scene = play->next();
     if (scene.outcome.error) return {{"holds", false}, {"why", scene.outcome.error->detail}};
   }
   const sim::Timeline& timeline = play->session().interpreter().timeline();
@@ -143,11 +143,11 @@ Json play(Visit&, const Json& question) {
 }
 
 constexpr std::array kActs{
-    Question{"execute", execute}, Question{"step", step},     Question{"back", back},
-    Question{"undo", undo},       Question{"origin", origin}, Question{"drag", drag},
-    Question{"lab", lab},         Question{"labs", labs},     Question{"stand", stand},
-    Question{"keep", keep},       Question{"file", file},     Question{"run", run},
-    Question{"play", play},
+    FactRow{"execute", execute}, FactRow{"step", step},     FactRow{"back", back},
+    FactRow{"undo", undo},       FactRow{"origin", origin}, FactRow{"drag", drag},
+    FactRow{"lab", lab},         FactRow{"labs", labs},     FactRow{"stand", stand},
+    FactRow{"keep", keep},       FactRow{"file", file},     FactRow{"run", run},
+    FactRow{"play", play},
 };
 
 std::string refusal(std::string_view why) {
@@ -158,8 +158,8 @@ std::string answer(const Json& question) {
   const auto name = question.value("ask", std::string());
   if (name == "picture") return picture_answer(visit(), question);
   if (name == "moment") return moment_answer(question);
-  for (const std::span<const Question> some : {std::span<const Question>(kActs), facts()}) {
-    const auto found = std::ranges::find(some, name, &Question::name);
+  for (const std::span<const FactRow> some : {std::span<const FactRow>(kActs), facts()}) {
+    const auto found = std::ranges::find(some, name, &FactRow::name);
     if (found == some.end()) continue;
     return found->answer(visit(), question).dump(-1, ' ', false, Json::error_handler_t::replace);
   }

@@ -43,7 +43,7 @@ std::string words_of(const Error& error) {
 }  // namespace
 
 bool Visit::execute(const std::string& line) {
-  lines_.push_back({Line::Kind::Command, line});
+  lines_.push_back({VisitLine::Kind::Command, line});
   const Stand from = stand();
   const bool done = perform(line);
   if (stand() != from) stood_.push_back(from);
@@ -60,7 +60,7 @@ bool Visit::perform(const std::string& line) {
     return false;
   }
   const lang::Outcome outcome = run_->execute(*command, line);
-  if (const auto* wish = get_if<lang::Guide>(&outcome.demand)) wish_ = *wish;
+  if (const auto* wish = get_if<lang::Guidance>(&outcome.demand)) wish_ = *wish;
   if (!wish_) deeds_.push_back(*command);
   show(outcome);
   if (get_if<lang::Door>(&outcome.demand) != nullptr) {
@@ -72,9 +72,9 @@ bool Visit::perform(const std::string& line) {
 
 void Visit::show(const lang::Outcome& outcome) {
   for (const lang::Piece& piece : outcome.pieces) {
-    Line::Kind kind = Line::Kind::Note;
-    if (piece.kind == lang::Piece::Kind::Output) kind = Line::Kind::Output;
-    if (piece.kind == lang::Piece::Kind::Error) kind = Line::Kind::Error;
+    VisitLine::Kind kind = VisitLine::Kind::Note;
+    if (piece.kind == lang::Piece::Kind::Output) kind = VisitLine::Kind::Output;
+    if (piece.kind == lang::Piece::Kind::Error) kind = VisitLine::Kind::Error;
     lines_.push_back({kind, piece.text});
   }
   if (outcome.error) complain(words_of(*outcome.error));
@@ -82,7 +82,7 @@ void Visit::show(const lang::Outcome& outcome) {
 
 void Visit::complain(std::string words) {
   complaint_ = std::move(words);
-  lines_.push_back({Line::Kind::Error, complaint_});
+  lines_.push_back({VisitLine::Kind::Error, complaint_});
 }
 
 Visit::Stand Visit::stand() const {
@@ -160,12 +160,12 @@ Patience Visit::patience() {
   }};
 }
 
-void Visit::wait_for(lab::Session& run) {
+void Visit::wait_for(lab::HostSession& run) {
   run.interpreter().set_look_up([](void*) { return page_goes_on(0, 0) != 0; }, nullptr);
   run.set_patience(patience());
 }
 
-void Visit::go_to(lab::Session* run) {
+void Visit::go_to(lab::HostSession* run) {
   run_ = run == nullptr ? &own_ : run;
   wait_for(*run_);
   complaint_.clear();
@@ -175,9 +175,9 @@ void Visit::go_to(lab::Session* run) {
 }
 
 // Where the last step is one that runs along, the last one that is told speaks.
-Told Visit::told() {
+WayHere Visit::told() {
   const auto& ranks = chronicle().ranks();
-  Told out{.telling = {}, .position = position()};
+  WayHere out{.telling = {}, .position = position()};
   const bool is_told = out.position > 0 && ranks[out.position - 1] <= story::Rank::Story;
   if (!is_told) out.position = chronicle_.stop_before(out.position);
   if (out.position == 0) {
@@ -219,7 +219,7 @@ const std::vector<pictures::CheckLight>& Visit::checks() {
   return checks_;
 }
 
-std::vector<Line> Visit::take_lines() {
+std::vector<VisitLine> Visit::take_lines() {
   if (lines_.size() > kMostLines) lines_.erase(lines_.begin(), lines_.end() - kMostLines);
   return std::exchange(lines_, {});
 }
@@ -228,11 +228,11 @@ std::vector<lang::Command> Visit::take_deeds() {
   return std::exchange(deeds_, {});
 }
 
-std::optional<lang::Guide> Visit::take_wish() {
+std::optional<lang::Guidance> Visit::take_wish() {
   return std::exchange(wish_, {});
 }
 
-void Visit::say(Line::Kind kind, std::string words) {
+void Visit::say(VisitLine::Kind kind, std::string words) {
   lines_.push_back({kind, std::move(words)});
 }
 

@@ -1,5 +1,5 @@
 // Visit: one reader's run in a page: what the window's Session is, without a window.
-//   used by: requests.cc    uses: lab (Session), story, gui/pictures
+//   used by: requests.cc    uses: lab (HostSession), story, gui/pictures
 //   ideas:   every act is a line of the command language, whoever causes it, and goes through execute(). What a
 //            press of Step or Back comes to is the story's affair, so that window and page stop at the same places.
 //   invariant: before() is the world before the last act, or before the step that led here.
@@ -19,14 +19,14 @@
 namespace orrery::browser {
 
 // What was typed or done, and what came of it.
-struct Line {
+struct VisitLine {
   enum class Kind : std::uint8_t { Command, Output, Error, Note };
   Kind kind = Kind::Output;
   std::string text;
 };
 
 // What there is to say of the way that led to the cursor.
-struct Told {
+struct WayHere {
   story::Telling telling;
   std::size_t position = 0;  // of the step that it is about
   std::size_t smaller = 0;   // steps that ran along before it, beats and ticks apart
@@ -53,10 +53,10 @@ class Visit {
   // To the step that made it.
   bool go_to_origin(const pictures::Ref& ref);
   // From here on acts are done in this run, a lab's, which has just changed; null = the visit's own.
-  void go_to(lab::Session* run);
+  void go_to(lab::HostSession* run);
 
   // -- to look at
-  lab::Session& run() { return *run_; }
+  lab::HostSession& run() { return *run_; }
   const sim::Timeline& timeline() const { return run_->interpreter().timeline(); }
   const sim::World& world() const { return timeline().world(); }
   const sim::World& before() const { return before_; }
@@ -64,7 +64,7 @@ class Visit {
   std::size_t length() const { return timeline().branches()[timeline().branch()].length(); }
   const std::string& complaint() const { return complaint_; }
   const story::Chronicle& chronicle();
-  Told told();
+  WayHere told();
   // Those that ran along.
   std::vector<SmallerStep> smaller_steps();
   // Why the sentence is so; what is not wanted any more is empty.
@@ -73,12 +73,12 @@ class Visit {
   // The claims about the whole cluster, as they stand here.
   const std::vector<pictures::CheckLight>& checks();
   // What was said since the last time.
-  std::vector<Line> take_lines();
-  void say(Line::Kind kind, std::string words);
+  std::vector<VisitLine> take_lines();
+  void say(VisitLine::Kind kind, std::string words);
   void show(const lang::Outcome& outcome);
   // What was done since the last time, for a lab's record; and what was wanted of the lab last.
   std::vector<lang::Command> take_deeds();
-  std::optional<lang::Guide> take_wish();
+  std::optional<lang::Guidance> take_wish();
 
   // The page looks up now and then, and may end what goes on.
   static Patience patience();
@@ -91,25 +91,25 @@ class Visit {
     friend bool operator==(const Stand&, const Stand&) = default;
   };
 
-  static void wait_for(lab::Session& run);
+  static void wait_for(lab::HostSession& run);
   Stand stand() const;
   bool perform(const std::string& line);
   void moved(const Stand& from, const sim::World& world);
   void complain(std::string words);
   bool refuse(std::string words);
 
-  lab::Session own_;
-  lab::Session* run_ = &own_;
+  lab::HostSession own_;
+  lab::HostSession* run_ = &own_;
   sim::World before_;
   std::uint64_t timelines_ = 0;  // the interpreter's, when the chronicle was begun
   story::Chronicle chronicle_;
   std::vector<Stand> stood_;  // before each act, for undo()
-  std::vector<Line> lines_;
+  std::vector<VisitLine> lines_;
   std::vector<lang::Command> deeds_;
   story::Answer explanation_;
   std::vector<pictures::CheckLight> checks_;
   pictures::HashCache hashes_;
-  std::optional<lang::Guide> wish_;
+  std::optional<lang::Guidance> wish_;
   std::string complaint_;
 };
 

@@ -39,7 +39,7 @@ constexpr std::array<InkRow, kInks> kInkTable{{
 }};
 
 // In the order of Face.
-constexpr std::array<Type, kFaces> kFaceTable{{
+constexpr std::array<Font, kFaces> kFaceTable{{
     {13, 400},        // Normal
     {11, 400},        // Small
     {13, 700},        // Bold
@@ -64,7 +64,7 @@ std::uint32_t colour(Ink ink, Mode mode) {
   return mode == Mode::Light ? row.light : row.dark;
 }
 
-Type type_of(Face face) {
+Font type_of(Face face) {
   return kFaceTable[static_cast<std::size_t>(face)];
 }
 

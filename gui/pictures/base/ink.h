@@ -76,12 +76,12 @@ enum class Face : std::uint8_t {
 inline constexpr std::size_t kFaces = static_cast<std::size_t>(Face::Lead) + 1;
 
 // Inter, else DejaVu Sans; or DejaVu Sans Mono.
-struct Type {
+struct Font {
   int pixels = 13;   // with the text at 100 %
   int weight = 400;  // as in CSS: 400 = normal, 700 = bold
   bool mono = false;
 };
 
-Type type_of(Face face);
+Font type_of(Face face);
 
 }  // namespace orrery::pictures

@@ -60,7 +60,7 @@ class Passage {
       : before_(by_part(before)), after_(by_part(now)), share_(eased(share)) {
     out_.size = now.size;
     out_.items = now.items;
-    for (const Part& part : now.parts) {
+    for (const ShapeGroup& part : now.parts) {
       if (part.elsewhere) elsewhere_[part.name] = *part.elsewhere;
     }
     for (const Shape& shape : now.shapes) add(now, shape);
@@ -77,7 +77,7 @@ class Passage {
       out_.shapes.push_back(shape);
       return;
     }
-    const Part& part = now.parts[static_cast<std::size_t>(shape.part)];
+    const ShapeGroup& part = now.parts[static_cast<std::size_t>(shape.part)];
     const std::size_t place = seen_[part.name]++;
     const auto found = before_.find(part.name);
     if (found == before_.end()) {
@@ -166,7 +166,7 @@ Picture ringed(const Picture& before, const Picture& now) {
   const auto old = by_part(before);
   const auto shown = by_part(now);
   Picture out = now;
-  for (const Part& part : now.parts) {
+  for (const ShapeGroup& part : now.parts) {
     const auto found = shown.find(part.name);
     if (part.quiet || found == shown.end()) continue;
     const auto known = old.find(part.name);

@@ -48,7 +48,7 @@ struct Ref {
 
 enum class Align : std::uint8_t { Left, Centre, Right };
 // Where words that do not fit are cut.
-enum class Cut : std::uint8_t { Right, Middle };
+enum class Elision : std::uint8_t { Right, Middle };
 
 // What is painted; shapes lie over those before them.
 struct Shape {
@@ -64,7 +64,7 @@ struct Shape {
       {};  // one line in the middle of its height, cut to fit; a line's end in it is a blank
   Face face = Face::Normal;
   Align align = Align::Left;
-  Cut cut = Cut::Right;
+  Elision cut = Elision::Right;
   bool dotted = false;  // the pen, with round dots
   double radius = 4;    // Round: of its corners
   double share = 1;     // Arc: how much of a full turn, from the top
@@ -79,7 +79,7 @@ struct Shape {
 };
 
 // Shapes that are one thing from one picture to the next.
-struct Part {
+struct ShapeGroup {
   std::string name;
   // Where it comes from, if it is new; where it has gone, if nothing is drawn of it any more.
   std::optional<Point> elsewhere = {};
@@ -101,7 +101,7 @@ struct Picture {
   Size size;  // of the whole, not only of what was made
   std::vector<Shape> shapes = {};
   std::vector<Item> items = {};
-  std::vector<Part> parts = {};
+  std::vector<ShapeGroup> parts = {};
 
   void box(const Rect& at, Ink fill, Ink pen = Ink::None);
   void round(const Rect& at, Ink fill, Ink pen = Ink::None, double width = 1);
@@ -112,7 +112,7 @@ struct Picture {
   void add(Shape shape);
   void item(Item item) { items.push_back(std::move(item)); }
   // What is added from here on belongs to it.
-  void begin(Part part) { parts.push_back(std::move(part)); }
+  void begin(ShapeGroup part) { parts.push_back(std::move(part)); }
 
   // The last item whose area holds the point, else the last that passes by it; -1 = none.
   int item_at(Point point) const;

@@ -8,7 +8,7 @@ namespace {
 class RoughRuler : public Ruler {
  public:
   double width(std::string_view words, Face face) const override {
-    const Type type = type_of(face);
+    const Font type = type_of(face);
     const double share = type.mono ? 0.6 : type.weight >= 600 ? 0.58 : 0.54;
     return share * type.pixels * static_cast<double>(letters(words));
   }

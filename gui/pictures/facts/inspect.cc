@@ -15,7 +15,7 @@ const server::Running* running(const sim::World& world, const Ref& ref) {
   return member.up() ? &member.running() : nullptr;
 }
 
-Node leaf(const char* name, const std::string& value) {
+InspectorNode leaf(const char* name, const std::string& value) {
   return {.name = name, .value = value};
 }
 
@@ -25,8 +25,8 @@ std::string member_words(const sim::World& world, NodeId id) {
   return no == 0 ? text("{:x}", id.value()) : "n" + std::to_string(no);
 }
 
-Node inspect_member(const sim::World& world, const Ref& ref) {
-  Node out{.name = "n" + std::to_string(ref.member), .value = {}};
+InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
+  InspectorNode out{.name = "n" + std::to_string(ref.member), .value = {}};
   if (ref.member < 1 || ref.member > world.member_count()) return out;
   const server::Member& member = world.member(ref.member);
   out.value = std::string(server::to_text(member.status()));
@@ -37,7 +37,7 @@ Node inspect_member(const sim::World& world, const Ref& ref) {
   const server::Running* run = running(world, ref);
   if (run == nullptr) return out;
   const raft::Raft& raft = run->raft;
-  Node one{.name = "raft", .value = std::string(raft::to_text(raft.role()))};
+  InspectorNode one{.name = "raft", .value = std::string(raft::to_text(raft.role()))};
   one.children = {
       leaf("term", std::to_string(raft.term().value())),
       leaf("vote", member_words(world, raft.vote())),
@@ -50,13 +50,13 @@ Node inspect_member(const sim::World& world, const Ref& ref) {
       leaf("election timeout", std::to_string(raft.state().randomized_election_timeout)),
       reflect("role", raft.state().role)};
   out.children.push_back(std::move(one));
-  Node store{.name = "store", .value = {}};
+  InspectorNode store{.name = "store", .value = {}};
   store.children = {leaf("revision", std::to_string(run->store.current_revision())),
                     leaf("compacted", std::to_string(run->store.compact_revision())),
                     leaf("keys", std::to_string(run->store.index().size())),
                     leaf("watchers", std::to_string(run->watches.watchers().size()))};
   out.children.push_back(std::move(store));
-  Node index{.name = "indexes", .value = {}};
+  InspectorNode index{.name = "indexes", .value = {}};
   index.children = {leaf("applied", std::to_string(run->applied.value())),
                     leaf("applying", std::to_string(run->applying.value())),
                     leaf("consistent in memory", std::to_string(run->consistent.value())),
@@ -67,9 +67,9 @@ Node inspect_member(const sim::World& world, const Ref& ref) {
   return out;
 }
 
-Node inspect_lane(const sim::World& world, const Ref& ref) {
+InspectorNode inspect_lane(const sim::World& world, const Ref& ref) {
   const server::Running* run = running(world, ref);
-  Node out{.name = ref.text, .value = {}};
+  InspectorNode out{.name = ref.text, .value = {}};
   if (run == nullptr) return out;
   for (const server::LaneId& lane : server::lanes(world.member(ref.member))) {
     if (server::to_text(lane) != ref.text) continue;
@@ -132,11 +132,11 @@ const raftpb::Entry* entry_of(const sim::World& world, const Ref& ref) {
   return &log.at(index);
 }
 
-Node inspect_entry(const sim::World& world, const Ref& ref) {
-  Node out{.name = text("n{} entry {}", ref.member, ref.number), .value = {}};
+InspectorNode inspect_entry(const sim::World& world, const Ref& ref) {
+  InspectorNode out{.name = text("n{} entry {}", ref.member, ref.number), .value = {}};
   const raftpb::Entry* entry = entry_of(world, ref);
   if (entry == nullptr) return out;
-  const Node all = reflect(out.name, *entry);
+  const InspectorNode all = reflect(out.name, *entry);
   out.value = entry_words(*entry);
   out.children = all.children;
   if (const auto request = datadir::decode_payload(entry->data)) {
@@ -145,8 +145,8 @@ Node inspect_entry(const sim::World& world, const Ref& ref) {
   return out;
 }
 
-Node inspect_revision(const sim::World& world, const Ref& ref) {
-  Node out{.name = ref.text, .value = {}};
+InspectorNode inspect_revision(const sim::World& world, const Ref& ref) {
+  InspectorNode out{.name = ref.text, .value = {}};
   const server::Running* run = running(world, ref);
   if (run == nullptr) return out;
   const std::string key = ref.text;
@@ -164,9 +164,9 @@ Node inspect_revision(const sim::World& world, const Ref& ref) {
   return out;
 }
 
-Node inspect_watcher(const sim::World& world, const Ref& ref) {
+InspectorNode inspect_watcher(const sim::World& world, const Ref& ref) {
   const server::Running* run = running(world, ref);
-  Node out{.name = ref.text, .value = {}};
+  InspectorNode out{.name = ref.text, .value = {}};
   if (run == nullptr) return out;
   for (const auto& [who, watcher] : run->watches.watchers()) {
     if (watch::to_text(who) == ref.text) out = reflect(ref.text, watcher);
@@ -174,8 +174,8 @@ Node inspect_watcher(const sim::World& world, const Ref& ref) {
   return out;
 }
 
-Node inspect_lease(const sim::World& world, const Ref& ref) {
-  Node out{.name = "lease " + text("{:x}", ref.number), .value = {}};
+InspectorNode inspect_lease(const sim::World& world, const Ref& ref) {
+  InspectorNode out{.name = "lease " + text("{:x}", ref.number), .value = {}};
   const server::Running* run = running(world, ref);
   if (run == nullptr) return out;
   const auto* lease = run->lessor.find(LeaseId(static_cast<std::int64_t>(ref.number)));
@@ -236,7 +236,7 @@ bool is_there(const sim::World& world, const Ref& ref) {
   return true;
 }
 
-Node inspect(const sim::World& world, const Ref& ref) {
+InspectorNode inspect(const sim::World& world, const Ref& ref) {
   switch (ref.kind) {
     case Ref::Kind::Member: return inspect_member(world, ref);
     case Ref::Kind::Lane: return inspect_lane(world, ref);
@@ -265,10 +265,10 @@ Node inspect(const sim::World& world, const Ref& ref) {
   return {};
 }
 
-void mark_changes(Node& now, const Node& before) {
+void mark_changes(InspectorNode& now, const InspectorNode& before) {
   if (now.value != before.value) now.change = Change::Changed;
-  for (Node& child : now.children) {
-    const auto same_name = [&](const Node& other) { return other.name == child.name; };
+  for (InspectorNode& child : now.children) {
+    const auto same_name = [&](const InspectorNode& other) { return other.name == child.name; };
     const auto old = std::ranges::find_if(before.children, same_name);
     if (old == before.children.end()) {
       child.change = Change::Added;
@@ -277,10 +277,10 @@ void mark_changes(Node& now, const Node& before) {
     mark_changes(child, *old);
     if (child.change != Change::Same && now.change == Change::Same) now.change = Change::Changed;
   }
-  for (const Node& old : before.children) {
-    const auto same_name = [&](const Node& child) { return child.name == old.name; };
+  for (const InspectorNode& old : before.children) {
+    const auto same_name = [&](const InspectorNode& child) { return child.name == old.name; };
     if (std::ranges::any_of(now.children, same_name)) continue;
-    Node gone = old;
+    InspectorNode gone = old;
     gone.change = Change::Removed;
     now.children.push_back(std::move(gone));
     if (now.change == Change::Same) now.change = Change::Changed;

@@ -25,7 +25,7 @@ const disk::File* file_of(const sim::World& world, const Ref& ref) {
   return disk->find_file(ref.kind == Ref::Kind::Page ? std::string(server::kDbPath) : ref.text);
 }
 
-Node named(const char* name, const std::string& value) {
+InspectorNode named(const char* name, const std::string& value) {
   return {.name = name, .value = value};
 }
 
@@ -43,8 +43,8 @@ std::string value_words(const datadir::Tree& tree) {
 }
 
 // A dump's tree as the inspector shows one.
-Node node_of(const datadir::Tree& tree, const std::string& name) {
-  Node out{.name = name, .value = value_words(tree)};
+InspectorNode node_of(const datadir::Tree& tree, const std::string& name) {
+  InspectorNode out{.name = name, .value = value_words(tree)};
   std::size_t i = 0;
   for (const datadir::Tree& child : tree.children) {
     out.children.push_back(node_of(child, child.name.empty() ? std::to_string(i) : child.name));
@@ -53,14 +53,14 @@ Node node_of(const datadir::Tree& tree, const std::string& name) {
   return out;
 }
 
-Node inspect_file(const disk::File& file, const Ref& ref) {
-  Node out{.name = ref.text, .value = bytes_grouped(file.size())};
+InspectorNode inspect_file(const disk::File& file, const Ref& ref) {
+  InspectorNode out{.name = ref.text, .value = bytes_grouped(file.size())};
   out.children = {named("cached", bytes_grouped(file.size())),
                   named("durable", bytes_grouped(file.durable().size())),
                   named("writes not synced", std::to_string(file.pending().size())),
                   named("pieces a crash may lose", std::to_string(file.pieces()))};
   std::size_t i = 0;
-  for (const disk::Change& change : file.pending()) {
+  for (const disk::FileChange& change : file.pending()) {
     if (i >= kReflectedItems) break;
     const auto* write = get_if<disk::Write>(&change);
     out.children.push_back(
@@ -97,8 +97,8 @@ BytesView frame_of(const FoundRecord& found) {
                        found.record.size);
 }
 
-Node inspect_record(const sim::World& world, const Ref& ref) {
-  Node out{.name = "record at " + grouped(ref.number), .value = {}};
+InspectorNode inspect_record(const sim::World& world, const Ref& ref) {
+  InspectorNode out{.name = "record at " + grouped(ref.number), .value = {}};
   const auto found = find_record(world, ref);
   if (!found) {
     out.value = "not there";
@@ -115,9 +115,9 @@ Node inspect_record(const sim::World& world, const Ref& ref) {
   return out;
 }
 
-Node bucket_node(const std::string& name, BytesView value);
+InspectorNode bucket_node(const std::string& name, BytesView value);
 
-void add_elements(Node& out, const backend::PageView& page, const std::string& bucket) {
+void add_elements(InspectorNode& out, const backend::PageView& page, const std::string& bucket) {
   for (std::size_t i = 0; i < page.count(); ++i) {
     if (i >= kReflectedItems) {
       out.children.push_back({.name = "\u2026", .value = std::to_string(page.count() - i)});
@@ -130,7 +130,8 @@ void add_elements(Node& out, const backend::PageView& page, const std::string& b
     } else if (page.is_bucket(i)) {
       out.children.push_back(bucket_node(std::string(page.leaf_key(i)), page.leaf_value(i)));
     } else {
-      Node row = node_of(datadir::describe_row(bucket, page.leaf_key(i), page.leaf_value(i)), key);
+      InspectorNode row =
+          node_of(datadir::describe_row(bucket, page.leaf_key(i), page.leaf_value(i)), key);
       row.value = row_words(bucket, page.leaf_key(i), page.leaf_value(i));
       out.children.push_back(std::move(row));
     }
@@ -138,9 +139,9 @@ void add_elements(Node& out, const backend::PageView& page, const std::string& b
 }
 
 // A bucket's row: where its tree begins, or the rows that lie in it.
-Node bucket_node(const std::string& name, BytesView value) {
+InspectorNode bucket_node(const std::string& name, BytesView value) {
   const backend::BucketRoot root = backend::decode_bucket_root(value);
-  Node out{.name = name, .value = {}};
+  InspectorNode out{.name = name, .value = {}};
   if (root.root != backend::PageId()) {
     out.value = "bucket, root page " + std::to_string(root.root.value());
     return out;
@@ -151,8 +152,8 @@ Node bucket_node(const std::string& name, BytesView value) {
   return out;
 }
 
-Node inspect_page(const disk::File& file, const Ref& ref) {
-  Node out{.name = "page " + std::to_string(ref.number), .value = {}};
+InspectorNode inspect_page(const disk::File& file, const Ref& ref) {
+  InspectorNode out{.name = "page " + std::to_string(ref.number), .value = {}};
   const PageFileRows pages = read_pages(file);
   if (ref.number >= pages.found.pages.size()) {
     out.value = "not there";
@@ -163,7 +164,7 @@ Node inspect_page(const disk::File& file, const Ref& ref) {
   if (info.kind == backend::PageKind::Meta) {
     const auto& meta = pages.metas[ref.number];
     if (!meta) return {.name = out.name, .value = meta.error().detail};
-    Node all = reflect(out.name, *meta);
+    InspectorNode all = reflect(out.name, *meta);
     all.value = pages.meta_in_force() == ref.number ? "meta, in force" : out.value;
     return all;
   }
@@ -173,7 +174,7 @@ Node inspect_page(const disk::File& file, const Ref& ref) {
   const bool tree = info.kind == backend::PageKind::Branch || info.kind == backend::PageKind::Leaf;
   if (!tree || !pages.readable()) return out;
   out.children.push_back(named("full", std::to_string(fill_percent(pages, info.id)) + " %"));
-  Node rows{.name = "rows", .value = counted(info.count, "element")};
+  InspectorNode rows{.name = "rows", .value = counted(info.count, "element")};
   add_elements(rows, pages.found.file.page(info.id), info.bucket);
   out.children.push_back(std::move(rows));
   return out;
@@ -181,7 +182,7 @@ Node inspect_page(const disk::File& file, const Ref& ref) {
 
 }  // namespace
 
-Node inspect_disk(const sim::World& world, const Ref& ref) {
+InspectorNode inspect_disk(const sim::World& world, const Ref& ref) {
   if (ref.kind == Ref::Kind::Record) return inspect_record(world, ref);
   const disk::File* file = file_of(world, ref);
   if (file == nullptr) return {.name = ref.text, .value = "not there"};

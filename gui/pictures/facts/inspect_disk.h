@@ -8,7 +8,7 @@
 namespace orrery::pictures {
 
 // requires: ref.kind is File, Record or Page. Empty children: the world has no such thing.
-Node inspect_disk(const sim::World& world, const Ref& ref);
+InspectorNode inspect_disk(const sim::World& world, const Ref& ref);
 // The record's frame, the page with its overflow, a small file; empty when there is none.
 Bytes disk_bytes(const sim::World& world, const Ref& ref);
 

@@ -19,10 +19,10 @@
 
 namespace orrery::pictures {
 
-struct Node {
+struct InspectorNode {
   std::string name;
   std::string value;
-  std::vector<Node> children = {};
+  std::vector<InspectorNode> children = {};
   Change change = Change::Same;
 };
 
@@ -30,7 +30,7 @@ constexpr std::size_t kReflectedItems = 64;
 constexpr int kReflectedDepth = 7;
 
 template <class T>
-Node reflect(const std::string& name, const T& value, int depth = 0);
+InspectorNode reflect(const std::string& name, const T& value, int depth = 0);
 
 namespace reflect_detail {
 
@@ -106,7 +106,7 @@ std::string label(const T& key, std::size_t i) {
 }
 
 template <class T>
-void add_item(Node& node, const T& item, std::size_t i, int depth) {
+void add_item(InspectorNode& node, const T& item, std::size_t i, int depth) {
   if constexpr (IsPair<T>::value) {
     node.children.push_back(reflect(label(item.first, i), item.second, depth + 1));
   } else {
@@ -115,7 +115,7 @@ void add_item(Node& node, const T& item, std::size_t i, int depth) {
 }
 
 template <class T>
-void add_range(Node& node, const T& range, int depth) {
+void add_range(InspectorNode& node, const T& range, int depth) {
   node.value = text("{} items", range.size());
   std::size_t i = 0;
   for (const auto& item : range) {
@@ -130,9 +130,9 @@ void add_range(Node& node, const T& range, int depth) {
 }  // namespace reflect_detail
 
 template <class T>
-Node reflect(const std::string& name, const T& value, int depth) {
+InspectorNode reflect(const std::string& name, const T& value, int depth) {
   using namespace reflect_detail;
-  Node node{.name = name, .value = {}};
+  InspectorNode node{.name = name, .value = {}};
   if constexpr (kScalar<T>) {
     node.value = scalar(value);
   } else if constexpr (IsOptional<T>::value) {

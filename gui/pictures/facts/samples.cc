@@ -34,7 +34,7 @@ std::size_t position_at(sim::Timeline& timeline, std::size_t low, std::size_t hi
 }  // namespace
 
 std::uint64_t key_count(const server::Running& run) {
-  const auto all = mvcc::Interval::of({}, BytesView("\0", 1));
+  const auto all = mvcc::KeyInterval::of({}, BytesView("\0", 1));
   return static_cast<std::uint64_t>(run.store.index().count(all, run.store.current_revision()));
 }
 

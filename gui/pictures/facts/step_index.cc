@@ -45,7 +45,7 @@ StepMark mark_of(const sim::Action& action) {
           [](const sim::Cut& a) { return StepMark{owner_of(a.from), StepKind::Fault}; },
           [](const sim::Mend& a) { return StepMark{owner_of(a.from), StepKind::Fault}; },
           [](const sim::Hold&) { return StepMark{0, StepKind::Order}; },
-          [](const sim::Release&) { return StepMark{0, StepKind::Order}; },
+          [](const sim::LetGo&) { return StepMark{0, StepKind::Order}; },
           [](const sim::Arrive& a) { return StepMark{number(a.member), StepKind::Message}; },
           [](const sim::Reply& a) { return StepMark{number(a.member), StepKind::Lane}; },
           [](const sim::Wait&) { return StepMark{0, StepKind::Order}; },

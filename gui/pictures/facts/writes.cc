@@ -38,24 +38,24 @@ std::optional<std::int64_t> elsewhere(const Running& run, const mvccpb::Event& e
 }
 
 // Still the key's value, so that no compaction took it away.
-bool is_live(const Running& run, const Write& write) {
+bool is_live(const Running& run, const PromisedWrite& write) {
   const mvccpb::KeyValue& kv = write.event.kv;
   const auto found =
       run.store.find(run.backend, backend::View::Read, kv.key.view(), run.store.compact_revision());
   return found && found->has_value() && (*found)->mod_revision == kv.mod_revision;
 }
 
-KeptAt absent(const sim::World& world, const Running& run, const Write& write) {
-  if (const auto at = elsewhere(run, write.event)) return {Kept::Elsewhere, *at};
+KeptAt absent(const sim::World& world, const Running& run, const PromisedWrite& write) {
+  if (const auto at = elsewhere(run, write.event)) return {WriteState::Elsewhere, *at};
   const bool behind = write.event.kv.mod_revision > run.store.current_revision();
-  if (behind && !is_refused(world, run, write.via)) return {Kept::NotYet};
-  return {Kept::Missing};
+  if (behind && !is_refused(world, run, write.via)) return {WriteState::NotYet};
+  return {WriteState::Missing};
 }
 
 }  // namespace
 
-std::vector<Write> newest_writes(const sim::World& world, std::size_t most) {
-  std::vector<Write> out;
+std::vector<PromisedWrite> newest_writes(const sim::World& world, std::size_t most) {
+  std::vector<PromisedWrite> out;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       if (!call.answer || call.answer->error) continue;
@@ -64,30 +64,32 @@ std::vector<Write> newest_writes(const sim::World& world, std::size_t most) {
       }
     }
   }
-  std::ranges::stable_sort(out, {}, [](const Write& one) { return one.event.kv.mod_revision; });
+  std::ranges::stable_sort(out, {},
+                           [](const PromisedWrite& one) { return one.event.kv.mod_revision; });
   if (out.size() > most) out.erase(out.begin(), out.end() - static_cast<std::ptrdiff_t>(most));
   return out;
 }
 
-KeptAt find_write(const sim::World& world, std::uint32_t member, const Write& write) {
-  if (!world.member(member).up()) return {Kept::Down};
+KeptAt find_write(const sim::World& world, std::uint32_t member, const PromisedWrite& write) {
+  if (!world.member(member).up()) return {WriteState::Down};
   const Running& run = world.member(member).running();
   const std::int64_t at = write.event.kv.mod_revision;
   if (at > run.store.current_revision()) return absent(world, run, write);
   if (at < run.store.compact_revision())
-    return {is_live(run, write) ? Kept::There : Kept::Compacted};
+    return {is_live(run, write) ? WriteState::There : WriteState::Compacted};
   for (const mvccpb::Event& one : events_between(run, at, at + 1)) {
-    if (is_same(one, write.event)) return {Kept::There};
+    if (is_same(one, write.event)) return {WriteState::There};
   }
   return absent(world, run, write);
 }
 
 bool every_write_is_kept(const sim::World& world) {
-  const std::vector<Write> writes = newest_writes(world, static_cast<std::size_t>(kSearched));
+  const std::vector<PromisedWrite> writes =
+      newest_writes(world, static_cast<std::size_t>(kSearched));
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const bool lost = std::ranges::any_of(writes, [&](const Write& write) {
-      const Kept kept = find_write(world, no, write).kept;
-      return kept == Kept::Missing || kept == Kept::NotYet;
+    const bool lost = std::ranges::any_of(writes, [&](const PromisedWrite& write) {
+      const WriteState kept = find_write(world, no, write).kept;
+      return kept == WriteState::Missing || kept == WriteState::NotYet;
     });
     if (lost) return false;
   }

@@ -10,16 +10,16 @@
 
 namespace orrery::pictures {
 
-struct Write {
+struct PromisedWrite {
   mvccpb::Event event;
   std::uint32_t via = 0;
   std::uint32_t client = 0;
 };
 
 // By revision; the newest, if there are more than `most`.
-std::vector<Write> newest_writes(const sim::World& world, std::size_t most);
+std::vector<PromisedWrite> newest_writes(const sim::World& world, std::size_t most);
 
-enum class Kept : std::uint8_t {
+enum class WriteState : std::uint8_t {
   There,
   Elsewhere,  // the same write, at another revision than its client was told
   Missing,
@@ -29,11 +29,11 @@ enum class Kept : std::uint8_t {
 };
 
 struct KeptAt {
-  Kept kept = Kept::There;
+  WriteState kept = WriteState::There;
   std::int64_t revision = 0;  // Elsewhere
 };
 
-KeptAt find_write(const sim::World& world, std::uint32_t member, const Write& write);
+KeptAt find_write(const sim::World& world, std::uint32_t member, const PromisedWrite& write);
 
 // Every acknowledged write is on every member that is up, if perhaps at another revision than its client was told.
 bool every_write_is_kept(const sim::World& world);

@@ -99,8 +99,9 @@ void add_call(const client::Call& call, bool alone, ClientCard& out) {
 // What a lock or a candidate does, or what another one printed last.
 CardLine work_of(const client::Program& program) {
   const Icon icon = program.over ? Icon::Check : Icon::Clock;
-  if (const auto* hold = get_if<client::Hold>(&program.work); hold != nullptr && !program.over) {
-    const bool has_it = hold->phase == client::Hold::Phase::Held;
+  if (const auto* hold = get_if<client::LockHold>(&program.work);
+      hold != nullptr && !program.over) {
+    const bool has_it = hold->phase == client::LockHold::Phase::Held;
     const std::string does(has_it ? "holds it" : to_text(hold->phase));
     return {.icon = program.paused ? Icon::Pause
                     : has_it       ? Icon::Check

@@ -23,7 +23,7 @@ double least_pitch(const StageSizes& sizes) {
 
 class ColumnsPlanner {
  public:
-  ColumnsPlanner(const Company& company, Size room, const StageSizes& sizes)
+  ColumnsPlanner(const Headcount& company, Size room, const StageSizes& sizes)
       : company_(company), sizes_(sizes), room_(room), has_panels_(!company.other_side.empty()) {
     out_.sizes = sizes;
     out_.seats.resize(company.members);
@@ -200,7 +200,7 @@ class ColumnsPlanner {
     }
   }
 
-  const Company& company_;
+  const Headcount& company_;
   const StageSizes& sizes_;
   Size room_;
   bool has_panels_;
@@ -224,7 +224,7 @@ class SidesAbovePlanner {
  public:
   static constexpr std::size_t kMostMembers = 3;
 
-  SidesAbovePlanner(const Company& company, Size room, const StageSizes& sizes)
+  SidesAbovePlanner(const Headcount& company, Size room, const StageSizes& sizes)
       : company_(company), sizes_(sizes), room_(room), halo_(halo_of(sizes.radius)) {
     out_.sizes = sizes;
     out_.is_slim = true;
@@ -302,7 +302,7 @@ class SidesAbovePlanner {
     seat_beside(seat, left, Size(out_.size.width() - kEdge - left, pitch_), sizes_, true);
   }
 
-  const Company& company_;
+  const Headcount& company_;
   const StageSizes& sizes_;
   Size room_;
   double halo_;
@@ -350,7 +350,7 @@ std::vector<Rect> cards_in_rows(const Rect& area, Size size, std::size_t count) 
   return out;
 }
 
-StagePlan plan_columns(const Company& company, Size room, const StageSizes& sizes) {
+StagePlan plan_columns(const Headcount& company, Size room, const StageSizes& sizes) {
   StagePlan plan = ColumnsPlanner(company, room, sizes).plan();
   const bool are_few = company.members <= SidesAbovePlanner::kMostMembers;
   if (plan.panels.empty() || plan.size.width() <= room.width() || !are_few) return plan;

@@ -14,7 +14,7 @@ namespace orrery::pictures {
 inline constexpr double kEdge = 24;       // between the room's sides and the first thing
 inline constexpr double kBesideGap = 11;  // between a member's halo and its log
 
-StagePlan plan_columns(const Company& company, Size room, const StageSizes& sizes);
+StagePlan plan_columns(const Headcount& company, Size room, const StageSizes& sizes);
 
 // Of what a member is, with its log.
 double height_beside(const StageSizes& sizes);

@@ -53,7 +53,7 @@ class LinkArtist {
     const Address a = server::client_address(no);
     const Address b = server::member_address(via);
     const StageLink link{a, b, network.is_cut(a, b), network.is_cut(b, a)};
-    const Reach reach = reach_for(*card, seat->centre, seat->ring(), others(*seat, *card));
+    const ClientReach reach = reach_for(*card, seat->centre, seat->ring(), others(*seat, *card));
     begin(link);
     if (link.is_cut()) return draw_cut(link, reach.line);
     if (reach.is_free) {

@@ -96,7 +96,7 @@ std::optional<Rect> find_place(const Line& way, double share, Size size,
   return std::nullopt;
 }
 
-Reach reach_for(const Rect& box, Point centre, double ring, const std::vector<Rect>& taken) {
+ClientReach reach_for(const Rect& box, Point centre, double ring, const std::vector<Rect>& taken) {
   std::vector<Attempt> attempts = attempts_from(box, centre, ring);
   if (attempts.empty()) return {.line = Line(box.centre(), centre), .is_free = false};
   std::ranges::stable_sort(attempts, {}, &Attempt::cost);

@@ -16,12 +16,12 @@ namespace orrery::pictures {
 std::optional<Rect> find_place(const Line& way, double share, Size size,
                                const std::vector<Rect>& taken, Size room);
 
-struct Reach {
+struct ClientReach {
   Line line;
   bool is_free = true;  // false: there is no way past everything, so this is the straight one
 };
 
 // From a box to a ring, a little away from both.
-Reach reach_for(const Rect& box, Point centre, double ring, const std::vector<Rect>& taken);
+ClientReach reach_for(const Rect& box, Point centre, double ring, const std::vector<Rect>& taken);
 
 }  // namespace orrery::pictures

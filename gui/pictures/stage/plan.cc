@@ -18,7 +18,7 @@ constexpr double kWordGap = 10;
 // One to three members: n1 on top, the others below it; or all in a row.
 class FewPlanner {
  public:
-  FewPlanner(const Company& company, Size room, const StageSizes& sizes)
+  FewPlanner(const Headcount& company, Size room, const StageSizes& sizes)
       : company_(company), sizes_(sizes), halo_(halo_of(sizes.radius)) {
     out_.sizes = sizes;
     const bool words_below = company.below == Below::Words;
@@ -192,7 +192,7 @@ class FewPlanner {
     out_.size.set_height(out_.clients.back().bottom() + kBelow);
   }
 
-  const Company& company_;
+  const Headcount& company_;
   const StageSizes& sizes_;
   double halo_;
   double under_ = 0;       // from a centre to the end of what stands below it
@@ -262,7 +262,7 @@ bool meets(const Rect& box, const Line& line) {
   return box.contains(line.p1()) || box.contains(line.p2()) || until_box(line, box) != line;
 }
 
-StagePlan plan_stage(const Company& company, Size room, const StageSizes& sizes) {
+StagePlan plan_stage(const Headcount& company, Size room, const StageSizes& sizes) {
   const bool are_few = company.members <= 3 && company.other_side.empty();
   StagePlan least;
   for (const double by : {0.0, 0.25, 0.5, 0.75, 1.0}) {

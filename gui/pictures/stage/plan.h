@@ -42,7 +42,7 @@ enum class Below : std::uint8_t {
   Words,  // what it is
 };
 
-struct Company {
+struct Headcount {
   std::size_t members = 1;
   Below below = Below::Log;
   // Indexes of members on the other side of a network that is cut in two; empty = it is whole.
@@ -81,7 +81,7 @@ struct StagePlan {
 
 inline constexpr std::size_t kMostCells = 8;
 
-StagePlan plan_stage(const Company& company, Size room, const StageSizes& sizes);
+StagePlan plan_stage(const Headcount& company, Size room, const StageSizes& sizes);
 
 double ring_of(double radius);
 double halo_of(double radius);

@@ -16,8 +16,8 @@ constexpr std::int64_t kWaiting = 250'000'000;
 constexpr std::int64_t kVoting = 170'000;
 
 // Releases of then ask for votes at once; later ones ask first whether it would help.
-sim::Config election_of(std::uint64_t seed) {
-  sim::Config config;
+sim::WorldConfig election_of(std::uint64_t seed) {
+  sim::WorldConfig config;
   config.seed = seed;
   config.version = server::Version::V3_4;
   return config;

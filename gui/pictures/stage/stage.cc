@@ -184,9 +184,9 @@ std::size_t index_of(const std::vector<StageMember>& members, std::uint32_t no) 
   return at == members.end() ? 0 : static_cast<std::size_t>(at - members.begin());
 }
 
-Company company_of(const Easel& easel, const std::optional<Sides>& sides) {
-  Company out{.members = easel.members.size(),
-              .below = easel.view.has_votes ? Below::Log : Below::Words};
+Headcount company_of(const Easel& easel, const std::optional<Sides>& sides) {
+  Headcount out{.members = easel.members.size(),
+                .below = easel.view.has_votes ? Below::Log : Below::Words};
   if (sides) {
     for (const std::uint32_t no : sides->other)
       out.other_side.push_back(index_of(easel.members, no));

@@ -39,7 +39,7 @@ using Moments = std::map<std::pair<std::uint32_t, std::uint64_t>, std::optional<
 
 Moments moments_of(const sim::World& world) {
   std::vector<std::pair<std::uint32_t, std::uint64_t>> whose;
-  std::vector<checks::Effect> effects;
+  std::vector<checks::AnsweredCall> effects;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       if (!call.returned || !call.answer || call.answer->error) continue;

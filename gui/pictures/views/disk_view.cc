@@ -201,7 +201,7 @@ class DiskPainter {
                   .pen = Ink::Text,
                   .words = row.path,
                   .face = Face::Mono,
-                  .cut = Cut::Middle});
+                  .cut = Elision::Middle});
     picture_.words(Rect(at.left(), y, at.width() - m.gap, row_), size + "   " + state,
                    file.synced() && named ? Ink::Muted : Ink::Bad, Face::Small, Align::Right);
     picture_.item({.area = at, .name = text("{}, {}, {}", row.path, size, state), .ref = ref});

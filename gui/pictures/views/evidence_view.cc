@@ -20,24 +20,24 @@ using server::Running;
 
 constexpr std::size_t kWrites = 24;  // the newest
 
-Cell seen_on(const sim::World& world, std::uint32_t member, const Write& write) {
+Cell seen_on(const sim::World& world, std::uint32_t member, const PromisedWrite& write) {
   const KeptAt found = find_write(world, member, write);
   const bool deleted = write.event.type == mvccpb::EventType::Delete;
   switch (found.kept) {
-    case Kept::There: return {.words = "\u2713", .ink = Ink::Good};
-    case Kept::Elsewhere: return {.words = text("! at {}", found.revision), .ink = Ink::Warn};
-    case Kept::Missing:
+    case WriteState::There: return {.words = "\u2713", .ink = Ink::Good};
+    case WriteState::Elsewhere: return {.words = text("! at {}", found.revision), .ink = Ink::Warn};
+    case WriteState::Missing:
       return {.words = deleted ? "\u2717 no trace" : "\u2717 missing", .ink = Ink::Bad};
-    case Kept::NotYet: return {.words = "not yet", .ink = Ink::Warn};
-    case Kept::Compacted: return {.words = "compacted", .ink = Ink::Muted};
-    case Kept::Down: return {.words = "down", .ink = Ink::Muted};
+    case WriteState::NotYet: return {.words = "not yet", .ink = Ink::Warn};
+    case WriteState::Compacted: return {.words = "compacted", .ink = Ink::Muted};
+    case WriteState::Down: return {.words = "down", .ink = Ink::Muted};
   }
   return {};
 }
 
 void draw_matrix(const Scene& scene, Sheet& sheet) {
   sheet.line("Acknowledged writes, and who has them", Ink::Text, Face::Bold);
-  const std::vector<Write> writes = newest_writes(scene.now, kWrites);
+  const std::vector<PromisedWrite> writes = newest_writes(scene.now, kWrites);
   if (writes.empty()) {
     sheet.hint("No write has been acknowledged yet. Try: put hello world1 --via n1");
     return;
@@ -69,9 +69,9 @@ void draw_matrix(const Scene& scene, Sheet& sheet) {
 
 // The key that is selected, else the one written last.
 std::optional<Blob> reader_key(const Scene& scene) {
-  const std::vector<Write> writes = newest_writes(scene.now, kWrites);
+  const std::vector<PromisedWrite> writes = newest_writes(scene.now, kWrites);
   if (scene.selected.kind == Ref::Kind::Revision) {
-    for (const Write& write : writes) {
+    for (const PromisedWrite& write : writes) {
       if (bytes_words(write.event.kv.key.view()) == scene.selected.text) return write.event.kv.key;
     }
   }
@@ -194,7 +194,7 @@ void draw_hypotheses(const Scene& scene, Sheet& sheet) {
                     [](const Running& run) { return run.auth.revision(); }));
   row("The rows differ at one revision", "bucket diff: orrery diff-db, endpoint hashkv",
       state_verdict(members, "keys", [](const Running& run) {
-        const auto all = mvcc::Interval::of({}, BytesView("\0", 1));
+        const auto all = mvcc::KeyInterval::of({}, BytesView("\0", 1));
         return run.store.index().count(all, run.store.current_revision());
       }));
   row("Entries were skipped after a restart", "the consistent index: orrery dump-db",

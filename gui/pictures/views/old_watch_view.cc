@@ -98,22 +98,22 @@ class OldWatchPainter {
   }
 
   void draw_counters() {
-    client::Traffic old;
-    client::Traffic now;
+    client::WatchCost old;
+    client::WatchCost now;
     for (const auto& [no, client] : scene_.now.clients()) {
       old += client->old_traffic();
       now += client->new_traffic();
     }
     y_ += scene_.metrics.gap;
     row(std::string(), "v2 polls", "v3 streams", Face::Bold);
-    const std::array<std::pair<const char*, std::uint64_t client::Traffic::*>, 7> kRows{
-        {{"connections", &client::Traffic::connections},
-         {"opened", &client::Traffic::opened},
-         {"requests", &client::Traffic::requests},
-         {"bytes sent", &client::Traffic::bytes_sent},
-         {"bytes received", &client::Traffic::bytes_received},
-         {"events", &client::Traffic::events},
-         {"lost events", &client::Traffic::lost}}};
+    const std::array<std::pair<const char*, std::uint64_t client::WatchCost::*>, 7> kRows{
+        {{"connections", &client::WatchCost::connections},
+         {"opened", &client::WatchCost::opened},
+         {"requests", &client::WatchCost::requests},
+         {"bytes sent", &client::WatchCost::bytes_sent},
+         {"bytes received", &client::WatchCost::bytes_received},
+         {"events", &client::WatchCost::events},
+         {"lost events", &client::WatchCost::lost}}};
     for (const auto& [name, figure] : kRows) {
       row(name, std::to_string(old.*figure), std::to_string(now.*figure), Face::Normal);
     }

@@ -78,8 +78,8 @@ class RevisionPainter {
 
   // Acknowledged writes of which this member has no row, though it has come as far as the member that answered.
   void collect_missing() {
-    for (const Write& write : newest_writes(scene_.now, kNewestWrites)) {
-      if (find_write(scene_.now, scene_.member, write).kept != Kept::Missing) continue;
+    for (const PromisedWrite& write : newest_writes(scene_.now, kNewestWrites)) {
+      if (find_write(scene_.now, scene_.member, write).kept != WriteState::Missing) continue;
       columns_ = std::max(columns_, write.event.kv.mod_revision);
       const Blob& key = write.event.kv.key;
       if (!store_->index().keys().contains(mvcc::KeyQuery(key)) &&
@@ -105,7 +105,7 @@ class RevisionPainter {
       picture_.words(Rect(m.gap, y_of(key), left_ - 2 * m.gap, row_ - 2), bytes_words(key),
                      Ink::Bad, Face::Mono);
     }
-    for (const Write& write : missing_) {
+    for (const PromisedWrite& write : missing_) {
       const std::int64_t revision = write.event.kv.mod_revision;
       const bool deleted = write.event.type == mvccpb::EventType::Delete;
       const Rect at(x_of(revision) + 3, y_of(write.event.kv.key) + 2, pace_ - 6, row_ - 6);
@@ -333,7 +333,7 @@ class RevisionPainter {
   const mvcc::Store* store_ = nullptr;
   std::int64_t columns_ = 0;
   std::string notes_;
-  std::vector<Write> missing_;
+  std::vector<PromisedWrite> missing_;
   std::vector<Blob> strange_;  // keys of theirs that the index does not know, below the others
   double row_ = 0;
   double left_ = 0;

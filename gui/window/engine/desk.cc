@@ -106,13 +106,13 @@ StackCard* Desk::card_of(const QString& name) const {
   return nullptr;
 }
 
-void Desk::set_plan(Plan plan) {
+void Desk::set_plan(DeskPlan plan) {
   plan_ = std::move(plan);
   follow_plan();
 }
 
-Plan Desk::plan() const {
-  Plan out = plan_;
+DeskPlan Desk::plan() const {
+  DeskPlan out = plan_;
   for (auto& [name, place] : out.windows) {
     const auto window = windows_.find(name);
     if (window != windows_.end()) place = window->second->geometry();

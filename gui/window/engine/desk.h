@@ -21,9 +21,9 @@ class Desk : public QWidget {
   void set_note(const QString& name, const QString& note);
   const std::map<QString, PanelFace>& faces() const { return faces_; }
 
-  void set_plan(Plan plan);
+  void set_plan(DeskPlan plan);
   // With the windows where they are now.
-  Plan plan() const;
+  DeskPlan plan() const;
   // Beside which a panel opens that has no place of its own.
   void set_host(const QString& panel) { host_ = panel; }
 
@@ -64,7 +64,7 @@ class Desk : public QWidget {
 
   const Theme* theme_;
   std::map<QString, PanelFace> faces_;
-  Plan plan_;
+  DeskPlan plan_;
   QString host_;
   std::vector<StackCard*> cards_;  // as the plan's stacks, and spare ones
   std::size_t used_ = 0;           // of them

@@ -135,7 +135,7 @@ void EngineView::write_notes() {
 
 void EngineView::set_layout(Layout layout) {
   const QWidget* focus = QApplication::focusWidget();
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   Arrangement next = arrangement_for(layout, lab.is_open() && !lab.is_over());
   desk_->set_host(next.host);
   desk_->set_plan({.root = std::move(next.root)});
@@ -159,7 +159,7 @@ void EngineView::raise_panel(const QString& name) {
 }
 
 void EngineView::focus_next_panel() {
-  const Plan plan = desk_->plan();
+  const DeskPlan plan = desk_->plan();
   std::vector<QWidget*> seen;
   for (const Area* stack : stacks_in(plan.root)) {
     if (!stack->front.isEmpty()) seen.push_back(panel(stack->front));
@@ -195,7 +195,7 @@ QByteArray EngineView::arrangement() const {
 }
 
 void EngineView::restore(const QByteArray& arrangement) {
-  if (std::optional<Plan> plan = read_plan(arrangement, panel_names())) {
+  if (std::optional<DeskPlan> plan = read_plan(arrangement, panel_names())) {
     desk_->set_plan(*std::move(plan));
   }
 }

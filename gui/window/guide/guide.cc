@@ -44,8 +44,8 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
       title_(new Label(theme, Face::Sentence, Ink::Text, this)),
       text_(new LabText(session, theme, Face::Body, this)),
       way_back_(new Label(theme, Face::Label, Ink::Muted, this)),
-      verdict_(new Verdict(theme, this)),
-      question_(new Question(session, theme, this)),
+      verdict_(new VerdictCard(theme, this)),
+      question_(new QuestionCard(session, theme, this)),
       task_(new TaskCard(session, theme, this)),
       hand_(new HandPanel(session, theme, this)),
       free_play_(new FreePlay(session, theme, this)),
@@ -152,7 +152,7 @@ bool Guide::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void Guide::go_on() {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   if (lab.is_over() && lab.has_points) return Q_EMIT result_wanted();
   if (lab.waits_for_answer()) return question_->setFocus(Qt::OtherFocusReason);
   const bool ends_lab = lab.has_points && lab.task && lab.is_last_part();
@@ -161,8 +161,8 @@ void Guide::go_on() {
 }
 
 void Guide::follow_lab() {
-  const Lab& lab = session_->lab();
-  const bool is_done = lab.task && lab.task->state == Task::State::Done;
+  const OpenLab& lab = session_->lab();
+  const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
   const bool is_new = lab.told != spoken_ || (is_done && !was_done_);
   if (lab.told != spoken_ || lab.told == 0) spoke_at_ = session_->stand();
   spoken_ = lab.told;
@@ -172,7 +172,7 @@ void Guide::follow_lab() {
     QMetaObject::invokeMethod(
         this,
         [this] {
-          const Lab& opened = session_->lab();
+          const OpenLab& opened = session_->lab();
           if (isVisible() && opened.number != 0 && opened.told == 0) session_->continue_lab();
         },
         Qt::QueuedConnection);
@@ -182,7 +182,7 @@ void Guide::follow_lab() {
 }
 
 void Guide::refresh() {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   const bool speaks = lab.is_open() && !lab.is_silent();
   for (QWidget* one : std::initializer_list<QWidget*>{place_, parts_, title_, text_, foot_}) {
     one->setVisible(speaks);
@@ -204,7 +204,7 @@ void Guide::refresh() {
   update();
 }
 
-void Guide::show_lab(const Lab& lab) {
+void Guide::show_lab(const OpenLab& lab) {
   const QString name = lab.number == 0 ? lab.title : phrase("Lab %1").arg(lab.number);
   const QString place = phrase(" \u00b7 Part %1 of %2").arg(lab.part() + 1).arg(lab.parts.size());
   place_->setText(lab.parts.size() < 2 ? name : name + place);
@@ -217,7 +217,7 @@ void Guide::show_lab(const Lab& lab) {
 }
 
 // What comes first stands on it, where something does.
-void Guide::show_continue(const Lab& lab) {
+void Guide::show_continue(const OpenLab& lab) {
   using Kind = Button::Kind;
   const auto show = [this](Kind kind, const QString& words) {
     continue_->set_kind(kind);
@@ -230,7 +230,7 @@ void Guide::show_continue(const Lab& lab) {
   if (lab.is_over()) return show(Kind::Plain, end);
   if (!lab.task) return show(Kind::Primary, phrase("Continue"));
   if (!lab.task->may_be_left()) return show(Kind::Dim, phrase("Not done yet"));
-  const bool is_done = lab.task->state == Task::State::Done;
+  const bool is_done = lab.task->state == TaskState::State::Done;
   const auto part = lab.next_part();
   const QString next = part ? phrase("Go on to part %1").arg(*part + 1) : phrase("End the lab");
   const bool costs = lab.task->is_left && !lab.task->is_kept && lab.task->worth > 0;
@@ -242,7 +242,7 @@ void Guide::show_continue(const Lab& lab) {
 }
 
 // The lab's own words where they were said, and beside their task; elsewhere how things stand there.
-void Guide::show_words(const Lab& lab) {
+void Guide::show_words(const OpenLab& lab) {
   const bool is_elsewhere = lab.told != 0 && !lab.task && session_->stand() != spoke_at_;
   if (proof_->is_playing()) {
     text_->say(proof_->said_before());

@@ -31,8 +31,8 @@ class Guide : public QWidget {
   Guide(Session* session, const Theme* theme, QWidget* parent);
 
   Proof& proof() { return *proof_; }
-  const Verdict& verdict() const { return *verdict_; }
-  Question* question() { return question_; }
+  const VerdictCard& verdict() const { return *verdict_; }
+  QuestionCard* question() { return question_; }
   TaskCard* task() { return task_; }
   PartsBar* parts() { return parts_; }
   // To what comes next; a question gets the keyboard.
@@ -60,9 +60,9 @@ class Guide : public QWidget {
   void fit();
   void follow_lab();
   void refresh();
-  void show_lab(const Lab& lab);
-  void show_words(const Lab& lab);
-  void show_continue(const Lab& lab);
+  void show_lab(const OpenLab& lab);
+  void show_words(const OpenLab& lab);
+  void show_continue(const OpenLab& lab);
   void show_hand();
   void show_what_to_do();
   bool eventFilter(QObject* watched, QEvent* event) override;
@@ -75,8 +75,8 @@ class Guide : public QWidget {
   Label* title_;
   LabText* text_;
   Label* way_back_;  // what Continue does when the reader went elsewhere
-  Verdict* verdict_;
-  Question* question_;
+  VerdictCard* verdict_;
+  QuestionCard* question_;
   TaskCard* task_;
   HandPanel* hand_;
   FreePlay* free_play_;  // where no lab is open

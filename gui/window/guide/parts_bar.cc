@@ -52,7 +52,7 @@ class PartMark : public QAbstractButton {
 };
 
 // "Part 2: where one put goes, done"
-QString part_name(const Lab& lab, std::size_t part) {
+QString part_name(const OpenLab& lab, std::size_t part) {
   const QString name =
       phrase("Part %1: %2").arg(part + 1).arg(lab.parts[static_cast<qsizetype>(part)]);
   return part < lab.done.size() && lab.done[part] ? phrase("%1, done").arg(name) : name;
@@ -67,7 +67,7 @@ PartsBar::PartsBar(Session* session, const Theme* theme, QWidget* parent)
 }
 
 void PartsBar::refresh() {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   const auto count = static_cast<std::size_t>(lab.parts.size());
   while (parts_.size() > count) {
     parts_.back()->hide();

@@ -69,7 +69,7 @@ bool Proof::is_done() const {
 
 void Proof::follow_lab() {
   if (goes_on_) return;
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   if (lab.waits_for_answer()) {
     asked_at_ = session_->position();
     asked_in_ = lab.part();
@@ -92,13 +92,13 @@ void Proof::follow_lab() {
 
 // By the reader's deed, by the lab's own way, or by leaving it.
 bool Proof::is_shown() const {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   return lab.part() == asked_in_ && (lab.shows_way || (lab.task && lab.task->is_settled()));
 }
 
 // The lab has gone on from there.
 bool Proof::is_past() const {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   return waits_for_deed_ ? lab.part() != asked_in_ || lab.waits_for_answer() : lab.told != told_;
 }
 
@@ -107,7 +107,7 @@ void Proof::begin() {
   goes_on_ = true;
   const bool done = session_->continue_lab();
   goes_on_ = false;
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   const std::size_t to = session_->position();
   const std::size_t from = std::min(std::exchange(asked_at_, to), to);
   told_ = lab.told;
@@ -128,7 +128,7 @@ void Proof::show_way_from(std::size_t from, std::size_t most) {
 
 void Proof::watch() {
   if (is_playing()) return finish();
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   const Stand from = session_->stand();
   const std::size_t part = lab.part();
   const QString said = lab.said;

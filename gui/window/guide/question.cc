@@ -100,7 +100,7 @@ void Choosable::keyPressEvent(QKeyEvent* event) {
 
 // -- Question
 
-Question::Question(Session* session, const Theme* theme, QWidget* parent)
+QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
@@ -128,7 +128,7 @@ Question::Question(Session* session, const Theme* theme, QWidget* parent)
 }
 
 // Who wants to see it without a guess may, and knows what it costs.
-void Question::show_skip(bool is_open) {
+void QuestionCard::show_skip(bool is_open) {
   const std::size_t worth = session_->lab().question_worth();
   skip_->set_words(Icon::None, worth == 0   ? phrase("Show me, without a guess")
                                : worth == 1 ? phrase("Show me (costs 1 point)")
@@ -136,7 +136,7 @@ void Question::show_skip(bool is_open) {
   skip_->setVisible(is_open);
 }
 
-void Question::make_choices(const lang::Ask& ask) {
+void QuestionCard::make_choices(const lang::Ask& ask) {
   // One of them may be the button whose click this is.
   for (Choosable* old : choices_) {
     column_->removeWidget(old);
@@ -153,7 +153,7 @@ void Question::make_choices(const lang::Ask& ask) {
   }
 }
 
-void Question::show_ask(const lang::Ask& ask) {
+void QuestionCard::show_ask(const lang::Ask& ask) {
   words_->say(q(ask.question));
   if (asked_ != ask) {
     make_choices(ask);
@@ -163,9 +163,9 @@ void Question::show_ask(const lang::Ask& ask) {
   asked_ = ask;
 }
 
-void Question::refresh(const Proof& proof) {
+void QuestionCard::refresh(const Proof& proof) {
   using Mark = Choosable::Mark;
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   const bool is_proven_now = proof.is_playing() && proof.answered();
   const bool is_next = lab.question && !proof.is_playing();
   setVisible(is_proven_now || is_next);
@@ -197,13 +197,13 @@ void Question::refresh(const Proof& proof) {
   below_->set_face(is_open || is_proven_now ? Face::Label : Face::Body);
 }
 
-bool Question::has_keyboard() const {
+bool QuestionCard::has_keyboard() const {
   const QWidget* focus = QApplication::focusWidget();
   return session_->lab().waits_for_answer() && focus != nullptr &&
          (focus == this || isAncestorOf(focus));
 }
 
-void Question::paintEvent(QPaintEvent*) {
+void QuestionCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   painter.setPen(has_keyboard() ? QPen(theme_->color(Ink::Accent), 2) : QPen(Qt::NoPen));
@@ -213,7 +213,7 @@ void Question::paintEvent(QPaintEvent*) {
 
 // -- Verdict
 
-Verdict::Verdict(const Theme* theme, QWidget* parent)
+VerdictCard::VerdictCard(const Theme* theme, QWidget* parent)
     : QWidget(parent),
       theme_(theme),
       words_(new MarkedLabel(theme, Face::BodyStrong, Ink::Text, this)),
@@ -226,7 +226,7 @@ Verdict::Verdict(const Theme* theme, QWidget* parent)
   hide();
 }
 
-void Verdict::tell(const Answered& answered) {
+void VerdictCard::tell(const Answered& answered) {
   is_right_ = answered.answer == 0 || answered.is_right();
   const QString right = answered.right_words();
   const bool is_typed = answered.ask.choices.empty();
@@ -241,7 +241,7 @@ void Verdict::tell(const Answered& answered) {
   update();
 }
 
-void Verdict::paintEvent(QPaintEvent*) {
+void VerdictCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   painter.setPen(Qt::NoPen);

@@ -1,4 +1,5 @@
-// Question: what a lab asks before the world shows it, answered by A, B, C or a click; and the verdict, once it has.
+// QuestionCard: what a lab asks before the world shows it, answered by A, B, C or a click; and the verdict, once it
+// has.
 //   used by: Guide    uses: Session (lab), controls
 //   ideas:   while it has the keyboard, letters answer and do nothing else.
 #pragma once
@@ -44,11 +45,11 @@ class Choosable : public QAbstractButton {
   Mark mark_ = Mark::Open;
 };
 
-class Question : public QWidget {
+class QuestionCard : public QWidget {
   Q_OBJECT
 
  public:
-  Question(Session* session, const Theme* theme, QWidget* parent);
+  QuestionCard(Session* session, const Theme* theme, QWidget* parent);
 
   // Anew from the lab, or what is being proven; hidden when nothing is asked.
   void refresh(const Proof& proof);
@@ -80,9 +81,9 @@ class Question : public QWidget {
 };
 
 // Who was right, and why it is so.
-class Verdict : public QWidget {
+class VerdictCard : public QWidget {
  public:
-  Verdict(const Theme* theme, QWidget* parent);
+  VerdictCard(const Theme* theme, QWidget* parent);
 
   void tell(const Answered& answered);
   QString words() const { return words_->words(); }

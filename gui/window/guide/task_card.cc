@@ -48,14 +48,14 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
   hide();
 }
 
-QString TaskCard::state_words(const Lab& lab) const {
+QString TaskCard::state_words(const OpenLab& lab) const {
   if (!lab.task) return {};
   switch (lab.task->state) {
-    case Task::State::Free: return phrase("Nothing is checked here. Go on when you like.");
-    case Task::State::Done: return phrase("Done: this is what the task asks for.");
-    case Task::State::Undone:
+    case TaskState::State::Free: return phrase("Nothing is checked here. Go on when you like.");
+    case TaskState::State::Done: return phrase("Done: this is what the task asks for.");
+    case TaskState::State::Undone:
       return phrase("At step %1 it was done; here it is not.").arg(lab.task->done_at.position);
-    case Task::State::Open: break;
+    case TaskState::State::Open: break;
   }
   return lab.task->is_left ? phrase(
                                  "Not done yet: this isn't what the task asks for. Go on "
@@ -64,10 +64,10 @@ QString TaskCard::state_words(const Lab& lab) const {
 }
 
 void TaskCard::refresh(const QString& expected) {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   setVisible(lab.task || (lab.shows_way && !lab.given.isEmpty()));
   if (!lab.task && !lab.shows_way) return;
-  is_done_ = lab.task && lab.task->state == Task::State::Done;
+  is_done_ = lab.task && lab.task->state == TaskState::State::Done;
   head_->setText(lab.task ? phrase("Your turn") : phrase("One way to do it"));
   words_->say(lab.given);
   const bool is_first = lab.number != 0 && lab.number <= kFirstSteps && lab.task && !is_done_;
@@ -82,7 +82,7 @@ void TaskCard::refresh(const QString& expected) {
   state_->setVisible(!state_->text().isEmpty());
   closing_->say(lab.task ? lab.task->closing : QString());
   closing_->setVisible(!closing_->words().isEmpty());
-  const bool was_done = lab.task && lab.task->state == Task::State::Undone;
+  const bool was_done = lab.task && lab.task->state == TaskState::State::Undone;
   to_done_->setVisible(was_done);
   if (was_done) {
     to_done_->set_words(Icon::Back, phrase("Back to step %1").arg(lab.task->done_at.position));

@@ -35,7 +35,7 @@ class TaskCard : public QWidget {
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  QString state_words(const Lab& lab) const;
+  QString state_words(const OpenLab& lab) const;
 
   Session* session_;
   const Theme* theme_;

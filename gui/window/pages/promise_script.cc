@@ -12,7 +12,7 @@ namespace {
 constexpr std::uint64_t kShorteningBudget = 250'000;  // about a second. units: steps
 
 // The line that begins such a world.
-Result<std::string> beginning_of(const sim::Config& config) {
+Result<std::string> beginning_of(const sim::WorldConfig& config) {
   hunt::HuntOptions options;
   options.release = std::string(server::to_text(config.version)) + ".0";
   if (!config.quirks.empty()) {
@@ -29,8 +29,8 @@ Result<std::string> beginning_of(const sim::Config& config) {
   return hunt::cluster_line(options, config);
 }
 
-Result<hunt::Story> broken_story(const sim::Timeline& timeline, std::size_t until,
-                                 const Patience& patience) {
+Result<hunt::HuntStory> broken_story(const sim::Timeline& timeline, std::size_t until,
+                                     const Patience& patience) {
   hunt::Trial trial(timeline.config());
   for (std::size_t at = 1; at <= until && !trial.found(); ++at) {
     if (!patience.lasts(at, until)) return fail(Errc::Budget, "it was stopped");
@@ -41,10 +41,10 @@ Result<hunt::Story> broken_story(const sim::Timeline& timeline, std::size_t unti
   return hunt::story_of(trial, patience);
 }
 
-Result<PromiseScript> written(const hunt::Story& story, const Patience& patience) {
+Result<PromiseScript> written(const hunt::HuntStory& story, const Patience& patience) {
   const Result<std::string> line = beginning_of(story.config);
   if (!line) return fail(line.error());
-  const hunt::Written said = hunt::write_script(story, *line, kShorteningBudget, patience);
+  const hunt::WrittenScript said = hunt::write_script(story, *line, kShorteningBudget, patience);
   return PromiseScript{.text = said.script, .steps = said.steps};
 }
 
@@ -52,14 +52,14 @@ Result<PromiseScript> written(const hunt::Story& story, const Patience& patience
 
 Result<PromiseScript> whole_script(const sim::Timeline& timeline, std::size_t until,
                                    const Patience& patience) {
-  const Result<hunt::Story> story = broken_story(timeline, until, patience);
+  const Result<hunt::HuntStory> story = broken_story(timeline, until, patience);
   if (!story) return fail(story.error());
   return written(*story, patience);
 }
 
 Result<PromiseScript> shorter_script(const sim::Timeline& timeline, std::size_t until,
                                      const Patience& patience) {
-  const Result<hunt::Story> story = broken_story(timeline, until, patience);
+  const Result<hunt::HuntStory> story = broken_story(timeline, until, patience);
   if (!story) return fail(story.error());
   return written(hunt::shrink(*story, kShorteningBudget, patience), patience);
 }

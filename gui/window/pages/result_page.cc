@@ -192,7 +192,7 @@ void ResultPage::changeEvent(QEvent* event) {
 }
 
 void ResultPage::look() {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   lab_->setText(lab.is_open() ? lab_words(lab) : QString());
   headline_->setText(phrase("Checking what you did"));
   for (PartResult* old : parts_) {
@@ -208,7 +208,7 @@ void ResultPage::look() {
 }
 
 // What was said of a file stays as long as the lab does.
-void ResultPage::show_code(const Lab& lab) {
+void ResultPage::show_code(const OpenLab& lab) {
   if (shown_lab_ != lab.title) {
     for (CodeCard* old : code_) {
       old->hide();

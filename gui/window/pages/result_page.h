@@ -80,7 +80,7 @@ class ResultPage : public QScrollArea {
   void lay_out();
   void fit();
   void show_grade(const lab::Grade& grade);
-  void show_code(const Lab& lab);
+  void show_code(const OpenLab& lab);
   void open_at(std::size_t part, std::size_t step);
   std::vector<std::size_t> missing() const;
   void show_next();

@@ -7,7 +7,7 @@ namespace orrery::gui {
 
 using namespace Qt::Literals::StringLiterals;
 
-QString lab_words(const Lab& lab) {
+QString lab_words(const OpenLab& lab) {
   if (lab.number == 0) return lab.title;
   QString name = lab.name;
   if (!name.isEmpty()) name[0] = name[0].toUpper();
@@ -18,7 +18,7 @@ QString points_words(std::size_t points, std::size_t most) {
   return phrase("%1 of %2 points").arg(points).arg(most);
 }
 
-QString result_as_page(const Lab& lab, const lab::Grade& grade) {
+QString result_as_page(const OpenLab& lab, const lab::Grade& grade) {
   QString out =
       u"<!doctype html>\n<meta charset=\"utf-8\">\n<title>%1</title>\n"
       "<style>body{font:16px/1.5 sans-serif;max-width:46em;margin:2em auto;padding:0 1em}"

@@ -8,9 +8,9 @@
 namespace orrery::gui {
 
 // "Lab 3 · Voting"; of a script its title.
-QString lab_words(const Lab& lab);
+QString lab_words(const OpenLab& lab);
 QString points_words(std::size_t points, std::size_t most);
 // HTML.
-QString result_as_page(const Lab& lab, const lab::Grade& grade);
+QString result_as_page(const OpenLab& lab, const lab::Grade& grade);
 
 }  // namespace orrery::gui

@@ -4,7 +4,7 @@ namespace orrery::gui {
 
 using namespace Qt::Literals::StringLiterals;
 
-void InspectorModel::show(Node root) {
+void InspectorModel::show(InspectorNode root) {
   beginResetModel();
   root_ = std::move(root);
   flatten();
@@ -15,10 +15,10 @@ void InspectorModel::show(Node root) {
 void InspectorModel::flatten() {
   spots_.assign(1, Spot{.node = &root_});
   for (std::size_t at = 0; at < spots_.size(); ++at) {
-    const Node* node = spots_[at].node;
+    const InspectorNode* node = spots_[at].node;
     spots_[at].first_child = spots_.size();
     int row = 0;
-    for (const Node& child : node->children) {
+    for (const InspectorNode& child : node->children) {
       spots_.push_back({.node = &child, .parent = at, .row = row++});
     }
   }
@@ -51,7 +51,7 @@ int InspectorModel::columnCount(const QModelIndex&) const {
 
 QVariant InspectorModel::data(const QModelIndex& index, int role) const {
   if (!index.isValid()) return {};
-  const Node& node = *spot(index).node;
+  const InspectorNode& node = *spot(index).node;
   if (role == Qt::BackgroundRole && node.change != Change::Same) {
     return theme_->color(tint(node.change));
   }

@@ -19,8 +19,8 @@ class InspectorModel : public QAbstractItemModel {
 
   InspectorModel(const Theme* theme, QObject* parent) : QAbstractItemModel(parent), theme_(theme) {}
 
-  void show(Node root);
-  const Node& root() const { return root_; }
+  void show(InspectorNode root);
+  const InspectorNode& root() const { return root_; }
 
   QModelIndex index(int row, int column, const QModelIndex& parent) const override;
   QModelIndex parent(const QModelIndex& child) const override;
@@ -31,7 +31,7 @@ class InspectorModel : public QAbstractItemModel {
  private:
   // A node's place: which child of whom. Flat, so that an index can name it by a number.
   struct Spot {
-    const Node* node = nullptr;
+    const InspectorNode* node = nullptr;
     std::size_t parent = 0;
     int row = 0;
     std::size_t first_child = 0;  // in spots_; children stand together
@@ -40,7 +40,7 @@ class InspectorModel : public QAbstractItemModel {
   const Spot& spot(const QModelIndex& index) const;
 
   const Theme* theme_;
-  Node root_;
+  InspectorNode root_;
   std::vector<Spot> spots_;  // [0] = the root, which is not shown as a row of its own
 };
 

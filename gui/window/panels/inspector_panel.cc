@@ -126,10 +126,10 @@ void InspectorPanel::refresh_thing() {
   if (ref.kind == Ref::Kind::Nothing) {
     ref = {.kind = Ref::Kind::Member, .member = session_->shown_member()};
   }
-  Node now = inspect(session_->world(), ref);
+  InspectorNode now = inspect(session_->world(), ref);
   mark_changes(now, inspect(session_->base(), ref));
   const QString name = q(now.name);
-  Node shown{.name = {}, .value = {}};
+  InspectorNode shown{.name = {}, .value = {}};
   shown.children.push_back(std::move(now));
   model_->show(std::move(shown));
   const QModelIndex thing = model_->index(0, 0, {});

@@ -150,7 +150,7 @@ void LabPanel::show_labs() {
 }
 
 void LabPanel::refresh() {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   const bool leaves_list = lab.is_open() && labs_->list()->hasFocus();
   pages_->setCurrentIndex(lab.is_open() ? kLabPage : kLabsPage);
   if (leaves_list) text_->setFocus(Qt::OtherFocusReason);
@@ -170,7 +170,7 @@ void LabPanel::refresh() {
 }
 
 void LabPanel::show_question() {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   // One of them may be the button whose click this is: gone from sight now, deleted when its work is done.
   for (QPushButton* old : choices_) {
     choice_column_->removeWidget(old);
@@ -181,7 +181,7 @@ void LabPanel::show_question() {
   explanation_->setText(QString());
   if (lab.task) {
     words_->setText(as_html(phrase("Your turn: %1").arg(lab.given)));
-    if (lab.task->state == Task::State::Done) {
+    if (lab.task->state == TaskState::State::Done) {
       explanation_->setText(as_html(phrase("Done. %1").arg(lab.task->closing).trimmed()));
     }
     if (lab.task->is_left) explanation_->setText(phrase("It is left open, and costs points."));
@@ -219,7 +219,7 @@ void LabPanel::calm_headings() {
 }
 
 void LabPanel::show_text() {
-  const Lab& lab = session_->lab();
+  const OpenLab& lab = session_->lab();
   const QString& text = lab.text;
   if (text == shown_text_) return;
   shown_text_ = text;

@@ -51,7 +51,7 @@ QString capital(QString words) {
 ShelfLab read_shelf_lab(const lab::Lab& lab) {
   const auto text = host::read_file(lab.text());
   const QString folder = q(lab.folder).section(u'/', -1);
-  const Lab head = lab_head(folder, text ? q(*text) : QString());
+  const OpenLab head = lab_head(folder, text ? q(*text) : QString());
   return {.path = q(lab.folder),
           .folder = folder,
           .name = capital(head.name),

@@ -34,7 +34,7 @@ constexpr std::array kWays{Way{"script", "Reproduce a bug from a script"},
                            Way{"terminal", "Command line"},
                            Way{kOwnRaft, "Your own Raft"}};
 
-std::size_t parts_done(const Record& record, const QString& folder) {
+std::size_t parts_done(const Bookmarks& record, const QString& folder) {
   const auto at = std::ranges::find(record.done, folder, &std::pair<QString, std::size_t>::first);
   return at == record.done.end() ? 0 : at->second;
 }
@@ -186,7 +186,7 @@ void StartPage::show_own_labs() {
   ensureWidgetVisible(labs().back());
 }
 
-void StartPage::show_record(const Record& record) {
+void StartPage::show_record(const Bookmarks& record) {
   invite(record);
   recent_->show_files(record.files);
   recent_->setVisible(!record.files.isEmpty());
@@ -199,7 +199,7 @@ std::vector<QWidget*> StartPage::parts() const {
 }
 
 // To go on where the last lab was left, or with the next one where it is done.
-void StartPage::invite(const Record& record) {
+void StartPage::invite(const Bookmarks& record) {
   const std::vector<ShelfLab>& labs = shelf_labs();
   auto at = std::ranges::find(labs, record.lab, &ShelfLab::folder);
   if (labs.empty() || at == labs.end()) {

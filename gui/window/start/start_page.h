@@ -20,7 +20,7 @@
 namespace orrery::gui {
 
 // How far somebody has come in the labs, and which files were opened last.
-struct Record {
+struct Bookmarks {
   QString lab;           // the last one played, by its folder's name; empty = none yet
   std::size_t part = 0;  // in which it was left
   std::vector<std::pair<QString, std::size_t>> done;  // labs, and parts
@@ -33,7 +33,7 @@ class StartPage : public QScrollArea {
  public:
   StartPage(const Theme* theme, QWidget* parent);
 
-  void show_record(const Record& record);
+  void show_record(const Bookmarks& record);
   // Digits choose a lab.
   bool on_key(int key);
 
@@ -70,7 +70,7 @@ class StartPage : public QScrollArea {
   QWidget* make_show();
   QWidget* make_invitations();
   QWidget* make_ways();
-  void invite(const Record& record);
+  void invite(const Bookmarks& record);
   void show_own_labs();
   void open_numbered();
   void restyle();

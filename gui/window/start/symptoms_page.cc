@@ -32,7 +32,8 @@ std::optional<bool> answer_of(const Switch& one) {
 
 // -- Answer
 
-Answer::Answer(const Theme* theme, const QString& words, QWidget* parent) : Card(theme, parent) {
+AnswerCard::AnswerCard(const Theme* theme, const QString& words, QWidget* parent)
+    : Card(theme, parent) {
   setText(words);
   setAccessibleName(words);
   setCheckable(true);
@@ -41,27 +42,27 @@ Answer::Answer(const Theme* theme, const QString& words, QWidget* parent) : Card
   setSizePolicy(policy);
 }
 
-QRectF Answer::words_area(int width) const {
+QRectF AnswerCard::words_area(int width) const {
   const double left = scaled(theme(), kAnswerLeft);
   const QRectF room(left, scaled(theme(), kAnswerPad), std::max(40.0, width - left - 8), 10'000);
   return QFontMetricsF(theme().font(Face::Body)).boundingRect(room, Qt::TextWordWrap, text());
 }
 
-int Answer::heightForWidth(int width) const {
+int AnswerCard::heightForWidth(int width) const {
   return static_cast<int>(std::ceil(words_area(width).height() + 2 * scaled(theme(), kAnswerPad)));
 }
 
-QSize Answer::sizeHint() const {
+QSize AnswerCard::sizeHint() const {
   const int width = whole(theme(), 400);
   return {width, heightForWidth(width)};
 }
 
-QSize Answer::minimumSizeHint() const {
+QSize AnswerCard::minimumSizeHint() const {
   const int least = whole(theme(), 200);
   return {least, heightForWidth(std::max(least, width()))};
 }
 
-void Answer::paintEvent(QPaintEvent*) {
+void AnswerCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   if (isChecked() || is_marked()) {
     paint_frame(painter, isChecked() ? Ink::SelectedTint : Ink::Card);
@@ -83,7 +84,7 @@ void Answer::paintEvent(QPaintEvent*) {
 
 // -- DefectCard
 
-DefectCard::DefectCard(const Theme* theme, const lab::Suspect& defect, QWidget* parent)
+DefectCard::DefectCard(const Theme* theme, const lab::SuspectedQuirk& defect, QWidget* parent)
     : QWidget(parent),
       theme_(theme),
       quirk_(defect.row->quirk),
@@ -166,9 +167,9 @@ QWidget* SymptomsPage::make_questions() {
   column->addWidget(
       make_words(Face::BodyStrong, Ink::Text, phrase(lab::kComplaintQuestions[0]), place));
   for (const lab::SymptomRow& row : lab::symptom_table()) {
-    auto* one = new Answer(theme_, q(row.words), place);
+    auto* one = new AnswerCard(theme_, q(row.words), place);
     connect(one, &QAbstractButton::clicked, this, [this, one] {
-      for (Answer* other : seen_) other->setChecked(other == one && one->isChecked());
+      for (AnswerCard* other : seen_) other->setChecked(other == one && one->isChecked());
       look();
     });
     column->addWidget(one);
@@ -217,7 +218,7 @@ QWidget* SymptomsPage::make_defects() {
   headline_->setWordWrap(true);
   column->addWidget(headline_);
   const auto all = lab::suspects_of({});
-  for (const lab::Suspect& one : all.value_or(std::vector<lab::Suspect>())) {
+  for (const lab::SuspectedQuirk& one : all.value_or(std::vector<lab::SuspectedQuirk>())) {
     auto* card = new DefectCard(theme_, one, place);
     connect(card->play(), &QAbstractButton::clicked, this,
             [this, script = q(one.script)] { Q_EMIT script_chosen(script); });
@@ -250,8 +251,9 @@ void SymptomsPage::look() {
   known.release.clear();
   if (!fitting) fitting = lab::suspects_of(known);
   for (DefectCard* card : defects_) {
-    card->setVisible(std::ranges::any_of(
-        *fitting, [card](const lab::Suspect& one) { return one.row->quirk == card->quirk(); }));
+    card->setVisible(std::ranges::any_of(*fitting, [card](const lab::SuspectedQuirk& one) {
+      return one.row->quirk == card->quirk();
+    }));
   }
   const std::size_t count = fitting->size();
   headline_->setText(count == 0   ? phrase("No known defect looks like this. In a terminal, orrery "

@@ -18,11 +18,11 @@
 namespace orrery::gui {
 
 // One of several answers, as many lines high as it needs. A second click takes it back.
-class Answer : public Card {
+class AnswerCard : public Card {
   Q_OBJECT
 
  public:
-  Answer(const Theme* theme, const QString& words, QWidget* parent);
+  AnswerCard(const Theme* theme, const QString& words, QWidget* parent);
 
   QSize sizeHint() const override;
   QSize minimumSizeHint() const override;
@@ -41,7 +41,7 @@ class DefectCard : public QWidget {
   Q_OBJECT
 
  public:
-  DefectCard(const Theme* theme, const lab::Suspect& defect, QWidget* parent);
+  DefectCard(const Theme* theme, const lab::SuspectedQuirk& defect, QWidget* parent);
 
   server::Quirk quirk() const { return quirk_; }
   Button* play() { return play_; }
@@ -62,7 +62,7 @@ class SymptomsPage : public QScrollArea {
   SymptomsPage(const Theme* theme, QWidget* parent);
 
   // "What do you see?", in the order of lab::symptom_table().
-  const std::vector<Answer*>& seen() const { return seen_; }
+  const std::vector<AnswerCard*>& seen() const { return seen_; }
   QLineEdit* release() { return release_; }
   // How many members; then whether one was restarted, users have to authenticate, the store is compacted.
   const std::vector<Switch*>& facts() const { return facts_; }
@@ -94,7 +94,7 @@ class SymptomsPage : public QScrollArea {
   QWidget* page_;
   QVBoxLayout* column_;
   QBoxLayout* row_;  // the questions and the defects
-  std::vector<Answer*> seen_;
+  std::vector<AnswerCard*> seen_;
   QLineEdit* release_;
   Label* trouble_;
   std::vector<Switch*> facts_;

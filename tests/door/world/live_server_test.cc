@@ -117,7 +117,7 @@ TEST(LiveServer, WhoJoinsAClusterThatNobodyKnowsDoesNotStart) {
 TEST(Endpoints, StreamsThatWantALeaderEndWithoutOne) {
   Endpoints endpoints;
   ASSERT_TRUE(endpoints.listen(testing::live_config(1, server::Version::V3_6),
-                               {{.clients = {Address{}}, .metrics = {}}}));
+                               {{.clients = {SocketAddress{}}, .metrics = {}}}));
   endpoints.open();
   testing::Http2Client client(testing::connect_to(endpoints.addresses_of(1).clients.front().port));
   const std::string path = "/etcdserverpb.Watch/Watch";

@@ -211,7 +211,7 @@ class Player {
   }
 
   const CaseFile& file_;
-  lab::Session session_;
+  lab::HostSession session_;
   Tokens tokens_;
   std::uint32_t leader_ = 1;
   int watches_ = 0;

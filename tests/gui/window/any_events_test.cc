@@ -396,7 +396,8 @@ TEST(AnyEvents, LeaveTheWindowWhole) {
     std::ranges::transform(seen, events.seen(), seen.begin(), std::plus());
     if (round == rounds / 2) half = memory_held();
   }
-  for (const View view : {View::Start, View::Story, View::Storage, View::Engine, View::Lecture}) {
+  for (const WindowView view : {WindowView::Start, WindowView::Story, WindowView::Storage,
+                                WindowView::Engine, WindowView::Lecture}) {
     const auto at = static_cast<std::size_t>(view);
     EXPECT_GT(seen[at], 0U) << kViewNames[at];
   }

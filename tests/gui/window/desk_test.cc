@@ -126,7 +126,7 @@ TEST(Desk, TheStartPageOpensDirectoriesByMouse) {
   QTest::mouseClick(dialog->folder_button(), Qt::LeftButton);
   Hands::settle();
 
-  EXPECT_EQ(hands.window().view(), View::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
   EXPECT_EQ(hands.world().member_count(), 2U);
   EXPECT_TRUE(hands.window().notices().words().startsWith(u"n2 misses revisions 3 to 4"_s))
       << hands.window().notices().words().toStdString();
@@ -309,7 +309,7 @@ TEST(Desk, TheMenuExportsWhatTheCommandDoes) {
   Hands hands;
   const auto& commands = hands.window().commands();
   for (const story::Format& format : story::formats()) {
-    EXPECT_TRUE(std::ranges::any_of(commands, [&](const Command& one) {
+    EXPECT_TRUE(std::ranges::any_of(commands, [&](const WindowCommand& one) {
       return one.words == q(format.words);
     })) << format.name;
   }

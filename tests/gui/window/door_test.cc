@@ -34,7 +34,7 @@ class DoorTest : public ::testing::Test {
     session_ = std::make_unique<Session>();
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());
     window_->resize(1600, 1000);
-    window_->show_view(View::Engine);
+    window_->show_view(WindowView::Engine);
     window_->show();
     QCoreApplication::processEvents();
   }

@@ -53,7 +53,7 @@ TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
   ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
 
   HistoryPage& page = hands.window().history();
-  EXPECT_EQ(hands.window().view(), View::History);
+  EXPECT_EQ(hands.window().view(), WindowView::History);
   EXPECT_TRUE(page.verdict().startsWith(u"not linearizable"_s)) << page.verdict().toStdString();
   EXPECT_EQ(page.plan().clients, (std::vector<std::int64_t>{0, 1, 2}));
   ASSERT_EQ(page.plan().misfits.size(), 1U);
@@ -80,7 +80,7 @@ TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
   const QTemporaryDir folder;
   Hands hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
-  ASSERT_EQ(hands.window().view(), View::Story);
+  ASSERT_EQ(hands.window().view(), WindowView::Story);
   ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
   HistoryPage& page = hands.window().history();
   const QRectF bar = q(page.panel()->picture().items.front().area);
@@ -93,7 +93,7 @@ TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
   hands.press(Qt::Key_N);  // there is no cluster here that it could crank
   EXPECT_EQ(hands.session().position(), before);
   hands.press(Qt::Key_Escape);
-  EXPECT_EQ(hands.window().view(), View::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
 }
 
 TEST(HistoryPage, WhatIsNoHistoryIsRefusedWithItsPlace) {
@@ -102,7 +102,7 @@ TEST(HistoryPage, WhatIsNoHistoryIsRefusedWithItsPlace) {
   EXPECT_FALSE(hands.window().open(write_log(folder, "1 :ok :read 4\n1 :invoke :read nil\n")));
   EXPECT_TRUE(hands.window().notices().words().contains(u":1: process 1 is answered"_s))
       << hands.window().notices().words().toStdString();
-  EXPECT_EQ(hands.window().view(), View::Start);
+  EXPECT_EQ(hands.window().view(), WindowView::Start);
 }
 
 TEST(HistoryPage, ItsDrawingHoldsAllOfItAndWhatWasTypedStaysText) {

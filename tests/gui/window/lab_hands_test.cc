@@ -40,7 +40,7 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());
     window_->resize(1280, 800);
     window_->engine().set_layout(Layout::Start);
-    window_->show_view(View::Engine);
+    window_->show_view(WindowView::Engine);
     window_->show();
     window_->activateWindow();
     settle_window();

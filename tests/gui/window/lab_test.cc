@@ -33,7 +33,7 @@ TEST_P(LabTest, IsPlayedToItsEndByKeys) {
   ASSERT_TRUE(session.open_lab(testing::lab_path(GetParam())));
   MainWindow window(&session, Theme());
   window.resize(1280, 800);
-  window.show_view(View::Engine);
+  window.show_view(WindowView::Engine);
   window.show();
   window.engine().next_steps()->view()->setFocus();
   for (int presses = 0; presses < 200 && !session.lab().is_over(); ++presses) {
@@ -81,7 +81,7 @@ TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
   Session session;
   ASSERT_TRUE(session.open_lab(testing::lab_path(GetParam())));
   MainWindow window(&session, Theme());
-  window.show_view(View::Engine);
+  window.show_view(WindowView::Engine);
   window.show();
   int asked = 0;
   while (!session.lab().is_over()) {
@@ -108,7 +108,7 @@ class Typist {
     EXPECT_TRUE(session_.open_lab(testing::lab_path("02-crash-and-cut")));
     window_ = std::make_unique<MainWindow>(&session_, Theme());
     window_->resize(1280, 800);
-    window_->show_view(View::Engine);
+    window_->show_view(WindowView::Engine);
     window_->show();
     QCoreApplication::processEvents();
     window_->engine().next_steps()->view()->setFocus();

@@ -48,7 +48,7 @@ class MenuEntries : public ::testing::Test {
   }
 
   // What stood open goes; the entry finds a view and a theme that it can change.
-  void begin_again(View view, Theme::Mode mode) {
+  void begin_again(WindowView view, Theme::Mode mode) {
     while (QWidget* popup = QApplication::activePopupWidget()) popup->close();
     for (QDialog* dialog : hands_->window().findChildren<QDialog*>()) dialog->close();
     MainWindow& window = hands_->window();
@@ -87,7 +87,7 @@ class MenuEntries : public ::testing::Test {
     for (const QDialog* dialog : window.findChildren<QDialog*>()) {
       if (dialog->isVisible()) out << dialog->windowTitle() << u"dialog"_s;
     }
-    if (window.view() == View::Engine) {
+    if (window.view() == WindowView::Engine) {
       for (const QString& name : window.engine().panel_names()) {
         if (!window.engine().panel(name)->visibleRegion().isEmpty()) out << name;
       }
@@ -132,11 +132,11 @@ class MenuEntries : public ::testing::Test {
   // In one of two surroundings, since "Dark" does nothing in the dark.
   bool does_something(const EntryPath& path) {
     struct Surroundings {
-      View view;
+      WindowView view;
       Theme::Mode mode;
     };
-    for (const auto& [view, mode] : {Surroundings{View::Engine, Theme::Mode::Light},
-                                     Surroundings{View::Storage, Theme::Mode::Dark}}) {
+    for (const auto& [view, mode] : {Surroundings{WindowView::Engine, Theme::Mode::Light},
+                                     Surroundings{WindowView::Storage, Theme::Mode::Dark}}) {
       begin_again(view, mode);
       const bool is_of_a_part = path.back().contains(u"part"_s);
       if (is_of_a_part || path.back().contains(u"the lab"_s)) {
@@ -157,7 +157,7 @@ class MenuEntries : public ::testing::Test {
 };
 
 TEST_F(MenuEntries, EachDoesWhatItSaysWhenItIsClicked) {
-  begin_again(View::Story, Theme::Mode::Light);
+  begin_again(WindowView::Story, Theme::Mode::Light);
   std::vector<EntryPath> all;
   gather_entries(hands_->window().menuBar()->actions(), {}, all);
   EXPECT_GT(all.size(), 100U);

@@ -71,7 +71,7 @@ TEST_F(Models, TheInspectorPassesTheTester) {
   InspectorModel model(&theme_, nullptr);
   const QAbstractItemModelTester tester(&model, Mode::Fatal);
   for (std::uint32_t no = 1; no <= 3; ++no) {
-    Node root;
+    InspectorNode root;
     root.children.push_back(inspect(session_.world(), {.kind = Ref::Kind::Member, .member = no}));
     model.show(std::move(root));
     EXPECT_EQ(model.rowCount({}), 1);

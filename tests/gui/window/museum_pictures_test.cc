@@ -123,7 +123,7 @@ TEST_P(MuseumPictures, SixPanelsTellTheStory) {
     apply_theme(theme);
     MainWindow window(&session, theme);
     window.resize(look.size);
-    window.show_view(View::Engine);
+    window.show_view(WindowView::Engine);
     window.show();
     settle_events();
     window.engine().set_layout(Layout::Hunt);

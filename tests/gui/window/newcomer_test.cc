@@ -18,7 +18,7 @@ using testing::Hands;
 class Newcomer : public ::testing::Test {
  protected:
   Newcomer() {
-    hands_.window().show_view(View::Story);
+    hands_.window().show_view(WindowView::Story);
     Hands::settle();
   }
 
@@ -145,7 +145,7 @@ TEST_F(Newcomer, HearsThatNoLabIsOpen) {
         std::pair(Qt::Key_R, Qt::ControlModifier)}) {
     hands_.press(key, with);
     EXPECT_TRUE(notice().startsWith(u"No lab is open"_s)) << notice().toStdString();
-    EXPECT_EQ(hands_.window().view(), View::Story);
+    EXPECT_EQ(hands_.window().view(), WindowView::Story);
   }
 }
 
@@ -178,7 +178,7 @@ TEST_F(Newcomer, GoesOnWithTheNextLabFromThePageOfPoints) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("01-first-watch")));
   Hands::settle();
   hands_.press(Qt::Key_R, Qt::ControlModifier);
-  ASSERT_EQ(hands_.window().view(), View::Result);
+  ASSERT_EQ(hands_.window().view(), WindowView::Result);
   hands_.window().result().next()->click();
   Hands::settle();
   EXPECT_EQ(hands_.session().lab().number, 2);
@@ -191,7 +191,7 @@ TEST_F(Newcomer, WatchesOnTheStageWhereAFunctionDecidesOtherwise) {
   ASSERT_TRUE(hands_.session().execute(u"save "_s + run));
   Q_EMIT hands_.window().result().run_wanted(run, u"Asked by n2, it said no."_s);
   Hands::settle();
-  EXPECT_EQ(hands_.window().view(), View::Story);
+  EXPECT_EQ(hands_.window().view(), WindowView::Story);
   EXPECT_TRUE(notice().startsWith(u"Where it stops"_s)) << notice().toStdString();
   EXPECT_TRUE(notice().endsWith(u"it said no."_s)) << notice().toStdString();
 }

@@ -74,15 +74,16 @@ QString history_file() {
 }
 
 void show_story(MainWindow& window) {
-  window.show_view(View::Story);
+  window.show_view(WindowView::Story);
 }
 
 const std::vector<Screen>& screens() {
   static const std::vector<Screen> all{
-      {"01-start", [](Session&) {}, [](MainWindow& window) { window.show_view(View::Start); }},
+      {"01-start", [](Session&) {},
+       [](MainWindow& window) { window.show_view(WindowView::Start); }},
       {"15-symptoms", [](Session&) {},
        [](MainWindow& window) {
-         window.show_view(View::Symptoms);
+         window.show_view(WindowView::Symptoms);
          window.symptoms().seen()[1]->click();
          window.symptoms().release()->setText(u"v3.5.4"_s);
        }},
@@ -116,7 +117,7 @@ const std::vector<Screen>& screens() {
          session.select({.kind = Ref::Kind::Member, .member = 1});
        },
        [](MainWindow& window) {
-         window.show_view(View::Story);
+         window.show_view(WindowView::Story);
          window.story().show_inside(u"watchers"_s);
        }},
       {"06-storage",
@@ -124,18 +125,18 @@ const std::vector<Screen>& screens() {
          elect(session);
          type(session, {"put hello world2 &", "step 12"});
        },
-       [](MainWindow& window) { window.show_view(View::Storage); }},
+       [](MainWindow& window) { window.show_view(WindowView::Storage); }},
       {"06-storage-crash",
        [](Session& session) {
          elect(session);
          type(session, {"put hello world2 &", "step 12"});
        },
        [](MainWindow& window) {
-         window.show_view(View::Storage);
+         window.show_view(WindowView::Storage);
          window.findChild<StorageView*>()->crash_switch()->click();
        }},
       {"07-engine", [](Session& session) { open_lab(session, "01-first-watch", 1); },
-       [](MainWindow& window) { window.show_view(View::Engine); }},
+       [](MainWindow& window) { window.show_view(WindowView::Engine); }},
       {"08-defect",
        [](Session& session) {
          type(session,
@@ -152,7 +153,7 @@ const std::vector<Screen>& screens() {
          type(session, {"crash n2", "run 2s"});
        },
        [](MainWindow& window) {
-         window.show_view(View::Story);
+         window.show_view(WindowView::Story);
          window.story().show_fork(u"main"_s);
        }},
       {"09-time",
@@ -161,7 +162,7 @@ const std::vector<Screen>& screens() {
          type(session, {"put hello world2", "crash n3", "run 3s", "put hello world3"});
        },
        [](MainWindow& window) {
-         window.show_view(View::Story);
+         window.show_view(WindowView::Story);
          window.story().show_traffic();
        }},
       {"10-lecture",
@@ -169,7 +170,7 @@ const std::vector<Screen>& screens() {
          elect(session);
          type(session, {"put hello world2 &", "step story 2"});
        },
-       [](MainWindow& window) { window.show_view(View::Lecture); }},
+       [](MainWindow& window) { window.show_view(WindowView::Lecture); }},
       // n3 was cut off when the last two keys were written.
       {"12-members",
        [](Session& session) {
@@ -198,7 +199,7 @@ const std::vector<Screen>& screens() {
          open_lab(session, "01-first-watch", 0);
          type(session, {"put hello world2", "settle"});
        },
-       [](MainWindow& window) { window.show_view(View::Result); }},
+       [](MainWindow& window) { window.show_view(WindowView::Result); }},
   };
   return all;
 }

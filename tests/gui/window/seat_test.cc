@@ -104,7 +104,7 @@ TEST(Seat, ALabIsFoundAgainWhereItWasLeft) {
   EXPECT_TRUE(again.session().lab().task);
   EXPECT_EQ(lang::to_text(lang::record(again.session().timeline())), digest);
   EXPECT_FALSE(again.session().world().member(2).up());
-  EXPECT_EQ(again.window().view(), View::Story);
+  EXPECT_EQ(again.window().view(), WindowView::Story);
 }
 
 TEST(Seat, AClusterWithoutALabIsFoundAgain) {

@@ -76,7 +76,7 @@ TEST(Menus, WhatIsDoneFromTheStartPageIsSeen) {
     if (action->text().startsWith(u"Step"_s)) action->trigger();
   }
   EXPECT_GT(hands.session().position(), 0U);
-  EXPECT_EQ(hands.window().view(), View::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
 }
 
 TEST(Keys, TheListNamesEveryKeyThereIs) {
@@ -270,7 +270,8 @@ TEST(Size, NoPageMakesTheWindowLargerThanItsScreen) {
     MainWindow window(&session, theme);
     window.resize(1024, 700);
     window.show();
-    for (const View view : {View::Start, View::Story, View::Storage, View::Engine, View::Lecture}) {
+    for (const WindowView view : {WindowView::Start, WindowView::Story, WindowView::Storage,
+                                  WindowView::Engine, WindowView::Lecture}) {
       window.show_view(view);
       Hands::settle();
       EXPECT_EQ(window.size(), QSize(1024, 700)) << static_cast<int>(view) << " at " << scale;
@@ -305,9 +306,9 @@ TEST(Dropping, AFileThatIsntOursIsNamedAndThePageStaysUsable) {
   drop(hands.window(), picture);
   EXPECT_TRUE(hands.window().notices().isVisible());
   EXPECT_TRUE(hands.window().notices().words().contains(picture));
-  EXPECT_EQ(hands.window().view(), View::Start);
+  EXPECT_EQ(hands.window().view(), WindowView::Start);
   hands.click(hands.window().start().invitations()[1]);
-  EXPECT_EQ(hands.window().view(), View::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
 }
 
 TEST(Dropping, AScriptWithAMistakeSaysWhereItIs) {
@@ -318,7 +319,7 @@ TEST(Dropping, AScriptWithAMistakeSaysWhereItIs) {
   drop(hands.window(), script);
   EXPECT_TRUE(hands.window().notices().words().contains(script + u":3:1"_s))
       << hands.window().notices().words().toStdString();
-  EXPECT_EQ(hands.window().view(), View::Start);
+  EXPECT_EQ(hands.window().view(), WindowView::Start);
 }
 
 TEST(Dropping, AScriptInAnotherEncodingOpens) {

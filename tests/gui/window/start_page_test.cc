@@ -21,17 +21,18 @@ TEST(StartPage, NothingIsCutAndNothingLiesOnAnything) {
   testing::application();
   Session session;
   const std::array records{
-      Record{}, Record{.lab = u"01-first-watch"_s,
-                       .done = {{u"01-first-watch"_s, 2}},
-                       .files = {u"/tmp/a-run-with-quite-a-long-name-that-says-it-all.orrery"_s,
-                                 u"/tmp/b"_s, u"/tmp/c.crank"_s, u"/tmp/d"_s}}};
+      Bookmarks{},
+      Bookmarks{.lab = u"01-first-watch"_s,
+                .done = {{u"01-first-watch"_s, 2}},
+                .files = {u"/tmp/a-run-with-quite-a-long-name-that-says-it-all.orrery"_s,
+                          u"/tmp/b"_s, u"/tmp/c.crank"_s, u"/tmp/d"_s}}};
   for (const int scale : {80, 100, 150, 200}) {
     const Theme theme(Theme::Mode::Light, scale);
     apply_theme(theme);
     MainWindow window(&session, theme);
     window.show();
     for (const QSize size : {QSize(1024, 700), QSize(1280, 800), QSize(1920, 1080)}) {
-      for (const Record& record : records) {
+      for (const Bookmarks& record : records) {
         window.resize(size);
         window.start().show_record(record);
         Hands::settle();
@@ -108,7 +109,7 @@ TEST(StartPage, GoesOnWhereTheLabWasLeft) {
   page.show_record({.lab = u"01-first-watch"_s, .done = {{u"01-first-watch"_s, 2}}, .files = {}});
   EXPECT_EQ(page.invitations()[0]->text(), u"Go on: lab 1, part 3"_s);
   hands.press(Qt::Key_Return);
-  EXPECT_EQ(hands.window().view(), View::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
   EXPECT_EQ(hands.session().lab().title, u"01-first-watch"_s);
   EXPECT_EQ(hands.session().lab().part(), 2U);
 }
@@ -126,12 +127,12 @@ TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {
   Hands hands;
   hands.press(Qt::Key_8);
   EXPECT_EQ(hands.session().lab().number, 8);
-  hands.window().show_view(View::Start);
+  hands.window().show_view(WindowView::Start);
   hands.press(Qt::Key_1);
-  EXPECT_EQ(hands.window().view(), View::Start) << "it could become 17";
+  EXPECT_EQ(hands.window().view(), WindowView::Start) << "it could become 17";
   hands.press(Qt::Key_7);
   EXPECT_EQ(hands.session().lab().number, 17);
-  hands.window().show_view(View::Start);
+  hands.window().show_view(WindowView::Start);
   hands.press(Qt::Key_1);
   EXPECT_TRUE(QTest::qWaitFor([&] { return hands.session().lab().number == 1; }));
 }
@@ -144,16 +145,16 @@ TEST(StartPage, WhatWasOpenedLastIsAClickAway) {
   ASSERT_TRUE(hands.session().execute(u"save "_s + run));
   ASSERT_TRUE(hands.window().open(run));
   hands.session().begin_anew();
-  hands.window().show_view(View::Start);
+  hands.window().show_view(WindowView::Start);
   Hands::settle();
   RecentCard& recent = hands.window().start().recent();
   ASSERT_EQ(recent.files().size(), 1U);
   EXPECT_EQ(recent.files()[0]->text(), u"a.orrery"_s);
   hands.click(recent.files()[0]);
-  EXPECT_EQ(hands.window().view(), View::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
   EXPECT_EQ(hands.session().position(), 20U);
 
-  hands.window().show_view(View::Start);
+  hands.window().show_view(WindowView::Start);
   Hands::settle();
   hands.click(recent.new_cluster());
   EXPECT_EQ(hands.session().position(), 0U);

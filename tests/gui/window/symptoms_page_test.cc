@@ -33,7 +33,7 @@ class SymptomsPageTest : public ::testing::Test {
 };
 
 TEST_F(SymptomsPageTest, EachAnswerLeavesFewerDefects) {
-  ASSERT_EQ(hands_.window().view(), View::Symptoms);
+  ASSERT_EQ(hands_.window().view(), WindowView::Symptoms);
   EXPECT_EQ(page().defects().size(), server::kQuirks);
   hands_.click(page().seen()[1]);  // a write is gone
   const std::size_t lost = page().defects().size();
@@ -57,7 +57,7 @@ TEST_F(SymptomsPageTest, ADefectPlaysAtAClickAndItsPromiseBreaks) {
   hands_.click(page().facts()[3]->part(1));
   ASSERT_FALSE(page().defects().empty());
   hands_.click(page().defects().front()->play());
-  EXPECT_EQ(hands_.window().view(), View::Story);
+  EXPECT_EQ(hands_.window().view(), WindowView::Story);
   EXPECT_GT(hands_.session().position(), 0U);
   EXPECT_TRUE(QTest::qWaitFor([&] {
     auto* banner = hands_.window().findChild<PromiseBanner*>();
@@ -82,7 +82,7 @@ TEST_F(SymptomsPageTest, KeysAnswerAndLeadBack) {
   hands_.press(Qt::Key_N);
   EXPECT_EQ(hands_.session().position(), 0U) << "letters do nothing to a cluster that isn't seen";
   hands_.press(Qt::Key_Escape);
-  EXPECT_EQ(hands_.window().view(), View::Start);
+  EXPECT_EQ(hands_.window().view(), WindowView::Start);
 }
 
 TEST_F(SymptomsPageTest, AReleaseThatIsNoneIsSaidAndLeavesTheRestAsItWas) {

@@ -19,7 +19,7 @@ using testing::Hands;
 class Explorer : public Hands {
  public:
   Explorer() {
-    window().show_view(View::Story);
+    window().show_view(WindowView::Story);
     settle();
   }
 

@@ -30,7 +30,7 @@ class WhyInTheStory : public ::testing::Test {
   bool has_mark(const char* number) {
     const auto& parts = page_.stage()->picture().parts;
     return std::ranges::any_of(
-        parts, [&](const Part& part) { return part.name == std::string("cause ") + number; });
+        parts, [&](const ShapeGroup& part) { return part.name == std::string("cause ") + number; });
   }
 
   QApplication& application_ = testing::application();

@@ -26,7 +26,7 @@ class WindowTest : public ::testing::Test {
     session_ = std::make_unique<Session>();
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());
     window_->resize(1280, 800);
-    window_->show_view(View::Engine);
+    window_->show_view(WindowView::Engine);
     window_->show();
     // Nobody clicks before the panels have found their places.
     for (int i = 0; i < 6; ++i) QCoreApplication::processEvents();

@@ -43,7 +43,7 @@ class Finder {
 
   struct Weighed {
     Weight weight = Weight::Harmless;
-    Finding finding;
+    SurveyFinding finding;
   };
 
   void say(Weight weight, std::string words, std::string why) {
@@ -199,7 +199,7 @@ class Finder {
 
   void tell_parting(std::span<const Survey> readable, const Camps& camps,
                     const std::vector<std::size_t>& places) {
-    const std::optional<Witness> witness = witness_of(readable, camps);
+    const std::optional<KeyWitness> witness = witness_of(readable, camps);
     Story story = story_of(readable, camps, witness);
     say(Weight::Parted, std::move(story.words), std::move(story.why));
     out_.keys = key_table(readable, camps);
@@ -321,7 +321,7 @@ class Finder {
   Account out_;
 };
 
-std::string headline(std::span<const Survey> members, std::span<const Finding> found) {
+std::string headline(std::span<const Survey> members, std::span<const SurveyFinding> found) {
   constexpr std::size_t kSaid = 3;
   if (members.empty()) return "There is nothing here.";
   std::string out;

@@ -16,21 +16,21 @@
 
 namespace orrery::datadir {
 
-struct Finding {
+struct SurveyFinding {
   std::string words;  // "n1 and n2 have parted at entry 136"
   std::string why;    // sentences: what that means
 
-  friend bool operator==(const Finding&, const Finding&) = default;
+  friend bool operator==(const SurveyFinding&, const SurveyFinding&) = default;
 };
 
 struct Account {
-  std::vector<Finding> findings =
+  std::vector<SurveyFinding> findings =
       {};  // the heaviest first; none = every member is sound, and all hold the same
   std::string headline = {};  // one sentence for all of it
   KeyTable keys = {};
   Strips logs = {};  // of members that have parted; else empty
   Advice advice = {};
-  std::optional<Finding> refusal =
+  std::optional<SurveyFinding> refusal =
       {};  // why nobody may start them beside each other; none = they may
 };
 

@@ -147,7 +147,7 @@ KeyTable key_table(std::span<const Survey> members, const Camps& camps) {
   return out;
 }
 
-std::optional<Witness> witness_of(std::span<const Survey> members, const Camps& camps) {
+std::optional<KeyWitness> witness_of(std::span<const Survey> members, const Camps& camps) {
   if (camps.sides.size() != 2 || camps.parting.entry != Index(0)) return std::nullopt;
   const std::vector<const Survey*> both = founders_of(members, camps);
   const std::array<Puts, 2> asked{last_puts(*both[0]), last_puts(*both[1])};
@@ -156,7 +156,7 @@ std::optional<Witness> witness_of(std::span<const Survey> members, const Camps& 
     if (asked[1].contains(key)) keys.insert(key);
   }
   const std::array<Cells, 2> held{cells_of(*both[0], keys, {}), cells_of(*both[1], keys, {})};
-  std::optional<Witness> out;
+  std::optional<KeyWitness> out;
   for (const Bytes& key : keys) {
     const auto fits = [&](std::size_t i) {
       const Cell& cell = held[i].at(key);
@@ -168,10 +168,10 @@ std::optional<Witness> witness_of(std::span<const Survey> members, const Camps& 
     if (out && out->wrong != wrong) return std::nullopt;
     if (out) continue;
     const LogChange& change = asked[wrong].at(key);
-    out = Witness{.words = text("entry {} of its own log puts {} = {}, and its store has {}",
-                                change.entry.value(), shown(key), shown(change.value),
-                                words_of_cell(held[wrong].at(key))),
-                  .wrong = wrong};
+    out = KeyWitness{.words = text("entry {} of its own log puts {} = {}, and its store has {}",
+                                   change.entry.value(), shown(key), shown(change.value),
+                                   words_of_cell(held[wrong].at(key))),
+                     .wrong = wrong};
   }
   return out;
 }

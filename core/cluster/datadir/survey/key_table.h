@@ -29,12 +29,12 @@ struct KeyTable {
 KeyTable key_table(std::span<const Survey> members, const Camps& camps);
 
 // The one side whose store doesn't hold what its own log has put there. That tells even of two which is wrong.
-struct Witness {
+struct KeyWitness {
   std::string words =
       {};  // "entry 10 of its own log puts \"a\" = \"1\", and its store has \"2\" at 3"
   std::size_t wrong = 0;  // of camps.sides
 };
 
-std::optional<Witness> witness_of(std::span<const Survey> members, const Camps& camps);
+std::optional<KeyWitness> witness_of(std::span<const Survey> members, const Camps& camps);
 
 }  // namespace orrery::datadir

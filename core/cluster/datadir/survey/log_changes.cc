@@ -64,7 +64,7 @@ std::string change_words(const raftpb::Entry& entry) {
 }  // namespace
 
 bool LogChange::is_of(BytesView asked) const {
-  return mvcc::Interval::of(key, range_end).contains(asked);
+  return mvcc::KeyInterval::of(key, range_end).contains(asked);
 }
 
 std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries) {

@@ -83,7 +83,7 @@ std::string why_of_logs(std::span<const Survey> members, const Camps& camps) {
 }
 
 std::string why_of_stores(std::span<const Survey> members, const Camps& camps,
-                          const std::optional<Witness>& witness) {
+                          const std::optional<KeyWitness>& witness) {
   const Survey& a = members[camps.sides[0].front()];
   const Survey& b = members[camps.sides[1].front()];
   const Index from = std::max(a.log.first, b.log.first);
@@ -108,7 +108,7 @@ std::string why_of_stores(std::span<const Survey> members, const Camps& camps,
 }  // namespace
 
 Story story_of(std::span<const Survey> members, const Camps& camps,
-               const std::optional<Witness>& witness) {
+               const std::optional<KeyWitness>& witness) {
   const Parting& parting = camps.parting;
   const bool is_in_logs = parting.entry != Index(0);
   Story out{

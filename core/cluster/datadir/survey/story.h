@@ -19,6 +19,6 @@ struct Story {
 
 // requires: camps.sides.size() > 1
 Story story_of(std::span<const Survey> members, const Camps& camps,
-               const std::optional<Witness>& witness);
+               const std::optional<KeyWitness>& witness);
 
 }  // namespace orrery::datadir

@@ -80,7 +80,7 @@ struct Counted {
   void bytes(BytesView value) { size += value.size(); }
 };
 
-struct Written {
+struct WriteEnd {
   char* end;
 
   void number(std::uint64_t value) {
@@ -206,7 +206,7 @@ void write_fields(Out& out, const M& message) {
 // -- reading
 
 // Collects the first thing that is wrong inside a message whose bytes could be parsed.
-class Faults {
+class FirstFault {
  public:
   void add(Errc code, std::string detail) {
     if (!any()) error_ = Error{.code = code, .detail = std::move(detail)};
@@ -226,7 +226,7 @@ class Faults {
 // everybody writes them, take one round; each that does not may take another.
 class MessageReader {
  public:
-  MessageReader(BytesView bytes, Faults& faults, int depth = kMaxDepth)
+  MessageReader(BytesView bytes, FirstFault& faults, int depth = kMaxDepth)
       : rest_(bytes), faults_(faults), depth_(depth) {}
 
   // False = the bytes are no message.
@@ -296,13 +296,13 @@ class MessageReader {
     if constexpr (kIsOptional<T>) {
       store(name, value ? *value : value.emplace());
     } else if constexpr (kIsVector<T>) {
-      if (!IsNumber<typename T::value_type> || field_.type == Type::Number) {
+      if (!IsNumber<typename T::value_type> || field_.type == WireType::Number) {
         return store(name, value.emplace_back());
       }
       if constexpr (IsNumber<typename T::value_type>) store_all(name, value);
     } else if constexpr (IsNumber<T>) {
-      if (is(Type::Number, name)) value = number_as<T>();
-    } else if (!is(Type::Bytes, name)) {
+      if (is(WireType::Number, name)) value = number_as<T>();
+    } else if (!is(WireType::Bytes, name)) {
       return;
     } else if constexpr (IsText<T>) {
       value = T(field_.bytes);
@@ -314,7 +314,7 @@ class MessageReader {
   // Numbers one behind the other.
   template <class T>
   void store_all(const char* name, std::vector<T>& list) {
-    if (!is(Type::Bytes, name)) return;
+    if (!is(WireType::Bytes, name)) return;
     while (fine_ && !field_.bytes.empty()) {
       fine_ = take_varint(field_.bytes, field_.value);
       list.push_back(number_as<T>());
@@ -337,14 +337,14 @@ class MessageReader {
     }
   }
 
-  bool is(Type type, const char* name) {
+  bool is(WireType type, const char* name) {
     if (field_.type == type) return true;
     faults_.add(Errc::Corrupt, text("{} has the wrong wire type", name));
     return false;
   }
 
   BytesView rest_;
-  Faults& faults_;
+  FirstFault& faults_;
   int depth_;
   Field field_{};  // the next one; number 0 = none is left
   bool taken_ = false;
@@ -364,14 +364,14 @@ template <class M>
 void Codec<M>::append(Bytes& out, const M& message) {
   const std::size_t at = out.size();
   out.resize(at + size(message));
-  Written written{out.data() + at};
+  WriteEnd written{out.data() + at};
   write_fields(written, message);
 }
 
 template <class M>
 Result<M> Codec<M>::decode(BytesView bytes) {
   M message{};
-  Faults faults;
+  FirstFault faults;
   if (!MessageReader(bytes, faults).read(message)) {
     return fail(Errc::Corrupt,
                 text("{} bytes are no {}", bytes.size(), kName<M>.empty() ? "message" : kName<M>));

@@ -108,7 +108,7 @@ class PayloadReader {
     if constexpr (kFieldOf<M> != 0) {
       if (field.number != kFieldOf<M>) return false;
       M message{};
-      fine_ = field.type == Type::Bytes && MessageReader(field.bytes, faults_).read(message);
+      fine_ = field.type == WireType::Bytes && MessageReader(field.bytes, faults_).read(message);
       out_.request = Group(std::move(message));
       found_ = true;
       return true;
@@ -123,7 +123,7 @@ class PayloadReader {
 
   rpc::InternalRequest out_;
   RequestHeader header_;
-  Faults faults_;
+  FirstFault faults_;
   bool found_ = false;
   bool fine_ = true;
 };
@@ -141,7 +141,7 @@ template <>
 void Codec<rpc::InternalRequest>::append(Bytes& out, const rpc::InternalRequest& request) {
   const std::size_t at = out.size();
   out.resize(at + size(request));
-  Written written{out.data() + at};
+  WriteEnd written{out.data() + at};
   write_payload(written, request);
 }
 

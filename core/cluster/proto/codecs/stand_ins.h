@@ -20,7 +20,7 @@ namespace orrery::raftpb {
 void writes_zeros(const void*);
 
 // Part of a Snapshot.
-struct Metadata {
+struct SnapshotMetadata {
   ConfState conf_state;
   Index index;
   Term term;
@@ -40,12 +40,12 @@ namespace orrery::wire {
 template <>
 struct StandIn<raftpb::Snapshot> {
   Blob data;
-  raftpb::Metadata metadata;
+  raftpb::SnapshotMetadata metadata;
 
   explicit StandIn(const raftpb::Snapshot& from)
       : data(from.data), metadata{from.conf_state, from.index, from.term} {}
 
-  raftpb::Snapshot value(Faults&) const {
+  raftpb::Snapshot value(FirstFault&) const {
     return {data, metadata.conf_state, metadata.index, metadata.term};
   }
 
@@ -68,7 +68,7 @@ struct StandIn<walpb::Record> {
   explicit StandIn(const walpb::Record& from)
       : type(static_cast<std::int64_t>(from.type)), crc(from.crc), data(from.data) {}
 
-  walpb::Record value(Faults& faults) const {
+  walpb::Record value(FirstFault& faults) const {
     const bool known = type >= 1 && type <= static_cast<std::int64_t>(walpb::RecordType::Snapshot);
     if (!known) faults.add(Errc::Corrupt, text("record type {} is unknown", type));
     return {known ? static_cast<walpb::RecordType>(type) : walpb::RecordType::Metadata, crc, data};
@@ -101,7 +101,7 @@ struct StandIn<rpc::Compare> {
     }
   }
 
-  rpc::Compare value(Faults&) const {
+  rpc::Compare value(FirstFault&) const {
     rpc::Compare out{result, target, key, 0, {}, range_end};
     if (against.index() != static_cast<std::size_t>(target) + 1) return out;  // another kind's
     visit(Overloaded{[](std::monostate) {}, [&](const Blob& bytes) { out.value = bytes; },
@@ -124,7 +124,7 @@ struct StandIn<rpc::WatchRequest> {
     visit([this](const auto& held) { request = held; }, from);
   }
 
-  rpc::WatchRequest value(Faults& faults) const {
+  rpc::WatchRequest value(FirstFault& faults) const {
     rpc::WatchRequest out;
     visit(Overloaded{[&](std::monostate) { faults.add(Errc::Corrupt, "it asks for nothing"); },
                      [&](const auto& held) { out = held; }},
@@ -160,7 +160,7 @@ struct StandIn<rpc::V2Request> {
   explicit StandIn(const rpc::V2Request& from)
       : id(from.id), method(from.method), path(from.path), val(from.value) {}
 
-  rpc::V2Request value(Faults&) const { return {id, method, path, val}; }
+  rpc::V2Request value(FirstFault&) const { return {id, method, path, val}; }
 
   ORRERY_FIELDS(id, method, path, val, dir, prev_value, prev_index, prev_exist, expiration, wait,
                 since, recursive, sorted, quorum, time, stream, refresh);

@@ -20,7 +20,7 @@ const M* asked(const Request& request) {
 }
 
 template <class Group, class M>
-constexpr Method of(std::string_view path, Shape shape = Shape::Unary) {
+constexpr Method of(std::string_view path, Streaming shape = Streaming::Unary) {
   return {.path = path,
           .shape = shape,
           .decode = [](BytesView bytes) -> Result<Request> {
@@ -34,7 +34,7 @@ constexpr Method of(std::string_view path, Shape shape = Shape::Unary) {
 
 constexpr Method range_stream() {
   Method out = of<Request, RangeRequest>("/etcdserverpb.KV/RangeStream");
-  out.shape = Shape::Parts;
+  out.shape = Streaming::Parts;
   out.matches = nullptr;
   return out;
 }
@@ -46,10 +46,11 @@ constexpr std::array kMethods{
     of<Request, DeleteRangeRequest>("/etcdserverpb.KV/DeleteRange"),
     of<Request, TxnRequest>("/etcdserverpb.KV/Txn"),
     of<Request, CompactionRequest>("/etcdserverpb.KV/Compact"),
-    Method{.path = "/etcdserverpb.Watch/Watch", .shape = Shape::Watch},
+    Method{.path = "/etcdserverpb.Watch/Watch", .shape = Streaming::Watch},
     of<LeaseRequest, LeaseGrantRequest>("/etcdserverpb.Lease/LeaseGrant"),
     of<LeaseRequest, LeaseRevokeRequest>("/etcdserverpb.Lease/LeaseRevoke"),
-    of<LeaseRequest, LeaseKeepAliveRequest>("/etcdserverpb.Lease/LeaseKeepAlive", Shape::KeepAlive),
+    of<LeaseRequest, LeaseKeepAliveRequest>("/etcdserverpb.Lease/LeaseKeepAlive",
+                                            Streaming::KeepAlive),
     of<LeaseRequest, LeaseTimeToLiveRequest>("/etcdserverpb.Lease/LeaseTimeToLive"),
     of<LeaseRequest, LeaseLeasesRequest>("/etcdserverpb.Lease/LeaseLeases"),
     of<ClusterRequest, MemberAddRequest>("/etcdserverpb.Cluster/MemberAdd"),
@@ -62,7 +63,8 @@ constexpr std::array kMethods{
     of<MaintenanceRequest, DefragmentRequest>("/etcdserverpb.Maintenance/Defragment"),
     of<MaintenanceRequest, HashRequest>("/etcdserverpb.Maintenance/Hash"),
     of<MaintenanceRequest, HashKVRequest>("/etcdserverpb.Maintenance/HashKV"),
-    of<MaintenanceRequest, SnapshotRequest>("/etcdserverpb.Maintenance/Snapshot", Shape::Snapshot),
+    of<MaintenanceRequest, SnapshotRequest>("/etcdserverpb.Maintenance/Snapshot",
+                                            Streaming::Snapshot),
     of<MaintenanceRequest, MoveLeaderRequest>("/etcdserverpb.Maintenance/MoveLeader"),
     of<MaintenanceRequest, DowngradeRequest>("/etcdserverpb.Maintenance/Downgrade"),
     of<AuthRequest, AuthEnableRequest>("/etcdserverpb.Auth/AuthEnable"),

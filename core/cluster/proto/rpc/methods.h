@@ -13,7 +13,7 @@
 
 namespace orrery::rpc {
 
-enum class Shape : std::uint8_t {
+enum class Streaming : std::uint8_t {
   Unary,
   Watch,      // requests and responses as they come
   KeepAlive,  // a response for each request
@@ -23,7 +23,7 @@ enum class Shape : std::uint8_t {
 
 struct Method {
   std::string_view path;  // "/etcdserverpb.KV/Put"
-  Shape shape = Shape::Unary;
+  Streaming shape = Streaming::Unary;
   // Errors: Corrupt (no such message), InvalidSortOption. The three are null for Watch, which has requests of its own.
   Result<Request> (*decode)(BytesView bytes) = nullptr;
   // Is the request one of this method's? Null for RangeStream, too: a Range is Range's.

@@ -35,7 +35,7 @@ Violations cluster_violations(Members members);
 class ClusterRecord {
  public:
   // One member went from `before` to `after`. After a restart `before` is a Past{}.
-  Violations observe(const Past& before, const Raft& after);
+  Violations observe(const RaftPast& before, const Raft& after);
 
   // The last index that anybody has committed.
   Index committed() const { return last_committed_; }
@@ -56,8 +56,8 @@ class ClusterRecord {
   };
 
   void observe_leader(const Raft& after, Violations& out);
-  void observe_entries(const Past& before, const Raft& after, Violations& out);
-  void observe_commit(const Past& before, const Raft& after, Violations& out);
+  void observe_entries(const RaftPast& before, const Raft& after, Violations& out);
+  void observe_commit(const RaftPast& before, const Raft& after, Violations& out);
 
   OrderedMap<Term, NodeId> leaders_;
   OrderedMap<EntryKey, Digest> entries_;  // each ever seen, with the term of the one before it

@@ -1,4 +1,4 @@
-// Past: what the claims about a step look back at in one member's Raft.
+// RaftPast: what the claims about a step look back at in one member's Raft.
 //   used by: raft_invariants.h, cluster_claims.h, core/world/check    uses: raft.h
 //   ideas:   a few numbers instead of the whole, whose copy would make the member copy what it changes.
 #pragma once
@@ -10,11 +10,11 @@
 
 namespace orrery::raft {
 
-class Past {
+class RaftPast {
  public:
   // As of a Raft{}.
-  Past() = default;
-  Past(const Raft& raft);  // NOLINT(google-explicit-constructor): it stands for it
+  RaftPast() = default;
+  RaftPast(const Raft& raft);  // NOLINT(google-explicit-constructor): it stands for it
 
   Term term() const { return term_; }
   NodeId vote() const { return vote_; }

@@ -101,7 +101,7 @@ Violations violations(const Raft& raft) {
   return claims.take();
 }
 
-Violations step_violations(const Past& before, const Raft& after) {
+Violations step_violations(const RaftPast& before, const Raft& after) {
   const auto whom = [](NodeId id) { return id == kNobody ? "nobody" : words(id); };
   Claims claims(after.id());
   claims.holds(after.term() >= before.term(), "the term never falls",

@@ -62,7 +62,7 @@ Result<void> Environment::add_members(std::size_t count, const Config& stub,
   return {};
 }
 
-Result<void> Environment::append_to_storage(Member& member, const raftpb::HardState& state,
+Result<void> Environment::append_to_storage(ScriptedMember& member, const raftpb::HardState& state,
                                             const std::vector<raftpb::Entry>& entries,
                                             const raftpb::Snapshot& snapshot) {
   Storage& storage = member.raft.storage();
@@ -99,7 +99,7 @@ void Environment::apply(NodeId id, const std::vector<raftpb::Entry>& entries) {
   }
 }
 
-void Environment::route(Member& member, std::vector<Message> messages) {
+void Environment::route(ScriptedMember& member, std::vector<Message> messages) {
   for (Message& m : messages) {
     if (m.to == kAppendThread) {
       member.append_work.push_back(std::move(m));
@@ -246,13 +246,13 @@ Result<bool> Environment::stabilize_round(const std::vector<NodeId>& ids) {
         return part(drain(
             ids, "processing append thread",
             [&](NodeId id) { return !member(id).append_work.empty(); },
-            finish(&Member::append_work, &Environment::process_append_thread)));
+            finish(&ScriptedMember::append_work, &Environment::process_append_thread)));
       })
       .and_then([&] {
         return part(drain(
             ids, "processing apply thread",
             [&](NodeId id) { return !member(id).apply_work.empty(); },
-            finish(&Member::apply_work, &Environment::process_apply_thread)));
+            finish(&ScriptedMember::apply_work, &Environment::process_apply_thread)));
       })
       .map([&] { return any; });
 }

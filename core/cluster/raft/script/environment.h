@@ -30,7 +30,7 @@ struct Output {
   void write_line(std::string_view words) { write(std::string(words) + "\n"); }
 };
 
-struct Member {
+struct ScriptedMember {
   Raft raft;
   std::vector<raftpb::Snapshot> history;  // the state machine after each applied entry
   std::deque<Message> append_work;        // asynchronous variant: for the append thread
@@ -52,7 +52,7 @@ class Environment {
   bool has(NodeId id) const { return id > NodeId(0) && id.value() <= members_.size(); }
 
   // requires: has(id)
-  Member& member(NodeId id) { return members_[id.value() - 1]; }
+  ScriptedMember& member(NodeId id) { return members_[id.value() - 1]; }
 
   std::vector<NodeId> ids() const;
 
@@ -99,11 +99,11 @@ class Environment {
 
   void print_log();
   void indent_after(const std::string& before);
-  Result<void> append_to_storage(Member& member, const raftpb::HardState& state,
+  Result<void> append_to_storage(ScriptedMember& member, const raftpb::HardState& state,
                                  const std::vector<raftpb::Entry>& entries,
                                  const raftpb::Snapshot& snapshot);
   void apply(NodeId id, const std::vector<raftpb::Entry>& entries);
-  void route(Member& member, std::vector<Message> messages);
+  void route(ScriptedMember& member, std::vector<Message> messages);
   std::vector<Message> take_messages(const Recipient& to, std::optional<MessageType> type);
   bool has_messages(NodeId to) const;
   Result<bool> stabilize_round(const std::vector<NodeId>& ids);
@@ -111,7 +111,7 @@ class Environment {
   Result<bool> drain(const std::vector<NodeId>& ids, std::string_view doing, Pending pending,
                      Process process);
 
-  std::deque<Member> members_;  // id = position + 1
+  std::deque<ScriptedMember> members_;  // id = position + 1
   std::vector<Message> messages_;
   LogSink log_;
 };

@@ -136,10 +136,10 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler) {
 }
 
 // Whose form an entry has. Worlds of 3.5 that name no patch write as 3.6 does.
-datadir::Release form_of(const Release& release) {
-  if (release.line == Version::V3_4) return datadir::Release::V3_4;
+datadir::StorageVersion form_of(const Release& release) {
+  if (release.line == Version::V3_4) return datadir::StorageVersion::V3_4;
   const bool is_35 = release.line == Version::V3_5 && release.patch;
-  return is_35 ? datadir::Release::V3_5 : datadir::Release::V3_6;
+  return is_35 ? datadir::StorageVersion::V3_5 : datadir::StorageVersion::V3_6;
 }
 
 Result<void> propose_request(Context& context, HandlerLane& handler) {

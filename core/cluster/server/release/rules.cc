@@ -105,22 +105,22 @@ constexpr std::array kRules{
         Rule::ReadyNeedsVote, {kNever, 19, 0, 0}, V3_5, "#19280", "/readyz says no at a learner."}};
 
 constexpr std::array kLateFlags{
-    FlagRow{"auth-token-ttl", {10, 0, 0, 0}},
-    FlagRow{"experimental-compact-hash-check-enabled", {kNever, 5, 0, kNever}},
-    FlagRow{"experimental-compact-hash-check-time", {kNever, 5, 0, kNever}},
-    FlagRow{"experimental-compaction-sleep-interval", {kNever, 16, 0, kNever}},
-    FlagRow{"experimental-distributed-tracing-sampling-rate", {kNever, 11, 0, kNever}},
-    FlagRow{"experimental-enable-lease-checkpoint-persist", {20, 2, 0, kNever}},
-    FlagRow{"experimental-snapshot-catchup-entries", {kNever, 14, 0, kNever}},
-    FlagRow{"experimental-stop-grpc-service-on-defrag", {kNever, 14, 0, kNever}},
-    FlagRow{"experimental-warning-apply-duration", {16, 0, 0, kNever}},
-    FlagRow{"experimental-watch-progress-notify-interval", {11, 0, 0, kNever}},
-    FlagRow{"listen-client-http-urls", {25, 8, 0, 0}},
-    FlagRow{"max-concurrent-streams", {20, 5, 0, 0}},
-    FlagRow{"next-cluster-version-compatible", {31, kNever, kNever, kNever}},
-    FlagRow{"tls-max-version", {25, 8, 0, 0}},
-    FlagRow{"tls-min-version", {25, 8, 0, 0}},
-    FlagRow{"unsafe-no-fsync", {10, 0, 0, 0}}};
+    ReleasedFlag{"auth-token-ttl", {10, 0, 0, 0}},
+    ReleasedFlag{"experimental-compact-hash-check-enabled", {kNever, 5, 0, kNever}},
+    ReleasedFlag{"experimental-compact-hash-check-time", {kNever, 5, 0, kNever}},
+    ReleasedFlag{"experimental-compaction-sleep-interval", {kNever, 16, 0, kNever}},
+    ReleasedFlag{"experimental-distributed-tracing-sampling-rate", {kNever, 11, 0, kNever}},
+    ReleasedFlag{"experimental-enable-lease-checkpoint-persist", {20, 2, 0, kNever}},
+    ReleasedFlag{"experimental-snapshot-catchup-entries", {kNever, 14, 0, kNever}},
+    ReleasedFlag{"experimental-stop-grpc-service-on-defrag", {kNever, 14, 0, kNever}},
+    ReleasedFlag{"experimental-warning-apply-duration", {16, 0, 0, kNever}},
+    ReleasedFlag{"experimental-watch-progress-notify-interval", {11, 0, 0, kNever}},
+    ReleasedFlag{"listen-client-http-urls", {25, 8, 0, 0}},
+    ReleasedFlag{"max-concurrent-streams", {20, 5, 0, 0}},
+    ReleasedFlag{"next-cluster-version-compatible", {31, kNever, kNever, kNever}},
+    ReleasedFlag{"tls-max-version", {25, 8, 0, 0}},
+    ReleasedFlag{"tls-min-version", {25, 8, 0, 0}},
+    ReleasedFlag{"unsafe-no-fsync", {10, 0, 0, 0}}};
 
 int patch_of(const std::array<int, 4>& since, Version line) {
   return since.at(static_cast<std::size_t>(line));
@@ -139,12 +139,12 @@ bool follows(const Release& release, Rule rule) {
   return *release.patch >= patch_of(row->since, release.line);
 }
 
-std::span<const FlagRow> late_flags() {
+std::span<const ReleasedFlag> late_flags() {
   return kLateFlags;
 }
 
 bool has_flag(const Release& release, std::string_view name) {
-  const auto row = std::ranges::find(kLateFlags, name, &FlagRow::name);
+  const auto row = std::ranges::find(kLateFlags, name, &ReleasedFlag::name);
   if (row == kLateFlags.end() || !release.patch) return true;
   return *release.patch >= patch_of(row->since, release.line);
 }

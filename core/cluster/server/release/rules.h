@@ -56,12 +56,12 @@ std::span<const RuleRow> rule_table();
 bool follows(const Release& release, Rule rule);
 
 // A flag of `etcd` that came within a line; kNever = the line has none of that name.
-struct FlagRow {
+struct ReleasedFlag {
   std::string_view name;  // without dashes
   std::array<int, 4> since = {};
 };
 
-std::span<const FlagRow> late_flags();
+std::span<const ReleasedFlag> late_flags();
 // False = the flag came with a later patch. Of those that whole lines have or lack the flags' own table tells.
 bool has_flag(const Release& release, std::string_view name);
 

@@ -16,7 +16,7 @@
 
 namespace orrery::lang {
 
-inline client::Command asks(rpc::Request request) {
+inline client::ClientCommand asks(rpc::Request request) {
   return client::BeginCall{.line = {}, .via = 0, .request = std::move(request)};
 }
 

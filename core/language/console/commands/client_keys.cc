@@ -10,7 +10,7 @@ namespace orrery::lang {
 
 namespace {
 
-Result<client::Command> begin_put(const Arguments& arguments) {
+Result<client::ClientCommand> begin_put(const Arguments& arguments) {
   const bool keeps_value = arguments.is_on("--ignore-value");
   if (!arguments.has("VALUE") && !keeps_value) {
     return fail_at(arguments.place(),
@@ -61,7 +61,7 @@ Result<void> check_get(const Arguments& arguments) {
   return {};
 }
 
-Result<client::Command> begin_get(const Arguments& arguments) {
+Result<client::ClientCommand> begin_get(const Arguments& arguments) {
   const auto keys = keys_of(arguments);
   if (!keys) return fail(keys.error());
   if (const auto checked = check_get(arguments); !checked) return fail(checked.error());
@@ -78,7 +78,7 @@ Result<client::Command> begin_get(const Arguments& arguments) {
   return asks(std::move(request));
 }
 
-Result<client::Command> begin_del(const Arguments& arguments) {
+Result<client::ClientCommand> begin_del(const Arguments& arguments) {
   const auto keys = keys_of(arguments);
   if (!keys) return fail(keys.error());
   return asks(rpc::DeleteRangeRequest{
@@ -100,7 +100,7 @@ Result<std::vector<rpc::RequestOp>> requests_of(const std::vector<PlainCommand>&
   return out;
 }
 
-Result<client::Command> begin_txn(const Arguments& arguments) {
+Result<client::ClientCommand> begin_txn(const Arguments& arguments) {
   const auto parts = parse_txn(arguments);
   if (!parts) return fail(parts.error());
   auto success = requests_of(parts->success);
@@ -113,7 +113,7 @@ Result<client::Command> begin_txn(const Arguments& arguments) {
   return asks(std::move(request));
 }
 
-Result<client::Command> begin_compaction(const Arguments& arguments) {
+Result<client::ClientCommand> begin_compaction(const Arguments& arguments) {
   return asks(rpc::CompactionRequest{.revision = arguments.integer("REVISION", 0),
                                      .physical = arguments.is_on("--physical")});
 }

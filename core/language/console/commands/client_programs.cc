@@ -12,12 +12,12 @@ namespace {
 
 constexpr Nanos kMonkeyPause = millis(100);
 
-client::Command runs(const Arguments& arguments, client::Work work) {
+client::ClientCommand runs(const Arguments& arguments, client::Work work) {
   return client::BeginProgram{
       .line = {}, .via = 0, .name = arguments.text("--name"), .login = {}, .work = std::move(work)};
 }
 
-Result<client::Command> begin_snapshot(const Arguments& arguments) {
+Result<client::ClientCommand> begin_snapshot(const Arguments& arguments) {
   if (arguments.has("save")) return asks(rpc::MaintenanceRequest(rpc::SnapshotRequest{}));
   return fail_at(arguments.place(), "no client is asked for what is in a file");
 }
@@ -26,7 +26,7 @@ Result<client::Command> begin_snapshot(const Arguments& arguments) {
 Result<void> snapshot(Interpreter& on, const Arguments& arguments) {
   const std::string file = arguments.text("FILE");
   if (arguments.has("status")) {
-    on.demand(SnapshotStatus{.file = file, .style = style_of(arguments)});
+    on.demand(InspectSnapshot{.file = file, .style = style_of(arguments)});
     return {};
   }
   const auto done = on.begin({.row = find_command("snapshot"), .arguments = arguments});
@@ -37,15 +37,15 @@ Result<void> snapshot(Interpreter& on, const Arguments& arguments) {
   return {};
 }
 
-Result<client::Command> begin_lock(const Arguments& arguments) {
-  client::Hold work;
+Result<client::ClientCommand> begin_lock(const Arguments& arguments) {
+  client::LockHold work;
   work.name = Blob(arguments.text("KEY"));
   work.command = arguments.text("TEXT");
   work.ttl = arguments.integer("--ttl", 60);
   return runs(arguments, work);
 }
 
-Result<client::Command> begin_elect(const Arguments& arguments) {
+Result<client::ClientCommand> begin_elect(const Arguments& arguments) {
   const Blob key(arguments.text("KEY"));
   if (arguments.is_on("--listen")) {
     client::Observe work;
@@ -55,14 +55,14 @@ Result<client::Command> begin_elect(const Arguments& arguments) {
   if (!arguments.has("VALUE")) {
     return fail_at(arguments.place(), "expected a proposal, or --listen");
   }
-  client::Hold work;
-  work.kind = client::Hold::Kind::Election;
+  client::LockHold work;
+  work.kind = client::LockHold::Kind::Election;
   work.name = key;
   work.value = Blob(arguments.text("VALUE"));
   return runs(arguments, work);
 }
 
-Result<client::Command> begin_agent(const Arguments& arguments) {
+Result<client::ClientCommand> begin_agent(const Arguments& arguments) {
   const bool is_faulty = arguments.is_on("--faulty");
   client::ListWatch work;
   work.prefix = Blob(arguments.text("KEY"));
@@ -74,7 +74,7 @@ Result<client::Command> begin_agent(const Arguments& arguments) {
   return runs(arguments, work);
 }
 
-Result<client::Command> begin_informer(const Arguments& arguments) {
+Result<client::ClientCommand> begin_informer(const Arguments& arguments) {
   client::ListWatch work;
   work.kind = client::ListWatch::Kind::Informer;
   work.prefix = Blob(arguments.text("KEY"));
@@ -89,7 +89,7 @@ client::Transfer::Isolation isolation_of(const std::string& word) {
   return Isolation::SerializableSnapshot;
 }
 
-Result<client::Command> begin_transfer(const Arguments& arguments) {
+Result<client::ClientCommand> begin_transfer(const Arguments& arguments) {
   const std::vector<std::string> keys = arguments.texts("KEY");
   client::Transfer work;
   work.from = Blob(keys.at(0));
@@ -99,7 +99,7 @@ Result<client::Command> begin_transfer(const Arguments& arguments) {
   return runs(arguments, work);
 }
 
-Result<client::Command> begin_monkey(const Arguments& arguments) {
+Result<client::ClientCommand> begin_monkey(const Arguments& arguments) {
   client::Monkey work;
   work.deeds = arguments.count("--deeds", 0);
   work.every = arguments.duration("--every").value_or(kMonkeyPause);

@@ -15,7 +15,7 @@ using rpc::ClusterRequest;
 using rpc::LeaseRequest;
 using rpc::MaintenanceRequest;
 
-Result<client::Command> begin_lease(const Arguments& arguments) {
+Result<client::ClientCommand> begin_lease(const Arguments& arguments) {
   if (arguments.has("list")) return asks(LeaseRequest(rpc::LeaseLeasesRequest{}));
   if (arguments.has("grant")) {
     return asks(LeaseRequest(rpc::LeaseGrantRequest{.ttl = arguments.integer("TTL", 0), .id = {}}));
@@ -36,7 +36,7 @@ Result<client::Command> begin_lease(const Arguments& arguments) {
 
 // A hash in a password's place (console/secrets.h) is what the request carries.
 template <class Request>
-client::Command with_password(Request request, const std::string& password) {
+client::ClientCommand with_password(Request request, const std::string& password) {
   if (auth::is_hash(password)) {
     request.hashed_password = base64(password);
   } else {
@@ -45,7 +45,7 @@ client::Command with_password(Request request, const std::string& password) {
   return asks(AuthRequest(std::move(request)));
 }
 
-Result<client::Command> add_user(const Arguments& arguments) {
+Result<client::ClientCommand> add_user(const Arguments& arguments) {
   rpc::AuthUserAddRequest request;
   request.name = arguments.text("USER");
   request.options = rpc::UserAddOptions{.no_password = arguments.is_on("--no-password")};
@@ -63,7 +63,7 @@ Result<client::Command> add_user(const Arguments& arguments) {
   return with_password(std::move(request), password);
 }
 
-Result<client::Command> begin_user(const Arguments& arguments) {
+Result<client::ClientCommand> begin_user(const Arguments& arguments) {
   if (arguments.has("add")) return add_user(arguments);
   if (arguments.has("list")) return asks(AuthRequest(rpc::AuthUserListRequest{}));
   const std::string user = arguments.text("USER");
@@ -84,7 +84,7 @@ rpc::PermissionType permission_of(const Arguments& arguments) {
   return arguments.has("readwrite") ? rpc::PermissionType::ReadWrite : rpc::PermissionType::Read;
 }
 
-Result<client::Command> begin_role(const Arguments& arguments) {
+Result<client::ClientCommand> begin_role(const Arguments& arguments) {
   if (arguments.has("list")) return asks(AuthRequest(rpc::AuthRoleListRequest{}));
   const std::string role = arguments.text("ROLE");
   if (arguments.has("add")) return asks(AuthRequest(rpc::AuthRoleAddRequest{role}));
@@ -99,7 +99,7 @@ Result<client::Command> begin_role(const Arguments& arguments) {
       role, rpc::Permission{permission_of(arguments), keys.key, keys.range_end}}));
 }
 
-Result<client::Command> begin_auth(const Arguments& arguments) {
+Result<client::ClientCommand> begin_auth(const Arguments& arguments) {
   if (arguments.has("enable")) return asks(AuthRequest(rpc::AuthEnableRequest{}));
   if (arguments.has("disable")) return asks(AuthRequest(rpc::AuthDisableRequest{}));
   return asks(AuthRequest(rpc::AuthStatusRequest{}));
@@ -123,7 +123,7 @@ std::vector<std::string> urls_of(const Arguments& arguments) {
   return out;
 }
 
-Result<client::Command> begin_member(const Arguments& arguments) {
+Result<client::ClientCommand> begin_member(const Arguments& arguments) {
   if (arguments.has("list")) return asks(ClusterRequest(rpc::MemberListRequest{}));
   const NodeId id = id_in(arguments);
   if (arguments.has("remove")) return asks(ClusterRequest(rpc::MemberRemoveRequest{id}));
@@ -134,19 +134,19 @@ Result<client::Command> begin_member(const Arguments& arguments) {
   return asks(ClusterRequest(rpc::MemberAddRequest{urls, arguments.is_on("--learner")}));
 }
 
-Result<client::Command> begin_alarm(const Arguments& arguments) {
+Result<client::ClientCommand> begin_alarm(const Arguments& arguments) {
   rpc::AlarmRequest request;
   if (arguments.has("disarm")) request.action = rpc::AlarmAction::Deactivate;
   return asks(MaintenanceRequest(request));
 }
 
 // Every endpoint is asked for itself.
-client::Command asks_each(rpc::Request request) {
+client::ClientCommand asks_each(rpc::Request request) {
   return client::BeginCall{
       .line = {}, .via = 0, .request = std::move(request), .login = {}, .among = {}, .each = true};
 }
 
-Result<client::Command> begin_endpoint(const Arguments& arguments) {
+Result<client::ClientCommand> begin_endpoint(const Arguments& arguments) {
   if (arguments.has("status")) return asks_each(MaintenanceRequest(rpc::StatusRequest{}));
   if (arguments.has("health")) {
     rpc::RangeRequest request;
@@ -157,11 +157,11 @@ Result<client::Command> begin_endpoint(const Arguments& arguments) {
       MaintenanceRequest(rpc::HashKVRequest{.revision = arguments.integer("--rev", 0)}));
 }
 
-Result<client::Command> begin_defrag(const Arguments& /*arguments*/) {
+Result<client::ClientCommand> begin_defrag(const Arguments& /*arguments*/) {
   return asks_each(MaintenanceRequest(rpc::DefragmentRequest{}));
 }
 
-Result<client::Command> begin_move_leader(const Arguments& arguments) {
+Result<client::ClientCommand> begin_move_leader(const Arguments& arguments) {
   return asks(MaintenanceRequest(rpc::MoveLeaderRequest{id_in(arguments)}));
 }
 

@@ -7,7 +7,7 @@ namespace orrery::lang {
 
 namespace {
 
-Result<client::Command> begin_watch(const Arguments& arguments) {
+Result<client::ClientCommand> begin_watch(const Arguments& arguments) {
   const auto keys = keys_of(arguments);
   if (!keys) return fail(keys.error());
   client::BeginWatch out;
@@ -23,23 +23,23 @@ Result<client::Command> begin_watch(const Arguments& arguments) {
   return out;
 }
 
-Result<client::Command> begin_cancel(const Arguments& arguments) {
+Result<client::ClientCommand> begin_cancel(const Arguments& arguments) {
   return client::CancelWatch{.line = {}, .name = arguments.text("WATCH")};
 }
 
-Result<client::Command> begin_progress(const Arguments& arguments) {
+Result<client::ClientCommand> begin_progress(const Arguments& arguments) {
   return client::AskProgress{.line = {}, .name = arguments.text("WATCH")};
 }
 
-Result<client::Command> begin_pause(const Arguments& arguments) {
+Result<client::ClientCommand> begin_pause(const Arguments& arguments) {
   return client::PauseWatch{.line = {}, .name = arguments.text("WATCH"), .paused = true};
 }
 
-Result<client::Command> begin_resume(const Arguments& arguments) {
+Result<client::ClientCommand> begin_resume(const Arguments& arguments) {
   return client::PauseWatch{.line = {}, .name = arguments.text("WATCH"), .paused = false};
 }
 
-Result<client::Command> begin_poll(const Arguments& arguments) {
+Result<client::ClientCommand> begin_poll(const Arguments& arguments) {
   return client::BeginPoll{.line = {},
                            .via = 0,
                            .name = arguments.text("--name"),

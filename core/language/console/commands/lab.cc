@@ -195,7 +195,7 @@ Result<void> some(Interpreter& on, const Arguments& arguments) {
   return on.repeat(1 + below(random, most), *arguments.find("TEXT"));
 }
 
-template <Guide kWish>
+template <Guidance kWish>
 Result<void> guide(Interpreter& on, const Arguments& /*none*/) {
   on.demand(kWish);
   return {};
@@ -299,12 +299,12 @@ constexpr std::array kLabCommands{
                .group = Group::Lab,
                .help = "starts a lab's part anew; what was done stays on its branch",
                .example = "again",
-               .act = guide<Guide::Again>},
+               .act = guide<Guidance::Again>},
     CommandRow{.name = "continue",
                .group = Group::Lab,
                .help = "goes on to the next part of a lab",
                .example = "continue",
-               .act = guide<Guide::Continue>},
+               .act = guide<Guidance::Continue>},
 };
 
 }  // namespace

@@ -108,10 +108,10 @@ Result<void> show_violations(Interpreter& on) {
 
 Result<void> show(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("me")) {
-    on.demand(Guide::ShowMe);
+    on.demand(Guidance::ShowMe);
     return {};
   }
-  const Shown wanted = what_to_show(arguments);
+  const ShowTarget wanted = what_to_show(arguments);
   if (wanted.party.empty() && wanted.aspect == "violations") return show_violations(on);
   if (arguments.has("story")) {
     on.say(Piece::Kind::Output, show_story(on.timeline(), arguments.count("N", 20)));
@@ -171,8 +171,8 @@ Result<void> diff(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<void> counters(Interpreter& on, const Arguments& /*none*/) {
-  client::Traffic old;
-  client::Traffic now;
+  client::WatchCost old;
+  client::WatchCost now;
   for (const auto& [no, client] : on.world().clients()) {
     old += client->old_traffic();
     now += client->new_traffic();

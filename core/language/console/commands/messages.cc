@@ -158,7 +158,7 @@ Result<Actions> release_held(const sim::World& world, const Arguments& arguments
   if (!wanted) return fail(wanted.error());
   Actions out{.all = {}, .already = "nothing of that is held"};
   for (const auto& what : *wanted) {
-    if (is_held(world, what)) out.all.emplace_back(sim::Release{what});
+    if (is_held(world, what)) out.all.emplace_back(sim::LetGo{what});
   }
   return out;
 }

@@ -17,7 +17,7 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   auto binaries =
       binaries_of(cluster.version, cluster.preset, cluster.quirks, cluster.members, cluster.exact);
   if (!binaries) return fail(binaries.error());
-  sim::Config config;
+  sim::WorldConfig config;
   config.seed = cluster.seed;
   config.members = cluster.members;
   config.version = binaries->release.line;

@@ -8,7 +8,7 @@
 
 namespace orrery::lang {
 
-GrowingRun::GrowingRun(const sim::Config& config, const std::string& command) {
+GrowingRun::GrowingRun(const sim::WorldConfig& config, const std::string& command) {
   SavedRun head = run_head(config);
   head.growing = true;
   head.has_ended = false;

@@ -15,7 +15,7 @@ namespace orrery::lang {
 
 class GrowingRun {
  public:
-  GrowingRun(const sim::Config& config, const std::string& command);
+  GrowingRun(const sim::WorldConfig& config, const std::string& command);
 
   // One that the default schedule has taken.
   void step(const sim::World& after);

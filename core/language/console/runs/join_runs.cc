@@ -87,9 +87,9 @@ class Joiner {
  private:
   const sim::World& world() const { return timeline_.world(); }
 
-  sim::Config common_config() {
-    const sim::Config& first = records_.front().config;
-    sim::Config out;
+  sim::WorldConfig common_config() {
+    const sim::WorldConfig& first = records_.front().config;
+    sim::WorldConfig out;
     out.seed = first.seed;
     out.version = first.version;
     out.patch = first.patch;
@@ -103,7 +103,7 @@ class Joiner {
         ids_.push_back(one.member());
         current_.push_back(i);
       }
-      sim::Config world = one.config;
+      sim::WorldConfig world = one.config;
       world.joins_as = no;
       world.ahead = ahead_[i];
       out.worlds.push_back(std::move(world));

@@ -31,7 +31,7 @@ struct Passage {
 
 struct RecordedMember {
   std::string file;
-  sim::Config config;
+  sim::WorldConfig config;
   std::vector<sim::Action> actions = {};
   std::vector<Nanos> times = {};  // after each of them
   std::vector<Passage> sent = {};

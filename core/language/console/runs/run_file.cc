@@ -70,7 +70,7 @@ Result<void> compare(const sim::Timeline& timeline, std::string_view file,
 
 }  // namespace
 
-SavedRun run_head(const sim::Config& config) {
+SavedRun run_head(const sim::WorldConfig& config) {
   return {.release = std::string(release()),
           .schedule = config.program.empty() ? kScheduleVersion : kProgramsVersion,
           .configuration = settings_of(config),

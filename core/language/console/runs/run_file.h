@@ -19,7 +19,7 @@ namespace orrery::lang {
 inline constexpr std::uint32_t kScheduleVersion = 1;
 
 // A run of this configuration, without its commands.
-SavedRun run_head(const sim::Config& config);
+SavedRun run_head(const sim::WorldConfig& config);
 // Who waits is asked now and then; where nobody does any more, the run ends there.
 SavedRun record(const sim::Timeline& timeline, const Patience& patience = {});
 // Performs all of it. The first line that cannot be performed, or after which the world is another, is the error,

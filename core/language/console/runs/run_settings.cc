@@ -115,7 +115,7 @@ void add_unusual(const server::Settings& settings, std::vector<Setting>& out) {
 }
 
 // NAME PEER-URL CLIENT-URL, each quoted if it is empty.
-Result<void> take_place(sim::Config& config, const std::string& value) {
+Result<void> take_place(sim::WorldConfig& config, const std::string& value) {
   const SourceLine line{.file = "place", .number = 1, .text = value};
   Scanner scanner(line);
   std::vector<std::string> words;
@@ -130,7 +130,7 @@ Result<void> take_place(sim::Config& config, const std::string& value) {
 }
 
 // n2 NAME,NAME
-Result<void> take_quirks(sim::Config& config, const std::string& value) {
+Result<void> take_quirks(sim::WorldConfig& config, const std::string& value) {
   const std::size_t blank = std::min(value.find(' '), value.size());
   const std::string digits = value.substr(0, blank);
   std::uint32_t no = 0;
@@ -148,7 +148,7 @@ Result<void> take_quirks(sim::Config& config, const std::string& value) {
   return {};
 }
 
-Result<void> take_setting(sim::Config& config, const Setting& setting) {
+Result<void> take_setting(sim::WorldConfig& config, const Setting& setting) {
   if (take_number(config.settings, setting)) return {};
   if (setting.name == "place") return take_place(config, setting.value);
   if (setting.name == "quirk") return take_quirks(config, setting.value);
@@ -175,9 +175,9 @@ Result<void> take_setting(sim::Config& config, const Setting& setting) {
 }
 
 // n2 AHEAD: the settings behind it are those of the world in which the member ran.
-Result<void> take_world(sim::Config& config, const std::string& value) {
+Result<void> take_world(sim::WorldConfig& config, const std::string& value) {
   const std::size_t blank = std::min(value.find(' '), value.size());
-  sim::Config world;
+  sim::WorldConfig world;
   std::int64_t ahead = 0;
   const bool is_read = value.starts_with('n') &&
                        read_number(value.substr(1, blank - 1), world.joins_as) &&
@@ -193,22 +193,22 @@ Result<void> take_world(sim::Config& config, const std::string& value) {
   return {};
 }
 
-Result<void> check_worlds(const sim::Config& config) {
+Result<void> check_worlds(const sim::WorldConfig& config) {
   const bool is_whole = config.worlds.empty() || config.worlds.size() >= config.members;
   const bool is_each_alone = std::ranges::all_of(
-      config.worlds, [](const sim::Config& world) { return world.members == 1; });
+      config.worlds, [](const sim::WorldConfig& world) { return world.members == 1; });
   if (is_whole && is_each_alone) return {};
   return fail(Errc::Syntax, "a joined run has a world for each member, with this member alone");
 }
 
 }  // namespace
 
-std::vector<Setting> settings_of(const sim::Config& config) {
+std::vector<Setting> settings_of(const sim::WorldConfig& config) {
   std::vector<Setting> out{{"seed", std::to_string(config.seed)},
                            {"members", std::to_string(config.members)},
                            {"version", server::word_of(config.release())}};
   add_unusual(config.settings, out);
-  for (const server::Place& place : config.places) {
+  for (const server::PeerPlace& place : config.places) {
     out.push_back({"place", word_text(place.name) + " " + word_text(place.peer_url) + " " +
                                 word_text(place.client_url)});
   }
@@ -222,15 +222,15 @@ std::vector<Setting> settings_of(const sim::Config& config) {
     if (config.quirks[i].empty()) continue;
     out.push_back({"quirk", text("n{} {}", i + 1, server::to_text(config.quirks[i]))});
   }
-  for (const sim::Config& world : config.worlds) {
+  for (const sim::WorldConfig& world : config.worlds) {
     out.push_back({"world", text("n{} {}", world.joins_as, world.ahead.value())});
     std::ranges::move(settings_of(world), std::back_inserter(out));
   }
   return out;
 }
 
-Result<sim::Config> config_of(std::string_view file, const SavedRun& run) {
-  sim::Config config;
+Result<sim::WorldConfig> config_of(std::string_view file, const SavedRun& run) {
+  sim::WorldConfig config;
   Result<void> taken;
   for (const Setting& setting : run.configuration) {
     taken = setting.name == "world"

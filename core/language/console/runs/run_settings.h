@@ -11,8 +11,8 @@
 
 namespace orrery::lang {
 
-std::vector<Setting> settings_of(const sim::Config& config);
+std::vector<Setting> settings_of(const sim::WorldConfig& config);
 // Errors: Syntax.
-Result<sim::Config> config_of(std::string_view file, const SavedRun& run);
+Result<sim::WorldConfig> config_of(std::string_view file, const SavedRun& run);
 
 }  // namespace orrery::lang

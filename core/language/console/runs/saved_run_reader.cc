@@ -67,9 +67,9 @@ class RunReader {
   }
 
   tl::unexpected<Error> expected(std::string_view what, std::size_t offset = 0) const {
-    const Place place{.file = file_,
-                      .line = number_,
-                      .column = static_cast<std::uint32_t>(at_end() ? 1 : offset + 1)};
+    const TextPlace place{.file = file_,
+                          .line = number_,
+                          .column = static_cast<std::uint32_t>(at_end() ? 1 : offset + 1)};
     if (is_cut_off()) {
       return fail_at(
           place,

@@ -96,7 +96,7 @@ void add_network(const sim::World& world, std::vector<StateLine>& out) {
 std::string_view standing_of(const client::Program& program) {
   if (program.over) return "is over";
   if (program.paused) return "stands still";
-  const auto* hold = get_if<client::Hold>(&program.work);
+  const auto* hold = get_if<client::LockHold>(&program.work);
   return hold != nullptr ? client::to_text(hold->phase) : "goes on";
 }
 

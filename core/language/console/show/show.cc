@@ -28,8 +28,8 @@ bool has(const std::vector<std::string_view>& words, std::string_view word) {
 
 }  // namespace
 
-Shown what_to_show(const Arguments& arguments) {
-  Shown out{.party = arguments.text("PARTY"), .aspect = arguments.text("ASPECT")};
+ShowTarget what_to_show(const Arguments& arguments) {
+  ShowTarget out{.party = arguments.text("PARTY"), .aspect = arguments.text("ASPECT")};
   const bool is_client = out.party.size() > 1 && out.party.front() == 'c' &&
                          is_count(std::string_view(out.party).substr(1));
   if (out.aspect.empty() && !is_member_name(out.party) && !is_client)
@@ -37,7 +37,7 @@ Shown what_to_show(const Arguments& arguments) {
   return out;
 }
 
-Result<std::string> shown(const sim::World& world, const Shown& wanted) {
+Result<std::string> shown(const sim::World& world, const ShowTarget& wanted) {
   if (wanted.party.empty()) {
     if (has(cluster_aspects(), wanted.aspect)) return show_cluster(world, wanted.aspect);
     return fail(Errc::WrongUse, text("expected {}, or a member or client first, found {}",

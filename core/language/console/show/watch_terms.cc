@@ -167,12 +167,12 @@ Result<Value> watch_term(const sim::World& world, std::string_view name, std::st
 
 Result<Value> hold_term(const sim::World& world, std::string_view name, std::string_view which) {
   const client::Program* program = find_program(world, which).program;
-  const auto* hold = program == nullptr ? nullptr : get_if<client::Hold>(&program->work);
+  const auto* hold = program == nullptr ? nullptr : get_if<client::LockHold>(&program->work);
   if (hold == nullptr) {
     return fail(Errc::WrongUse, text("{} is no lock and no candidate", which));
   }
   if (name == "token") return Value(hold->revision);
-  return Value(!program->over && hold->phase == client::Hold::Phase::Held);
+  return Value(!program->over && hold->phase == client::LockHold::Phase::Held);
 }
 
 }  // namespace orrery::lang

@@ -142,7 +142,7 @@ constexpr std::array kNumberTerms{
     NumberRow{"compacted", [](const Running& run) { return Value(run.store.compact_revision()); }},
     NumberRow{"keys",
               [](const Running& run) {
-                const auto all = mvcc::Interval::of({}, BytesView("\0", 1));
+                const auto all = mvcc::KeyInterval::of({}, BytesView("\0", 1));
                 return Value(run.store.index().count(all, run.store.current_revision()));
               }},
 };

@@ -29,7 +29,7 @@ class Scanner {
   // The offset of the next word, or of the end (of the line or its comment-free part).
   std::size_t offset() const { return offset_; }
 
-  Place place() const { return line_.place(offset_); }
+  TextPlace place() const { return line_.place(offset_); }
 
   // Nothing but blanks or a comment is left.
   bool at_end() const { return offset_ >= end(); }

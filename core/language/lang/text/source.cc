@@ -22,12 +22,12 @@ std::optional<std::uint32_t> take_number(std::string_view& text) {
 
 }  // namespace
 
-std::string to_text(const Place& place) {
+std::string to_text(const TextPlace& place) {
   return text("{}:{}:{}", place.file, place.line, place.column);
 }
 
-Place SourceLine::place(std::size_t offset) const {
-  return Place{.file = file, .line = number, .column = static_cast<std::uint32_t>(offset + 1)};
+TextPlace SourceLine::place(std::size_t offset) const {
+  return TextPlace{.file = file, .line = number, .column = static_cast<std::uint32_t>(offset + 1)};
 }
 
 std::vector<SourceLine> lines_of(std::string_view file, std::string_view text) {
@@ -43,11 +43,11 @@ std::vector<SourceLine> lines_of(std::string_view file, std::string_view text) {
   return lines;
 }
 
-tl::unexpected<Error> fail_at(const Place& place, std::string_view message, Errc code) {
+tl::unexpected<Error> fail_at(const TextPlace& place, std::string_view message, Errc code) {
   return fail(code, text("{}: {}", to_text(place), message));
 }
 
-std::optional<Place> place_of(const Error& error) {
+std::optional<TextPlace> place_of(const Error& error) {
   const std::size_t end = error.detail.find(": ");
   if (end == std::string::npos) return std::nullopt;
   std::string_view where = std::string_view(error.detail).substr(0, end);
@@ -55,7 +55,7 @@ std::optional<Place> place_of(const Error& error) {
   if (!column) return std::nullopt;
   const auto line = take_number(where);
   if (!line || where.empty()) return std::nullopt;
-  return Place{.file = std::string(where), .line = *line, .column = *column};
+  return TextPlace{.file = std::string(where), .line = *line, .column = *column};
 }
 
 int exit_status(const Error& error) {

@@ -16,18 +16,18 @@
 namespace orrery::lang {
 
 // A spot in a text. line and column count from 1; column 0 = the line as a whole.
-struct Place {
+struct TextPlace {
   std::string file;  // a path, or "console"
   std::uint32_t line = 1;
   std::uint32_t column = 1;
 
   ORRERY_FIELDS(file, line, column);
 
-  friend bool operator==(const Place&, const Place&) = default;
+  friend bool operator==(const TextPlace&, const TextPlace&) = default;
 };
 
 // "labs/01/scenario.crank:12:9"
-std::string to_text(const Place& place);
+std::string to_text(const TextPlace& place);
 
 struct SourceLine {
   std::string file;
@@ -35,7 +35,7 @@ struct SourceLine {
   std::string text;  // without its newline
 
   // The place of the character with this offset.
-  Place place(std::size_t offset) const;
+  TextPlace place(std::size_t offset) const;
 
   friend bool operator==(const SourceLine&, const SourceLine&) = default;
 };
@@ -43,11 +43,11 @@ struct SourceLine {
 // Cuts a text into lines; a carriage return before the newline is dropped.
 std::vector<SourceLine> lines_of(std::string_view file, std::string_view text);
 
-tl::unexpected<Error> fail_at(const Place& place, std::string_view message,
+tl::unexpected<Error> fail_at(const TextPlace& place, std::string_view message,
                               Errc code = Errc::Syntax);
 
 // Where the error says it happened; none when its text names no place.
-std::optional<Place> place_of(const Error& error);
+std::optional<TextPlace> place_of(const Error& error);
 
 // The exit status of a program that stops for this error: 1 a claim did not hold, 2 wrong use or
 // unreadable input, 3 the budget ran out.

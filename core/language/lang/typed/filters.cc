@@ -86,7 +86,7 @@ std::string matches(const LinePattern& pattern, const std::string& line) {
 }
 
 Result<std::string> grep(const std::vector<SourceLine>& lines, const Program& program,
-                         const Place& place) {
+                         const TextPlace& place) {
   const auto pattern = LinePattern::parse(program.operand);
   if (!pattern) return fail_at(place, "grep takes no ( ) { } or | here");
   const bool only_matches = program.flags.find('o') != std::string::npos;

@@ -100,7 +100,7 @@ void add_store(MetricsText& out, const Running& run, server::Version version) {
           count(run.backend.size()));
   out.add("etcd_mvcc_db_total_size_in_use_in_bytes", kGauge, "The part of it that is in use.",
           count(run.backend.size_in_use()));
-  const auto all = mvcc::Interval::of(BytesView(), BytesView("\0", 1));
+  const auto all = mvcc::KeyInterval::of(BytesView(), BytesView("\0", 1));
   out.add("etcd_debugging_mvcc_keys_total", kGauge, "Keys that exist.",
           run.store.index().count(all, run.store.current_revision()));
   out.add("etcd_debugging_mvcc_current_revision", kGauge, "The newest revision.",
@@ -194,12 +194,12 @@ std::string labels_of(std::string_view path) {
   const rpc::Method* method = rpc::find_method(path);
   std::string_view type = "unary";
   if (method != nullptr &&
-      (method->shape == rpc::Shape::Snapshot || method->shape == rpc::Shape::Parts)) {
+      (method->shape == rpc::Streaming::Snapshot || method->shape == rpc::Streaming::Parts)) {
     type = "server_stream";
   }
   if (path.ends_with("/Observe")) type = "server_stream";
   if (method != nullptr &&
-      (method->shape == rpc::Shape::Watch || method->shape == rpc::Shape::KeepAlive)) {
+      (method->shape == rpc::Streaming::Watch || method->shape == rpc::Streaming::KeepAlive)) {
     type = "bidi_stream";
   }
   return text(R"(grpc_method="{}",grpc_service="{}",grpc_type="{}")", path.substr(slash + 1),

@@ -288,14 +288,14 @@ std::chrono::nanoseconds TokenKey::ttl() const {
   return impl_->ttl;
 }
 
-Result<std::string> TokenKey::sign(const auth::Claims& claims) const {
+Result<std::string> TokenKey::sign(const auth::TokenClaims& claims) const {
   const std::string body = auth::jwt_body(impl_->method.name, claims);
   const auto signature = impl_->signature_of(body);
   if (!signature) return fail(signature.error());
   return auth::join_jwt(body, *signature);
 }
 
-std::optional<auth::Claims> TokenKey::verify(std::string_view token) const {
+std::optional<auth::TokenClaims> TokenKey::verify(std::string_view token) const {
   const auto jwt = auth::parse_jwt(token);
   if (!jwt || jwt->algorithm != impl_->method.name) return std::nullopt;
   if (!impl_->is_signature(jwt->signed_bytes, jwt->signature)) return std::nullopt;

@@ -41,9 +41,9 @@ class TokenKey {
   bool can_sign() const;
   std::chrono::nanoseconds ttl() const;
   // requires: can_sign(). Errors: Unmapped, what the library said.
-  Result<std::string> sign(const auth::Claims& claims) const;
+  Result<std::string> sign(const auth::TokenClaims& claims) const;
   // What the token says. None: another method, somebody else's signature, or no token. Its times are not looked at.
-  std::optional<auth::Claims> verify(std::string_view token) const;
+  std::optional<auth::TokenClaims> verify(std::string_view token) const;
 
  private:
   struct Impl;

@@ -16,7 +16,7 @@ namespace orrery::door {
 namespace {
 
 using rpc::Method;
-using rpc::Shape;
+using rpc::Streaming;
 
 // Above a request's own limit; etcd: grpcOverheadBytes.
 constexpr std::size_t kOverhead = 524'288;
@@ -39,7 +39,7 @@ Histogram call_times() {
 }
 
 server::Version first_with(const Method& method) {
-  if (method.shape == Shape::Parts) return server::Version::V3_7;
+  if (method.shape == Streaming::Parts) return server::Version::V3_7;
   const bool is_newer = method.path == "/etcdserverpb.Auth/AuthStatus" ||
                         method.path == "/etcdserverpb.Maintenance/Downgrade";
   return is_newer ? server::Version::V3_5 : server::Version::V3_4;
@@ -148,7 +148,7 @@ void GrpcCall::forget_deadline() {
 }
 
 void GrpcCall::on_deadline() {
-  const bool may_write = method_ != nullptr && is(Shape::Unary) && !only_looks(*method_);
+  const bool may_write = method_ != nullptr && is(Streaming::Unary) && !only_looks(*method_);
   if (may_write) return finish(status_of(fail(Errc::Timeout).value()));
   finish({GrpcCode::DeadlineExceeded, "context deadline exceeded"});
 }
@@ -217,7 +217,7 @@ void GrpcCall::on_message(BytesView bytes) {
 void GrpcCall::end_of_requests() {
   half_closed_ = true;
   if (finished_ || is_watch() || !can_read()) return;
-  const bool may_end = is(Shape::KeepAlive) || is_reflection();
+  const bool may_end = is(Streaming::KeepAlive) || is_reflection();
   if (!may_end) return finish({GrpcCode::Internal, "a request is missing"});
   end_with({});
 }
@@ -230,8 +230,8 @@ void GrpcCall::wait_for_answer() {
 void GrpcCall::on_request(BytesView bytes) {
   auto request = method_->decode(bytes);
   if (!request) return finish(status_of(request.error()));
-  if (is(Shape::Parts) && is_at_learner()) return refuse_at_learner();
-  if (is(Shape::Parts)) {
+  if (is(Streaming::Parts) && is_at_learner()) return refuse_at_learner();
+  if (is(Streaming::Parts)) {
     const std::string_view refusal = refusal_of_parts(get<rpc::RangeRequest>(*request));
     if (!refusal.empty()) return finish({GrpcCode::Unimplemented, std::string(refusal)});
   }
@@ -297,7 +297,7 @@ void GrpcCall::push(const Bytes& message) {
 
 void GrpcCall::respond(const RpcResponse& response) {
   if (finished_) return;
-  if (response.message && is(Shape::Parts)) {
+  if (response.message && is(Streaming::Parts)) {
     for (const Bytes& part : range_parts(*response.message, server_->options.max_request_bytes)) {
       push(part);
     }
@@ -307,7 +307,7 @@ void GrpcCall::respond(const RpcResponse& response) {
   if (!response.is_last) return;
   server_->waiting.erase(std::exchange(ticket_, 0));
   if (response.error) return end_with(status_of(*response.error, server_->options.version));
-  if (!is(Shape::KeepAlive)) return end_with({});
+  if (!is(Streaming::KeepAlive)) return end_with({});
   read_more();
 }
 

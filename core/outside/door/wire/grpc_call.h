@@ -116,12 +116,12 @@ class GrpcCall {
   const GrpcStatus* ending() const { return queue_.empty() && last_ ? &*last_ : nullptr; }
 
  private:
-  bool is(rpc::Shape shape) const { return method_ != nullptr && method_->shape == shape; }
+  bool is(rpc::Streaming shape) const { return method_ != nullptr && method_->shape == shape; }
   bool is_reflection() const { return extra_method_ == ExtraMethod::Reflect; }
-  bool is_watch() const { return is(rpc::Shape::Watch); }
+  bool is_watch() const { return is(rpc::Streaming::Watch); }
   bool is_at_learner() const { return server_->learners.contains(place_.member); }
   bool is_stream() const {
-    return extra_method_ ? *extra_method_ == ExtraMethod::Observe : !is(rpc::Shape::Unary);
+    return extra_method_ ? *extra_method_ == ExtraMethod::Observe : !is(rpc::Streaming::Unary);
   }
 
   bool reject_headers();

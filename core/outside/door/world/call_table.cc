@@ -77,13 +77,14 @@ CallTable::MaybeAction CallTable::on(const RpcCancelled& cancelled, const sim::W
                      .command = client::GuestCommand(client::GuestEnd{.ticket = cancelled.ticket})};
 }
 
-std::optional<client::Told> CallTable::own_answer(const server::Packet& packet) {
+std::optional<client::GuestNews> CallTable::own_answer(const server::Packet& packet) {
   const auto* answer = get_if<server::CallAnswer>(&packet.payload);
   if (answer == nullptr || own_.erase(answer->call) == 0) return std::nullopt;
-  return client::Told{.ticket = answer->call, .what = answer->response, .error = answer->error};
+  return client::GuestNews{
+      .ticket = answer->call, .what = answer->response, .error = answer->error};
 }
 
-void CallTable::on_response(const client::Told& told) {
+void CallTable::on_response(const client::GuestNews& told) {
   if (told.is_last) close(told.ticket);
 }
 

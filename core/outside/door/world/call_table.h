@@ -26,10 +26,10 @@ class CallTable {
   // None when there is nothing to be done: a cancel behind the last response. Errors: what the caller gets instead.
   Result<std::optional<sim::Action>> action_for(const RpcEvent& event, const sim::World& world);
   // To be called with every response of the world's to a guest.
-  void on_response(const client::Told& told);
+  void on_response(const client::GuestNews& told);
 
   // What a member has asked itself leaves the world as an answer to another member does. None = it is none of these.
-  std::optional<client::Told> own_answer(const server::Packet& packet);
+  std::optional<client::GuestNews> own_answer(const server::Packet& packet);
 
   std::size_t open() const { return tickets_.size(); }
 

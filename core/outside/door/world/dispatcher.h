@@ -45,7 +45,7 @@ class Dispatcher {
   // something are answered at once. `now` is the host's time.
   std::vector<RpcEvent> dispatch(std::vector<Incoming> incoming, const sim::World& world,
                                  Nanos now);
-  void on_response(const client::Told& told, const sim::World& world);
+  void on_response(const client::GuestNews& told, const sim::World& world);
   // All responses go out.
   void send();
   // What callers wait for goes out at once; watchers' events with the next Endpoints::take().

@@ -18,7 +18,7 @@ std::uint32_t member_at(std::size_t at) {
   return static_cast<std::uint32_t>(at + 1);
 }
 
-std::string name_of(const Address& address) {
+std::string name_of(const SocketAddress& address) {
   if (address.host.starts_with("unix:")) return address.host;
   return text("{}:{}", address.host, address.port);
 }
@@ -29,10 +29,10 @@ Endpoints::~Endpoints() {
   close();
 }
 
-Result<void> Endpoints::listen_at(std::vector<Address>& addresses, Serves serves,
+Result<void> Endpoints::listen_at(std::vector<SocketAddress>& addresses, Serves serves,
                                   std::vector<Entrance>& out) {
   std::map<std::pair<std::string, std::uint16_t>, std::size_t> known;  // as they were asked for
-  for (Address& address : addresses) {
+  for (SocketAddress& address : addresses) {
     const auto [at, is_new] = known.try_emplace({address.host, address.port}, out.size());
     if (is_new) {
       auto acceptor = Acceptor::listen(address.host, address.port);
@@ -64,7 +64,7 @@ Result<void> Endpoints::make(std::size_t at) {
   return {};
 }
 
-Result<void> Endpoints::listen(const sim::Config& config,
+Result<void> Endpoints::listen(const sim::WorldConfig& config,
                                const std::vector<MemberAddresses>& addresses, const TlsOptions& tls,
                                const GrpcOptions& grpc) {
   addresses_ = addresses;
@@ -252,7 +252,7 @@ std::vector<std::string> Endpoints::client_addresses() const {
 std::vector<std::string> Endpoints::metrics_addresses() const {
   std::vector<std::string> out;
   for (const MemberAddresses& addresses : addresses_) {
-    for (const Address& address : addresses.metrics) out.push_back(name_of(address));
+    for (const SocketAddress& address : addresses.metrics) out.push_back(name_of(address));
   }
   return out;
 }

@@ -25,7 +25,7 @@
 
 namespace orrery::door {
 
-struct Address {
+struct SocketAddress {
   std::string host = "127.0.0.1";  // or "unix:NAME", a file
   std::uint16_t port = 0;          // 0 = one that is free
   bool is_secure = false;          // with TLS
@@ -33,9 +33,10 @@ struct Address {
 
 // Where one member is reached.
 struct MemberAddresses {
-  std::vector<Address> clients;
-  std::vector<Address> metrics;    // for metrics and health alone
-  std::vector<Address> http = {};  // if there are any, HTTP is served there and not to `clients`
+  std::vector<SocketAddress> clients;
+  std::vector<SocketAddress> metrics;  // for metrics and health alone
+  std::vector<SocketAddress> http =
+      {};  // if there are any, HTTP is served there and not to `clients`
 };
 
 class Endpoints {
@@ -47,7 +48,7 @@ class Endpoints {
 
   // Listens at the addresses of each member, n1's first; nobody is let in before open(). Errors: Unavailable (an
   // address). Errors besides: WrongUse (a certificate).
-  Result<void> listen(const sim::Config& config, const std::vector<MemberAddresses>& addresses,
+  Result<void> listen(const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
                       const TlsOptions& tls = {}, const GrpcOptions& grpc = {});
   void open();
   // Whoever watches over the members is: how they are can be asked at any time.
@@ -96,7 +97,7 @@ class Endpoints {
     bool is_plain = false;
     bool is_open = false;
 
-    void admit(const Address& address) { (address.is_secure ? is_secure : is_plain) = true; }
+    void admit(const SocketAddress& address) { (address.is_secure ? is_secure : is_plain) = true; }
   };
 
   // Of a member that is up.
@@ -108,7 +109,7 @@ class Endpoints {
   };
 
   // Ports that the system has chosen stay the member's from then on.
-  static Result<void> listen_at(std::vector<Address>& addresses, Serves serves,
+  static Result<void> listen_at(std::vector<SocketAddress>& addresses, Serves serves,
                                 std::vector<Entrance>& out);
   static void hand_over(GrpcServer& grpc, HttpServer& http, std::uint32_t member,
                         const TlsTerminator::Come& come, bool is_secure);

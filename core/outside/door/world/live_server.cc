@@ -98,7 +98,7 @@ Result<void> LiveServer::open_record(const LiveServerOptions& options) {
   return {};
 }
 
-void LiveServer::tell_addresses(sim::Config& config) const {
+void LiveServer::tell_addresses(sim::WorldConfig& config) const {
   if (config.places.size() < config.members) config.places.resize(config.members);
   for (std::uint32_t no = 1; no <= config.members; ++no) {
     std::string& url = config.places[no - 1].client_url;
@@ -110,7 +110,7 @@ void LiveServer::tell_addresses(sim::Config& config) const {
 }
 
 Result<void> LiveServer::start(const LiveServerOptions& options) {
-  sim::Config config = options.config;
+  sim::WorldConfig config = options.config;
   check(options.places.size() == config.members, "there is a place for each member");
   std::vector<MemberAddresses> addresses;
   addresses.reserve(options.places.size());
@@ -360,8 +360,8 @@ void LiveServer::handle(std::vector<Incoming> incoming) {
     sync_disks();
     if (broken_) return;
     write_record();
-    const std::vector<client::Told> all = live_->take_told();
-    for (const client::Told& told : all) dispatcher_.on_response(told, live_->world());
+    const std::vector<client::GuestNews> all = live_->take_told();
+    for (const client::GuestNews& told : all) dispatcher_.on_response(told, live_->world());
     dispatcher_.send_answers();
     has_more = !is_done && all.size() >= kToldAtOnce;
   }

@@ -35,7 +35,7 @@ struct LiveServerOptions {
     std::string data_dir;  // empty = in memory alone
     std::string wal_dir;   // of the log's files; empty = in there
   };
-  sim::Config config;
+  sim::WorldConfig config;
   std::vector<Place> places;  // n1 first, one for each member
   TlsOptions tls;
   GrpcOptions grpc;
@@ -116,7 +116,7 @@ class LiveServer {
   // Errors: WrongUse.
   Result<void> open_record(const LiveServerOptions& options);
   // Where nobody has said how clients reach a member.
-  void tell_addresses(sim::Config& config) const;
+  void tell_addresses(sim::WorldConfig& config) const;
   // The members whose store has so many bytes to spare.
   void defragment_from(std::uint64_t unused_bytes);
   Nanos now() const;

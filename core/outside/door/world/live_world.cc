@@ -67,7 +67,7 @@ server::Settings live_settings() {
   return settings;
 }
 
-LiveWorld::LiveWorld(const sim::Config& config, bool recording)
+LiveWorld::LiveWorld(const sim::WorldConfig& config, bool recording)
     : world_(config), recording_(recording) {}
 
 bool LiveWorld::is_settled() const {
@@ -89,7 +89,7 @@ Result<void> LiveWorld::settle() {
 
 void LiveWorld::collect_responses() {
   if (watcher_) watcher_(world_);
-  for (const client::Told& one : world_.told()) {
+  for (const client::GuestNews& one : world_.told()) {
     calls_.on_response(one);
     told_.push_back(one);
   }
@@ -172,7 +172,7 @@ void LiveWorld::carry_out_conditions() {
   }
 }
 
-std::vector<client::Told> LiveWorld::take_told() {
+std::vector<client::GuestNews> LiveWorld::take_told() {
   return std::exchange(told_, {});
 }
 

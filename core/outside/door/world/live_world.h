@@ -32,7 +32,7 @@ server::Settings live_settings();
 
 class LiveWorld {
  public:
-  explicit LiveWorld(const sim::Config& config, bool recording = true);
+  explicit LiveWorld(const sim::WorldConfig& config, bool recording = true);
   // Called after each step, before anybody hears of it.
   void watch_steps(std::function<void(const sim::World&)> watcher) {
     watcher_ = std::move(watcher);
@@ -60,7 +60,7 @@ class LiveWorld {
   void tell_faults(std::function<void(const std::string&)> tell) { tell_fault_ = std::move(tell); }
 
   // What there is to say outside since the last time.
-  std::vector<client::Told> take_told();
+  std::vector<client::GuestNews> take_told();
   // When something will happen by itself.
   std::optional<Nanos> next_due() const { return world_.next_due(); }
   const sim::World& world() const { return world_; }
@@ -89,7 +89,7 @@ class LiveWorld {
 
   sim::World world_;
   CallTable calls_;
-  std::vector<client::Told> told_;
+  std::vector<client::GuestNews> told_;
   std::function<void(const sim::World&)> watcher_;
   lang::Conditions conditions_;
   std::function<void(const std::string&)> tell_fault_;

@@ -24,14 +24,14 @@ Result<void> write_files(const disk::Disk& disk, const std::string& folder) {
   return {};
 }
 
-datadir::Release layout_of(server::Version version) {
+datadir::StorageVersion layout_of(server::Version version) {
   switch (version) {
-    case server::Version::V3_4: return datadir::Release::V3_4;
-    case server::Version::V3_5: return datadir::Release::V3_5;
+    case server::Version::V3_4: return datadir::StorageVersion::V3_4;
+    case server::Version::V3_5: return datadir::StorageVersion::V3_5;
     case server::Version::V3_6:
-    case server::Version::V3_7: return datadir::Release::V3_6;
+    case server::Version::V3_7: return datadir::StorageVersion::V3_6;
   }
-  return datadir::Release::V3_6;
+  return datadir::StorageVersion::V3_6;
 }
 
 tl::unexpected<Error> refused(const std::string& store, std::string_view why) {

@@ -57,7 +57,7 @@ std::pair<std::string_view, std::string_view> cut_path(std::string_view path) {
 }
 
 // That the read is not allowed to nobody shows that the member lives.
-std::string trouble_in(const client::Told& told) {
+std::string trouble_in(const client::GuestNews& told) {
   if (!told.error) return {};
   const bool is_refusal =
       told.error->code == Errc::UserEmpty || told.error->code == Errc::PermissionDenied;
@@ -163,7 +163,7 @@ std::optional<HttpResponse> Probes::begin(const HttpRequest& request, const sim:
   return std::nullopt;
 }
 
-std::optional<Probes::Answer> Probes::on_response(const client::Told& told,
+std::optional<Probes::Answer> Probes::on_response(const client::GuestNews& told,
                                                   const sim::World& world) {
   const std::uint64_t number = reads_.at(told.ticket);
   reads_.erase(told.ticket);

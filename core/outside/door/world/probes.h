@@ -33,7 +33,7 @@ class Probes {
                                     std::vector<RpcEvent>& events);
   bool owns(Ticket read) const { return reads_.contains(read); }
   // requires: owns(told.ticket)
-  std::optional<Answer> on_response(const client::Told& told, const sim::World& world);
+  std::optional<Answer> on_response(const client::GuestNews& told, const sim::World& world);
   // Those whose reads nobody has answered in time. The reads are given up.
   std::vector<Answer> end_late(const sim::World& world, Nanos now, std::vector<RpcEvent>& events);
 

@@ -28,7 +28,7 @@ class Recipes {
 
   void begin(Output output, const RecipeRequest& request);
   // False = not of a call that a recipe has made. Else the recipe goes on.
-  bool on_response(Output output, const client::Told& told);
+  bool on_response(Output output, const client::GuestNews& told);
   // The caller is gone. False = the ticket is no recipe's.
   bool cancel(Output output, Ticket ticket);
 

@@ -47,7 +47,7 @@ std::string line_of(const sim::Action& action) {
               guest_words(get<client::GuestCommand>(submit.command)));
 }
 
-std::string answer_in_words(const client::Told& told) {
+std::string answer_in_words(const client::GuestNews& told) {
   if (told.error) return text("guest {} is told: {}", told.ticket, told.error->detail);
   if (const auto* response = get_if<rpc::WatchResponse>(&told.what)) {
     return text("guest {} is told of {} events", told.ticket, response->events.size());
@@ -60,7 +60,7 @@ std::string answer_in_words(const client::Told& told) {
 }  // namespace
 
 Result<std::unique_ptr<SteppedServer>> SteppedServer::listen(
-    const sim::Config& config, const std::vector<MemberAddresses>& addresses,
+    const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
     std::shared_ptr<const TokenKey> token_key) {
   std::unique_ptr<SteppedServer> door(new SteppedServer());
   door->token_key_ = std::move(token_key);
@@ -120,10 +120,10 @@ void SteppedServer::submit(lang::Interpreter& interpreter, const RpcEvent& event
 
 void SteppedServer::send_responses(lang::Interpreter& interpreter,
                                    std::vector<std::string>& lines) {
-  const std::vector<client::Told> told = interpreter.take_told();
+  const std::vector<client::GuestNews> told = interpreter.take_told();
   if (told.empty()) return dispatcher_.send();
   const sim::World world = interpreter.live_world();
-  for (const client::Told& one : told) {
+  for (const client::GuestNews& one : told) {
     lines.push_back(answer_in_words(one));
     calls_.on_response(one);
     dispatcher_.on_response(one, world);

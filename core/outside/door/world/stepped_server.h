@@ -25,7 +25,7 @@ class SteppedServer {
   // Listens at the addresses of each member; nobody is let in before open(). With a key callers show and get its JWTs,
   // whose times are the host's. Errors: Unavailable (an address).
   static Result<std::unique_ptr<SteppedServer>> listen(
-      const sim::Config& config, const std::vector<MemberAddresses>& addresses,
+      const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
       std::shared_ptr<const TokenKey> token_key = nullptr);
   // The line at the cursor is the live one.
   Result<void> open(lang::Interpreter& interpreter);

@@ -28,7 +28,7 @@ std::string world_key(const sim::World& world) {
 }
 
 // By the host's clock; what is not said does not limit.
-bool is_of_today(const auth::Claims& claims, nanoseconds now) {
+bool is_of_today(const auth::TokenClaims& claims, nanoseconds now) {
   const std::int64_t second = now.count() / kSecond;
   return claims.expires.value_or(second + 1) > second &&
          claims.not_before.value_or(second) <= second &&
@@ -36,26 +36,26 @@ bool is_of_today(const auth::Claims& claims, nanoseconds now) {
 }
 
 // When the token ends, by the world's clock. units: seconds
-std::int64_t world_end(const auth::Claims& claims, nanoseconds now, Nanos world_now) {
+std::int64_t world_end(const auth::TokenClaims& claims, nanoseconds now, Nanos world_now) {
   const std::int64_t second = now.count() / kSecond;
   const std::int64_t left =
       std::min(claims.expires.value_or(second + kLongestLife) - second, kLongestLife);
   return (world_now.value() + left * kSecond - now.count() % kSecond) / kSecond + 1;
 }
 
-const rpc::AuthenticateResponse* authenticated(const client::Told& told) {
+const rpc::AuthenticateResponse* authenticated(const client::GuestNews& told) {
   const auto* response = get_if<rpc::Response>(&told.what);
   const auto* auth = response == nullptr ? nullptr : get_if<rpc::AuthResponse>(response);
   return auth == nullptr ? nullptr : get_if<rpc::AuthenticateResponse>(auth);
 }
 
-client::Told instead_of(const client::Told& told, const Error& error) {
+client::GuestNews instead_of(const client::GuestNews& told, const Error& error) {
   return {.ticket = told.ticket, .error = error, .is_last = told.is_last};
 }
 
 }  // namespace
 
-std::optional<auth::Claims> TokenExchange::claims_of(const std::string& token) {
+std::optional<auth::TokenClaims> TokenExchange::claims_of(const std::string& token) {
   const auto found = verified_.find(token);
   if (found != verified_.end()) return found->second;
   const auto claims = key_->verify(token);
@@ -77,7 +77,7 @@ void TokenExchange::to_world(std::string& token, const sim::World& world) {
                          world_end(*claims, now, world.now()), world_key(world));
 }
 
-std::optional<client::Told> TokenExchange::to_client(const client::Told& told) const {
+std::optional<client::GuestNews> TokenExchange::to_client(const client::GuestNews& told) const {
   const auto* answer = key_ == nullptr || told.error ? nullptr : authenticated(told);
   if (answer == nullptr) return std::nullopt;
   if (!key_->can_sign()) {
@@ -90,7 +90,7 @@ std::optional<client::Told> TokenExchange::to_client(const client::Told& told) c
   const auto token = key_->sign(
       {.username = own->claims.username, .revision = own->claims.revision, .expires = end});
   if (!token) return instead_of(told, token.error());
-  client::Told out = told;
+  client::GuestNews out = told;
   rpc::AuthenticateResponse changed = *answer;
   changed.token = *token;
   out.what = rpc::Response(rpc::AuthResponse(std::move(changed)));

@@ -29,13 +29,14 @@ class TokenExchange {
   // In the place of what a caller has shown; names of certificates and nothing at all stay what they are.
   void to_world(std::string& token, const sim::World& world);
   // What a caller is to be told instead: an answer to Authenticate has another token, or is an error. None: the same.
-  std::optional<client::Told> to_client(const client::Told& told) const;
+  std::optional<client::GuestNews> to_client(const client::GuestNews& told) const;
 
  private:
-  std::optional<auth::Claims> claims_of(const std::string& token);
+  std::optional<auth::TokenClaims> claims_of(const std::string& token);
 
   std::shared_ptr<const TokenKey> key_;
-  std::map<std::string, auth::Claims> verified_;  // signatures need not be looked at twice; bounded
+  std::map<std::string, auth::TokenClaims>
+      verified_;  // signatures need not be looked at twice; bounded
 };
 
 }  // namespace orrery::door

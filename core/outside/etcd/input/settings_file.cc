@@ -85,8 +85,8 @@ std::optional<std::string> number_of(std::string word) {
   return (is_negative ? "-" : "") + digits;
 }
 
-Setting scalar_setting(const std::string& name, const yaml_node_t& node) {
-  Setting out{.name = name, .value = scalar_of(node)};
+FileSetting scalar_setting(const std::string& name, const yaml_node_t& node) {
+  FileSetting out{.name = name, .value = scalar_of(node)};
   if (!is_plain(node)) return out;
   if (const auto is_on = bool_of(out.value)) {
     return {.name = name, .value = *is_on ? "true" : "false", .kind = SettingKind::Bool};
@@ -97,8 +97,9 @@ Setting scalar_setting(const std::string& name, const yaml_node_t& node) {
   return out;
 }
 
-Setting list_setting(yaml_document_t& document, const std::string& name, const yaml_node_t& node) {
-  Setting out{.name = name, .value = {}, .kind = SettingKind::List};
+FileSetting list_setting(yaml_document_t& document, const std::string& name,
+                         const yaml_node_t& node) {
+  FileSetting out{.name = name, .value = {}, .kind = SettingKind::List};
   for (const auto* item = node.data.sequence.items.start; item != node.data.sequence.items.top;
        ++item) {
     const yaml_node_t* part = ::yaml_document_get_node(&document, *item);
@@ -109,7 +110,7 @@ Setting list_setting(yaml_document_t& document, const std::string& name, const y
 }
 
 void add_settings(yaml_document_t& document, const yaml_node_t& node, const std::string& name,
-                  int depth, std::vector<Setting>& out) {
+                  int depth, std::vector<FileSetting>& out) {
   if (depth > kDeepestSetting) return;  // an alias of its own parent
   if (node.type == YAML_SCALAR_NODE) {
     if (!is_nothing(node)) out.push_back(scalar_setting(name, node));
@@ -142,7 +143,7 @@ std::string trouble_of(const yaml_parser_t& parser) {
 
 }  // namespace
 
-Result<std::vector<Setting>> parse_settings(std::string_view bytes) {
+Result<std::vector<FileSetting>> parse_settings(std::string_view bytes) {
   YamlDocument yaml;
   ::yaml_parser_set_input_string(&yaml.parser, reinterpret_cast<const unsigned char*>(bytes.data()),
                                  bytes.size());
@@ -150,7 +151,7 @@ Result<std::vector<Setting>> parse_settings(std::string_view bytes) {
     return fail(Errc::Syntax, trouble_of(yaml.parser));
   }
   yaml.is_loaded = true;
-  std::vector<Setting> out;
+  std::vector<FileSetting> out;
   const yaml_node_t* root = ::yaml_document_get_root_node(&yaml.document);
   if (root == nullptr) return out;
   if (root->type != YAML_MAPPING_NODE) {

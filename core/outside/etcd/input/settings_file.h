@@ -14,7 +14,7 @@ namespace orrery::etcd {
 
 enum class SettingKind : std::uint8_t { Text, Bool, Number, List, Map };
 
-struct Setting {
+struct FileSetting {
   std::string name;  // of one inside another: "client-transport-security.cert-file"
   std::string
       value;  // of a list: its parts with commas between; of a map: empty, and its own settings follow
@@ -22,6 +22,6 @@ struct Setting {
 };
 
 // In the order of the file; what has no value is left out. Errors: Syntax, in Go's words.
-Result<std::vector<Setting>> parse_settings(std::string_view bytes);
+Result<std::vector<FileSetting>> parse_settings(std::string_view bytes);
 
 }  // namespace orrery::etcd

@@ -36,7 +36,7 @@ std::string help() {
 }
 
 Result<std::string> show(const sim::World& world, const lang::Arguments& arguments) {
-  const lang::Shown wanted = lang::what_to_show(arguments);
+  const lang::ShowTarget wanted = lang::what_to_show(arguments);
   if (wanted.party.empty() && wanted.aspect == "violations") {
     return fail(Errc::WrongUse,
                 "show violations: of a run that --record has saved: `orrery replay --checks`");
@@ -105,7 +105,7 @@ void carry_out(door::LiveWorld& live, const lang::PlainCommand& command) {
 
 // Of a terminal only the foreground may read.
 bool may_read() {
-  return !host::is_terminal(host::Stream::In) || ::tcgetpgrp(STDIN_FILENO) == ::getpgrp();
+  return !host::is_terminal(host::StandardStream::In) || ::tcgetpgrp(STDIN_FILENO) == ::getpgrp();
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ Result<server::Version> version_of(const std::string& as) {
   return asked->release.line;
 }
 
-Result<void> set_release(const std::string& as, sim::Config& config) {
+Result<void> set_release(const std::string& as, sim::WorldConfig& config) {
   const auto asked = release_asked(as);
   if (!asked) return fail(asked.error());
   config.version = asked->release.line;

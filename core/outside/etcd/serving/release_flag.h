@@ -16,7 +16,7 @@ Result<server::NamedRelease> release_asked(const std::string& as);
 Result<server::Version> version_of(const std::string& as);
 // What all members are: "v3.4.23" has the rules of that release, and its defects but those that damage what is stored;
 // "3.4" has the rules alone. Errors: WrongUse.
-Result<void> set_release(const std::string& as, sim::Config& config);
+Result<void> set_release(const std::string& as, sim::WorldConfig& config);
 // On standard error, where another release stands for one that is not known.
 void say_instead(const std::string& as);
 

@@ -154,13 +154,13 @@ bool Companion::take_lines(Answers& out, std::size_t count) {
   return out.lines.size() == count;
 }
 
-Companion::Answers Companion::ended(Answers out, Ending how) {
+Companion::Answers Companion::ended(Answers out, ProcessEnd how) {
   out.has_ended = true;
   out.how = how;
   int status = 0;
-  if (how == Ending::Exited && ::waitpid(process_, &status, 0) == process_) {
+  if (how == ProcessEnd::Exited && ::waitpid(process_, &status, 0) == process_) {
     process_ = -1;
-    out.how = WIFSIGNALED(status) ? Ending::Crashed : Ending::Exited;
+    out.how = WIFSIGNALED(status) ? ProcessEnd::Crashed : ProcessEnd::Exited;
     out.status = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status);
   }
   end();
@@ -180,7 +180,7 @@ Companion::Answers Companion::ask(std::string_view lines, std::size_t count) {
   std::size_t had = 0;
   const std::uint64_t more = has_answered_ ? 1 : 5;
   while (!take_lines(out, count)) {
-    if (unread_.size() > limits_.line) return ended(std::move(out), Ending::Talked);
+    if (unread_.size() > limits_.line) return ended(std::move(out), ProcessEnd::Talked);
     if (!lines.empty()) {
       const ssize_t written = ::write(to_, lines.data(), lines.size());
       if (written > 0) lines.remove_prefix(static_cast<std::size_t>(written));
@@ -194,7 +194,7 @@ Companion::Answers Companion::ask(std::string_view lines, std::size_t count) {
     }
     if (streams[0].revents != 0 && !read_more(from_, unread_)) {
       (void)take_lines(out, count);
-      return ended(std::move(out), Ending::Exited);
+      return ended(std::move(out), ProcessEnd::Exited);
     }
     if (ready > 0 && out.lines.size() == had) continue;
     // Only what it computes counts: on a busy machine it may have had to stand in line.
@@ -203,8 +203,8 @@ Companion::Answers Companion::ask(std::string_view lines, std::size_t count) {
     if (!has_waited || out.lines.size() != had) before = spent;
     if (spent != known || out.lines.size() != had) alive = now;
     has_waited = true, known = spent, had = out.lines.size();
-    if (spent - before > limits_.cpu_ms * more) return ended(std::move(out), Ending::OutOfTime);
-    if (now - alive > limits_.idle_ms * more) return ended(std::move(out), Ending::Waited);
+    if (spent - before > limits_.cpu_ms * more) return ended(std::move(out), ProcessEnd::OutOfTime);
+    if (now - alive > limits_.idle_ms * more) return ended(std::move(out), ProcessEnd::Waited);
   }
   // What it had written beside the answer, poll() told together with it.
   has_answered_ = true;

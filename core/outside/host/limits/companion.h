@@ -30,8 +30,8 @@ class Companion {
     std::vector<std::string> lines;  // one for each line asked, but the last where it ended
     std::string beside;              // standard error
     bool has_ended = false;
-    Ending how = Ending::Exited;  // if it has
-    int status = 0;               // likewise: the exit status or the signal
+    ProcessEnd how = ProcessEnd::Exited;  // if it has
+    int status = 0;                       // likewise: the exit status or the signal
   };
 
   // words[0] is found as a shell finds it.
@@ -51,7 +51,7 @@ class Companion {
   void listen(Answers& out, int patience);
   bool take_lines(Answers& out, std::size_t count);
   std::uint64_t computed() const;
-  Answers ended(Answers out, Ending how);
+  Answers ended(Answers out, ProcessEnd how);
 
   pid_t process_ = -1;
   int to_ = -1;

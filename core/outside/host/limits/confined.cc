@@ -109,20 +109,21 @@ class Watch {
   }
 
   // Only what it has computed counts: on a busy machine it may have had to stand in line.
-  std::optional<Ending> passed_limit() {
+  std::optional<ProcessEnd> passed_limit() {
     constexpr std::size_t kTold = 1U << 24U;
-    if (out_.printed.size() > limits_.printed || out_.told.size() > kTold) return Ending::Talked;
+    if (out_.printed.size() > limits_.printed || out_.told.size() > kTold)
+      return ProcessEnd::Talked;
     const std::uint64_t now = milliseconds(CLOCK_MONOTONIC);
     const std::uint64_t computed = clock_ == CLOCK_MONOTONIC ? 0 : milliseconds(clock_);
     if (computed != computed_) alive_ = now;
     computed_ = computed;
-    if (computed > limits_.cpu_ms) return Ending::OutOfTime;
-    if (now - alive_ > limits_.idle_ms) return Ending::Waited;
+    if (computed > limits_.cpu_ms) return ProcessEnd::OutOfTime;
+    if (now - alive_ > limits_.idle_ms) return ProcessEnd::Waited;
     return std::nullopt;
   }
 
   // With all that it has started.
-  Ended end(Ending how) {
+  Ended end(ProcessEnd how) {
     ::kill(-process_, SIGKILL);
     ::kill(process_, SIGKILL);
     ::waitpid(process_, nullptr, 0);
@@ -134,10 +135,10 @@ class Watch {
   Ended judge(int status) {
     if (WIFSIGNALED(status)) {
       out_.status = WTERMSIG(status);
-      out_.how = out_.status == SIGXCPU ? Ending::OutOfTime : Ending::Crashed;
+      out_.how = out_.status == SIGXCPU ? ProcessEnd::OutOfTime : ProcessEnd::Crashed;
     } else {
       out_.status = WEXITSTATUS(status);
-      if (out_.status == kOverstepped) out_.how = Ending::Overstepped;
+      if (out_.status == kOverstepped) out_.how = ProcessEnd::Overstepped;
     }
     return std::move(out_);
   }
@@ -185,7 +186,7 @@ Result<Ended> run(const std::vector<std::string>& words, const Limits& limits, c
   told.close_write_end();
   Watch watch(process, limits, printed.read_end(), told.read_end());
   Ended ended = watch.until_the_end();
-  if (ended.how == Ending::Exited && (ended.status == 126 || ended.status == 127)) {
+  if (ended.how == ProcessEnd::Exited && (ended.status == 126 || ended.status == 127)) {
     return fail(Errc::Io, words.front() + (ended.status == 127 ? ": there is no such program"
                                                                : ": cannot be confined"));
   }

@@ -20,7 +20,7 @@ struct Limits {
   std::uint64_t printed = std::uint64_t{64} * 1024;  // bytes
 };
 
-enum class Ending : std::uint8_t {
+enum class ProcessEnd : std::uint8_t {
   Exited,
   Crashed,     // status: the signal
   OutOfTime,   // the processor's
@@ -30,7 +30,7 @@ enum class Ending : std::uint8_t {
 };
 
 struct Ended {
-  Ending how = Ending::Exited;
+  ProcessEnd how = ProcessEnd::Exited;
   int status = 0;
   std::string printed;  // on both of its streams
   std::string told;     // through kTells of walls.h

@@ -57,7 +57,7 @@ std::string behind_shim(const std::string& word) {
   for (const Question& one : kQuestions) {
     if (!name.starts_with(one.name)) continue;
     const auto told = run_limited({file, std::string(one.flag), std::string(one.words)}, kPatient);
-    if (!told || told->how != Ending::Exited || told->status != 0) return word;
+    if (!told || told->how != ProcessEnd::Exited || told->status != 0) return word;
     const std::string found =
         told->printed.substr(0, told->printed.find('\n')) + std::string(one.below);
     return ::access(found.c_str(), X_OK) == 0 ? found : word;

@@ -49,8 +49,8 @@ class Checker {
     }
     report_.parts = course->parts().size();
     ways_.resize(report_.parts);
-    Record key;
-    Record idle;
+    LabRecord key;
+    LabRecord idle;
     for (std::size_t part = 0; part < course->parts().size(); ++part) {
       const auto built = solve(*course, part, key, idle);
       if (!built) return stopped(built.error());
@@ -75,21 +75,21 @@ class Checker {
     return std::move(report_);
   }
 
-  void mistake(const lang::Place& place, std::string_view what) {
+  void mistake(const lang::TextPlace& place, std::string_view what) {
     report_.mistakes.push_back(lang::fail_at(place, what).value().detail);
   }
 
-  const lang::Place& place_of(const Part& part) const {
+  const lang::TextPlace& place_of(const Part& part) const {
     return commands_[part.turn == 0 ? 0 : part.turn - 1]->place;
   }
 
   // The part's own way as a student's lines, and somebody who answers wrongly and does next to nothing.
-  Result<void> solve(Course& course, std::size_t at, Record& key, Record& idle) {
+  Result<void> solve(Course& course, std::size_t at, LabRecord& key, LabRecord& idle) {
     const Part& part = course.parts()[at];
     key.begin(at);
     idle.begin(at);
     bool asks = false;
-    const auto begun = course.begin(at, [&](const Scene& scene) {
+    const auto begun = course.begin(at, [&](const LabScene& scene) {
       const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
       if (ask == nullptr) return;
       asks = true;
@@ -121,7 +121,7 @@ class Checker {
     for (std::size_t i = 0; i < best.parts.size(); ++i) {
       const PartGrade& good = best.parts[i];
       const PartGrade& bad = worst.parts[i];
-      const lang::Place& place = place_of(course.parts()[i]);
+      const lang::TextPlace& place = place_of(course.parts()[i]);
       for (const LostPoint& lost : good.lost) {
         mistake(place,
                 text("part {}: the way that the script shows loses a point: {}", i + 1, lost.why));
@@ -142,7 +142,7 @@ class Checker {
                    one.part + 1, one.points, one.most));
       return;
     }
-    const lang::Place& place = one.forgotten->place;
+    const lang::TextPlace& place = one.forgotten->place;
     const std::string what =
         text("part {}: whoever forgets this line has all points, too", one.part + 1);
     report_.notes.push_back(lang::fail_at(place, what).value().detail);
@@ -151,7 +151,7 @@ class Checker {
   // What stands behind the last goal is told by `orrery play` alone, and must hold too.
   void play_to_end(Play play) {
     while (!play.done()) {
-      const Scene scene = play.next();
+      const LabScene scene = play.next();
       if (scene.outcome.error) report_.mistakes.push_back(scene.outcome.error->detail);
     }
   }

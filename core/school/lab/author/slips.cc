@@ -21,7 +21,7 @@ bool is_idle(const lang::Command& command) {
          kIdle.end();
 }
 
-void add_all(const std::vector<std::string>& lines, Record& to) {
+void add_all(const std::vector<std::string>& lines, LabRecord& to) {
   for (const std::string& one : lines) to.add(one);
 }
 
@@ -36,7 +36,7 @@ std::vector<const lang::Command*> forgettable(const Way& way) {
 
 Result<std::vector<Slip>> slips_worth_points(const Course& course, const std::vector<Way>& ways) {
   std::vector<Slip> out;
-  Record waiting;
+  LabRecord waiting;
   std::size_t most = 0;
   for (std::size_t part = 0; part < ways.size(); ++part) {
     waiting.begin(part);
@@ -52,7 +52,7 @@ Result<std::vector<Slip>> slips_worth_points(const Course& course, const std::ve
   }
   // In each part another line is forgotten at once.
   for (std::size_t turn = 0; turn < most; ++turn) {
-    Record record;
+    LabRecord record;
     for (std::size_t part = 0; part < ways.size(); ++part) {
       const auto lines = forgettable(ways[part]);
       if (turn >= lines.size()) continue;

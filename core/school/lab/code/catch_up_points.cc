@@ -232,26 +232,26 @@ expect w1.events == 0
 
 }  // namespace
 
-std::span<const Point> catch_up_points() {
+std::span<const GradedPoint> catch_up_points() {
   static const std::array kPoints{
-      Point{
+      GradedPoint{
           .rule = "A watcher hears of what it has missed", .cases = missed_events, .story = kPast},
-      Point{.rule = "Who has heard of everything waits for the next revision",
-            .cases = in_sync,
-            .story = kNewStore},
-      Point{.rule = "Of a batch that was cut the rest follows",
-            .cases = cut_batch,
-            .story = kLongPast},
-      Point{.rule = "Whose channel is full loses nothing",
-            .cases = full_channel,
-            .story = kFullChannel},
-      Point{.rule = "Who begins later keeps its beginning",
-            .cases = future_watcher,
-            .story = kFuture},
-      Point{.rule = "Who has gone is passed over", .cases = gone_watcher, .story = kPast},
-      Point{.rule = "A client that watches from the past hears of each change once",
-            .story = kPast},
-      Point{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      GradedPoint{.rule = "Who has heard of everything waits for the next revision",
+                  .cases = in_sync,
+                  .story = kNewStore},
+      GradedPoint{.rule = "Of a batch that was cut the rest follows",
+                  .cases = cut_batch,
+                  .story = kLongPast},
+      GradedPoint{.rule = "Whose channel is full loses nothing",
+                  .cases = full_channel,
+                  .story = kFullChannel},
+      GradedPoint{.rule = "Who begins later keeps its beginning",
+                  .cases = future_watcher,
+                  .story = kFuture},
+      GradedPoint{.rule = "Who has gone is passed over", .cases = gone_watcher, .story = kPast},
+      GradedPoint{.rule = "A client that watches from the past hears of each change once",
+                  .story = kPast},
+      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
   };
   return kPoints;
 }

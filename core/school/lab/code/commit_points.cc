@@ -196,23 +196,24 @@ expect n1.value("a") == "1"
 
 }  // namespace
 
-std::span<const Point> commit_points() {
+std::span<const GradedPoint> commit_points() {
   static const std::array kPoints{
-      Point{.rule = "What a majority has of the leader's own term is committed",
-            .cases = majority,
-            .story = kOneDown},
-      Point{.rule = "What fewer have is not", .cases = minority, .story = kAlone},
-      Point{.rule = "An entry of an earlier term is not committed by counting",
-            .cases = earlier_term,
-            .story = figure_8()},
-      Point{.rule = "It is committed with the first of the leader's own term",
-            .cases = with_own_entry,
-            .story = kInherited},
-      Point{.rule = "Nothing is committed twice, and nothing taken back",
-            .cases = nothing_new,
-            .story = kQuiet},
-      Point{.rule = "Clients hear OK also while one of three members is down", .story = kOneDown},
-      Point{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      GradedPoint{.rule = "What a majority has of the leader's own term is committed",
+                  .cases = majority,
+                  .story = kOneDown},
+      GradedPoint{.rule = "What fewer have is not", .cases = minority, .story = kAlone},
+      GradedPoint{.rule = "An entry of an earlier term is not committed by counting",
+                  .cases = earlier_term,
+                  .story = figure_8()},
+      GradedPoint{.rule = "It is committed with the first of the leader's own term",
+                  .cases = with_own_entry,
+                  .story = kInherited},
+      GradedPoint{.rule = "Nothing is committed twice, and nothing taken back",
+                  .cases = nothing_new,
+                  .story = kQuiet},
+      GradedPoint{.rule = "Clients hear OK also while one of three members is down",
+                  .story = kOneDown},
+      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
   };
   return kPoints;
 }

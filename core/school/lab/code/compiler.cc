@@ -244,7 +244,7 @@ Result<void> compile_for_page(const Sources& sources) {
   if (const auto written = host::write_file(copy, *source); !written) return written;
   const auto done =
       host::run_limited(page_command_for(sources, copy), kCompiling, rooms_of(sources));
-  const bool is_made = done && done->how == host::Ending::Exited && done->status == 0;
+  const bool is_made = done && done->how == host::ProcessEnd::Exited && done->status == 0;
   if (is_made) return {};
   return fail(Errc::WrongUse, text("{}: the page's core could not be linked: {}", sources.build,
                                    done ? first_line_with_error(done->printed) : "no clang++-19"));
@@ -273,7 +273,7 @@ Result<void> compile(const Sources& sources) {
     return fail(Errc::WrongUse, "there is no C++ compiler here (c++); install g++ and grade again");
   }
   const bool is_endless = done->printed.find("CPU time limit") != std::string::npos;
-  if (done->how != host::Ending::Exited || is_endless) {
+  if (done->how != host::ProcessEnd::Exited || is_endless) {
     return refuse("the compiler came to no end with it");
   }
   if (done->status != 0 && has_run_out(done->printed)) {

@@ -58,15 +58,15 @@ std::string words_of_claim(const std::string& name) {
 }
 
 // The run that was found, made short; what follows the last item comes by itself.
-sim::Timeline timeline_of(const hunt::Story& story) {
+sim::Timeline timeline_of(const hunt::HuntStory& story) {
   sim::Timeline out(story.config);
-  for (const hunt::Item& item : story.items) {
+  for (const hunt::StoryItem& item : story.items) {
     if (const auto* action = get_if<sim::Action>(&item)) {
       out.begin_command("perform " + sim::to_text(*action));
       (void)out.perform(*action);
       continue;
     }
-    const std::uint64_t steps = get<hunt::Stretch>(item).steps;
+    const std::uint64_t steps = get<hunt::DefaultSteps>(item).steps;
     out.begin_command(text("step phase {}", steps));
     for (std::uint64_t i = 0; i < steps && out.world().next(); ++i) {
       (void)out.perform(*out.world().next());
@@ -81,8 +81,8 @@ std::string broken_at(const Violation& found, std::size_t step, const sim::World
 }
 
 // The shortest run that breaks the claim which this one has broken. requires: trial.found()
-Verdict shortest(const Point& point, const hunt::Trial& trial) {
-  const hunt::Story story = hunt::shrink(hunt::story_of(trial), kShrinkBudget);
+Verdict shortest(const GradedPoint& point, const hunt::Trial& trial) {
+  const hunt::HuntStory story = hunt::shrink(hunt::story_of(trial), kShrinkBudget);
   const sim::Timeline run = timeline_of(story);
   const std::optional<Seen> seen = point.look != nullptr ? point.look(run) : std::nullopt;
   if (seen) return lost(seen->why, shown_up_to(run, seen->step));
@@ -97,7 +97,7 @@ bool goes_on(void* player) {
 }
 
 // A real cluster that needs the rule. The point is won where nothing in it goes wrong.
-Verdict play(const Point& point) {
+Verdict play(const GradedPoint& point) {
   const auto script = lang::read_script(kStory, point.story);
   check(script.has_value(), "a story can be read");
   lang::Interpreter player;
@@ -144,7 +144,7 @@ bool has_committed(const sim::World& world) {
   return false;
 }
 
-Verdict roam(const Point& point) {
+Verdict roam(const GradedPoint& point) {
   constexpr std::uint64_t kSeeds = 8;
   for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
     hunt::HuntOptions options;
@@ -166,7 +166,7 @@ Verdict roam(const Point& point) {
 }
 
 // Where there are cases they decide, and the story shows what comes of it.
-Verdict try_all(const Point& point) {
+Verdict try_all(const GradedPoint& point) {
   std::string wrong_case = point.cases != nullptr ? point.cases() : "";
   if (point.cases != nullptr && wrong_case.empty()) return {};
   Verdict played;
@@ -179,7 +179,7 @@ Verdict try_all(const Point& point) {
 
 }  // namespace
 
-Verdict try_point(const Point& point) {
+Verdict try_point(const GradedPoint& point) {
   try {
     return try_all(point);
   } catch (const raft::Panic& panic) {

@@ -8,7 +8,7 @@
 namespace orrery::lab::code {
 
 // Whatever the function does, short of what ends the program.
-Verdict try_point(const Point& point);
+Verdict try_point(const GradedPoint& point);
 
 }  // namespace orrery::lab::code
 

@@ -48,9 +48,9 @@ void show(const lang::Outcome& outcome, const Style& style) {
 
 // The prompt, with the student's function in the cluster. Files and the door stay shut.
 int open_run(const std::string& file) {
-  const Style style{.colour = host::wants_colour(host::Stream::Out),
-                    .width = host::terminal_width(host::Stream::Out)};
-  Session session;
+  const Style style{.colour = host::wants_colour(host::StandardStream::Out),
+                    .width = host::terminal_width(host::StandardStream::Out)};
+  HostSession session;
   auto run = read_and_replay(file);
   if (!run) {
     write_all(STDERR_FILENO, "orrery: " + run.error().detail + "\n");

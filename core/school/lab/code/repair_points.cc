@@ -233,22 +233,25 @@ put a 1
 
 }  // namespace
 
-std::span<const Point> repair_points() {
+std::span<const GradedPoint> repair_points() {
   static const std::array kPoints{
-      Point{.rule = "Entries that do not fit behind the log are refused",
-            .cases = refusals,
-            .story = kThreeLeaders},
-      Point{.rule = "What is missing is appended", .cases = missing_entries, .story = kFirstWrite},
-      Point{.rule = "What contradicts the leader goes, with all behind it",
-            .cases = conflicts,
-            .story = kTwoLogs},
-      Point{.rule = "What agrees with the leader stays", .cases = agreement, .story = kComesAgain},
-      Point{.rule = "Nothing is committed that may still differ",
-            .cases = commits,
-            .story = kFirstWrite},
-      Point{.rule = "The answer says how far both logs agree", .cases = answers, .story = kAtOnce},
-      Point{.rule = "In a running cluster two logs become one", .story = kTwoLogs},
-      Point{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      GradedPoint{.rule = "Entries that do not fit behind the log are refused",
+                  .cases = refusals,
+                  .story = kThreeLeaders},
+      GradedPoint{
+          .rule = "What is missing is appended", .cases = missing_entries, .story = kFirstWrite},
+      GradedPoint{.rule = "What contradicts the leader goes, with all behind it",
+                  .cases = conflicts,
+                  .story = kTwoLogs},
+      GradedPoint{
+          .rule = "What agrees with the leader stays", .cases = agreement, .story = kComesAgain},
+      GradedPoint{.rule = "Nothing is committed that may still differ",
+                  .cases = commits,
+                  .story = kFirstWrite},
+      GradedPoint{
+          .rule = "The answer says how far both logs agree", .cases = answers, .story = kAtOnce},
+      GradedPoint{.rule = "In a running cluster two logs become one", .story = kTwoLogs},
+      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
   };
   return kPoints;
 }

@@ -161,29 +161,30 @@ expect early.events == 0 and long.events == 1 and late.events == 1
 
 }  // namespace
 
-std::span<const Point> search_points() {
+std::span<const GradedPoint> search_points() {
   static const std::array kPoints{
-      Point{.rule = "Ranges that begin before the node's are found",
-            .cases = begins_before,
-            .story = kWatched},
-      Point{.rule = "Ranges that begin behind the node's are found",
-            .cases = begins_behind,
-            .story = kBehind},
-      Point{.rule = "A range that has ended is not found", .cases = ended, .story = kWatched},
-      Point{.rule = "A range that has ended hides no other",
-            .cases = hides_another,
-            .story = kWatched},
-      Point{.rule = "A range that begins behind the key is not found", .cases = not_begun},
-      Point{.rule = "What has ended altogether is left alone",
-            .cases = near_the_end,
-            .story = kNearTheEnd,
-            .look = looks_at_most},
-      Point{.rule = "What begins behind the key is left alone",
-            .cases = near_the_beginning,
-            .story = kNearTheBeginning,
-            .look = looks_at_most},
-      Point{.rule = "Who watches a range hears of its keys, and of no others", .story = kWatched},
-      Point{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      GradedPoint{.rule = "Ranges that begin before the node's are found",
+                  .cases = begins_before,
+                  .story = kWatched},
+      GradedPoint{.rule = "Ranges that begin behind the node's are found",
+                  .cases = begins_behind,
+                  .story = kBehind},
+      GradedPoint{.rule = "A range that has ended is not found", .cases = ended, .story = kWatched},
+      GradedPoint{.rule = "A range that has ended hides no other",
+                  .cases = hides_another,
+                  .story = kWatched},
+      GradedPoint{.rule = "A range that begins behind the key is not found", .cases = not_begun},
+      GradedPoint{.rule = "What has ended altogether is left alone",
+                  .cases = near_the_end,
+                  .story = kNearTheEnd,
+                  .look = looks_at_most},
+      GradedPoint{.rule = "What begins behind the key is left alone",
+                  .cases = near_the_beginning,
+                  .story = kNearTheBeginning,
+                  .look = looks_at_most},
+      GradedPoint{.rule = "Who watches a range hears of its keys, and of no others",
+                  .story = kWatched},
+      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
   };
   return kPoints;
 }

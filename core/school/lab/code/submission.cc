@@ -16,7 +16,7 @@ namespace orrery::lab::code {
 namespace {
 
 // The core's own function takes a tenth of it.
-host::Limits limits_of(const Point& point) {
+host::Limits limits_of(const GradedPoint& point) {
   return {.cpu_ms = point.steps > 0 ? 6'000U : 2'000U, .idle_ms = 4'000};
 }
 
@@ -24,30 +24,31 @@ host::Limits limits_of(const Point& point) {
 constexpr int kPatience = 2;
 
 bool took_too_long(const host::Ended& ended) {
-  return ended.how == host::Ending::OutOfTime || ended.how == host::Ending::Waited;
+  return ended.how == host::ProcessEnd::OutOfTime || ended.how == host::ProcessEnd::Waited;
 }
 
 // Why a point was lost without a verdict: what the limits have to say.
 std::string stopped_because(const host::Ended& ended, const host::Limits& limits) {
   switch (ended.how) {
-    case host::Ending::OutOfTime:
+    case host::ProcessEnd::OutOfTime:
       return text("It was stopped: it had not come back after {} s of computing.",
                   limits.cpu_ms / 1000);
-    case host::Ending::Waited: return "It was stopped: it waited for something that does not come.";
-    case host::Ending::Talked:
+    case host::ProcessEnd::Waited:
+      return "It was stopped: it waited for something that does not come.";
+    case host::ProcessEnd::Talked:
       return text("It was stopped: it printed more than {} KB.", limits.printed / 1024);
-    case host::Ending::Overstepped: return text("It was stopped: it tried to {}.", ended.told);
-    case host::Ending::Crashed:
+    case host::ProcessEnd::Overstepped: return text("It was stopped: it tried to {}.", ended.told);
+    case host::ProcessEnd::Crashed:
       return text(
           "It crashed (signal {}): a wrong index or pointer, or a recursion without an end.",
           ended.status);
-    case host::Ending::Exited: break;
+    case host::ProcessEnd::Exited: break;
   }
   return "It ended the program before it answered.";
 }
 
 Verdict verdict_of(const host::Ended& ended, const host::Limits& limits) {
-  if (ended.how == host::Ending::Exited) {
+  if (ended.how == host::ProcessEnd::Exited) {
     if (auto verdict = read_verdict(ended.told)) return *std::move(verdict);
   }
   return {.why = stopped_because(ended, limits)};
@@ -69,15 +70,15 @@ std::string given_file(const std::string& lab_folder, const Task& task) {
   return text("{}/hand-out/{}.cc", lab_folder, task.name);
 }
 
-Result<Program> Program::make(const Task& task, const std::string& file, const std::string& folder,
-                              const SubmissionOptions& options) {
+Result<Executable> Executable::make(const Task& task, const std::string& file,
+                                    const std::string& folder, const SubmissionOptions& options) {
   const std::string why_not = host::why_not_confined();
   if (!why_not.empty()) {
     return fail(Errc::WrongUse, text("{}: it is not run, since nothing here would hold it back: {}",
                                      file, why_not));
   }
   const std::string path = folder + "/judge";
-  Program out(task, path);
+  Executable out(task, path);
   const auto source = host::read_file(file);
   const auto given = host::read_file(options.given);
   out.is_untouched_ = source && given && is_untouched(*source, *given);
@@ -91,7 +92,7 @@ Result<Program> Program::make(const Task& task, const std::string& file, const s
   return out;
 }
 
-CodeGrade Program::grade() const {
+CodeGrade Executable::grade() const {
   CodeGrade out;
   if (is_untouched_) {
     out.most = task_->points.size();
@@ -128,14 +129,14 @@ CodeGrade Program::grade() const {
   return out;
 }
 
-Result<int> Program::open(const std::string& run) const {
+Result<int> Executable::open(const std::string& run) const {
   return host::run_at_terminal({path_, "open", run});
 }
 
 Result<CodeGrade> grade_submission(const Task& task, const std::string& file,
                                    const SubmissionOptions& options) {
   const host::Scratch scratch;
-  const auto program = Program::make(task, file, scratch.folder(), options);
+  const auto program = Executable::make(task, file, scratch.folder(), options);
   if (!program) return fail(program.error());
   return program->grade();
 }

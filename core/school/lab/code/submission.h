@@ -44,18 +44,18 @@ std::vector<const Task*> tasks_in(const std::string& lab_folder);
 std::string given_file(const std::string& lab_folder, const Task& task);
 
 // The program for one file. Gone with its folder.
-class Program {
+class Executable {
  public:
   // Errors: no compiler; what the compiler says first, with the student's line; no build.
-  static Result<Program> make(const Task& task, const std::string& file, const std::string& folder,
-                              const SubmissionOptions& options);
+  static Result<Executable> make(const Task& task, const std::string& file,
+                                 const std::string& folder, const SubmissionOptions& options);
 
   CodeGrade grade() const;
   // At the prompt, with the function in the cluster. Gives the exit status.
   Result<int> open(const std::string& run) const;
 
  private:
-  Program(const Task& task, std::string path) : task_(&task), path_(std::move(path)) {}
+  Executable(const Task& task, std::string path) : task_(&task), path_(std::move(path)) {}
 
   const Task* task_;
   std::string path_;

@@ -167,31 +167,32 @@ expect w1.events == 1
 
 }  // namespace
 
-std::span<const Point> survivors_points() {
+std::span<const GradedPoint> survivors_points() {
   static const std::array kPoints{
-      Point{.rule = "The value that a reader sees at the revision stays",
-            .cases = value_between,
-            .story = kValues},
-      Point{.rule = "Values that were replaced by then go",
-            .cases = older_values,
-            .story = kReplaced,
-            .look = keeps_too_much},
-      Point{.rule = "A deletion at the revision itself stays: a watch from there must hear of it",
-            .cases = deletion_there,
-            .story = kDeletion},
-      Point{.rule = "A key that was deleted before leaves nothing",
-            .cases = deletion_before,
-            .story = kDeletedBefore,
-            .look = keeps_too_much},
-      Point{.rule = "Deleted and created again in one revision: both stay",
-            .cases = born_again,
-            .story = kDeletion},
-      Point{.rule = "What comes after the revision is none of its business",
-            .cases = not_yet,
-            .story = kValues},
-      Point{.rule = "Behind a compaction a watch hears of the deletion, and reads are true",
-            .story = kDeletion},
-      Point{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      GradedPoint{.rule = "The value that a reader sees at the revision stays",
+                  .cases = value_between,
+                  .story = kValues},
+      GradedPoint{.rule = "Values that were replaced by then go",
+                  .cases = older_values,
+                  .story = kReplaced,
+                  .look = keeps_too_much},
+      GradedPoint{
+          .rule = "A deletion at the revision itself stays: a watch from there must hear of it",
+          .cases = deletion_there,
+          .story = kDeletion},
+      GradedPoint{.rule = "A key that was deleted before leaves nothing",
+                  .cases = deletion_before,
+                  .story = kDeletedBefore,
+                  .look = keeps_too_much},
+      GradedPoint{.rule = "Deleted and created again in one revision: both stay",
+                  .cases = born_again,
+                  .story = kDeletion},
+      GradedPoint{.rule = "What comes after the revision is none of its business",
+                  .cases = not_yet,
+                  .story = kValues},
+      GradedPoint{.rule = "Behind a compaction a watch hears of the deletion, and reads are true",
+                  .story = kDeletion},
+      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
   };
   return kPoints;
 }

@@ -23,7 +23,7 @@ struct Seen {
   std::size_t step = 0;
 };
 
-struct Point {
+struct GradedPoint {
   std::string_view rule;  // what holds
   // The first case in which it does not, in a sentence; empty = none.
   std::string (*cases)() = nullptr;
@@ -39,7 +39,7 @@ struct Point {
 struct Task {
   std::string_view name;      // of the file without its ending: "vote"
   std::string_view function;  // as a student knows it: "on_vote_request"
-  std::span<const Point> points;
+  std::span<const GradedPoint> points;
 };
 
 std::span<const Task> all_tasks();
@@ -47,11 +47,11 @@ std::span<const Task> all_tasks();
 const Task* find_task(std::string_view name);
 
 // -- one file each
-std::span<const Point> vote_points();
-std::span<const Point> repair_points();
-std::span<const Point> commit_points();
-std::span<const Point> survivors_points();
-std::span<const Point> catch_up_points();
-std::span<const Point> search_points();
+std::span<const GradedPoint> vote_points();
+std::span<const GradedPoint> repair_points();
+std::span<const GradedPoint> commit_points();
+std::span<const GradedPoint> survivors_points();
+std::span<const GradedPoint> catch_up_points();
+std::span<const GradedPoint> search_points();
 
 }  // namespace orrery::lab::code

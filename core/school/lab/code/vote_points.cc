@@ -217,29 +217,30 @@ run 5ms
 
 }  // namespace
 
-std::span<const Point> vote_points() {
+std::span<const GradedPoint> vote_points() {
   static const std::array kPoints{
-      Point{.rule = "A free vote goes to whoever asks with a good log",
-            .cases = free_vote,
-            .story = kElection},
-      Point{.rule = "One vote in a term",
-            .cases = one_vote,
-            .story = kTwoCandidates,
-            .look = second_vote},
-      Point{.rule = "The same candidate gets the same answer again",
-            .cases = same_candidate,
-            .story = kLostAnswer},
-      Point{.rule = "Of two logs the one with the later last term is better",
-            .cases = later_term_first,
-            .story = kLongOldLog},
-      Point{.rule = "Of equal last terms the longer log is better",
-            .cases = longer_log,
-            .story = kLaggard},
-      Point{.rule = "Who says that it would vote has not voted",
-            .cases = pre_vote,
-            .story = kAskedFirst},
-      Point{.rule = "A new leader has every write that a client was told of", .story = kLongOldLog},
-      Point{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      GradedPoint{.rule = "A free vote goes to whoever asks with a good log",
+                  .cases = free_vote,
+                  .story = kElection},
+      GradedPoint{.rule = "One vote in a term",
+                  .cases = one_vote,
+                  .story = kTwoCandidates,
+                  .look = second_vote},
+      GradedPoint{.rule = "The same candidate gets the same answer again",
+                  .cases = same_candidate,
+                  .story = kLostAnswer},
+      GradedPoint{.rule = "Of two logs the one with the later last term is better",
+                  .cases = later_term_first,
+                  .story = kLongOldLog},
+      GradedPoint{.rule = "Of equal last terms the longer log is better",
+                  .cases = longer_log,
+                  .story = kLaggard},
+      GradedPoint{.rule = "Who says that it would vote has not voted",
+                  .cases = pre_vote,
+                  .story = kAskedFirst},
+      GradedPoint{.rule = "A new leader has every write that a client was told of",
+                  .story = kLongOldLog},
+      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
   };
   return kPoints;
 }

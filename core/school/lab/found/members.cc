@@ -63,8 +63,8 @@ void put_in_order(std::vector<FoundMember>& members) {
   for (std::size_t i = 0; i < members.size(); ++i) members[i].survey.name = text("n{}", i + 1);
 }
 
-sim::Config config_of(const std::vector<FoundMember>& members) {
-  sim::Config out;
+sim::WorldConfig config_of(const std::vector<FoundMember>& members) {
+  sim::WorldConfig out;
   out.members = static_cast<std::uint32_t>(members.size());
   for (const FoundMember& one : members) {
     if (one.survey.store.version.empty()) continue;
@@ -74,7 +74,7 @@ sim::Config config_of(const std::vector<FoundMember>& members) {
   if (members.size() == 1) return out;
   for (const FoundMember& one : members) {
     const datadir::MemberInfo* const self = self_of(one.survey);
-    server::Place place;
+    server::MemberPlace place;
     if (self != nullptr) {
       place = {.name = self->name,
                .peer_url = self->peer_urls.empty() ? std::string() : self->peer_urls.front(),
@@ -143,7 +143,7 @@ Result<void> are_few(const std::vector<MemberPlace>& members) {
                                    members.size(), kMostMembers));
 }
 
-datadir::Finding lacks_log(const MemberPlace& place) {
+datadir::SurveyFinding lacks_log(const MemberPlace& place) {
   return {
       .words = place.shown + " has no log",
       .why = text("{} has no log (member/wal): it goes on from its keys alone. If etcd ran with "
@@ -245,7 +245,7 @@ Result<FoundCluster> find_members(const std::vector<std::string>& paths, const P
 std::string to_text(const FoundCluster& found) {
   const datadir::Account& account = found.account;
   std::string out = account.headline + "\n";
-  for (const datadir::Finding& one : account.findings) {
+  for (const datadir::SurveyFinding& one : account.findings) {
     const bool is_only = account.findings.size() == 1;
     out += is_only ? text("  {}\n", one.why) : text("  {}. {}\n", one.words, one.why);
   }

@@ -27,7 +27,7 @@ struct FoundCluster {
   datadir::Account account = {};
   std::string table = {};    // a row a directory
   std::string refusal = {};  // why they can't be started beside each other; empty = they can
-  sim::Config config = {};
+  sim::WorldConfig config = {};
 };
 
 // Errors: nothing of the kind, a file that can't be read, or more in them than fits into the memory.

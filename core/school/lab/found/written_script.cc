@@ -36,7 +36,7 @@ bool is_load(const lang::RecordedCommand& command) {
   return command.text.starts_with("load n") && !command.actions.empty();
 }
 
-std::string cluster_line(const sim::Config& config) {
+std::string cluster_line(const sim::WorldConfig& config) {
   return text("cluster {} --seed {} --as {}.0\n\n", config.members, config.seed,
               server::to_text(config.version));
 }

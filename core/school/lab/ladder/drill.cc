@@ -8,7 +8,7 @@
 
 namespace orrery::lab::ladder {
 
-Drill::Drill(const sim::Config& config, sim::Programs programs)
+Drill::Drill(const sim::WorldConfig& config, sim::Programs programs)
     : world_(config), programs_(programs) {
   hear();
 }

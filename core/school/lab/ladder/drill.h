@@ -19,7 +19,7 @@ inline constexpr std::int64_t kMillisecond = 1'000'000;  // units: ns
 class Drill {
  public:
   // `programs`: none = what is repeated has its answers.
-  Drill(const sim::Config& config, sim::Programs programs);
+  Drill(const sim::WorldConfig& config, sim::Programs programs);
 
   // False = that may not happen now, or something was found.
   bool perform(const sim::Action& action);
@@ -34,8 +34,8 @@ class Drill {
   const std::vector<sim::Action>& actions() const { return actions_; }
   std::size_t answers() const { return answers_; }
   bool has_led() const { return witness_.has_seen_leader(); }
-  const std::optional<Finding>& found() const { return found_; }
-  void find(Finding finding) { found_ = std::move(finding); }
+  const std::optional<Sighting>& found() const { return found_; }
+  void find(Sighting finding) { found_ = std::move(finding); }
 
   // All of it, to be saved and opened.
   sim::Timeline timeline() const;
@@ -48,7 +48,7 @@ class Drill {
   Witness witness_;
   std::vector<sim::Action> actions_;
   std::size_t answers_ = 0;
-  std::optional<Finding> found_;
+  std::optional<Sighting> found_;
 };
 
 }  // namespace orrery::lab::ladder

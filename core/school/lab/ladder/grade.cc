@@ -79,7 +79,7 @@ class Grader {
   }
 
   bool has(std::string_view rule) const {
-    return std::ranges::find(stage_.rules, rule, &Rule::name) != stage_.rules.end();
+    return std::ranges::find(stage_.rules, rule, &StageRule::name) != stage_.rules.end();
   }
 
   void compare(const sim::Timeline& run, std::size_t end) {
@@ -110,7 +110,7 @@ class Grader {
   }
 
   // What was found first stays: it's the shortest way to see it.
-  void lose(const std::string& rule, const Finding& found, const sim::Timeline& run,
+  void lose(const std::string& rule, const Sighting& found, const sim::Timeline& run,
             std::size_t begin) {
     if (is_lost(rule)) return;
     Lost out{.rule = rule, .why = found.why};
@@ -126,7 +126,7 @@ class Grader {
 
   ProgramGrade sum() {
     ProgramGrade out;
-    for (const Rule& rule : stage_.rules) {
+    for (const StageRule& rule : stage_.rules) {
       const std::string name(rule.name);
       out.most += rule.points;
       auto found = lost_.find(name);

@@ -30,7 +30,7 @@ bool has_answered(const sim::World& world) {
 
 class Schedule {
  public:
-  Schedule(const Aim& aim, Drill& drill, std::uint64_t seed)
+  Schedule(const HuntPlan& aim, Drill& drill, std::uint64_t seed)
       : aim_(aim), drill_(drill), seed_(seed) {}
 
   void play() {
@@ -167,7 +167,7 @@ class Schedule {
     }
   }
 
-  const Aim& aim_;
+  const HuntPlan& aim_;
   Drill& drill_;
   std::uint64_t seed_;
   std::uint64_t draws_ = 0;
@@ -178,7 +178,7 @@ class Schedule {
 
 }  // namespace
 
-Hunted hunt_for(const Aim& aim, const std::string& program, sim::Programs programs) {
+Hunted hunt_for(const HuntPlan& aim, const std::string& program, sim::Programs programs) {
   Hunted out;
   for (std::uint64_t seed = 1; seed <= aim.runs && !out.found; ++seed) {
     Drill drill(config_for(program, aim.members, seed, aim.room), programs);

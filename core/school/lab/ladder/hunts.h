@@ -13,7 +13,7 @@
 namespace orrery::lab::ladder {
 
 // units: of 100, where nothing else is said
-struct Aim {
+struct HuntPlan {
   std::uint32_t members = 3;
   std::uint64_t runs = 0;
   std::uint64_t answers = 0;  // of the programs, in each run
@@ -36,6 +36,6 @@ struct Hunted {
   bool says_something = false;
 };
 
-Hunted hunt_for(const Aim& aim, const std::string& program, sim::Programs programs);
+Hunted hunt_for(const HuntPlan& aim, const std::string& program, sim::Programs programs);
 
 }  // namespace orrery::lab::ladder

@@ -79,9 +79,9 @@ class Shortener {
 
 }  // namespace
 
-sim::Config config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
-                       std::int64_t room) {
-  sim::Config out = lang::Interpreter().timeline().config();
+sim::WorldConfig config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
+                            std::int64_t room) {
+  sim::WorldConfig out = lang::Interpreter().timeline().config();
   out.members = members;
   out.seed = seed;
   out.program = program;

@@ -13,8 +13,8 @@
 namespace orrery::lab::ladder {
 
 // A world of so many members that are this program. `room`: of each disk, in bytes; 0 = enough
-sim::Config config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
-                       std::int64_t room = 0);
+sim::WorldConfig config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
+                            std::int64_t room = 0);
 
 // requires: found.found(). The same thing is seen in it.
 Drill shorter(const Drill& found, sim::Programs programs);

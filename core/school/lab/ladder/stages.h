@@ -14,7 +14,7 @@
 
 namespace orrery::lab::ladder {
 
-struct Rule {
+struct StageRule {
   std::string_view name;  // as stories mark it: "mark found"
   std::size_t points = 0;
   std::string_view says;  // as lab.md has it
@@ -29,7 +29,7 @@ struct Meaning {
 // Many short runs. What they find without another meaning breaks this rule.
 struct Search {
   std::string_view rule;
-  Aim aim;
+  HuntPlan aim;
   std::string_view unless = {};  // where this rule is broken, the search would only find that again
 };
 
@@ -42,7 +42,7 @@ struct Darkness {
 
 struct Stage {
   int lab = 0;
-  std::span<const Rule> rules;
+  std::span<const StageRule> rules;
   std::span<const Meaning> meanings = {};
   std::span<const Search> searches = {};
   Darkness dark = {};

@@ -39,9 +39,9 @@ class Teller {
     return false;
   }
 
-  Told told() && {
+  PlayedStory told() && {
     if (!found_) ends_well();
-    Told out{
+    PlayedStory out{
         .run = player_.timeline(), .sections = std::move(sections_), .found = std::move(found_)};
     if (!out.sections.empty()) out.sections.back().end = out.run.position();
     look_again(out);
@@ -52,9 +52,9 @@ class Teller {
   std::size_t position() const { return player_.timeline().position(); }
 
   void complain(const std::string& why, const std::string& line) {
-    found_ = Finding{.what = Sight::Silence,
-                     .why = line.empty() ? why : text("At `{}`: {}", line, why),
-                     .step = position()};
+    found_ = Sighting{.what = Sight::Silence,
+                      .why = line.empty() ? why : text("At `{}`: {}", line, why),
+                      .step = position()};
   }
 
   bool ends_well() {
@@ -67,7 +67,7 @@ class Teller {
   }
 
   // What the witness sees in it comes before whatever the script misses later.
-  void look_again(Told& out) const {
+  void look_again(PlayedStory& out) const {
     Drill drill(out.run.config(), {});
     for (std::size_t at = 1; at <= out.run.position(); ++at) {
       if (!drill.repeat(out.run.action_before(at))) break;
@@ -82,13 +82,13 @@ class Teller {
   std::string program_;
   lang::Interpreter player_;
   std::vector<Section> sections_;
-  std::optional<Finding> found_;
+  std::optional<Sighting> found_;
 };
 
 }  // namespace
 
-Result<Told> tell_story(const std::string& file, const std::string& program,
-                        sim::Programs programs) {
+Result<PlayedStory> tell_story(const std::string& file, const std::string& program,
+                               sim::Programs programs) {
   const auto bytes = host::read_file(file);
   if (!bytes) return fail(bytes.error());
   const auto script = lang::read_script(file, *bytes);

@@ -22,15 +22,15 @@ struct Section {
   std::size_t end = 0;
 };
 
-struct Told {
+struct PlayedStory {
   sim::Timeline run;
   std::vector<Section> sections;  // those that were begun
-  std::optional<Finding> found;   // in the last of them
+  std::optional<Sighting> found;  // in the last of them
   bool is_seen = false;           // by the witness, who knows what it means
 };
 
 // Errors: it can't be read.
-Result<Told> tell_story(const std::string& file, const std::string& program,
-                        sim::Programs programs);
+Result<PlayedStory> tell_story(const std::string& file, const std::string& program,
+                               sim::Programs programs);
 
 }  // namespace orrery::lab::ladder

@@ -39,7 +39,7 @@ Sight Witness::what_differs(const Entry& first, Term now) {
   return now > Term(0) && first.term > now ? Sight::KeptEntry : Sight::OtherEntry;
 }
 
-std::optional<Finding> Witness::look(const sim::World& world) {
+std::optional<Sighting> Witness::look(const sim::World& world) {
   ++step_;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (auto found = look_at(world, no)) return found;
@@ -47,11 +47,11 @@ std::optional<Finding> Witness::look(const sim::World& world) {
   return std::nullopt;
 }
 
-std::optional<Finding> Witness::look_at(const sim::World& world, std::uint32_t no) {
+std::optional<Sighting> Witness::look_at(const sim::World& world, std::uint32_t no) {
   const server::Member& member = world.member(no);
   Seen& seen = members_[no];
   if (member.status() == server::Status::Panicked) {
-    return Finding{.what = Sight::Stopped, .why = member.panic_text() + ".", .step = step_};
+    return Sighting{.what = Sight::Stopped, .why = member.panic_text() + ".", .step = step_};
   }
   if (!member.up()) return std::nullopt;
   if (seen.life != member.restarts()) seen = {.life = member.restarts()};
@@ -80,7 +80,7 @@ void Witness::note_kept(const server::ProgramState& program, std::uint32_t no) {
   }
 }
 
-std::optional<Finding> Witness::lead(const sim::World& world, std::uint32_t no) {
+std::optional<Sighting> Witness::lead(const sim::World& world, std::uint32_t no) {
   const raft::Raft& raft = world.member(no).running().raft;
   if (!raft.is_leader()) return std::nullopt;
   const std::uint32_t first = leaders_.try_emplace(raft.term().value(), no).first->second;
@@ -88,10 +88,10 @@ std::optional<Finding> Witness::lead(const sim::World& world, std::uint32_t no) 
   return two_leaders(raft.term().value(), first, no);
 }
 
-Finding Witness::two_leaders(std::uint64_t term, std::uint32_t first, std::uint32_t second) const {
-  Finding out{.what = Sight::TwoLeaders,
-              .why = text("n{} and n{} both led term {}.", first, second, term),
-              .step = step_};
+Sighting Witness::two_leaders(std::uint64_t term, std::uint32_t first, std::uint32_t second) const {
+  Sighting out{.what = Sight::TwoLeaders,
+               .why = text("n{} and n{} both led term {}.", first, second, term),
+               .step = step_};
   const auto votes_for = [&](std::uint32_t leader) {
     return std::ranges::count_if(votes_, [&](const auto& one) {
       const auto is_for = [&](const Vote& vote) { return vote.whom == text("n{}", leader); };
@@ -117,7 +117,7 @@ Finding Witness::two_leaders(std::uint64_t term, std::uint32_t first, std::uint3
   return out;
 }
 
-std::optional<Finding> Witness::apply(const sim::World& world, std::uint32_t no) {
+std::optional<Sighting> Witness::apply(const sim::World& world, std::uint32_t no) {
   const server::Member& member = world.member(no);
   const raft::Raft& raft = member.running().raft;
   const auto& applied = member.program()->applied;
@@ -136,7 +136,7 @@ std::optional<Finding> Witness::apply(const sim::World& world, std::uint32_t no)
     Sight what = what_differs(first, term);
     if (what == Sight::OtherEntry && keeps_its_own(world, no, Index(entry.index)))
       what = Sight::KeptEntry;
-    return Finding{
+    return Sighting{
         .what = what,
         .why =
             text("n{} has applied {} as entry {}, and n{} had applied {} there at step {}.", no,

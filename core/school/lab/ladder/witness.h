@@ -29,7 +29,7 @@ enum class Sight : std::uint8_t {
   Silence,  // nothing stands in the way, and nobody answers
 };
 
-struct Finding {
+struct Sighting {
   Sight what = Sight::Stopped;
   std::string why = {};
   std::size_t step = 0;  // after which it shows
@@ -38,7 +38,7 @@ struct Finding {
 class Witness {
  public:
   // The world after its next action.
-  std::optional<Finding> look(const sim::World& world);
+  std::optional<Sighting> look(const sim::World& world);
 
   bool has_seen_leader() const { return !leaders_.empty(); }
 
@@ -62,13 +62,13 @@ class Witness {
     bool has_promised = false;  // a vote of this life that isn't known to be kept
   };
 
-  std::optional<Finding> look_at(const sim::World& world, std::uint32_t no);
+  std::optional<Sighting> look_at(const sim::World& world, std::uint32_t no);
   void note_vote(const sim::World& world, std::uint32_t no);
   void note_kept(const server::ProgramState& program, std::uint32_t no);
-  std::optional<Finding> lead(const sim::World& world, std::uint32_t no);
-  std::optional<Finding> apply(const sim::World& world, std::uint32_t no);
+  std::optional<Sighting> lead(const sim::World& world, std::uint32_t no);
+  std::optional<Sighting> apply(const sim::World& world, std::uint32_t no);
   static Sight what_differs(const Entry& first, Term now);
-  Finding two_leaders(std::uint64_t term, std::uint32_t first, std::uint32_t second) const;
+  Sighting two_leaders(std::uint64_t term, std::uint32_t first, std::uint32_t second) const;
 
   std::size_t step_ = 0;
   std::map<std::uint32_t, Seen> members_;

@@ -96,7 +96,7 @@ std::string name_of_part(const std::vector<CohortRow>& rows, std::size_t at) {
   return text("Part {}", at + 1);
 }
 
-void add_note_on_end(std::size_t at, const PartGrade& grade, const Record& record,
+void add_note_on_end(std::size_t at, const PartGrade& grade, const LabRecord& record,
                      std::string& notes) {
   const Attempt done = record.attempt(at, grade.attempt);
   if (done.end.empty() || grade.end.empty() || done.led_to(grade.end)) return;
@@ -119,7 +119,7 @@ std::size_t CohortRow::most() const {
   return out;
 }
 
-CohortRow row_of(std::string name, const Grade& grade, const Record& record) {
+CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record) {
   CohortRow out{.name = std::move(name), .student = record.student(), .trouble = {}, .parts = {}};
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
     const PartRecord done = record.part(i);

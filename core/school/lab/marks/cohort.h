@@ -36,7 +36,7 @@ struct CohortRow {
   std::size_t most() const;
 };
 
-CohortRow row_of(std::string name, const Grade& grade, const Record& record);
+CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record);
 
 // Between processes: one line, and back. None = it is no such line.
 std::string to_line(const CohortRow& row);

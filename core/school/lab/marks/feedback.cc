@@ -56,7 +56,7 @@ for (const moment of document.querySelectorAll('details')) {
 // The moments of a student's run that show what was lost, each told once.
 class Moments {
  public:
-  Moments(const Course& course, const Record& record) : course_(course), record_(record) {}
+  Moments(const Course& course, const LabRecord& record) : course_(course), record_(record) {}
 
   // Behind the sentence of a lost point; empty = there is nothing to see.
   std::string shown(std::size_t part, std::size_t attempt, std::size_t step) {
@@ -81,14 +81,14 @@ class Moments {
   std::optional<sim::Timeline> run_to(std::size_t part, const Attempt& attempt,
                                       std::size_t step) const {
     auto worlds = Course::open(course_.file(), attempt.worlds.value_or(course_.worlds()));
-    if (!worlds || !worlds->begin(part, [](const Scene&) {})) return std::nullopt;
+    if (!worlds || !worlds->begin(part, [](const LabScene&) {})) return std::nullopt;
     play_again(*worlds, attempt.commands);
     sim::Timeline run = worlds->session().interpreter().timeline();
     return run.jump(step) ? std::optional(std::move(run)) : std::nullopt;
   }
 
   const Course& course_;
-  const Record& record_;
+  const LabRecord& record_;
   std::set<std::string> told_;
 };
 
@@ -113,7 +113,7 @@ std::string living_in(const Living& living) {
 }  // namespace
 
 std::string feedback_page(const Course& course, const CohortRow& row, const Grade& grade,
-                          const Record& record, const Living& living) {
+                          const LabRecord& record, const Living& living) {
   Moments moments(course, record);
   std::string parts;
   for (std::size_t i = 0; i < row.parts.size(); ++i) {

@@ -23,6 +23,6 @@ struct Living {
 
 // `row`: what a teacher sees of the student; `grade`: of the record, empty where there is none.
 std::string feedback_page(const Course& course, const CohortRow& row, const Grade& grade,
-                          const Record& record, const Living& living = {});
+                          const LabRecord& record, const Living& living = {});
 
 }  // namespace orrery::lab

@@ -165,7 +165,7 @@ std::string museum_folder() {
   return labs_folder() + "/../tests/golden/museum";
 }
 
-Result<std::vector<Suspect>> suspects_of(const Complaint& complaint) {
+Result<std::vector<SuspectedQuirk>> suspects_of(const Complaint& complaint) {
   server::QuirkSet had;
   if (!complaint.release.empty()) {
     const bool is_number = complaint.release.find_first_not_of("v.0123456789") == std::string::npos;
@@ -178,7 +178,7 @@ Result<std::vector<Suspect>> suspects_of(const Complaint& complaint) {
     had = preset->members.front();
   }
   const std::string folder = museum_folder();
-  std::vector<Suspect> out;
+  std::vector<SuspectedQuirk> out;
   for (const QuirkRow* row : server::quirks_by_card()) {
     const auto one = std::ranges::find(kSigns, row->quirk, &Signs::quirk);
     const bool is_older = !complaint.release.empty() && !had.has(row->quirk);

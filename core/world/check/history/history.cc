@@ -22,14 +22,14 @@ std::string item_text(const Edn& item) {
 }
 
 // What begins as nothing of its kind.
-std::optional<std::string> initial_of(const Shape& shape) {
+std::optional<std::string> initial_of(const HistoryShape& shape) {
   if (shape.appends_to_lists) return std::string(1, kItem);
   return shape.begins_with_texts ? std::optional<std::string>("") : std::nullopt;
 }
 
 class Reader {
  public:
-  explicit Reader(const Shape& shape) : shape_(shape) {}
+  explicit Reader(const HistoryShape& shape) : shape_(shape) {}
 
   Result<void> take(const ClientEvent& event, std::size_t moment) {
     if (event.type == ClientEvent::Type::Invoke) return begin(event, moment);
@@ -167,7 +167,7 @@ class Reader {
     }
   }
 
-  Shape shape_;
+  HistoryShape shape_;
   std::vector<Operation> all_;                // invoked at 0: it has not happened
   std::map<std::int64_t, std::size_t> open_;  // by process, which of all_
 };
@@ -178,7 +178,7 @@ tl::unexpected<Error> fail_in(std::string_view file, std::size_t line, const Err
 
 // What the first reading finds out.
 struct Overview {
-  Shape shape = {};
+  HistoryShape shape = {};
   std::size_t events = 0;
   bool is_by_line = true;  // no two events stand on one line
 };

@@ -21,7 +21,7 @@ constexpr std::uint64_t kMoreTries = 16;
 
 class KeyJudge {
  public:
-  KeyJudge(std::vector<Operation> operations, Value initial, const HistoryBudget& budget)
+  KeyJudge(std::vector<Operation> operations, HeldValue initial, const HistoryBudget& budget)
       : operations_(std::move(operations)),
         initial_(std::move(initial)),
         budget_(budget),
@@ -132,7 +132,7 @@ class KeyJudge {
   }
 
   std::vector<Operation> operations_;
-  Value initial_;
+  HeldValue initial_;
   const HistoryBudget& budget_;
   HistoryBudget brief_;
   std::vector<Reading> readings_;

@@ -29,7 +29,7 @@ const Operation& step_of(const Operation& one, std::size_t i) {
 
 }  // namespace
 
-OrderSearch::OrderSearch(const std::vector<Operation>& operations, const Value& initial,
+OrderSearch::OrderSearch(const std::vector<Operation>& operations, const HeldValue& initial,
                          std::size_t until, const std::vector<Reading>& readings,
                          const HistoryBudget& budget)
     : operations_(operations),
@@ -72,7 +72,7 @@ void OrderSearch::list_events(std::size_t until) {
   }
 }
 
-void OrderSearch::number_keys(const Value& initial) {
+void OrderSearch::number_keys(const HeldValue& initial) {
   std::map<std::string_view, std::size_t> numbers;
   for (const Operation& one : operations_) {
     first_key_.push_back(keys_.size());
@@ -116,7 +116,7 @@ bool OrderSearch::only_looks(std::size_t operation) const {
 bool OrderSearch::is_ruled_out(std::size_t operation, std::size_t value) const {
   if (readings_.empty() || return_of_[operation] == 0) return false;
   return std::ranges::any_of(readings_[operation].ruled_out,
-                             [&](const Value& one) { return values_.is(value, one); });
+                             [&](const HeldValue& one) { return values_.is(value, one); });
 }
 
 // What is there afterwards; nothing = it can't have been answered so.
@@ -282,7 +282,7 @@ Order OrderSearch::find() {
   return Order::Exists;
 }
 
-std::optional<Value> OrderSearch::met(std::size_t operation) const {
+std::optional<HeldValue> OrderSearch::met(std::size_t operation) const {
   const auto is_it = [&](const Choice& one) { return events_[one.event].operation == operation; };
   const auto found = std::ranges::find_if(choices_, is_it);
   if (found == choices_.end() || operations_[operation].kind == Kind::Transaction) {

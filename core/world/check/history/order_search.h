@@ -20,14 +20,14 @@ namespace orrery::checks {
 
 // What one operation is taken for, apart from what the history says.
 struct Reading {
-  bool is_answer_known = true;        // false: it may have been told anything ...
-  std::vector<Value> ruled_out = {};  // ... but that there was one of these values
+  bool is_answer_known = true;            // false: it may have been told anything ...
+  std::vector<HeldValue> ruled_out = {};  // ... but that there was one of these values
 };
 
 class OrderSearch {
  public:
   // `until`: whatever returns later is taken as open; 0 = the whole history. `readings`: by operation, or empty.
-  OrderSearch(const std::vector<Operation>& operations, const Value& initial, std::size_t until,
+  OrderSearch(const std::vector<Operation>& operations, const HeldValue& initial, std::size_t until,
               const std::vector<Reading>& readings, const HistoryBudget& budget);
 
   Order find();
@@ -36,7 +36,7 @@ class OrderSearch {
   // After Order::NotKnown.
   Shortage shortage() const { return shortage_; }
   // After Order::Exists: the value that the operation met in the order found; nothing = it is not in there.
-  std::optional<Value> met(std::size_t operation) const;
+  std::optional<HeldValue> met(std::size_t operation) const;
 
  private:
   struct Event {
@@ -58,7 +58,7 @@ class OrderSearch {
   };
 
   void list_events(std::size_t until);
-  void number_keys(const Value& initial);
+  void number_keys(const HeldValue& initial);
   void find_twins();
   bool waits_for_twin(std::size_t operation) const;
   bool is_known(std::size_t operation) const;
@@ -92,7 +92,7 @@ class OrderSearch {
   std::vector<std::size_t> there_;      // by key, the number of its value
   std::vector<Change> changes_;
   std::vector<Choice> choices_;
-  Values values_;
+  HistoryValues values_;
   Tried tried_;
   Print now_;  // what is done, and what is there
   std::uint64_t tries_ = 0;

@@ -34,7 +34,7 @@ class Listener {
     note_keys(asked.request);
   }
 
-  void hear(std::size_t step, const client::Told& told) {
+  void hear(std::size_t step, const client::GuestNews& told) {
     const auto found = open_.find(told.ticket);
     if (found == open_.end()) return;
     const Call call = std::move(found->second);
@@ -99,7 +99,7 @@ class Listener {
   }
 
   void remove(const rpc::DeleteRangeRequest& gone, std::vector<Operation>& out) const {
-    const auto range = mvcc::Interval::of(gone.key.view(), gone.range_end.view());
+    const auto range = mvcc::KeyInterval::of(gone.key.view(), gone.range_end.view());
     for (const std::string& key : keys_) {
       if (range.contains(key)) out.push_back(writes(key, std::nullopt));
     }
@@ -227,7 +227,7 @@ History history_of(const sim::Timeline& timeline, const Patience& patience) {
     if (ask != nullptr && !std::exchange(has_begun, true)) listener.begin_with(store_of(world));
     if (ask != nullptr) listener.ask(step, submit->client, *ask);
     if (!world.perform(action)) break;
-    for (const client::Told& one : world.told()) listener.hear(step, one);
+    for (const client::GuestNews& one : world.told()) listener.hear(step, one);
   }
   return std::move(listener).finish();
 }

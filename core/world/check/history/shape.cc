@@ -36,7 +36,7 @@ bool is_swap(const ClientEvent& event) {
   return event.what == "cas" || event.what == "compare-and-set" || event.what == "compare-and-swap";
 }
 
-Parts parts_of(const ClientEvent& event, const Shape& shape) {
+Parts parts_of(const ClientEvent& event, const HistoryShape& shape) {
   Parts out{.key = event.key.value_or(""), .version = {}, .value = event.value};
   const auto inner = [&] {
     Edn value = std::move(out.value.items[1]);
@@ -97,8 +97,8 @@ void ShapeFinder::see_answer(const ClientEvent& event) {
   if (first_many_ == 0) first_many_ = event.line;
 }
 
-Shape ShapeFinder::shape() const {
-  Shape out;
+HistoryShape ShapeFinder::shape() const {
+  HistoryShape out;
   out.has_keys = asked_with_key_ > 0 && asked_without_ == 0;
   const bool only_pairs = pairs_read_ > 0 && pairs_read_ == reads_;
   const bool only_answers = only_pairs && single_writes_ > 0 && many_writes_ + appends_ == 0;

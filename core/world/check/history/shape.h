@@ -1,4 +1,4 @@
-// Shape: what the values of a history are made of, which no single line of it tells.
+// HistoryShape: what the values of a history are made of, which no single line of it tells.
 //   used by: history.cc    uses: events.h
 //   ideas:   of several independent registers a value is [key value]; of one that counts its changes [version value];
 //            of both [key [version value]]. What is asked tells them apart: a version is asked for as nil, a key is
@@ -16,7 +16,7 @@
 
 namespace orrery::checks {
 
-struct Shape {
+struct HistoryShape {
   bool has_keys = false;
   bool has_versions = false;
   bool appends_to_lists = false;   // else to texts
@@ -33,13 +33,13 @@ struct Parts {
   Edn value = {};
 };
 
-Parts parts_of(const ClientEvent& event, const Shape& shape);
+Parts parts_of(const ClientEvent& event, const HistoryShape& shape);
 bool is_swap(const ClientEvent& event);
 
 class ShapeFinder {
  public:
   void see(const ClientEvent& event);
-  Shape shape() const;
+  HistoryShape shape() const;
 
  private:
   void see_transaction(const ClientEvent& event);

@@ -2,19 +2,19 @@
 
 namespace orrery::checks {
 
-std::size_t Values::number(const One& one) {
+std::size_t HistoryValues::number(const One& one) {
   const auto [at, is_new] = numbers_.emplace(one, all_.size());
   if (is_new) all_.push_back(one);
   return at->second;
 }
 
-std::size_t Values::of(const Value& value, std::int64_t version) {
+std::size_t HistoryValues::of(const HeldValue& value, std::int64_t version) {
   One one{.is_there = value.has_value(), .version = version};
   if (value) one.piece = *value;
   return number(one);
 }
 
-std::size_t Values::with(std::size_t before, std::string_view piece, std::int64_t version) {
+std::size_t HistoryValues::with(std::size_t before, std::string_view piece, std::int64_t version) {
   // Behind nothing, and behind an empty text, stands the piece alone.
   const One& there = all_[before];
   const bool is_empty = there.before == kNothing && there.piece.empty();
@@ -24,7 +24,7 @@ std::size_t Values::with(std::size_t before, std::string_view piece, std::int64_
                  .version = version});
 }
 
-bool Values::is(std::size_t number, const Value& value) const {
+bool HistoryValues::is(std::size_t number, const HeldValue& value) const {
   if (all_[number].is_there != value.has_value()) return false;
   if (!value) return true;
   std::string_view left = *value;
@@ -35,7 +35,7 @@ bool Values::is(std::size_t number, const Value& value) const {
   }
 }
 
-Value Values::text_of(std::size_t number) const {
+HeldValue HistoryValues::text_of(std::size_t number) const {
   if (!all_[number].is_there) return std::nullopt;
   std::vector<std::string_view> pieces;
   for (std::size_t at = number; at != kNothing; at = all_[at].before) {

@@ -1,4 +1,4 @@
-// Values: what may stand at a key, each once, and numbered.
+// HistoryValues: what may stand at a key, each once, and numbered.
 //   used by: order_search.h    uses: nothing
 //   ideas:   a text that grows is kept as what was there and what came behind it, so that ten thousand appends take the
 //            memory of ten thousand pieces. The pieces are the operations' own texts.
@@ -15,20 +15,20 @@
 
 namespace orrery::checks {
 
-using Value = std::optional<std::string>;
+using HeldValue = std::optional<std::string>;
 
-class Values {
+class HistoryValues {
  public:
   static constexpr std::size_t kNothing = 0;  // the number of no value at all, unchanged so far
 
-  Values() { (void)number({}); }
+  HistoryValues() { (void)number({}); }
 
   // requires: the texts outlive this
-  std::size_t of(const Value& value, std::int64_t version);
+  std::size_t of(const HeldValue& value, std::int64_t version);
   std::size_t with(std::size_t before, std::string_view piece, std::int64_t version);
-  bool is(std::size_t number, const Value& value) const;
+  bool is(std::size_t number, const HeldValue& value) const;
   std::int64_t version_of(std::size_t number) const { return all_[number].version; }
-  Value text_of(std::size_t number) const;
+  HeldValue text_of(std::size_t number) const;
   std::size_t bytes() const { return all_.size() * (sizeof(One) + kNode); }
 
  private:

@@ -11,18 +11,18 @@ namespace orrery::story {
 namespace {
 
 template <class Act>
-const Act* act_of(const Scene& s) {
+const Act* act_of(const StepScene& s) {
   return get_if<Act>(&s.action);
 }
 
 template <class Command>
-const Command* submitted(const Scene& s) {
+const Command* submitted(const StepScene& s) {
   const auto* submit = act_of<sim::Submit>(s);
   return submit == nullptr ? nullptr : get_if<Command>(&submit->command);
 }
 
 template <class Command>
-const Command* guest_submitted(const Scene& s) {
+const Command* guest_submitted(const StepScene& s) {
   const auto* guest = submitted<client::GuestCommand>(s);
   return guest == nullptr ? nullptr : get_if<Command>(guest);
 }
@@ -31,13 +31,13 @@ void tell_asked(std::uint32_t via, Values& v) {
   v.set_member("m", via);
 }
 
-void tell_message(const Scene& s, Values& v) {
+void tell_message(const StepScene& s, Values& v) {
   tell_link(s.message->from, s.message->to, v);
   v.set("what", s.payload == nullptr ? "message" : carries(s.before, *s.payload));
 }
 
 // Nothing of it is on its way: the link is cut.
-bool is_lost(const Scene& s, std::uint32_t via) {
+bool is_lost(const StepScene& s, std::uint32_t via) {
   return s.after.network().is_cut(server::client_address(s.client), server::member_address(via));
 }
 
@@ -54,7 +54,7 @@ bool is_link(const OneOf<sim::ChannelId, sim::RunLane>& what) {
 }
 
 // What the crash surely took from the log; none = nothing, or nobody can say.
-std::optional<Span> lost_in_crash(const Scene& s) {
+std::optional<Span> lost_in_crash(const StepScene& s) {
   const auto* crash = act_of<sim::Crash>(s);
   if (crash == nullptr || s.was == nullptr || s.was->raft.log().unstable().has_snapshot()) {
     return std::nullopt;
@@ -67,22 +67,22 @@ std::optional<Span> lost_in_crash(const Scene& s) {
 
 }  // namespace
 
-bool panics(const Scene& s, Values& v) {
+bool panics(const StepScene& s, Values& v) {
   if (s.was == nullptr || s.after.member(s.member).status() != server::Status::Panicked)
     return false;
   v.set("text", error_words({Errc::Unmapped, s.after.member(s.member).panic_text()}));
   return true;
 }
 
-bool learns_removal(const Scene& s, Values& v) {
+bool learns_removal(const StepScene& s, Values& v) {
   return panics(s, v) && checks::was_removed(s.after.member(s.member));
 }
 
-bool asks_in_vain(const Scene& s, Values& v) {
+bool asks_in_vain(const StepScene& s, Values& v) {
   return asks(s, v) && !v.about().members.empty() && is_lost(s, v.about().members.front());
 }
 
-bool asks(const Scene& s, Values& v) {
+bool asks(const StepScene& s, Values& v) {
   if (const auto* guest = guest_submitted<client::GuestAsk>(s)) {
     tell_asked(guest->via, v);
     v.set("what", request_words(guest->request));
@@ -95,7 +95,7 @@ bool asks(const Scene& s, Values& v) {
   return true;
 }
 
-bool asks_to_watch(const Scene& s, Values& v) {
+bool asks_to_watch(const StepScene& s, Values& v) {
   const rpc::WatchCreateRequest* request = nullptr;
   if (const auto* guest = guest_submitted<client::GuestWatch>(s)) {
     request = get_if<rpc::WatchCreateRequest>(&guest->request);
@@ -109,35 +109,35 @@ bool asks_to_watch(const Scene& s, Values& v) {
   return true;
 }
 
-bool ends_watch(const Scene& s, Values& v) {
+bool ends_watch(const StepScene& s, Values& v) {
   const auto* cancel = submitted<client::CancelWatch>(s);
   if (cancel == nullptr) return false;
   v.set("name", cut(cancel->name));
   return true;
 }
 
-bool stops_reading(const Scene& s, Values& v) {
+bool stops_reading(const StepScene& s, Values& v) {
   const auto* pause = submitted<client::PauseWatch>(s);
   if (pause == nullptr || !pause->paused) return false;
   v.set("name", cut(pause->name));
   return true;
 }
 
-bool reads_on(const Scene& s, Values& v) {
+bool reads_on(const StepScene& s, Values& v) {
   const auto* pause = submitted<client::PauseWatch>(s);
   if (pause == nullptr) return false;
   v.set("name", cut(pause->name));
   return true;
 }
 
-bool asks_progress(const Scene& s, Values& v) {
+bool asks_progress(const StepScene& s, Values& v) {
   const auto* ask = submitted<client::AskProgress>(s);
   if (ask == nullptr) return false;
   v.set("name", cut(ask->name));
   return true;
 }
 
-bool asks_old_way(const Scene& s, Values& v) {
+bool asks_old_way(const StepScene& s, Values& v) {
   const auto* poll = submitted<client::BeginPoll>(s);
   if (poll == nullptr) return false;
   tell_asked(s.client_is->polls().last()->second.via, v);
@@ -145,18 +145,18 @@ bool asks_old_way(const Scene& s, Values& v) {
   return true;
 }
 
-bool starts_program(const Scene& s, Values& v) {
+bool starts_program(const StepScene& s, Values& v) {
   const auto* program = submitted<client::BeginProgram>(s);
   if (program == nullptr) return false;
   v.set("name", cut(program->name));
   return true;
 }
 
-bool submits(const Scene& s, Values& /*v*/) {
+bool submits(const StepScene& s, Values& /*v*/) {
   return act_of<sim::Submit>(s) != nullptr;
 }
 
-bool crash_loses(const Scene& s, Values& v) {
+bool crash_loses(const StepScene& s, Values& v) {
   const auto lost = lost_in_crash(s);
   if (!lost) return false;
   const bool one = lost->first == lost->last;
@@ -166,63 +166,63 @@ bool crash_loses(const Scene& s, Values& v) {
   return true;
 }
 
-bool crash_keeps_log(const Scene& s, Values& /*v*/) {
+bool crash_keeps_log(const StepScene& s, Values& /*v*/) {
   return act_of<sim::Crash>(s) != nullptr && s.was != nullptr &&
          !s.was->raft.log().unstable().has_snapshot() &&
          end_on_disk(*s.was) == s.was->raft.log().last_index();
 }
 
-bool crashes(const Scene& s, Values& /*v*/) {
+bool crashes(const StepScene& s, Values& /*v*/) {
   return act_of<sim::Crash>(s) != nullptr;
 }
 
-bool cannot_start(const Scene& s, Values& v) {
+bool cannot_start(const StepScene& s, Values& v) {
   const bool starts = act_of<sim::Restart>(s) != nullptr || act_of<sim::Join>(s) != nullptr;
   if (!starts || s.is != nullptr) return false;
   v.set("text", error_words({Errc::Unmapped, s.after.member(s.member).panic_text()}));
   return true;
 }
 
-bool starts_as(const Scene& s, Values& v) {
+bool starts_as(const StepScene& s, Values& v) {
   const auto* restart = act_of<sim::Restart>(s);
   if (restart == nullptr || !restart->as) return false;
   v.set("release", server::release_of({.line = *restart->as, .patch = restart->patch}));
   return true;
 }
 
-bool starts_with_defects(const Scene& s, Values& /*v*/) {
+bool starts_with_defects(const StepScene& s, Values& /*v*/) {
   const auto* restart = act_of<sim::Restart>(s);
   return restart != nullptr && restart->quirks && !restart->quirks->empty();
 }
 
 // By hand, or by a client's program.
-bool starts_again(const Scene& s, Values& v) {
+bool starts_again(const StepScene& s, Values& v) {
   if (s.was != nullptr || s.is == nullptr || act_of<sim::Join>(s) != nullptr) return false;
   v.set("last", s.is->raft.log().last_index());
   return true;
 }
 
-bool joins(const Scene& s, Values& /*v*/) {
+bool joins(const StepScene& s, Values& /*v*/) {
   return act_of<sim::Join>(s) != nullptr;
 }
 
-bool gets_disk(const Scene& s, Values& /*v*/) {
+bool gets_disk(const StepScene& s, Values& /*v*/) {
   return act_of<sim::Install>(s) != nullptr;
 }
 
-bool drops(const Scene& s, Values& v) {
+bool drops(const StepScene& s, Values& v) {
   if (act_of<sim::Drop>(s) == nullptr) return false;
   tell_message(s, v);
   return true;
 }
 
-bool duplicates(const Scene& s, Values& v) {
+bool duplicates(const StepScene& s, Values& v) {
   if (act_of<sim::Duplicate>(s) == nullptr) return false;
   tell_message(s, v);
   return true;
 }
 
-bool delays(const Scene& s, Values& v) {
+bool delays(const StepScene& s, Values& v) {
   const auto* delay = act_of<sim::Delay>(s);
   if (delay == nullptr) return false;
   tell_message(s, v);
@@ -230,62 +230,62 @@ bool delays(const Scene& s, Values& v) {
   return true;
 }
 
-bool holds_link(const Scene& s, Values& v) {
+bool holds_link(const StepScene& s, Values& v) {
   const auto* hold = act_of<sim::Hold>(s);
   if (hold == nullptr || !is_link(hold->what)) return false;
   tell_held(hold->what, v);
   return true;
 }
 
-bool holds_lane(const Scene& s, Values& v) {
+bool holds_lane(const StepScene& s, Values& v) {
   const auto* hold = act_of<sim::Hold>(s);
   if (hold == nullptr) return false;
   tell_held(hold->what, v);
   return true;
 }
 
-bool releases_link(const Scene& s, Values& v) {
-  const auto* release = act_of<sim::Release>(s);
+bool releases_link(const StepScene& s, Values& v) {
+  const auto* release = act_of<sim::LetGo>(s);
   if (release == nullptr || !is_link(release->what)) return false;
   tell_held(release->what, v);
   return true;
 }
 
-bool releases_lane(const Scene& s, Values& v) {
-  const auto* release = act_of<sim::Release>(s);
+bool releases_lane(const StepScene& s, Values& v) {
+  const auto* release = act_of<sim::LetGo>(s);
   if (release == nullptr) return false;
   tell_held(release->what, v);
   return true;
 }
 
-bool clock_stands(const Scene& s, Values& /*v*/) {
+bool clock_stands(const StepScene& s, Values& /*v*/) {
   const auto* clock = act_of<sim::SetClock>(s);
   return clock != nullptr && clock->pace == 0;
 }
 
-bool clock_right(const Scene& s, Values& /*v*/) {
+bool clock_right(const StepScene& s, Values& /*v*/) {
   const auto* clock = act_of<sim::SetClock>(s);
   return clock != nullptr && clock->pace == 100;
 }
 
-bool clock_runs(const Scene& s, Values& v) {
+bool clock_runs(const StepScene& s, Values& v) {
   const auto* clock = act_of<sim::SetClock>(s);
   if (clock == nullptr) return false;
   v.set("pace", clock->pace);
   return true;
 }
 
-bool waits(const Scene& s, Values& v) {
+bool waits(const StepScene& s, Values& v) {
   if (act_of<sim::Wait>(s) == nullptr) return false;
   v.set("time", time_words(s.after.now() - s.before.now().value()));
   return true;
 }
 
-bool arrives_from_outside(const Scene& s, Values& /*v*/) {
+bool arrives_from_outside(const StepScene& s, Values& /*v*/) {
   return act_of<sim::Arrive>(s) != nullptr;
 }
 
-bool tries_again(const Scene& s, Values& v) {
+bool tries_again(const StepScene& s, Values& v) {
   const auto* wake = act_of<sim::ClientWake>(s);
   if (wake == nullptr || wake->timer.kind != client::TimerId::Kind::Call) return false;
   const client::Call* call = s.client_is->calls().find(wake->timer.no);
@@ -294,7 +294,7 @@ bool tries_again(const Scene& s, Values& v) {
   return true;
 }
 
-bool watches_again(const Scene& s, Values& v) {
+bool watches_again(const StepScene& s, Values& v) {
   const auto* wake = act_of<sim::ClientWake>(s);
   if (wake == nullptr || wake->timer.kind != client::TimerId::Kind::Watch) return false;
   const client::Watch* watch = s.client_is->watches().find(wake->timer.no);
@@ -303,7 +303,7 @@ bool watches_again(const Scene& s, Values& v) {
   return true;
 }
 
-bool program_goes_on(const Scene& s, Values& v) {
+bool program_goes_on(const StepScene& s, Values& v) {
   const auto* wake = act_of<sim::ClientWake>(s);
   if (wake == nullptr) return false;
   const client::Program* program = s.client_is->programs().find(wake->timer.no);

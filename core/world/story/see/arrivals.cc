@@ -8,34 +8,34 @@ namespace {
 using raftpb::MessageType;
 using server::Address;
 
-void tell_from(const Scene& s, Values& v) {
+void tell_from(const StepScene& s, Values& v) {
   const Address& from = s.message->from;
   v.set("m", server::to_text(from));
   if (from.kind == Address::Kind::Member) v.about().members.push_back(from.no);
   if (from.kind == Address::Kind::Client) v.about().client = from.no;
 }
 
-bool has_come(const Scene& s, MessageType type, Values& v) {
+bool has_come(const StepScene& s, MessageType type, Values& v) {
   if (s.arrived(type) == nullptr) return false;
   tell_from(s, v);
   return true;
 }
 
 template <class T>
-const T* asked_to_watch(const Scene& s) {
+const T* asked_to_watch(const StepScene& s) {
   const auto* call = s.arrived<server::WatchCall>();
   return call == nullptr || s.member == 0 ? nullptr : get_if<T>(&call->request);
 }
 
 }  // namespace
 
-bool nobody_there(const Scene& s, Values& v) {
+bool nobody_there(const StepScene& s, Values& v) {
   if (!s.is_arrival() || s.member == 0 || s.was != nullptr) return false;
   tell_from(s, v);
   return true;
 }
 
-bool passes_on(const Scene& s, Values& v) {
+bool passes_on(const StepScene& s, Values& v) {
   if (s.arrived(MessageType::Prop) == nullptr) return false;
   if (s.is->raft.state().messages.size() <= s.was->raft.state().messages.size()) return false;
   tell_from(s, v);
@@ -43,32 +43,32 @@ bool passes_on(const Scene& s, Values& v) {
   return true;
 }
 
-bool cannot_take_proposal(const Scene& s, Values& v) {
+bool cannot_take_proposal(const StepScene& s, Values& v) {
   return has_come(s, MessageType::Prop, v);
 }
 
-bool hears_heartbeat(const Scene& s, Values& v) {
+bool hears_heartbeat(const StepScene& s, Values& v) {
   const raftpb::Message* message = s.arrived(MessageType::Heartbeat);
   return message != nullptr && s.is->raft.leader() == message->from &&
          has_come(s, MessageType::Heartbeat, v);
 }
 
-bool hears_old_heartbeat(const Scene& s, Values& v) {
+bool hears_old_heartbeat(const StepScene& s, Values& v) {
   return has_come(s, MessageType::Heartbeat, v);
 }
 
-bool hears_heartbeat_answer(const Scene& s, Values& v) {
+bool hears_heartbeat_answer(const StepScene& s, Values& v) {
   if (has_come(s, MessageType::HeartbeatResp, v)) return true;
   if (s.arrived<server::ConnectionMade>() == nullptr) return false;
   tell_from(s, v);
   return true;
 }
 
-bool asked_for_read(const Scene& s, Values& v) {
+bool asked_for_read(const StepScene& s, Values& v) {
   return has_come(s, MessageType::ReadIndex, v);
 }
 
-bool hears_read_index(const Scene& s, Values& v) {
+bool hears_read_index(const StepScene& s, Values& v) {
   const raftpb::Message* answer = s.arrived(MessageType::ReadIndexResp);
   if (answer == nullptr) return false;
   tell_from(s, v);
@@ -76,11 +76,11 @@ bool hears_read_index(const Scene& s, Values& v) {
   return true;
 }
 
-bool told_to_take_over(const Scene& s, Values& v) {
+bool told_to_take_over(const StepScene& s, Values& v) {
   return has_come(s, MessageType::TimeoutNow, v);
 }
 
-bool gets_store(const Scene& s, Values& v) {
+bool gets_store(const StepScene& s, Values& v) {
   const auto* post = s.arrived<Shared<server::SnapshotPost>>();
   if (post == nullptr) return false;
   tell_from(s, v);
@@ -88,27 +88,27 @@ bool gets_store(const Scene& s, Values& v) {
   return true;
 }
 
-bool store_arrived(const Scene& s, Values& v) {
+bool store_arrived(const StepScene& s, Values& v) {
   const auto* reply = s.arrived<server::SnapshotReply>();
   if (reply == nullptr || !reply->ok) return false;
   tell_from(s, v);
   return true;
 }
 
-bool store_refused(const Scene& s, Values& v) {
+bool store_refused(const StepScene& s, Values& v) {
   if (s.arrived<server::SnapshotReply>() == nullptr) return false;
   tell_from(s, v);
   return true;
 }
 
-bool gets_request(const Scene& s, Values& v) {
+bool gets_request(const StepScene& s, Values& v) {
   const auto* request = s.arrived<server::CallRequest>();
   if (request == nullptr || s.message->from.kind != Address::Kind::Client) return false;
   tell_from(s, v);
   return true;
 }
 
-bool gets_peer_request(const Scene& s, Values& v) {
+bool gets_peer_request(const StepScene& s, Values& v) {
   const auto* request = s.arrived<server::CallRequest>();
   if (request == nullptr) return false;
   tell_from(s, v);
@@ -116,13 +116,13 @@ bool gets_peer_request(const Scene& s, Values& v) {
   return true;
 }
 
-bool hears_peer(const Scene& s, Values& v) {
+bool hears_peer(const StepScene& s, Values& v) {
   if (s.member == 0 || s.arrived<server::CallAnswer>() == nullptr) return false;
   tell_from(s, v);
   return true;
 }
 
-bool asked_for_watch(const Scene& s, Values& v) {
+bool asked_for_watch(const StepScene& s, Values& v) {
   const auto* request = asked_to_watch<rpc::WatchCreateRequest>(s);
   if (request == nullptr) return false;
   tell_from(s, v);
@@ -130,25 +130,25 @@ bool asked_for_watch(const Scene& s, Values& v) {
   return true;
 }
 
-bool asked_to_end_watch(const Scene& s, Values& v) {
+bool asked_to_end_watch(const StepScene& s, Values& v) {
   if (asked_to_watch<rpc::WatchCancelRequest>(s) == nullptr) return false;
   tell_from(s, v);
   return true;
 }
 
-bool asked_for_progress(const Scene& s, Values& v) {
+bool asked_for_progress(const StepScene& s, Values& v) {
   if (asked_to_watch<rpc::WatchProgressRequest>(s) == nullptr) return false;
   tell_from(s, v);
   return true;
 }
 
-bool hears_credit(const Scene& s, Values& v) {
+bool hears_credit(const StepScene& s, Values& v) {
   if (s.arrived<server::WindowUpdate>() == nullptr) return false;
   tell_from(s, v);
   return true;
 }
 
-bool hears_end(const Scene& s, Values& v) {
+bool hears_end(const StepScene& s, Values& v) {
   const auto* old = s.arrived<legacy::OldRequest>();
   const bool closes = old != nullptr && old->verb == legacy::OldVerb::Close;
   if (!closes && s.arrived<server::CallReset>() == nullptr) return false;
@@ -156,13 +156,13 @@ bool hears_end(const Scene& s, Values& v) {
   return true;
 }
 
-bool hears_of_removal(const Scene& s, Values& v) {
+bool hears_of_removal(const StepScene& s, Values& v) {
   if (s.arrived<server::RemovedNotice>() == nullptr) return false;
   tell_from(s, v);
   return true;
 }
 
-bool asked_old_way(const Scene& s, Values& v) {
+bool asked_old_way(const StepScene& s, Values& v) {
   const auto* request = s.arrived<legacy::OldRequest>();
   if (request == nullptr) return false;
   tell_from(s, v);

@@ -39,7 +39,7 @@ void tell_link(const Address& from, const Address& to, Values& v) {
 }
 
 // The last of the links that held the network together; the smaller part is named.
-bool parts_network(const Scene& s, Values& v) {
+bool parts_network(const StepScene& s, Values& v) {
   const auto* link = get_if<sim::Cut>(&s.action);
   const bool is_between_members = link != nullptr && link->from.kind == Address::Kind::Member &&
                                   link->to.kind == Address::Kind::Member;
@@ -57,32 +57,32 @@ bool parts_network(const Scene& s, Values& v) {
   return true;
 }
 
-bool cut_both_ways(const Scene& s, Values& v) {
+bool cut_both_ways(const StepScene& s, Values& v) {
   const auto* link = get_if<sim::Cut>(&s.action);
   if (link == nullptr || !s.after.network().is_cut(link->to, link->from)) return false;
   tell_link(link->from, link->to, v);
   return true;
 }
 
-bool cut_one_way(const Scene& s, Values& v) {
+bool cut_one_way(const StepScene& s, Values& v) {
   const auto* link = get_if<sim::Cut>(&s.action);
   if (link == nullptr) return false;
   tell_link(link->from, link->to, v);
   return true;
 }
 
-bool mends_last(const Scene& s, Values& v) {
+bool mends_last(const StepScene& s, Values& v) {
   return s.after.network().cuts().empty() && mended(s, v);
 }
 
-bool mended(const Scene& s, Values& v) {
+bool mended(const StepScene& s, Values& v) {
   const auto* link = get_if<sim::Mend>(&s.action);
   if (link == nullptr || s.after.network().is_cut(link->to, link->from)) return false;
   tell_link(link->from, link->to, v);
   return true;
 }
 
-bool mended_one_way(const Scene& s, Values& v) {
+bool mended_one_way(const StepScene& s, Values& v) {
   const auto* link = get_if<sim::Mend>(&s.action);
   if (link == nullptr) return false;
   tell_link(link->from, link->to, v);

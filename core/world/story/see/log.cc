@@ -11,13 +11,13 @@ namespace {
 using raftpb::MessageType;
 using server::LaneKind;
 
-bool leader_commits(const Scene& s) {
+bool leader_commits(const StepScene& s) {
   return s.runs() && s.is->raft.is_leader() && s.was->raft.is_leader() &&
          s.is->raft.log().committed() > s.was->raft.log().committed();
 }
 
 // The newest entries just committed that clients wanted: an unbroken row of them.
-std::optional<Span> committed_for_clients(const Scene& s) {
+std::optional<Span> committed_for_clients(const StepScene& s) {
   const raft::Log& log = s.is->raft.log();
   const Index known = std::max(s.was->raft.log().committed(), log.first_index() - 1);
   std::optional<Span> out;
@@ -33,25 +33,25 @@ std::optional<Span> committed_for_clients(const Scene& s) {
 }
 
 // A leader's log has grown by what somebody proposed.
-bool leader_takes_entries(const Scene& s) {
+bool leader_takes_entries(const StepScene& s) {
   return s.runs() && s.is->raft.is_leader() && s.was->raft.is_leader() &&
          s.is->raft.log().last_index() > s.was->raft.log().last_index();
 }
 
-const raftpb::Message* refused_append(const Scene& s) {
+const raftpb::Message* refused_append(const StepScene& s) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   const raftpb::Message* answer = append == nullptr ? nullptr : new_answer(s);
   const bool refused = answer != nullptr && answer->type == MessageType::AppResp && answer->reject;
   return refused ? append : nullptr;
 }
 
-const raft::Ready& ready_of(const Scene& s) {
+const raft::Ready& ready_of(const StepScene& s) {
   return *s.was->raft_lane.ready;
 }
 
 }  // namespace
 
-bool committed(const Scene& s, Values& v) {
+bool committed(const StepScene& s, Values& v) {
   if (!leader_commits(s)) return false;
   const auto span = committed_for_clients(s);
   if (!span) return false;
@@ -64,7 +64,7 @@ bool committed(const Scene& s, Values& v) {
   return true;
 }
 
-bool committed_own(const Scene& s, Values& v) {
+bool committed_own(const StepScene& s, Values& v) {
   if (!leader_commits(s)) return false;
   const Index last = s.is->raft.log().committed();
   v.set_span("e", last, last);
@@ -72,7 +72,7 @@ bool committed_own(const Scene& s, Values& v) {
   return true;
 }
 
-bool vanishes(const Scene& s, Values& v) {
+bool vanishes(const StepScene& s, Values& v) {
   const auto span = gone_for_good(s);
   if (!span || !promises_are_known(s.after)) return false;
   v.set_span("e", span->first, span->last);
@@ -80,14 +80,14 @@ bool vanishes(const Scene& s, Values& v) {
   return true;
 }
 
-bool vanishes_somehow(const Scene& s, Values& v) {
+bool vanishes_somehow(const StepScene& s, Values& v) {
   const auto span = gone_for_good(s);
   if (!span) return false;
   v.set_span("e", span->first, span->last);
   return true;
 }
 
-bool leader_takes(const Scene& s, Values& v) {
+bool leader_takes(const StepScene& s, Values& v) {
   if (!leader_takes_entries(s)) return false;
   const raft::Log& log = s.is->raft.log();
   const Index first = s.was->raft.log().last_index() + 1;
@@ -97,13 +97,13 @@ bool leader_takes(const Scene& s, Values& v) {
   return true;
 }
 
-bool leader_takes_many(const Scene& s, Values& v) {
+bool leader_takes_many(const StepScene& s, Values& v) {
   if (!leader_takes_entries(s)) return false;
   v.set_span("e", s.was->raft.log().last_index() + 1, s.is->raft.log().last_index());
   return true;
 }
 
-bool throws_away(const Scene& s, Values& v) {
+bool throws_away(const StepScene& s, Values& v) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   const auto span = append == nullptr ? std::nullopt : taken_from(s, *append).thrown_away;
   if (!span) return false;
@@ -111,7 +111,7 @@ bool throws_away(const Scene& s, Values& v) {
   return true;
 }
 
-bool follower_takes(const Scene& s, Values& v) {
+bool follower_takes(const StepScene& s, Values& v) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   const auto span = append == nullptr ? std::nullopt : taken_from(s, *append).added;
   if (!span) return false;
@@ -119,7 +119,7 @@ bool follower_takes(const Scene& s, Values& v) {
   return true;
 }
 
-bool lacks_entry(const Scene& s, Values& v) {
+bool lacks_entry(const StepScene& s, Values& v) {
   const raftpb::Message* append = refused_append(s);
   if (append == nullptr || append->index <= s.is->raft.log().last_index()) return false;
   v.set("before", append->index);
@@ -127,7 +127,7 @@ bool lacks_entry(const Scene& s, Values& v) {
   return true;
 }
 
-bool has_other_entry(const Scene& s, Values& v) {
+bool has_other_entry(const StepScene& s, Values& v) {
   const raftpb::Message* append = refused_append(s);
   if (append == nullptr) return false;
   v.set("before", append->index);
@@ -135,13 +135,13 @@ bool has_other_entry(const Scene& s, Values& v) {
   return true;
 }
 
-bool entries_on_disk(const Scene& s, Values& v) {
+bool entries_on_disk(const StepScene& s, Values& v) {
   if (!has_synced(s) || ready_of(s).entries.empty()) return false;
   v.set_span("e", ready_of(s).entries.front().index, ready_of(s).entries.back().index);
   return true;
 }
 
-bool vote_on_disk(const Scene& s, Values& v) {
+bool vote_on_disk(const StepScene& s, Values& v) {
   if (!has_synced(s) || !ready_of(s).hard_state) return false;
   const raftpb::HardState& now = *ready_of(s).hard_state;
   const raftpb::HardState& known = s.was->raft.storage().hard_state();
@@ -151,7 +151,7 @@ bool vote_on_disk(const Scene& s, Values& v) {
   return true;
 }
 
-bool term_on_disk(const Scene& s, Values& v) {
+bool term_on_disk(const StepScene& s, Values& v) {
   if (!has_synced(s) || !ready_of(s).hard_state) return false;
   const raftpb::HardState& now = *ready_of(s).hard_state;
   if (now.term == s.was->raft.storage().hard_state().term) return false;
@@ -159,7 +159,7 @@ bool term_on_disk(const Scene& s, Values& v) {
   return true;
 }
 
-bool learns_commit(const Scene& s, Values& v) {
+bool learns_commit(const StepScene& s, Values& v) {
   if (!s.runs() || s.is->raft.is_leader()) return false;
   const Index known = s.was->raft.log().committed();
   const Index now = s.is->raft.log().committed();
@@ -169,7 +169,7 @@ bool learns_commit(const Scene& s, Values& v) {
   return true;
 }
 
-bool snapshot_sent(const Scene& s, Values& v) {
+bool snapshot_sent(const StepScene& s, Values& v) {
   if (!s.runs()) return false;
   const auto& was = s.was->snap_send.transfers;
   const auto& is = s.is->snap_send.transfers;
@@ -178,13 +178,13 @@ bool snapshot_sent(const Scene& s, Values& v) {
   return true;
 }
 
-bool snapshot_installed(const Scene& s, Values& v) {
+bool snapshot_installed(const StepScene& s, Values& v) {
   if (!s.runs() || !s.was->apply.install || s.is->apply.install) return false;
   v.set("last", s.is->applied);
   return true;
 }
 
-bool snapshot_on_disk(const Scene& s, Values& v) {
+bool snapshot_on_disk(const StepScene& s, Values& v) {
   const bool records = s.runs() && s.on_lane(LaneKind::Snapshot) &&
                        s.was->snapshot.phase == server::SnapshotLane::Phase::SyncRecord;
   if (!records) return false;
@@ -194,7 +194,7 @@ bool snapshot_on_disk(const Scene& s, Values& v) {
 
 // -- arrivals without an outcome
 
-bool ignores_old_leader(const Scene& s, Values& v) {
+bool ignores_old_leader(const StepScene& s, Values& v) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   if (append == nullptr || append->term >= s.is->raft.term()) return false;
   v.set_member("m", s.after.number_of(append->from));
@@ -203,7 +203,7 @@ bool ignores_old_leader(const Scene& s, Values& v) {
 }
 
 // What a snapshot has taken the place of it had, too.
-bool has_entries_already(const Scene& s, Values& v) {
+bool has_entries_already(const StepScene& s, Values& v) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   if (append == nullptr || append->entries.empty()) return false;
   const raft::Log& log = s.is->raft.log();
@@ -214,7 +214,7 @@ bool has_entries_already(const Scene& s, Values& v) {
 }
 
 // Where what it was sent begins before what it knows as committed, it takes none of it.
-bool tells_how_far(const Scene& s, Values& v) {
+bool tells_how_far(const StepScene& s, Values& v) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   const raftpb::Message* answer = append == nullptr ? nullptr : new_answer(s);
   if (answer == nullptr || append->entries.empty() || answer->reject) return false;
@@ -223,14 +223,14 @@ bool tells_how_far(const Scene& s, Values& v) {
   return true;
 }
 
-bool hears_nothing_new(const Scene& s, Values& v) {
+bool hears_nothing_new(const StepScene& s, Values& v) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   if (append == nullptr) return false;
   v.set_member("m", s.after.number_of(append->from));
   return true;
 }
 
-bool knows_of_entries(const Scene& s, Values& v) {
+bool knows_of_entries(const StepScene& s, Values& v) {
   const raftpb::Message* answer = s.arrived(MessageType::AppResp);
   if (answer == nullptr || !s.is->raft.is_leader() || !s.was->raft.is_leader()) return false;
   const raft::Progress* was = s.was->raft.progress()->find(answer->from);
@@ -241,7 +241,7 @@ bool knows_of_entries(const Scene& s, Values& v) {
   return true;
 }
 
-bool goes_back(const Scene& s, Values& v) {
+bool goes_back(const StepScene& s, Values& v) {
   const raftpb::Message* answer = s.arrived(MessageType::AppResp);
   if (answer == nullptr || !answer->reject || !s.is->raft.is_leader()) return false;
   const raft::ProgressMap* known = s.was->raft.progress();
@@ -253,7 +253,7 @@ bool goes_back(const Scene& s, Values& v) {
   return true;
 }
 
-bool hears_again(const Scene& s, Values& v) {
+bool hears_again(const StepScene& s, Values& v) {
   const raftpb::Message* answer = s.arrived(MessageType::AppResp);
   if (answer == nullptr) return false;
   v.set_member("m", s.after.number_of(answer->from));

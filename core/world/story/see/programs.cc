@@ -16,12 +16,12 @@ const ProgramState* program_in(const sim::World& world, std::uint32_t no) {
   return no >= 1 && no <= world.member_count() ? world.member(no).program() : nullptr;
 }
 
-const sim::Reply* reply_in(const Scene& s) {
+const sim::Reply* reply_in(const StepScene& s) {
   return get_if<sim::Reply>(&s.action);
 }
 
 // The program's own words go below the sentence: its note, or what it wrote on standard error.
-bool tell_note(const Scene& s, Values& v) {
+bool tell_note(const StepScene& s, Values& v) {
   constexpr std::size_t kMost = 80;
   if (s.is != nullptr) v.set("term", s.is->raft.term());
   const sim::Reply* reply = reply_in(s);
@@ -36,19 +36,19 @@ bool tell_note(const Scene& s, Values& v) {
   return !words.empty();
 }
 
-bool program_stops(const Scene& s, Values& v) {
+bool program_stops(const StepScene& s, Values& v) {
   if (reply_in(s) == nullptr && s.lane == nullptr) return false;
   if (s.was == nullptr || s.is != nullptr) return false;
   v.set("trouble", s.after.member(s.member).panic_text());
   return true;
 }
 
-bool begins_to_lead_program(const Scene& s) {
+bool begins_to_lead_program(const StepScene& s) {
   const bool led = s.runs() && s.was->raft.is_leader() && s.was->raft.term() == s.is->raft.term();
   return s.runs() && s.is->raft.is_leader() && !led;
 }
 
-bool program_leads_too(const Scene& s, Values& v) {
+bool program_leads_too(const StepScene& s, Values& v) {
   if (!begins_to_lead_program(s)) return false;
   for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
     const server::Member& other = s.after.member(no);
@@ -61,23 +61,23 @@ bool program_leads_too(const Scene& s, Values& v) {
   return false;
 }
 
-bool program_leads(const Scene& s, Values& v) {
+bool program_leads(const StepScene& s, Values& v) {
   tell_note(s, v);
   return begins_to_lead_program(s);
 }
 
-bool program_leads_no_more(const Scene& s, Values& v) {
+bool program_leads_no_more(const StepScene& s, Values& v) {
   tell_note(s, v);
   return s.runs() && s.was->raft.is_leader() && !s.is->raft.is_leader();
 }
 
-bool program_stands(const Scene& s, Values& v) {
+bool program_stands(const StepScene& s, Values& v) {
   tell_note(s, v);
   return s.runs() && s.is->raft.role() == raft::RoleName::Candidate &&
          s.is->raft.term() > s.was->raft.term();
 }
 
-bool program_votes(const Scene& s, Values& v) {
+bool program_votes(const StepScene& s, Values& v) {
   if (!s.runs() || s.is->raft.vote() == NodeId(0)) return false;
   const bool is_new =
       s.is->raft.vote() != s.was->raft.vote() || s.is->raft.term() != s.was->raft.term();
@@ -87,7 +87,7 @@ bool program_votes(const Scene& s, Values& v) {
   return true;
 }
 
-bool program_follows(const Scene& s, Values& v) {
+bool program_follows(const StepScene& s, Values& v) {
   if (!s.runs() || s.is->raft.leader() == NodeId(0)) return false;
   if (s.is->raft.leader() == s.was->raft.leader()) return false;
   tell_note(s, v);
@@ -95,7 +95,7 @@ bool program_follows(const Scene& s, Values& v) {
   return true;
 }
 
-bool program_commits(const Scene& s, Values& v) {
+bool program_commits(const StepScene& s, Values& v) {
   if (!s.runs() || s.is->raft.log().committed() <= s.was->raft.log().committed()) return false;
   tell_note(s, v);
   v.set_span("e", s.was->raft.log().committed() + 1, s.is->raft.log().committed());
@@ -103,14 +103,14 @@ bool program_commits(const Scene& s, Values& v) {
   return true;
 }
 
-bool program_takes(const Scene& s, Values& v) {
+bool program_takes(const StepScene& s, Values& v) {
   if (!s.runs() || s.is->raft.log().last_index() <= s.was->raft.log().last_index()) return false;
   tell_note(s, v);
   v.set_span("e", s.was->raft.log().last_index() + 1, s.is->raft.log().last_index());
   return true;
 }
 
-bool program_carries_out(const Scene& s, Values& v) {
+bool program_carries_out(const StepScene& s, Values& v) {
   const ProgramState* was = program_in(s.before, s.member);
   const ProgramState* is = program_in(s.after, s.member);
   if (!s.runs() || is->applied.size() <= was->applied.size()) return false;
@@ -127,7 +127,7 @@ std::string_view without_time(std::string_view event) {
 }
 
 // Heartbeats, however the program calls them: the same event again, and the same answer.
-bool program_repeats(const Scene& s, Values& /*v*/) {
+bool program_repeats(const StepScene& s, Values& /*v*/) {
   constexpr std::size_t kLookedAt = 12;
   const ProgramState* was = program_in(s.before, s.member);
   if (reply_in(s) == nullptr || was == nullptr) return false;
@@ -139,11 +139,11 @@ bool program_repeats(const Scene& s, Values& /*v*/) {
   return false;
 }
 
-bool program_notes(const Scene& s, Values& v) {
+bool program_notes(const StepScene& s, Values& v) {
   return tell_note(s, v);
 }
 
-bool program_answers(const Scene& s, Values& v) {
+bool program_answers(const StepScene& s, Values& v) {
   const ProgramState* was = program_in(s.before, s.member);
   if (reply_in(s) == nullptr || was == nullptr) return false;
   const server::ToldEvent told = server::told_event(was->next_event());
@@ -155,17 +155,17 @@ bool program_answers(const Scene& s, Values& v) {
   return true;
 }
 
-bool program_says(const Scene& s, Values& v) {
+bool program_says(const StepScene& s, Values& v) {
   const std::string said = reply_in(s) == nullptr ? "" : server::first_message(reply_in(s)->said);
   v.set("said", cut(said));
   return !said.empty();
 }
 
-bool program_does(const Scene& s, Values& /*v*/) {
+bool program_does(const StepScene& s, Values& /*v*/) {
   return reply_in(s) != nullptr;
 }
 
-bool program_saved(const Scene& s, Values& v) {
+bool program_saved(const StepScene& s, Values& v) {
   if (!s.on_lane(server::LaneKind::Disk)) return false;
   const ProgramState* was = program_in(s.before, s.member);
   if (was == nullptr) return false;
@@ -179,7 +179,7 @@ bool program_saved(const Scene& s, Values& v) {
   return true;
 }
 
-bool program_timer(const Scene& s, Values& v) {
+bool program_timer(const StepScene& s, Values& v) {
   if (!s.on_lane(server::LaneKind::Timer)) return false;
   const ProgramState* is = program_in(s.after, s.member);
   if (is == nullptr || !is->awaits_answer()) return false;
@@ -187,7 +187,7 @@ bool program_timer(const Scene& s, Values& v) {
   return true;
 }
 
-bool program_gets(const Scene& s, Values& v) {
+bool program_gets(const StepScene& s, Values& v) {
   const auto* message = s.arrived<server::ProgramMessage>();
   if (message == nullptr || !s.runs()) return false;
   v.set_member("m", s.message->from.no);
@@ -211,14 +211,14 @@ std::string words_on_disk(const ProgramState& program) {
 }
 
 // What a power cut leaves is all that the program gets back.
-bool program_crashes(const Scene& s, Values& v) {
+bool program_crashes(const StepScene& s, Values& v) {
   const ProgramState* is = program_in(s.after, s.member);
   if (is == nullptr || get_if<sim::Crash>(&s.action) == nullptr) return false;
   v.set("disk", words_on_disk(*is));
   return true;
 }
 
-bool program_starts_again(const Scene& s, Values& v) {
+bool program_starts_again(const StepScene& s, Values& v) {
   const ProgramState* is = program_in(s.after, s.member);
   if (is == nullptr || get_if<sim::Restart>(&s.action) == nullptr) return false;
   v.set("disk", words_on_disk(*is));

@@ -12,13 +12,13 @@ namespace {
 using server::LaneKind;
 using ApplyPhase = server::ApplyLane::Phase;
 
-bool applies(const Scene& s) {
+bool applies(const StepScene& s) {
   return s.runs() && s.on_lane(LaneKind::Apply) && !s.was->apply.jobs.empty() &&
          !s.was->apply.install;
 }
 
 // The entry that the apply lane has in hand; null = none.
-const raftpb::Entry* applied_entry(const Scene& s) {
+const raftpb::Entry* applied_entry(const StepScene& s) {
   if (!applies(s)) return nullptr;
   const server::ApplyLane& lane = s.was->apply;
   const auto& entries = lane.jobs.front()->entries;
@@ -26,13 +26,13 @@ const raftpb::Entry* applied_entry(const Scene& s) {
 }
 
 // Its applied index only follows when its file is written.
-bool has_done(const server::Running& other, const Scene& s, const raftpb::Entry& entry) {
+bool has_done(const server::Running& other, const StepScene& s, const raftpb::Entry& entry) {
   const bool is_further = other.applying == entry.index && other.apply.phase > s.was->apply.phase;
   return is_further || other.applied >= entry.index;
 }
 
 // Has no other member done this entry yet?
-bool is_first(const Scene& s, const raftpb::Entry& entry) {
+bool is_first(const StepScene& s, const raftpb::Entry& entry) {
   for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
     const server::Member& other = s.after.member(no);
     if (no != s.member && other.up() && has_done(other.running(), s, entry)) return false;
@@ -40,12 +40,12 @@ bool is_first(const Scene& s, const raftpb::Entry& entry) {
   return true;
 }
 
-bool store_moves_on(const Scene& s) {
+bool store_moves_on(const StepScene& s) {
   return applies(s) && s.is->store.current_revision() > s.was->store.current_revision() &&
          !s.was->apply.txn.txn.changes.empty();
 }
 
-std::optional<LeaseId> lease_ended(const Scene& s) {
+std::optional<LeaseId> lease_ended(const StepScene& s) {
   const raftpb::Entry* entry = applied_entry(s);
   if (entry == nullptr || s.was->lessor.leases().size() <= s.is->lessor.leases().size()) {
     return std::nullopt;
@@ -61,7 +61,7 @@ std::string keys_of_lease(std::size_t count) {
 }
 
 // The one whose alarm of this type has come, or gone.
-std::optional<std::uint32_t> alarm_moved(const Scene& s, rpc::AlarmType type, bool raised) {
+std::optional<std::uint32_t> alarm_moved(const StepScene& s, rpc::AlarmType type, bool raised) {
   if (!applies(s)) return std::nullopt;
   const server::Alarms& with = raised ? s.is->alarms : s.was->alarms;
   const server::Alarms& without = raised ? s.was->alarms : s.is->alarms;
@@ -69,7 +69,7 @@ std::optional<std::uint32_t> alarm_moved(const Scene& s, rpc::AlarmType type, bo
   return number_of(s.after, with.list(type).front().member_id);
 }
 
-bool tell_alarm(const Scene& s, Values& v, rpc::AlarmType type, bool raised) {
+bool tell_alarm(const StepScene& s, Values& v, rpc::AlarmType type, bool raised) {
   const auto member = alarm_moved(s, type, raised);
   if (!member) return false;
   v.set_member("m", *member);
@@ -86,7 +86,7 @@ struct MemberChange {
   bool is_learner = false;
 };
 
-std::optional<MemberChange> member_change(const Scene& s) {
+std::optional<MemberChange> member_change(const StepScene& s) {
   const raftpb::Entry* entry = applied_entry(s);
   const bool is_change = entry != nullptr && entry->type == raftpb::EntryType::ConfChange &&
                          s.was->apply.phase == ApplyPhase::Begin;
@@ -102,7 +102,7 @@ std::optional<MemberChange> member_change(const Scene& s) {
                       .is_learner = s.is->raft.cluster().is_learner(id)};
 }
 
-void tell_change(const Scene& s, const MemberChange& change, Values& v) {
+void tell_change(const StepScene& s, const MemberChange& change, Values& v) {
   const std::size_t voters = s.is->raft.cluster().voters.ids().size();
   v.set_member("m", change.no);
   v.set("whom", change.no == s.member ? "itself" : text("n{}", change.no));
@@ -110,7 +110,7 @@ void tell_change(const Scene& s, const MemberChange& change, Values& v) {
   v.set("voters", voters);
 }
 
-std::string readers(const Scene& s) {
+std::string readers(const StepScene& s) {
   const auto& round = s.was->read.round;
   if (round.size() != 1) return count_words(round.size(), "reader");
   const server::HandlerLane* handler = s.was->handlers.find(round.front());
@@ -120,12 +120,12 @@ std::string readers(const Scene& s) {
 
 }  // namespace
 
-bool is_first_to_apply(const Scene& s) {
+bool is_first_to_apply(const StepScene& s) {
   const raftpb::Entry* entry = applied_entry(s);
   return entry != nullptr && is_first(s, *entry);
 }
 
-bool holds_value(const Scene& s, Values& v) {
+bool holds_value(const StepScene& s, Values& v) {
   if (!store_moves_on(s) || s.was->apply.txn.txn.changes.size() != 1) return false;
   const mvccpb::KeyValue& change = s.was->apply.txn.txn.changes.front();
   if (mvcc::is_tombstone(change)) return false;
@@ -135,21 +135,21 @@ bool holds_value(const Scene& s, Values& v) {
   return true;
 }
 
-bool holds_key_no_more(const Scene& s, Values& v) {
+bool holds_key_no_more(const StepScene& s, Values& v) {
   if (!store_moves_on(s) || s.was->apply.txn.txn.changes.size() != 1) return false;
   v.set("key", shown(s.was->apply.txn.txn.changes.front().key));
   v.set("rev", s.is->store.current_revision());
   return true;
 }
 
-bool holds_changes(const Scene& s, Values& v) {
+bool holds_changes(const StepScene& s, Values& v) {
   if (!store_moves_on(s)) return false;
   v.set("count", s.was->apply.txn.txn.changes.size());
   v.set("rev", s.is->store.current_revision());
   return true;
 }
 
-bool skips_entry(const Scene& s, Values& v) {
+bool skips_entry(const StepScene& s, Values& v) {
   const raftpb::Entry* entry = applied_entry(s);
   if (entry == nullptr || s.was->apply.phase != ApplyPhase::Applied || !s.was->apply.error) {
     return false;
@@ -159,7 +159,7 @@ bool skips_entry(const Scene& s, Values& v) {
   return true;
 }
 
-bool lease_over(const Scene& s, Values& v) {
+bool lease_over(const StepScene& s, Values& v) {
   const auto lease = lease_ended(s);
   if (!lease || !is_first_to_apply(s)) return false;
   v.set("lease", lease_words(*lease));
@@ -167,14 +167,14 @@ bool lease_over(const Scene& s, Values& v) {
   return true;
 }
 
-bool lease_over_too(const Scene& s, Values& v) {
+bool lease_over_too(const StepScene& s, Values& v) {
   const auto lease = lease_ended(s);
   if (!lease) return false;
   v.set("lease", lease_words(*lease));
   return true;
 }
 
-bool lease_begins(const Scene& s, Values& v) {
+bool lease_begins(const StepScene& s, Values& v) {
   if (!applies(s) || s.is->lessor.leases().size() <= s.was->lessor.leases().size()) return false;
   const auto* response = get_if<rpc::LeaseResponse>(&s.is->apply.response);
   const auto* grant = response == nullptr ? nullptr : get_if<rpc::LeaseGrantResponse>(response);
@@ -184,7 +184,7 @@ bool lease_begins(const Scene& s, Values& v) {
   return true;
 }
 
-bool lease_renewed(const Scene& s, Values& v) {
+bool lease_renewed(const StepScene& s, Values& v) {
   if (!s.runs() || !s.on_lane(LaneKind::Handler)) return false;
   const server::HandlerLane* handler = s.was->handlers.find(s.lane->no);
   if (handler == nullptr || handler->phase != server::HandlerLane::Phase::Refresh) return false;
@@ -199,7 +199,7 @@ bool lease_renewed(const Scene& s, Values& v) {
   return true;
 }
 
-bool lease_run_out(const Scene& s, Values& v) {
+bool lease_run_out(const StepScene& s, Values& v) {
   if (!s.runs() || !s.on_lane(LaneKind::Lease)) return false;
   const auto& found = s.is->lease_lane.expired;
   if (found.size() <= s.was->lease_lane.expired.size()) return false;
@@ -209,76 +209,76 @@ bool lease_run_out(const Scene& s, Values& v) {
   return true;
 }
 
-bool compacted(const Scene& s, Values& v) {
+bool compacted(const StepScene& s, Values& v) {
   if (!applies(s) || s.is->store.compact_revision() <= s.was->store.compact_revision())
     return false;
   v.set("rev", s.is->store.compact_revision());
   return true;
 }
 
-bool compacted_first(const Scene& s, Values& v) {
+bool compacted_first(const StepScene& s, Values& v) {
   return compacted(s, v) && is_first_to_apply(s);
 }
 
-bool out_of_space(const Scene& s, Values& v) {
+bool out_of_space(const StepScene& s, Values& v) {
   return tell_alarm(s, v, rpc::AlarmType::NoSpace, true) && is_first_to_apply(s);
 }
 
-bool out_of_space_too(const Scene& s, Values& v) {
+bool out_of_space_too(const StepScene& s, Values& v) {
   return tell_alarm(s, v, rpc::AlarmType::NoSpace, true);
 }
 
-bool has_space_again(const Scene& s, Values& v) {
+bool has_space_again(const StepScene& s, Values& v) {
   return tell_alarm(s, v, rpc::AlarmType::NoSpace, false);
 }
 
-bool found_corrupt(const Scene& s, Values& v) {
+bool found_corrupt(const StepScene& s, Values& v) {
   return tell_alarm(s, v, rpc::AlarmType::Corrupt, true);
 }
 
-bool users_on(const Scene& s, Values& /*v*/) {
+bool users_on(const StepScene& s, Values& /*v*/) {
   return applies(s) && s.is->auth.enabled() && !s.was->auth.enabled();
 }
 
-bool users_off(const Scene& s, Values& /*v*/) {
+bool users_off(const StepScene& s, Values& /*v*/) {
   return applies(s) && !s.is->auth.enabled() && s.was->auth.enabled();
 }
 
-bool member_added(const Scene& s, Values& v) {
+bool member_added(const StepScene& s, Values& v) {
   const auto change = member_change(s);
   if (!change || change->was_voter || !change->is_voter || change->was_learner) return false;
   tell_change(s, *change, v);
   return true;
 }
 
-bool member_promoted(const Scene& s, Values& v) {
+bool member_promoted(const StepScene& s, Values& v) {
   const auto change = member_change(s);
   if (!change || !change->was_learner || !change->is_voter) return false;
   tell_change(s, *change, v);
   return true;
 }
 
-bool learner_added(const Scene& s, Values& v) {
+bool learner_added(const StepScene& s, Values& v) {
   const auto change = member_change(s);
   if (!change || change->was_learner || !change->is_learner) return false;
   tell_change(s, *change, v);
   return true;
 }
 
-bool member_removed(const Scene& s, Values& v) {
+bool member_removed(const StepScene& s, Values& v) {
   const auto change = member_change(s);
   if (!change || change->is_voter || change->is_learner) return false;
   tell_change(s, *change, v);
   return true;
 }
 
-bool version_decided(const Scene& s, Values& v) {
+bool version_decided(const StepScene& s, Values& v) {
   if (!applies(s) || s.is->membership.version() == s.was->membership.version()) return false;
   v.set("version", s.is->membership.version());
   return true;
 }
 
-bool file_holds(const Scene& s, Values& v) {
+bool file_holds(const StepScene& s, Values& v) {
   if (!s.runs() || s.was->apply.install) return false;
   if (s.is->consistent_on_disk <= s.was->consistent_on_disk) return false;
   v.set("last", s.is->consistent_on_disk);
@@ -286,7 +286,7 @@ bool file_holds(const Scene& s, Values& v) {
   return true;
 }
 
-bool releases_readers(const Scene& s, Values& v) {
+bool releases_readers(const StepScene& s, Values& v) {
   if (!s.runs() || !s.on_lane(LaneKind::Read)) return false;
   const server::ReadLane& lane = s.was->read;
   if (lane.phase != server::ReadLane::Phase::Release || lane.error) return false;
@@ -295,7 +295,7 @@ bool releases_readers(const Scene& s, Values& v) {
   return true;
 }
 
-bool refuses_readers(const Scene& s, Values& v) {
+bool refuses_readers(const StepScene& s, Values& v) {
   if (!s.runs() || !s.on_lane(LaneKind::Read)) return false;
   const server::ReadLane& lane = s.was->read;
   if (lane.phase != server::ReadLane::Phase::Release || !lane.error) return false;

@@ -29,7 +29,7 @@ std::string clock_text(Nanos time) {
   return text("{}.{:06}", micros / kMicros, micros % kMicros);
 }
 
-std::string answer_of(const rpc::Request& request, const client::Told& told) {
+std::string answer_of(const rpc::Request& request, const client::GuestNews& told) {
   if (told.error) return told.error->detail;
   const auto* response = get_if<rpc::Response>(&told.what);
   if (response == nullptr) return "answered";
@@ -66,7 +66,7 @@ std::string answers_table(const sim::Timeline& timeline, const Patience& patienc
                      .asked = world.now(),
                      .request = ask->request});
     }
-    for (const client::Told& told : world.told()) {
+    for (const client::GuestNews& told : world.told()) {
       const auto found = open.find(told.ticket);
       if (found == open.end()) continue;
       Conversation& one = all[found->second];

@@ -28,6 +28,6 @@ struct Reason {
 };
 
 // requires: spoken_of(scene) has it
-Reason because(const Scene& scene, const Spoken& said);
+Reason because(const StepScene& scene, const Spoken& said);
 
 }  // namespace orrery::story

@@ -13,7 +13,7 @@ namespace orrery::story {
 namespace {
 
 // Who runs on and has the last entry that the crash took: {who}, "n1 and n2 have".
-bool others_have(const Scene& s, Values& v) {
+bool others_have(const StepScene& s, Values& v) {
   const Index last = v.about().last_entry;
   if (s.was == nullptr || last < s.was->raft.log().first_index()) return false;
   const raft::EntryId lost{s.was->raft.log().term_or_zero(last), last};
@@ -30,62 +30,62 @@ bool others_have(const Scene& s, Values& v) {
 }
 
 // Might somebody who is down, or a message on its way, have it?
-bool nobody_has(const Scene& s, Values& v) {
+bool nobody_has(const StepScene& s, Values& v) {
   v.set("them", v.about().first_entry == v.about().last_entry ? "it" : "them");
   const auto gone = gone_for_good(s);
   return gone && gone->last == v.about().last_entry;
 }
 
-bool tells_them(const Scene& /*s*/, Values& v) {
+bool tells_them(const StepScene& /*s*/, Values& v) {
   v.set("them", v.about().first_entry == v.about().last_entry ? "it" : "them");
   return true;
 }
 
-bool is_fast(const Scene& s, Values& /*v*/) {
+bool is_fast(const StepScene& s, Values& /*v*/) {
   const auto* clock = get_if<sim::SetClock>(&s.action);
   return clock != nullptr && clock->pace > 100;
 }
 
 // Whoever promised its vote did so before the election itself.
-bool has_gone_on(const Scene& s, Values& /*v*/) {
+bool has_gone_on(const StepScene& s, Values& /*v*/) {
   return s.arrived(raftpb::MessageType::PreVoteResp) != nullptr &&
          (s.is->raft.is_leader() || s.is->raft.role() == raft::RoleName::Candidate);
 }
 
-bool has_won(const Scene& s, Values& /*v*/) {
+bool has_won(const StepScene& s, Values& /*v*/) {
   return s.runs() && s.is->raft.is_leader() && s.raft_message->term == s.is->raft.term();
 }
 
-bool leads_itself(const Scene& s, Values& /*v*/) {
+bool leads_itself(const StepScene& s, Values& /*v*/) {
   return s.runs() && s.is->raft.is_leader();
 }
 
 // The call that a late answer was for.
-const client::Call* call_behind(const Scene& s) {
+const client::Call* call_behind(const StepScene& s) {
   const auto* answer = s.arrived<server::CallAnswer>();
   return answer == nullptr || s.client_is == nullptr ? nullptr
                                                      : s.client_is->calls().find(answer->call);
 }
 
-bool had_given_up(const Scene& s, Values& /*v*/) {
+bool had_given_up(const StepScene& s, Values& /*v*/) {
   const client::Call* call = call_behind(s);
   return call != nullptr && call->answer && call->answer->error &&
          call->answer->error->code == Errc::Timeout;
 }
 
-bool was_refused(const Scene& s, Values& /*v*/) {
+bool was_refused(const StepScene& s, Values& /*v*/) {
   const auto* answer = s.arrived<server::CallAnswer>();
   return answer != nullptr && answer->error.has_value();
 }
 
-bool could_not_answer(const Scene& s, Values& v) {
+bool could_not_answer(const StepScene& s, Values& v) {
   constexpr int kUnavailable = 14;
   return was_refused(s, v) &&
          grpc_code(s.arrived<server::CallAnswer>()->error->code) == kUnavailable;
 }
 
 template <class Is>
-bool any_watch_was(const Scene& s, const Is& is) {
+bool any_watch_was(const StepScene& s, const Is& is) {
   return s.client_was != nullptr &&
          std::ranges::any_of(s.client_was->watches(), [&](const auto& row) {
            const client::Watch* now = s.client_is->watches().find(row.first);
@@ -93,13 +93,13 @@ bool any_watch_was(const Scene& s, const Is& is) {
          });
 }
 
-bool wanted_no_more(const Scene& s, Values& /*v*/) {
+bool wanted_no_more(const StepScene& s, Values& /*v*/) {
   return any_watch_was(s, [](const client::Watch& watch) {
     return watch.canceling || watch.state == client::Watch::State::Leaving;
   });
 }
 
-bool is_told_at_times(const Scene& s, Values& /*v*/) {
+bool is_told_at_times(const StepScene& s, Values& /*v*/) {
   return any_watch_was(s, [](const client::Watch& watch) { return watch.request.progress_notify; });
 }
 

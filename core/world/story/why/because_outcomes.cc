@@ -12,22 +12,22 @@ namespace orrery::story {
 namespace {
 
 // A crash took the last copy; otherwise a leader's log took its place.
-bool vanishes_in_crash(const Scene& s, Values& /*v*/) {
+bool vanishes_in_crash(const StepScene& s, Values& /*v*/) {
   return holds_alternative<sim::Crash>(s.action);
 }
 
 // The one that votes alone needs nobody's vote.
-bool leads_alone(const Scene& s, Values& /*v*/) {
+bool leads_alone(const StepScene& s, Values& /*v*/) {
   return s.is != nullptr && s.is->raft.cluster().voters.ids().size() == 1;
 }
 
 // What an old member learns with a snapshot is as good as what the leader tells.
-bool learns_from_store(const Scene& s, Values& /*v*/) {
+bool learns_from_store(const StepScene& s, Values& /*v*/) {
   return s.raft_message != nullptr && s.raft_message->type == raftpb::MessageType::Snap;
 }
 
 // Members end a lease by a call of their own.
-bool lease_ran_out(const Scene& s, Values& /*v*/) {
+bool lease_ran_out(const StepScene& s, Values& /*v*/) {
   const auto ends = [&](const server::HandlerLane& handler) {
     const auto* lease = get_if<rpc::LeaseRequest>(&handler.request);
     return handler.client.no == 0 && lease != nullptr &&
@@ -45,17 +45,17 @@ bool lease_ran_out(const Scene& s, Values& /*v*/) {
 }
 
 // An entry that ends a lease takes the keys along that hung on it.
-bool goes_with_lease(const Scene& s, Values& /*v*/) {
+bool goes_with_lease(const StepScene& s, Values& /*v*/) {
   const auto* lease = get_if<rpc::LeaseRequest>(&s.was->apply.request.request);
   return lease != nullptr && holds_alternative<rpc::LeaseRevokeRequest>(*lease);
 }
 
-bool ran_out_with_lease(const Scene& s, Values& v) {
+bool ran_out_with_lease(const StepScene& s, Values& v) {
   return goes_with_lease(s, v) && lease_ran_out(s, v);
 }
 
 // What the log asks for: {what}.
-bool names_entry(const Scene& s, Values& v) {
+bool names_entry(const StepScene& s, Values& v) {
   const auto& entries = s.was->apply.jobs.front()->entries;
   if (s.was->apply.next_entry >= entries.size()) return false;
   v.set("what", entry_words(s.after, entries[s.was->apply.next_entry]));
@@ -63,7 +63,7 @@ bool names_entry(const Scene& s, Values& v) {
 }
 
 // {less}: what the log of a candidate lacks that this member's has.
-bool compares_logs(const Scene& s, Values& v) {
+bool compares_logs(const StepScene& s, Values& v) {
   if (s.raft_message == nullptr || s.is == nullptr) return false;
   const raft::EntryId own = s.is->raft.log().last_entry();
   const std::string whose = s.name(s.raft_message->from);
@@ -75,7 +75,7 @@ bool compares_logs(const Scene& s, Values& v) {
 }
 
 // Somebody's store has gone on without the member that was asked.
-bool has_read_old_state(const Scene& s, Values& v) {
+bool has_read_old_state(const StepScene& s, Values& v) {
   const auto* answer = s.arrived<server::CallAnswer>();
   const client::Call* call = answer == nullptr || s.client_is == nullptr
                                  ? nullptr
@@ -94,7 +94,7 @@ bool has_read_old_state(const Scene& s, Values& v) {
 }
 
 // The ring isn't full: what is missing was before it began.
-bool has_forgotten_at_start(const Scene& s, Values& v) {
+bool has_forgotten_at_start(const StepScene& s, Values& v) {
   const server::Address& from = s.message->from;
   if (from.no > s.before.member_count() || !s.before.member(from.no).up()) return false;
   v.set_member("m", from.no);
@@ -309,7 +309,7 @@ std::span<const Because> because_of_outcomes() {
   return kWhyOutcomes;
 }
 
-Reason because(const Scene& scene, const Spoken& said) {
+Reason because(const StepScene& scene, const Spoken& said) {
   for (const auto table :
        {because_of_outcomes(), because_of_acts(), because_of_work(), because_of_programs()}) {
     for (const Because& one : table) {

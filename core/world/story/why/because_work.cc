@@ -9,17 +9,17 @@
 namespace orrery::story {
 namespace {
 
-bool sends_promise(const Scene& s, Values& /*v*/) {
+bool sends_promise(const StepScene& s, Values& /*v*/) {
   return std::ranges::any_of(s.was->raft_lane.ready->messages, [](const auto& message) {
     return message.type == raftpb::MessageType::PreVoteResp;
   });
 }
 
-bool names_trouble_of_call(const Scene& s, Values& v) {
+bool names_trouble_of_call(const StepScene& s, Values& v) {
   return refuses_call(s, v) && names_trouble(s, v);
 }
 
-bool explains_refused_call(const Scene& s, Values& v) {
+bool explains_refused_call(const StepScene& s, Values& v) {
   return refuses_call(s, v) && explains_refusal(s, v);
 }
 

@@ -108,7 +108,7 @@ constexpr auto kPanics = std::to_array<Panic>({
 });
 
 // What is refused stands in a different place for each who may refuse.
-std::optional<Error> refusal_in(const Scene& s) {
+std::optional<Error> refusal_in(const StepScene& s) {
   if (const auto* answer = s.arrived<server::CallAnswer>()) return answer->error;
   if (const auto* watch = s.arrived<server::WatchAnswer>()) {
     return Error{Errc::Canceled, watch->response.cancel_reason};
@@ -143,7 +143,7 @@ std::string_view meaning_of(const Error& error) {
   return found == kMeanings.end() ? std::string_view() : found->text;
 }
 
-bool explains_refusal(const Scene& s, Values& v) {
+bool explains_refusal(const StepScene& s, Values& v) {
   const auto error = refusal_in(s);
   std::string meaning(error ? meaning_of(*error) : std::string_view());
   constexpr std::string_view kSomebodys = "A member's ";
@@ -156,7 +156,7 @@ bool explains_refusal(const Scene& s, Values& v) {
   return !meaning.empty();
 }
 
-bool explains_panic(const Scene& s, Values& v) {
+bool explains_panic(const StepScene& s, Values& v) {
   const std::string& text = s.after.member(s.member).panic_text();
   const std::string_view differs = "found data inconsistency with peers";
   std::string_view meaning;

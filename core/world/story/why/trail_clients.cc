@@ -84,7 +84,7 @@ std::size_t Trail::stopped_reading(std::size_t position, std::uint32_t client) {
 // Where a leader's log takes the place of another one's: who had put those entries there, and what kept them from being
 // committed.
 std::vector<std::size_t> Trail::of_lost_entries(std::size_t position) {
-  const Scene scene(at(position - 1), action(position), at(position));
+  const StepScene scene(at(position - 1), action(position), at(position));
   const raftpb::Message* append_message = scene.arrived(raftpb::MessageType::App);
   if (append_message == nullptr) return {};
   const auto lost = taken_from(scene, *append_message).thrown_away;

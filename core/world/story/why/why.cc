@@ -121,7 +121,7 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
     return {
         .text = "This is the beginning: nothing has happened yet.", .causes = {}, .what_if = {}};
   Trail trail(timeline);
-  const Scene scene(trail.at(position - 1), trail.action(position), trail.at(position));
+  const StepScene scene(trail.at(position - 1), trail.action(position), trail.at(position));
   const std::vector<Spoken> said = spoken_of(scene);
   if (said.empty()) return {};
   Reason reason = because(scene, said.front());

@@ -58,7 +58,7 @@ class SvgEngine : public QPaintEngine {
     return true;
   }
 
-  Font type() const override { return User; }
+  Type type() const override { return User; }
 
   void updateState(const QPaintEngineState& painter_state) override {
     const DirtyFlags changed = painter_state.state();

@@ -45,7 +45,7 @@ enum class WindowView : std::uint8_t {
   Parted  // opened members that don't hold the same
 };
 
-// As the command line calls them, in the order of View; to a history leads its file alone.
+// As the command line calls them, in the order of WindowView; to a history leads its file alone.
 inline constexpr std::array kViewNames{"start",   "story",  "storage", "engine",
                                        "lecture", "result", "symptoms"};
 

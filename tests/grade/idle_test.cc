@@ -75,7 +75,7 @@ TEST(IdleFunction, IsToldTheFirstCaseThatItGetsWrong) {
   for (const Lost& lost : kLost) {
     SCOPED_TRACE(lost.rule);
     const auto points = find_task(lost.task)->points;
-    const auto point = std::ranges::find(points, lost.rule, &Point::rule);
+    const auto point = std::ranges::find(points, lost.rule, &GradedPoint::rule);
     ASSERT_NE(point, points.end());
 
     const std::string why = point->cases();

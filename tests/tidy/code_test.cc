@@ -295,6 +295,25 @@ TEST(Code, NoLineIsWiderThanTheWindow) {
   }
 }
 
+// Whoever looks for a name finds one thing. Messages have the names that etcd's .proto files give them.
+TEST(Code, NoTwoHeadersGiveATypeTheSameName) {
+  const std::regex definition(
+      R"(^(?:(?:struct|class|enum class) (\w+)(?: final)?(?: : .*)? \{|using (\w+) =))");
+  std::map<std::string, std::string> homes;
+  for (const File& file : files()) {
+    if (!file.is_header() || file.in("tests")) continue;
+    for (const std::string& line : file.code) {
+      std::smatch found;
+      if (line.starts_with(' ') || !std::regex_search(line, found, definition)) continue;
+      const std::string name = found[found[1].matched ? 1 : 2];
+      if (file.in("core/cluster/proto") && (name == "Member" || name == "Snapshot")) continue;
+      const std::string& home = homes.try_emplace(name, file.path).first->second;
+      EXPECT_EQ(home, file.path) << name << " means two things";
+    }
+  }
+  EXPECT_EQ(homes["World"], "core/world/sim/world.h");
+}
+
 TEST(Code, EveryFolderOfCoreHasItsTests) {
   for (const std::string& folder : folder_order()) {
     if (!exists("core/" + folder + "/CMakeLists.txt")) continue;

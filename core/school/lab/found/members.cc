@@ -74,7 +74,7 @@ sim::WorldConfig config_of(const std::vector<FoundMember>& members) {
   if (members.size() == 1) return out;
   for (const FoundMember& one : members) {
     const datadir::MemberInfo* const self = self_of(one.survey);
-    server::MemberPlace place;
+    server::PeerPlace place;
     if (self != nullptr) {
       place = {.name = self->name,
                .peer_url = self->peer_urls.empty() ? std::string() : self->peer_urls.front(),

@@ -48,9 +48,10 @@ class Callers {
 
   Ticket ask(rpc::Request request, const std::string& token = {}, std::uint32_t member = 1) {
     const Ticket ticket = new_ticket();
-    bring(RpcRequest{.ticket = ticket,
-                     .caller = {.member = member, .peer = peer, .token = token},
-                     .request = std::move(request)});
+    bring(
+        RpcRequest{.ticket = ticket,
+                   .caller = {.member = member, .peer = peer, .presence = presence, .token = token},
+                   .request = std::move(request)});
     return ticket;
   }
 
@@ -62,8 +63,9 @@ class Callers {
   }
 
   void watch(Ticket ticket, rpc::WatchRequest request) {
-    bring(RpcWatchRequest{
-        .ticket = ticket, .caller = {.member = 1, .peer = peer}, .request = std::move(request)});
+    bring(RpcWatchRequest{.ticket = ticket,
+                          .caller = {.member = 1, .peer = peer, .presence = presence},
+                          .request = std::move(request)});
   }
 
   Ticket watch(std::string_view key) {
@@ -106,7 +108,14 @@ class Callers {
     return count;
   }
 
+  // Who calls from here on comes over this connection. The one before is closed, unless somebody keeps its presence.
+  void connect(std::string name, Presence its = new_presence()) {
+    peer = std::move(name);
+    presence = std::move(its);
+  }
+
   std::string peer = "a connection";
+  Presence presence = new_presence();
 
  private:
   void hear() {

@@ -30,7 +30,8 @@ TEST(Guests, EveryCommandIsItsLineReadBack) {
       GuestWatch{
           .ticket = 20, .via = 3, .request = rpc::WatchCancelRequest{.watch_id = 0}, .token = ""},
       GuestRead{.ticket = 20, .bytes = 16'389},
-      GuestEnd{.ticket = 20}};
+      GuestEnd{.ticket = 20},
+      GuestLeft{}};
   for (const GuestCommand& command : commands) EXPECT_EQ(read_back(command), command);
 }
 

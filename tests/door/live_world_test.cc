@@ -159,12 +159,58 @@ TEST(LiveWorld, WhoNeedsALeaderIsRefusedWithoutOne) {
 TEST(LiveWorld, CallersThatWereThereLeaveNoClientBehind) {
   Callers callers;
   for (int i = 0; i < 300; ++i) {
-    callers.peer = "connection " + std::to_string(i);
+    callers.connect("connection " + std::to_string(i));
     callers.put("a", std::to_string(i));
   }
 
   EXPECT_EQ(callers.world().clients().size(), 1U);
-  EXPECT_TRUE((*callers.world().clients().find(kFirstGuestClient))->guests().empty());
+  EXPECT_TRUE((*callers.world().clients().find(kFirstGuestClient + 299))->guests().empty());
+  EXPECT_EQ(callers.world().network().channels().size(), 2U);
+}
+
+std::vector<std::uint32_t> clients_in(const sim::World& world) {
+  std::vector<std::uint32_t> out;
+  for (const auto& [no, client] : world.clients()) out.push_back(no);
+  return out;
+}
+
+// Histories and stories tell callers apart by it.
+TEST(LiveWorld, AConnectionKeepsItsNameAndNoOtherGetsIt) {
+  Callers callers;
+  const Presence first = callers.presence;
+  callers.put("a", "1");
+  callers.connect("second");
+  callers.put("a", "2");
+  callers.connect("a connection", first);
+  callers.put("a", "3");
+  EXPECT_EQ(clients_in(callers.world()), (std::vector<std::uint32_t>{101, 102}));
+
+  callers.connect("third");
+  callers.put("a", "4");
+
+  EXPECT_EQ(clients_in(callers.world()), (std::vector<std::uint32_t>{101, 103}));
+  EXPECT_TRUE(sim::agenda_violations(callers.world()).empty());
+}
+
+TEST(LiveWorld, ACallerStaysUntilItsLastWordsHaveArrived) {
+  Callers callers;
+  const Ticket watch = callers.watch("a");
+  const sim::ChannelId link{server::client_address(101), server::member_address(1),
+                            server::Channel::Calls};
+  ASSERT_TRUE(callers.live().act(sim::Hold{link}));
+  callers.bring(RpcCancelled{.ticket = watch});
+  callers.connect("second");
+  callers.put("a", "1");
+  EXPECT_EQ(clients_in(callers.world()), (std::vector<std::uint32_t>{101, 102}));
+  EXPECT_FALSE(callers.live().act(sim::Submit{101, client::GuestCommand(client::GuestLeft{})}));
+
+  ASSERT_TRUE(callers.live().act(sim::LetGo{link}));
+  callers.pass(millis(50));
+  callers.connect("third");
+  callers.put("a", "2");
+
+  EXPECT_EQ(clients_in(callers.world()), std::vector<std::uint32_t>{103});
+  EXPECT_TRUE(callers.world().member(1).running().streams.empty());
 }
 
 TEST(LiveWorld, LeasesEndByTheHostsClock) {

@@ -141,6 +141,12 @@ void tell_guests(const Look& look) {
   submit(client::GuestEnd{.ticket = 3});
   submit(client::GuestEnd{.ticket = 1});
   tale.run(seconds(1));
+  const auto by_another = [&](client::GuestCommand command) {
+    tale.perform(sim::Submit{10, client::ClientCommand(std::move(command))});
+    tale.run(seconds(1));
+  };
+  by_another(client::GuestAsk{.ticket = 6, .via = 2, .request = put, .token = {}});
+  by_another(client::GuestLeft{});
   // Nobody can say whether this is done one day.
   tale.say("crash n1");
   tale.say("crash n3");

@@ -64,6 +64,7 @@ const Member* primary_of(const World& world) {
 
 void judge_renewals(const Past& before, const World& after, Violations& out) {
   for (const auto& [no, calls] : before.calls()) {
+    if (calls.empty()) continue;
     const client::Client& client = **after.clients().find(no);
     if (client.open_calls().same_root(calls)) continue;
     for (const auto& [number, open] : calls) {

@@ -44,8 +44,8 @@ std::optional<std::uint32_t> member_of(std::string_view word) {
 
 Result<GuestCommand> unreadable(std::string_view line) {
   return fail(Errc::Syntax, text("cannot read {}: expected guest TICKET MEMBER ask PATH BASE64, "
-                                 "guest TICKET MEMBER watch BASE64, guest TICKET read BYTES or "
-                                 "guest TICKET end",
+                                 "guest TICKET MEMBER watch BASE64, guest TICKET read BYTES, "
+                                 "guest TICKET end or guest left",
                                  excerpt(line)));
 }
 
@@ -95,12 +95,14 @@ std::string to_text(const GuestCommand& command) {
                               watch.token);
           },
           [](const GuestRead& read) { return text("guest {} read {}", read.ticket, read.bytes); },
-          [](const GuestEnd& end) { return text("guest {} end", end.ticket); }},
+          [](const GuestEnd& end) { return text("guest {} end", end.ticket); },
+          [](const GuestLeft&) { return std::string("guest left"); }},
       command);
 }
 
 Result<GuestCommand> parse_guest(std::string_view line) {
   const std::vector<std::string_view> words = words_in(line, " ");
+  if (line == "guest left") return GuestCommand(GuestLeft{});
   const auto ticket =
       words.size() < 3 || words[0] != "guest" ? std::nullopt : number_of<Ticket>(words[1]);
   if (!ticket) return unreadable(line);

@@ -8,6 +8,7 @@
 //            guest 18 n1 watch BASE64 [TOKEN]                        a request on a watch stream; the first opens it
 //            guest 18 read 16389                                     the program has read so many bytes of the stream
 //            guest 18 end                                            it no longer waits, or closes the stream
+//            guest left                                              the connection is closed: its client leaves
 //   from: grpc-go internal/transport flowcontrol.go (inFlow): credit for what was read
 #pragma once
 
@@ -64,7 +65,14 @@ struct GuestEnd {
   friend bool operator==(const GuestEnd&, const GuestEnd&) = default;
 };
 
-using GuestCommand = OneOf<GuestAsk, GuestWatch, GuestRead, GuestEnd>;
+// The world's affair, not the client's: sim/leave.cc.
+struct GuestLeft {
+  template <class F>
+  void fields(F&& /*f*/) const {}
+  friend bool operator==(const GuestLeft&, const GuestLeft&) = default;
+};
+
+using GuestCommand = OneOf<GuestAsk, GuestWatch, GuestRead, GuestEnd, GuestLeft>;
 // One line, as above.
 std::string to_text(const GuestCommand& command);
 // The inverse. Errors: Syntax.
@@ -125,6 +133,7 @@ class Guests {
   void begin(server::Step& step, std::uint32_t client, const GuestWatch& watch);
   void begin(server::Step& step, std::uint32_t client, const GuestRead& read);
   void begin(server::Step& step, std::uint32_t client, const GuestEnd& end);
+  void begin(server::Step& /*step*/, std::uint32_t /*client*/, const GuestLeft& /*left*/) {}
   void take_bytes(server::Step& step, const server::Packet& packet, std::uint64_t bytes);
   void lose(std::uint32_t via, std::vector<GuestNews>& told);
 

@@ -58,6 +58,8 @@ class Network {
   server::Packet take(const MessageId& id);
   // The channel is in this state from here on: for a world that shows another's messages (joined.h).
   void replace(const ChannelId& id, ChannelState state);
+  // Nobody will send on it again. requires: nothing is in flight on it
+  void forget(const ChannelId& id) { channels_.erase(id); }
   // Loses everything in flight from one address to another, all channels. Gives the channels that were not empty.
   std::vector<ChannelId> clear(const server::Address& from, const server::Address& to);
 

@@ -269,6 +269,8 @@ Result<void> World::act(Effects& effects, const RunLane& action) {
 
 Result<void> World::act(Effects& effects, const Submit& action) {
   if (action.client == 0) return fail(Errc::WrongUse, "clients are named c1, c2, ...");
+  const auto* guest = get_if<client::GuestCommand>(&action.command);
+  if (guest != nullptr && holds_alternative<client::GuestLeft>(*guest)) return leave(action.client);
   const std::string* new_name = client::new_watch_name(action.command);
   for (const auto& [no, other] : clients_) {
     if (new_name == nullptr) break;

@@ -113,6 +113,8 @@ class World {
   // Surely equal members, without a look at them: the two worlds share one.
   bool shares_member(const World& other, std::uint32_t no) const;
   const OrderedMap<std::uint32_t, Shared<client::Client>>& clients() const { return clients_; }
+  // The client is there, has nothing under way, and no member works for it: it can leave the world.
+  bool can_leave(std::uint32_t client) const;
   const Network& network() const { return network_; }
   const OrderedMap<AgendaKey, bool>& agenda() const { return agenda_; }
   // What the default schedule leaves alone.
@@ -171,6 +173,7 @@ class World {
   server::Member& edit_member(std::uint32_t no);
   server::Step step_of(const Effects& effects, std::uint32_t member) const;
   client::Client& edit_client(std::uint32_t no);
+  Result<void> leave(std::uint32_t client);
   void flush(server::Step& step);
   void transmit(server::Step& step, const server::Packet& packet);
   // The process dies, its connections with it.

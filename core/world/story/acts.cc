@@ -27,6 +27,7 @@ constexpr auto kActs = std::to_array<Row>({
     {"asks-old-way", kTold, kPlain, asks_old_way, "{c} asks {m} the old way to watch {key}.",
      "One question for each event."},
     {"starts-program", kTold, kPlain, starts_program, "{c} starts its program {name}."},
+    {"hangs-up", kBeside, kPlain, hangs_up, "{c} has closed its connection, and is gone."},
     {"submits", kBeside, kPlain, submits, "{c} goes on with what it has begun."},
     {"cannot-start", kFault, kBad, cannot_start, "{n} can't start: {text}.", "", "{n} can't start"},
     {"crash-loses", kFault, kBad, crash_loses,

@@ -138,6 +138,7 @@ bool reads_on(const StepScene& s, Values& v);
 bool asks_progress(const StepScene& s, Values& v);
 bool asks_old_way(const StepScene& s, Values& v);
 bool starts_program(const StepScene& s, Values& v);
+bool hangs_up(const StepScene& s, Values& v);
 bool submits(const StepScene& s, Values& v);
 bool crash_loses(const StepScene& s, Values& v);
 bool crash_keeps_log(const StepScene& s, Values& v);

@@ -12,6 +12,7 @@
 
 #include "gui/window/main_window.h"
 #include "gui/window/panels/picture_panel.h"
+#include "story/why/why.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {
@@ -146,6 +147,38 @@ TEST_F(DoorTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
   ASSERT_TRUE(wait_until([&] { return has_ended(*get); }));
   EXPECT_EQ(get->readAll(), "hello\nworld1\n");
   take_picture("7-back-on-the-live-line");
+}
+
+TEST_F(DoorTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHasLeft) {
+  ASSERT_TRUE(session_->execute(u"settle"_s));
+  menu_entry(u"Open front door"_s)->trigger();
+  const std::size_t first = session_->position();
+  for (int i = 1; i <= 3; ++i) {
+    const auto put = ctl({u"put"_s, u"k"_s, u"v%1"_s.arg(i)});
+    ASSERT_TRUE(wait_until([&] { return has_said(u"put k v%1"_s.arg(i)); }));
+    ASSERT_TRUE(session_->execute(u"settle"_s));
+    ASSERT_TRUE(wait_until([&] { return has_ended(*put); }));
+    EXPECT_TRUE(has_said(u"c10%1's guest"_s.arg(i)));
+  }
+  const sim::Timeline& run = session_->timeline();
+  EXPECT_FALSE(run.world().clients().contains(101));
+  EXPECT_TRUE(run.world().clients().contains(103));
+
+  std::size_t departures = 0;
+  for (std::size_t step = session_->position(); step > first; --step) {
+    if (!sim::to_text(run.action_before(step)).ends_with("guest left")) continue;
+    ++departures;
+    ASSERT_TRUE(session_->execute(u"jump %1"_s.arg(step)));
+    EXPECT_FALSE(story::why(run, step).text.empty());
+    window_->show_view(WindowView::Story);
+    EXPECT_FALSE(window_->grab().isNull());
+    window_->show_view(WindowView::Engine);
+    for (const QString& panel : window_->engine().panel_names()) {
+      window_->engine().raise_panel(panel);
+      QCoreApplication::processEvents();
+    }
+  }
+  EXPECT_GE(departures, 1U);
 }
 
 TEST_F(DoorTest, ACallerWhoGoesIsAStepAndANewWorldClosesTheDoor) {

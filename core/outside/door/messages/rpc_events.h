@@ -1,5 +1,5 @@
 // RpcEvents: what passes between the threads of a transport and the one thread that owns the world.
-//   used by: grpc_call.h, live_server.h, live_world.h, tests    uses: client (Told), proto
+//   used by: grpc_call.h, live_server.h, live_world.h, tests    uses: client (GuestNews), proto
 //   ideas:   values only, through mailboxes; no thread ever sees what another owns.
 #pragma once
 
@@ -7,6 +7,7 @@
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -23,10 +24,18 @@ namespace orrery::door {
 
 using client::Ticket;
 
+// A connection holds one, and so does all that was asked on it: when the last copy is gone, no more comes from there.
+using Presence = std::shared_ptr<const bool>;
+
+inline Presence new_presence() {
+  return std::make_shared<const bool>();
+}
+
 // Who calls: at which member's endpoint, on which connection, and as whom.
 struct Caller {
   std::uint32_t member = 1;
   std::string peer = {};      // the transport's name for the connection
+  Presence presence = {};     // none: the door itself asks, which never leaves
   std::string token = {};     // of an earlier Authenticate; empty = none
   bool needs_leader = false;  // to be refused while the member knows no leader
   bool is_member = false;     // the member asks itself: it may read what it likes, though it learns

@@ -126,6 +126,7 @@ void GrpcCall::identify_caller() {
   }
   caller_.member = place_.member;
   caller_.peer = text("{}/{}", place_.member, place_.connection);
+  caller_.presence = place_.presence;
 }
 
 void GrpcCall::set_deadline(HostTime now) {

@@ -73,6 +73,7 @@ class GrpcCall {
     std::uint64_t connection = 0;
     std::int32_t stream = 0;
     std::string user = {};  // whom the connection's certificate names
+    Presence presence = {};
   };
 
   GrpcCall(GrpcServerState& server, Place place) : server_(&server), place_(std::move(place)) {}

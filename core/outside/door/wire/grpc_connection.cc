@@ -63,7 +63,8 @@ struct Http2Callbacks {
         std::make_unique<GrpcCall>(*at.server_, GrpcCall::Place{.member = at.member_,
                                                                 .connection = at.number_,
                                                                 .stream = frame->hd.stream_id,
-                                                                .user = at.user_});
+                                                                .user = at.user_,
+                                                                .presence = at.presence_});
     return 0;
   }
 

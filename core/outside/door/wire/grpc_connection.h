@@ -59,6 +59,7 @@ class GrpcConnection : public ServerConnection {
   std::uint32_t member_;
   std::uint64_t number_;
   std::string user_;
+  Presence presence_ = new_presence();
   nghttp2_session* session_ = nullptr;
   std::map<std::int32_t, Stream> streams_;
   std::vector<std::int32_t> touched_;  // streams that something has happened to

@@ -24,7 +24,7 @@ class JsonConnection : public ServerConnection {
   JsonConnection(GrpcServerState& server, std::uint32_t member, std::uint64_t number,
                  bool is_secure = false)
       : server_(&server),
-        place_{.member = member, .connection = number, .stream = 1},
+        place_{.member = member, .connection = number, .stream = 1, .presence = new_presence()},
         is_secure_(is_secure) {}
   ~JsonConnection() override;
   JsonConnection(const JsonConnection&) = delete;

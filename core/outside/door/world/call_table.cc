@@ -1,5 +1,6 @@
 #include "door/world/call_table.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "console/secrets.h"
@@ -39,7 +40,7 @@ CallTable::MaybeAction CallTable::on(const RpcRequest& call, const sim::World& w
   }
   auto request = lang::without_passwords(call.request, world);
   if (!request) return fail(request.error());
-  const std::uint32_t client = client_for(call.ticket, call.caller);
+  const std::uint32_t client = client_for(call.ticket, call.caller, world);
   client::GuestAsk ask{.ticket = call.ticket,
                        .via = call.caller.member,
                        .request = std::move(*request),
@@ -51,7 +52,7 @@ CallTable::MaybeAction CallTable::on(const RpcWatchRequest& call, const sim::Wor
   const bool is_new = !tickets_.contains(call.ticket);
   if (is_new && is_learner(call.caller, world)) return fail(Errc::NotForLearner);
   if (is_new && lacks_leader(call.caller, world)) return fail(Errc::NoLeader);
-  const std::uint32_t client = client_for(call.ticket, call.caller);
+  const std::uint32_t client = client_for(call.ticket, call.caller, world);
   client::GuestWatch watch{.ticket = call.ticket,
                            .via = call.caller.member,
                            .request = call.request,
@@ -60,19 +61,17 @@ CallTable::MaybeAction CallTable::on(const RpcWatchRequest& call, const sim::Wor
 }
 
 CallTable::MaybeAction CallTable::on(const RpcBytesRead& read_bytes, const sim::World& /*world*/) {
-  const auto found = tickets_.find(read_bytes.ticket);
-  if (found == tickets_.end()) return std::nullopt;
+  const std::uint32_t client = client_of(read_bytes.ticket);
+  if (client == 0) return std::nullopt;
   const client::GuestRead read{.ticket = read_bytes.ticket, .bytes = read_bytes.bytes};
-  return sim::Submit{.client = connections_.at(found->second).client,
-                     .command = client::GuestCommand(read)};
+  return sim::Submit{.client = client, .command = client::GuestCommand(read)};
 }
 
 CallTable::MaybeAction CallTable::on(const RpcCancelled& cancelled, const sim::World& /*world*/) {
   own_.erase(cancelled.ticket);
-  const auto found = tickets_.find(cancelled.ticket);
-  if (found == tickets_.end()) return std::nullopt;
-  const std::uint32_t client = connections_.at(found->second).client;
-  close(cancelled.ticket);
+  const std::uint32_t client = client_of(cancelled.ticket);
+  if (client == 0) return std::nullopt;
+  tickets_.erase(cancelled.ticket);
   return sim::Submit{.client = client,
                      .command = client::GuestCommand(client::GuestEnd{.ticket = cancelled.ticket})};
 }
@@ -85,27 +84,41 @@ std::optional<client::GuestNews> CallTable::own_answer(const server::Packet& pac
 }
 
 void CallTable::on_response(const client::GuestNews& told) {
-  if (told.is_last) close(told.ticket);
+  if (told.is_last) tickets_.erase(told.ticket);
 }
 
-std::uint32_t CallTable::client_for(Ticket ticket, const Caller& caller) {
+std::uint32_t CallTable::client_of(Ticket ticket) const {
+  const auto found = tickets_.find(ticket);
+  return found == tickets_.end() ? 0 : found->second;
+}
+
+std::uint32_t CallTable::client_for(Ticket ticket, const Caller& caller, const sim::World& world) {
   Connection& connection = connections_[caller.peer];
   if (connection.client == 0) {
-    connection.client = free_.empty() ? next_++ : *free_.begin();
-    free_.erase(connection.client);
+    // A run may have had callers before this door was opened.
+    if (const auto* last = world.clients().last()) next_ = std::max(next_, last->first + 1);
+    next_ = std::max(next_, kFirstGuestClient);
+    connection.client = next_++;
+    if (caller.presence) connection.presence = caller.presence;
+    has_newcomer_ = true;
   }
-  if (tickets_.emplace(ticket, caller.peer).second) ++connection.open;
+  tickets_.emplace(ticket, connection.client);
   return connection.client;
 }
 
-void CallTable::close(Ticket ticket) {
-  const auto found = tickets_.find(ticket);
-  if (found == tickets_.end()) return;
-  const auto connection = connections_.find(found->second);
-  tickets_.erase(found);
-  if (--connection->second.open > 0) return;
-  free_.insert(connection->second.client);
-  connections_.erase(connection);
+// Whose last words are still on their way is asked again when the next one comes.
+std::vector<sim::Action> CallTable::departures(const sim::World& world) {
+  std::vector<sim::Action> out;
+  if (!std::exchange(has_newcomer_, false)) return out;
+  std::erase_if(connections_, [&](const auto& entry) {
+    const auto& [no, presence] = entry.second;
+    if (!presence || !presence->expired()) return false;
+    if (!world.can_leave(no)) return !world.clients().contains(no);
+    out.emplace_back(
+        sim::Submit{.client = no, .command = client::GuestCommand(client::GuestLeft{})});
+    return true;
+  });
+  return out;
 }
 
 }  // namespace orrery::door

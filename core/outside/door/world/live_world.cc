@@ -140,6 +140,7 @@ void LiveWorld::submit(const std::vector<RpcEvent>& events, Nanos now) {
       perform(**action);
     }
   }
+  for (const sim::Action& departure : calls_.departures(world_)) perform(departure);
 }
 
 bool LiveWorld::run_until(Nanos now, std::size_t most_told) {

@@ -37,7 +37,8 @@ std::string guest_words(const client::GuestCommand& command) {
           [](const client::GuestRead& read) {
             return text("guest {} has read {} bytes", read.ticket, read.bytes);
           },
-          [](const client::GuestEnd& end) { return text("guest {} waits no longer", end.ticket); }},
+          [](const client::GuestEnd& end) { return text("guest {} waits no longer", end.ticket); },
+          [](const client::GuestLeft&) { return std::string("has closed its connection"); }},
       command);
 }
 
@@ -45,6 +46,14 @@ std::string line_of(const sim::Action& action) {
   const auto& submit = get<sim::Submit>(action);
   return text("door c{}: {}", submit.client,
               guest_words(get<client::GuestCommand>(submit.command)));
+}
+
+void let_in(lang::Interpreter& interpreter, const sim::Action& action,
+            std::vector<std::string>& lines) {
+  const std::string line = line_of(action);
+  if (is_worth_a_line(action)) lines.push_back(line);
+  const lang::Outcome outcome = interpreter.let_in(action, line);
+  if (outcome.error) lines.push_back(outcome.error->detail);
 }
 
 std::string answer_in_words(const client::GuestNews& told) {
@@ -95,6 +104,9 @@ std::vector<std::string> SteppedServer::poll(lang::Interpreter& interpreter) {
   for (const RpcEvent& event : dispatcher_.dispatch(std::move(incoming), world, now())) {
     submit(interpreter, event, lines);
   }
+  for (const sim::Action& departure : calls_.departures(interpreter.live_world())) {
+    let_in(interpreter, departure, lines);
+  }
   send_responses(interpreter, lines);
   dispatcher_.end_leaderless_streams(interpreter.live_world());
   endpoints_.follow(interpreter.live_world());
@@ -111,11 +123,7 @@ void SteppedServer::submit(lang::Interpreter& interpreter, const RpcEvent& event
     dispatcher_.on_response({.ticket = ticket, .error = action.error()}, interpreter.live_world());
     return;
   }
-  if (!*action) return;
-  const std::string line = line_of(**action);
-  if (is_worth_a_line(**action)) lines.push_back(line);
-  const lang::Outcome outcome = interpreter.let_in(**action, line);
-  if (outcome.error) lines.push_back(outcome.error->detail);
+  if (*action) let_in(interpreter, **action, lines);
 }
 
 void SteppedServer::send_responses(lang::Interpreter& interpreter,
@@ -124,7 +132,9 @@ void SteppedServer::send_responses(lang::Interpreter& interpreter,
   if (told.empty()) return dispatcher_.send();
   const sim::World world = interpreter.live_world();
   for (const client::GuestNews& one : told) {
-    lines.push_back(answer_in_words(one));
+    // Who has stopped waiting is told nothing.
+    const std::uint32_t asker = calls_.client_of(one.ticket);
+    if (asker != 0) lines.push_back(text("c{}'s {}", asker, answer_in_words(one)));
     calls_.on_response(one);
     dispatcher_.on_response(one, world);
   }
@@ -142,7 +152,7 @@ void SteppedServer::drop_callers() {
   endpoints_.fail_calls(moved);
   (void)endpoints_.mailbox().take(Nanos(0));
   dispatcher_ = new_dispatcher();
-  calls_ = CallTable();
+  calls_.forget_calls();
 }
 
 namespace {

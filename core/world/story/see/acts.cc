@@ -152,6 +152,10 @@ bool starts_program(const StepScene& s, Values& v) {
   return true;
 }
 
+bool hangs_up(const StepScene& s, Values& /*v*/) {
+  return guest_submitted<client::GuestLeft>(s) != nullptr;
+}
+
 bool submits(const StepScene& s, Values& /*v*/) {
   return act_of<sim::Submit>(s) != nullptr;
 }

@@ -116,6 +116,7 @@ constexpr auto kWhyActs = std::to_array<Because>({
      "When nothing comes, {c} can't tell whether nothing happened or news are late."},
     {"asks-old-way", "{c} speaks as clients did before there were watches."},
     {"starts-program", "{c} wants it: nothing in the cluster led to that."},
+    {"hangs-up", "{c} wants it: nothing in the cluster led to that."},
     {"submits", "{c} wants it: nothing in the cluster led to that."},
     // members
     {"cannot-start", "{reason-why}", explains_panic},

@@ -32,6 +32,11 @@ add_library(orrery_gui STATIC
   window/notices.cc window/open_dialog.cc window/remembered.cc window/render.cc window/run_commands.cc window/seat.cc)
 set_target_properties(orrery_gui PROPERTIES AUTOMOC ON AUTOGEN_ORIGIN_DEPENDS OFF)
 orrery_unity_by_folder(orrery_gui)
+# Two thirds of a unit's time would go to these.
+if(ORRERY_UNITY)
+  target_precompile_headers(orrery_gui PRIVATE
+    <QApplication> <QBoxLayout> <QKeyEvent> <QLabel> <QMenu> <QPainter> <QPushButton> <QScrollArea> <QTimer> session/session.h)
+endif()
 target_include_directories(orrery_gui PUBLIC ${PROJECT_SOURCE_DIR}
   PRIVATE ${PROJECT_BINARY_DIR}/generated)
 target_compile_definitions(orrery_gui

@@ -20,6 +20,7 @@ add_library(orrery_pictures STATIC
   time/fork.cc time/history_picture.cc time/history_plan.cc time/landmarks.cc time/opened.cc time/overview_picture.cc time/parted_picture.cc time/traffic.cc
   time/traffic_picture.cc)
 orrery_unity_by_folder(orrery_pictures)
+orrery_precompiled(orrery_pictures)
 target_include_directories(orrery_pictures PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(orrery_pictures
   PUBLIC orrery_sim orrery_check orrery_story orrery_datadir orrery_console

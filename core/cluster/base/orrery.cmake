@@ -62,6 +62,21 @@ function(orrery_unity target)
   endif()
 endfunction()
 
+# In a user's first build all units have the same flags, so the libraries' headers are read once for all of them: a second
+# less for each. Developers have ccache instead, which keeps no unit that is compiled so.
+function(orrery_precompiled target)
+  if(ORRERY_FAST OR NOT ORRERY_UNITY)
+    return()
+  endif()
+  if(NOT target STREQUAL orrery_base)
+    target_precompile_headers(${target} REUSE_FROM orrery_base)
+    return()
+  endif()
+  target_precompile_headers(${target} PRIVATE
+    <algorithm> <array> <charconv> <chrono> <functional> <map> <memory> <optional> <set> <span> <string> <variant> <vector>
+    <fmt/core.h> <tl/expected.hpp>)
+endfunction()
+
 # Functions that students write: each source is an object of its own in its library, so that the linker takes a student's
 # instead of it (core/school/lab/code).
 function(orrery_replaceable)
@@ -111,6 +126,7 @@ function(orrery_library name)
   endforeach()
   target_link_libraries(orrery_${name} PUBLIC ${ARG_LINKS})
   orrery_unity(orrery_${name})
+  orrery_precompiled(orrery_${name})
 endfunction()
 
 # orrery_test(NAME SOURCES a_test.cc ... USES raft ...): one gtest program NAME_test, its tests known to ctest.

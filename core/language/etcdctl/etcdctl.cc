@@ -2,27 +2,32 @@
 
 #include "base/check.h"
 #include "base/text.h"
-#include "etcdctl/service_json.h"
+#include "etcdctl/formats.h"
 #include "lang/text/scanner.h"
 
 namespace orrery::lang {
 
 namespace {
 
-// requires: Response is rpc::Response or rpc::WatchResponse
-template <class Response>
-std::string formatted(const Response& response, const PrintStyle& style) {
-  switch (style.write_out) {
-    case WriteOut::Simple: return simple_text(response, style);
-    case WriteOut::Json: return json_text(response);
-    case WriteOut::Fields: return fields_text(response);
-    case WriteOut::Table: return {};
-  }
-  return {};
+// The exit status of a call that was never made, and of an ended lease.
+constexpr int kBadConnection = 2;
+
+Printed failure(std::string_view words, int exit_status) {
+  return {.err = text("Error: {}\n", words), .exit_status = exit_status};
 }
 
-Printed line(std::string words) {
-  return {.out = std::move(words) + "\n", .err = {}, .exit_status = 0};
+Printed no_format(std::string_view name) {
+  return failure(text("{} not supported as output format", name), 4);
+}
+
+// What etcdctl's lease commands put around a refusal.
+std::string refusal(const client::Call& call) {
+  const std::string& detail = call.answer->error->detail;
+  if (asks_for<rpc::LeaseRequest, rpc::LeaseGrantRequest>(call)) {
+    return text("failed to grant lease ({})", detail);
+  }
+  const bool revokes = asks_for<rpc::LeaseRequest, rpc::LeaseRevokeRequest>(call);
+  return revokes ? text("failed to revoke lease ({})", detail) : detail;
 }
 
 // Of "snapshot save FILE".
@@ -34,16 +39,35 @@ std::string file_in(const std::string& line) {
   return out;
 }
 
-bool is_snapshot(const rpc::Request& request) {
-  const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
-  return maintenance != nullptr && holds_alternative<rpc::SnapshotRequest>(*maintenance);
+bool has_expired(const rpc::Response& response) {
+  const auto* lease = get_if<rpc::LeaseResponse>(&response);
+  const auto* renewed = lease == nullptr ? nullptr : get_if<rpc::LeaseKeepAliveResponse>(lease);
+  return renewed != nullptr && renewed->ttl <= 0;
 }
 
-bool is_of_keys(const rpc::Request& request) {
-  return holds_alternative<rpc::PutRequest>(request) ||
-         holds_alternative<rpc::RangeRequest>(request) ||
-         holds_alternative<rpc::DeleteRangeRequest>(request) ||
-         holds_alternative<rpc::TxnRequest>(request);
+Printed formatted(const client::Call& call, const rpc::Response& response) {
+  switch (call.style.write_out) {
+    case WriteOut::Simple: return {.out = simple_text(call, response)};
+    case WriteOut::Json: return {.out = json_text(response) + "\n"};
+    case WriteOut::Fields: {
+      const auto lines = fields_text(call, response);
+      return lines ? Printed{.out = *lines} : no_format("fields");
+    }
+    case WriteOut::Table: break;
+  }
+  // etcdctl draws tables of members and endpoints alone.
+  if (!asks_for<rpc::ClusterRequest, rpc::MemberListRequest>(call)) return no_format("table");
+  return {.out = table_text(headings_of(call), table_rows(call, response))};
+}
+
+std::string formatted(const rpc::WatchResponse& response, const PrintStyle& style) {
+  switch (style.write_out) {
+    case WriteOut::Simple: return simple_text(response, style);
+    case WriteOut::Json: return json_text(response) + "\n";
+    case WriteOut::Fields: return fields_text(response);
+    case WriteOut::Table: break;
+  }
+  return {};
 }
 
 std::string cancel_words(const rpc::WatchResponse& response) {
@@ -54,11 +78,6 @@ std::string cancel_words(const rpc::WatchResponse& response) {
 
 }  // namespace
 
-Printed no_format(std::string_view name) {
-  return {
-      .out = {}, .err = text("Error: {} not supported as output format\n", name), .exit_status = 4};
-}
-
 bool is_refused_create(const rpc::WatchResponse& response) {
   return response.watch_id == -1 && response.created && response.canceled;
 }
@@ -66,19 +85,19 @@ bool is_refused_create(const rpc::WatchResponse& response) {
 Printed print_call(const client::Call& call) {
   check(call.answer.has_value(), "the call has its answer");
   const std::optional<Error>& error = call.answer->error;
-  if (call.login_failed) {
-    return {.out = {}, .err = text("Error: {}\n", error->detail), .exit_status = kBadConnection};
-  }
+  if (call.login_failed) return failure(error->detail, kBadConnection);
   if (call.each) return print_parts(call);
-  if (error) return {.out = {}, .err = text("Error: {}\n", refusal(call)), .exit_status = 1};
+  if (error) return failure(refusal(call), 1);
   if (const auto* compaction = get_if<rpc::CompactionRequest>(&call.request)) {
-    return line(text("compacted revision {}", compaction->revision));
+    return {.out = text("compacted revision {}\n", compaction->revision)};
   }
-  if (is_snapshot(call.request)) return line(text("Snapshot saved at {}", file_in(call.line)));
-  if (!is_of_keys(call.request)) return print_service(call);
-  // etcdctl draws tables of members and endpoints alone.
-  if (call.style.write_out == WriteOut::Table) return no_format("table");
-  return {.out = formatted(call.answer->response, call.style), .err = {}, .exit_status = 0};
+  if (asks_for<rpc::MaintenanceRequest, rpc::SnapshotRequest>(call)) {
+    return {.out = text("Snapshot saved at {}\n", file_in(call.line))};
+  }
+  if (has_expired(call.answer->response) && call.line.find(" --once") != std::string::npos) {
+    return failure(wire_text(Errc::LeaseNotFound), kBadConnection);
+  }
+  return formatted(call, call.answer->response);
 }
 
 Printed print_response(const client::Watch& watch, const rpc::WatchResponse& response) {

@@ -3,7 +3,7 @@
 //   ideas:   what is printed depends on what was asked, and on how etcdctl was told to print it: a call of the world's
 //            knows both. One function per format; JSON fields stand in the order of etcd's Go structs, zero ones are
 //            left out as encoding/json does with omitempty; keys and values are base64. `compaction` prints the same
-//            words in every format.    also in: print_*.cc, a format or a service each
+//            words in every format.    also in: print_endpoints.cc
 //   from: etcd etcdctl/ctlv3/command (printer.go, printer_simple.go, printer_json.go, printer_fields.go,
 //         watch_command.go); the bytes recorded from etcdctl 3.4.23
 #pragma once
@@ -19,9 +19,9 @@ using client::PrintStyle;
 using client::WriteOut;
 
 struct Printed {
-  std::string out;      // standard output, whole lines
-  std::string err;      // standard error, whole lines
-  int exit_status = 0;  // etcdctl's: 0, 1 an error, 5 a watch the server ended
+  std::string out = {};  // standard output, whole lines
+  std::string err = {};  // standard error, whole lines
+  int exit_status = 0;   // etcdctl's: 0, 1 an error, 5 a watch the server ended
 
   friend bool operator==(const Printed&, const Printed&) = default;
 };
@@ -33,16 +33,5 @@ Printed print_call(const client::Call& call);
 Printed print_response(const client::Watch& watch, const rpc::WatchResponse& response);
 // What `snapshot status` prints for a file's bytes.
 Printed print_snapshot_status(BytesView bytes, const PrintStyle& style);
-
-// The formats alone.
-std::string simple_text(const rpc::Response& response, const PrintStyle& style);
-std::string simple_text(const rpc::WatchResponse& response, const PrintStyle& style);
-std::string json_text(const rpc::Response& response);
-std::string json_text(const rpc::WatchResponse& response);
-std::string fields_text(const rpc::Response& response);
-std::string fields_text(const rpc::WatchResponse& response);
-
-// The server refused to create the watch; the client then makes up the response itself.
-bool is_refused_create(const rpc::WatchResponse& response);
 
 }  // namespace orrery::lang

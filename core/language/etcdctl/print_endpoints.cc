@@ -6,9 +6,7 @@
 
 #include "base/text.h"
 #include "datadir/snapshot_file.h"
-#include "etcdctl/etcdctl.h"
-#include "etcdctl/service_json.h"
-#include "etcdctl/text_table.h"
+#include "etcdctl/formats.h"
 
 namespace orrery::lang {
 
@@ -54,67 +52,56 @@ Printed print_health(const client::Call& call) {
         healthy ? text("{} is healthy: successfully committed proposal: took = {}\n", where, took)
                 : text("{} is unhealthy: failed to commit proposal: {}\n", where, why);
   }
-  const std::string unhealthy = printed.exit_status == 0 ? "" : "Error: unhealthy cluster\n";
-  if (call.style.write_out == WriteOut::Json)
-    printed = {"[" + json + "]\n", {}, printed.exit_status};
-  if (call.style.write_out == WriteOut::Fields) printed = {fields, {}, printed.exit_status};
+  if (call.style.write_out != WriteOut::Simple) printed.err.clear();
+  if (call.style.write_out == WriteOut::Json) printed.out = "[" + json + "]\n";
+  if (call.style.write_out == WriteOut::Fields) printed.out = fields;
   if (call.style.write_out == WriteOut::Table) {
-    printed = {table_text({"endpoint", "health", "took", "error"}, rows), {}, printed.exit_status};
+    printed.out = table_text({"endpoint", "health", "took", "error"}, rows);
   }
-  printed.err += unhealthy;
+  if (printed.exit_status != 0) printed.err += "Error: unhealthy cluster\n";
   return printed;
-}
-
-// What etcdctl says of an endpoint that did not answer.
-std::string failed_part(const client::Call& call, const client::CallPart& part) {
-  const std::string& why = part.answer.error->detail;
-  if (call.line.starts_with("endpoint status")) {
-    return text("Failed to get the status of endpoint {} ({})\n", endpoint_text(part.via), why);
-  }
-  if (call.line.starts_with("defrag")) {
-    return text("Failed to defragment etcd member[{}] ({})\n", endpoint_text(part.via), why);
-  }
-  return text("Failed to get the hash of endpoint {} ({})\n", endpoint_text(part.via), why);
 }
 
 }  // namespace
 
 Printed print_parts(const client::Call& call) {
-  if (call.line.starts_with("endpoint health")) return print_health(call);
+  if (holds_alternative<rpc::RangeRequest>(call.request)) return print_health(call);
+  const bool is_status = asks_for<rpc::MaintenanceRequest, rpc::StatusRequest>(call);
+  const bool is_defrag = asks_for<rpc::MaintenanceRequest, rpc::DefragmentRequest>(call);
+  const WriteOut format = is_defrag ? WriteOut::Simple : call.style.write_out;
   Printed printed;
-  std::string json;
+  std::vector<std::string> json;
   std::vector<TableRow> rows;
   client::Call one = call;
   for (const client::CallPart& part : call.parts) {
-    if (part.answer.error) {
-      printed.err += failed_part(call, part);
-      printed.exit_status = kUnhealthy;
-      continue;
-    }
     one.via = part.via;
+    const std::string where = endpoint_text(part.via);
     const rpc::Response& response = part.answer.response;
-    if (call.style.write_out == WriteOut::Json && !call.line.starts_with("defrag")) {
-      const std::string listed = service_json(one, response);  // "[...]\n"
-      json += (json.empty() ? "" : ",") + listed.substr(1, listed.size() - 3);
-    } else if (call.style.write_out == WriteOut::Fields && !call.line.starts_with("defrag")) {
-      printed.out += service_fields(one, response).value_or("");
+    if (part.answer.error) {
+      const std::string what =
+          is_defrag ? text("defragment etcd member[{}]", where)
+                    : text("get the {} of endpoint {}", is_status ? "status" : "hash", where);
+      printed.err += text("Failed to {} ({})\n", what, part.answer.error->detail);
+      printed.exit_status = kUnhealthy;
+    } else if (format == WriteOut::Json) {
+      json.push_back(text(R"({{"Endpoint":{},"{}":{}}})", quoted(where),
+                          is_status ? "Status" : "HashKV", json_text(response)));
+    } else if (format == WriteOut::Table) {
+      std::ranges::move(table_rows(one, response), std::back_inserter(rows));
     } else {
-      printed.out += simple_lines(one, response);
+      printed.out += format == WriteOut::Fields ? fields_text(one, response).value_or("")
+                                                : simple_text(one, response);
     }
-    std::ranges::move(table_rows(one, response), std::back_inserter(rows));
   }
-  if (!json.empty()) printed.out = "[" + json + "]\n";
-  if (call.style.write_out == WriteOut::Table && call.line.starts_with("endpoint")) {
-    printed.out = table_text(headings_of(call.line), rows);
-  }
+  if (!json.empty()) printed.out = "[" + joined(json, ",") + "]\n";
+  if (format == WriteOut::Table) printed.out = table_text(headings_of(call), rows);
   return printed;
 }
 
 Printed print_snapshot_status(BytesView bytes, const PrintStyle& style) {
   const auto status = datadir::snapshot_status(bytes);
   if (!status) {
-    return {
-        .out = {}, .err = text("Error: {}\n", status.error().detail), .exit_status = kUnhealthy};
+    return {.err = text("Error: {}\n", status.error().detail), .exit_status = kUnhealthy};
   }
   const std::string hash = text("{:x}", status->hash);
   const std::string size = size_text(static_cast<std::int64_t>(status->total_bytes));
@@ -133,7 +120,7 @@ Printed print_snapshot_status(BytesView bytes, const PrintStyle& style) {
     out = table_text({"hash", "revision", "total keys", "total size"},
                      {{hash, revision, keys, size}});
   }
-  return {.out = std::move(out), .err = {}, .exit_status = 0};
+  return {.out = std::move(out)};
 }
 
 }  // namespace orrery::lang

@@ -1,166 +1,143 @@
-// etcdctl -w json: Go's encoding/json over etcd's structs.
-#include <cstdint>
+// etcdctl -w json: Go's encoding/json over etcd's structs. The messages' own lists of fields do for it: they have
+// etcd's names and Go's order.
+// from: etcd etcdctl/ctlv3/command/printer_json.go, clientv3/lease.go (its own structs)
+#include <array>
 
+#include "base/digest.h"
+#include "base/json_string.h"
 #include "base/text.h"
-#include "etcdctl/etcdctl.h"
+#include "etcdctl/formats.h"
 
 namespace orrery::lang {
 
 namespace {
 
-// An object under construction; fields at zero are left out unless they are asked for by always().
-class Object {
+template <class T>
+concept IsStrong = requires { typename T::rep; };
+template <class T>
+concept IsNumber = std::is_enum_v<T> || std::is_integral_v<T> || IsStrong<T>;
+
+template <class T>
+std::string json_of(const T& value);
+std::string json_of(const rpc::ResponseOp& op);
+
+// An object under construction.
+class JsonFields {
  public:
-  void number(std::string_view name, std::uint64_t value) {
-    if (value != 0) always(name, text("{}", value));
+  // With omitempty, as every field but a struct has it.
+  template <class T>
+  void operator()(const char* name, const T& value) {
+    if constexpr (IsNumber<T>) {
+      if (value == T{}) return;
+    } else if constexpr (!HasFields<T>) {
+      if (value.empty()) return;
+    }
+    add(name, json_of(value));
   }
 
-  void number(std::string_view name, std::int64_t value) {
-    if (value != 0) always(name, text("{}", value));
+  template <class T>
+  void operator()(const char* name, const std::optional<T>& value) {
+    if (value) (*this)(name, *value);
   }
 
-  void truth(std::string_view name, bool value) {
-    if (value) always(name, "true");
-  }
-
-  void bytes(std::string_view name, const Blob& value) {
-    if (!value.empty()) always(name, text("\"{}\"", base64(value.view())));
-  }
-
-  void always(std::string_view name, std::string_view json) {
+  JsonFields& add(std::string_view name, std::string_view json) {
     body_ += text("{}\"{}\":{}", body_.empty() ? "" : ",", name, json);
+    return *this;
   }
 
-  std::string take() const { return text("{{{}}}", body_); }
+  std::string object() const { return "{" + body_ + "}"; }
 
  private:
   std::string body_;
 };
 
-template <class Items, class Print>
-std::string array(const Items& items, const Print& print) {
-  std::string out;
-  for (const auto& item : items) out += (out.empty() ? "" : ",") + print(item);
-  return text("[{}]", out);
+template <class Message>
+JsonFields json_fields(const Message& message) {
+  JsonFields out;
+  message.fields(out);
+  return out;
 }
 
-std::string header(const rpc::ResponseHeader& header) {
-  Object out;
-  out.number("cluster_id", header.cluster_id);
-  out.number("member_id", header.member_id);
-  out.number("revision", header.revision);
-  out.number("raft_term", header.raft_term);
-  return out.take();
+std::string json_of(std::monostate /*nothing*/) {
+  return "null";
 }
 
-std::string key_value(const rpc::KeyValue& kv) {
-  Object out;
-  out.bytes("key", kv.key);
-  out.number("create_revision", kv.create_revision);
-  out.number("mod_revision", kv.mod_revision);
-  out.number("version", kv.version);
-  out.bytes("value", kv.value);
-  out.number("lease", kv.lease.value());
-  return out.take();
+// clientv3's own structs: the header's fields stand among the others, and nothing is left out.
+std::string json_of(const rpc::LeaseGrantResponse& r) {
+  return json_fields(r.header)
+      .add("ID", json_of(r.id))
+      .add("TTL", json_of(r.ttl))
+      .add("Error", json_of(r.error))
+      .object();
 }
 
-std::string event(const rpc::Event& event) {
-  Object out;
-  if (event.type == mvccpb::EventType::Delete) out.always("type", "1");
-  out.always("kv", key_value(event.kv));
-  if (event.prev_kv) out.always("prev_kv", key_value(*event.prev_kv));
-  return out.take();
+std::string json_of(const rpc::LeaseKeepAliveResponse& r) {
+  return json_fields(r.header).add("ID", json_of(r.id)).add("TTL", json_of(r.ttl)).object();
 }
 
-// The object of each kind of response, and inside a transaction the name Go gives its field.
-struct Json {
-  std::string operator()(std::monostate) const { return "null"; }
+std::string json_of(const rpc::LeaseTimeToLiveResponse& r) {
+  return json_fields(r.header)
+      .add("id", json_of(r.id))
+      .add("ttl", json_of(r.ttl))
+      .add("granted-ttl", json_of(r.granted_ttl))
+      .add("keys", r.keys.empty() ? "null" : json_of(r.keys))
+      .object();
+}
 
-  std::string operator()(const rpc::PutResponse& response) const {
-    Object out;
-    out.always("header", header(response.header));
-    if (response.prev_kv) out.always("prev_kv", key_value(*response.prev_kv));
-    return out.take();
+std::string json_of(const rpc::LeaseLeasesResponse& r) {
+  std::string ids;
+  for (const rpc::LeaseStatus& lease : r.leases) {
+    ids += text("{}{{\"id\":{}}}", ids.empty() ? "" : ",", lease.id.value());
   }
+  return json_fields(r.header).add("leases", "[" + ids + "]").object();
+}
 
-  std::string operator()(const rpc::RangeResponse& response) const {
-    Object out;
-    out.always("header", header(response.header));
-    if (!response.kvs.empty()) out.always("kvs", array(response.kvs, key_value));
-    out.truth("more", response.more);
-    out.number("count", response.count);
-    return out.take();
+template <class T>
+std::string json_of(const T& value) {
+  if constexpr (std::is_same_v<T, Blob>) {
+    return text("\"{}\"", base64(value.view()));
+  } else if constexpr (std::is_same_v<T, std::string>) {
+    return json_string(value, JsonEscapes::Go);
+  } else if constexpr (std::is_enum_v<T>) {
+    return text("{}", static_cast<int>(value));
+  } else if constexpr (std::is_integral_v<T>) {
+    return text("{}", value);
+  } else if constexpr (IsStrong<T>) {
+    return text("{}", value.value());
+  } else if constexpr (kIsChoice<T>) {
+    return visit([](const auto& held) { return json_of(held); }, value);
+  } else if constexpr (StdRange<T>) {
+    std::string out;
+    for (const auto& item : value) out += (out.empty() ? "" : ",") + json_of(item);
+    return "[" + out + "]";
+  } else {
+    return json_fields(value).object();
   }
+}
 
-  std::string operator()(const rpc::DeleteRangeResponse& response) const {
-    Object out;
-    out.always("header", header(response.header));
-    out.number("deleted", response.deleted);
-    if (!response.prev_kvs.empty()) out.always("prev_kvs", array(response.prev_kvs, key_value));
-    return out.take();
-  }
-
-  std::string operator()(const rpc::TxnResponse& response) const;
-
-  std::string operator()(const rpc::CompactionResponse& response) const {
-    Object out;
-    out.always("header", header(response.header));
-    return out.take();
-  }
-
-  // What the services answer is printed by print_services.cc.
-  template <class... Held>
-  std::string operator()(const OneOf<Held...>&) const {
-    return {};
-  }
-};
-
-struct FieldName {
-  std::string_view operator()(std::monostate) const { return {}; }
-
-  std::string_view operator()(const rpc::RangeResponse&) const { return "ResponseRange"; }
-
-  std::string_view operator()(const rpc::PutResponse&) const { return "ResponsePut"; }
-
-  std::string_view operator()(const rpc::DeleteRangeResponse&) const {
-    return "ResponseDeleteRange";
-  }
-
-  std::string_view operator()(const rpc::TxnResponse&) const { return "ResponseTxn"; }
-};
-
-std::string response_op(const rpc::ResponseOp& op) {
+// Go names the field by the kind of response.
+std::string json_of(const rpc::ResponseOp& op) {
+  constexpr std::array kKinds{"", "Range", "Put", "DeleteRange", "Txn"};
   if (holds_alternative<std::monostate>(op.response)) return R"({"Response":null})";
-  Object inner;
-  inner.always(visit(FieldName{}, op.response), visit(Json{}, op.response));
-  Object out;
-  out.always("Response", inner.take());
-  return out.take();
-}
-
-std::string Json::operator()(const rpc::TxnResponse& response) const {
-  Object out;
-  out.always("header", header(response.header));
-  out.truth("succeeded", response.succeeded);
-  if (!response.responses.empty()) out.always("responses", array(response.responses, response_op));
-  return out.take();
+  return text(R"({{"Response":{{"Response{}":{}}}}})", kKinds.at(op.response.index()),
+              json_of(op.response));
 }
 
 }  // namespace
 
 std::string json_text(const rpc::Response& response) {
-  return visit(Json{}, response) + "\n";
+  return json_of(response);
 }
 
 std::string json_text(const rpc::WatchResponse& response) {
   const bool refused = is_refused_create(response);
-  Object out;
-  out.always("Header", refused ? "{}" : header(response.header));
-  out.always("Events", refused ? "null" : array(response.events, event));
-  out.always("CompactRevision", text("{}", response.compact_revision));
-  out.always("Canceled", response.canceled ? "true" : "false");
-  out.always("Created", !refused && response.created ? "true" : "false");
-  return out.take() + "\n";
+  return JsonFields()
+      .add("Header", refused ? "{}" : json_of(response.header))
+      .add("Events", refused ? "null" : json_of(response.events))
+      .add("CompactRevision", json_of(response.compact_revision))
+      .add("Canceled", json_of(response.canceled))
+      .add("Created", json_of(!refused && response.created))
+      .object();
 }
 
 }  // namespace orrery::lang

@@ -1,13 +1,9 @@
-// etcdctl -w simple for the services beside KV, and its exit status.
+// etcdctl -w simple for the services beside KV.
 // from: etcd etcdctl/ctlv3/command/printer_simple.go (3.4)
-#include <algorithm>
-#include <array>
 
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "etcdctl/etcdctl.h"
-#include "etcdctl/service_json.h"
-#include "etcdctl/text_table.h"
+#include "etcdctl/formats.h"
 #include "server/alarms.h"
 #include "server/membership.h"
 
@@ -46,6 +42,13 @@ std::string role_text(const std::string& role, const rpc::AuthRoleGetResponse& r
 std::string lines_text(const std::vector<std::string>& lines) {
   std::string out;
   for (const std::string& line : lines) out += line + "\n";
+  return out;
+}
+
+// "a, b, c"
+std::string row_lines(const std::vector<TableRow>& rows) {
+  std::string out;
+  for (const TableRow& row : rows) out += joined(row, ", ") + "\n";
   return out;
 }
 
@@ -238,76 +241,19 @@ std::string simple(const client::Call& call, const rpc::MaintenanceResponse& res
                response);
 }
 
-template <class Response>
-std::string simple(const client::Call& /*call*/, const Response& /*of KV*/) {
-  return {};
-}
-
-bool is_once(const client::Call& call) {
-  return call.line.find(" --once") != std::string::npos;
-}
-
-bool has_expired(const rpc::Response& response) {
-  const auto* lease = get_if<rpc::LeaseResponse>(&response);
-  const auto* renewed = lease == nullptr ? nullptr : get_if<rpc::LeaseKeepAliveResponse>(lease);
-  return renewed != nullptr && renewed->ttl <= 0;
-}
-
 }  // namespace
 
 std::string endpoint_text(std::uint32_t member) {
   return server::client_url_of(member).substr(std::string_view("http://").size());
 }
 
-std::string simple_lines(const client::Call& call, const rpc::Response& response) {
-  return visit([&](const auto& held) { return simple(call, held); }, response);
-}
-
-// What etcdctl's lease commands put around a refusal.
-std::string refusal(const client::Call& call) {
-  const std::string& detail = call.answer->error->detail;
-  const auto* lease = get_if<rpc::LeaseRequest>(&call.request);
-  if (lease == nullptr) return detail;
-  if (holds_alternative<rpc::LeaseGrantRequest>(*lease)) {
-    return text("failed to grant lease ({})", detail);
-  }
-  if (holds_alternative<rpc::LeaseRevokeRequest>(*lease)) {
-    return text("failed to revoke lease ({})", detail);
-  }
-  return detail;
-}
-
-namespace {
-
-Printed print_fields(const client::Call& call, const rpc::Response& answer) {
-  // These print their one line whatever the format is.
-  const bool is_one_line =
-      call.line.starts_with("auth enable") || call.line.starts_with("auth disable");
-  const auto lines = is_one_line ? simple_lines(call, answer) : service_fields(call, answer);
-  return lines ? Printed{.out = *lines, .err = {}, .exit_status = 0} : no_format("fields");
-}
-
-}  // namespace
-
-Printed print_service(const client::Call& call) {
-  const rpc::Response& answer = call.answer->response;
-  if (has_expired(answer) && is_once(call)) {
-    return {.out = {},
-            .err = text("Error: {}\n", wire_text(Errc::LeaseNotFound)),
-            .exit_status = kBadConnection};
-  }
-  const WriteOut format = call.style.write_out;
-  if (format == WriteOut::Json) {
-    return {.out = service_json(call, answer), .err = {}, .exit_status = 0};
-  }
-  if (format == WriteOut::Fields) return print_fields(call, answer);
-  if (format == WriteOut::Simple) {
-    return {.out = simple_lines(call, answer), .err = {}, .exit_status = 0};
-  }
-  if (!call.line.starts_with("member list")) return no_format("table");
-  return {.out = table_text(headings_of(call.line), table_rows(call, answer)),
-          .err = {},
-          .exit_status = 0};
+std::string simple_text(const client::Call& call, const rpc::Response& response) {
+  return visit(
+      [&](const auto& held) {
+        if constexpr (kIsChoice<std::decay_t<decltype(held)>>) return simple(call, held);
+        return simple_text(response, call.style);
+      },
+      response);
 }
 
 }  // namespace orrery::lang

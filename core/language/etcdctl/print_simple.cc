@@ -1,7 +1,7 @@
-// etcdctl -w simple.
+// etcdctl -w simple for keys and watches.
 
 #include "base/text.h"
-#include "etcdctl/etcdctl.h"
+#include "etcdctl/formats.h"
 #include "etcdctl/go_text.h"
 
 namespace orrery::lang {

@@ -93,14 +93,4 @@ std::string size_text(std::int64_t bytes) {
   return text("{} {}", tenths / 10 + (up ? 1 : 0), kUnits.at(unit));
 }
 
-TableRow headings_of(std::string_view line) {
-  if (line.starts_with("endpoint status")) {
-    return {"endpoint",           "ID",         "version",   "db size",
-            "is leader",          "is learner", "raft term", "raft index",
-            "raft applied index", "errors"};
-  }
-  if (line.starts_with("endpoint hashkv")) return {"endpoint", "hash"};
-  return {"ID", "status", "name", "peer addrs", "client addrs", "is learner"};
-}
-
 }  // namespace orrery::lang

@@ -1,8 +1,7 @@
 // What etcdctl lists in columns: -w table shows them as cells, -w simple with commas between.
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "etcdctl/service_json.h"
-#include "etcdctl/text_table.h"
+#include "etcdctl/formats.h"
 
 namespace orrery::lang {
 
@@ -32,6 +31,16 @@ TableRow status_row(std::uint32_t via, const rpc::StatusResponse& status) {
 
 }  // namespace
 
+TableRow headings_of(const client::Call& call) {
+  if (asks_for<rpc::MaintenanceRequest, rpc::StatusRequest>(call)) {
+    return {"endpoint",           "ID",         "version",   "db size",
+            "is leader",          "is learner", "raft term", "raft index",
+            "raft applied index", "errors"};
+  }
+  if (asks_for<rpc::MaintenanceRequest, rpc::HashKVRequest>(call)) return {"endpoint", "hash"};
+  return {"ID", "status", "name", "peer addrs", "client addrs", "is learner"};
+}
+
 std::vector<TableRow> table_rows(const client::Call& call, const rpc::Response& response) {
   std::vector<TableRow> out;
   const auto add =
@@ -47,12 +56,6 @@ std::vector<TableRow> table_rows(const client::Call& call, const rpc::Response& 
     visit(add, *maintenance);
   }
   if (const auto* cluster = get_if<rpc::ClusterResponse>(&response)) visit(add, *cluster);
-  return out;
-}
-
-std::string row_lines(const std::vector<TableRow>& rows) {
-  std::string out;
-  for (const TableRow& row : rows) out += joined(row, ", ") + "\n";
   return out;
 }
 

@@ -9,6 +9,7 @@
 #include "console/interpreter.h"
 #include "lang/expression/evaluate.h"
 #include "lang/text/duration.h"
+#include "lang/text/signs.h"
 #include "lang/text/source.h"
 
 namespace orrery::lang {
@@ -44,7 +45,7 @@ std::set<std::string> items_of(std::string_view words) {
   std::string item;
   for (const char c : std::string(words) + " ") {
     const bool is_between = c == ' ' || c == ',' || c == '"' || c == '\'';
-    if (!is_between) item += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    if (!is_between) item += lower_case(c);
     if (is_between && !item.empty()) out.insert(std::exchange(item, {}));
   }
   return out;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 #include <vector>
 
@@ -10,6 +9,7 @@
 #include "base/words/excerpt.h"
 #include "console/show/world_terms.h"
 #include "lang/parser.h"
+#include "lang/text/signs.h"
 #include "server/membership.h"
 
 namespace orrery::lang {
@@ -84,10 +84,7 @@ Result<Endpoints> endpoints_of(const Arguments& arguments, const sim::World& wor
 std::size_t number_behind(std::string_view stem, std::string_view name) {
   if (!name.starts_with(stem)) return 0;
   const std::string_view digits = name.substr(stem.size());
-  std::size_t out = 0;
-  if (digits.starts_with('0')) return 0;
-  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), out);
-  return read.ec == std::errc() && read.ptr == digits.data() + digits.size() ? out : 0;
+  return digits.starts_with('0') ? 0 : number_in<std::size_t>(digits).value_or(0);
 }
 
 // The first of w1, w2, ... that no watch, poll or program has.

@@ -1,12 +1,12 @@
 // Arguments: how a builder asks for what the matcher found.
 #include "lang/arguments.h"
 
-#include <charconv>
 #include <ranges>
 #include <utility>
 
 #include "base/check.h"
 #include "lang/text/duration.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -40,12 +40,10 @@ namespace {
 template <class Number>
 Number number_of(const Capture* capture, Number otherwise, int base = 10) {
   if (capture == nullptr) return otherwise;
-  const char* begin = capture->text.data() + (capture->text.starts_with('#') ? 1 : 0);
-  const char* end = capture->text.data() + capture->text.size();
-  Number number{};
-  const auto read = std::from_chars(begin, end, number, base);
-  check(read.ec == std::errc{} && read.ptr == end, "the placeholder has tested the number");
-  return number;
+  const std::string_view word = capture->text;
+  const auto number = number_in<Number>(word.substr(word.starts_with('#') ? 1 : 0), base);
+  check(number.has_value(), "the placeholder has tested the number");
+  return *number;
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include "base/utf8.h"
 #include "lang/table.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -144,7 +145,6 @@ class Reader {
       ++dashes;
       is_long = is_long || look == Look::Dash;
     }
-    const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
     if (dashes == 0 || at == line_.size() || !is_letter(line_[at])) return;
     std::string name;
     const std::size_t dashes_end = at;
@@ -163,14 +163,14 @@ class Reader {
   // "w json", "wtable": a long dash can't say how long it was.
   bool begins_with_letter_flag(std::string_view name) const {
     const std::span<const FlagRow> own = row_ == nullptr ? std::span<const FlagRow>() : row_->flags;
-    bool is_letter = false;
+    bool is_short = false;
     for (const auto& rows : {own, client_flags()}) {
       for (const FlagRow& row : rows) {
         if (row.name == name) return false;
-        is_letter = is_letter || row.letter == name.front();
+        is_short = is_short || row.letter == name.front();
       }
     }
-    return is_letter;
+    return is_short;
   }
 
   // A part in quotes of whatever kind. False = here is none.

@@ -9,6 +9,7 @@
 #include "base/words/excerpt.h"
 #include "base/words/pieces.h"
 #include "lang/text/placeholders.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -31,13 +32,9 @@ std::string either(const std::vector<std::string>& parts) {
   return out;
 }
 
-char lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
 // etcdctl takes the words of its flags in any case.
 bool is_same_word(std::string_view a, std::string_view b) {
-  return std::ranges::equal(a, b, {}, lower, lower);
+  return std::ranges::equal(a, b, {}, lower_case, lower_case);
 }
 
 // Can the flag have this value? A fixed word takes the table's spelling.

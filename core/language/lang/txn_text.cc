@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 #include <utility>
 
@@ -12,6 +11,7 @@
 #include "lang/plain_text.h"
 #include "lang/table.h"
 #include "lang/text/scanner.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -116,12 +116,12 @@ Result<rpc::Compare> compare_of(const SourceLine& line, std::size_t begin,
     return compare;
   }
   const int base = compare.target == rpc::CompareTarget::Lease ? 16 : 10;
-  const char* end = parts.value.text.data() + parts.value.text.size();
-  const auto read = std::from_chars(parts.value.text.data(), end, compare.number, base);
-  if (read.ec != std::errc{} || read.ptr != end) {
+  const auto number = number_in<std::int64_t>(parts.value.text, base);
+  if (!number) {
     return fail_at(line.place(parts.value.offset),
                    text("expected a number, found {}", excerpt(parts.value.text)));
   }
+  compare.number = *number;
   return compare;
 }
 

@@ -1,10 +1,10 @@
 // What clients ask of the services beside KV: leases, users, roles, members, endpoints.
 // from: etcd etcdctl/ctlv3/command (lease_command.go, user_command.go, role_command.go, member_command.go, ...)
 #include <array>
-#include <charconv>
 
 #include "auth/bcrypt.h"
 #include "console/commands/client.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -106,10 +106,7 @@ Result<client::ClientCommand> begin_auth(const Arguments& arguments) {
 }
 
 NodeId id_in(const Arguments& arguments) {
-  const std::string word = arguments.text("ID");
-  std::uint64_t id = 0;
-  std::from_chars(word.data(), word.data() + word.size(), id, 16);
-  return NodeId(id);
+  return NodeId(number_in<std::uint64_t>(arguments.text("ID"), 16).value_or(0));
 }
 
 std::vector<std::string> urls_of(const Arguments& arguments) {

@@ -1,7 +1,6 @@
 // Commands about members and the network: crashes, restarts, clocks, cuts.
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <set>
 #include <utility>
 
@@ -11,6 +10,7 @@
 #include "console/commands/parties.h"
 #include "console/commands/rows.h"
 #include "console/interpreter.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 namespace {
@@ -122,9 +122,7 @@ Result<Actions> join(const sim::World& /*world*/, const Arguments& arguments) {
 
 // "150", "150%"; what no clock can do is the world's to refuse.
 std::uint32_t percent_of(std::string_view word) {
-  std::uint32_t pace = UINT32_MAX;
-  std::from_chars(word.data(), word.data() + word.size(), pace);
-  return pace;
+  return number_in<std::uint32_t>(word.substr(0, word.find('%'))).value_or(UINT32_MAX);
 }
 
 Result<Actions> clock(const sim::World& world, const Arguments& arguments) {

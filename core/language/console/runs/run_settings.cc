@@ -1,7 +1,6 @@
 #include "console/runs/run_settings.h"
 
 #include <algorithm>
-#include <charconv>
 #include <concepts>
 #include <iterator>
 #include <string>
@@ -9,6 +8,7 @@
 
 #include "base/text.h"
 #include "lang/text/scanner.h"
+#include "lang/text/signs.h"
 #include "lang/text/source.h"
 
 namespace orrery::lang {
@@ -72,9 +72,9 @@ std::string number_text(Nanos time) {
 
 template <std::integral Number>
 bool read_number(std::string_view digits, Number& out) {
-  const char* end = digits.data() + digits.size();
-  const auto read = std::from_chars(digits.data(), end, out);
-  return read.ec == std::errc{} && read.ptr == end;
+  const auto number = number_in<Number>(digits);
+  if (number) out = *number;
+  return number.has_value();
 }
 
 bool read_number(std::string_view digits, bool& out) {

@@ -1,6 +1,5 @@
 // The reader of saved runs: strict, so that a changed line is named rather than guessed at.
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 #include "base/text.h"
@@ -8,6 +7,7 @@
 #include "console/runs/embedded_run.h"
 #include "console/runs/saved_run.h"
 #include "lang/text/encoding.h"
+#include "lang/text/signs.h"
 #include "lang/text/source.h"
 
 namespace orrery::lang {
@@ -15,15 +15,6 @@ namespace orrery::lang {
 namespace {
 
 constexpr std::size_t kDigestDigits = 8;
-
-template <class Number>
-std::optional<Number> number_in(std::string_view digits, int base = 10) {
-  Number number{};
-  const char* end = digits.data() + digits.size();
-  const auto read = std::from_chars(digits.data(), end, number, base);
-  if (digits.empty() || read.ec != std::errc{} || read.ptr != end) return std::nullopt;
-  return number;
-}
 
 bool is_digest(std::string_view digits) {
   return digits.size() == kDigestDigits &&

@@ -1,14 +1,12 @@
 #include "console/show/describe.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "console/show/show_log.h"
 #include "console/show/show_rows.h"
 #include "console/show/world_terms.h"
-#include "etcdctl/etcdctl.h"
 #include "lang/text/duration.h"
 #include "story/words.h"
 #include "watch/explain.h"

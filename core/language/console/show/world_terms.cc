@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 
 #include "base/check.h"
@@ -11,6 +10,7 @@
 #include "base/words/excerpt.h"
 #include "console/show/settled.h"
 #include "console/show/watch_terms.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -21,11 +21,7 @@ using server::Running;
 using Values = std::vector<Value>;
 
 std::uint32_t number_after(char letter, std::string_view name) {
-  std::uint32_t number = 0;
-  if (name.size() < 2 || name.front() != letter) return 0;
-  const char* end = name.data() + name.size();
-  const auto read = std::from_chars(name.data() + 1, end, number);
-  return read.ec == std::errc{} && read.ptr == end ? number : 0;
+  return name.starts_with(letter) ? number_in<std::uint32_t>(name.substr(1)).value_or(0) : 0;
 }
 
 const std::string& word(const Value& value) {

@@ -3,40 +3,27 @@
 #include <array>
 #include <string_view>
 
+#include "lang/text/signs.h"
+
 namespace orrery::lang {
 
 namespace {
 
-bool begins_name(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
-bool is_decimal(char c) {
-  return c >= '0' && c <= '9';
-}
-
-std::size_t name_end(std::string_view line, std::size_t at) {
-  while (at < line.size() && (begins_name(line[at]) || is_decimal(line[at]))) ++at;
-  return at;
-}
-
 // A name, or a link when an arrow and a name follow at once.
 Token name_at(std::string_view line, std::size_t at) {
-  std::size_t end = name_end(line, at);
+  std::size_t end = at + name_length(line.substr(at));
   const std::size_t arrow = line.substr(end, 3) == "<->" ? 3 : line.substr(end, 2) == "->" ? 2 : 0;
-  TokenKind kind = TokenKind::Name;
-  if (arrow > 0 && end + arrow < line.size() && begins_name(line[end + arrow])) {
-    end = name_end(line, end + arrow);
-    kind = TokenKind::Link;
-  }
+  const std::size_t other = arrow == 0 ? 0 : name_length(line.substr(end + arrow));
+  if (other > 0) end += arrow + other;
+  const TokenKind kind = other > 0 ? TokenKind::Link : TokenKind::Name;
   return {.kind = kind, .text = std::string(line.substr(at, end - at)), .offset = at, .end = end};
 }
 
 Token number_at(std::string_view line, std::size_t at) {
   std::size_t end = at;
-  while (end < line.size() && is_decimal(line[end])) ++end;
+  while (end < line.size() && is_digit(line[end])) ++end;
   const std::size_t digits = end;
-  end = name_end(line, end);
+  end += name_length(line.substr(end));
   return {.kind = end > digits ? TokenKind::Duration : TokenKind::Number,
           .text = std::string(line.substr(at, end - at)),
           .offset = at,
@@ -79,8 +66,8 @@ Token next_token(const SourceLine& line, std::size_t offset) {
   const std::size_t at = scanner.offset();
   if (scanner.at_end()) return {.kind = TokenKind::End, .text = {}, .offset = at, .end = at};
   const char c = line.text[at];
-  if (begins_name(c)) return name_at(line.text, at);
-  if (is_decimal(c)) return number_at(line.text, at);
+  if (is_letter(c) || c == '_') return name_at(line.text, at);
+  if (is_digit(c)) return number_at(line.text, at);
   if (c == '"' || c == '\'') return text_at(line, at);
   return symbol_at(line.text, at);
 }

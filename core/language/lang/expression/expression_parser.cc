@@ -2,7 +2,6 @@
 // arguments stays a StateTerm until the checker says what it is.
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
 #include "base/text.h"
@@ -12,6 +11,7 @@
 #include "lang/expression/expression_lexer.h"
 #include "lang/expression/expression_terms.h"
 #include "lang/text/duration.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -276,12 +276,9 @@ class ExpressionParser {
   }
 
   Result<NodeIndex> number() {
-    std::int64_t number = 0;
-    const char* end = token_.text.data() + token_.text.size();
-    if (std::from_chars(token_.text.data(), end, number).ec != std::errc{}) {
-      return expected("a number below 9223372036854775808");
-    }
-    return literal({.value = Value(number)});
+    const auto number = number_in<std::int64_t>(token_.text);
+    if (!number) return expected("a number below 9223372036854775808");
+    return literal({.value = Value(*number)});
   }
 
   // "1m30s" is one token: letters and digits.

@@ -57,26 +57,6 @@ std::string without_mark(std::string_view bytes) {
   return std::string(bytes);
 }
 
-// How many bytes the letter that begins here has; 0 = none begins here.
-std::size_t letter_size(std::string_view text) {
-  const std::uint8_t first = byte(text.front());
-  const auto follows = [&](std::size_t at, std::uint8_t least = 0x80, std::uint8_t most = 0xbf) {
-    return at < text.size() && byte(text[at]) >= least && byte(text[at]) <= most;
-  };
-  if (first == 0) return 0;
-  if (first < 0x80) return 1;
-  if (first >= 0xc2 && first < 0xe0) return follows(1) ? 2 : 0;
-  if (first >= 0xe0 && first < 0xf0) {
-    const std::uint8_t least = first == 0xe0 ? 0xa0 : 0x80;
-    const std::uint8_t most = first == 0xed ? 0x9f : 0xbf;
-    return follows(1, least, most) && follows(2) ? 3 : 0;
-  }
-  if (first < 0xf0 || first > 0xf4) return 0;
-  const std::uint8_t least = first == 0xf0 ? 0x90 : 0x80;
-  const std::uint8_t most = first == 0xf4 ? 0x8f : 0xbf;
-  return follows(1, least, most) && follows(2) && follows(3) ? 4 : 0;
-}
-
 }  // namespace
 
 std::string utf8_text(std::string_view bytes) {
@@ -88,8 +68,8 @@ std::string utf8_text(std::string_view bytes) {
 
 std::optional<std::size_t> foreign_byte(std::string_view text) {
   for (std::size_t at = 0; at < text.size();) {
-    const std::size_t size = letter_size(text.substr(at));
-    if (size == 0) return at;
+    const std::size_t size = first_rune(text.substr(at)).length;
+    if (size == 0 || text[at] == '\0') return at;
     at += size;
   }
   return std::nullopt;

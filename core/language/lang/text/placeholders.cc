@@ -2,24 +2,16 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 
 #include "base/check.h"
 #include "lang/text/duration.h"
+#include "lang/text/signs.h"
 #include "lang/text/word_text.h"
 
 namespace orrery::lang {
 
 namespace {
-
-bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
-
-bool is_letter(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
 
 bool is_anything(std::string_view /*word*/) {
   return true;
@@ -55,18 +47,16 @@ bool is_lane(std::string_view word) {
   return is_name(word.substr(0, word.find('#')));
 }
 
+bool is_integer(std::string_view word) {
+  return number_in<std::int64_t>(word).has_value();
+}
+
 bool is_hex(std::string_view word) {
-  std::uint64_t number = 0;
-  const char* end = word.data() + word.size();
-  const auto read = std::from_chars(word.data(), end, number, 16);
-  return read.ec == std::errc{} && read.ptr == end && number <= INT64_MAX;
+  return number_in<std::uint64_t>(word, 16).value_or(UINT64_MAX) <= INT64_MAX;
 }
 
 bool is_id(std::string_view word) {
-  std::uint64_t number = 0;
-  const char* end = word.data() + word.size();
-  const auto read = std::from_chars(word.data(), end, number, 16);
-  return read.ec == std::errc{} && read.ptr == end;
+  return number_in<std::uint64_t>(word, 16).has_value();
 }
 
 // "auth_ops_skip_ci_save,compact_drops_tombstone_at_rev"
@@ -96,9 +86,7 @@ std::string decimal(std::string_view digits) {
 // "2A" is 2a.
 std::string hexadecimal(std::string_view digits) {
   std::string out = decimal(digits);
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return c >= 'A' && c <= 'F' ? static_cast<char>(c + 32) : c;
-  });
+  std::ranges::transform(out, out.begin(), lower_case);
   return out;
 }
 
@@ -174,17 +162,7 @@ const Placeholder& placeholder(std::string_view name) {
 }
 
 bool is_count(std::string_view word) {
-  std::uint64_t number = 0;
-  const char* end = word.data() + word.size();
-  const auto read = std::from_chars(word.data(), end, number);
-  return read.ec == std::errc{} && read.ptr == end;
-}
-
-bool is_integer(std::string_view word) {
-  std::int64_t number = 0;
-  const char* end = word.data() + word.size();
-  const auto read = std::from_chars(word.data(), end, number);
-  return read.ec == std::errc{} && read.ptr == end;
+  return number_in<std::uint64_t>(word).has_value();
 }
 
 bool is_member_name(std::string_view word) {

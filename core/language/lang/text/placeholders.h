@@ -27,8 +27,6 @@ bool is_member_name(std::string_view word);
 // A letter, then letters, digits, '-', '_' or '.'.
 bool is_name(std::string_view word);
 bool is_count(std::string_view word);
-// Decimal, with a sign; fits 64 bits.
-bool is_integer(std::string_view word);
 bool is_link(std::string_view word);
 
 }  // namespace orrery::lang

@@ -1,12 +1,12 @@
 #include "lang/text/scanner.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <optional>
 
 #include "base/text.h"
 #include "base/utf8.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -19,10 +19,7 @@ bool is_blank(char c) {
 // So many digits of the text; none unless all of them are there.
 std::optional<std::uint32_t> hex_number(std::string_view text, std::size_t at, std::size_t digits) {
   if (text.size() < at + digits) return std::nullopt;
-  std::uint32_t number = 0;
-  const char* end = text.data() + at + digits;
-  const auto read = std::from_chars(text.data() + at, end, number, 16);
-  return read.ec == std::errc{} && read.ptr == end ? std::optional(number) : std::nullopt;
+  return number_in<std::uint32_t>(text.substr(at, digits), 16);
 }
 
 // "\u00a0" or "\U0001f600" as UTF-8, and `at` behind it; empty = none stands there.

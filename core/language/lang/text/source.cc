@@ -1,8 +1,7 @@
 #include "lang/text/source.h"
 
-#include <charconv>
-
 #include "base/text.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -11,11 +10,8 @@ namespace {
 // Reads the number that ends `text` after a colon, and cuts both off.
 std::optional<std::uint32_t> take_number(std::string_view& text) {
   const std::size_t colon = text.rfind(':');
-  if (colon == std::string_view::npos || colon + 1 == text.size()) return std::nullopt;
-  std::uint32_t number = 0;
-  const char* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data() + colon + 1, end, number);
-  if (read.ec != std::errc{} || read.ptr != end) return std::nullopt;
+  if (colon == std::string_view::npos) return std::nullopt;
+  const auto number = number_in<std::uint32_t>(text.substr(colon + 1));
   text = text.substr(0, colon);
   return number;
 }

@@ -10,6 +10,7 @@
 #include "lang/parser.h"
 #include "lang/text/placeholders.h"
 #include "lang/text/scanner.h"
+#include "lang/text/signs.h"
 #include "lang/typed/shell_text.h"
 
 namespace orrery::lang {
@@ -70,7 +71,7 @@ struct Reference {
 Reference reference_at(std::string_view text) {
   const bool in_braces = text.size() > 1 && text[1] == '{';
   const std::size_t begin = in_braces ? 2U : 1U;
-  const std::size_t length = variable_name(text.substr(std::min(begin, text.size())));
+  const std::size_t length = name_length(text.substr(std::min(begin, text.size())));
   const std::size_t end = begin + length;
   if (length == 0 || (in_braces && (end == text.size() || text[end] != '}'))) return {};
   return {.name = text.substr(begin, length), .length = end + (in_braces ? 1 : 0)};

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "lang/text/scanner.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -107,18 +108,8 @@ std::vector<SourceLine> commands_of(const SourceLine& line) {
   return out;
 }
 
-std::size_t variable_name(std::string_view text) {
-  const auto is_letter = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-  };
-  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
-  std::size_t end = 0;
-  while (end < text.size() && (is_letter(text[end]) || (end > 0 && is_digit(text[end])))) ++end;
-  return end;
-}
-
 std::size_t assigned_name(std::string_view word) {
-  const std::size_t length = variable_name(word);
+  const std::size_t length = name_length(word);
   return length < word.size() && word[length] == '=' ? length : 0;
 }
 

@@ -21,8 +21,6 @@ std::vector<SourceLine> commands_of(const SourceLine& line);
 std::size_t behind_quotes(std::string_view text, std::size_t at);
 // The length of NAME in "NAME=value"; 0 = the word gives no variable a value.
 std::size_t assigned_name(std::string_view word);
-// The length of the name at the front; 0 = there is none.
-std::size_t variable_name(std::string_view text);
 // Its characters as they stand in a word of the command language, between "..." or without quotes.
 std::string in_quotes(std::string_view value);
 std::string without_quotes(std::string_view value);

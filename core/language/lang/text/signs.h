@@ -1,0 +1,41 @@
+// Signs: the letters and digits of ASCII, whatever the locale is, and the numbers that digits make.
+//   used by: whoever reads words      uses: nothing
+#pragma once
+
+#include <charconv>
+#include <optional>
+#include <string_view>
+
+namespace orrery::lang {
+
+constexpr bool is_digit(char c) {
+  return c >= '0' && c <= '9';
+}
+
+constexpr char lower_case(char c) {
+  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
+
+constexpr bool is_letter(char c) {
+  return lower_case(c) >= 'a' && lower_case(c) <= 'z';
+}
+
+// Of the name at the front, as expressions and shells have them: letters, "_" and, but for the first, digits.
+constexpr std::size_t name_length(std::string_view text) {
+  std::size_t end = 0;
+  while (end < text.size() &&
+         (is_letter(text[end]) || text[end] == '_' || (end > 0 && is_digit(text[end]))))
+    ++end;
+  return end;
+}
+
+// None unless all of the text is a number of this type.
+template <class Number>
+std::optional<Number> number_in(std::string_view digits, int base = 10) {
+  Number number{};
+  const char* end = digits.data() + digits.size();
+  const auto read = std::from_chars(digits.data(), end, number, base);
+  return read.ec == std::errc{} && read.ptr == end ? std::optional(number) : std::nullopt;
+}
+
+}  // namespace orrery::lang

@@ -28,8 +28,7 @@ std::string without_duration(const std::string& line, std::optional<Nanos>& last
 }
 
 Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {
-  const std::string words = std::string(std::max(place.column, 1U) - 1, ' ') + line;
-  auto command = parse_command({.file = place.file, .number = place.line, .text = words});
+  auto command = parse_command(line_at(place, line));
   if (!command) return fail(command.error());
   const auto* plain = get_if<PlainCommand>(&command->body);
   if (plain != nullptr && plain->row->actions != nullptr) return *plain;

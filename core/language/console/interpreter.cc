@@ -334,11 +334,9 @@ Result<Arguments> Interpreter::as_begun(const Arguments& arguments) const {
   return Arguments(arguments.place(), std::move(captures), arguments.block());
 }
 
-// A line that stands in another one: its errors name the place where it really is.
+// A line that stands in another one.
 Result<void> Interpreter::perform_line(const Capture& at, std::string line) {
-  const std::size_t indent = std::max(at.place.column, 1U) - 1;
-  const auto command = parse_command(SourceLine{
-      .file = at.place.file, .number = at.place.line, .text = std::string(indent, ' ') + line});
+  const auto command = parse_command(line_at(at.place, line));
   if (!command) return fail(command.error());
   const auto hidden = without_passwords(command->body, world());
   if (!hidden) return fail(hidden.error());

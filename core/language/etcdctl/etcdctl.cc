@@ -32,11 +32,8 @@ std::string refusal(const client::Call& call) {
 
 // Of "snapshot save FILE".
 std::string file_in(const std::string& line) {
-  const SourceLine source{.file = {}, .number = 1, .text = line};
-  Scanner scanner(source);
-  std::string out;
-  for (int i = 0; i < 3; ++i) out = scanner.word().value_or(Word()).text;
-  return out;
+  const auto words = all_words({.file = {}, .number = 1, .text = line});
+  return words && words->size() > 2 ? words->at(2).text : "";
 }
 
 bool has_expired(const rpc::Response& response) {

@@ -1,6 +1,7 @@
 // Arguments: how a builder asks for what the matcher found.
 #include "lang/arguments.h"
 
+#include <algorithm>
 #include <ranges>
 #include <utility>
 
@@ -9,6 +10,10 @@
 #include "lang/text/signs.h"
 
 namespace orrery::lang {
+
+std::vector<SourceLine> Arguments::lines_below() const {
+  return {block_.begin(), std::ranges::find_if(block_, &SourceLine::is_blank)};
+}
 
 const Capture* Arguments::find(std::string_view name) const {
   const Capture* found = nullptr;

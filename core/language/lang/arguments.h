@@ -34,6 +34,8 @@ class Arguments {
   const TextPlace& place() const { return command_; }
 
   const std::vector<SourceLine>& block() const { return block_; }
+  // The same up to the first blank line.
+  std::vector<SourceLine> lines_below() const;
 
   // Everything that was found, in the order of the line.
   const std::vector<Capture>& captures() const { return captures_; }

@@ -14,8 +14,8 @@
 
 #include "base/containers/choice.h"
 #include "lang/arguments.h"
+#include "lang/text/scanner.h"
 #include "lang/text/source.h"
-#include "lang/text/word_text.h"
 
 namespace orrery::lang {
 

@@ -147,8 +147,8 @@ Completion complete(std::string_view line, const CompletionNames& names) {
   const SourceLine whole{.file = {}, .number = 1, .text = std::string(line)};
   Scanner scanner(whole);
   if (scanner.peek() == "as" && scanner.offset() + 2 < line.size()) {
-    (void)scanner.word();
-    scanner.jump(scanner.offset() + scanner.peek().size());
+    scanner.skip();
+    scanner.skip();
   }
   const std::size_t at = scanner.offset();
   const std::string_view name = scanner.peek();

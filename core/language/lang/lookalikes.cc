@@ -7,6 +7,7 @@
 
 #include "base/utf8.h"
 #include "lang/table.h"
+#include "lang/text/scanner.h"
 #include "lang/text/signs.h"
 
 namespace orrery::lang {
@@ -180,7 +181,7 @@ class Reader {
     const bool is_double = ascii == '"' || letter.look == Look::Quote;
     if (!is_double && ascii != '\'' && letter.look != Look::Apostrophe) return false;
     constexpr std::string_view kOpening = "=([{,:";
-    const bool is_typed = ascii == '"' || ascii == '\'';
+    const bool is_typed = is_quote(ascii);
     const bool may_open =
         out_.text.size() == begin_ || kOpening.find(out_.text.back()) != std::string_view::npos;
     if (!is_typed && !may_open) return false;
@@ -203,11 +204,9 @@ class Reader {
   std::size_t typed_end(std::size_t at, char quote) {
     bool& is_missing = quote == '"' ? no_typed_.first : no_typed_.second;
     if (is_missing) return line_.size();
-    while (at < line_.size() && line_[at] != quote) {
-      at += quote == '"' && line_[at] == '\\' ? 2U : 1U;
-    }
-    is_missing = at >= line_.size();
-    return std::min(at, line_.size());
+    const std::size_t end = closing_quote(line_, at, quote);
+    is_missing = end == line_.size();
+    return end;
   }
 
   std::size_t shown_end(std::size_t at, bool is_double) {

@@ -135,7 +135,7 @@ Result<void> Matcher::fixed_word(const UsageElement& element) {
   if (scanner_.peek() != element.text) return unexpected_here();
   captures_.push_back(
       {.name = element.text, .text = element.text, .place = scanner_.place(), .expression = {}});
-  scanner_.jump(scanner_.offset() + element.text.size());
+  scanner_.skip();
   return {};
 }
 
@@ -180,7 +180,7 @@ Result<void> Matcher::groups(const UsageElement& element) {
     if (word == "|" ? name_next : !is_name(word)) return unexpected_here();
     name_next = word == "|";
     all += (all.empty() ? "" : " ") + word;
-    scanner_.jump(scanner_.offset() + word.size());
+    scanner_.skip();
     note(element);
   }
   if (name_next) return unexpected_here();
@@ -221,7 +221,7 @@ bool Matcher::ends_in_background() {
 Result<void> Matcher::flags() {
   if (ends_in_background()) return {};
   if (own_.empty() && common_.empty()) return {};
-  while (!flags_ended_ && scanner_.peek().size() > 1 && scanner_.peek_char() == '-') {
+  while (!flags_ended_ && scanner_.peek().size() > 1 && scanner_.peek().front() == '-') {
     const auto word = scanner_.word();
     if (!word) return fail(word.error());
     if (word->text == "--") {
@@ -319,9 +319,8 @@ void Matcher::note(const UsageElement& element) {
 
 tl::unexpected<Error> Matcher::unexpected_here() const {
   const bool stale = scanner_.offset() != expected_at_;
-  const std::string found = scanner_.at_end() ? "the end of the line" : excerpt(scanner_.peek());
-  return fail_at(scanner_.place(),
-                 text("expected {}, found {}", to_text(stale ? Expected{} : expected_), found));
+  return fail_at(scanner_.place(), text("expected {}, found {}",
+                                        to_text(stale ? Expected{} : expected_), scanner_.found()));
 }
 
 }  // namespace orrery::lang

@@ -17,15 +17,13 @@ namespace {
 
 // "as c2:" before a client command; empty when it is not there.
 Result<std::string> client_prefix(Scanner& scanner) {
-  if (scanner.peek() != "as") return std::string();
-  (void)scanner.word();
+  if (!scanner.take("as")) return std::string();
   std::string client(scanner.peek());
   if (!client.ends_with(':') || !is_name(client.substr(0, client.size() - 1))) {
     return fail_at(scanner.place(),
-                   text("expected a client and a colon (c2:), found {}",
-                        scanner.at_end() ? "the end of the line" : excerpt(client)));
+                   text("expected a client and a colon (c2:), found {}", scanner.found()));
   }
-  scanner.jump(scanner.offset() + client.size());
+  scanner.skip();
   client.pop_back();
   return client;
 }
@@ -63,7 +61,7 @@ Result<Head> parse_head(Scanner& scanner) {
     return fail_at(at, text("expected a client's command (put, get, ...) after \"as\", found {}",
                             excerpt(name)));
   }
-  scanner.jump(scanner.offset() + name.size());
+  scanner.skip();
   return head;
 }
 
@@ -97,20 +95,17 @@ bool is_switch(std::string_view word) {
 // As etcdctl takes them: its own name first, and flags before the command. Both are moved out of the way.
 SourceLine in_order(const SourceLine& line) {
   Scanner scanner(line);
-  if (scanner.peek() == "etcdctl") scanner.jump(scanner.offset() + scanner.peek().size());
+  scanner.take("etcdctl");
   const std::size_t begin = scanner.offset();
-  while (scanner.peek().size() > 1 && scanner.peek_char() == '-') {
-    const std::string_view flag = scanner.peek();
-    const bool is_letter = !flag.starts_with("--");
+  while (scanner.peek().size() > 1 && scanner.peek().front() == '-') {
+    const std::string_view flag = scanner.skip();
+    const bool is_short = !flag.starts_with("--");
     const bool joined = flag.find('=') != std::string_view::npos || is_switch(flag) ||
-                        (is_letter && flag.size() > 2);  // -wtable
-    scanner.jump(scanner.offset() + scanner.peek().size());
-    if (!joined && !scanner.at_end()) scanner.jump(scanner.offset() + scanner.peek().size());
+                        (is_short && flag.size() > 2);  // -wtable
+    if (!joined) scanner.skip();
   }
   const std::size_t name = scanner.offset();
-  if (begin == name) {
-    return {line.file, line.number, std::string(begin, ' ') + line.text.substr(begin)};
-  }
+  if (begin == name) return line.part(begin);
   const std::size_t end = name + scanner.peek().size();
   SourceLine out = line;
   out.text = line.text.substr(name, end - name) + " " + line.text.substr(begin, name - begin) +
@@ -149,8 +144,7 @@ Block block_of(const SourceLine& line) {
   if (head->row->block == Block::Output && !says_output) return Block::None;
   if (head->row->block != Block::Txn) return head->row->block;
   while (!scanner.at_end()) {
-    if (scanner.peek() == "if") return Block::None;
-    scanner.jump(scanner.offset() + scanner.peek().size());
+    if (scanner.skip() == "if") return Block::None;
   }
   return Block::Txn;
 }
@@ -160,8 +154,8 @@ bool OwnLines::is_whole() const {
 }
 
 void OwnLines::take(SourceLine line) {
-  const bool is_blank = line.text.find_first_not_of(" \t") == std::string::npos;
-  section_ = block_ == Block::Txn ? section_behind(section_, line) : section_ + (is_blank ? 1 : 0);
+  section_ =
+      block_ == Block::Txn ? section_behind(section_, line) : section_ + (line.is_blank() ? 1 : 0);
   all_.push_back(std::move(line));
 }
 

@@ -106,10 +106,7 @@ std::string plain_text(const CommandRow& row, const Arguments& arguments) {
         words_text(row, arguments) + flags_text(row, arguments, 0) + flags_text(row, arguments, 1);
   }
   if (row.is_call) return out + call_text(row, arguments);
-  for (const SourceLine& line : arguments.block()) {
-    if (line.text.find_first_not_of(" \t") == std::string::npos) break;
-    out += "\n" + line.text;
-  }
+  for (const SourceLine& line : arguments.lines_below()) out += "\n" + line.text;
   return out;
 }
 

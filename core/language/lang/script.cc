@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "lang/lookalikes.h"
 #include "lang/parser.h"
 #include "lang/text/encoding.h"
@@ -13,12 +14,8 @@ namespace {
 
 constexpr std::string_view kDivider = "----";
 
-bool is_blank(std::string_view line) {
-  return line.find_first_not_of(" \t") == std::string_view::npos;
-}
-
 bool is_comment(const SourceLine& line) {
-  return !is_blank(line.text) && is_empty_line(line);
+  return !line.is_blank() && is_empty_line(line);
 }
 
 // Blanks behind it are nobody's intention, and text processors join its dashes.
@@ -42,7 +39,7 @@ class ScriptReader {
     while (!at_end()) {
       if (is_comment(here())) {
         comments.push_back(take().text);
-      } else if (is_blank(here().text)) {
+      } else if (here().is_blank()) {
         take();
       } else {
         auto block = read_block();
@@ -64,7 +61,7 @@ class ScriptReader {
 
   Result<ScriptBlock> read_block() {
     ScriptBlock block;
-    while (!at_end() && !is_blank(here().text) && !is_divider(here())) {
+    while (!at_end() && !here().is_blank() && !is_divider(here())) {
       if (is_comment(here())) {
         block.source.push_back(take().text);
         continue;
@@ -93,7 +90,7 @@ class ScriptReader {
     OwnLines own(kind);
     while (!at_end() && !is_divider(here()) && !own.is_whole()) {
       // The empty line that ends ask and expect output also ends the script's block: it stays.
-      if (kind != Block::Txn && is_blank(here().text)) break;
+      if (kind != Block::Txn && here().is_blank()) break;
       block.source.push_back(here().text);
       own.take(take());
     }
@@ -111,7 +108,7 @@ class ScriptReader {
 
   Result<void> read_expectation(ScriptBlock& block) {
     block.expected_line = at_end() ? 0 : here().number;
-    while (!at_end() && !is_blank(here().text)) block.expected.push_back(take().text);
+    while (!at_end() && !here().is_blank()) block.expected.push_back(take().text);
     return {};
   }
 
@@ -182,7 +179,8 @@ std::string to_text(const Script& script) {
     for (const std::string& line : block.comments) add_line(out, line);
     for (const std::string& line : block.source) add_line(out, line);
     if (!block.has_expectation) continue;
-    const bool is_long = std::ranges::any_of(block.expected, is_blank) ||
+    const auto ends_it = [](const std::string& line) { return words_in(line, " \t").empty(); };
+    const bool is_long = std::ranges::any_of(block.expected, ends_it) ||
                          (!block.expected.empty() && is_divider(block.expected.front()));
     add_line(out, kDivider);
     if (is_long) add_line(out, kDivider);
@@ -197,8 +195,7 @@ std::string to_text(const Script& script) {
 Result<void> compare_output(std::string_view file, const ScriptBlock& block,
                             std::string_view output) {
   if (!block.has_expectation) return {};
-  std::vector<std::string> lines;
-  for (SourceLine& line : lines_of("", output)) lines.push_back(std::move(line.text));
+  const std::vector<std::string> lines = line_texts(output);
   if (lines == block.expected) return {};
   const auto differ = std::ranges::mismatch(lines, block.expected);
   const auto i = static_cast<std::size_t>(differ.in1 - lines.begin());

@@ -73,8 +73,7 @@ Result<Script> play_script(Script script, PlayMode mode, Perform&& perform) {
       if (!same) return fail(same.error());
       continue;
     }
-    block.expected.clear();
-    for (SourceLine& line : lines_of("", output)) block.expected.push_back(std::move(line.text));
+    block.expected = line_texts(output);
     block.has_expectation = block.has_expectation || !block.expected.empty();
   }
   return script;

@@ -157,10 +157,6 @@ Result<PlainCommand> parse_op(const SourceLine& line) {
 struct Part {
   std::size_t begin = 0;  // in the whole line
   SourceLine line;
-
-  SourceLine in_place() const {
-    return {line.file, line.number, std::string(begin, ' ') + line.text};
-  }
 };
 
 // Sections of the one-line form: words in quotes never divide.
@@ -179,17 +175,11 @@ Divided divide(const SourceLine& line, std::size_t offset, std::string_view sepa
   const auto part = [&](std::size_t end) {
     out.parts.push_back({begin, {line.file, line.number, text.substr(begin, end - begin)}});
   };
-  char quote = '\0';
   for (std::size_t i = offset; i < text.size(); ++i) {
-    if (quote != '\0') {
-      if (text[i] == '\\' && quote == '"') {
-        ++i;
-      } else if (text[i] == quote) {
-        quote = '\0';
-      }
+    if (is_quote(text[i])) {
+      i = behind_quotes(text, i) - 1;
       continue;
     }
-    if (text[i] == '"' || text[i] == '\'') quote = text[i];
     const bool word_begins = i == offset || text[i - 1] == ' ' || text[i - 1] == '\t';
     const auto is_word = [&](std::string_view word) {
       const std::size_t end = i + word.size();
@@ -212,10 +202,6 @@ Divided divide(const SourceLine& line, std::size_t offset, std::string_view sepa
   return out;
 }
 
-bool is_blank(const SourceLine& line) {
-  return line.text.find_first_not_of(" \t") == std::string::npos;
-}
-
 // The section that the line names, in etcdctl's words.
 std::optional<std::size_t> heading(const SourceLine& line) {
   constexpr std::array<std::string_view, kTxnSections> kWords{"compares:", "success requests",
@@ -234,9 +220,12 @@ std::optional<std::size_t> heading(const SourceLine& line) {
 template <class Read, class T>
 Result<void> add_all(const std::vector<Part>& parts, Read&& read, std::vector<T>& to) {
   for (const Part& part : parts) {
-    if (is_blank(part.line)) continue;
+    if (part.line.is_blank()) continue;
     auto one = read(part.line);
-    if (!one) return fail(part.begin == 0 ? one.error() : read(part.in_place()).error());
+    if (!one)
+      return fail(part.begin == 0
+                      ? one.error()
+                      : read(line_at(part.line.place(part.begin), part.line.text)).error());
     to.push_back(std::move(*one));
   }
   return {};
@@ -254,7 +243,7 @@ Result<TxnParts> parse_block(const std::vector<SourceLine>& lines) {
   std::array<std::vector<Part>, kTxnSections> sections;
   std::size_t section = 0;
   for (const SourceLine& line : lines) {
-    const bool is_content = !is_blank(line) && !heading(line);
+    const bool is_content = !line.is_blank() && !heading(line);
     if (is_content && section < sections.size()) sections.at(section).push_back({0, line});
     section = section_behind(section, line);
   }
@@ -268,10 +257,8 @@ Result<TxnParts> parse_block(const std::vector<SourceLine>& lines) {
 
 // What follows the word "if"; `place` is where it begins.
 Result<TxnParts> parse_line(const std::string& text, const TextPlace& place) {
-  const std::size_t begin = place.column - 1;
-  const SourceLine line{
-      .file = place.file, .number = place.line, .text = std::string(begin, ' ') + text};
-  const Divided compares = divide(line, begin, "and", "then");
+  const SourceLine line = line_at(place, text);
+  const Divided compares = divide(line, place.column - 1, "and", "then");
   if (compares.stop_word.empty()) {
     return fail_at(line.place(line.text.size()),
                    "expected \"then\" and requests (put, get, del), found the end of the line");
@@ -313,7 +300,7 @@ Result<rpc::Compare> parse_compare(const SourceLine& line) {
 }
 
 std::size_t section_behind(std::size_t section, const SourceLine& line) {
-  return is_blank(line) ? section + 1 : heading(line).value_or(section);
+  return line.is_blank() ? section + 1 : heading(line).value_or(section);
 }
 
 Result<TxnParts> parse_txn(const Arguments& arguments) {

@@ -12,27 +12,11 @@ namespace orrery::lang {
 
 namespace {
 
-std::vector<std::string> without_end(std::vector<std::string> lines) {
-  while (!lines.empty() && lines.back().empty()) lines.pop_back();
-  return lines;
-}
-
-std::vector<std::string> wanted_lines(const std::vector<SourceLine>& block) {
-  std::vector<std::string> out;
-  for (const SourceLine& line : block) {
-    if (line.text.find_first_not_of(" \t") == std::string::npos) break;
-    out.push_back(line.text);
-  }
-  return out;
-}
-
 Result<void> expect_output(Interpreter& on, const Arguments& arguments) {
-  std::vector<std::string> lines;
-  for (SourceLine& line : lines_of("", on.last_output(arguments.text("WATCH")))) {
-    lines.push_back(std::move(line.text));
-  }
-  lines = without_end(std::move(lines));
-  const std::vector<std::string> wanted = wanted_lines(arguments.block());
+  std::vector<std::string> lines = line_texts(on.last_output(arguments.text("WATCH")));
+  while (!lines.empty() && lines.back().empty()) lines.pop_back();
+  std::vector<std::string> wanted;
+  for (const SourceLine& line : arguments.lines_below()) wanted.push_back(line.text);
   if (lines == wanted) return {};
   const auto differ = std::ranges::mismatch(lines, wanted);
   const auto shown = [](auto at, const std::vector<std::string>& all) {

@@ -193,9 +193,7 @@ int lines_within(const std::string& line) {
   Scanner scanner(source);
   int lines = 0;
   for (; scanner.peek() == "repeat" || scanner.peek() == "quietly"; ++lines) {
-    const bool has_count = scanner.peek() == "repeat";
-    scanner.jump(scanner.offset() + scanner.peek().size());
-    if (has_count) scanner.jump(scanner.offset() + scanner.peek().size());
+    if (scanner.skip() == "repeat") scanner.skip();
   }
   return lines;
 }
@@ -207,10 +205,9 @@ Result<void> is_a_line(const Arguments& arguments) {
   if (lines_within(line.text) > kMost) {
     return fail_at(line.place, text("expected at most {} lines within one another", kMost));
   }
-  std::string words(std::max(line.place.column, 1U) - 1, ' ');
-  for (const char c : line.text) words += c == '%' ? '1' : c;
-  const auto command =
-      parse_command({.file = line.place.file, .number = line.place.line, .text = std::move(words)});
+  SourceLine inner = line_at(line.place, line.text);
+  std::ranges::replace(inner.text, '%', '1');
+  const auto command = parse_command(inner);
   if (!command) return fail(command.error());
   return {};
 }

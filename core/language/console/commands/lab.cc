@@ -77,8 +77,7 @@ Result<void> add_line(Ask& ask, const SourceLine& line) {
 
 Result<CommandBody> ask(const Arguments& arguments) {
   Ask ask{.question = arguments.text("TEXT"), .choices = {}, .right = 0, .explanation = {}};
-  for (const SourceLine& line : arguments.block()) {
-    if (line.text.find_first_not_of(" \t") == std::string::npos) break;
+  for (const SourceLine& line : arguments.lines_below()) {
     const auto added = add_line(ask, line);
     if (!added) return fail(added.error());
   }

@@ -116,16 +116,12 @@ void add_unusual(const server::Settings& settings, std::vector<Setting>& out) {
 
 // NAME PEER-URL CLIENT-URL, each quoted if it is empty.
 Result<void> take_place(sim::WorldConfig& config, const std::string& value) {
-  const SourceLine line{.file = "place", .number = 1, .text = value};
-  Scanner scanner(line);
-  std::vector<std::string> words;
-  while (!scanner.at_end()) {
-    const auto word = scanner.word();
-    if (!word) return fail(word.error());
-    words.push_back(word->text);
-  }
+  const auto read = all_words({.file = "place", .number = 1, .text = value});
+  if (!read) return fail(read.error());
+  const std::vector<Word>& words = *read;
   if (words.size() != 3) return fail(Errc::Syntax, text("cannot read the place {}", value));
-  config.places.push_back({.name = words[0], .peer_url = words[1], .client_url = words[2]});
+  config.places.push_back(
+      {.name = words[0].text, .peer_url = words[1].text, .client_url = words[2].text});
   return {};
 }
 

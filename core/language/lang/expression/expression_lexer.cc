@@ -32,17 +32,10 @@ Token number_at(std::string_view line, std::size_t at) {
 
 // The scanner's quoting rules, for a text that a bracket or a comma may follow at once.
 Token text_at(const SourceLine& line, std::size_t at) {
-  const char quote = line.text[at];
-  std::size_t end = at + 1;
-  while (end < line.text.size() && line.text[end] != quote) {
-    end += quote == '"' && line.text[end] == '\\' ? 2U : 1U;
-  }
-  const SourceLine alone{.file = line.file,
-                         .number = line.number,
-                         .text = std::string(at, ' ') + line.text.substr(at, end + 1 - at)};
-  const auto word = Scanner(alone, at).word();
-  if (!word) return {.kind = TokenKind::Bad, .text = word.error().detail, .offset = at, .end = at};
-  return {.kind = TokenKind::Text, .text = word->text, .offset = at, .end = end + 1};
+  const auto part = quoted_part(line, at);
+  if (!part) return {.kind = TokenKind::Bad, .text = part.error().detail, .offset = at, .end = at};
+  return {
+      .kind = TokenKind::Text, .text = *part, .offset = at, .end = behind_quotes(line.text, at)};
 }
 
 Token symbol_at(std::string_view line, std::size_t at) {
@@ -68,7 +61,7 @@ Token next_token(const SourceLine& line, std::size_t offset) {
   const char c = line.text[at];
   if (is_letter(c) || c == '_') return name_at(line.text, at);
   if (is_digit(c)) return number_at(line.text, at);
-  if (c == '"' || c == '\'') return text_at(line, at);
+  if (is_quote(c)) return text_at(line, at);
   return symbol_at(line.text, at);
 }
 

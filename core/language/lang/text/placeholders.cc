@@ -6,8 +6,8 @@
 
 #include "base/check.h"
 #include "lang/text/duration.h"
+#include "lang/text/scanner.h"
 #include "lang/text/signs.h"
-#include "lang/text/word_text.h"
 
 namespace orrery::lang {
 

@@ -1,11 +1,13 @@
 #include "lang/text/scanner.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <optional>
 
 #include "base/text.h"
 #include "base/utf8.h"
+#include "base/words/excerpt.h"
 #include "lang/text/signs.h"
 
 namespace orrery::lang {
@@ -35,6 +37,23 @@ std::string code_point(std::string_view text, std::size_t& at) {
   return out;
 }
 
+// requires: line.text[at] is the backslash; leaves `at` behind the escape
+Result<char> escaped_byte(const SourceLine& line, std::size_t& at) {
+  constexpr std::string_view kLetters = "abfnrtv\\\"";
+  constexpr std::string_view kBytes = "\a\b\f\n\r\t\v\\\"";
+  const std::string& text = line.text;
+  const char kind = at + 1 < text.size() ? text[at + 1] : '\0';
+  if (const std::size_t letter = kLetters.find(kind); letter != std::string_view::npos) {
+    at += 2;
+    return kBytes[letter];
+  }
+  if (const auto byte = kind == 'x' ? hex_number(text, at + 2, 2) : std::nullopt) {
+    at += 4;
+    return static_cast<char>(*byte);
+  }
+  return fail_at(line.place(at), R"(expected \n, \t, \r, \\, \" or \xNN after a backslash)");
+}
+
 }  // namespace
 
 Scanner::Scanner(const SourceLine& line, std::size_t offset) : line_(line) {
@@ -62,8 +81,20 @@ std::string_view Scanner::peek() const {
   return std::string_view(line_.text).substr(offset_, stop - offset_);
 }
 
-char Scanner::peek_char() const {
-  return at_end() ? '\0' : line_.text[offset_];
+std::string Scanner::found() const {
+  return at_end() ? "the end of the line" : excerpt(peek());
+}
+
+std::string_view Scanner::skip() {
+  const std::string_view word = peek();
+  jump(offset_ + word.size());
+  return word;
+}
+
+bool Scanner::take(std::string_view word) {
+  const bool is_next = peek() == word;
+  if (is_next) skip();
+  return is_next;
 }
 
 std::string Scanner::rest() {
@@ -73,26 +104,58 @@ std::string Scanner::rest() {
   return out;
 }
 
-// requires: line_.text[at] is the backslash; leaves `at` behind the escape
-Result<char> Scanner::escaped(std::size_t& at) const {
-  constexpr std::string_view kLetters = "abfnrtv\\\"";
-  constexpr std::string_view kBytes = "\a\b\f\n\r\t\v\\\"";
-  const std::string& text = line_.text;
-  const char kind = at + 1 < text.size() ? text[at + 1] : '\0';
-  if (const std::size_t letter = kLetters.find(kind); letter != std::string_view::npos) {
-    at += 2;
-    return kBytes[letter];
+Result<Word> Scanner::word() {
+  Word word{.text = {}, .offset = offset_};
+  std::size_t at = offset_;
+  while (at < line_.text.size() && !is_blank(line_.text[at])) {
+    if (is_quote(line_.text[at])) {
+      const auto part = quoted_part(line_, at);
+      if (!part) return fail(part.error());
+      word.text += *part;
+      word.quoted = true;
+      at = behind_quotes(line_.text, at);
+    } else {
+      word.text += line_.text[at++];
+    }
   }
-  if (const auto byte = kind == 'x' ? hex_number(text, at + 2, 2) : std::nullopt) {
-    at += 4;
-    return static_cast<char>(*byte);
-  }
-  return fail_at(line_.place(at), R"(expected \n, \t, \r, \\, \" or \xNN after a backslash)");
+  word.end = at;
+  jump(at);
+  return word;
 }
 
-// requires: line_.text[at] is a quote; leaves `at` behind the closing one
-Result<std::string> Scanner::quoted_part(std::size_t& at) const {
-  const std::string& text = line_.text;
+Result<std::vector<Word>> all_words(const SourceLine& line) {
+  std::vector<Word> out;
+  for (Scanner scanner(line); !scanner.at_end();) {
+    auto word = scanner.word();
+    if (!word) return fail(word.error());
+    out.push_back(std::move(*word));
+  }
+  return out;
+}
+
+std::string word_text(std::string_view raw) {
+  constexpr std::array<std::string_view, 6> kDividers{"if", "then", "else", "and", "output", "&"};
+  bool plain = !raw.empty() && raw.front() != '-' && raw.front() != '#';
+  for (const char c : raw) {
+    const bool special = c == ' ' || c == '"' || c == '\'' || c == '\\' || c == ';' || c == '\x7f';
+    plain = plain && !special && static_cast<unsigned char>(c) > ' ';
+  }
+  for (const std::string_view divider : kDividers) plain = plain && raw != divider;
+  return plain ? std::string(raw) : quoted(raw);
+}
+
+std::size_t closing_quote(std::string_view text, std::size_t from, char quote) {
+  std::size_t at = from;
+  while (at < text.size() && text[at] != quote) at += quote == '"' && text[at] == '\\' ? 2U : 1U;
+  return std::min(at, text.size());
+}
+
+std::size_t behind_quotes(std::string_view text, std::size_t at) {
+  return std::min(closing_quote(text, at + 1, text[at]) + 1, text.size());
+}
+
+Result<std::string> quoted_part(const SourceLine& line, std::size_t at) {
+  const std::string& text = line.text;
   const std::size_t start = at;
   const char quote = text[at++];
   std::string out;
@@ -102,33 +165,15 @@ Result<std::string> Scanner::quoted_part(std::size_t& at) const {
     } else if (const std::string letter = code_point(text, at); !letter.empty()) {
       out += letter;
     } else {
-      const auto c = escaped(at);
+      const auto c = escaped_byte(line, at);
       if (!c) return fail(c.error());
       out += *c;
     }
   }
   if (at == text.size()) {
-    return fail_at(line_.place(start), orrery::text("expected a closing {} for this one", quote));
+    return fail_at(line.place(start), orrery::text("expected a closing {} for this one", quote));
   }
-  ++at;
   return out;
-}
-
-Result<Word> Scanner::word() {
-  Word word{.text = {}, .offset = offset_};
-  std::size_t at = offset_;
-  while (at < line_.text.size() && !is_blank(line_.text[at])) {
-    if (line_.text[at] == '"' || line_.text[at] == '\'') {
-      const auto part = quoted_part(at);
-      if (!part) return fail(part.error());
-      word.text += *part;
-      word.quoted = true;
-    } else {
-      word.text += line_.text[at++];
-    }
-  }
-  jump(at);
-  return word;
 }
 
 }  // namespace orrery::lang

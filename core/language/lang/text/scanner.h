@@ -1,5 +1,5 @@
-// Scanner: reads one line word by word and remembers the columns.
-//   used by: matcher.cc, expression_parser.cc, txn_text.cc      uses: source.h
+// Scanner: reads one line word by word and remembers the columns; and how a word is written for it.
+//   used by: whoever reads or writes commands, transactions, expressions or a shell's lines     uses: source.h
 //   ideas:   words are separated by blanks; '...' and "..." keep blanks together, a backslash inside
 //            "..." stands for \n \t \r \\ \" or \xNN. A '#' at the start of the line, or alone
 //            between blanks, begins a comment ("#2" is a word).
@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "lang/text/source.h"
 
@@ -16,6 +17,7 @@ namespace orrery::lang {
 struct Word {
   std::string text;        // without its quotes
   std::size_t offset = 0;  // of its first character in the line
+  std::size_t end = 0;     // behind its last
   bool quoted = false;     // any part of it stood in quotes
 };
 
@@ -36,8 +38,12 @@ class Scanner {
 
   // What stands next, up to a blank, quotes and all; empty at the end.
   std::string_view peek() const;
-  // The character at the next word, '\0' at the end.
-  char peek_char() const;
+  // The same for an error: "abc", or the end of the line.
+  std::string found() const;
+  // Takes what peek() shows.
+  std::string_view skip();
+  // Takes it if it is this word.
+  bool take(std::string_view word);
   // Takes the next word. An unclosed quote or a bad escape is an error.
   Result<Word> word();
   // Takes everything to the end of the line as it stands, '#' included.
@@ -47,11 +53,23 @@ class Scanner {
 
  private:
   std::size_t end() const;
-  Result<char> escaped(std::size_t& at) const;
-  Result<std::string> quoted_part(std::size_t& at) const;
 
   const SourceLine& line_;
   std::size_t offset_{0};
 };
+
+// All words of a line, or the first error.
+Result<std::vector<Word>> all_words(const SourceLine& line);
+// As the scanner reads it back; in quotes where it would not be read as one plain word.
+std::string word_text(std::string_view raw);
+
+inline bool is_quote(char c) {
+  return c == '"' || c == '\'';
+}
+// The first quote from this offset on that closes what such a one has opened; the text's size = none does.
+std::size_t closing_quote(std::string_view text, std::size_t from, char quote);
+// Of both, requires: a quote stands at `at`. Behind the closing one, or the end of the text; and what stands between.
+std::size_t behind_quotes(std::string_view text, std::size_t at);
+Result<std::string> quoted_part(const SourceLine& line, std::size_t at);
 
 }  // namespace orrery::lang

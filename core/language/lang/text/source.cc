@@ -1,6 +1,9 @@
 #include "lang/text/source.h"
 
+#include <algorithm>
+
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "lang/text/signs.h"
 
 namespace orrery::lang {
@@ -26,15 +29,27 @@ TextPlace SourceLine::place(std::size_t offset) const {
   return TextPlace{.file = file, .line = number, .column = static_cast<std::uint32_t>(offset + 1)};
 }
 
+SourceLine SourceLine::part(std::size_t begin, std::size_t length) const {
+  return line_at(place(begin), std::string_view(text).substr(begin, length));
+}
+
+SourceLine line_at(const TextPlace& place, std::string_view text) {
+  return {place.file, place.line, std::string(std::max(place.column, 1U) - 1, ' ').append(text)};
+}
+
+std::vector<std::string> line_texts(std::string_view text) {
+  std::vector<std::string> out;
+  for (const std::string_view line : lines_in(text)) {
+    out.emplace_back(line.substr(0, line.size() - (line.ends_with('\r') ? 1 : 0)));
+  }
+  return out;
+}
+
 std::vector<SourceLine> lines_of(std::string_view file, std::string_view text) {
   std::vector<SourceLine> lines;
   std::uint32_t number = 0;
-  while (!text.empty()) {
-    const std::size_t end = text.find('\n');
-    std::string_view line = text.substr(0, end);
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-    if (line.ends_with('\r')) line.remove_suffix(1);
-    lines.push_back({.file = std::string(file), .number = ++number, .text = std::string(line)});
+  for (std::string& line : line_texts(text)) {
+    lines.push_back({.file = std::string(file), .number = ++number, .text = std::move(line)});
   }
   return lines;
 }

@@ -36,12 +36,18 @@ struct SourceLine {
 
   // The place of the character with this offset.
   TextPlace place(std::size_t offset) const;
+  // With blanks in the place of what stands before it, so that errors name the right column.
+  SourceLine part(std::size_t begin, std::size_t length = std::string::npos) const;
+  bool is_blank() const { return text.find_first_not_of(" \t") == std::string::npos; }
 
   friend bool operator==(const SourceLine&, const SourceLine&) = default;
 };
 
+// A line that stands within another one at this place: its errors name the column where it really is.
+SourceLine line_at(const TextPlace& place, std::string_view text);
 // Cuts a text into lines; a carriage return before the newline is dropped.
 std::vector<SourceLine> lines_of(std::string_view file, std::string_view text);
+std::vector<std::string> line_texts(std::string_view text);
 
 tl::unexpected<Error> fail_at(const TextPlace& place, std::string_view message,
                               Errc code = Errc::Syntax);

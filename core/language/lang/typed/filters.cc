@@ -8,17 +8,12 @@
 #include "base/words/excerpt.h"
 #include "lang/text/scanner.h"
 #include "lang/typed/pattern.h"
-#include "lang/typed/shell_text.h"
 
 namespace orrery::lang {
 
 namespace {
 
 constexpr std::size_t kLongestLine = 10'000;
-
-SourceLine part_of(const SourceLine& line, std::size_t begin, std::size_t length) {
-  return {line.file, line.number, std::string(begin, ' ') + line.text.substr(begin, length)};
-}
 
 // A program's words: its flags, with what belongs to them, and the first word that is none.
 struct Program {
@@ -30,8 +25,8 @@ struct Program {
 };
 
 // "-o", "-f2", "-d ' '", "-n 3", "-3".
-void take_flag(const std::vector<std::string>& words, std::size_t& at, Program& out) {
-  const std::string& word = words[at];
+void take_flag(const std::vector<Word>& words, std::size_t& at, Program& out) {
+  const std::string& word = words[at].text;
   const char letter = word[1];
   const bool has_value = letter == 'd' || letter == 'f' || letter == 'n';
   if (!has_value) {
@@ -40,28 +35,24 @@ void take_flag(const std::vector<std::string>& words, std::size_t& at, Program& 
     return;
   }
   const std::string value = word.size() > 2         ? word.substr(2)
-                            : at + 1 < words.size() ? words[++at]
+                            : at + 1 < words.size() ? words[++at].text
                                                     : "";
   (letter == 'd' ? out.divider : out.fields) = value;
 }
 
 Result<Program> program_of(const SourceLine& line) {
-  std::vector<std::string> words;
-  for (Scanner scanner(line); !scanner.at_end();) {
-    auto word = scanner.word();
-    if (!word) return fail(word.error());
-    words.push_back(std::move(word->text));
-  }
+  const auto read = all_words(line);
+  if (!read) return fail(read.error());
+  const std::vector<Word>& words = *read;
   Program out;
   if (words.empty()) return fail_at(line.place(0), "expected a program behind |");
-  out.name = words.front();
+  out.name = words.front().text;
   if (out.name == "head" || out.name == "tail") out.fields = "10";
-  for (std::size_t at = 1; at < words.size(); ++at) {
-    const bool is_flag = words[at].size() > 1 && words[at].front() == '-';
-    if (is_flag && out.operand.empty()) {
+  for (std::size_t at = 1; at < words.size() && out.operand.empty(); ++at) {
+    if (words[at].text.size() > 1 && words[at].text.front() == '-') {
       take_flag(words, at, out);
-    } else if (out.operand.empty()) {
-      out.operand = words[at];
+    } else {
+      out.operand = words[at].text;
     }
   }
   return out;
@@ -117,9 +108,7 @@ std::string field_of(std::string_view line, std::string_view divider, std::size_
 // awk's fields: blanks in a row divide once.
 std::string word_number(const SourceLine& line, std::size_t number) {
   Scanner scanner(line);
-  for (std::size_t i = 1; i < number && !scanner.at_end(); ++i) {
-    scanner.jump(scanner.offset() + scanner.peek().size());
-  }
+  for (std::size_t i = 1; i < number && !scanner.at_end(); ++i) scanner.skip();
   return std::string(scanner.peek());
 }
 
@@ -140,7 +129,7 @@ std::optional<Inner> inner_command(const SourceLine& line) {
     } else if (from[at] == '"') {
       is_quoted = !is_quoted;
     } else if (from[at] == '\'' && !is_quoted) {
-      at = std::min(behind_quotes(from, at), from.size()) - 1;
+      at = behind_quotes(from, at) - 1;
     } else if (from.substr(at, 3) == "$((") {
       at += 2;  // a sum, and no command
     } else if (from[at] == '`' || from.substr(at, 2) == "$(") {
@@ -148,13 +137,12 @@ std::optional<Inner> inner_command(const SourceLine& line) {
       const char close = from[at] == '`' ? '`' : ')';
       std::size_t end = begin;
       while (end < from.size() && from[end] != close) {
-        const bool opens = from[end] == '"' || from[end] == '\'';
-        end = opens ? std::min(behind_quotes(from, end), from.size()) : end + 1;
+        end = is_quote(from[end]) ? behind_quotes(from, end) : end + 1;
       }
       if (end == from.size()) return std::nullopt;
       return Inner{.begin = at,
                    .length = end + 1 - at,
-                   .command = part_of(line, begin, end - begin),
+                   .command = line.part(begin, end - begin),
                    .is_quoted = is_quoted};
     }
   }
@@ -166,17 +154,17 @@ std::vector<SourceLine> pipeline_of(const SourceLine& line) {
   const std::string& from = line.text;
   std::size_t begin = 0;
   for (std::size_t at = 0; at < from.size();) {
-    if (from[at] == '"' || from[at] == '\'') {
-      at = std::min(behind_quotes(from, at), from.size());
+    if (is_quote(from[at])) {
+      at = behind_quotes(from, at);
       continue;
     }
     if (from.compare(at, 3, " | ") == 0) {
-      out.push_back(part_of(line, begin, at - begin));
+      out.push_back(line.part(begin, at - begin));
       begin = at + 3;
     }
     ++at;
   }
-  out.push_back(part_of(line, begin, from.size()));
+  out.push_back(line.part(begin, from.size()));
   return out;
 }
 

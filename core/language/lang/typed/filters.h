@@ -1,5 +1,5 @@
 // Filters: what etcd's pages do with a command's answer: `$(etcdctl ... | grep -o '"revision":[0-9]*')`.
-//   used by: cli (console)      uses: pattern.h, shell_text.h
+//   used by: cli (console)      uses: pattern.h, scanner.h
 #pragma once
 
 #include <cstddef>

@@ -68,7 +68,7 @@ std::vector<Written> words_of(const SourceLine& line) {
       out.push_back({.text = {}, .raw = line.text.substr(begin), .end = line.text.size()});
       break;
     }
-    const std::size_t end = line.text.find_last_not_of(" \t", scanner.offset() - 1) + 1;
+    const std::size_t end = word->end;
     out.push_back(
         {.text = std::move(word->text), .raw = line.text.substr(begin, end - begin), .end = end});
   }

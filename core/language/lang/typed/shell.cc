@@ -42,12 +42,6 @@ bool is_known_output(std::string_view line) {
          });
 }
 
-// With blanks in the place of what stands before the offset, so that errors name the right column.
-SourceLine behind(SourceLine line, std::size_t offset) {
-  line.text.replace(0, offset, offset, ' ');
-  return line;
-}
-
 // "etcdctl del $KEY [$END_KEY]" says how a line is written.
 bool is_synopsis(const SourceLine& line) {
   constexpr std::array<std::string_view, 4> kSigns{" [$", " [--", " (--", " [rev="};
@@ -55,11 +49,6 @@ bool is_synopsis(const SourceLine& line) {
          std::ranges::any_of(kSigns, [&](std::string_view sign) {
            return line.text.find(sign) != std::string::npos;
          });
-}
-
-SourceLine behind_program(const SourceLine& line) {
-  const Scanner scanner(line);
-  return behind(line, scanner.offset() + scanner.peek().size());
 }
 
 // What a "$" at the front of a text names.
@@ -90,7 +79,7 @@ std::string escaped(std::string_view pair, char quote) {
 // The quote in which the next character stands; '\0' = none.
 char quote_behind(char quote, char c) {
   if (c == quote) return '\0';
-  return quote == '\0' && (c == '"' || c == '\'') ? c : quote;
+  return quote == '\0' && is_quote(c) ? c : quote;
 }
 
 }  // namespace
@@ -124,7 +113,7 @@ Result<Understood> Shell::read(const SourceLine& typed, std::uint32_t members) {
   }
   Scanner scanner(line);
   after_prompt_ = scanner.peek() == kPrompt;
-  if (after_prompt_) line = behind(line, scanner.offset() + kPrompt.size());
+  if (after_prompt_) line = line.part(scanner.offset() + kPrompt.size());
   for (const SourceLine& command : commands_of(line)) {
     const auto done = take(command, out);
     if (!done) return fail(done.error());
@@ -133,9 +122,7 @@ Result<Understood> Shell::read(const SourceLine& typed, std::uint32_t members) {
 }
 
 void Shell::take_printed(std::string_view output) {
-  printed_.clear();
-  if (output.size() > kShownMost) return;
-  for (SourceLine& line : lines_of("", output)) printed_.push_back(std::move(line.text));
+  printed_ = line_texts(output.size() > kShownMost ? "" : output);
 }
 
 // A line of the language, or of what a page shows as printed.
@@ -153,7 +140,9 @@ void Shell::take_own(SourceLine line, Understood& out) {
 // [NAME=value ...] [program ...]
 Result<void> Shell::take(const SourceLine& command, Understood& out) {
   if (is_synopsis(command)) {
-    const auto* row = row_of(behind_program(command));
+    Scanner program(command);
+    program.skip();
+    const auto* row = row_of(command.part(program.offset()));
     out.lines.push_back({command.file, command.number, "help"});
     if (row != nullptr) out.lines.back().text += " " + std::string(row->name);
     return {};
@@ -161,8 +150,7 @@ Result<void> Shell::take(const SourceLine& command, Understood& out) {
   const auto line = expanded(command);
   if (!line) return fail(line.error());
   Scanner scanner(*line);
-  const bool exports = scanner.peek() == "export";
-  if (exports) scanner.jump(scanner.offset() + scanner.peek().size());
+  const bool exports = scanner.take("export");
   Variables own;
   for (std::size_t name = assigned_name(scanner.peek()); name > 0;
        name = assigned_name(scanner.peek())) {
@@ -175,11 +163,11 @@ Result<void> Shell::take(const SourceLine& command, Understood& out) {
     return {};
   }
   if (!is_program(scanner.peek())) {
-    out.lines.push_back(behind(*line, scanner.offset()));
+    out.lines.push_back(line->part(scanner.offset()));
     return {};
   }
   own.insert(variables_.begin(), variables_.end());
-  return take_program(behind(*line, scanner.offset()), own, machines_, out);
+  return take_program(line->part(scanner.offset()), own, machines_, out);
 }
 
 std::optional<std::string> Shell::value_of(std::string_view name) const {

@@ -1,7 +1,5 @@
 #include "lang/typed/shell_text.h"
 
-#include <algorithm>
-
 #include "lang/text/scanner.h"
 #include "lang/text/signs.h"
 
@@ -16,10 +14,6 @@ bool is_space(char c) {
   return c == ' ' || c == '\t' || c == '\n';
 }
 
-bool is_quote(char c) {
-  return c == '"' || c == '\'';
-}
-
 bool begins_word(std::string_view text, std::size_t at) {
   return at == 0 || is_space(text[at - 1]);
 }
@@ -32,27 +26,21 @@ bool ends_word(std::string_view text, std::size_t at) {
 bool is_inline_txn(const SourceLine& line) {
   bool is_txn = false;
   for (Scanner scanner(line); !scanner.at_end();) {
-    if (is_txn && scanner.peek() == "if") return true;
-    is_txn = is_txn || scanner.peek() == "txn";
-    scanner.jump(scanner.offset() + scanner.peek().size());
+    const std::string_view word = scanner.skip();
+    if (is_txn && word == "if") return true;
+    is_txn = is_txn || word == "txn";
   }
   return false;
 }
 
 }  // namespace
 
-std::size_t behind_quotes(std::string_view text, std::size_t at) {
-  const char quote = text[at++];
-  while (at < text.size() && text[at] != quote) at += quote == '"' && text[at] == '\\' ? 2U : 1U;
-  return at < text.size() ? at + 1 : std::string_view::npos;
-}
-
 bool goes_on(std::string_view line) {
   for (std::size_t at = 0; at < line.size();) {
     if (line[at] == '#' && begins_word(line, at) && ends_word(line, at + 1)) return false;
     if (is_quote(line[at])) {
-      at = behind_quotes(line, at);
-      if (at == std::string_view::npos) return true;
+      at = closing_quote(line, at + 1, line[at]) + 1;
+      if (at > line.size()) return true;
     } else if (line[at] == '\\') {
       if (line.find_first_not_of(" \t\r", at + 1) == std::string_view::npos) return true;
       at += 2;
@@ -91,7 +79,7 @@ std::vector<SourceLine> commands_of(const SourceLine& line) {
   for (std::size_t at = 0; at < end;) {
     const std::string_view rest = std::string_view(text).substr(at);
     if (is_quote(text[at])) {
-      at = std::min(behind_quotes(text, at), text.size());
+      at = behind_quotes(text, at);
     } else if (text[at] == '#' && begins_word(text, at) && ends_word(text, at + 1)) {
       end = at;
     } else if (text[at] == ';' && ends_word(text, at + 1)) {

@@ -1,5 +1,5 @@
 // Shell text: where quotes, comments and commands end in a line that was written for a shell.
-//   used by: shell.cc      uses: source.h
+//   used by: shell.cc      uses: scanner.h
 #pragma once
 
 #include <cstddef>
@@ -17,8 +17,6 @@ bool goes_on(std::string_view line);
 std::string joined_lines(std::string_view lines);
 // Of "A=1; etcdctl get $A && etcdctl get b": three.
 std::vector<SourceLine> commands_of(const SourceLine& line);
-// Behind the quote that closes the one at `at`; npos = none does.
-std::size_t behind_quotes(std::string_view text, std::size_t at);
 // The length of NAME in "NAME=value"; 0 = the word gives no variable a value.
 std::size_t assigned_name(std::string_view word);
 // Its characters as they stand in a word of the command language, between "..." or without quotes.

@@ -71,8 +71,8 @@ Result<Condition> condition_of(const Arguments& arguments) {
 std::vector<DueFault> Conditions::due(const sim::World& world) {
   std::vector<DueFault> out;
   const auto take = [&](const PlainCommand& command) {
-    out.push_back({.line = to_text(CommandBody(command)),
-                   .actions = command.row->actions(world, command.arguments)});
+    out.push_back(
+        {.line = to_text(command), .actions = command.row->actions(world, command.arguments)});
   };
   std::erase_if(ending_, [&](const Ending& one) {
     if (world.now() < one.at) return false;

@@ -208,7 +208,7 @@ Result<std::uint32_t> complete(OfNamed& one, PlainCommand& typed, const sim::Wor
 std::string line_of(PlainCommand typed) {
   typed.arguments.leave_out("--client");
   typed.arguments.leave_out("--background");
-  return to_text(CommandBody(std::move(typed)));
+  return to_text(typed);
 }
 
 }  // namespace

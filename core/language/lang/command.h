@@ -91,6 +91,9 @@ const Arguments* arguments_of(const CommandBody& body, std::string_view name);
 
 // The line (for txn, ask and expect output: lines) that parses to this body.
 std::string to_text(const CommandBody& body);
+// Each argument in its usual form ("007" is 7, "1000ms" is 1s), then flags in the row's order. What is usual is left
+// out.
+std::string to_text(const PlainCommand& command);
 
 }  // namespace orrery::lang
 

@@ -81,10 +81,6 @@ Words named(std::string_view command, const CompletionNames& names) {
   return {};
 }
 
-bool is_expression(std::string_view placeholder) {
-  return placeholder == "CONDITION" || placeholder == "CLAIM" || placeholder == "EXPR";
-}
-
 bool has_expression(const CommandRow& row) {
   return row.usage.ends_with("CONDITION") ||
          row.usage.find("CONDITION ") != std::string_view::npos ||
@@ -110,25 +106,16 @@ Completion finish(std::string_view line, std::size_t begin, Words words, std::st
   return {.begin = begin, .words = std::move(words), .hint = std::move(hint)};
 }
 
-Words flag_words(const CommandRow& row, std::span<const FlagRow> common) {
-  Words out;
-  for (const auto& rows : {row.flags, common}) {
-    for (const FlagRow& one : rows) out.push_back("--" + std::string(one.name));
-  }
-  return out;
-}
-
 // requires: the row's name stands before `offset`
 Completion complete_arguments(std::string_view line, const CommandRow& row, std::size_t offset,
                               const CompletionNames& names) {
-  const auto common = common_flags(row);
   const std::size_t begin = word_begin(line, " \t");
-  if (line.substr(begin).starts_with('-')) return finish(line, begin, flag_words(row, common), "");
   const SourceLine before{.file = {}, .number = 1, .text = std::string(line.substr(0, begin))};
   Scanner scanner(before, offset);
-  Matcher matcher(scanner, row.flags, common);
+  Matcher matcher(scanner, row);
+  if (line.substr(begin).starts_with('-')) return finish(line, begin, matcher.flag_names(), "");
   // Whether it matches does not matter: what could have come next does.
-  (void)matcher.match(parse_usage(row.usage));
+  (void)matcher.match();
   const Expected& expected = matcher.expected();
   Words words = expected.words;
   bool in_expression = has_expression(row);

@@ -20,12 +20,6 @@ void collect(const Pattern& pattern, std::vector<std::string>& names) {
   }
 }
 
-std::string indented(std::string_view lines, std::string_view by) {
-  std::string out;
-  for (const SourceLine& line : lines_of("", lines)) out += std::string(by) + line.text + "\n";
-  return out;
-}
-
 std::string flag_lines(std::span<const FlagRow> flags) {
   std::string out;
   for (const FlagRow& flag : flags) {
@@ -69,10 +63,9 @@ std::string help_text(const CommandRow& row) {
   for (const std::string& name : names) {
     out += text("  {:<12} {}\n", name, placeholder(name).expected);
   }
-  const auto common = common_flags(row);
-  const std::string flags = flag_lines(row.flags) + flag_lines(common);
+  const std::string flags = flag_lines(flags_of(row));
   if (!flags.empty()) out += "\n" + flags;
-  return out + text("\nexample\n{}", indented(row.example, "  "));
+  return out + text("\nexample\n  {}\n", joined(line_texts(row.example), "\n  "));
 }
 
 std::string terms_text() {

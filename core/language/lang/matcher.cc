@@ -15,10 +15,6 @@ namespace orrery::lang {
 
 namespace {
 
-bool is_claim_kind(std::string_view name) {
-  return name == "EXPR" || name == "CONDITION" || name == "CLAIM";
-}
-
 bool is_text_kind(std::string_view name) {
   return name == "TEXT" || name == "ACTION" || name == "TXN";
 }
@@ -50,6 +46,10 @@ bool take_form(const FlagRow& row, const Expected& wanted, std::string& value) {
 
 }  // namespace
 
+bool is_expression(std::string_view name) {
+  return name == "EXPR" || name == "CONDITION" || name == "CLAIM";
+}
+
 std::string to_text(const Expected& expected) {
   std::vector<std::string> parts = expected.words;
   for (const std::string& name : expected.placeholders) {
@@ -58,11 +58,21 @@ std::string to_text(const Expected& expected) {
   return parts.empty() ? "the end of the line" : either(parts);
 }
 
-Matcher::Matcher(Scanner& scanner, std::span<const FlagRow> own, std::span<const FlagRow> common)
-    : scanner_(scanner), own_(own), common_(common) {}
+Matcher::Matcher(Scanner& scanner, const CommandRow& row)
+    : scanner_(scanner), row_(row), flags_(flags_of(row)) {}
 
-Result<std::vector<Capture>> Matcher::match(const Pattern& pattern) {
-  auto done = sequence(pattern).and_then([&] { return flags(); });
+std::vector<std::string> Matcher::flag_names() const {
+  std::vector<std::string> out;
+  for (const FlagRow& one : flags_) out.push_back("--" + std::string(one.name));
+  return out;
+}
+
+void Matcher::capture(std::string name, std::string text, TextPlace place, Expression expression) {
+  captures_.push_back({std::move(name), std::move(text), std::move(place), std::move(expression)});
+}
+
+Result<std::vector<Capture>> Matcher::match() {
+  auto done = sequence(parse_usage(row_.usage)).and_then([&] { return flags(); });
   if (!done) return fail(done.error());
   if (!scanner_.at_end()) return unexpected_here();
   return captures_;
@@ -106,7 +116,12 @@ Result<void> Matcher::options(std::span<const UsageElement> row) {
 
 Result<void> Matcher::element(const UsageElement& element) {
   switch (element.kind) {
-    case ElementKind::Word: return fixed_word(element);
+    case ElementKind::Word:
+      note(element);
+      if (!starts(element)) return unexpected_here();
+      capture(element.text, element.text, scanner_.place());
+      scanner_.skip();
+      return {};
     case ElementKind::Placeholder: return placeholder_value(element);
     case ElementKind::Optional: return options({&element, 1});
     case ElementKind::Choice:
@@ -130,19 +145,10 @@ Result<void> Matcher::branch(const UsageElement& element) {
   return unexpected_here();
 }
 
-Result<void> Matcher::fixed_word(const UsageElement& element) {
-  note(element);
-  if (scanner_.peek() != element.text) return unexpected_here();
-  captures_.push_back(
-      {.name = element.text, .text = element.text, .place = scanner_.place(), .expression = {}});
-  scanner_.skip();
-  return {};
-}
-
 Result<void> Matcher::placeholder_value(const UsageElement& element) {
   note(element);
   if (scanner_.at_end() && element.text != "TEXT") return unexpected_here();
-  if (is_claim_kind(element.text)) return expression(element);
+  if (is_expression(element.text)) return expression(element);
   if (is_text_kind(element.text)) return whole_rest(element);
   if (element.text == "GROUPS") return groups(element);
   const TextPlace place = scanner_.place();
@@ -153,20 +159,18 @@ Result<void> Matcher::placeholder_value(const UsageElement& element) {
     scanner_.jump(before);
     return unexpected_here();
   }
-  captures_.push_back(
-      {.name = element.text, .text = std::move(word->text), .place = place, .expression = {}});
+  capture(element.text, std::move(word->text), place);
   return {};
 }
 
 Result<void> Matcher::whole_rest(const UsageElement& element) {
   const TextPlace place = scanner_.place();
   std::string rest = scanner_.rest();
-  if (!common_.empty() && rest.ends_with(" &")) {
+  if (row_.is_call && rest.ends_with(" &")) {
     rest.resize(rest.size() - 2);
-    captures_.push_back({.name = "--background", .text = "true", .place = place, .expression = {}});
+    capture("--background", "true", place);
   }
-  captures_.push_back(
-      {.name = element.text, .text = std::move(rest), .place = place, .expression = {}});
+  capture(element.text, std::move(rest), place);
   return {};
 }
 
@@ -184,7 +188,7 @@ Result<void> Matcher::groups(const UsageElement& element) {
     note(element);
   }
   if (name_next) return unexpected_here();
-  captures_.push_back({.name = element.text, .text = all, .place = place, .expression = {}});
+  capture(element.text, all, place);
   return {};
 }
 
@@ -195,32 +199,23 @@ Result<void> Matcher::expression(const UsageElement& element) {
                 : element.text == "CLAIM" ? parse_claim(scanner_, Temporal::AllowedAtRoot)
                                           : parse_claim(scanner_);
   if (!parsed) return fail(parsed.error());
-  captures_.push_back({.name = element.text,
-                       .text = scanner_.line().text.substr(begin, scanner_.offset() - begin),
-                       .place = place,
-                       .expression = std::move(*parsed)});
+  capture(element.text, scanner_.line().text.substr(begin, scanner_.offset() - begin), place,
+          std::move(*parsed));
   return {};
 }
 
 // "&" at the end of a call's line.
 bool Matcher::ends_in_background() {
-  const std::size_t at = scanner_.offset();
-  if (common_.empty() || scanner_.peek() != "&") return false;
-  scanner_.jump(at + 1);
-  if (!scanner_.at_end()) {
-    scanner_.jump(at);
-    return false;
-  }
-  captures_.push_back({.name = "--background",
-                       .text = "true",
-                       .place = scanner_.line().place(at),
-                       .expression = {}});
+  Scanner ahead = scanner_;
+  if (!row_.is_call || !ahead.take("&") || !ahead.at_end()) return false;
+  capture("--background", "true", scanner_.place());
+  scanner_.skip();
   return true;
 }
 
 Result<void> Matcher::flags() {
   if (ends_in_background()) return {};
-  if (own_.empty() && common_.empty()) return {};
+  if (flags_.empty()) return {};
   while (!flags_ended_ && scanner_.peek().size() > 1 && scanner_.peek().front() == '-') {
     const auto word = scanner_.word();
     if (!word) return fail(word.error());
@@ -235,61 +230,48 @@ Result<void> Matcher::flags() {
   return {};
 }
 
-const FlagRow* Matcher::find_flag(std::string_view name, char letter) const {
-  for (const auto& rows : {own_, common_}) {
-    for (const FlagRow& row : rows) {
-      if (name.empty() ? row.letter == letter : row.name == name) return &row;
-    }
-  }
-  return nullptr;
-}
-
 // "--name", "--name=value", "-w value", "-w=value", "-wvalue".
 Result<void> Matcher::flag(const Word& word) {
   const bool is_long = word.text.starts_with("--");
   std::size_t name_end = is_long ? word.text.find('=') : 2;
   name_end = std::min(name_end, word.text.size());
   const std::string name = is_long ? word.text.substr(2, name_end - 2) : "";
-  const FlagRow* row = find_flag(name, is_long ? '\0' : word.text[1]);
-  if (row == nullptr || (is_long && name.empty())) {
-    Expected known;
-    for (const auto& rows : {own_, common_}) {
-      for (const FlagRow& one : rows) known.words.push_back("--" + std::string(one.name));
-    }
+  const auto row = is_long ? std::ranges::find(flags_, std::string_view(name), &FlagRow::name)
+                           : std::ranges::find(flags_, word.text[1], &FlagRow::letter);
+  if (row == flags_.end()) {
     return fail_at(
         scanner_.line().place(word.offset),
-        text("unknown flag {}; expected {}", word.text.substr(0, name_end), to_text(known)));
+        text("unknown flag {}; expected {}", word.text.substr(0, name_end), either(flag_names())));
   }
   if (name_end < word.text.size() && word.text[name_end] == '=') ++name_end;
   return flag_value(*row, word, name_end);
 }
 
 Result<void> Matcher::flag_value(const FlagRow& row, const Word& word, std::size_t value_at) {
-  const bool is_switch = row.value.empty() && row.choices.empty();
-  Capture capture{.name = "--" + std::string(row.name),
-                  .text = word.text.substr(value_at),
-                  .place = scanner_.line().place(word.offset + value_at),
-                  .expression = {}};
+  Capture said{.name = "--" + std::string(row.name),
+               .text = word.text.substr(value_at),
+               .place = scanner_.line().place(word.offset + value_at),
+               .expression = {}};
   const bool is_joined = value_at < word.text.size() || word.text.ends_with('=');
-  if (!is_joined && is_switch) capture.text = "true";
+  if (!is_joined && row.is_switch()) said.text = "true";
   Expected wanted;
-  if (is_switch) wanted.words = {"true", "false"};
+  if (row.is_switch()) wanted.words = {"true", "false"};
   for (const std::string_view one : words_in(row.choices)) wanted.words.emplace_back(one);
   if (!row.value.empty()) wanted.placeholders.emplace_back(row.value);
-  if (!is_joined && !is_switch) {
+  if (!is_joined && !row.is_switch()) {
     expected_ = wanted;
     expected_at_ = scanner_.offset();
-    capture.place = scanner_.place();
+    said.place = scanner_.place();
     if (scanner_.at_end()) return unexpected_here();
     auto value = scanner_.word();
     if (!value) return fail(value.error());
-    capture.text = std::move(value->text);
+    said.text = std::move(value->text);
   }
-  if (!take_form(row, wanted, capture.text)) {
-    return fail_at(capture.place, text("expected {} for {}, found {}", to_text(wanted),
-                                       capture.name, excerpt(capture.text)));
+  if (!take_form(row, wanted, said.text)) {
+    return fail_at(said.place, text("expected {} for {}, found {}", to_text(wanted), said.name,
+                                    excerpt(said.text)));
   }
-  captures_.push_back(std::move(capture));
+  captures_.push_back(std::move(said));
   return {};
 }
 

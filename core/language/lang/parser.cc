@@ -84,7 +84,7 @@ bool is_switch(std::string_view word) {
     return std::ranges::any_of(rows, [&](const FlagRow& row) {
       const bool is_named = word.starts_with("--") ? word.substr(2) == row.name
                                                    : word.substr(1) == std::string{row.letter};
-      return is_named && row.value.empty() && row.choices.empty();
+      return is_named && row.is_switch();
     });
   };
   return has(client_flags()) || std::ranges::any_of(command_table(), [&](const CommandRow& row) {
@@ -118,6 +118,12 @@ bool is_as_etcdctl(const SourceLine& line) {
   return scanner.peek() == "etcdctl" || scanner.peek().starts_with("--");
 }
 
+// What is left begins with no flag and is not called etcdctl, or the line is an error as it stands.
+SourceLine ordered(const SourceLine& line) {
+  const SourceLine out = is_as_etcdctl(line) ? in_order(line) : line;
+  return is_as_etcdctl(out) ? line : out;
+}
+
 }  // namespace
 
 bool is_empty_line(const SourceLine& line) {
@@ -125,19 +131,15 @@ bool is_empty_line(const SourceLine& line) {
 }
 
 const CommandRow* row_of(const SourceLine& line) {
-  const SourceLine ordered = is_as_etcdctl(line) ? in_order(line) : line;
-  if (is_as_etcdctl(ordered)) return nullptr;
-  Scanner scanner(ordered);
+  const SourceLine own = ordered(line);
+  Scanner scanner(own);
   const auto head = parse_head(scanner);
   return head ? head->row : nullptr;
 }
 
 Block block_of(const SourceLine& line) {
-  if (is_as_etcdctl(line)) {
-    const SourceLine ordered = in_order(line);
-    return is_as_etcdctl(ordered) ? Block::None : block_of(ordered);
-  }
-  Scanner scanner(line);
+  const SourceLine own = ordered(line);
+  Scanner scanner(own);
   const auto head = parse_head(scanner);
   if (!head) return Block::None;
   const bool says_output = scanner.peek() == "output";
@@ -160,17 +162,11 @@ void OwnLines::take(SourceLine line) {
 }
 
 Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLine>& block) {
-  if (is_as_etcdctl(line)) {
-    const SourceLine ordered = in_order(line);
-    // What is left begins with no flag and is not called etcdctl, or it is an error as it stands.
-    if (!is_as_etcdctl(ordered)) return parse_command(ordered, block);
-  }
-  Scanner scanner(line);
+  const SourceLine own = ordered(line);
+  Scanner scanner(own);
   const auto head = parse_head(scanner);
   if (!head) return fail(head.error());
-  const auto common = common_flags(*head->row);
-  Matcher matcher(scanner, head->row->flags, common);
-  auto captures = matcher.match(parse_usage(head->row->usage));
+  auto captures = Matcher(scanner, *head->row).match();
   if (!captures) return fail(captures.error());
   if (!head->client.empty()) {
     captures->insert(

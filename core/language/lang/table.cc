@@ -44,8 +44,10 @@ std::span<const FlagRow> client_flags() {
   return kClientFlags;
 }
 
-std::span<const FlagRow> common_flags(const CommandRow& row) {
-  return row.is_call ? client_flags() : std::span<const FlagRow>{};
+std::vector<FlagRow> flags_of(const CommandRow& row) {
+  std::vector<FlagRow> out(row.flags.begin(), row.flags.end());
+  if (row.is_call) out.insert(out.end(), kClientFlags.begin(), kClientFlags.end());
+  return out;
 }
 
 }  // namespace orrery::lang

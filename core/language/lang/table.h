@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <span>
 #include <string_view>
+#include <vector>
 
 #include "client/commands.h"
 #include "lang/arguments.h"
@@ -39,6 +40,8 @@ struct FlagRow {
   // The words of the usage line that it belongs to: beside others it says nothing, nor beside a --FLAG named !--FLAG.
   std::string_view of = {};
   int place = 0;  // in the written line: -1 before all words, 1 behind the other flags
+
+  bool is_switch() const { return value.empty() && choices.empty(); }
 };
 
 // Lines that follow the command's own line and belong to it.
@@ -83,7 +86,7 @@ const CommandRow* find_command(std::string_view name);
 
 // Flags that every call has: who calls whom, and how the answer is printed.
 std::span<const FlagRow> client_flags();
-// Those that the row has besides its own.
-std::span<const FlagRow> common_flags(const CommandRow& row);
+// All that a command takes: its own, then those.
+std::vector<FlagRow> flags_of(const CommandRow& row);
 
 }  // namespace orrery::lang

@@ -8,7 +8,6 @@
 #include "base/text.h"
 #include "base/words/excerpt.h"
 #include "lang/parser.h"
-#include "lang/plain_text.h"
 #include "lang/table.h"
 #include "lang/text/scanner.h"
 #include "lang/text/signs.h"
@@ -42,13 +41,9 @@ std::string_view name_of(const Table& table, Value value) {
   return {};
 }
 
-// The parts of `target("key") op "value"`, found before they are judged.
-struct CompareParts {
-  std::string_view target;
-  Word key;
-  Word op;
-  Word value;
-};
+tl::unexpected<Error> no_comparison(const TextPlace& place, const std::string& found) {
+  return fail_at(place, R"(expected a comparison like value("key") = "text", found )" + found);
+}
 
 // The line's text with the parenthesis as a blank, so that the scanner's quoting applies to the key.
 SourceLine opened(const SourceLine& line, std::size_t open) {
@@ -68,58 +63,55 @@ SourceLine opened(const SourceLine& line, std::size_t open) {
   return out;
 }
 
-Result<CompareParts> compare_parts(const SourceLine& line, const SourceLine& plain,
-                                   std::size_t begin, std::size_t open) {
+// The words of ("key") op "value", found before they are judged.
+Result<std::array<Word, 3>> compare_words(const SourceLine& line, std::size_t open) {
+  const SourceLine plain = opened(line, open);
   Scanner scanner(plain, open);
-  CompareParts parts{.target = std::string_view(line.text).substr(begin, open - begin),
-                     .key = {},
-                     .op = {},
-                     .value = {}};
-  for (Word* word : {&parts.key, &parts.op, &parts.value}) {
-    if (scanner.at_end()) {
-      return fail_at(scanner.place(),
-                     "expected a comparison like value(\"key\") = \"text\", found the end of the "
-                     "line");
-    }
+  std::array<Word, 3> out;
+  for (Word& word : out) {
+    if (scanner.at_end()) return no_comparison(scanner.place(), scanner.found());
     auto read = scanner.word();
     if (!read) return fail(read.error());
-    *word = std::move(*read);
+    word = std::move(*read);
   }
-  if (!scanner.at_end()) {
-    return fail_at(scanner.place(),
-                   text("expected the end of the comparison, found {}", excerpt(scanner.peek())));
-  }
-  return parts;
+  if (scanner.at_end()) return out;
+  return fail_at(scanner.place(), "expected the end of the comparison, found " + scanner.found());
 }
 
-Result<rpc::Compare> compare_of(const SourceLine& line, std::size_t begin,
-                                const CompareParts& parts) {
+// value("k") = "v", with target and operator as etcdctl names them; quotes may be left out.
+Result<rpc::Compare> parse_compare(const SourceLine& line) {
+  const std::size_t begin = Scanner(line).offset();
+  const std::size_t open = line.text.find('(', begin);
+  const std::string_view name = std::string_view(line.text).substr(begin, open - begin);
+  if (open == std::string::npos) return no_comparison(line.place(begin), excerpt(name));
+  const auto words = compare_words(line, open);
+  if (!words) return fail(words.error());
+  const auto& [key, op, value] = *words;
   rpc::Compare compare;
-  compare.key = Blob(parts.key.text);
-  const auto target = std::ranges::find(kTargets, parts.target,
-                                        &std::pair<std::string_view, rpc::CompareTarget>::first);
+  compare.key = Blob(key.text);
+  const auto target =
+      std::ranges::find(kTargets, name, &std::pair<std::string_view, rpc::CompareTarget>::first);
   if (target == kTargets.end()) {
-    return fail_at(
-        line.place(begin),
-        text("expected version, create, mod, value or lease, found {}", excerpt(parts.target)));
+    return fail_at(line.place(begin),
+                   text("expected version, create, mod, value or lease, found {}", excerpt(name)));
   }
-  const auto result = std::ranges::find(kResults, parts.op.text,
-                                        &std::pair<std::string_view, rpc::CompareResult>::first);
+  const auto result =
+      std::ranges::find(kResults, op.text, &std::pair<std::string_view, rpc::CompareResult>::first);
   if (result == kResults.end()) {
-    return fail_at(line.place(parts.op.offset),
-                   text("expected =, !=, > or <, found {}", excerpt(parts.op.text)));
+    return fail_at(line.place(op.offset),
+                   text("expected =, !=, > or <, found {}", excerpt(op.text)));
   }
   compare.target = target->second;
   compare.result = result->second;
   if (compare.target == rpc::CompareTarget::Value) {
-    compare.value = Blob(parts.value.text);
+    compare.value = Blob(value.text);
     return compare;
   }
   const int base = compare.target == rpc::CompareTarget::Lease ? 16 : 10;
-  const auto number = number_in<std::int64_t>(parts.value.text, base);
+  const auto number = number_in<std::int64_t>(value.text, base);
   if (!number) {
-    return fail_at(line.place(parts.value.offset),
-                   text("expected a number, found {}", excerpt(parts.value.text)));
+    return fail_at(line.place(value.offset),
+                   text("expected a number, found {}", excerpt(value.text)));
   }
   compare.number = *number;
   return compare;
@@ -162,8 +154,7 @@ struct Part {
 // Sections of the one-line form: words in quotes never divide.
 struct Divided {
   std::vector<Part> parts;
-  std::size_t stop = 0;        // offset of the word that ended the last part
-  std::string_view stop_word;  // empty = the end
+  std::optional<std::size_t> stop;  // behind the word that ended the last part; none = the line did
 };
 
 // requires: separators are words between blanks, except ";", which also ends a word
@@ -189,7 +180,6 @@ Divided divide(const SourceLine& line, std::size_t offset, std::string_view sepa
     if (is_word(stop_word)) {
       part(i);
       out.stop = i + stop_word.size();
-      out.stop_word = stop_word;
       return out;
     }
     if (separator == ";" ? text[i] == ';' : is_word(separator)) {
@@ -198,7 +188,6 @@ Divided divide(const SourceLine& line, std::size_t offset, std::string_view sepa
     }
   }
   part(text.size());
-  out.stop = text.size();
   return out;
 }
 
@@ -231,73 +220,50 @@ Result<void> add_all(const std::vector<Part>& parts, Read&& read, std::vector<T>
   return {};
 }
 
-Result<void> add_ops(const std::vector<Part>& parts, std::vector<PlainCommand>& ops) {
-  return add_all(parts, parse_op, ops);
-}
+using Sections = std::array<std::vector<Part>, kTxnSections>;
 
-Result<void> add_compares(const std::vector<Part>& parts, std::vector<rpc::Compare>& compares) {
-  return add_all(parts, parse_compare, compares);
+Result<TxnParts> parts_of(const Sections& sections) {
+  TxnParts parts;
+  auto done = add_all(sections[0], parse_compare, parts.compares);
+  if (done) done = add_all(sections[1], parse_op, parts.success);
+  if (done) done = add_all(sections[2], parse_op, parts.failure);
+  if (!done) return fail(done.error());
+  return parts;
 }
 
 Result<TxnParts> parse_block(const std::vector<SourceLine>& lines) {
-  std::array<std::vector<Part>, kTxnSections> sections;
+  Sections sections;
   std::size_t section = 0;
   for (const SourceLine& line : lines) {
     const bool is_content = !line.is_blank() && !heading(line);
     if (is_content && section < sections.size()) sections.at(section).push_back({0, line});
     section = section_behind(section, line);
   }
-  TxnParts parts;
-  const auto done = add_compares(sections[0], parts.compares)
-                        .and_then([&] { return add_ops(sections[1], parts.success); })
-                        .and_then([&] { return add_ops(sections[2], parts.failure); });
-  if (!done) return fail(done.error());
-  return parts;
+  return parts_of(sections);
 }
 
 // What follows the word "if"; `place` is where it begins.
 Result<TxnParts> parse_line(const std::string& text, const TextPlace& place) {
   const SourceLine line = line_at(place, text);
   const Divided compares = divide(line, place.column - 1, "and", "then");
-  if (compares.stop_word.empty()) {
+  if (!compares.stop) {
     return fail_at(line.place(line.text.size()),
                    "expected \"then\" and requests (put, get, del), found the end of the line");
   }
-  const Divided success = divide(line, compares.stop, ";", "else");
-  TxnParts parts;
-  auto done = add_compares(compares.parts, parts.compares).and_then([&] {
-    return add_ops(success.parts, parts.success);
-  });
-  if (done && !success.stop_word.empty()) {
-    done = add_ops(divide(line, success.stop, ";", "").parts, parts.failure);
-  }
-  if (!done) return fail(done.error());
-  return parts;
+  const Divided success = divide(line, *compares.stop, ";", "else");
+  const Divided failure = divide(line, success.stop.value_or(line.text.size()), ";", "");
+  return parts_of({compares.parts, success.parts, failure.parts});
 }
 
 std::string ops_text(const std::vector<PlainCommand>& ops) {
   std::string out;
   for (const PlainCommand& op : ops) {
-    out += (out.empty() ? " " : "; ") + plain_text(*op.row, op.arguments);
+    out += (out.empty() ? " " : "; ") + to_text(op);
   }
   return out;
 }
 
 }  // namespace
-
-Result<rpc::Compare> parse_compare(const SourceLine& line) {
-  const std::size_t begin = std::min(line.text.find_first_not_of(" \t"), line.text.size());
-  const std::size_t open = line.text.find('(', begin);
-  if (open == std::string::npos) {
-    return fail_at(line.place(begin), text("expected a comparison like value(\"key\") = \"text\", "
-                                           "found {}",
-                                           excerpt(line.text.substr(begin))));
-  }
-  const SourceLine plain = opened(line, open);
-  const auto parts = compare_parts(line, plain, begin, open);
-  if (!parts) return fail(parts.error());
-  return compare_of(line, begin, *parts);
-}
 
 std::size_t section_behind(std::size_t section, const SourceLine& line) {
   return line.is_blank() ? section + 1 : heading(line).value_or(section);

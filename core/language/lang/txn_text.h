@@ -1,5 +1,5 @@
 // Transactions as text: etcdctl's three sections, and the same on one line.
-//   used by: plain_text.cc, console/commands/client_keys.cc      uses: command.h
+//   used by: command_text.cc, console/commands/client_keys.cc      uses: command.h
 //   ideas:   txn               txn if mod("k") > "0" and ver("k") = "1" then put k v; get k else get k
 //            mod("k") > "0"
 //            ver("k") = "1"
@@ -36,8 +36,7 @@ std::size_t section_behind(std::size_t section, const SourceLine& line);
 Result<TxnParts> parse_txn(const Arguments& arguments);
 // What follows the word "if".
 std::string to_text(const TxnParts& parts);
-// value("k") = "v", with target and operator as etcdctl names them; quotes may be left out.
-Result<rpc::Compare> parse_compare(const SourceLine& line);
+// value("k") = "v"
 std::string to_text(const rpc::Compare& compare);
 
 }  // namespace orrery::lang

@@ -31,20 +31,13 @@ struct Frontier {
   std::uint32_t crashes = 0;
 };
 
-bool asks_for_violations(const Expression& wanted) {
-  return std::ranges::any_of(wanted.nodes, [](const ExpressionNode& node) {
-    const auto* term = get_if<StateTerm>(&node.what);
-    return term != nullptr && term->name == "violations";
-  });
-}
-
 class Explorer {
  public:
   Explorer(const Expression& wanted, const Reach& reach, const Patience& patience)
       : wanted_(wanted),
         reach_(reach),
         patience_(patience),
-        looks_at_claims_(asks_for_violations(wanted)) {}
+        looks_at_claims_(has_term(wanted, "violations")) {}
 
   Result<Explored> from(const sim::World& world) {
     origins_.emplace_back();

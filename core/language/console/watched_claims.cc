@@ -68,11 +68,7 @@ Result<void> Interpreter::forget_claim(const std::string& name) {
 }
 
 std::vector<std::string> Interpreter::broken_claims(const Expression& asking) {
-  const bool asked = std::ranges::any_of(asking.nodes, [](const auto& node) {
-    const auto* term = get_if<StateTerm>(&node.what);
-    return term != nullptr && term->name == "violations";
-  });
-  if (!asked) return {};
+  if (!has_term(asking, "violations")) return {};
   std::vector<std::string> out(violations_, "always");
   for (const Violation& one : ledger_.violations(timeline_)) out.push_back(one.claim);
   return out;

@@ -67,12 +67,24 @@ Look look_of(std::uint32_t code) {
 struct Letter {
   Look look = Look::Other;
   std::size_t size = 1;  // in bytes
+
+  bool is_dash() const { return look == Look::Hyphen || look == Look::Dash; }
 };
 
 Letter letter_at(std::string_view line, std::size_t at) {
   const Rune rune = first_rune(line.substr(at));
   if (rune.length == 0) return {};
   return {.look = look_of(rune.code), .size = rune.length};
+}
+
+// With the keyboard's hyphens, and without what nobody sees.
+std::string plain_letters(std::string_view word) {
+  std::string out;
+  for (std::size_t at = 0; at < word.size(); at += letter_at(word, at).size) {
+    const Letter letter = letter_at(word, at);
+    if (letter.look != Look::Hidden) out += letter.is_dash() ? "-" : word.substr(at, letter.size);
+  }
+  return out;
 }
 
 // Commands whose arguments are a text for people.
@@ -147,14 +159,9 @@ class Reader {
       is_long = is_long || look == Look::Dash;
     }
     if (dashes == 0 || at == line_.size() || !is_letter(line_[at])) return;
-    std::string name;
     const std::size_t dashes_end = at;
-    for (; !at_word_end(at) && line_[at] != '='; at += letter_at(line_, at).size) {
-      const Letter letter = letter_at(line_, at);
-      if (letter.look == Look::Hidden) continue;
-      const bool is_hyphen = letter.look == Look::Hyphen || letter.look == Look::Dash;
-      name += is_hyphen ? "-" : line_.substr(at, letter.size);
-    }
+    while (!at_word_end(at) && line_[at] != '=') at += letter_at(line_, at).size;
+    const std::string name = plain_letters(line_.substr(dashes_end, at - dashes_end));
     if (at - at_ == dashes + name.size() && dashes_end - at_ == dashes) return;
     const bool is_short = dashes == 1 && (!is_long || begins_with_letter_flag(name));
     out_.text += (is_short ? "-" : "--") + name;
@@ -234,27 +241,20 @@ class Reader {
 
   // A command's own words have hyphens of the keyboard and nothing hidden; of other words only the edges are cut.
   void end_plain_word() {
-    std::string_view raw = std::string_view(out_.text).substr(begin_);
-    std::string plain;
-    std::size_t seen_end = 0;
-    bool hides = false;
-    for (std::size_t at = 0; at < raw.size(); at += letter_at(raw, at).size) {
-      const Letter letter = letter_at(raw, at);
-      hides = hides || letter.look == Look::Hidden;
-      if (letter.look == Look::Hidden) continue;
-      seen_end = at + letter.size;
-      const bool is_hyphen = letter.look == Look::Hyphen || letter.look == Look::Dash;
-      plain += is_hyphen ? "-" : raw.substr(at, letter.size);
-    }
+    const std::string raw = out_.text.substr(begin_);
+    const std::string plain = plain_letters(raw);
     const bool is_own = row_ == nullptr ? find_command(plain) != nullptr : has_word(*row_, plain);
     if (row_ == nullptr) row_ = find_command(plain);
     if (is_own) {
       out_.text.replace(begin_, std::string::npos, plain);
       return;
     }
+    std::size_t seen_end = 0;
+    for (std::size_t at = 0; at < raw.size(); at += letter_at(raw, at).size) {
+      if (letter_at(raw, at).look != Look::Hidden) seen_end = at + letter_at(raw, at).size;
+    }
     out_.text.resize(begin_ + seen_end);
-    const std::string_view left = std::string_view(out_.text).substr(begin_);
-    if (hides && has_hidden(left)) out_.hidden = left;
+    if (has_hidden(raw.substr(0, seen_end))) out_.hidden = raw.substr(0, seen_end);
   }
 
   // A joiner between letters of other scripts, or in an emoji, belongs there.
@@ -291,7 +291,7 @@ bool has_joined_dashes(std::string_view line) {
   for (bool is_joined = false; dashes <= kMost; ++dashes) {
     if (line.empty()) return is_joined && dashes > 1;
     const Letter letter = letter_at(line, 0);
-    if (letter.look != Look::Hyphen && letter.look != Look::Dash) return false;
+    if (!letter.is_dash()) return false;
     is_joined = is_joined || letter.look == Look::Dash;
     line.remove_prefix(letter.size);
   }

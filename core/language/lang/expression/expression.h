@@ -37,6 +37,8 @@ enum class BinaryOp : std::uint8_t {
   Add,
   Subtract
 };
+// "==", "and"
+std::string_view symbol_of(BinaryOp op);
 
 // 5, true, "text", 3s; also a name the checker took as itself: n2, w1, follower.
 struct Literal {
@@ -174,6 +176,8 @@ struct Filling {
 };
 Result<Filling> parse_filling(std::string_view text);
 
+// Does it ask for the term of this name anywhere?
+bool has_term(const Expression& expression, std::string_view name);
 // The time limit of "eventually within 3s: ..."; none for other expressions.
 std::optional<Nanos> eventually_within(const Expression& expression);
 

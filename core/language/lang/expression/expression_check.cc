@@ -46,10 +46,6 @@ bool fits(const Type& given, const Type& wanted) {
          (given.kind != Kind::List || fits_kind(given.element, wanted.element));
 }
 
-bool is_ordered(Kind kind) {
-  return kind == Kind::Integer || kind == Kind::Duration;
-}
-
 class Checker {
  public:
   Checker(Expression& expression, const SourceLine& line) : expression_(expression), line_(line) {}
@@ -201,7 +197,7 @@ class Checker {
     return check(unary.operand, unary.op == UnaryOp::Not ? kBoolean : kInteger);
   }
 
-  Result<Type> check_node(NodeIndex index, const Binary& binary, const Wanted& wanted) {
+  Result<Type> check_node(NodeIndex index, const Binary& binary, const Wanted&) {
     switch (binary.op) {
       case BinaryOp::Or:
       case BinaryOp::And: {
@@ -210,7 +206,7 @@ class Checker {
         return check(binary.right, kBoolean);
       }
       case BinaryOp::Add:
-      case BinaryOp::Subtract: return arithmetic(index, binary, wanted);
+      case BinaryOp::Subtract: return arithmetic(index, binary);
       case BinaryOp::In: return membership(binary);
       case BinaryOp::Equal:
       case BinaryOp::NotEqual: return comparison(binary, false);
@@ -222,12 +218,15 @@ class Checker {
     return kBoolean;
   }
 
-  Result<Type> arithmetic(NodeIndex index, const Binary& binary, const Wanted&) {
-    const auto left = check(binary.left, std::nullopt);
+  Result<Type> check_ordered(NodeIndex index) {
+    const auto type = check(index, std::nullopt);
+    if (!type || type->kind == Kind::Integer || type->kind == Kind::Duration) return type;
+    return wrong(index, text("expected a number or a duration, found {}", to_text(*type)));
+  }
+
+  Result<Type> arithmetic(NodeIndex index, const Binary& binary) {
+    const auto left = check_ordered(binary.left);
     if (!left) return left;
-    if (!is_ordered(left->kind)) {
-      return wrong(binary.left, text("expected a number or a duration, found {}", to_text(*left)));
-    }
     const auto right = check(binary.right, *left);
     if (!right) return right;
     node(index).column = node(binary.left).column;
@@ -239,11 +238,8 @@ class Checker {
     const NodeIndex first =
         is_ambiguous(binary.left) && !is_ambiguous(binary.right) ? binary.right : binary.left;
     const NodeIndex second = first == binary.left ? binary.right : binary.left;
-    const auto known = check(first, std::nullopt);
+    const auto known = needs_order ? check_ordered(first) : check(first, std::nullopt);
     if (!known) return known;
-    if (needs_order && !is_ordered(known->kind)) {
-      return wrong(first, text("expected a number or a duration, found {}", to_text(*known)));
-    }
     const bool is_text = known->kind == Kind::Text;
     const auto other = check(second, is_text ? Wanted{} : Wanted{*known});
     if (!other) return other;

@@ -1,7 +1,6 @@
 // The expression grammar by recursive descent, one function per rule of docs/language.md; a name without
 // arguments stays a StateTerm until the checker says what it is.
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "base/text.h"
@@ -29,18 +28,18 @@ class ExpressionParser {
   // root = ["eventually" "within" DURATION [":"]] or
   Result<NodeIndex> root() {
     const std::size_t at = token_.offset;
-    if (!take_word("eventually")) return disjunction();
-    if (!take_word("within")) return expected("\"within\" and a duration");
+    if (!take("eventually")) return disjunction();
+    if (!take("within")) return expected("\"within\" and a duration");
     const auto within = parse_duration(token_.text);
     if (token_.kind != TokenKind::Duration || !within) return expected("a duration (3s)");
     advance();
-    take_symbol(":");
+    take(":");
     const auto body = disjunction();
     if (!body) return body;
     return add(Eventually{.within = *within, .body = *body}, at);
   }
 
-  Expression take() { return std::move(out_); }
+  Expression result() { return std::move(out_); }
 
   // Where the expression ends and something else may begin.
   std::size_t offset() const { return token_.offset; }
@@ -48,22 +47,14 @@ class ExpressionParser {
  private:
   void advance() { token_ = next_token(line_, token_.end); }
 
-  bool is_symbol(std::string_view symbol) const {
-    return token_.kind == TokenKind::Symbol && token_.text == symbol;
+  // A word of the grammar or a symbol; not a text that says the same.
+  bool is(std::string_view word) const {
+    return (token_.kind == TokenKind::Name || token_.kind == TokenKind::Symbol) &&
+           token_.text == word;
   }
 
-  bool is_word(std::string_view word) const {
-    return token_.kind == TokenKind::Name && token_.text == word;
-  }
-
-  bool take_symbol(std::string_view symbol) {
-    const bool found = is_symbol(symbol);
-    if (found) advance();
-    return found;
-  }
-
-  bool take_word(std::string_view word) {
-    const bool found = is_word(word);
+  bool take(std::string_view word) {
+    const bool found = is(word);
     if (found) advance();
     return found;
   }
@@ -92,15 +83,14 @@ class ExpressionParser {
     const Deeper deeper(depth_);
     if (depth_ > kDepthMax) return expected("less nesting");
     auto left = conjunction();
-    while (left && is_word("or"))
-      left = binary(BinaryOp::Or, *left, &ExpressionParser::conjunction);
+    while (left && is("or")) left = binary(BinaryOp::Or, *left, &ExpressionParser::conjunction);
     return left;
   }
 
   // and = not {"and" not}
   Result<NodeIndex> conjunction() {
     auto left = negation();
-    while (left && is_word("and")) left = binary(BinaryOp::And, *left, &ExpressionParser::negation);
+    while (left && is("and")) left = binary(BinaryOp::And, *left, &ExpressionParser::negation);
     return left;
   }
 
@@ -119,18 +109,18 @@ class ExpressionParser {
     const Deeper deeper(depth_);
     const std::size_t at = token_.offset;
     if (depth_ > kDepthMax) return expected("less nesting");
-    if (take_word("not")) {
+    if (take("not")) {
       const auto operand = negation();
       if (!operand) return operand;
       return add(Unary{.op = UnaryOp::Not, .operand = *operand}, at);
     }
-    if (is_word("all") || is_word("any")) return quantified();
+    if (is("all") || is("any")) return quantified();
     return comparison();
   }
 
   Result<NodeIndex> quantified() {
     const std::size_t at = token_.offset;
-    Quantified node{.quantity = is_word("all") ? Quantity::All : Quantity::Any,
+    Quantified node{.quantity = is("all") ? Quantity::All : Quantity::Any,
                     .variable = {},
                     .over = {},
                     .body = 0};
@@ -140,12 +130,12 @@ class ExpressionParser {
     }
     node.variable = token_.text;
     advance();
-    if (take_word("in")) {
+    if (take("in")) {
       const auto over = sum();
       if (!over) return over;
       node.over = *over;
     }
-    if (!take_symbol(":")) return expected(node.over ? "\":\"" : R"(":" or "in")");
+    if (!take(":")) return expected(node.over ? "\":\"" : R"(":" or "in")");
     const auto body = disjunction();
     if (!body) return body;
     node.body = *body;
@@ -153,16 +143,10 @@ class ExpressionParser {
   }
 
   std::optional<BinaryOp> comparison_op() const {
-    static constexpr std::array<std::pair<std::string_view, BinaryOp>, 6> kOps{
-        {{"==", BinaryOp::Equal},
-         {"!=", BinaryOp::NotEqual},
-         {"<", BinaryOp::Less},
-         {"<=", BinaryOp::LessEqual},
-         {">", BinaryOp::Greater},
-         {">=", BinaryOp::GreaterEqual}}};
-    if (is_word("in")) return BinaryOp::In;
-    for (const auto& [symbol, op] : kOps) {
-      if (is_symbol(symbol)) return op;
+    for (const BinaryOp op :
+         {BinaryOp::Equal, BinaryOp::NotEqual, BinaryOp::Less, BinaryOp::LessEqual,
+          BinaryOp::Greater, BinaryOp::GreaterEqual, BinaryOp::In}) {
+      if (is(symbol_of(op))) return op;
     }
     return std::nullopt;
   }
@@ -184,8 +168,8 @@ class ExpressionParser {
   // sum = operand {("+" | "-") operand}
   Result<NodeIndex> sum() {
     auto left = operand();
-    while (left && (is_symbol("+") || is_symbol("-"))) {
-      const BinaryOp op = is_symbol("+") ? BinaryOp::Add : BinaryOp::Subtract;
+    while (left && (is("+") || is("-"))) {
+      const BinaryOp op = is("+") ? BinaryOp::Add : BinaryOp::Subtract;
       left = binary(op, *left, &ExpressionParser::operand);
     }
     return left;
@@ -194,13 +178,13 @@ class ExpressionParser {
   // operand = ["-"] primary {"." NAME [arguments]} ["@" primary]
   Result<NodeIndex> operand() {
     const std::size_t at = token_.offset;
-    const bool is_negated = take_symbol("-");
+    const bool is_negated = take("-");
     auto node = primary();
-    for (int depth = 0; node && is_symbol("."); ++depth) {
+    for (int depth = 0; node && is("."); ++depth) {
       if (depth == kDepthMax) return expected("fewer terms in a row");
       node = member_of(*node);
     }
-    if (node && is_symbol("@")) node = at_revision(*node);
+    if (node && is("@")) node = at_revision(*node);
     if (!node || !is_negated) return node;
     return add(Unary{.op = UnaryOp::Negate, .operand = *node}, at);
   }
@@ -234,20 +218,20 @@ class ExpressionParser {
 
   // arguments = ["(" [or {"," or}] ")"]
   Result<std::vector<NodeIndex>> arguments() {
-    if (!take_symbol("(")) return std::vector<NodeIndex>{};
+    if (!take("(")) return std::vector<NodeIndex>{};
     return items(")");
   }
 
   // requires: the opening bracket is taken
   Result<std::vector<NodeIndex>> items(std::string_view close) {
     std::vector<NodeIndex> out;
-    if (take_symbol(close)) return out;
+    if (take(close)) return out;
     while (true) {
       const auto item = disjunction();
       if (!item) return fail(item.error());
       out.push_back(*item);
-      if (take_symbol(close)) return out;
-      if (!take_symbol(",")) return expected(text("\",\" or {}", quoted(close)));
+      if (take(close)) return out;
+      if (!take(",")) return expected(text("\",\" or {}", quoted(close)));
     }
   }
 
@@ -307,17 +291,17 @@ class ExpressionParser {
 
   Result<NodeIndex> bracket() {
     const std::size_t at = token_.offset;
-    if (take_symbol("[")) {
+    if (take("[")) {
       auto list = items("]");
       if (!list) return fail(list.error());
       return add(ListOf{.items = std::move(*list)}, at);
     }
-    const bool is_start = is_symbol("{");
+    const bool is_start = is("{");
     advance();
     const auto inner = disjunction();
     if (!inner) return inner;
     const std::string_view close = is_start ? "}" : ")";
-    if (!take_symbol(close)) return expected(quoted(close));
+    if (!take(close)) return expected(quoted(close));
     return is_start ? add(AtStart{.of = *inner}, at) : inner;
   }
 
@@ -345,7 +329,7 @@ Result<Expression> parse_wanting(Scanner& scanner, std::optional<Type> wanted, T
   ExpressionParser parser(scanner);
   const auto root = parser.root();
   if (!root) return fail(root.error());
-  Expression expression = parser.take();
+  Expression expression = parser.result();
   const auto checked = check_expression(expression, scanner.line(), wanted, temporal);
   if (!checked) return fail(checked.error());
   scanner.jump(parser.offset());
@@ -367,8 +351,7 @@ Result<Expression> parse_claim(std::string_view text, Temporal temporal) {
   Scanner scanner(line);
   auto expression = parse_claim(scanner, temporal);
   if (expression && !scanner.at_end()) {
-    return fail_at(scanner.place(), orrery::text("expected the end of the expression, found {}",
-                                                 excerpt(scanner.peek())));
+    return fail_at(scanner.place(), "expected the end of the expression, found " + scanner.found());
   }
   return expression;
 }
@@ -378,13 +361,20 @@ Result<Filling> parse_filling(std::string_view text) {
   ExpressionParser parser((Scanner(line)));
   const auto root = parser.root();
   if (!root) return fail(root.error());
-  Expression expression = parser.take();
+  Expression expression = parser.result();
   const auto type = check_expression(expression, line, std::nullopt, Temporal::Forbidden);
   if (!type) return fail(type.error());
   if (parser.offset() < line.text.size()) {
     return fail_at(line.place(parser.offset()), "expected the end of the expression");
   }
   return Filling{.expression = std::move(expression), .is_duration = type->kind == Kind::Duration};
+}
+
+bool has_term(const Expression& expression, std::string_view name) {
+  return std::ranges::any_of(expression.nodes, [&](const ExpressionNode& node) {
+    const auto* term = get_if<StateTerm>(&node.what);
+    return term != nullptr && term->name == name;
+  });
 }
 
 std::optional<Nanos> eventually_within(const Expression& expression) {

@@ -13,23 +13,6 @@ namespace {
 // How tightly a node binds: a child that binds less than its place wants needs parentheses.
 enum class Strength : std::uint8_t { Or, And, Not, Comparison, Sum, Operand };
 
-std::string_view symbol(BinaryOp op) {
-  switch (op) {
-    case BinaryOp::Or: return "or";
-    case BinaryOp::And: return "and";
-    case BinaryOp::Equal: return "==";
-    case BinaryOp::NotEqual: return "!=";
-    case BinaryOp::Less: return "<";
-    case BinaryOp::LessEqual: return "<=";
-    case BinaryOp::Greater: return ">";
-    case BinaryOp::GreaterEqual: return ">=";
-    case BinaryOp::In: return "in";
-    case BinaryOp::Add: return "+";
-    case BinaryOp::Subtract: return "-";
-  }
-  return {};
-}
-
 Strength strength(BinaryOp op) {
   if (op == BinaryOp::Or) return Strength::Or;
   if (op == BinaryOp::And) return Strength::And;
@@ -96,9 +79,8 @@ class Writer {
     // Left to right; comparisons do not chain.
     const Strength left = own == Strength::Comparison ? Strength::Sum : own;
     const auto right = static_cast<Strength>(static_cast<int>(own) + 1);
-    return in_parentheses(wanted > own, at(binary.left, left) + " " +
-                                            std::string(symbol(binary.op)) + " " +
-                                            at(binary.right, right));
+    return in_parentheses(wanted > own, text("{} {} {}", at(binary.left, left),
+                                             symbol_of(binary.op), at(binary.right, right)));
   }
 
   std::string written(const Quantified& quantified, Strength wanted) const {
@@ -138,6 +120,23 @@ struct ValueText {
 };
 
 }  // namespace
+
+std::string_view symbol_of(BinaryOp op) {
+  switch (op) {
+    case BinaryOp::Or: return "or";
+    case BinaryOp::And: return "and";
+    case BinaryOp::Equal: return "==";
+    case BinaryOp::NotEqual: return "!=";
+    case BinaryOp::Less: return "<";
+    case BinaryOp::LessEqual: return "<=";
+    case BinaryOp::Greater: return ">";
+    case BinaryOp::GreaterEqual: return ">=";
+    case BinaryOp::In: return "in";
+    case BinaryOp::Add: return "+";
+    case BinaryOp::Subtract: return "-";
+  }
+  return {};
+}
 
 std::string to_text(const Value& value) {
   return visit(ValueText{}, value.held);

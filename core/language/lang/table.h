@@ -2,8 +2,8 @@
 //   used by: parser.cc, help.cc, completion.cc, core/language/console/commands (most rows), the window's menu
 //   uses:    grammar.h, arguments.h, command.h
 //   to add a command: write a function and its row in the file of console/commands that has its group, for example
-//                CommandRow{.name = "back", .group = Group::Time, .usage = "[N]", .help = "takes N steps back",
-//                           .example = "back 3", .usual = "1", .act = back},
+//                CommandRow{.name = "back", .usage = "[N]", .help = "takes N steps back", .example = "back 3",
+//                           .usual = "1", .act = back},
 //            and let the test write the manual's tables: docs/contributing.md. Nothing else knows the list of commands.
 //   invariant: every example parses, and its text parses back to the same.
 #pragma once
@@ -55,7 +55,7 @@ enum class Block : std::uint8_t {
 struct CommandRow {
   std::string_view name;
   std::string_view alias = {};  // empty = none
-  Group group = Group::Client;
+  Group group = Group::Client;  // of the file that the row stands in: command_table() says it
   std::string_view usage = {};  // its arguments, without the name: see grammar.h
   std::span<const FlagRow> flags = {};
   Block block = Block::None;

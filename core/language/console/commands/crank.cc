@@ -280,7 +280,6 @@ constexpr std::array kEnabledFlags{
 
 constexpr std::array kCrankCommands{
     CommandRow{.name = "step",
-               .group = Group::Crank,
                .usage = "[phase | event | round | story] [N]",
                .help = "lets the next N actions happen: a phase is one action, an event all that "
                        "one cause makes a member do, a round all that needs no time to pass, a "
@@ -290,31 +289,26 @@ constexpr std::array kCrankCommands{
                .act = step},
     CommandRow{.name = "perform",
                .alias = "do",
-               .group = Group::Crank,
                .usage = "(N | ACTION)",
                .help = "lets one of the enabled actions happen, by its number or its text",
                .example = "perform 2",
                .act = perform},
     CommandRow{.name = "next",
-               .group = Group::Crank,
                .help = "shows the action that the default schedule takes next",
                .example = "next",
                .act = next},
     CommandRow{.name = "enabled",
-               .group = Group::Crank,
                .flags = kEnabledFlags,
                .help = "lists what may happen next",
                .example = "enabled --why-not",
                .act = enabled},
     CommandRow{.name = "run",
-               .group = Group::Crank,
                .usage = "DURATION",
                .help = "lets this much virtual time pass",
                .example = "run 2s",
                .act = run},
     CommandRow{
         .name = "repeat",
-        .group = Group::Crank,
         .usage = "COUNT TEXT",
         .help = "does a line again and again, % being the number of the turn; prints what the last "
                 "turn printed",
@@ -322,7 +316,6 @@ constexpr std::array kCrankCommands{
         .act = repeat,
         .check = is_a_line},
     CommandRow{.name = "quietly",
-               .group = Group::Crank,
                .usage = "TEXT",
                .help = "does a line and shows neither the line nor what it prints, only its errors",
                .example = "quietly run 200ms",
@@ -330,7 +323,6 @@ constexpr std::array kCrankCommands{
                .check = is_a_line},
     CommandRow{
         .name = "settle",
-        .group = Group::Crank,
         .usage = "[election]",
         .help =
             "runs until every call is answered, every member has applied what is committed, and "
@@ -338,7 +330,6 @@ constexpr std::array kCrankCommands{
         .example = "settle",
         .act = settle},
     CommandRow{.name = "until",
-               .group = Group::Crank,
                .usage = "CONDITION [within DURATION]",
                .help = "runs until a condition holds, for an hour of virtual time at most if it is "
                        "not told how long",

@@ -193,7 +193,6 @@ Result<void> counters(Interpreter& on, const Arguments& /*none*/) {
 
 constexpr std::array kLookCommands{
     CommandRow{.name = "why",
-               .group = Group::Look,
                .usage = "[N | ACTION]",
                .help = "explains a step by the conditions that decided it, or an action that may "
                        "not happen by "
@@ -201,7 +200,6 @@ constexpr std::array kLookCommands{
                .example = "why 42",
                .act = why},
     CommandRow{.name = "show",
-               .group = Group::Look,
                .usage = "[me | story [N] | [PARTY] [ASPECT]]",
                .help = "shows the state of the cluster, a member or a client; or the last N things "
                        "that happened, in plain sentences; or (me) one way to do the task of a lab",
@@ -209,20 +207,17 @@ constexpr std::array kLookCommands{
                .usual = "20",
                .act = show},
     CommandRow{.name = "print",
-               .group = Group::Look,
                .usage = "EXPR",
                .help = "prints what an expression is",
                .example = "print n1.applied - n2.applied",
                .act = print},
     CommandRow{.name = "history",
-               .group = Group::Look,
                .usage = "[N]",
                .help = "lists the last N steps",
                .example = "history 10",
                .usual = "20",
                .act = history},
     CommandRow{.name = "diff",
-               .group = Group::Look,
                .usage = "[N]",
                .help = "shows what the last N steps changed",
                .example = "diff 5",
@@ -230,7 +225,6 @@ constexpr std::array kLookCommands{
                .act = diff},
     CommandRow{
         .name = "counters",
-        .group = Group::Look,
         .help = "compares what v2's polls and v3's streams have cost: requests, bytes, connections",
         .example = "counters",
         .act = counters},

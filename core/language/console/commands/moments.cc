@@ -24,7 +24,6 @@ Result<void> check_condition(const Arguments& arguments) {
 
 constexpr std::array kMomentCommands{
     CommandRow{.name = "when",
-               .group = Group::Fault,
                .usage = "EXPR TEXT",
                .help =
                    "waits for a moment, and then does a fault once; with `for 3s` behind it the "

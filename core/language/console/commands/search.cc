@@ -114,7 +114,6 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
 
 constexpr std::array kSearchCommands{
     CommandRow{.name = "find",
-               .group = Group::Time,
                .usage = "CONDITION [crashes N] [among COUNT]",
                .help = "tries every order of what can happen next, and goes to the nearest moment "
                        "in which a condition holds, on a branch; members may die N times on the "
@@ -122,7 +121,6 @@ constexpr std::array kSearchCommands{
                .example = "find n2.commit > n1.commit crashes 1",
                .act = find},
     CommandRow{.name = "futures",
-               .group = Group::Time,
                .usage = "CONDITION [of N]",
                .help = "plays on from earlier steps of the run, N times from each in other orders, "
                        "with all faults mended, and shows how many of these futures end with the "
@@ -130,7 +128,6 @@ constexpr std::array kSearchCommands{
                .example = "futures leader.version(\"hello\") == 0",
                .act = futures},
     CommandRow{.name = "without",
-               .group = Group::Time,
                .usage = "[N]",
                .help = "plays this moment as it would be without a fault (a crash, a cut, a hold, "
                        "a lost message), the last step if no other is named, on a branch",

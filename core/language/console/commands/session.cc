@@ -175,21 +175,18 @@ constexpr std::array kClusterFlags{
 
 constexpr std::array kSessionCommands{
     CommandRow{.name = "cluster",
-               .group = Group::Session,
                .usage = "N",
                .flags = kClusterFlags,
                .help = "begins a new world of N members",
                .example = "cluster 3 --seed 7 --as v3.6.0",
                .build = cluster},
     CommandRow{.name = "save",
-               .group = Group::Session,
                .usage = "FILE",
                .help = "saves the run; a file with the ending .crank gets it as a script",
                .example = "save first.orrery",
                .act = save},
     CommandRow{
         .name = "load",
-        .group = Group::Session,
         .usage = "(MEMBER FOLDER | FILE)",
         .help =
             "loads a saved run or plays a script, in place of this run; or gives a member the disk "
@@ -198,7 +195,6 @@ constexpr std::array kSessionCommands{
         .act = load},
     CommandRow{
         .name = "open",
-        .group = Group::Session,
         .usage = "FILE...",
         .help =
             "members' data directories, or a snapshot, as a cluster in place of this run: says in "
@@ -206,42 +202,32 @@ constexpr std::array kSessionCommands{
         .example = "open infra0.etcd infra1.etcd infra2.etcd",
         .act = open},
     CommandRow{.name = "include",
-               .group = Group::Session,
                .usage = "FILE",
                .help = "does the lines of another script; it is looked for beside this one first",
                .example = "include users.crank",
                .act = include},
     CommandRow{.name = "eject",
-               .group = Group::Session,
                .usage = "MEMBER FOLDER",
                .help = "writes a member's disk as etcd's data directory",
                .example = "eject n1 n1.etcd",
                .act = eject},
     CommandRow{
         .name = "door",
-        .group = Group::Session,
         .usage = "(open [N] | here | close)",
         .help = "lets clients of etcd in (N: n1's port), moves the door to the cursor, closes it",
         .example = "door open",
         .act = door,
         .check = is_a_port},
     CommandRow{.name = "version",
-               .group = Group::Session,
                .help = "tells the release of the members, as etcdctl does its own",
                .example = "version",
                .act = version},
     CommandRow{.name = "help",
-               .group = Group::Session,
                .usage = "[COMMAND]",
                .help = "explains the commands, or one of them",
                .example = "help watch",
                .act = help},
-    CommandRow{.name = "quit",
-               .alias = "exit",
-               .group = Group::Session,
-               .help = "ends",
-               .example = "quit",
-               .act = quit},
+    CommandRow{.name = "quit", .alias = "exit", .help = "ends", .example = "quit", .act = quit},
 };
 
 }  // namespace

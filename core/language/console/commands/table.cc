@@ -9,12 +9,19 @@ namespace {
 
 std::vector<CommandRow> all_commands() {
   std::vector<CommandRow> out;
-  for (const std::span<const CommandRow> rows :
-       {key_commands(), watch_commands(), service_commands(), program_commands(), crank_commands(),
-        message_commands(), fault_commands(), moment_commands(), time_commands(), search_commands(),
-        look_commands(), claim_commands(), session_commands(), lab_commands()}) {
-    out.insert(out.end(), rows.begin(), rows.end());
-  }
+  const auto add = [&](Group group, std::initializer_list<std::span<const CommandRow>> files) {
+    for (const std::span<const CommandRow> rows : files) {
+      for (const CommandRow& row : rows) out.emplace_back(row).group = group;
+    }
+  };
+  add(Group::Client, {key_commands(), watch_commands(), service_commands(), program_commands()});
+  add(Group::Crank, {crank_commands()});
+  add(Group::Fault, {message_commands(), fault_commands(), moment_commands()});
+  add(Group::Time, {time_commands(), search_commands()});
+  add(Group::Look, {look_commands()});
+  add(Group::Claim, {claim_commands()});
+  add(Group::Session, {session_commands()});
+  add(Group::Lab, {lab_commands()});
   return out;
 }
 

@@ -38,14 +38,8 @@ std::uint32_t client_told(const sim::Action& action) {
   return 0;
 }
 
-Error placed(Error error, const TextPlace& place) {
-  if (place_of(error)) return error;
-  return fail_at(place, error.detail, error.code).value();
-}
-
 // Has it come to what it waits for?
 bool rests(const client::Client& client, const client::Program& program) {
-  if (program.over) return true;
   const auto is_open = [&](std::uint64_t watch) {
     const client::Watch* found = client.watches().find(watch);
     return found != nullptr && found->state == client::Watch::State::Open;
@@ -80,16 +74,32 @@ Outcome Interpreter::execute(const Command& command) {
 
 Outcome Interpreter::execute(const Command& command, std::string line) {
   outcome_ = {};
+  break_met_ = false;
+  begin_line(std::move(line));
+  auto done = carry_out(command.body);
+  if (!done && !place_of(done.error())) {
+    done = fail_at(command.place, done.error().detail, done.error().code);
+  }
+  return take_outcome(done);
+}
+
+void Interpreter::begin_line(std::string line) {
   line_ = std::move(line);
   line_marked_ = false;
-  break_met_ = false;
-  const auto body = without_passwords(command.body, world());
-  if (!body) outcome_.error = placed(body.error(), command.place);
-  if (!body) return std::move(outcome_);
-  if (*body != command.body) line_ = to_text(*body);
-  const auto done = visit([&](const auto& one) { return act(one); }, *body);
-  if (!done) outcome_.error = placed(done.error(), command.place);
+}
+
+Outcome Interpreter::take_outcome(const Result<void>& done) {
+  if (!done) outcome_.error = done.error();
   return std::move(outcome_);
+}
+
+Result<void> Interpreter::carry_out(const CommandBody& typed) {
+  const auto act_on = [&](const auto& body) { return act(body); };
+  if (!may_hold_password(typed)) return visit(act_on, typed);
+  const auto hidden = without_passwords(typed, world());
+  if (!hidden) return fail(hidden.error());
+  if (*hidden != typed) line_ = to_text(*hidden);
+  return visit(act_on, *hidden);
 }
 
 void Interpreter::adopt(sim::Timeline timeline) {
@@ -225,14 +235,12 @@ bool Interpreter::reached(const Goal& goal) {
     return decided->ended ? !open : watch->state != client::Watch::State::Opening;
   }
   if (const auto* program = get_if<ProgramRests>(&goal)) {
-    const client::Program* found = find_program(world(), program->name).program;
-    if (program->ended) return found == nullptr || found->over;
-    return found == nullptr ||
-           rests(**world().clients().find(client_of_watch(world(), program->name)), *found);
+    const FoundProgram found = find_program(world(), program->name);
+    if (found.program == nullptr || found.program->over) return true;
+    return !program->ended && rests(**world().clients().find(found.client), *found.program);
   }
   if (const auto* wanted = get_if<Holds>(&goal)) {
-    const auto truth = holds(wanted->goal, terms(wanted->goal));
-    return truth && *truth;
+    return holds(wanted->goal, terms(wanted->goal)).value_or(false);
   }
   if (const auto* point = get_if<AtPoint>(&goal)) return reached_point(*point);
   return false;
@@ -338,35 +346,26 @@ Result<Arguments> Interpreter::as_begun(const Arguments& arguments) const {
 Result<void> Interpreter::perform_line(const Capture& at, std::string line) {
   const auto command = parse_command(line_at(at.place, line));
   if (!command) return fail(command.error());
-  const auto hidden = without_passwords(command->body, world());
-  if (!hidden) return fail(hidden.error());
-  line_ = *hidden == command->body ? std::move(line) : to_text(*hidden);
-  line_marked_ = false;
-  return visit([&](const auto& body) { return act(body); }, *hidden);
+  begin_line(std::move(line));
+  return carry_out(command->body);
 }
 
 Result<void> Interpreter::repeat(std::uint64_t count, const Capture& line) {
   const Outcome before = outcome_;
-  const std::string whole = std::exchange(line_, {});
-  Result<void> done;
-  for (std::uint64_t turn = 1; done && turn <= count; ++turn) {
-    if (look_up_ != nullptr && !look_up_(whose_)) done = stopped();
-    if (!done) break;
+  for (std::uint64_t turn = 1; turn <= count; ++turn) {
+    if (look_up_ != nullptr && !look_up_(whose_)) return stopped();
     outcome_ = before;
     std::string one = line.text;
     for (std::size_t at = one.find('%'); at != std::string::npos; at = one.find('%', at)) {
       one.replace(at, 1, std::to_string(turn));
     }
-    done = perform_line(line, std::move(one));
+    if (const auto done = perform_line(line, std::move(one)); !done) return done;
   }
-  line_ = whole;
-  return done;
+  return {};
 }
 
 Result<void> Interpreter::quietly(const Capture& line) {
-  const std::string whole = std::exchange(line_, {});
   auto done = perform_line(line, line.text);
-  line_ = whole;
   outcome_.quiet = true;
   outcome_.hush();
   return done;
@@ -374,11 +373,8 @@ Result<void> Interpreter::quietly(const Capture& line) {
 
 Outcome Interpreter::install(const LoadMember& load, const disk::Disk& disk) {
   outcome_ = {};
-  line_ = text("load {} {}", load.member, word_text(load.folder));
-  line_marked_ = false;
-  const auto done = start_from(load, disk);
-  if (!done) outcome_.error = done.error();
-  return std::move(outcome_);
+  begin_line(text("load {} {}", load.member, word_text(load.folder)));
+  return take_outcome(start_from(load, disk));
 }
 
 Result<void> Interpreter::start_from(const LoadMember& load, const disk::Disk& disk) {

@@ -206,6 +206,8 @@ class Interpreter {
   WorldTerms terms(const Expression& asking) { return WorldTerms(world(), broken_claims(asking)); }
   // The two sides of a comparison that failed (": 3 against 4"), so that a reader sees by how much.
   static std::string sides(const Expression& claim, const WorldTerms& terms);
+  // Errors: Expectation, in these words and its own, unless it holds at the cursor.
+  Result<void> require(const Expression& claim, std::string_view otherwise);
   Result<void> add_claim(std::string name, Expression claim);
   void add_breakpoint(Expression condition, std::uint64_t stops_from);
   Result<void> forget_claim(const std::string& name);
@@ -249,6 +251,10 @@ class Interpreter {
 
   // -- interpreter.cc
   Result<void> act(const PlainCommand& command);
+  // What is performed from here on is remembered by this line.
+  void begin_line(std::string line);
+  Outcome take_outcome(const Result<void>& done);
+  Result<void> carry_out(const CommandBody& typed);
   Result<void> perform_line(const Capture& at, std::string line);
   // Unless what came before has failed.
   Result<void> carry_out_conditions(Result<void> before);

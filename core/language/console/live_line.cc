@@ -33,9 +33,8 @@ sim::World Interpreter::live_world() const {
 Outcome Interpreter::let_in(const sim::Action& action, std::string line) {
   check(live_line_.has_value(), "there is a live line");
   outcome_ = {};
-  line_ = std::move(line);
-  line_marked_ = false;
   break_met_ = false;
+  begin_line(std::move(line));
   const bool is_there = timeline_.branch() == *live_line_ && timeline_.at_tip();
   const std::string here = timeline_.branches()[timeline_.branch()].name;
   const std::size_t position = timeline_.position();
@@ -44,13 +43,12 @@ Outcome Interpreter::let_in(const sim::Action& action, std::string line) {
     check(timeline_.switch_to(live).has_value(), "the live line is a branch");
   }
   const auto done = perform(action);
-  if (!done) outcome_.error = done.error();
   if (!is_there) {
     check(timeline_.switch_to(here) && timeline_.jump(position),
           "the cursor's place is still there");
     relight();
   }
-  return std::move(outcome_);
+  return take_outcome(done);
 }
 
 std::vector<client::GuestNews> Interpreter::take_told() {

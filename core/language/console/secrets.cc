@@ -40,10 +40,6 @@ Result<std::string> hidden(const sim::World& world, const std::string& user,
   return hidden_word(world, user, password);
 }
 
-}  // namespace
-
-namespace {
-
 // What is to be said in the request's place. Whoever logs in may say more than bcrypt hears, unlike who chooses a
 // password.
 Result<rpc::Request> without(rpc::AuthenticateRequest login, const sim::World& world) {
@@ -141,11 +137,14 @@ Result<void> hide_chosen(const sim::World& world, Arguments& said) {
 
 }  // namespace
 
-Result<CommandBody> without_passwords(const CommandBody& body, const sim::World& world) {
+bool may_hold_password(const CommandBody& body) {
   const auto* typed = get_if<PlainCommand>(&body);
-  const bool is_call = typed != nullptr && typed->row->is_call;
-  if (!is_call || world.config().version == server::Version::V3_4) return body;
-  PlainCommand out = *typed;
+  return typed != nullptr && (typed->arguments.has("--user") || typed->row->name == "user");
+}
+
+Result<CommandBody> without_passwords(const CommandBody& body, const sim::World& world) {
+  if (!may_hold_password(body) || world.config().version == server::Version::V3_4) return body;
+  PlainCommand out = get<PlainCommand>(body);
   const bool chooses = out.row->name == "user";
   auto done = hide_login(world, out.arguments);
   if (done && chooses) done = hide_chosen(world, out.arguments);

@@ -14,6 +14,8 @@
 
 namespace orrery::lang {
 
+// False = without_passwords() would leave it as it is.
+bool may_hold_password(const CommandBody& body);
 // Errors: bcrypt's own (a password over 72 bytes).
 Result<CommandBody> without_passwords(const CommandBody& body, const sim::World& world);
 // The same for a request that comes from outside: here even a hash is only a word that somebody typed.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "console/show/world_terms.h"
 #include "lang/parser.h"
 #include "lang/text/signs.h"
+#include "lang/typed/programs.h"
 #include "server/membership.h"
 
 namespace orrery::lang {
@@ -29,9 +31,7 @@ Result<std::uint32_t> client_of(const Arguments& arguments) {
 // "127.0.0.1:2379", however this machine is called: "https://localhost:2379/", ":2379".
 std::string plain_address(std::string_view endpoint) {
   constexpr std::array<std::string_view, 4> kThisMachine{"localhost", "[::1]", "0.0.0.0", ""};
-  const std::size_t scheme = endpoint.find("://");
-  if (scheme != std::string_view::npos) endpoint.remove_prefix(scheme + 3);
-  endpoint = endpoint.substr(0, endpoint.find('/'));
+  endpoint = host_of(endpoint);
   const std::size_t colon = endpoint.rfind(':');
   if (colon == std::string_view::npos) return std::string(endpoint);
   const bool is_here =
@@ -69,13 +69,10 @@ Result<Endpoints> endpoints_of(const Arguments& arguments, const sim::World& wor
     return out;
   }
   const std::string via = arguments.text(arguments.has("--endpoints") ? "--endpoints" : "--via");
-  for (std::string_view rest = via; !rest.empty();) {
-    const std::size_t comma = rest.find(',');
-    const std::string_view word = rest.substr(0, comma);
+  for (const std::string& word : comma_parts(via)) {
     const std::uint32_t no = endpoint_number(world, word);
     if (no == 0) return no_endpoint(world, word);
     out.push_back(no);
-    rest.remove_prefix(comma == std::string_view::npos ? rest.size() : comma + 1);
   }
   return out;
 }
@@ -211,7 +208,39 @@ std::string line_of(PlainCommand typed) {
   return to_text(typed);
 }
 
+// None = it is no command of a client's.
+std::optional<client::ClientCommand> begun_by(const CommandBody& body) {
+  const auto* typed = get_if<PlainCommand>(&body);
+  if (typed == nullptr || typed->row->begin == nullptr) return std::nullopt;
+  auto command = typed->row->begin(typed->arguments);
+  return command ? std::optional(std::move(*command)) : std::nullopt;
+}
+
+Result<sim::Submit> completed(client::ClientCommand command, PlainCommand typed,
+                              const sim::World& world) {
+  return visit(
+      [&](auto& one) -> Result<sim::Submit> {
+        if constexpr (requires { one.line; }) {
+          const auto client = complete(one, typed, world);
+          if (!client) return fail(client.error());
+          one.line = line_of(std::move(typed));
+          return sim::Submit{.client = *client, .command = std::move(command)};
+        }
+        return fail(Errc::WrongUse, "programs from outside are typed by nobody");
+      },
+      command);
+}
+
 }  // namespace
+
+std::vector<std::string> comma_parts(std::string_view list) {
+  std::vector<std::string> out;
+  while (!list.empty()) {
+    out.emplace_back(list.substr(0, list.find(',')));
+    list.remove_prefix(std::min(out.back().size() + 1, list.size()));
+  }
+  return out;
+}
 
 client::PrintStyle style_of(const Arguments& arguments) {
   client::PrintStyle out{.hex = arguments.is_on("--hex"),
@@ -224,25 +253,13 @@ client::PrintStyle style_of(const Arguments& arguments) {
 }
 
 bool is_submission(const CommandBody& body) {
-  const auto* typed = get_if<PlainCommand>(&body);
-  return typed != nullptr && typed->row->begin != nullptr && typed->row->begin(typed->arguments);
+  return begun_by(body).has_value();
 }
 
 Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& world) {
-  if (!is_submission(body)) return fail(Errc::WrongUse, "no command of a client's");
-  auto typed = get<PlainCommand>(body);
-  client::ClientCommand command = *typed.row->begin(typed.arguments);
-  return visit(
-      [&](auto& one) -> Result<sim::Submit> {
-        if constexpr (requires { one.line; }) {
-          const auto client = complete(one, typed, world);
-          if (!client) return fail(client.error());
-          one.line = line_of(std::move(typed));
-          return sim::Submit{.client = *client, .command = std::move(command)};
-        }
-        return fail(Errc::WrongUse, "programs from outside are typed by nobody");
-      },
-      command);
+  auto command = begun_by(body);
+  if (!command) return fail(Errc::WrongUse, "no command of a client's");
+  return completed(std::move(*command), get<PlainCommand>(body), world);
 }
 
 Result<sim::Submit> parse_submission(std::string_view text_form, const sim::World& world) {
@@ -260,10 +277,9 @@ Result<sim::Submit> parse_submission(std::string_view text_form, const sim::Worl
   }
   const auto command = parse_command_text("", text_form.substr(blank + 1));
   if (!command) return fail(Errc::Syntax, command.error().detail);
-  if (!is_submission(command->body)) {
-    return fail(Errc::Syntax, text("{}: no command of a client's", excerpt(text_form)));
-  }
-  auto submit = submission_of(command->body, world);
+  auto begun = begun_by(command->body);
+  if (!begun) return fail(Errc::Syntax, text("{}: no command of a client's", excerpt(text_form)));
+  auto submit = completed(std::move(*begun), get<PlainCommand>(command->body), world);
   if (submit) submit->client = client;
   return submit;
 }

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "lang/command.h"
 #include "sim/world.h"
@@ -15,6 +16,8 @@ namespace orrery::lang {
 
 // Is it a command of a client's: put, ..., watch, poll, cancel, pause, ...?
 bool is_submission(const CommandBody& body);
+// Of a flag's "a,b". Unlike split_list(), with an empty part between two commas, so that it can be refused.
+std::vector<std::string> comma_parts(std::string_view list);
 // What -w, --hex and --print-value-only ask for.
 client::PrintStyle style_of(const Arguments& arguments);
 // For a watch without a name one is chosen. Errors: no such member, no such watch, a client that is none.

@@ -4,6 +4,7 @@
 
 #include "auth/bcrypt.h"
 #include "console/commands/client.h"
+#include "console/submission.h"
 #include "lang/text/signs.h"
 
 namespace orrery::lang {
@@ -109,23 +110,12 @@ NodeId id_in(const Arguments& arguments) {
   return NodeId(number_in<std::uint64_t>(arguments.text("ID"), 16).value_or(0));
 }
 
-std::vector<std::string> urls_of(const Arguments& arguments) {
-  std::vector<std::string> out;
-  std::string rest = arguments.text("--peer-urls");
-  while (!rest.empty()) {
-    const std::size_t comma = rest.find(',');
-    out.push_back(rest.substr(0, comma));
-    rest = comma == std::string::npos ? "" : rest.substr(comma + 1);
-  }
-  return out;
-}
-
 Result<client::ClientCommand> begin_member(const Arguments& arguments) {
   if (arguments.has("list")) return asks(ClusterRequest(rpc::MemberListRequest{}));
   const NodeId id = id_in(arguments);
   if (arguments.has("remove")) return asks(ClusterRequest(rpc::MemberRemoveRequest{id}));
   if (arguments.has("promote")) return asks(ClusterRequest(rpc::MemberPromoteRequest{id}));
-  const std::vector<std::string> urls = urls_of(arguments);
+  const std::vector<std::string> urls = comma_parts(arguments.text("--peer-urls"));
   if (urls.empty()) return fail_at(arguments.place(), "expected --peer-urls");
   if (arguments.has("update")) return asks(ClusterRequest(rpc::MemberUpdateRequest{id, urls}));
   return asks(ClusterRequest(rpc::MemberAddRequest{urls, arguments.is_on("--learner")}));

@@ -237,13 +237,6 @@ void take_members(const SourceLine& line, const std::vector<Written>& words, Und
   out.lines.push_back({line.file, line.number, text("{} n{}", act, member)});
 }
 
-// Of "https://10.0.0.1:2379/": "10.0.0.1:2379".
-std::string_view host_of(std::string_view endpoint) {
-  const std::size_t scheme = endpoint.find("://");
-  if (scheme != std::string_view::npos) endpoint.remove_prefix(scheme + 3);
-  return endpoint.substr(0, endpoint.find('/'));
-}
-
 constexpr std::string_view kLocalhost = "localhost";
 
 // An address of this machine's is a member's or an error; any other is a page's.
@@ -284,6 +277,12 @@ std::string Machines::here(const std::string& endpoints, std::vector<std::string
 
 void Machines::add_proxy(const std::string& address) {
   known_[std::string(host_of(address))] = 1;
+}
+
+std::string_view host_of(std::string_view endpoint) {
+  const std::size_t scheme = endpoint.find("://");
+  if (scheme != std::string_view::npos) endpoint.remove_prefix(scheme + 3);
+  return endpoint.substr(0, endpoint.find('/'));
 }
 
 bool is_program(std::string_view word) {

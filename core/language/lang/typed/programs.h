@@ -1,6 +1,6 @@
 // Programs: what the programs of etcd's pages are at the prompt: etcdctl's lines are the language's own, and members
 //           run already.
-//   used by: shell.cc      uses: parser.h, scanner.h
+//   used by: shell.cc, submission.cc      uses: parser.h, scanner.h
 //   ideas:   what etcdctl is told of connections is left out, as the cluster is in this program. What it takes from its
 //            environment (ETCDCTL_USER) becomes a flag.
 #pragma once
@@ -39,6 +39,8 @@ class Machines {
   std::map<std::string, std::uint32_t, std::less<>> known_;
 };
 
+// Of "https://10.0.0.1:2379/": "10.0.0.1:2379".
+std::string_view host_of(std::string_view endpoint);
 // Is it one that take_program() knows?
 bool is_program(std::string_view word);
 // requires: the line begins with a program

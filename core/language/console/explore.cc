@@ -82,8 +82,7 @@ class Explorer {
   }
 
   bool is_wanted(const Frontier& here) const {
-    const auto truth = holds(wanted_, WorldTerms(here.world, here.broken));
-    return truth && *truth;
+    return holds(wanted_, WorldTerms(here.world, here.broken)).value_or(false);
   }
 
   // The number of the state, if it is the wanted one.

@@ -39,10 +39,10 @@ struct WatchedClaim {
   std::string name;
   Expression claim;
   bool is_break = false;
-  std::optional<bool> light;               // as of the last step; none = cannot be said now
-  std::uint64_t hits = 0;                  // how often a breakpoint's condition became true
-  std::optional<std::uint64_t> broken_at;  // the first step after which it did not hold
-  std::uint64_t stops_from = 1;            // the hit from which on a breakpoint stops
+  std::optional<bool> light = {};               // as of the last step; none = cannot be said now
+  std::uint64_t hits = 0;                       // how often a breakpoint's condition became true
+  std::optional<std::uint64_t> broken_at = {};  // the first step after which it did not hold
+  std::uint64_t stops_from = 1;                 // the hit from which on a breakpoint stops
 };
 
 // A question as its reader sees it, and what he answered.

@@ -65,8 +65,8 @@ CompletionNames Interpreter::names() const {
   }
   out.timers = {"tick", "commit", "sync-watchers", "sync-victims", "compact"};
   out.points = server::crash_point_names();
-  for (const std::string_view one : member_aspects()) out.aspects.emplace_back(one);
-  for (const std::string_view one : cluster_aspects()) out.aspects.emplace_back(one);
+  out.aspects = member_aspects();
+  for (const std::string& one : cluster_aspects()) out.aspects.push_back(one);
   out.types = {"MsgApp",     "MsgAppResp",   "MsgHeartbeat",     "MsgHeartbeatResp",
                "MsgPreVote", "MsgVoteResp",  "MsgPreVoteResp",   "MsgVote",
                "MsgProp",    "MsgReadIndex", "MsgReadIndexResp", "MsgSnap"};

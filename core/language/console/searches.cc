@@ -46,8 +46,7 @@ bool ends_so(sim::World world, const Expression& wanted, std::uint64_t future = 
     const auto next = next_in(world, future, i);
     if (!next || *world.next_due() > until || !world.perform(*next)) break;
   }
-  const auto truth = holds(wanted, WorldTerms(world));
-  return truth && *truth;
+  return holds(wanted, WorldTerms(world)).value_or(false);
 }
 
 bool power_cut_leaves(sim::World world, const Expression& wanted) {
@@ -100,14 +99,7 @@ void set_free(sim::World& world) {
       if (world.network().is_cut(from, to)) (void)world.perform(sim::Mend{from, to});
     }
   }
-  const auto held = world.held();
-  for (const auto& [subject, on] : held) {
-    if (subject.kind == sim::Subject::Kind::Message) {
-      (void)world.perform(sim::LetGo{subject.channel});
-    }
-    if (subject.kind != sim::Subject::Kind::Lane) continue;
-    (void)world.perform(sim::LetGo{sim::RunLane{.member = subject.owner, .lane = subject.lane}});
-  }
+  for (const auto& what : all_held(world)) (void)world.perform(sim::LetGo{what});
 }
 
 // The lines of the run are looked at from the last one backwards; what decided lies between two of them.

@@ -3,7 +3,6 @@
 
 #include "base/text.h"
 #include "console/interpreter.h"
-#include "console/show/describe.h"
 #include "lang/expression/evaluate.h"
 
 namespace orrery::lang {
@@ -33,18 +32,23 @@ std::string Interpreter::sides(const Expression& claim, const WorldTerms& terms)
   return text(": {} against {}", to_text(*left), to_text(*right));
 }
 
+Result<void> Interpreter::require(const Expression& claim, std::string_view otherwise) {
+  const WorldTerms now = terms(claim);
+  const auto truth = holds(claim, now);
+  if (!truth) {
+    return fail(Errc::Expectation, text("cannot say {}: {}", to_text(claim), truth.error().detail));
+  }
+  if (*truth) return {};
+  return fail(Errc::Expectation, text("{} {}{}", otherwise, to_text(claim), sides(claim, now)));
+}
+
 Result<void> Interpreter::add_claim(std::string name, Expression claim) {
   for (const WatchedClaim& one : claims_) {
     if (one.name == name) {
       return fail(Errc::WrongUse, text("there is a claim named {} already", name));
     }
   }
-  claims_.push_back({.name = std::move(name),
-                     .claim = std::move(claim),
-                     .is_break = false,
-                     .light = {},
-                     .hits = 0,
-                     .broken_at = {}});
+  claims_.push_back({.name = std::move(name), .claim = std::move(claim)});
   return watch_claims();
 }
 
@@ -54,8 +58,6 @@ void Interpreter::add_breakpoint(Expression condition, std::uint64_t stops_from)
                      .claim = std::move(condition),
                      .is_break = true,
                      .light = light,
-                     .hits = 0,
-                     .broken_at = {},
                      .stops_from = stops_from});
   note(text("breakpoint {}", claims_.back().name));
 }

@@ -5,8 +5,8 @@
 #include "base/text.h"
 #include "console/commands/rows.h"
 #include "console/interpreter.h"
-#include "lang/expression/evaluate.h"
 #include "lang/text/duration.h"
+#include "story/words.h"
 
 namespace orrery::lang {
 
@@ -39,14 +39,7 @@ Result<void> expect(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("output")) return expect_output(on, arguments);
   const Expression claim = arguments.expression("CLAIM");
   if (const auto within = eventually_within(claim)) return expect_eventually(on, claim, *within);
-  const WorldTerms terms = on.terms(claim);
-  const auto truth = holds(claim, terms);
-  if (!truth) {
-    return fail(Errc::Expectation, text("cannot say {}: {}", to_text(claim), truth.error().detail));
-  }
-  if (*truth) return {};
-  return fail(Errc::Expectation,
-              text("it does not hold that {}{}", to_text(claim), Interpreter::sides(claim, terms)));
+  return on.require(claim, "it does not hold that");
 }
 
 Result<void> always(Interpreter& on, const Arguments& arguments) {
@@ -69,7 +62,7 @@ Result<void> claims(Interpreter& on, const Arguments& /*none*/) {
   for (const WatchedClaim& one : on.claims()) {
     const std::string light = !one.light ? "unknown" : *one.light ? "holds" : "does not hold";
     std::string more = one.broken_at ? text(", broken at step {}", *one.broken_at) : std::string();
-    if (one.is_break) more = text(", met {} time{}", one.hits, one.hits == 1 ? "" : "s");
+    if (one.is_break) more = ", met " + story::count_words(one.hits, "time");
     if (one.stops_from > 1) more += text(", stops from time {} on", one.stops_from);
     on.print(text("{} {}: {} ({}{})", one.is_break ? "break" : "always", one.name,
                   to_text(one.claim), light, more));

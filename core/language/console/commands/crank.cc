@@ -14,6 +14,7 @@
 #include "lang/text/duration.h"
 #include "lang/text/scanner.h"
 #include "story/press.h"
+#include "story/words.h"
 
 namespace orrery::lang {
 
@@ -56,43 +57,24 @@ std::optional<sim::Action> next_at(const sim::World& world, const server::Addres
   return std::nullopt;
 }
 
-std::string steps_text(std::uint64_t steps) {
-  return text("{} step{}", steps, steps == 1 ? "" : "s");
+// What still belongs to an event in this party, or to a round; to a phase nothing does.
+std::optional<sim::Action> what_follows(const sim::World& world, const Arguments& arguments,
+                                        const server::Address& party) {
+  if (arguments.has("event")) return next_at(world, party);
+  const bool is_due = arguments.has("round") && world.next_due() <= world.now();
+  return is_due ? world.next() : std::nullopt;
 }
 
-// Of all these: false = nothing will happen by itself.
-Result<bool> step_phase(Interpreter& on) {
-  const auto next = on.world().next();
-  if (!next) return false;
-  const auto done = on.perform_aloud(*next);
-  if (!done) return fail(done.error());
-  return true;
-}
-
-Result<bool> step_event(Interpreter& on) {
-  const auto first = on.world().next();
-  if (!first) return false;
-  const server::Address party = place_of_action(*first);
-  auto done = on.perform_aloud(*first);
-  while (done && !on.break_met()) {
-    const auto more = next_at(on.world(), party);
-    if (!more) break;
-    done = on.perform_aloud(*more);
-  }
-  if (!done) return fail(done.error());
-  return true;
-}
-
-Result<bool> step_round(Interpreter& on) {
+// Of both: false = nothing will happen by itself.
+Result<bool> step_aloud(Interpreter& on, const Arguments& arguments) {
   auto next = on.world().next();
   if (!next) return false;
-  auto done = on.perform_aloud(*next);
-  while (done && !on.break_met()) {
-    next = on.world().next();
-    if (!next || *on.world().next_due() > on.world().now()) break;
-    done = on.perform_aloud(*next);
+  const server::Address party = place_of_action(*next);
+  while (next) {
+    const auto done = on.perform_aloud(*next);
+    if (!done) return fail(done.error());
+    next = on.break_met() ? std::nullopt : what_follows(on.world(), arguments, party);
   }
-  if (!done) return fail(done.error());
   return true;
 }
 
@@ -116,15 +98,11 @@ Result<bool> step_story(Interpreter& on) {
 }
 
 Result<void> step(Interpreter& on, const Arguments& arguments) {
-  const auto step_one = arguments.has("event")   ? step_event
-                        : arguments.has("round") ? step_round
-                        : arguments.has("story") ? step_story
-                                                 : step_phase;
   const std::uint64_t count = arguments.count("N", 1);
   for (std::uint64_t i = 0; i < count && !on.break_met(); ++i) {
     const auto heard = on.hear_programs();
     if (!heard) return heard;
-    const auto stepped = step_one(on);
+    const auto stepped = arguments.has("story") ? step_story(on) : step_aloud(on, arguments);
     if (!stepped) return fail(stepped.error());
     if (!*stepped) {
       on.note(arguments.has("story") ? "nothing but heartbeats will happen by itself"
@@ -182,7 +160,8 @@ Result<void> run(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t steps = on.world().steps() - before;
   const auto due = on.world().next_due();
   if (steps == 0) on.stay_idle(until - on.world().now().value());
-  on.note(text("{}, the clock shows {}{}", steps_text(steps), clock_text(on.world().now()),
+  on.note(text("{}, the clock shows {}{}", story::count_words(steps, "step"),
+               clock_text(on.world().now()),
                steps == 0 && due ? "; the next step is due at " + clock_text(*due) : ""));
   return {};
 }
@@ -244,7 +223,8 @@ Result<void> settle(Interpreter& on, const Arguments& arguments) {
                 text("not settled within {}: {}", duration_text(kSettleTime),
                      why_unsettled(on.world()).value_or(why_electing(on.world()).value_or(""))));
   }
-  on.note(text("settled after {}, the clock shows {}", steps_text(on.world().steps() - before),
+  on.note(text("settled after {}, the clock shows {}",
+               story::count_words(on.world().steps() - before, "step"),
                clock_text(on.world().now())));
   return {};
 }
@@ -259,7 +239,8 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
   if (!stop) return fail(stop.error());
   if (*stop == Stop::Reached || *stop == Stop::Break) {
     on.note(text("{}: after {}, the clock shows {}", to_text(goal),
-                 steps_text(on.world().steps() - before), clock_text(on.world().now())));
+                 story::count_words(on.world().steps() - before, "step"),
+                 clock_text(on.world().now())));
     return {};
   }
   const WorldTerms terms = on.terms(goal);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "console/actions.h"
 #include "console/binaries.h"
 #include "console/commands/parties.h"
@@ -216,15 +217,12 @@ Result<void> campaign_now(Interpreter& on, const Arguments& arguments) {
 // "n1 | n2 n3"
 std::vector<std::vector<std::string>> groups_of(std::string_view words) {
   std::vector<std::vector<std::string>> out(1);
-  while (!words.empty()) {
-    const std::size_t blank = words.find(' ');
-    const std::string_view word = words.substr(0, blank);
+  for (const std::string_view word : words_in(words)) {
     if (word == "|") {
       out.emplace_back();
     } else {
       out.back().emplace_back(word);
     }
-    words.remove_prefix(blank == std::string_view::npos ? words.size() : blank + 1);
   }
   return out;
 }

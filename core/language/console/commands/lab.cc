@@ -9,7 +9,6 @@
 #include "console/interpreter.h"
 #include "console/searches.h"
 #include "console/show/describe.h"
-#include "lang/expression/evaluate.h"
 #include "lang/text/scanner.h"
 
 namespace orrery::lang {
@@ -108,16 +107,7 @@ Result<void> task(Interpreter& on, const Arguments& arguments) {
 
 // The script that shows one way proves that it leads there.
 Result<void> goal(Interpreter& on, const Arguments& arguments) {
-  const Expression wanted = arguments.expression("CONDITION");
-  const WorldTerms terms = on.terms(wanted);
-  const auto truth = holds(wanted, terms);
-  if (!truth) {
-    return fail(Errc::Expectation,
-                text("cannot say {}: {}", to_text(wanted), truth.error().detail));
-  }
-  if (*truth) return {};
-  return fail(Errc::Expectation, text("the goal is not reached: {}{}", to_text(wanted),
-                                      Interpreter::sides(wanted, terms)));
+  return on.require(arguments.expression("CONDITION"), "the goal is not reached:");
 }
 
 Expression number(std::size_t value) {

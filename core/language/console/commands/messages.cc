@@ -7,6 +7,7 @@
 #include "console/actions.h"
 #include "console/commands/parties.h"
 #include "console/commands/rows.h"
+#include "console/show/settled.h"
 
 namespace orrery::lang {
 
@@ -68,12 +69,10 @@ std::vector<Channel> channels_of(const Ends& ends, std::string_view type) {
   return {Channel::Append, Channel::General, Channel::Snapshot};
 }
 
-using Held = std::vector<OneOf<sim::ChannelId, sim::RunLane>>;
-
-Result<Held> channels_held(const sim::World& world, const Arguments& arguments) {
+Result<HeldParts> channels_held(const sim::World& world, const Arguments& arguments) {
   const auto ends = ends_of(world, link_of(arguments.text("LINK")));
   if (!ends) return fail(ends.error());
-  Held out;
+  HeldParts out;
   for (const Channel channel : channels_of(*ends, arguments.text("TYPE"))) {
     out.emplace_back(sim::ChannelId{ends->from, ends->to, channel});
   }
@@ -81,13 +80,13 @@ Result<Held> channels_held(const sim::World& world, const Arguments& arguments) 
 }
 
 // "apply", "handler" (every one there is), "stream-send#1" (its three cases), "stream-send#1.event".
-Result<Held> lanes_held(const sim::World& world, const Arguments& arguments) {
+Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments) {
   const std::string name = arguments.text("MEMBER");
   const std::string wanted = arguments.text("LANE");
   const auto member = member_of(world, name);
   if (!member) return fail(member.error());
   if (!world.member(*member).up()) return fail(Errc::WrongUse, name + " is not up");
-  Held out;
+  HeldParts out;
   std::string known;
   for (const server::LaneId& lane : server::lanes(world.member(*member))) {
     const std::string one = server::to_text(lane);
@@ -100,34 +99,11 @@ Result<Held> lanes_held(const sim::World& world, const Arguments& arguments) {
   return fail(Errc::WrongUse, text("{} has no lane {}; it has {}", name, wanted, known));
 }
 
-bool is_held(const sim::World& world, const OneOf<sim::ChannelId, sim::RunLane>& what) {
-  const auto* channel = get_if<sim::ChannelId>(&what);
-  const auto* lane = get_if<sim::RunLane>(&what);
-  for (const auto& [subject, held] : world.held()) {
-    if (channel != nullptr && subject.kind == sim::Subject::Kind::Message &&
-        subject.channel == *channel) {
-      return true;
-    }
-    if (lane != nullptr && subject.kind == sim::Subject::Kind::Lane &&
-        subject.owner == lane->member && subject.lane == lane->lane) {
-      return true;
-    }
-  }
-  return false;
-}
-
-OneOf<sim::ChannelId, sim::RunLane> what_of(const sim::Subject& subject) {
-  if (subject.kind == sim::Subject::Kind::Message) return subject.channel;
-  return sim::RunLane{subject.owner, subject.lane};
-}
-
 // What the arguments name; without any, all that is held.
-Result<Held> named_or_all(const sim::World& world, const Arguments& arguments) {
+Result<HeldParts> named_or_all(const sim::World& world, const Arguments& arguments) {
   if (arguments.has("LANE")) return lanes_held(world, arguments);
   if (arguments.has("LINK")) return channels_held(world, arguments);
-  Held out;
-  for (const auto& [subject, held] : world.held()) out.push_back(what_of(subject));
-  return out;
+  return all_held(world);
 }
 
 template <class Action>
@@ -146,9 +122,10 @@ Result<Actions> delay(const sim::World& world, const Arguments& arguments) {
 Result<Actions> hold(const sim::World& world, const Arguments& arguments) {
   const auto wanted = named_or_all(world, arguments);
   if (!wanted) return fail(wanted.error());
+  const HeldParts held = all_held(world);
   Actions out{.all = {}, .already = "that is held already"};
   for (const auto& what : *wanted) {
-    if (!is_held(world, what)) out.all.emplace_back(sim::Hold{what});
+    if (std::ranges::count(held, what) == 0) out.all.emplace_back(sim::Hold{what});
   }
   return out;
 }
@@ -156,9 +133,10 @@ Result<Actions> hold(const sim::World& world, const Arguments& arguments) {
 Result<Actions> release_held(const sim::World& world, const Arguments& arguments) {
   const auto wanted = named_or_all(world, arguments);
   if (!wanted) return fail(wanted.error());
+  const HeldParts held = all_held(world);
   Actions out{.all = {}, .already = "nothing of that is held"};
   for (const auto& what : *wanted) {
-    if (is_held(world, what)) out.all.emplace_back(sim::LetGo{what});
+    if (std::ranges::count(held, what) > 0) out.all.emplace_back(sim::LetGo{what});
   }
   return out;
 }

@@ -5,11 +5,12 @@
 
 #include "base/text.h"
 #include "console/binaries.h"
+#include "console/commands/parties.h"
 #include "console/commands/rows.h"
 #include "console/interpreter.h"
-#include "console/show/world_terms.h"
 #include "lang/help.h"
 #include "server/release/release.h"
+#include "story/words.h"
 
 namespace orrery::lang {
 
@@ -37,7 +38,7 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   config.quirks = std::move(binaries->quirks);
   config.program = cluster.program;
   if (!binaries->told.empty()) note(binaries->told);
-  note(text("{} member{}, seed {}, version {}{}", cluster.members, cluster.members == 1 ? "" : "s",
+  note(text("{}, seed {}, version {}{}", story::count_words(cluster.members, "member"),
             cluster.seed, server::to_text(config.version), quirks_text(config.quirks)));
   adopt(sim::Timeline(std::move(config)));
   return hear_programs();
@@ -86,9 +87,7 @@ Result<void> load(Interpreter& on, const Arguments& arguments) {
     on.demand(Load{.file = arguments.text("FILE")});
     return {};
   }
-  if (member_number(on.world(), member) == 0) {
-    return fail(Errc::WrongUse, text("there is no member {}", member));
-  }
+  if (const auto known = member_of(on.world(), member); !known) return fail(known.error());
   on.demand(LoadMember{.member = member, .folder = arguments.text("FOLDER")});
   return {};
 }
@@ -105,9 +104,7 @@ Result<void> include(Interpreter& on, const Arguments& arguments) {
 
 Result<void> eject(Interpreter& on, const Arguments& arguments) {
   const std::string member = arguments.text("MEMBER");
-  if (member_number(on.world(), member) == 0) {
-    return fail(Errc::WrongUse, text("there is no member {}", member));
-  }
+  if (const auto known = member_of(on.world(), member); !known) return fail(known.error());
   on.demand(Eject{.member = member, .folder = arguments.text("FOLDER")});
   return {};
 }

@@ -5,7 +5,6 @@
 
 #include "base/text.h"
 #include "console/runs/run_file.h"
-#include "console/submission.h"
 #include "lang/text/source.h"
 
 namespace orrery::lang {
@@ -51,18 +50,13 @@ class Reader {
     const std::size_t good = record_.actions.size();
     const sim::World before = record_.end;
     for (std::uint64_t i = 0; i < line.times; ++i) {
-      auto action = line.text.empty() ? next() : parse_any_action(line.text, record_.end);
+      auto action = recorded_action(line, record_.end);
       const auto done = action ? record_.end.perform(*action) : fail(action.error());
       if (!done) return go_back(good, before, departs(line, done.error().detail));
       keep(std::move(*action));
     }
     if (low_digest(record_.end.digest()) == line.digest) return {};
     return go_back(good, before, departs(line, "the member's world is another than the recorded"));
-  }
-
-  Result<sim::Action> next() const {
-    const auto next = record_.end.next();
-    return next ? Result<sim::Action>(*next) : fail(Errc::Expectation, "nothing happens by itself");
   }
 
   // Of a line that is not good nothing counts.

@@ -21,14 +21,6 @@ tl::unexpected<Error> departs(std::string_view file, const RecordedAction& line,
                  code);
 }
 
-std::uint64_t steps_of(const SavedRun& run) {
-  std::uint64_t out = 0;
-  for (const RecordedCommand& command : run.commands) {
-    for (const RecordedAction& line : command.actions) out += line.times;
-  }
-  return out;
-}
-
 // Until this version a program's member had something else than now beside what the program shows, from its first crash
 // on. What it showed, and all that happened, is the same.
 constexpr std::uint32_t kProgramsVersion = 2;
@@ -43,15 +35,9 @@ bool all_run(const sim::World& world) {
 Result<void> perform_line(sim::Timeline& timeline, std::string_view file,
                           const RecordedAction& line) {
   for (std::uint64_t i = 0; i < line.times; ++i) {
-    Result<sim::Action> action = sim::Action();
-    if (!line.text.empty()) {
-      action = parse_any_action(line.text, timeline.world());
-      if (!action) return departs(file, line, action.error().detail, Errc::Syntax);
-    } else if (const auto next = timeline.world().next()) {
-      action = *next;
-    } else {
-      return departs(file, line, "nothing happens by itself", Errc::Expectation);
-    }
+    const auto action = recorded_action(line, timeline.world());
+    const Errc code = line.text.empty() ? Errc::Expectation : Errc::Syntax;
+    if (!action) return departs(file, line, action.error().detail, code);
     const auto done = timeline.perform(*action);
     if (!done) return departs(file, line, done.error().detail, Errc::Expectation);
   }
@@ -69,6 +55,12 @@ Result<void> compare(const sim::Timeline& timeline, std::string_view file,
 }
 
 }  // namespace
+
+Result<sim::Action> recorded_action(const RecordedAction& line, const sim::World& world) {
+  if (!line.text.empty()) return parse_any_action(line.text, world);
+  if (const auto next = world.next()) return *next;
+  return fail(Errc::Expectation, "nothing happens by itself");
+}
 
 SavedRun run_head(const sim::WorldConfig& config) {
   return {.release = std::string(release()),
@@ -91,7 +83,7 @@ Result<sim::Timeline> replay(std::string_view file, const SavedRun& run, const P
   const auto config = config_of(file, run);
   if (!config) return fail(config.error());
   sim::Timeline timeline(*config);
-  const std::uint64_t all = steps_of(run);
+  const std::uint64_t all = action_count(run);
   const bool is_older = !config->program.empty() && run.schedule < kProgramsVersion;
   bool are_others = false;  // the worlds that the file has digests of
   for (const RecordedCommand& command : run.commands) {

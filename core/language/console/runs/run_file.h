@@ -18,6 +18,8 @@ namespace orrery::lang {
 // Of the default schedule's order; a run of another one still replays, since every action is named or checked.
 inline constexpr std::uint32_t kScheduleVersion = 1;
 
+// What the line stands for in this world: the action that it names, or the next one.
+Result<sim::Action> recorded_action(const RecordedAction& line, const sim::World& world);
 // A run of this configuration, without its commands.
 SavedRun run_head(const sim::WorldConfig& config);
 // Who waits is asked now and then; where nobody does any more, the run ends there.

@@ -34,8 +34,8 @@ std::string number(Strong<Tag, Rep> strong) {
   return std::to_string(strong.value());
 }
 
-std::string name_or_none(const std::string& name) {
-  return name.empty() ? "none" : name;
+std::string name_or_none(std::uint32_t member) {
+  return member == 0 ? "none" : member_text(member);
 }
 
 // -- facts by name
@@ -50,8 +50,8 @@ void add_member(const sim::World& world, const Member& member, std::vector<State
   const raft::Log& log = run.raft.log();
   out.emplace_back(n + " role", raft::to_text(run.raft.role()));
   out.emplace_back(n + " term", number(run.raft.term()));
-  out.emplace_back(n + " vote", name_or_none(member_text(world.number_of(run.raft.vote()))));
-  out.emplace_back(n + " lead", name_or_none(member_text(world.number_of(run.raft.leader()))));
+  out.emplace_back(n + " vote", name_or_none(world.number_of(run.raft.vote())));
+  out.emplace_back(n + " lead", name_or_none(world.number_of(run.raft.leader())));
   out.emplace_back(n + " last", number(log.last_index()));
   out.emplace_back(n + " durable", number(log.storage().last_index()));
   out.emplace_back(n + " commit", number(log.committed()));
@@ -138,8 +138,7 @@ std::string describe(const sim::World& world, const sim::Action& action) {
 
 std::string action_text(std::string_view described) {
   if (!described.ends_with(')')) return std::string(described);
-  const bool has_about = described.starts_with("deliver ") || described.starts_with("run ") ||
-                         described.starts_with("d");
+  const bool has_about = described.starts_with("run ") || described.starts_with("d");
   const std::size_t open = described.find(" (");
   return std::string(has_about ? described.substr(0, open) : described);
 }
@@ -160,12 +159,12 @@ std::vector<StateLine> state_lines(const sim::World& world) {
   return out;
 }
 
-std::vector<std::string_view> member_aspects() {
+std::vector<std::string> member_aspects() {
   return {"raft",  "log",    "lanes",   "store", "bucket", "auth",
           "watch", "leases", "matches", "wal",   "disk"};
 }
 
-std::vector<std::string_view> cluster_aspects() {
+std::vector<std::string> cluster_aspects() {
   return {"members", "logs", "network", "clients", "violations"};
 }
 
@@ -177,22 +176,29 @@ std::string lines_of_state(const std::vector<StateLine>& lines) {
   return out;
 }
 
+constexpr std::string_view kMemberColumns =
+    "{:<4} {:<17} {:>5} {:>5} {:>5} {:>7} {:>8} {:>11} {:>4}\n";
+
 std::string member_row(const sim::World& world, const Member& member) {
   if (!member.up()) {
     const std::string why = member.panic_text().empty() ? "" : ": " + member.panic_text();
     return text("{:<4} {}{}\n", member_text(member.no()), server::to_text(member.status()), why);
   }
   const Running& run = member.running();
-  const std::string lead = name_or_none(member_text(world.number_of(run.raft.leader())));
-  return text("{:<4} {:<17} {:>5} {:>5} {:>5} {:>7} {:>8} {:>11} {:>4}\n", member_text(member.no()),
-              raft::to_text(run.raft.role()), run.raft.term().value(), lead,
-              run.raft.log().last_index().value(), run.raft.log().committed().value(),
-              run.applied.value(), run.consistent.value(), run.store.current_revision());
+  const std::string lead = name_or_none(world.number_of(run.raft.leader()));
+  return text(kMemberColumns, member_text(member.no()), raft::to_text(run.raft.role()),
+              run.raft.term().value(), lead, run.raft.log().last_index().value(),
+              run.raft.log().committed().value(), run.applied.value(), run.consistent.value(),
+              run.store.current_revision());
+}
+
+std::string members_heading() {
+  return text(kMemberColumns, "", "role", "term", "lead", "last", "commit", "applied", "consistent",
+              "rev");
 }
 
 std::string members_table(const sim::World& world) {
-  std::string out = text("{:<4} {:<17} {:>5} {:>5} {:>5} {:>7} {:>8} {:>11} {:>4}\n", "", "role",
-                         "term", "lead", "last", "commit", "applied", "consistent", "rev");
+  std::string out = members_heading();
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     out += member_row(world, world.member(no));
   }
@@ -301,11 +307,9 @@ std::string show_member(const sim::World& world, std::uint32_t no, std::string_v
   if (aspect == "watch") return show_watch(member.running());
   if (aspect == "matches") return show_matches(member.running());
   if (aspect == "raft" && member.running().raft.progress() != nullptr) {
-    std::string out = members_table(world).substr(0, members_table(world).find('\n') + 1);
-    out += member_row(world, member);
+    std::string out = members_heading() + member_row(world, member);
     for (const auto& [id, progress] : *member.running().raft.progress()) {
-      out += text("{}: {}\n", name_or_none(member_text(story::number_of(world, id))),
-                  raft::to_text(progress));
+      out += text("{}: {}\n", name_or_none(story::number_of(world, id)), raft::to_text(progress));
     }
     return out;
   }

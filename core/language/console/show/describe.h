@@ -24,8 +24,8 @@ using StateLine = std::pair<std::string, std::string>;  // "n1 commit", "7"
 std::vector<StateLine> state_lines(const sim::World& world);
 
 // What show can look at.
-std::vector<std::string_view> member_aspects();
-std::vector<std::string_view> cluster_aspects();
+std::vector<std::string> member_aspects();
+std::vector<std::string> cluster_aspects();
 
 // requires: the aspect is one of the above, or empty
 std::string show_cluster(const sim::World& world, std::string_view aspect);

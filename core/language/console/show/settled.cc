@@ -20,11 +20,12 @@ bool is_held(const sim::World& world, const sim::ChannelId& id) {
       .kind = sim::Subject::Kind::Message, .channel = id, .owner = 0, .lane = {}, .number = 0});
 }
 
-bool has_held_lane(const sim::World& world, std::uint32_t member) {
+// It is up, and none of its lanes is held.
+bool goes_ahead(const sim::World& world, std::uint32_t member) {
   for (const auto& [subject, held] : world.held()) {
-    if (subject.kind == sim::Subject::Kind::Lane && subject.owner == member) return true;
+    if (subject.kind == sim::Subject::Kind::Lane && subject.owner == member) return false;
   }
-  return false;
+  return world.member(member).up();
 }
 
 // The leader waits for a snapshot of its to come through.
@@ -103,8 +104,7 @@ bool has_majority(const sim::World& world, std::uint32_t leader) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const rpc::Member* known = members.find(world.member(no).id());
     const bool votes = known != nullptr && !known->is_learner;
-    const bool is_there = world.member(no).up() && !has_held_lane(world, no);
-    voters += votes && is_there && reaches(world, leader, no) ? 1U : 0U;
+    voters += votes && goes_ahead(world, no) && reaches(world, leader, no) ? 1U : 0U;
   }
   return voters > members.voters() / 2;
 }
@@ -127,7 +127,7 @@ Reason behind(const sim::World& world) {
   }
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
-    if (!member.up() || has_held_lane(world, no)) continue;
+    if (!goes_ahead(world, no)) continue;
     const Index own = member.running().raft.log().committed();
     const Index wanted = reaches(world, leader, no) ? committed : own;
     if (member.running().applied >= wanted || is_forgotten(world.member(leader), member)) continue;
@@ -162,6 +162,16 @@ Reason at_work(const Member& member) {
 
 }  // namespace
 
+HeldParts all_held(const sim::World& world) {
+  HeldParts out;
+  for (const auto& [subject, held] : world.held()) {
+    if (subject.kind == sim::Subject::Kind::Message) out.emplace_back(subject.channel);
+    if (subject.kind == sim::Subject::Kind::Lane)
+      out.emplace_back(sim::RunLane{subject.owner, subject.lane});
+  }
+  return out;
+}
+
 // Who leads with a majority has all that was ever committed. Where nobody does, nobody lags but behind the others.
 Index judged_from(const sim::World& world) {
   const std::uint32_t leader = leader_number(world);
@@ -178,15 +188,14 @@ Index judged_from(const sim::World& world) {
 
 bool may_elect(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const bool is_there = world.member(no).up() && !has_held_lane(world, no);
-    if (is_there && has_majority(world, no)) return true;
+    if (goes_ahead(world, no) && has_majority(world, no)) return true;
   }
   return false;
 }
 
 std::optional<std::string> why_electing(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up() || has_held_lane(world, no)) continue;
+    if (!goes_ahead(world, no)) continue;
     const raft::RoleName role = world.member(no).running().raft.role();
     const bool asks = role == raft::RoleName::Candidate || role == raft::RoleName::PreCandidate;
     if (asks && has_majority(world, no)) return text("n{} asks for votes", no);
@@ -200,7 +209,7 @@ std::optional<std::string> why_unsettled(const sim::World& world) {
   if (auto reason = message_on_its_way(world)) return reason;
   if (auto reason = behind(world)) return reason;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up() || has_held_lane(world, no)) continue;
+    if (!goes_ahead(world, no)) continue;
     if (auto reason = at_work(world.member(no))) return reason;
   }
   return std::nullopt;

@@ -1,5 +1,5 @@
 // Settled: is there nothing left to do but heartbeats?
-//   used by: the command settle, the term `settled`, once_more.cc    uses: sim
+//   used by: the command settle, the term `settled`, once_more.cc, whoever lets go what is held    uses: sim
 //   ideas:   every call answered; every member that the leader reaches has applied what the leader has committed;
 //            no message on its way but heartbeats; no watcher behind; no compaction running. What is cut off or held
 //            is left out: it waits for somebody's hand, not for time.
@@ -7,10 +7,15 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/world.h"
 
 namespace orrery::lang {
+
+// Channels and lanes, as Hold and LetGo name them.
+using HeldParts = std::vector<OneOf<sim::ChannelId, sim::RunLane>>;
+HeldParts all_held(const sim::World& world);
 
 // What the world still has to do, as a sentence; none = it is settled.
 std::optional<std::string> why_unsettled(const sim::World& world);

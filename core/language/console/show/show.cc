@@ -16,13 +16,7 @@ namespace orrery::lang {
 
 namespace {
 
-std::string joined(const std::vector<std::string_view>& words) {
-  std::string out;
-  for (const std::string_view one : words) out += (out.empty() ? "" : ", ") + std::string(one);
-  return out;
-}
-
-bool has(const std::vector<std::string_view>& words, std::string_view word) {
+bool has(const std::vector<std::string>& words, std::string_view word) {
   return word.empty() || std::ranges::find(words, word) != words.end();
 }
 
@@ -41,12 +35,12 @@ Result<std::string> shown(const sim::World& world, const ShowTarget& wanted) {
   if (wanted.party.empty()) {
     if (has(cluster_aspects(), wanted.aspect)) return show_cluster(world, wanted.aspect);
     return fail(Errc::WrongUse, text("expected {}, or a member or client first, found {}",
-                                     joined(cluster_aspects()), excerpt(wanted.aspect)));
+                                     joined(cluster_aspects(), ", "), excerpt(wanted.aspect)));
   }
   if (const std::uint32_t member = member_number(world, wanted.party)) {
     if (has(member_aspects(), wanted.aspect)) return show_member(world, member, wanted.aspect);
-    return fail(Errc::WrongUse,
-                text("expected {}, found {}", joined(member_aspects()), excerpt(wanted.aspect)));
+    return fail(Errc::WrongUse, text("expected {}, found {}", joined(member_aspects(), ", "),
+                                     excerpt(wanted.aspect)));
   }
   const std::uint32_t client = client_number(wanted.party);
   if (client == 0 || world.clients().find(client) == nullptr) {

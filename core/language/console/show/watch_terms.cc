@@ -55,17 +55,16 @@ struct Follower {
 };
 
 Result<Follower> find_follower(const sim::World& world, std::string_view name) {
-  const std::uint32_t no = client_of_watch(world, name);
-  if (no == 0) return fail(Errc::WrongUse, text("there is no watch {}", name));
-  const client::Client& client = **world.clients().find(no);
-  if (const client::Watch* watch = client.find_watch(name)) {
-    return Follower{heard_by(*watch), watch->state == client::Watch::State::Canceled};
-  }
-  if (const client::Poll* poll = client.find_poll(name)) {
-    return Follower{heard_by(*poll), poll->state == client::Poll::State::Closed};
-  }
-  for (const auto& [number, program] : client.programs()) {
-    if (program.name == name) return Follower{heard_by(client, number), program.over};
+  for (const auto& [no, client] : world.clients()) {
+    if (const client::Watch* watch = client->find_watch(name)) {
+      return Follower{heard_by(*watch), watch->state == client::Watch::State::Canceled};
+    }
+    if (const client::Poll* poll = client->find_poll(name)) {
+      return Follower{heard_by(*poll), poll->state == client::Poll::State::Closed};
+    }
+    for (const auto& [number, program] : client->programs()) {
+      if (program.name == name) return Follower{heard_by(*client, number), program.over};
+    }
   }
   return fail(Errc::WrongUse, text("there is no watch {}", name));
 }

@@ -301,19 +301,12 @@ std::string pool_of(const sim::World& world, std::string_view watch) {
   if (found.watch == nullptr || found.watch->via > world.member_count()) return {};
   const Member& member = world.member(found.watch->via);
   if (!member.up() || found.watch->state != client::Watch::State::Open) return {};
-  for (const auto& [no, client] : world.clients()) {
-    if (no != found.client) continue;
-    for (const auto& [key, state] : client->watches()) {
-      if (state.name != watch) continue;
-      const auto* number =
-          member.running().stream_numbers.find(std::pair(server::client_address(no), state.stream));
-      if (number == nullptr) return {};
-      const watch::Watcher* watcher =
-          member.running().watches.find({watch::StreamId(*number), state.watch_id});
-      return watcher == nullptr ? "" : std::string(watch::to_text(watcher->place));
-    }
-  }
-  return {};
+  const auto* stream = member.running().stream_numbers.find(
+      std::pair(server::client_address(found.client), found.watch->stream));
+  if (stream == nullptr) return {};
+  const watch::Watcher* watcher =
+      member.running().watches.find({watch::StreamId(*stream), found.watch->watch_id});
+  return watcher == nullptr ? "" : std::string(watch::to_text(watcher->place));
 }
 
 Result<Value> WorldTerms::operator()(std::string_view name, const Values& arguments) const {

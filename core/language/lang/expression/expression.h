@@ -14,7 +14,6 @@
 #include <vector>
 
 #include "base/containers/choice.h"
-#include "base/fields.h"
 #include "base/strong.h"
 #include "lang/expression/value.h"
 #include "lang/text/scanner.h"
@@ -46,15 +45,11 @@ struct Literal {
   bool is_duration = false;  // print as 3s
   bool is_word = false;      // print without quotes
 
-  ORRERY_FIELDS(value, is_duration, is_word);
-
   friend bool operator==(const Literal&, const Literal&) = default;
 };
 
 struct ListOf {
   std::vector<NodeIndex> items;
-
-  ORRERY_FIELDS(items);
 
   friend bool operator==(const ListOf&, const ListOf&) = default;
 };
@@ -62,8 +57,6 @@ struct ListOf {
 // The name that an enclosing all/any binds.
 struct Variable {
   std::string name;
-
-  ORRERY_FIELDS(name);
 
   friend bool operator==(const Variable&, const Variable&) = default;
 };
@@ -73,16 +66,12 @@ struct StateTerm {
   std::string name;
   std::vector<NodeIndex> arguments;
 
-  ORRERY_FIELDS(name, arguments);
-
   friend bool operator==(const StateTerm&, const StateTerm&) = default;
 };
 
 struct Unary {
   UnaryOp op = UnaryOp::Not;
   NodeIndex operand = 0;
-
-  ORRERY_FIELDS(op, operand);
 
   friend bool operator==(const Unary&, const Unary&) = default;
 };
@@ -91,8 +80,6 @@ struct Binary {
   BinaryOp op = BinaryOp::Or;
   NodeIndex left = 0;
   NodeIndex right = 0;
-
-  ORRERY_FIELDS(op, left, right);
 
   friend bool operator==(const Binary&, const Binary&) = default;
 };
@@ -107,8 +94,6 @@ struct Quantified {
   std::optional<NodeIndex> over;  // the list; none = the members
   NodeIndex body = 0;
 
-  ORRERY_FIELDS(quantity, variable, over, body);
-
   friend bool operator==(const Quantified&, const Quantified&) = default;
 };
 
@@ -116,8 +101,6 @@ struct Quantified {
 struct Eventually {
   Nanos within;
   NodeIndex body = 0;
-
-  ORRERY_FIELDS(within, body);
 
   friend bool operator==(const Eventually&, const Eventually&) = default;
 };
@@ -128,16 +111,12 @@ struct AtStart {
   bool is_duration = false;  // as in Literal
   bool is_word = false;
 
-  ORRERY_FIELDS(of, is_duration, is_word);
-
   friend bool operator==(const AtStart&, const AtStart&) = default;
 };
 
 struct ExpressionNode {
   OneOf<Literal, ListOf, Variable, StateTerm, Unary, Binary, Quantified, Eventually, AtStart> what;
   std::uint32_t column = 1;  // where it begins in its line; no part of its meaning
-
-  ORRERY_FIELDS(what);
 
   friend bool operator==(const ExpressionNode& a, const ExpressionNode& b) {
     return a.what == b.what;
@@ -150,8 +129,6 @@ struct Expression {
   bool empty() const { return nodes.empty(); }
 
   NodeIndex root() const { return static_cast<NodeIndex>(nodes.size() - 1); }
-
-  ORRERY_FIELDS(nodes);
 
   friend bool operator==(const Expression&, const Expression&) = default;
 };

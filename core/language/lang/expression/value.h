@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "base/containers/choice.h"
-#include "base/fields.h"
 
 namespace orrery::lang {
 
@@ -27,8 +26,6 @@ struct Value {
   Value(const char* words) : held(std::string(words)) {}  // NOLINT
 
   Value(std::vector<Value> items) : held(std::move(items)) {}  // NOLINT
-
-  ORRERY_FIELDS(held);
 
   friend bool operator==(const Value&, const Value&) = default;
 };

@@ -10,7 +10,6 @@
 #include <string_view>
 #include <vector>
 
-#include "base/fields.h"
 #include "base/result.h"
 
 namespace orrery::lang {
@@ -20,8 +19,6 @@ struct TextPlace {
   std::string file;  // a path, or "console"
   std::uint32_t line = 1;
   std::uint32_t column = 1;
-
-  ORRERY_FIELDS(file, line, column);
 
   friend bool operator==(const TextPlace&, const TextPlace&) = default;
 };

@@ -25,19 +25,6 @@ constexpr std::uint64_t kBudget = 2'000'000;
 // So many actions between two looks up.
 constexpr std::uint64_t kUnseen = 16;
 
-// The client that an action may tell something.
-std::uint32_t client_told(const sim::Action& action) {
-  if (const auto* deliver = get_if<sim::Deliver>(&action)) {
-    const bool to_client = deliver->message.to.kind == server::Address::Kind::Client;
-    return to_client ? deliver->message.to.no : 0;
-  }
-  if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) return timeout->client;
-  if (const auto* wake = get_if<sim::ClientWake>(&action)) return wake->client;
-  // Reading again hands over at once what had arrived.
-  if (const auto* submit = get_if<sim::Submit>(&action)) return submit->client;
-  return 0;
-}
-
 // Has it come to what it waits for?
 bool rests(const client::Client& client, const client::Program& program) {
   const auto is_open = [&](std::uint64_t watch) {
@@ -125,7 +112,9 @@ void Interpreter::mark_line(sim::BranchNo before) {
 
 Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::string>* notes) {
   if (look_up_ != nullptr && world().steps() % kUnseen == 0 && !look_up_(whose_)) return stopped();
-  const std::uint32_t told = client_told(action);
+  // The client that it may tell something. So may its own command: reading again hands over what had arrived.
+  const server::Address party = place_of_action(action);
+  const std::uint32_t told = party.kind == server::Address::Kind::Client ? party.no : 0;
   const auto* found = told == 0 ? nullptr : world().clients().find(told);
   const client::Client before = found == nullptr ? client::Client() : **found;
   const std::vector<server::Status> statuses_before = statuses();

@@ -26,21 +26,6 @@ constexpr Nanos kSettleTime = seconds(30);
 // How long until waits where it is not told: longer than any lease or pause that a script has a use for.
 constexpr Nanos kUntilTime = seconds(3600);
 
-// The party in which an action takes place.
-server::Address place_of_action(const sim::Action& action) {
-  if (const auto* lane = get_if<sim::RunLane>(&action)) {
-    return server::member_address(lane->member);
-  }
-  if (const auto* deliver = get_if<sim::Deliver>(&action)) return deliver->message.to;
-  if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) {
-    return server::client_address(timeout->client);
-  }
-  if (const auto* wake = get_if<sim::ClientWake>(&action)) {
-    return server::client_address(wake->client);
-  }
-  return {};
-}
-
 bool is_tick(const sim::Action& action) {
   const auto* lane = get_if<sim::RunLane>(&action);
   return lane != nullptr && lane->lane.kind == server::LaneKind::Node;

@@ -136,6 +136,22 @@ std::string describe(const sim::World& world, const sim::Action& action) {
   return about.empty() ? sim::to_text(action) : text("{} ({})", sim::to_text(action), about);
 }
 
+server::Address place_of_action(const sim::Action& action) {
+  if (const auto* lane = get_if<sim::RunLane>(&action)) {
+    return server::member_address(lane->member);
+  }
+  if (const auto* deliver = get_if<sim::Deliver>(&action)) return deliver->message.to;
+  if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) {
+    return server::client_address(timeout->client);
+  }
+  if (const auto* wake = get_if<sim::ClientWake>(&action)) {
+    return server::client_address(wake->client);
+  }
+  if (const auto* submit = get_if<sim::Submit>(&action))
+    return server::client_address(submit->client);
+  return {};
+}
+
 std::string action_text(std::string_view described) {
   if (!described.ends_with(')')) return std::string(described);
   const bool has_about = described.starts_with("run ") || described.starts_with("d");

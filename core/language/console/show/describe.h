@@ -15,6 +15,8 @@ namespace orrery::lang {
 
 // "deliver n1->n2 append#3 (MsgApp term 2 ...)", "run n1 raft (wal-sync)". The world is the one before.
 std::string describe(const sim::World& world, const sim::Action& action);
+// The party in which an action takes place; nobody for a fault.
+server::Address place_of_action(const sim::Action& action);
 // The line without its parentheses.
 std::string action_text(std::string_view described);
 

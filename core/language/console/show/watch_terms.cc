@@ -108,16 +108,43 @@ Value counted(std::uint64_t count) {
   return Value(static_cast<std::int64_t>(count));
 }
 
+// What the last answer about the key has said.
+std::string told_to(const client::Client& client, std::string_view key) {
+  std::string out;
+  Nanos latest;
+  for (const auto& [number, call] : client.calls()) {
+    if (call.returned && *call.returned < latest) continue;
+    auto said = told_by(call, key);
+    if (!said) continue;
+    latest = *call.returned;
+    out = std::move(*said);
+  }
+  return out;
+}
+
+Result<Value> hold_term(const sim::World& world, std::string_view name, std::string_view which) {
+  const client::Program* program = find_program(world, which).program;
+  const auto* hold = program == nullptr ? nullptr : get_if<client::LockHold>(&program->work);
+  if (hold == nullptr) {
+    return fail(Errc::WrongUse, text("{} is no lock and no candidate", which));
+  }
+  if (name == "token") return Value(hold->revision);
+  return Value(!program->over && hold->phase == client::LockHold::Phase::Held);
+}
+
 }  // namespace
 
-Result<Value> client_term(const sim::World& world, std::string_view name, std::string_view who) {
+Result<Value> client_term(const sim::World& world, std::string_view name,
+                          const std::vector<Value>& arguments) {
+  const auto& who = get<std::string>(arguments.front().held);
   const std::uint32_t no = client_number(who);
   if (no == 0) return fail(Errc::WrongUse, text("there is no client {}", who));
   const auto* found = world.clients().find(no);
-  if (found == nullptr) return name == "error" ? Value("") : Value(std::int64_t{0});
+  if (found == nullptr) return name == "calls" || name == "answers" ? counted(0) : Value("");
   const client::Client& client = **found;
   if (name == "calls") return counted(client.open_calls().size());
   if (name == "answers") return counted(client.calls().size() - client.open_calls().size());
+  if (name == "told") return Value(told_to(client, get<std::string>(arguments.back().held)));
   const client::Call* last = nullptr;
   for (const auto& [call, state] : client.calls()) {
     if (state.returned && (last == nullptr || *state.returned >= *last->returned)) last = &state;
@@ -126,30 +153,14 @@ Result<Value> client_term(const sim::World& world, std::string_view name, std::s
   return Value(last->answer->error->detail);
 }
 
-Result<Value> told_term(const sim::World& world, std::string_view who, std::string_view key) {
-  const std::uint32_t no = client_number(who);
-  if (no == 0) return fail(Errc::WrongUse, text("there is no client {}", who));
-  const auto* found = world.clients().find(no);
-  std::string out;
-  if (found == nullptr) return Value(out);
-  Nanos latest;
-  for (const auto& [number, call] : (**found).calls()) {
-    if (call.returned && *call.returned < latest) continue;
-    auto said = told_by(call, key);
-    if (!said) continue;
-    latest = *call.returned;
-    out = std::move(*said);
-  }
-  return Value(std::move(out));
-}
-
 Result<Value> watch_term(const sim::World& world, std::string_view name, std::string_view which) {
+  if (name == "holds" || name == "token") return hold_term(world, name, which);
+  const client::Watch* watch = find_watch(world, which).watch;
   if (name == "pool") {
-    if (find_watch(world, which).watch != nullptr) return Value(pool_of(world, which));
+    if (watch != nullptr) return Value(pool_of(world, which));
     return fail(Errc::WrongUse, text("there is no watch {}", which));
   }
   // Asked after each step of `until`: without a copy of what was heard.
-  const client::Watch* watch = find_watch(world, which).watch;
   if (name == "events" && watch != nullptr) return counted(watch->events);
   const auto follower = find_follower(world, which);
   if (!follower) return fail(follower.error());
@@ -162,16 +173,6 @@ Result<Value> watch_term(const sim::World& world, std::string_view name, std::st
     out.push_back(name == "values" ? Value(one.value) : Value(one.revision));
   }
   return name == "revision" ? Value(highest) : Value(std::move(out));
-}
-
-Result<Value> hold_term(const sim::World& world, std::string_view name, std::string_view which) {
-  const client::Program* program = find_program(world, which).program;
-  const auto* hold = program == nullptr ? nullptr : get_if<client::LockHold>(&program->work);
-  if (hold == nullptr) {
-    return fail(Errc::WrongUse, text("{} is no lock and no candidate", which));
-  }
-  if (name == "token") return Value(hold->revision);
-  return Value(!program->over && hold->phase == client::LockHold::Phase::Held);
 }
 
 }  // namespace orrery::lang

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <string_view>
+#include <vector>
 
 #include "base/result.h"
 #include "lang/expression/value.h"
@@ -11,13 +12,11 @@
 
 namespace orrery::lang {
 
-// calls, answers, error
-Result<Value> client_term(const sim::World& world, std::string_view name, std::string_view who);
-// told: of a client and a key
-Result<Value> told_term(const sim::World& world, std::string_view who, std::string_view key);
-// events, revision, revisions, values, canceled, pool: of a watch, a poll or a program
+// calls, answers, error, told: of a client, and for the last one a key
+Result<Value> client_term(const sim::World& world, std::string_view name,
+                          const std::vector<Value>& arguments);
+// events, revision, revisions, values, canceled, pool: of a watch, a poll or a program; holds, token: of a lock or a
+// candidacy
 Result<Value> watch_term(const sim::World& world, std::string_view name, std::string_view which);
-// holds, token: of a lock or a candidacy
-Result<Value> hold_term(const sim::World& world, std::string_view name, std::string_view which);
 
 }  // namespace orrery::lang

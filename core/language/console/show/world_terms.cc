@@ -10,6 +10,7 @@
 #include "base/words/excerpt.h"
 #include "console/show/settled.h"
 #include "console/show/watch_terms.h"
+#include "lang/expression/expression_terms.h"
 #include "lang/text/signs.h"
 
 namespace orrery::lang {
@@ -234,10 +235,6 @@ std::optional<Value> cluster_term(const sim::World& world, std::string_view name
   return std::nullopt;
 }
 
-bool is_one_of(std::string_view name, std::initializer_list<std::string_view> names) {
-  return std::ranges::find(names, name) != names.end();
-}
-
 // A misspelt name would never be broken.
 Result<Value> violations_of(std::string_view claim, const std::vector<std::string>& broken) {
   if (claim != "always" && find_claim(claim) == nullptr) {
@@ -315,14 +312,9 @@ Result<Value> WorldTerms::operator()(std::string_view name, const Values& argume
     return violations_of(word(arguments.front()), broken_);
   }
   if (auto value = cluster_term(world_, name, arguments)) return *value;
-  if (is_one_of(name, {"calls", "answers", "error"})) {
-    return client_term(world_, name, word(arguments.front()));
-  }
-  if (name == "told") return told_term(world_, word(arguments.front()), word(arguments.back()));
-  if (is_one_of(name, {"events", "revision", "revisions", "values", "canceled", "pool"})) {
-    return watch_term(world_, name, word(arguments.front()));
-  }
-  if (is_one_of(name, {"holds", "token"})) return hold_term(world_, name, word(arguments.front()));
+  const Kind subject = find_term(name)->parameters.front();
+  if (subject == Kind::Client) return client_term(world_, name, arguments);
+  if (subject == Kind::Watch) return watch_term(world_, name, word(arguments.front()));
   return member_term(world_, name, arguments);
 }
 

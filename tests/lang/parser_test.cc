@@ -107,6 +107,7 @@ TEST(Parser, EachCommandBecomesTextThatParsesBackToIt) {
       "expect output w1\nPUT\nhello",
       "forget 2",
       "cluster 5 --seed 9 --as v3.4.23",
+      "cluster 1 --as v3.6.4 --exact",
       "say",
       "say # not a comment",
       "help",

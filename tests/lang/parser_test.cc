@@ -216,6 +216,16 @@ TEST(Parser, ATransactionOnOneLineEqualsItsThreeSections) {
   EXPECT_EQ(line.success.size(), 2U);
 }
 
+TEST(Parser, TheKeyOfAComparisonIsQuotedAsEveryWordIs) {
+  const auto key = [](const std::string& written) {
+    return request<rpc::TxnRequest>("txn if value(" + written + ") = x then").compare.at(0).key;
+  };
+
+  EXPECT_EQ(key(R"~("a)b")~"), Blob("a)b"));
+  EXPECT_EQ(key("'a)b'"), Blob("a)b"));
+  EXPECT_EQ(key(R"('a"b')"), Blob("a\"b"));
+}
+
 TEST(Parser, AQuestionHoldsItsChoices) {
   const Ask ask = body<Ask>("ask Which?\n- one\n+ two\n- three\n= Because.\n= Really.");
 

@@ -49,17 +49,11 @@ tl::unexpected<Error> no_comparison(const TextPlace& place, const std::string& f
 SourceLine opened(const SourceLine& line, std::size_t open) {
   SourceLine out = line;
   out.text[open] = ' ';
-  bool in_quotes = false;
-  for (std::size_t i = open; i < out.text.size(); ++i) {
-    if (out.text[i] == '\\' && in_quotes) {
-      ++i;
-    } else if (out.text[i] == '"') {
-      in_quotes = !in_quotes;
-    } else if (out.text[i] == ')' && !in_quotes) {
-      out.text[i] = ' ';
-      break;
-    }
+  std::size_t at = open;
+  while (at < out.text.size() && out.text[at] != ')') {
+    at = is_quote(out.text[at]) ? behind_quotes(out.text, at) : at + 1;
   }
+  if (at < out.text.size()) out.text[at] = ' ';
   return out;
 }
 

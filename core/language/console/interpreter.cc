@@ -55,6 +55,14 @@ std::string output_of(const Outcome& outcome) {
   return out;
 }
 
+Interpreter::Interpreter() = default;
+Interpreter::Interpreter(sim::Timeline timeline) : timeline_(std::move(timeline)) {}
+Interpreter::Interpreter(const Interpreter& other) = default;
+Interpreter::Interpreter(Interpreter&& other) noexcept = default;
+Interpreter& Interpreter::operator=(const Interpreter& other) = default;
+Interpreter& Interpreter::operator=(Interpreter&& other) noexcept = default;
+Interpreter::~Interpreter() = default;
+
 Outcome Interpreter::execute(const Command& command) {
   return execute(command, to_text(command.body));
 }

@@ -59,9 +59,14 @@ std::uint32_t points_for(const Ask& ask, std::string_view answer);
 
 class Interpreter {
  public:
-  Interpreter() : Interpreter(sim::Timeline()) {}
-
-  explicit Interpreter(sim::Timeline timeline) : timeline_(std::move(timeline)) {}
+  // Declared here, compiled once: timeline, ledger and outcome hang on them.
+  Interpreter();
+  explicit Interpreter(sim::Timeline timeline);
+  Interpreter(const Interpreter& other);
+  Interpreter(Interpreter&& other) noexcept;
+  Interpreter& operator=(const Interpreter& other);
+  Interpreter& operator=(Interpreter&& other) noexcept;
+  ~Interpreter();
 
   // A ContractViolation is Orrery's own defect: the timeline has rebuilt the world before the step.
   Outcome execute(const Command& command);

@@ -1,5 +1,5 @@
 // Rows: the commands of each file of this folder.
-//   used by: table.cc (puts them together)    uses: lang/table.h    in: the file of each group
+//   used by: table.cc (puts them together, in their groups)    uses: lang/table.h    in: the file of each group
 //   to add a command: a function and a row in the file that has its group.
 #pragma once
 

@@ -4,6 +4,7 @@
 #include "console/interpreter.h"
 #include "console/show/world_terms.h"
 #include "console/submission.h"
+#include "etcdctl/etcdctl.h"
 
 namespace orrery::lang {
 

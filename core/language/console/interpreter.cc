@@ -12,6 +12,7 @@
 #include "console/show/world_terms.h"
 #include "console/submission.h"
 #include "datadir/archive.h"
+#include "etcdctl/etcdctl.h"
 #include "lang/expression/evaluate.h"
 #include "lang/parser.h"
 #include "lang/text/duration.h"

@@ -25,14 +25,15 @@
 #include "console/ledger.h"
 #include "console/outcome.h"
 #include "console/show/world_terms.h"
-#include "etcdctl/etcdctl.h"
+#include "lang/command.h"
 #include "lang/completion.h"
-#include "lang/table.h"
 #include "server/crash_points.h"
 #include "sim/programs.h"
 #include "sim/timeline.h"
 
 namespace orrery::lang {
+
+struct Printed;  // etcdctl/etcdctl.h
 
 // An always claim, or a breakpoint (its name is its number).
 struct WatchedClaim {

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "console/show/world_terms.h"
 #include "console/submission.h"
+#include "etcdctl/etcdctl.h"
 #include "host/files.h"
 #include "lab/session.h"
 #include "lang/parser.h"

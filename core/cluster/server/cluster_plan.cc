@@ -1,12 +1,12 @@
-// Names and ids of a new cluster.
-// from: etcd server/etcdserver/api/membership/member.go (computeMemberID), cluster.go (genID)
+#include "server/cluster_plan.h"
+
 #include <algorithm>
 #include <charconv>
 
 #include "base/big_endian.h"
 #include "base/hashes/sha.h"
 #include "base/text.h"
-#include "server/member.h"
+#include "server/membership.h"
 
 namespace orrery::server {
 namespace {

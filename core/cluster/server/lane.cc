@@ -46,4 +46,13 @@ std::string to_text(const LaneId& lane) {
   return out;
 }
 
+Nanos next_tick_after(Nanos now, Nanos period) {
+  return Nanos((now.value() / period.value() + 1) * period.value());
+}
+
+Nanos tick_for(Nanos at, Nanos next, Nanos period) {
+  if (at <= next) return next;
+  return Nanos((at.value() + period.value() - 1) / period.value() * period.value());
+}
+
 }  // namespace orrery::server

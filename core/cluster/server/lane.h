@@ -1,8 +1,11 @@
-// Lane: one of etcd's goroutines, as a named position that somebody else advances.
-//   used by: member.h (holds them), sim (schedules them)    uses: base
-//   ideas:   a lane has as many cases as its goroutine's select has; each ready case is an enabled action.
-//            Readiness is a pure function of the member, so "why can this not happen?" is the same code explaining.
-//   from: etcd server; each kind names the goroutine
+// Lane: one of the things that a member does at the same time, as a position that somebody else moves on.
+//   used by: member.h (holds them), core/world/sim (schedules them)    uses: base
+//   ideas:   where etcd has a goroutine, Go's light thread, Orrery has a lane. A lane is a struct that remembers what
+//            it does NEXT, its phase, and two functions: may it go on (its readiness), and do one phase. Each has its
+//            header beside its source in lanes/. Readiness is a pure function of the member, so "why can this not
+//            happen?" is the same code explaining.
+//            A lane that waits for several things at once has a case for each; each ready case is an enabled action.
+//   from: etcd server; each lane's header names its goroutine
 #pragma once
 
 #include <compare>
@@ -15,29 +18,35 @@
 
 namespace orrery::server {
 
+// What a lane's functions are given: context.h, member.h.
+struct Context;
+struct Look;
+struct Running;
+
+// With what each does, and its header in lanes/. A put needs Handler, Raft and Apply.
 enum class LaneKind : std::uint8_t {
-  Node,   // raft.node.run: the tick case; messages and proposals arrive by delivery and by handlers
-  Raft,   // raftNode.start: Ready handling
-  Apply,  // EtcdServer.run + applyAll
-  Commit,        // backend.run: the 100 ms batch commit
-  Compact,       // the store's FIFO scheduler: compaction
-  SyncWatchers,  // watchableStore.syncWatchersLoop
-  SyncVictims,   // watchableStore.syncVictimsLoop
-  Read,          // linearizableReadLoop
-  Lease,         // lessor.runLoop and the server's revocation of expired leases
-  Tokens,        // simpleTokenTTLKeeper.run
-  Compactor,     // v3compactor: Periodic or Revision
-  Snapshot,      // EtcdServer.snapshot: raft's snapshot, in memory and on disk
-  SnapSend,      // rafthttp snapshotSender, and the server's account of what is on its way
-  SnapReceive,   // rafthttp snapshotHandler: a snapshot that the leader posts
-  Purge,         // EtcdServer.purgeFile
-  Versions,      // EtcdServer.monitorVersions
-  Corruption,    // EtcdServer.monitorKVHash and monitorCompactHash
-  Handler,       // one gRPC handler per call in flight
-  StreamRecv,    // serverWatchStream.recvLoop, one per watch stream
-  StreamSend,    // serverWatchStream.sendLoop: cases event, control, progress
-  Transport,     // grpc-go loopyWriter, one per connection; its number is the client's
-  // -- of a member whose part is played by somebody's program (program/program.h)
+  Node,          // ticks Raft's clock: node_lane.h
+  Raft,          // writes and sends what Raft asks for: raft_lane.h
+  Apply,         // carries out committed entries in the store: apply_lane.h
+  Commit,        // saves the store's file each 100 ms: commit_lane.h
+  Compact,       // removes the rows of old revisions: upkeep/compact_lane.h
+  SyncWatchers,  // catches up watchers that are behind: watching/sync_lane.h
+  SyncVictims,   // tries again what a watcher had no room for: watching/victim_lane.h
+  Read,          // makes sure that a read isn't old: read_lane.h
+  Lease,         // ends leases that have expired: upkeep/lease_lane.h
+  Tokens,        // forgets tokens that have expired: upkeep/token_lane.h
+  Compactor,     // asks for compactions by itself: upkeep/compactor_lane.h
+  Snapshot,      // makes Raft's snapshot: snapshots/snapshot_lane.h
+  SnapSend,      // keeps account of snapshots on their way: snapshots/snapshot_send.h
+  SnapReceive,   // takes in a snapshot of the leader's: snapshots/snapshot_receive.h
+  Purge,         // removes old files: snapshots/purge_lane.h
+  Versions,      // finds the version that all members speak: upkeep/versions_lane.h
+  Corruption,    // compares the members' data: upkeep/corruption_lane.h
+  Handler,       // one for each call in flight: handler_lane.h
+  StreamRecv,    // one for each watch stream, takes its requests: watching/stream_lanes.h
+  StreamSend,    // likewise, sends its responses; cases: event, control, response, progress
+  Transport,     // one for each client's connection: watching/transport_lane.h
+  // -- of a member whose part is played by somebody's program (program.h)
   Disk,   // what it saves comes to the disk
   Timer,  // one per timer
 };
@@ -50,7 +59,7 @@ std::string_view to_text(LaneKind kind);
 struct LaneId {
   LaneKind kind = LaneKind::Node;
   std::uint64_t no = 0;     // handler or stream; 0 for the fixed lanes
-  std::uint8_t choice = 0;  // which case of the select
+  std::uint8_t choice = 0;  // which of its cases
 
   ORRERY_FIELDS(kind, no, choice);
   friend auto operator<=>(const LaneId&, const LaneId&) = default;
@@ -70,5 +79,10 @@ constexpr Readiness kReady{.enabled = true, .due = Nanos(0)};
 constexpr Readiness ready_at(Nanos due) {
   return {.enabled = true, .due = due};
 }
+
+// The next tick of a ticker of this period that started with the world, strictly after now.
+Nanos next_tick_after(Nanos now, Nanos period);
+// Where a loop of this period finds something that happens at `at`: at its tick then, or the one after.
+Nanos tick_for(Nanos at, Nanos next, Nanos period);
 
 }  // namespace orrery::server

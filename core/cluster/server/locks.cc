@@ -67,8 +67,4 @@ bool end_batch_tx(Context& context) {
   return false;
 }
 
-Nanos next_tick_after(Nanos now, Nanos period) {
-  return Nanos((now.value() / period.value() + 1) * period.value());
-}
-
 }  // namespace orrery::server

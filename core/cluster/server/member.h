@@ -19,83 +19,41 @@
 #include "base/containers/ordered_map.h"
 #include "base/containers/shared.h"
 #include "base/fields.h"
-#include "base/text.h"
 #include "disk/disk.h"
 #include "lease/lessor.h"
 #include "legacy/hub.h"
 #include "mvcc/store.h"
 #include "raft/raft.h"
 #include "server/alarms.h"
+#include "server/cluster_plan.h"
 #include "server/http2.h"
-#include "server/lanes.h"
+#include "server/lane.h"
+#include "server/lanes/apply_lane.h"
+#include "server/lanes/commit_lane.h"
+#include "server/lanes/handler_lane.h"
+#include "server/lanes/node_lane.h"
+#include "server/lanes/raft_lane.h"
+#include "server/lanes/read_lane.h"
+#include "server/lanes/snapshots/purge_lane.h"
+#include "server/lanes/snapshots/snapshot_lane.h"
+#include "server/lanes/snapshots/snapshot_receive.h"
+#include "server/lanes/snapshots/snapshot_send.h"
+#include "server/lanes/upkeep/compact_lane.h"
+#include "server/lanes/upkeep/compactor_lane.h"
+#include "server/lanes/upkeep/corruption_lane.h"
+#include "server/lanes/upkeep/lease_lane.h"
+#include "server/lanes/upkeep/token_lane.h"
+#include "server/lanes/upkeep/versions_lane.h"
+#include "server/lanes/watching/stream_lanes.h"
+#include "server/lanes/watching/sync_lane.h"
+#include "server/lanes/watching/victim_lane.h"
 #include "server/membership.h"
-#include "server/monitor_lanes.h"
 #include "server/program/state.h"
-#include "server/release/quirks.h"
-#include "server/release/version.h"
 #include "server/step.h"
 #include "wal/wal.h"
 #include "watch/store.h"
 
 namespace orrery::server {
-
-// Names, addresses and ids of a cluster made at once.
-struct ClusterPlan {
-  struct Peer {
-    NodeId id;
-    std::string name;
-    std::string peer_url;    // or several, with commas between
-    std::string client_url;  // likewise
-
-    std::vector<std::string> peer_urls() const { return split_list(peer_url); }
-    std::vector<std::string> client_urls() const { return split_list(client_url); }
-
-    ORRERY_FIELDS(id, name, peer_url, client_url);
-    friend bool operator==(const Peer&, const Peer&) = default;
-  };
-  Version version = Version::V3_6;
-  std::uint64_t cluster_id = 0;
-  // n1 first; those that were added later, as known when this member started
-  std::vector<Peer> peers;
-  std::uint32_t founders = 0;  // how many of them were there at birth
-  std::string token;           // of the cluster; empty = the usual one
-  QuirkSet quirks;             // this member's own, as its version is
-  std::vector<Peer> replaced;  // founders at whose address another member has come since
-  std::optional<int> patch;    // of the version; none = worlds of before, see release/rules.h
-  std::string program = {};    // the words that start whoever plays the member; empty = etcd
-
-  Release release() const { return {.line = version, .patch = patch}; }
-  // 1 for n1; 0 = not of this cluster
-  std::uint32_t number_of(NodeId id) const;
-
-  template <class F>
-  void fields(F&& f) const {
-    f("version", version), f("cluster_id", cluster_id), f("peers", peers);
-    f("founders", founders);
-    if (!token.empty()) f("token", token);
-    // A member without quirks has the digest that it had before there were any.
-    if (!quirks.empty()) f("quirks", quirks);
-    if (!replaced.empty()) f("replaced", replaced);
-    if (patch) f("patch", *patch);
-    if (!program.empty()) f("program", program);
-  }
-  friend bool operator==(const ClusterPlan&, const ClusterPlan&) = default;
-};
-
-// Where a member is to be found; what is empty is as usual (n1, http://127.0.0.1:2380, ...).
-struct PeerPlace {
-  std::string name;
-  std::string peer_url;
-  std::string client_url;
-
-  ORRERY_FIELDS(name, peer_url, client_url);
-  friend bool operator==(const PeerPlace&, const PeerPlace&) = default;
-};
-
-// Ids as etcd derives them: SHA-1 over peer URL and cluster token, over the member ids. `places`: n1 first, for as many
-// as differ from the usual. An empty token is the usual one.
-ClusterPlan plan_cluster(std::uint32_t members, Version version,
-                         const std::vector<PeerPlace>& places = {}, const std::string& token = {});
 
 enum class Status : std::uint8_t { Down, Running, Panicked };
 std::string_view to_text(Status status);

@@ -4,7 +4,7 @@
 
 #include "base/overloaded.h"
 #include "mvcc/request.h"
-#include "server/asking.h"
+#include "server/lanes/asking.h"
 
 namespace orrery::server {
 

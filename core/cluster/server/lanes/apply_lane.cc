@@ -1,5 +1,5 @@
-// apply lane: committed entries become changes of the store, one phase at a time.
-// from: etcd server/etcdserver/server.go (applyAll, applyEntries, applyEntryNormal), apply/uber_apply.go
+#include "server/lanes/apply_lane.h"
+
 #include <utility>
 
 #include "base/check.h"

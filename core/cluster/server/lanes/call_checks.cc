@@ -1,6 +1,6 @@
 // The checks at the door: who may call what, before anything is written into the log.
 // from: etcd server/etcdserver/api/v3rpc (key.go, maintenance.go, member.go), v3_server.go (checkLeaseRenew and others)
-#include "server/asking.h"
+#include "server/lanes/asking.h"
 
 namespace orrery::server {
 namespace {

@@ -1,5 +1,5 @@
-// The backend commit, phase by phase.
-// from: etcd server/storage/backend/batch_tx.go (commit), server/etcdserver/cindex (OnPreCommitUnsafe); bbolt tx.go
+#include "server/lanes/commit_frame.h"
+
 #include "base/big_endian.h"
 #include "base/check.h"
 #include "base/text.h"

@@ -1,5 +1,5 @@
-// commit lane: what is pending in the batch becomes durable, each commit interval.
-// from: etcd server/storage/backend/backend.go (run)
+#include "server/lanes/commit_lane.h"
+
 #include "base/check.h"
 #include "server/context.h"
 

@@ -1,5 +1,5 @@
-// A defragmentation, phase by phase.
-// from: etcd server/storage/backend/backend.go (defrag, defragdb)
+#include "server/lanes/defrag_frame.h"
+
 #include "base/check.h"
 #include "base/text.h"
 #include "server/context.h"
@@ -9,21 +9,21 @@ namespace {
 
 using DefragPhase = DefragFrame::Phase;
 
-constexpr std::string_view kTmpPath = "member/snap/db.tmp.1";
+constexpr std::string_view kNewFilePath = "member/snap/db.tmp.1";
 
 void must_defragment(const Context& context, const Result<void>& done, std::string_view what) {
   if (!done) context.step.panic(text("defragment: {}: {}", what, done.error().detail));
 }
 
 void write(Context& context, const backend::PageWrite& page) {
-  must_defragment(context,
-                  context.member.edit_disk().write_block(kTmpPath, page.page.value(), page.bytes),
-                  "write page");
+  must_defragment(
+      context, context.member.edit_disk().write_block(kNewFilePath, page.page.value(), page.bytes),
+      "write page");
 }
 
 // The new file begins as every bbolt file does, with two meta pages.
 backend::Backend new_file(Context& context) {
-  must_defragment(context, context.member.edit_disk().create(kTmpPath), "create the new file");
+  must_defragment(context, context.member.edit_disk().create(kNewFilePath), "create the new file");
   std::uint64_t number = 0;
   for (const Blob& page : backend::Backend::initial_pages()) {
     write(context, {.page = backend::PageId(number++), .bytes = page});
@@ -34,10 +34,10 @@ backend::Backend new_file(Context& context) {
 void begin_copy(Context& context, DefragFrame& frame) {
   // etcd #11613: what a defragmentation that was interrupted had copied is taken for the new file, rows and all.
   const bool reuses =
-      context.has(Quirk::DefragReusesTmpFile) && context.member.disk().exists(kTmpPath);
+      context.has(Quirk::DefragReusesTmpFile) && context.member.disk().exists(kNewFilePath);
   auto work = backend::Defrag::begin(
       context.run.backend,
-      reuses ? open_backend(context.step, context.member.disk(), kTmpPath) : new_file(context));
+      reuses ? open_backend(context.step, context.member.disk(), kNewFilePath) : new_file(context));
   if (!work) context.step.panic("defragment: " + work.error().detail);
   frame.work = std::move(*work);
   frame.phase = DefragPhase::Copy;
@@ -69,7 +69,7 @@ void commit(Context& context, DefragFrame& frame) {
 
 void rename(Context& context, DefragFrame& frame) {
   disk::Disk& disk = context.member.edit_disk();
-  must_defragment(context, disk.rename(kTmpPath, kDbPath), "rename");
+  must_defragment(context, disk.rename(kNewFilePath, kDbPath), "rename");
   disk.sync_dir(kSnapDir);
   context.run.backend = frame.work.take_target();
   release_batch_tx(context);
@@ -109,7 +109,7 @@ bool run(Context& context, DefragFrame& frame) {
     case DefragPhase::Commit: commit(context, frame); return false;
     case DefragPhase::Copy: copy(context, frame); return false;
     case DefragPhase::Sync:
-      must_defragment(context, context.member.edit_disk().fsync(kTmpPath), "sync the new file");
+      must_defragment(context, context.member.edit_disk().fsync(kNewFilePath), "sync the new file");
       frame.phase = DefragPhase::Rename;
       return false;
     case DefragPhase::Rename: rename(context, frame); return true;

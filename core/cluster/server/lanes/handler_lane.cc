@@ -1,5 +1,5 @@
-// handler lanes: one call from its arrival to its answer.
-// from: etcd server/etcdserver/v3_server.go (Put, Range, processInternalRaftRequestOnce)
+#include "server/lanes/handler_lane.h"
+
 #include "base/check.h"
 #include "base/text.h"
 #include "datadir/payload.h"
@@ -268,6 +268,11 @@ void defragment(Context& context, std::uint64_t no, HandlerLane& handler) {
 
 }  // namespace
 
+void answer(HandlerLane& handler, rpc::Response response) {
+  handler.response = std::move(response);
+  handler.phase = HandlerLane::Phase::Answer;
+}
+
 void refuse(HandlerLane& handler, Error error) {
   handler.error = std::move(error);
   handler.phase = HandlerPhase::Answer;
@@ -278,10 +283,6 @@ void raise_no_space(Context& context, std::uint64_t wakes) {
       context, rpc::MaintenanceRequest(rpc::AlarmRequest{
                    rpc::AlarmAction::Activate, context.member.id(), rpc::AlarmType::NoSpace}));
   context.run.handlers.edit(own)->wakes = wakes;
-}
-
-bool is_leader(const Running& run) {
-  return run.seen_role == raft::RoleName::Leader;
 }
 
 std::uint64_t begin_own_call(Context& context, rpc::Request request) {

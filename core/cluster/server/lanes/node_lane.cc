@@ -1,5 +1,5 @@
-// node lane: ticks; and how a message from a peer reaches raft.
-// from: etcd raft node.go (run), server/etcdserver/raft.go (tick)
+#include "server/lanes/node_lane.h"
+
 #include "base/text.h"
 #include "server/context.h"
 
@@ -16,6 +16,12 @@ std::string_view role_text(raft::RoleName role) {
   return "";
 }
 
+void touch_handlers(Context& context) {
+  for (const auto& [no, handler] : context.run.handlers) {
+    context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
+  }
+}
+
 }  // namespace
 
 raft::Io raft_io(Context& context) {
@@ -24,12 +30,6 @@ raft::Io raft_io(Context& context) {
       context.step.draw(Purpose::ElectionTimeout, context.member.no(),
                         combine(context.run.raft.term().value(), context.member.restarts()));
   return {.guards = context.step.guards(), .entropy = entropy, .log = nullptr};
-}
-
-void touch_handlers(Context& context) {
-  for (const auto& [no, handler] : context.run.handlers) {
-    context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
-  }
 }
 
 // Raft itself has gone on; the server learns of it when the raft lane takes the next Ready (see_leadership).

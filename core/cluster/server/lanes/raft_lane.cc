@@ -1,5 +1,5 @@
-// raft lane: what a Ready asks for, in the order in which it must be done.
-// from: etcd server/etcdserver/raft.go (raftNode.start)
+#include "server/lanes/raft_lane.h"
+
 #include <algorithm>
 #include <utility>
 

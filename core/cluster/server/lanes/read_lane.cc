@@ -1,5 +1,5 @@
-// read lane: linearizable reads learn how far the log must be applied before they may be served.
-// from: etcd server/etcdserver/v3_server.go (linearizableReadLoop); Raft dissertation 6.4
+#include "server/lanes/read_lane.h"
+
 #include <algorithm>
 #include <utility>
 

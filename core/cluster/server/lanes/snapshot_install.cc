@@ -1,6 +1,5 @@
-// Inside the apply lane: a snapshot that the leader sent takes the place of everything the member knows.
-// from: etcd server/etcdserver/server.go (applySnapshot), storage/backend.go (OpenSnapshotBackend),
-//       storage/mvcc/watchable_store.go (Restore)
+#include "server/lanes/snapshot_install.h"
+
 #include <utility>
 
 #include "base/check.h"
@@ -115,6 +114,7 @@ std::string_view to_text(InstallFrame::Phase phase) {
   return "";
 }
 
+// Two phases may have to wait: Rename for the raft lane and the batch, Store for the watchers.
 Readiness readiness(const Look& look, const InstallFrame& frame) {
   if (frame.phase == InstallPhase::Rename) {
     const std::uint64_t job = look.run.apply.jobs.front()->no;

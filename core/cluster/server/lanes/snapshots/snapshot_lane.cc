@@ -1,6 +1,5 @@
-// snapshot lane: Raft's snapshot of what is applied, in its storage and on disk; then the log may become shorter.
-// from: etcd server/etcdserver/server.go (triggerSnapshot, snapshot, compactRaftLog), storage/storage.go (SaveSnap,
-//       Release)
+#include "server/lanes/snapshots/snapshot_lane.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -230,30 +229,6 @@ void run_snapshot(Context& context) {
       lane.phase = SnapshotPhase::Compact;
       return;
     case SnapshotPhase::Compact: return compact(context);
-  }
-}
-
-Readiness purge_readiness(const Look& look) {
-  if (!look.guards(look.run.purge.armed, "files were released")) return kBlocked;
-  return ready_at(look.run.purge.next);
-}
-
-void run_purge(Context& context) {
-  disk::Disk& disk = context.member.edit_disk();
-  const Settings& settings = context.settings();
-  std::vector<std::string> gone;
-  if (settings.disk.max_wals != 0) gone = context.run.wal.purge(disk, settings.disk.max_wals);
-  for (const std::string_view suffix : {".snap", ".snap.db"}) {
-    if (settings.disk.max_snapshots == 0) break;
-    for (std::string& name :
-         wal::purge_snaps(disk, kSnapDir, suffix, settings.disk.max_snapshots)) {
-      gone.push_back(name);
-    }
-  }
-  context.run.purge.armed = false;
-  for (const std::string& name : gone) {
-    if (!context.step.noting()) break;
-    context.step.note(text("n{} removes {}", context.member.no(), name));
   }
 }
 

@@ -1,6 +1,5 @@
-// snap-send lane: a follower whose entries are gone gets the backend as it is, and Raft hears how that went.
-// from: etcd server/etcdserver/snapshot_merge.go, server.go (sendMergedSnap), api/rafthttp/snapshot_sender.go,
-//       peer.go (ReportUnreachable)
+#include "server/lanes/snapshots/snapshot_send.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -75,14 +74,6 @@ void receive_snapshot_reply(Context& context, const SnapshotReply& reply) {
   after_raft(context);
 }
 
-void lose_transfers(Context& context, std::uint32_t to) {
-  std::vector<std::uint64_t> lost;
-  for (const auto& [no, transfer] : context.run.snap_send.transfers) {
-    if (transfer.to_no == to && !transfer.arrived) lost.push_back(no);
-  }
-  for (const std::uint64_t no : lost) fail_transfer(context, no);
-}
-
 void peer_unreachable(Step& step, Member& member, const Packet& packet) {
   Context context(step, member);
   if (const auto* post = get_if<Shared<SnapshotPost>>(&packet.payload)) {
@@ -113,7 +104,11 @@ void receive_connection(Context& context, const Address& from, NodeId who) {
 
 void peer_ended(Step& step, Member& member, std::uint32_t no) {
   Context context(step, member);
-  lose_transfers(context, no);
+  std::vector<std::uint64_t> lost;
+  for (const auto& [number, transfer] : context.run.snap_send.transfers) {
+    if (transfer.to_no == no && !transfer.arrived) lost.push_back(number);
+  }
+  for (const std::uint64_t number : lost) fail_transfer(context, number);
 }
 
 Readiness snap_send_readiness(const Look& look) {

@@ -1,5 +1,5 @@
-// compactor lane: the leader compacts by itself, by age or by number of revisions.
-// from: etcd server/etcdserver/api/v3compactor (periodic.go, revision.go)
+#include "server/lanes/upkeep/compactor_lane.h"
+
 #include <algorithm>
 
 #include "server/context.h"

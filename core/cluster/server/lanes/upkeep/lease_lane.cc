@@ -1,6 +1,5 @@
-// lease lane: what has expired is proposed for revocation; token lane: simple tokens whose time is over.
-// from: etcd server/lease/lessor.go (runLoop), server/etcdserver/server.go (run, revokeExpiredLeases),
-//       server/auth/simple_token.go (simpleTokenTTLKeeper)
+#include "server/lanes/upkeep/lease_lane.h"
+
 #include <algorithm>
 
 #include "base/check.h"
@@ -12,12 +11,6 @@ namespace {
 
 constexpr std::uint64_t kMaxRevocations = 16;  // etcd: maxPendingRevokes
 constexpr Nanos kLoop = millis(500);           // etcd: lessor.runLoop
-
-// Where a loop of this period finds something that happens at `at`: at its tick then, or the one after.
-Nanos tick_for(Nanos at, Nanos next, Nanos period) {
-  if (at <= next) return next;
-  return Nanos((at.value() + period.value() - 1) / period.value() * period.value());
-}
 
 void find(Context& context) {
   Running& run = context.run;
@@ -89,17 +82,6 @@ Readiness lease_readiness(const Look& look) {
 void run_lease(Context& context) {
   if (context.run.lease_lane.expired.empty()) return find(context);
   revoke_one(context);
-}
-
-Readiness token_readiness(const Look& look) {
-  const auto expiry = look.run.auth.tokens().next_expiry();
-  if (!look.guards(expiry.has_value(), "a simple token is alive")) return kBlocked;
-  return ready_at(tick_for(*expiry, look.run.token_lane.next, seconds(1)));
-}
-
-void run_tokens(Context& context) {
-  context.run.auth.expire_tokens(context.step.now());
-  context.run.token_lane.next = next_tick_after(context.step.now(), seconds(1));
 }
 
 }  // namespace orrery::server

@@ -1,5 +1,5 @@
-// compact lane: a scheduled compaction removes its rows, batch by batch.
-// from: etcd server/storage/mvcc/kvstore_compaction.go (scheduleCompaction)
+#include "server/lanes/upkeep/compact_lane.h"
+
 #include "base/check.h"
 #include "base/text.h"
 #include "server/context.h"
@@ -52,7 +52,7 @@ void batch(Context& context) {
   finish(context);
 }
 
-void commit(Context& context) {
+void commit_rows(Context& context) {
   CompactLane& lane = context.run.compact;
   check(lane.commit.has_value(), "the commit phase has its frame");
   if (!run(context, *lane.commit)) return;
@@ -98,7 +98,7 @@ void run_compact(Context& context) {
   switch (context.run.compact.phase) {
     case CompactPhase::IndexPass: return index_pass(context);
     case CompactPhase::Batch: return batch(context);
-    case CompactPhase::Commit: return commit(context);
+    case CompactPhase::Commit: return commit_rows(context);
     case CompactPhase::Sleep: context.run.compact.phase = CompactPhase::Batch; return;
   }
 }

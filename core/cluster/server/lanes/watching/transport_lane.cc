@@ -1,5 +1,5 @@
-// transport lanes: a client's connection writes one frame at a time; credit arrives.
-// from: grpc-go internal/transport controlbuf.go (loopyWriter.run, processData)
+#include "server/lanes/watching/transport_lane.h"
+
 #include "base/check.h"
 #include "base/text.h"
 #include "server/context.h"

@@ -1,44 +1,23 @@
-// Lanes that watch over the cluster as a whole: the version all members speak, and whether their data agree.
-//   used by: member.h (holds them), versions_lane.cc, corruption_lane.cc    uses: proto
-//   ideas:   what etcd asks its peers over HTTP are calls between members here; each round counts its questions, so an
-//            answer to an earlier round is nobody's.
-//   from: etcd server/etcdserver/server.go (monitorVersions, monitorDowngrade), version/monitor.go, corrupt.go
+// Corruption lane: do the members' data agree? At a start, from time to time, and after compactions.
+//   used by: member.h (holds it)    uses: mvcc/kv_hash.h; asks peers as versions_lane.h does
+//   from: etcd server/etcdserver/corrupt.go (InitialCheck, PeriodicCheck, CompactHashCheck)
 #pragma once
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <string_view>
 
 #include "base/containers/ordered_map.h"
 #include "base/fields.h"
-#include "base/strong.h"
 #include "mvcc/kv_hash.h"
-#include "proto/rpc/maintenance_messages.h"
+#include "proto/rpc/rpc.h"
+#include "server/lane.h"
+#include "server/packet.h"
 
 namespace orrery::server {
 
-// A member's question to a peer is a call whose number has one of these bits.
-inline constexpr std::uint64_t kVersionsCall = std::uint64_t{1} << 63U;
+// Its question to a peer is a call whose number has this bit.
 inline constexpr std::uint64_t kCorruptionCall = std::uint64_t{1} << 62U;
-
-// EtcdServer.monitorVersions and monitorDowngrade: the leader, each 4 s. versions_lane.cc
-//   Ask      every other member for its version
-//   Decide   once all have answered, or it is time to ask again: the lowest becomes the cluster's, if that is higher;
-//            in a downgrade the target does; and a downgrade that all have followed is over
-struct VersionsLane {
-  enum class Phase : std::uint8_t { Ask, Decide };
-  Phase phase = Phase::Ask;
-  std::uint64_t round = 0;
-  OrderedMap<NodeId, std::string> heard;  // "3.6.4"
-  bool proposing = false;
-  Nanos next;
-  Nanos give_up;
-
-  ORRERY_FIELDS(phase, round, heard, proposing, next, give_up);
-  friend bool operator==(const VersionsLane&, const VersionsLane&) = default;
-};
-std::string_view to_text(VersionsLane::Phase phase);
 
 // What a peer said about its data.
 struct PeerHash {
@@ -49,7 +28,7 @@ struct PeerHash {
   friend bool operator==(const PeerHash&, const PeerHash&) = default;
 };
 
-// CorruptionChecker. corruption_lane.cc
+// The phases, in their order.
 //   Initial         (only when asked for) at a start, before anything else runs: own hash; every peer is asked for
 //                   its own
 //   JudgeInitial    any difference ends the member
@@ -86,5 +65,13 @@ struct CorruptionLane {
   friend bool operator==(const CorruptionLane&, const CorruptionLane&) = default;
 };
 std::string_view to_text(CorruptionLane::Phase phase);
+
+Readiness corruption_readiness(const Look& look);
+void run_corruption(Context& context);
+
+void start_monitors(Context& context);
+// Nothing else runs before the check at a start is over.
+bool awaits_initial_check(const Running& run);
+void hear_hash(Context& context, const Address& from, const CallAnswer& answer);
 
 }  // namespace orrery::server

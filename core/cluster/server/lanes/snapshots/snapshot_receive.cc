@@ -1,5 +1,5 @@
-// snap-receive lane: a posted snapshot becomes a file, and only then a message of Raft's.
-// from: etcd server/etcdserver/api/rafthttp/http.go (snapshotHandler), api/snap/db.go (SaveDBFrom)
+#include "server/lanes/snapshots/snapshot_receive.h"
+
 #include <utility>
 
 #include "base/text.h"

@@ -1,5 +1,5 @@
-// stream lanes: a watch stream's receive loop and send loop.
-// from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream)
+#include "server/lanes/watching/stream_lanes.h"
+
 #include <algorithm>
 
 #include "base/check.h"

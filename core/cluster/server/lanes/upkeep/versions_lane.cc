@@ -1,6 +1,5 @@
-// versions lane: the leader asks every member for its version and decides what the cluster speaks.
-// from: etcd server/etcdserver/version/monitor.go (UpdateClusterVersionIfNeeded, CancelDowngradeIfNeeded),
-//       server.go (monitorVersions, monitorDowngrade)
+#include "server/lanes/upkeep/versions_lane.h"
+
 #include <algorithm>
 #include <charconv>
 #include <utility>

@@ -1,5 +1,5 @@
-// corruption lane: do the members' data agree? At a start, from time to time, and after compactions.
-// from: etcd server/etcdserver/corrupt.go (InitialCheck, PeriodicCheck, CompactHashCheck)
+#include "server/lanes/upkeep/corruption_lane.h"
+
 #include <algorithm>
 #include <map>
 #include <utility>

@@ -1,0 +1,78 @@
+// ClusterPlan: what a member is told when it starts: names, addresses and ids of the cluster, and its own release.
+//   used by: member.h (holds one), core/world/sim (makes them)    uses: release/quirks.h, release/version.h
+//   ideas:   a cluster's birth is its first start; the members of that moment are its founders.
+//   from: etcd server/etcdserver/api/membership/member.go (computeMemberID), cluster.go (genID)
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/fields.h"
+#include "base/strong.h"
+#include "base/text.h"
+#include "server/release/quirks.h"
+#include "server/release/version.h"
+
+namespace orrery::server {
+
+// Names, addresses and ids of a cluster made at once.
+struct ClusterPlan {
+  struct Peer {
+    NodeId id;
+    std::string name;
+    std::string peer_url;    // or several, with commas between
+    std::string client_url;  // likewise
+
+    std::vector<std::string> peer_urls() const { return split_list(peer_url); }
+    std::vector<std::string> client_urls() const { return split_list(client_url); }
+
+    ORRERY_FIELDS(id, name, peer_url, client_url);
+    friend bool operator==(const Peer&, const Peer&) = default;
+  };
+  Version version = Version::V3_6;
+  std::uint64_t cluster_id = 0;
+  // n1 first; those that were added later, as known when this member started
+  std::vector<Peer> peers;
+  std::uint32_t founders = 0;  // how many of them were there at birth
+  std::string token;           // of the cluster; empty = the usual one
+  QuirkSet quirks;             // this member's own, as its version is
+  std::vector<Peer> replaced;  // founders at whose address another member has come since
+  std::optional<int> patch;    // of the version; none = worlds of before, see release/rules.h
+  std::string program = {};    // the words that start whoever plays the member; empty = etcd
+
+  Release release() const { return {.line = version, .patch = patch}; }
+  // 1 for n1; 0 = not of this cluster
+  std::uint32_t number_of(NodeId id) const;
+
+  template <class F>
+  void fields(F&& f) const {
+    f("version", version), f("cluster_id", cluster_id), f("peers", peers);
+    f("founders", founders);
+    if (!token.empty()) f("token", token);
+    // A member without quirks has the digest that it had before there were any.
+    if (!quirks.empty()) f("quirks", quirks);
+    if (!replaced.empty()) f("replaced", replaced);
+    if (patch) f("patch", *patch);
+    if (!program.empty()) f("program", program);
+  }
+  friend bool operator==(const ClusterPlan&, const ClusterPlan&) = default;
+};
+
+// Where a member is to be found; what is empty is as usual (n1, http://127.0.0.1:2380, ...).
+struct PeerPlace {
+  std::string name;
+  std::string peer_url;
+  std::string client_url;
+
+  ORRERY_FIELDS(name, peer_url, client_url);
+  friend bool operator==(const PeerPlace&, const PeerPlace&) = default;
+};
+
+// Ids as etcd derives them: SHA-1 over peer URL and cluster token, over the member ids. `places`: n1 first, for as many
+// as differ from the usual. An empty token is the usual one.
+ClusterPlan plan_cluster(std::uint32_t members, Version version,
+                         const std::vector<PeerPlace>& places = {}, const std::string& token = {});
+
+}  // namespace orrery::server

@@ -1,0 +1,44 @@
+// CommitFrame: saving the batch in the store's file. Not to be mixed up with an entry that Raft has committed.
+//   used by: the commit, apply, compact and handler lanes (each holds the frame it is inside of)    uses: backend
+//   ideas:   a frame is a piece of work that several lanes run inside themselves, with a position of its own. etcd
+//            commits inside whichever goroutine unlocks the batch at its limit, so a commit is a frame, not a lane.
+//            A lane's stack is spelled out as optionals: at most two frames are ever open.
+//   from: etcd server/storage/backend/batch_tx.go (commit), server/etcdserver/cindex (OnPreCommitUnsafe); bbolt tx.go
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "backend/backend.h"
+#include "base/fields.h"
+#include "server/lane.h"
+
+namespace orrery::server {
+
+// One commit of the backend, holding the batch tx lock from Hook to SyncMeta.
+//   Hook        pre-commit hook: consistent index and term join the batch; spill into pages
+//   WritePages  dirty pages to the file (cached)
+//   SyncPages   fdatasync
+//   WriteMeta   the meta page of this txid
+//   SyncMeta    fdatasync; from here the commit counts
+struct CommitFrame {
+  enum class Phase : std::uint8_t { Hook, WritePages, SyncPages, WriteMeta, SyncMeta };
+  Phase phase = Phase::Hook;
+  backend::CommitPlan plan;
+  Index consistent;  // what the file will hold of the consistent index
+  Nanos due;         // when the running fsync ends
+
+  ORRERY_FIELDS(phase, plan, consistent, due);
+  friend bool operator==(const CommitFrame&, const CommitFrame&) = default;
+};
+std::string_view to_text(CommitFrame::Phase phase);
+
+Readiness readiness(const Look& look, const CommitFrame& frame);
+// One phase of the commit. True = done; the caller releases the batch tx lock.
+bool run(Context& context, CommitFrame& frame);
+// Its first phase without the hook: what is pending is planned, and the consistent index stays as it was (etcd #14685).
+void plan_commit(Context& context, CommitFrame& frame);
+// Puts the consistent index into the open batch.
+void save_consistent_index(Context& context);
+
+}  // namespace orrery::server

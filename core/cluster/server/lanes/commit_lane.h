@@ -1,0 +1,25 @@
+// Commit lane: each commit interval, what is pending in the batch is saved in the store's file.
+//   used by: member.h (holds it)    uses: commit_frame.h
+//   from: etcd server/storage/backend/backend.go (run)
+#pragma once
+
+#include <optional>
+
+#include "base/fields.h"
+#include "server/lane.h"
+#include "server/lanes/commit_frame.h"
+
+namespace orrery::server {
+
+struct CommitLane {
+  Nanos next;  // the ticker's next tick
+  std::optional<CommitFrame> commit;
+
+  ORRERY_FIELDS(next, commit);
+  friend bool operator==(const CommitLane&, const CommitLane&) = default;
+};
+
+Readiness commit_readiness(const Look& look);
+void run_commit(Context& context);
+
+}  // namespace orrery::server

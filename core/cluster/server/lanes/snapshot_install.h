@@ -1,0 +1,48 @@
+// InstallFrame: a snapshot that the leader sent takes the place of everything the member knows.
+//   used by: the apply lane (runs it inside itself)    uses: backend; snapshots/snapshot_lane.h tells the whole story
+//   from: etcd server/etcdserver/server.go (applySnapshot), storage/backend.go (OpenSnapshotBackend),
+//         storage/mvcc/watchable_store.go (Restore)
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "backend/backend.h"
+#include "base/fields.h"
+#include "server/lane.h"
+
+namespace orrery::server {
+
+// The phases; the batch tx lock is held from Rename to Store.
+//   Rename   (waits until the raft lane has persisted the snapshot) INDEX.snap.db takes the db's place
+//   Open     the new file becomes a backend
+//   Index    the consistent index is the new file's
+//   Lessor   leases, without their keys
+//   Store    the key index anew, leases get their keys; every watcher has to look again (takes the watch mutex)
+//   Alarms   ·  Auth  ·  Members   from the rows of each
+//   Finish   applied index and term are the snapshot's
+struct InstallFrame {
+  enum class Phase : std::uint8_t {
+    Rename,
+    Open,
+    Index,
+    Lessor,
+    Store,
+    Alarms,
+    Auth,
+    Members,
+    Finish
+  };
+  Phase phase = Phase::Rename;
+  backend::Backend backend;  // from Open to Store
+
+  ORRERY_FIELDS(phase, backend);
+  friend bool operator==(const InstallFrame&, const InstallFrame&) = default;
+};
+std::string_view to_text(InstallFrame::Phase phase);
+
+Readiness readiness(const Look& look, const InstallFrame& frame);
+// One phase. True = done.
+bool run(Context& context, InstallFrame& frame);
+
+}  // namespace orrery::server

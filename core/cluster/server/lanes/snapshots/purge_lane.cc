@@ -1,0 +1,33 @@
+#include "server/lanes/snapshots/purge_lane.h"
+
+#include "base/text.h"
+#include "server/context.h"
+#include "wal/snap.h"
+
+namespace orrery::server {
+
+Readiness purge_readiness(const Look& look) {
+  if (!look.guards(look.run.purge.armed, "files were released")) return kBlocked;
+  return ready_at(look.run.purge.next);
+}
+
+void run_purge(Context& context) {
+  disk::Disk& disk = context.member.edit_disk();
+  const Settings& settings = context.settings();
+  std::vector<std::string> gone;
+  if (settings.disk.max_wals != 0) gone = context.run.wal.purge(disk, settings.disk.max_wals);
+  for (const std::string_view suffix : {".snap", ".snap.db"}) {
+    if (settings.disk.max_snapshots == 0) break;
+    for (std::string& name :
+         wal::purge_snaps(disk, kSnapDir, suffix, settings.disk.max_snapshots)) {
+      gone.push_back(name);
+    }
+  }
+  context.run.purge.armed = false;
+  for (const std::string& name : gone) {
+    if (!context.step.noting()) break;
+    context.step.note(text("n{} removes {}", context.member.no(), name));
+  }
+}
+
+}  // namespace orrery::server

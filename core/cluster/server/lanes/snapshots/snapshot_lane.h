@@ -1,0 +1,78 @@
+// Snapshot lane: Raft's snapshot of what is applied, in its storage and on disk; then the log may become shorter.
+//   used by: member.h (holds it), the apply lane (hands it jobs)
+//   ideas:   Raft's own snapshot says how far, and who belongs to the cluster; the keys come as the store's file beside
+//            it (snapshot_send.h). A receiver keeps that file as INDEX.snap.db (snapshot_receive.h) until the WAL says
+//            that the snapshot counts, and only then installs it (../snapshot_install.h). So a crash at any place finds
+//            either the old state or the whole new one.
+//   from: etcd server/etcdserver/server.go (triggerSnapshot, snapshot, compactRaftLog), storage/storage.go (SaveSnap,
+//         Release)
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "base/containers/sequence.h"
+#include "base/containers/shared.h"
+#include "base/fields.h"
+#include "proto/raftpb.h"
+#include "server/lane.h"
+#include "server/membership.h"
+#include "server/release/version.h"
+#include "server/settings.h"
+
+namespace orrery::server {
+
+struct SnapshotJob {
+  raftpb::Snapshot snapshot;
+  bool to_disk = true;
+
+  ORRERY_FIELDS(snapshot, to_disk);
+  friend bool operator==(const SnapshotJob&, const SnapshotJob&) = default;
+};
+
+// The phases, in their order.
+//   Create      raft's storage keeps it in memory; a newer one there ends the job
+//   WriteFile   TERM-INDEX.snap (only for a snapshot on disk, as the next four)
+//   SyncFile    fdatasync
+//   Record      the WAL says that the file is complete
+//   SyncRecord  fdatasync
+//   Release     segments and received files that are older need not be kept
+//   Compact     raft's log in memory forgets what lies further back than the catch-up entries
+struct SnapshotLane {
+  enum class Phase : std::uint8_t {
+    Create,
+    WriteFile,
+    SyncFile,
+    Record,
+    SyncRecord,
+    Release,
+    Compact
+  };
+  Phase phase = Phase::Create;
+  Sequence<Shared<SnapshotJob>> jobs;  // the front is being made
+  std::string path;                    // of its file
+  Nanos due;                           // when the running fsync ends
+
+  ORRERY_FIELDS(phase, jobs, path, due);
+  friend bool operator==(const SnapshotLane&, const SnapshotLane&) = default;
+};
+std::string_view to_text(SnapshotLane::Phase phase);
+
+Readiness snapshot_readiness(const Look& look);
+void run_snapshot(Context& context);
+
+// Is it time for one? On disk, or from 3.6 on in memory alone.
+bool wants_snapshot(const Running& run, const Settings& settings, Version version);
+bool wants_snapshot_on_disk(const Running& run, const Settings& settings, Version version);
+void begin_snapshot(Context& context);
+// By their ids, and who of them learns.
+bool are_same_members(const Membership& one, const Membership& other);
+// What Raft's snapshots hold besides their position: the members, as a v2 store.
+Blob snapshot_data(const Context& context);
+// Segments and received files before the index need not be kept.
+void release_snapshot(Context& context, Index index);
+// "member/snap/%016x.snap.db"
+std::string received_db_path(Index index);
+
+}  // namespace orrery::server

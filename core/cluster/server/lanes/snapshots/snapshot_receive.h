@@ -1,0 +1,48 @@
+// Snap-receive lane: a snapshot that the leader posts becomes a file, and only then a message of Raft's.
+//   used by: member.h (holds it)    uses: packet.h
+//   from: etcd server/etcdserver/api/rafthttp/http.go (snapshotHandler), api/snap/db.go (SaveDBFrom)
+//   differs: snapshots are received one after the other.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "base/containers/sequence.h"
+#include "base/containers/shared.h"
+#include "base/fields.h"
+#include "server/lane.h"
+#include "server/packet.h"
+
+namespace orrery::server {
+
+struct ReceivedSnapshot {
+  Address from;
+  Shared<SnapshotPost> post;
+
+  ORRERY_FIELDS(from, post);
+  friend bool operator==(const ReceivedSnapshot&, const ReceivedSnapshot&) = default;
+};
+
+// The phases, in their order.
+//   Write    the backend's file under a passing name
+//   Sync     fdatasync
+//   Rename   to INDEX.snap.db
+//   Process  raft takes the message
+//   Reply    the sender hears how it went
+struct SnapReceiveLane {
+  enum class Phase : std::uint8_t { Write, Sync, Rename, Process, Reply };
+  Phase phase = Phase::Write;
+  Sequence<Shared<ReceivedSnapshot>> queue;  // the front is being received
+  bool ok = true;
+  Nanos due;  // when the running fsync ends
+
+  ORRERY_FIELDS(phase, queue, ok, due);
+  friend bool operator==(const SnapReceiveLane&, const SnapReceiveLane&) = default;
+};
+std::string_view to_text(SnapReceiveLane::Phase phase);
+
+Readiness snap_receive_readiness(const Look& look);
+void run_snap_receive(Context& context);
+void receive_snapshot(Context& context, const Address& from, const Shared<SnapshotPost>& post);
+
+}  // namespace orrery::server

@@ -1,0 +1,54 @@
+// Snap-send lane: a follower whose entries are gone gets the store's file as it is, and Raft hears how that went.
+//   used by: member.h (holds it), the raft lane (asks), the apply lane (sends)
+//   from: etcd server/etcdserver/snapshot_merge.go, server.go (sendMergedSnap), api/rafthttp/snapshot_sender.go,
+//         peer.go (ReportUnreachable)
+//   differs: the sender's read transaction pins no pages of its file.
+#pragma once
+
+#include <cstdint>
+
+#include "base/containers/ordered_map.h"
+#include "base/containers/sequence.h"
+#include "base/fields.h"
+#include "proto/raftpb.h"
+#include "server/lane.h"
+#include "server/packet.h"
+
+namespace orrery::server {
+
+// A merged snapshot, Raft's own and the store's file, on its way to a follower.
+struct SnapshotTransfer {
+  NodeId to;
+  std::uint32_t to_no = 0;
+  Index index;
+  bool arrived = false;  // it only counts as on its way a while longer
+  Nanos due;             // given up then; once arrived: no longer counted
+
+  ORRERY_FIELDS(to, to_no, index, arrived, due);
+  friend bool operator==(const SnapshotTransfer&, const SnapshotTransfer&) = default;
+};
+
+// While a transfer is counted, raft's log is not compacted. The lane's one phase takes the transfer that is due: it is
+// given up, or no longer counted.
+struct SnapSendLane {
+  // MsgSnap of raft's, each to be merged with the backend by apply
+  Sequence<raftpb::Message> asked;
+  OrderedMap<std::uint64_t, SnapshotTransfer> transfers;
+  std::uint64_t next = 1;
+
+  ORRERY_FIELDS(asked, transfers, next);
+  friend bool operator==(const SnapSendLane&, const SnapSendLane&) = default;
+};
+
+Readiness snap_send_readiness(const Look& look);
+void run_snap_send(Context& context);
+
+// Answers the oldest MsgSnap with what is applied now. requires: the batch is committed
+void send_merged_snapshot(Context& context);
+void receive_snapshot_reply(Context& context, const SnapshotReply& reply);
+// What was sent to a member of another process did not get there.
+void receive_loss(Context& context, const Address& from);
+// `who`: as ConnectionMade has it.
+void receive_connection(Context& context, const Address& from, NodeId who);
+
+}  // namespace orrery::server

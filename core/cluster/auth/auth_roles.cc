@@ -28,7 +28,7 @@ Result<void> AuthStore::add_role(Backend& backend, const std::string& name) {
 Result<void> AuthStore::delete_role(Backend& backend, const std::string& name) {
   if (enabled_ && name == kRoot) return fail(Errc::InvalidAuthMgmt);
   if (!roles_.erase(name)) return fail(Errc::RoleNotFound);
-  erase_row(backend, backend::Bucket::AuthRoles, name);
+  backend.erase(backend::Bucket::AuthRoles, name);
   std::vector<std::string> holders;
   for (const auto& [user, row] : users_) {
     if (has_role(user, name)) holders.push_back(user);

@@ -40,15 +40,9 @@ void AuthStore::put_user(Backend& backend, const std::string& name, rpc::UserRow
 void AuthStore::put_role(Backend& backend, const std::string& name, rpc::RoleRow row) {
   backend.put(Bucket::AuthRoles, name, Blob(rpc::encode(row)));
   roles_.put(name, std::move(row));
-  std::vector<std::string> holders;
   for (const auto& [user, user_row] : users_) {
-    if (has_role(user, name)) holders.push_back(user);
+    if (has_role(user, name)) refresh_cache(user);
   }
-  for (const std::string& user : holders) refresh_cache(user);
-}
-
-void AuthStore::erase_row(Backend& backend, Bucket bucket, const std::string& name) const {
-  backend.erase(bucket, name);
 }
 
 void AuthStore::write_enabled(Backend& backend) const {
@@ -80,9 +74,7 @@ void AuthStore::add_to_cache(const std::string& user) {
 
 void AuthStore::refresh_cache() {
   cache_.clear();
-  std::vector<std::string> names;
-  for (const auto& [name, row] : users_) names.push_back(name);
-  for (const std::string& name : names) add_to_cache(name);
+  for (const auto& [name, row] : users_) add_to_cache(name);
 }
 
 Result<void> AuthStore::restore(const Backend& backend) {

@@ -67,7 +67,7 @@ Result<void> AuthStore::delete_user(Backend& backend, const std::string& name) {
   if (enabled_ && name == kRoot) return fail(Errc::InvalidAuthMgmt);
   if (!users_.erase(name)) return fail(Errc::UserNotFound);
   cache_.erase(name);
-  erase_row(backend, backend::Bucket::AuthUsers, name);
+  backend.erase(backend::Bucket::AuthUsers, name);
   tokens_.forget_user(name);
   bump(backend);
   return {};

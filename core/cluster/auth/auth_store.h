@@ -124,7 +124,6 @@ class AuthStore {
                    BytesView range_end, const Guards& guards) const;
   void put_user(Backend& backend, const std::string& name, rpc::UserRow row);
   void put_role(Backend& backend, const std::string& name, rpc::RoleRow row);
-  void erase_row(Backend& backend, backend::Bucket bucket, const std::string& name) const;
   void write_enabled(Backend& backend) const;
   void bump(Backend& backend);
   void refresh_cache(const std::string& user);

@@ -53,8 +53,6 @@ class Storage {
   // False = a snapshot is being made; Raft asks again later.
   bool snapshot_available() const { return snapshot_available_; }
 
-  void set_snapshot_available(bool available) { snapshot_available_ = available; }
-
   // Overwrites from the first given entry on. Entries that are compacted already are skipped.
   // requires: no gap between last_index() and the first entry
   void append(const std::vector<raftpb::Entry>& entries);

@@ -4,6 +4,7 @@
 #include <array>
 #include <iterator>
 
+#include "base/words/pieces.h"
 #include "raft/script/describe.h"
 
 namespace orrery::raft::script {
@@ -33,12 +34,7 @@ void Environment::print_log() {
 
 void Environment::indent_after(const std::string& before) {
   const std::string inner = std::exchange(output.text, before);
-  std::size_t at = 0;
-  while (at < inner.size()) {
-    const std::size_t end = std::min(inner.find('\n', at), inner.size());
-    output.write_line("  " + inner.substr(at, end - at));
-    at = end + 1;
-  }
+  for (const std::string_view line : lines_in(inner)) output.write_line(text("  {}", line));
 }
 
 Result<void> Environment::add_members(std::size_t count, const Config& stub,
@@ -99,14 +95,16 @@ void Environment::apply(NodeId id, const std::vector<raftpb::Entry>& entries) {
   }
 }
 
-void Environment::route(ScriptedMember& member, std::vector<Message> messages) {
+std::deque<Message>& Environment::work_of(NodeId id, NodeId thread) {
+  return thread == kAppendThread ? member(id).append_work : member(id).apply_work;
+}
+
+void Environment::route(NodeId from, std::vector<Message> messages) {
   for (Message& m : messages) {
-    if (m.to == kAppendThread) {
-      member.append_work.push_back(std::move(m));
-    } else if (m.to == kApplyThread) {
-      member.apply_work.push_back(std::move(m));
+    if (is_storage_thread(m.to)) {
+      work_of(from, m.to).push_back(std::move(m));
     } else {
-      messages_.push_back(std::move(m));
+      post(std::move(m));
     }
   }
 }
@@ -121,15 +119,16 @@ Result<void> Environment::process_ready(NodeId id) {
     if (!written) return written;
     apply(id, ready.committed_entries);
   }
-  route(member(id), std::move(ready.messages));
+  route(id, std::move(ready.messages));
   if (!async) run(id, [](Raft& raft, const Io& io) { raft.advance(io); });
   return {};
 }
 
-Result<void> Environment::process_append_thread(NodeId id) {
-  auto& work = member(id).append_work;
+Result<void> Environment::process_thread(NodeId id, NodeId thread) {
+  const bool appends = thread == kAppendThread;
+  auto& work = work_of(id, thread);
   if (work.empty()) {
-    output.write("no append work to perform");
+    output.write(appends ? "no append work to perform" : "no apply work to perform");
     return {};
   }
   Message m = std::move(work.front());
@@ -137,28 +136,12 @@ Result<void> Environment::process_append_thread(NodeId id) {
   std::vector<Message> responses = std::exchange(m.responses, {});
   output.write_line("Processing:");
   output.write_line(describe(m));
-  auto written = append_to_storage(member(id), {m.term, m.vote, m.commit}, m.entries, m.snapshot);
-  if (!written) return written;
-  output.write_line("Responses:");
-  for (Message& response : responses) {
-    output.write_line(describe(response));
-    post(std::move(response));
+  if (appends) {
+    auto written = append_to_storage(member(id), {m.term, m.vote, m.commit}, m.entries, m.snapshot);
+    if (!written) return written;
+  } else {
+    apply(id, m.entries);
   }
-  return {};
-}
-
-Result<void> Environment::process_apply_thread(NodeId id) {
-  auto& work = member(id).apply_work;
-  if (work.empty()) {
-    output.write("no apply work to perform");
-    return {};
-  }
-  Message m = std::move(work.front());
-  work.pop_front();
-  std::vector<Message> responses = std::exchange(m.responses, {});
-  output.write_line("Processing:");
-  output.write_line(describe(m));
-  apply(id, m.entries);
   output.write_line("Responses:");
   for (Message& response : responses) {
     output.write_line(describe(response));
@@ -198,63 +181,38 @@ std::size_t Environment::deliver(const std::vector<Recipient>& recipients,
   return count;
 }
 
-// `process` for each chosen member that has something `pending`. True = there was one.
-template <class Pending, class Process>
-Result<bool> Environment::drain(const std::vector<NodeId>& ids, std::string_view doing,
-                                Pending pending, Process process) {
-  bool any = false;
-  for (const NodeId id : ids) {
-    if (!pending(id)) continue;
-    any = true;
-    output.write_line(text("> {} {}", id.value(), doing));
-    const auto done = process(id);
-    if (!done) return fail(done.error());
-  }
-  return any;
-}
-
+// True = a member had something to do.
 Result<bool> Environment::stabilize_round(const std::vector<NodeId>& ids) {
   bool any = false;
-  // Notes whether a part of the round found work; an error ends the round.
-  const auto part = [&](Result<bool> drained) -> Result<void> {
-    if (!drained) return fail(drained.error());
-    any = any || *drained;
-    return {};
+  const auto announce = [&](NodeId id, std::string_view doing) {
+    any = true;
+    output.write_line(text("> {} {}", id.value(), doing));
   };
-  const auto deliver_to = [&](NodeId id) {
-    return indented([&]() -> Result<void> {
-      deliver({{id}}, std::nullopt);
-      return {};
-    });
-  };
-  const auto finish = [&](auto queue, auto process) {
-    return [this, queue, process](NodeId id) -> Result<void> {
-      Result<void> done;
-      while (done && !(member(id).*queue).empty())
-        done = indented([&] { return (this->*process)(id); });
-      return done;
-    };
-  };
-  return part(drain(
-                  ids, "handling Ready", [&](NodeId id) { return member(id).raft.has_ready(); },
-                  [&](NodeId id) { return indented([&] { return process_ready(id); }); }))
-      .and_then([&] {
-        return part(drain(
-            ids, "receiving messages", [&](NodeId id) { return has_messages(id); }, deliver_to));
-      })
-      .and_then([&] {
-        return part(drain(
-            ids, "processing append thread",
-            [&](NodeId id) { return !member(id).append_work.empty(); },
-            finish(&ScriptedMember::append_work, &Environment::process_append_thread)));
-      })
-      .and_then([&] {
-        return part(drain(
-            ids, "processing apply thread",
-            [&](NodeId id) { return !member(id).apply_work.empty(); },
-            finish(&ScriptedMember::apply_work, &Environment::process_apply_thread)));
-      })
-      .map([&] { return any; });
+  for (const NodeId id : ids) {
+    if (!member(id).raft.has_ready()) continue;
+    announce(id, "handling Ready");
+    const auto done = indented([&] { return process_ready(id); });
+    if (!done) return fail(done.error());
+  }
+  for (const NodeId id : ids) {
+    if (!has_messages(id)) continue;
+    announce(id, "receiving messages");
+    const std::string before = std::exchange(output.text, {});
+    deliver({{id}}, std::nullopt);
+    indent_after(before);
+  }
+  for (const NodeId thread : {kAppendThread, kApplyThread}) {
+    for (const NodeId id : ids) {
+      if (work_of(id, thread).empty()) continue;
+      announce(id,
+               thread == kAppendThread ? "processing append thread" : "processing apply thread");
+      while (!work_of(id, thread).empty()) {
+        const auto done = indented([&] { return process_thread(id, thread); });
+        if (!done) return fail(done.error());
+      }
+    }
+  }
+  return any;
 }
 
 Result<void> Environment::stabilize(const std::vector<NodeId>& chosen) {

@@ -66,8 +66,8 @@ class Environment {
   // -- the moves of etcd's harness
 
   Result<void> process_ready(NodeId id);
-  Result<void> process_append_thread(NodeId id);
-  Result<void> process_apply_thread(NodeId id);
+  // One piece of work of kAppendThread or kApplyThread.
+  Result<void> process_thread(NodeId id, NodeId thread);
   // How many messages were taken. `type`: only of this type.
   std::size_t deliver(const std::vector<Recipient>& to, std::optional<MessageType> type);
   Result<void> stabilize(const std::vector<NodeId>& ids);
@@ -103,13 +103,11 @@ class Environment {
                                  const std::vector<raftpb::Entry>& entries,
                                  const raftpb::Snapshot& snapshot);
   void apply(NodeId id, const std::vector<raftpb::Entry>& entries);
-  void route(ScriptedMember& member, std::vector<Message> messages);
+  std::deque<Message>& work_of(NodeId id, NodeId thread);
+  void route(NodeId from, std::vector<Message> messages);
   std::vector<Message> take_messages(const Recipient& to, std::optional<MessageType> type);
   bool has_messages(NodeId to) const;
   Result<bool> stabilize_round(const std::vector<NodeId>& ids);
-  template <class Pending, class Process>
-  Result<bool> drain(const std::vector<NodeId>& ids, std::string_view doing, Pending pending,
-                     Process process);
 
   std::deque<ScriptedMember> members_;  // id = position + 1
   std::vector<Message> messages_;

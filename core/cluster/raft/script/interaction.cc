@@ -219,12 +219,12 @@ Done process_ready(Environment& environment, const Directive& d) {
 
 Done process_append_thread(Environment& environment, const Directive& d) {
   return for_nodes(environment, d, "processing append thread",
-                   [&](NodeId id) { return environment.process_append_thread(id); });
+                   [&](NodeId id) { return environment.process_thread(id, kAppendThread); });
 }
 
 Done process_apply_thread(Environment& environment, const Directive& d) {
   return for_nodes(environment, d, "processing apply thread",
-                   [&](NodeId id) { return environment.process_apply_thread(id); });
+                   [&](NodeId id) { return environment.process_thread(id, kApplyThread); });
 }
 
 Result<MessageType> type_named(std::string_view name) {

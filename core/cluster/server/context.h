@@ -22,9 +22,9 @@ using datadir::kSnapDir;
 using datadir::kWalDir;
 
 struct Context {
-  Step& step;
+  Step& step;  // the clock, the guards, the way out
   Member& member;
-  Running& run;
+  Running& run;  // the member's memory
 
   Context(Step& s, Member& m) : step(s), member(m), run(m.edit_running()) {}
 
@@ -35,9 +35,26 @@ struct Context {
 
   // Has its release this rule?
   bool follows(Rule rule) const { return server::follows(member.plan().release(), rule); }
+
+  void send(const Address& to, Channel channel, Payload payload) {
+    step.send({member_address(member.no()), to, channel, std::move(payload)});
+  }
+
+  // The handler may have become ready, or ceased to be: see Member::touch.
+  void touch_handler(std::uint64_t no) { member.touch({.kind = LaneKind::Handler, .no = no}); }
+
+  // When an fsync ends that begins now.
+  Nanos when_synced() const { return step.now() + settings().disk.fsync_latency.value(); }
+
+  // Tells people what this member does, if anybody listens: "n2 " and the words.
+  template <class... Args>
+  void note(fmt::format_string<Args...> words, Args&&... args) const {
+    if (!step.noting()) return;
+    step.note(text("n{} {}", member.no(), text(words, std::forward<Args>(args)...)));
+  }
 };
 
-// A member's memory and its guards, for readiness functions.
+// What a readiness function gets in place of a Context: it may look, and change nothing.
 struct Look {
   const Member& member;
   const Running& run;
@@ -58,25 +75,31 @@ void must(const Context& context, const Result<T>& done, std::string_view what) 
   if (!done) context.step.panic(text("{}: {}", what, done.error().detail));
 }
 
+// Null = the request is another one.
+template <class Kind>
+const Kind* lease_request(const rpc::Request& request) {
+  return get_if<Kind>(get_if<rpc::LeaseRequest>(&request));
+}
+
 // As far as the server has seen; Raft may know better by now.
 inline bool is_leader(const Running& run) {
   return run.seen_role == raft::RoleName::Leader;
 }
 
 // -- locks.cc
-bool is_free(const Look& look, const Lock& lock, std::string_view claim);
+bool batch_tx_is_free(const Look& look);
+bool watch_mutex_is_free(const Look& look);
 void acquire(Lock& lock, LaneKind owner);
-void release(Lock& lock);
 // The watch store's mutex also holds up the receive loops of streams with requests waiting: they are looked at again.
 void acquire_watch_mutex(Context& context, LaneKind owner);
 void release_watch_mutex(Context& context);
 
 // A defragmentation that waits for the lock is looked at again.
 void release_batch_tx(Context& context);
-// etcd's LockInsideApply: takes the batch tx and makes the applying index the consistent index.
+// Takes the batch tx lock and makes the applying index the consistent index.
 void take_batch_tx_inside_apply(Context& context);
-// etcd's Unlock: write-back. True = the batch must be committed before the lock is released; the caller pushes a
-// CommitFrame and keeps the lock, otherwise the lock is free now.
+// Readers see what was written under the lock. True = the batch must be committed before the lock is released: the
+// caller keeps it and runs a CommitFrame. Otherwise the lock is free now.
 bool end_batch_tx(Context& context);
 
 // -- recover.cc: what memory holds beside the disk, from a backend's rows. Each panics when the rows are broken.
@@ -84,6 +107,8 @@ backend::Backend open_backend(const Step& step, const disk::Disk& disk, std::str
 // 0 = there is none yet.
 Index consistent_index_of(const backend::Backend& backend);
 void recover_index(Running& run, const backend::Backend& backend);
+// All that the snapshot stands for counts as applied.
+void recover_position(Running& run, const raftpb::Snapshot& snapshot);
 void recover_lessor(const Context& context, const backend::Backend& backend);
 // requires: the lessor was recovered
 void recover_store(const Context& context);

@@ -254,8 +254,7 @@ Result<CrashPoint> find_crash_point(std::string_view name) {
     point.places.push_back({std::string(lane), std::string(phase), Also::Nothing});
   }
   if (!point.places.empty()) return point;
-  std::string known;
-  for (const std::string& one : crash_point_names()) known += (known.empty() ? "" : ", ") + one;
+  const std::string known = joined(crash_point_names(), ", ");
   return fail(Errc::WrongUse, text("there is no crash point {}; there are {}", name, known));
 }
 

@@ -35,14 +35,16 @@ std::string_view to_text(LaneKind kind) {
   return "";
 }
 
+std::string_view case_of(const LaneId& send_lane) {
+  static constexpr auto kCases =
+      std::to_array<std::string_view>({"event", "control", "response", "progress"});
+  return kCases[send_lane.choice % 4];
+}
+
 std::string to_text(const LaneId& lane) {
   std::string out(to_text(lane.kind));
   if (lane.no != 0) out += text("#{}", lane.no);
-  if (lane.kind == LaneKind::StreamSend) {
-    static constexpr auto kChoices =
-        std::to_array<std::string_view>({".event", ".control", ".response", ".progress"});
-    out += kChoices[lane.choice % 4];
-  }
+  if (lane.kind == LaneKind::StreamSend) out += text(".{}", case_of(lane));
   return out;
 }
 

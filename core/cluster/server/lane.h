@@ -67,6 +67,8 @@ struct LaneId {
 
 // "apply", "handler#7", "stream-send#3.control"
 std::string to_text(const LaneId& lane);
+// "control" of that one.
+std::string_view case_of(const LaneId& send_lane);
 
 // May the lane's case go on, and from when? `due` 0 = from the moment it became possible.
 struct Readiness {
@@ -78,6 +80,10 @@ constexpr Readiness kBlocked{};
 constexpr Readiness kReady{.enabled = true, .due = Nanos(0)};
 constexpr Readiness ready_at(Nanos due) {
   return {.enabled = true, .due = due};
+}
+
+constexpr Readiness ready_if(bool condition) {
+  return condition ? kReady : kBlocked;
 }
 
 // The next tick of a ticker of this period that started with the world, strictly after now.

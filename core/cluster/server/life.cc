@@ -78,9 +78,7 @@ void make_db(Step& step, Member& member) {
     context.run.backend.put(backend::Bucket::Meta, "storageVersion",
                             Blob(cluster_version_of(member.plan().version)));
   }
-  CommitFrame frame;
-  while (!run(context, frame)) {
-  }
+  commit_at_once(context);
 }
 
 // A crash may have come between a snapshot's record in the log and its file's taking the db's place.
@@ -189,11 +187,7 @@ void open_wal(Step& step, Member& member, std::optional<raftpb::Snapshot> snapsh
   run.saved_hard_state = opened.hard_state;
   raft::Storage storage;
   if (snapshot) {
-    run.applied = snapshot->index;
-    run.applied_term = snapshot->term;
-    run.conf_state = snapshot->conf_state;
-    run.snapshot_index = snapshot->index;
-    run.memory_snapshot = snapshot->index;
+    recover_position(run, *snapshot);
     must(step, storage.apply_snapshot(std::move(*snapshot)), "load snapshot");
   }
   storage.set_hard_state(opened.hard_state);

@@ -3,23 +3,16 @@
 #include "server/context.h"
 
 namespace orrery::server {
-
+namespace {
 bool is_free(const Look& look, const Lock& lock, std::string_view claim) {
   return look.guards(lock.free(), claim,
                      {{"owner lane", lock.free() ? 0 : static_cast<int>(*lock.owner)}});
-}
-
-void acquire(Lock& lock, LaneKind owner) {
-  check(lock.free(), "a lock is taken only when it is free");
-  lock.owner = owner;
 }
 
 void release(Lock& lock) {
   check(!lock.free(), "a lock is released only by its owner");
   lock.owner.reset();
 }
-
-namespace {
 
 void touch_receivers(Context& context) {
   for (const auto& [stream, waiting] : context.run.waiting_streams) {
@@ -28,6 +21,19 @@ void touch_receivers(Context& context) {
 }
 
 }  // namespace
+
+bool batch_tx_is_free(const Look& look) {
+  return is_free(look, look.run.batch_tx, "the batch tx lock is free");
+}
+
+bool watch_mutex_is_free(const Look& look) {
+  return is_free(look, look.run.watch_mutex, "the watch store's mutex is free");
+}
+
+void acquire(Lock& lock, LaneKind owner) {
+  check(lock.free(), "a lock is taken only when it is free");
+  lock.owner = owner;
+}
 
 void acquire_watch_mutex(Context& context, LaneKind owner) {
   acquire(context.run.watch_mutex, owner);
@@ -41,9 +47,7 @@ void release_watch_mutex(Context& context) {
 
 void release_batch_tx(Context& context) {
   release(context.run.batch_tx);
-  for (const std::uint64_t no : context.run.waiting_defrags) {
-    context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
-  }
+  for (const std::uint64_t no : context.run.waiting_defrags) context.touch_handler(no);
 }
 
 void take_batch_tx_inside_apply(Context& context) {

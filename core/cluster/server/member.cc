@@ -1,8 +1,6 @@
 // Member: the agenda's slots, dispatch to the lanes, arrivals.
 #include "server/member.h"
 
-#include <array>
-
 #include "base/check.h"
 #include "base/text.h"
 #include "server/context.h"
@@ -147,7 +145,7 @@ void on_call(Context& context, const Packet& packet, const CallRequest& request)
   const auto told_of = auth::token_index(request.token);
   if (told_of && Index(*told_of) > context.run.applied) context.run.waiting_tokens.push_back(no);
   context.run.handlers.put(no, std::move(handler));
-  context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
+  context.touch_handler(no);
 }
 
 // The first stream of a client opens its connection.
@@ -264,9 +262,7 @@ void run(Step& step, Member& member, const LaneId& lane) {
   }
   if (!was_free || context.run.batch_tx.free()) return;
   // Whoever waits for the lock, to copy the file or to send it, can go on no more.
-  for (const std::uint64_t no : context.run.waiting_defrags) {
-    member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
-  }
+  for (const std::uint64_t no : context.run.waiting_defrags) context.touch_handler(no);
 }
 
 void deliver(Step& step, Member& member, const Packet& packet) {
@@ -329,11 +325,7 @@ std::string position_of(const Member& member, const LaneId& lane) {
       return text("defrag: {}", to_text(handler->defrag->phase));
     }
     case LaneKind::StreamRecv: return "request";
-    case LaneKind::StreamSend: {
-      static constexpr auto kChoices =
-          std::to_array<std::string_view>({"event", "control", "response", "progress"});
-      return std::string(kChoices[lane.choice % 4]);
-    }
+    case LaneKind::StreamSend: return std::string(case_of(lane));
     case LaneKind::Transport: return "frame";
     case LaneKind::Disk: return "save";
     case LaneKind::Timer: return "over";

@@ -14,8 +14,26 @@ namespace {
 
 using raftpb::ConfChangeType;
 
-bool is_started(const rpc::Member& member) {
-  return !member.name.empty();
+// Voters, and those of them that have told the others their names.
+struct Started {
+  std::size_t all = 0;
+  std::size_t started = 0;
+};
+
+Started started_voters(const Membership& members, std::optional<NodeId> but) {
+  Started out;
+  for (const auto& [id, member] : members.members()) {
+    if (member.is_learner || id == but) continue;
+    ++out.all;
+    if (!member.name.empty()) ++out.started;
+  }
+  return out;
+}
+
+Result<void> are_enough(Started then, std::string_view claim, const Guards& guards) {
+  const bool enough = guards(then.started >= then.all / 2 + 1, claim,
+                             {{"started", then.started}, {"members then", then.all}});
+  return enough ? Result<void>() : fail(Errc::NotEnoughStarted);
 }
 
 bool shares_url(const rpc::Member& a, const rpc::Member& b) {
@@ -138,45 +156,23 @@ void Membership::set_attributes(NodeId id, const rpc::MemberAttributes& attribut
 }
 
 Result<void> Membership::ready_to_add_voter(const Guards& guards) const {
-  std::size_t all = 1;
-  std::size_t started = 0;
-  for (const auto& [id, member] : members_) {
-    if (member.is_learner) continue;
-    ++all;
-    started += is_started(member) ? 1U : 0U;
-  }
+  Started then = started_voters(*this, std::nullopt);
+  ++then.all;
   // One member alone may always be joined by a second: there is no other way to grow.
-  if (started == 1 && all == 2) return {};
-  const bool enough = guards(started >= all / 2 + 1, "enough members are started",
-                             {{"started", started}, {"members then", all}});
-  return enough ? Result<void>() : fail(Errc::NotEnoughStarted);
+  if (then.started == 1 && then.all == 2) return {};
+  return are_enough(then, "enough members are started", guards);
 }
 
 Result<void> Membership::ready_to_promote(NodeId id, const Guards& guards) const {
-  std::size_t all = 1;
-  std::size_t started = 1;  // the learner itself counts
-  for (const auto& [other, member] : members_) {
-    if (member.is_learner || other == id) continue;
-    ++all;
-    started += is_started(member) ? 1U : 0U;
-  }
-  const bool enough = guards(started >= all / 2 + 1, "enough members are started",
-                             {{"started", started}, {"members then", all}});
-  return enough ? Result<void>() : fail(Errc::NotEnoughStarted);
+  Started then = started_voters(*this, id);
+  ++then.all;
+  ++then.started;  // the learner itself counts
+  return are_enough(then, "enough members are started", guards);
 }
 
 Result<void> Membership::ready_to_remove(NodeId id, const Guards& guards) const {
   if (is_learner(id)) return {};
-  std::size_t all = 0;
-  std::size_t started = 0;
-  for (const auto& [other, member] : members_) {
-    if (member.is_learner || other == id) continue;
-    ++all;
-    started += is_started(member) ? 1U : 0U;
-  }
-  const bool enough = guards(started >= all / 2 + 1, "enough members remain that are started",
-                             {{"started", started}, {"members then", all}});
-  return enough ? Result<void>() : fail(Errc::NotEnoughStarted);
+  return are_enough(started_voters(*this, id), "enough members remain that are started", guards);
 }
 
 std::optional<NodeId> id_of_row(std::string_view key) {

@@ -67,6 +67,14 @@ void recover_index(Running& run, const backend::Backend& backend) {
   run.consistent_on_disk = run.consistent;
 }
 
+void recover_position(Running& run, const raftpb::Snapshot& snapshot) {
+  run.applied = snapshot.index;
+  run.applied_term = snapshot.term;
+  run.conf_state = snapshot.conf_state;
+  run.snapshot_index = snapshot.index;
+  run.memory_snapshot = snapshot.index;
+}
+
 void recover_lessor(const Context& context, const backend::Backend& backend) {
   context.run.lessor = lease::Lessor(lease_rules(context));
   must(context.step, context.run.lessor.restore(backend, {}), "restore leases");

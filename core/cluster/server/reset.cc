@@ -43,9 +43,8 @@ void leave_call(Context& context, const Address& client, std::uint64_t call) {
     if (!can_be_left(known.phase)) return;
     HandlerLane& handler = *run.handlers.edit(no);
     if (handler.phase == HandlerPhase::WaitApply) run.waiters.erase(handler.request_id);
-    handler.error = Error{Errc::Canceled, std::string(wire_text(Errc::Canceled))};
-    handler.phase = HandlerPhase::Answer;
-    context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
+    refuse(handler, Errc::Canceled);
+    context.touch_handler(no);
     return;
   }
 }

@@ -29,7 +29,7 @@ bool begin_job(Context& context) {
 void install(Context& context) {
   ApplyLane& lane = context.run.apply;
   check(lane.install.has_value(), "the install phase has its frame");
-  if (!run(context, *lane.install)) return;
+  if (!run_frame(context, *lane.install)) return;
   lane.install.reset();
   lane.installed_job = lane.jobs.front()->no;
   lane.phase = ApplyPhase::Begin;
@@ -44,10 +44,7 @@ bool commit_ahead(Context& context) {
     if (context.member.plan().version == Version::V3_4) save_consistent_index(context);
     lane.commit = CommitFrame{};
   }
-  if (!run(context, *lane.commit)) return false;
-  lane.commit.reset();
-  release_batch_tx(context);
-  return true;
+  return run_and_unlock(context, lane.commit);
 }
 
 void after_snapshot(Context& context) {
@@ -79,7 +76,7 @@ void merge(Context& context) {
 
 Readiness commit_ahead_readiness(const Look& look) {
   if (look.run.apply.commit) return readiness(look, *look.run.apply.commit);
-  return is_free(look, look.run.batch_tx, "the batch tx lock is free") ? kReady : kBlocked;
+  return ready_if(batch_tx_is_free(look));
 }
 
 }  // namespace
@@ -105,16 +102,13 @@ std::optional<Readiness> readiness_around(const Look& look) {
   switch (lane.phase) {
     case ApplyPhase::Install: return readiness(look, *lane.install);
     case ApplyPhase::Decide:
-      return look.guards(storage.last_index() >= look.run.applied,
-                         "raft's storage has all that is applied",
-                         {{"stored", storage.last_index()}, {"applied", look.run.applied}})
-                 ? kReady
-                 : kBlocked;
+      return ready_if(look.guards(
+          storage.last_index() >= look.run.applied, "raft's storage has all that is applied",
+          {{"stored", storage.last_index()}, {"applied", look.run.applied}}));
     case ApplyPhase::CommitFirst:
     case ApplyPhase::CommitMerge: return commit_ahead_readiness(look);
     case ApplyPhase::AwaitSnapshot:
-      return look.guards(look.run.snapshot.jobs.empty(), "the snapshot is made") ? kReady
-                                                                                 : kBlocked;
+      return ready_if(look.guards(look.run.snapshot.jobs.empty(), "the snapshot is made"));
     case ApplyPhase::Merge: return kReady;
     case ApplyPhase::Begin:
       if (lane.jobs.empty() && !look.run.snap_send.asked.empty()) return kReady;

@@ -28,8 +28,7 @@ bool is_blocked_when_corrupt(const rpc::Request& request) {
 }
 
 bool is_grant(const rpc::Request& request) {
-  const auto* lease = get_if<rpc::LeaseRequest>(&request);
-  return lease != nullptr && holds_alternative<rpc::LeaseGrantRequest>(*lease);
+  return lease_request<rpc::LeaseGrantRequest>(request) != nullptr;
 }
 
 std::int64_t cost_of(const rpc::Request& request, bool counts_inner);
@@ -184,8 +183,7 @@ std::int64_t cost_of(const rpc::Request& request, bool counts_inner) {
 // etcd #11689: 3.2 ends a lease without looking at its keys; 3.3 looks, and nothing asks first which of the two the
 // other members are. An entry that the one carries out and the other refuses parts their stores.
 bool ends_unasked(const QuirkSet& quirks, const rpc::Request& request) {
-  const auto* lease = get_if<rpc::LeaseRequest>(&request);
-  return lease != nullptr && holds_alternative<rpc::LeaseRevokeRequest>(*lease) &&
+  return lease_request<rpc::LeaseRevokeRequest>(request) != nullptr &&
          quirks.has(Quirk::LeaseRevokeWithoutRootToken) && !quirks.has(Quirk::ApplyChecksLeasePerm);
 }
 

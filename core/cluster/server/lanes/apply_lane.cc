@@ -135,9 +135,8 @@ void schedule_compaction(Context& context) {
 
 void note_change(const Context& context, const mvccpb::KeyValue& kv) {
   if (!context.step.noting()) return;
-  context.step.note(text("n{} {} {} at revision {}", context.member.no(),
-                         mvcc::is_tombstone(kv) ? "deletes" : "writes", quoted(kv.key.view()),
-                         kv.mod_revision));
+  context.note("{} {} at revision {}", mvcc::is_tombstone(kv) ? "deletes" : "writes",
+               quoted(kv.key.view()), kv.mod_revision);
 }
 
 // A key belongs to the lease it was written with last.
@@ -168,9 +167,7 @@ void revoke_next(Context& context) {
 // until then reaches the file, and the entry counts as done.
 void end_half_done(Context& context) {
   context.run.store.end_write(context.run.apply.txn.txn);
-  CommitFrame frame;
-  while (!run(context, frame)) {
-  }
+  commit_at_once(context);
 }
 
 void change(Context& context) {
@@ -213,8 +210,7 @@ void send_watch(Context& context) {
   const watch::Sent sent = run.watches.send_one(lane.notify, context.step.guards());
   touch_stream_of(context, sent.who.stream);
   if (context.step.noting()) {
-    context.step.note(text("n{} tells watcher {}: {}", context.member.no(),
-                           watch::to_text(sent.who), watch::to_text(sent.kind)));
+    context.note("tells watcher {}: {}", watch::to_text(sent.who), watch::to_text(sent.kind));
   }
   if (lane.notify.done()) lane.phase = ApplyPhase::End;
 }
@@ -270,10 +266,7 @@ void end(Context& context) {
 
 void commit(Context& context) {
   ApplyLane& lane = context.run.apply;
-  check(lane.commit.has_value(), "the commit phase has its frame");
-  if (!run(context, *lane.commit)) return;
-  lane.commit.reset();
-  release_batch_tx(context);
+  if (!run_and_unlock(context, lane.commit)) return;
   lane.phase = ApplyPhase::Applied;
 }
 
@@ -293,12 +286,10 @@ void applied(Context& context) {
   // An entry that took no transaction counts as well; it reaches the file with the next commit.
   if (entry.index > run.consistent && !is_forgotten(context, entry)) count_entry(run, entry);
   trace(context, entry);
-  for (const std::uint64_t no : run.waiting_tokens) {
-    context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
-  }
+  for (const std::uint64_t no : run.waiting_tokens) context.touch_handler(no);
   if (context.step.noting()) {
-    context.step.note(text("n{} has applied entry {}{}", context.member.no(), entry.index.value(),
-                           lane.error ? ", refused: " + lane.error->detail : ""));
+    context.note("has applied entry {}{}", entry.index.value(),
+                 lane.error ? ", refused: " + lane.error->detail : "");
   }
   if (lane.over_quota && !lane.error) {
     // Done all the same, so that members stay equal; whoever waits hears of it after the alarm.
@@ -351,12 +342,10 @@ Readiness apply_readiness(const Look& look) {
   if (const auto around = readiness_around(look)) return *around;
   const bool begins = lane.phase == ApplyPhase::Begin;
   const bool writes_members = begins && entry_at_hand(lane).type != raftpb::EntryType::Normal;
-  if ((lane.phase == ApplyPhase::TakeTx || writes_members) &&
-      !is_free(look, look.run.batch_tx, "the batch tx lock is free")) {
+  if ((lane.phase == ApplyPhase::TakeTx || writes_members) && !batch_tx_is_free(look)) {
     return kBlocked;
   }
-  if (lane.phase == ApplyPhase::Notify &&
-      !is_free(look, look.run.watch_mutex, "the watch store's mutex is free")) {
+  if (lane.phase == ApplyPhase::Notify && !watch_mutex_is_free(look)) {
     return kBlocked;
   }
   if (lane.phase == ApplyPhase::Commit) return readiness(look, *lane.commit);

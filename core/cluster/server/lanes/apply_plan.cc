@@ -73,10 +73,7 @@ raftpb::ConfChangeV2 apply_to_members(Context& context, raftpb::ConfChange chang
   }
   if (!is_new) return as_v2(change);
   write_members(context, change);
-  if (context.step.noting()) {
-    context.step.note(
-        text("n{} now knows {} members", context.member.no(), run.membership.members().size()));
-  }
+  context.note("now knows {} members", run.membership.members().size());
   return as_v2(change);
 }
 
@@ -191,9 +188,8 @@ void plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
 
 void plan_service(Context& context, const rpc::InternalRequest& request) {
   ApplyLane& lane = context.run.apply;
-  const auto* lease = get_if<rpc::LeaseRequest>(&request.request);
-  if (lease != nullptr && holds_alternative<rpc::LeaseRevokeRequest>(*lease)) {
-    return plan_revocation(context, get<rpc::LeaseRevokeRequest>(*lease));
+  if (const auto* revoke = lease_request<rpc::LeaseRevokeRequest>(request.request)) {
+    return plan_revocation(context, *revoke);
   }
   const auto* auth = get_if<rpc::AuthRequest>(&request.request);
   const bool makes_token =

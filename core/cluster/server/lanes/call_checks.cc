@@ -95,8 +95,7 @@ Result<void> may_renew(const Context& context, const HandlerLane& handler) {
   const bool is_guarded =
       asking.release.patch ? asking.is_strict() : context.settings().later.guards_renewals;
   if (!is_guarded) return {};
-  const auto* lease = get_if<rpc::LeaseRequest>(&handler.request);
-  const auto* renewal = lease == nullptr ? nullptr : get_if<rpc::LeaseKeepAliveRequest>(lease);
+  const auto* renewal = lease_request<rpc::LeaseKeepAliveRequest>(handler.request);
   if (renewal == nullptr || run.auth.may_administer(handler.who, guards)) return {};
   return may_write_all(run, handler.who, renewal->id, guards);
 }

@@ -87,9 +87,9 @@ Readiness readiness(const Look& /*look*/, const CommitFrame& frame) {
   return syncing ? ready_at(frame.due) : kReady;
 }
 
-bool run(Context& context, CommitFrame& frame) {
+bool run_frame(Context& context, CommitFrame& frame) {
   disk::Disk& disk = context.member.edit_disk();
-  const Nanos synced = context.step.now() + context.settings().disk.fsync_latency.value();
+  const Nanos synced = context.when_synced();
   switch (frame.phase) {
     case CommitPhase::Hook:
       pre_commit_hook(context);
@@ -118,6 +118,20 @@ bool run(Context& context, CommitFrame& frame) {
       return true;
   }
   return true;
+}
+
+bool run_and_unlock(Context& context, std::optional<CommitFrame>& frame) {
+  check(frame.has_value(), "the commit phase has its frame");
+  if (!run_frame(context, *frame)) return false;
+  frame.reset();
+  release_batch_tx(context);
+  return true;
+}
+
+void commit_at_once(Context& context) {
+  CommitFrame frame;
+  while (!run_frame(context, frame)) {
+  }
 }
 
 }  // namespace orrery::server

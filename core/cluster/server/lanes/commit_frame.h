@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "backend/backend.h"
@@ -35,8 +36,12 @@ std::string_view to_text(CommitFrame::Phase phase);
 
 Readiness readiness(const Look& look, const CommitFrame& frame);
 // One phase of the commit. True = done; the caller releases the batch tx lock.
-bool run(Context& context, CommitFrame& frame);
-// Its first phase without the hook: what is pending is planned, and the consistent index stays as it was (etcd #14685).
+bool run_frame(Context& context, CommitFrame& frame);
+// The same for a lane that has no more use for the lock: when it is done, the frame is gone and the lock is free.
+bool run_and_unlock(Context& context, std::optional<CommitFrame>& frame);
+// All phases, with nothing in between.
+void commit_at_once(Context& context);
+// The first phase without the hook: what is pending is planned, and the consistent index stays as it was (etcd #14685).
 void plan_commit(Context& context, CommitFrame& frame);
 // Puts the consistent index into the open batch.
 void save_consistent_index(Context& context);

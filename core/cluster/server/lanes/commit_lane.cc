@@ -13,7 +13,7 @@ Readiness commit_readiness(const Look& look) {
                    {{"pending", look.run.backend.pending()}})) {
     return kBlocked;
   }
-  if (!is_free(look, look.run.batch_tx, "the batch tx lock is free")) return kBlocked;
+  if (!batch_tx_is_free(look)) return kBlocked;
   return ready_at(lane.next);
 }
 
@@ -23,9 +23,7 @@ void run_commit(Context& context) {
     acquire(context.run.batch_tx, LaneKind::Commit);
     lane.commit = CommitFrame{};
   }
-  if (!run(context, *lane.commit)) return;
-  lane.commit.reset();
-  release_batch_tx(context);
+  if (!run_and_unlock(context, lane.commit)) return;
   lane.next = next_tick_after(context.step.now(), context.settings().store.commit_interval);
 }
 

@@ -52,7 +52,7 @@ void copy(Context& context, DefragFrame& frame) {
   write(context, plan.meta);
   target.finish_commit();
   if (!frame.work.done()) return;
-  frame.due = context.step.now() + context.settings().disk.fsync_latency.value();
+  frame.due = context.when_synced();
   frame.phase = DefragPhase::Sync;
 }
 
@@ -62,7 +62,7 @@ void commit(Context& context, DefragFrame& frame) {
     // etcd #14685: the keys reach the file, the consistent index of their entries does not.
     if (context.has(Quirk::DefragCommitSkipsHook)) return plan_commit(context, *frame.commit);
   }
-  if (!run(context, *frame.commit)) return;
+  if (!run_frame(context, *frame.commit)) return;
   frame.commit.reset();
   begin_copy(context, frame);
 }
@@ -90,8 +90,7 @@ std::string_view to_text(DefragFrame::Phase phase) {
 
 Readiness readiness(const Look& look, const DefragFrame& frame) {
   switch (frame.phase) {
-    case DefragPhase::Lock:
-      return is_free(look, look.run.batch_tx, "the batch tx lock is free") ? kReady : kBlocked;
+    case DefragPhase::Lock: return ready_if(batch_tx_is_free(look));
     case DefragPhase::Commit: return frame.commit ? readiness(look, *frame.commit) : kReady;
     case DefragPhase::Sync: return ready_at(frame.due);
     case DefragPhase::Copy:
@@ -100,7 +99,7 @@ Readiness readiness(const Look& look, const DefragFrame& frame) {
   return kBlocked;
 }
 
-bool run(Context& context, DefragFrame& frame) {
+bool run_frame(Context& context, DefragFrame& frame) {
   switch (frame.phase) {
     case DefragPhase::Lock:
       acquire(context.run.batch_tx, LaneKind::Handler);

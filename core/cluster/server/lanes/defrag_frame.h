@@ -34,6 +34,6 @@ std::string_view to_text(DefragFrame::Phase phase);
 
 Readiness readiness(const Look& look, const DefragFrame& frame);
 // One phase. True = done, the lock is free again.
-bool run(Context& context, DefragFrame& frame);
+bool run_frame(Context& context, DefragFrame& frame);
 
 }  // namespace orrery::server

@@ -87,7 +87,7 @@ void add(Context& context, HandlerLane& handler, const rpc::MemberAddRequest& re
   rpc::Member member;
   member.peer_urls = tidy_urls(request.peer_urls);
   member.is_learner = request.is_learner;
-  if (!are_urls(member.peer_urls)) return refuse(handler, fail(Errc::MemberUrlsInvalid).value());
+  if (!are_urls(member.peer_urls)) return refuse(handler, Errc::MemberUrlsInvalid);
   // Always later than the world's beginning, so that the id differs from a founder's with the same URLs.
   member.id = member_id(member.peer_urls, context.step.now().value() / 1'000'000'000 + 1,
                         context.member.plan().token);
@@ -97,7 +97,7 @@ void add(Context& context, HandlerLane& handler, const rpc::MemberAddRequest& re
     if (!ready) return refuse(handler, ready.error());
   }
   if (context.settings().members.strict_reconfig && !may_add(context)) {
-    return refuse(handler, fail(Errc::UnhealthyCluster).value());
+    return refuse(handler, Errc::UnhealthyCluster);
   }
   handler.changed = member.id;
   propose(handler, request.is_learner ? ConfChangeType::AddLearnerNode : ConfChangeType::AddNode,
@@ -111,7 +111,7 @@ void remove(Context& context, HandlerLane& handler, const rpc::MemberRemoveReque
     const auto ready = members.ready_to_remove(request.id, context.step.guards());
     if (!ready) return refuse(handler, ready.error());
     if (!may_remove(context, request.id)) {
-      return refuse(handler, fail(Errc::UnhealthyCluster).value());
+      return refuse(handler, Errc::UnhealthyCluster);
     }
   }
   rpc::Member member;
@@ -121,7 +121,7 @@ void remove(Context& context, HandlerLane& handler, const rpc::MemberRemoveReque
 
 void update(Context& context, HandlerLane& handler, const rpc::MemberUpdateRequest& request) {
   if (!are_urls(tidy_urls(request.peer_urls))) {
-    return refuse(handler, fail(Errc::MemberUrlsInvalid).value());
+    return refuse(handler, Errc::MemberUrlsInvalid);
   }
   rpc::Member member;
   member.id = request.id;
@@ -147,10 +147,10 @@ void promote(Context& context, HandlerLane& handler, const rpc::MemberPromoteReq
   const bool in_sync = context.step.guards()(learner == nullptr || match * 10 >= own * 9,
                                              "the learner has nine tenths of the leader's log",
                                              {{"learner", match}, {"leader", own}});
-  if (!in_sync) return refuse(handler, fail(Errc::LearnerNotReady).value());
+  if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
   const rpc::Member* member = run.membership.find(request.id);
-  if (member == nullptr) return refuse(handler, fail(Errc::MemberNotFound).value());
-  if (!member->is_learner) return refuse(handler, fail(Errc::MemberNotLearner).value());
+  if (member == nullptr) return refuse(handler, Errc::MemberNotFound);
+  if (!member->is_learner) return refuse(handler, Errc::MemberNotLearner);
   const auto ready = run.membership.ready_to_promote(request.id, context.step.guards());
   if (context.settings().members.strict_reconfig && !ready) return refuse(handler, ready.error());
   rpc::Member change = *member;
@@ -165,8 +165,8 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler,
             [&](const rpc::MemberUpdateRequest& r) { update(context, handler, r); },
             [&](const rpc::MemberPromoteRequest& r) { promote(context, handler, r); },
             [&](const rpc::MemberListRequest& r) {
-              handler.phase = r.linearizable ? HandlerPhase::WaitRead : HandlerPhase::Serve;
-              if (r.linearizable) context.run.read.waiting.push_back(no);
+              if (r.linearizable) return await_read(context, no, handler);
+              handler.phase = HandlerPhase::Serve;
             },
             [&](const auto&) { handler.phase = HandlerPhase::Propose; },
         },
@@ -176,11 +176,11 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler,
 void move_leader(Context& context, HandlerLane& handler, const rpc::MoveLeaderRequest& request) {
   Running& run = context.run;
   if (!context.step.guards()(is_leader(run), "this member leads")) {
-    return refuse(handler, fail(Errc::NotLeader).value());
+    return refuse(handler, Errc::NotLeader);
   }
   const rpc::Member* target = run.membership.find(request.target_id);
   if (!context.step.guards()(target != nullptr && !target->is_learner, "the target is a voter")) {
-    return refuse(handler, fail(Errc::BadLeaderTransferee).value());
+    return refuse(handler, Errc::BadLeaderTransferee);
   }
   run.raft.transfer_leader(raft_io(context), request.target_id);
   after_raft(context);
@@ -285,7 +285,7 @@ void downgrade(Context& context, HandlerLane& handler, const rpc::DowngradeReque
     const bool only_logs =
         context.settings().later.stock_details && context.member.plan().version >= Version::V3_6;
     if (!under_way && only_logs) return answer_downgrade(context, handler);
-    if (!under_way) return refuse(handler, fail(Errc::NoInflightDowngrade).value());
+    if (!under_way) return refuse(handler, Errc::NoInflightDowngrade);
     return propose_downgrade(handler, {.enabled = false, .version = {}});
   }
   auto target = downgrade_target(context, request.version);
@@ -335,8 +335,7 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler,
                                         "unknown method Downgrade for service "
                                         "etcdserverpb.Maintenance"});
               }
-              handler.phase = HandlerPhase::WaitRead;
-              context.run.read.waiting.push_back(no);
+              await_read(context, no, handler);
             },
         },
         request);
@@ -387,7 +386,7 @@ void wait_leader(Context& context, HandlerLane& handler) {
     return answer(handler, rpc::MaintenanceResponse(rpc::MoveLeaderResponse{}));
   }
   if (context.step.now() >= handler.deadline) {
-    return refuse(handler, fail(Errc::LeaderTransferTimeout).value());
+    return refuse(handler, Errc::LeaderTransferTimeout);
   }
   handler.retry_at = context.step.now() + context.settings().raft.tick.value();
 }

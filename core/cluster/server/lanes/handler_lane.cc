@@ -23,15 +23,6 @@ bool is_serializable(const rpc::Request& request) {
   return txn != nullptr && mvcc::is_serializable(*txn);
 }
 
-void admit_read(Context& context, std::uint64_t no, HandlerLane& handler) {
-  if (is_serializable(handler.request)) {
-    handler.phase = HandlerPhase::Serve;
-    return;
-  }
-  handler.phase = HandlerPhase::WaitRead;
-  context.run.read.waiting.push_back(no);
-}
-
 bool is_own(const HandlerLane& handler) {
   return handler.client.no == 0;
 }
@@ -46,8 +37,7 @@ bool is_kv(const rpc::Request& request) {
 
 // The member itself has found it expired.
 bool ends_expired_lease(const HandlerLane& handler) {
-  const auto* lease = get_if<rpc::LeaseRequest>(&handler.request);
-  return is_own(handler) && lease != nullptr && holds_alternative<rpc::LeaseRevokeRequest>(*lease);
+  return is_own(handler) && lease_request<rpc::LeaseRevokeRequest>(handler.request) != nullptr;
 }
 
 // Who asks: for a client by its token. What a member does of its own accord, or in a client's place, it may do.
@@ -125,7 +115,11 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler) {
     return;
   }
   handler.deadline = context.step.now() + context.settings().calls.request_timeout.value();
-  if (is_read(handler.request)) return admit_read(context, no, handler);
+  if (is_read(handler.request)) {
+    if (!is_serializable(handler.request)) return await_read(context, no, handler);
+    handler.phase = HandlerPhase::Serve;
+    return;
+  }
   if (!is_kv(handler.request)) {
     admit_service(context, no, handler);
     if (handler.phase != HandlerPhase::Propose) return;
@@ -156,7 +150,7 @@ Result<void> propose_request(Context& context, HandlerLane& handler) {
 void propose(Context& context, std::uint64_t no, HandlerLane& handler) {
   Running& run = context.run;
   if (context.step.now() >= handler.deadline) {
-    return refuse(handler, fail(why_timed_out(context, handler)).value());
+    return refuse(handler, why_timed_out(context, handler));
   }
   handler.request_id = ++run.next_request_id;
   if (handler.change) handler.change->id = handler.request_id;
@@ -171,7 +165,7 @@ void propose(Context& context, std::uint64_t no, HandlerLane& handler) {
 
 void timed_out(Context& context, HandlerLane& handler) {
   context.run.waiters.erase(handler.request_id);
-  refuse(handler, fail(why_timed_out(context, handler)).value());
+  refuse(handler, why_timed_out(context, handler));
 }
 
 // A row that the index knows and the file has not is the member's end, as in etcd.
@@ -209,10 +203,7 @@ void serve(Context& context, HandlerLane& handler) {
 
 // The end of a call that the member made of its own accord.
 void end_own_call(Context& context, const HandlerLane& handler) {
-  const auto* lease = get_if<rpc::LeaseRequest>(&handler.request);
-  if (lease != nullptr && holds_alternative<rpc::LeaseRevokeRequest>(*lease)) {
-    --context.run.lease_lane.workers;
-  }
+  if (ends_expired_lease(handler)) --context.run.lease_lane.workers;
   if (const auto* cluster = get_if<rpc::ClusterRequest>(&handler.request)) {
     const bool publishes = holds_alternative<rpc::ClusterMemberAttrSetRequest>(*cluster);
     (publishes ? context.run.node.publishing : context.run.versions.proposing) = false;
@@ -226,9 +217,9 @@ void answer(Context& context, std::uint64_t no, const HandlerLane& handler) {
     context.run.handlers.erase(no);
     return;
   }
-  context.step.send(Packet{
-      member_address(context.member.no()), handler.client, Channel::Calls,
-      CallAnswer{.call = handler.call, .error = handler.error, .response = handler.response}});
+  context.send(
+      handler.client, Channel::Calls,
+      CallAnswer{.call = handler.call, .error = handler.error, .response = handler.response});
   context.run.handlers.erase(no);
 }
 
@@ -260,7 +251,7 @@ void defragment(Context& context, std::uint64_t no, HandlerLane& handler) {
   if (handler.defrag->phase == DefragFrame::Phase::Lock) {
     std::erase(context.run.waiting_defrags, no);
   }
-  if (!run(context, *handler.defrag)) return;
+  if (!run_frame(context, *handler.defrag)) return;
   handler.defrag.reset();
   handler.response = rpc::MaintenanceResponse(rpc::DefragmentResponse{});
   handler.phase = HandlerPhase::Answer;
@@ -278,6 +269,15 @@ void refuse(HandlerLane& handler, Error error) {
   handler.phase = HandlerPhase::Answer;
 }
 
+void refuse(HandlerLane& handler, Errc why) {
+  refuse(handler, fail(why).value());
+}
+
+void await_read(Context& context, std::uint64_t no, HandlerLane& handler) {
+  handler.phase = HandlerPhase::WaitRead;
+  context.run.read.waiting.push_back(no);
+}
+
 void raise_no_space(Context& context, std::uint64_t wakes) {
   const std::uint64_t own = begin_own_call(
       context, rpc::MaintenanceRequest(rpc::AlarmRequest{
@@ -291,7 +291,7 @@ std::uint64_t begin_own_call(Context& context, rpc::Request request) {
   handler.client = member_address(0);
   handler.request = std::move(request);
   context.run.handlers.put(no, std::move(handler));
-  context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
+  context.touch_handler(no);
   return no;
 }
 
@@ -330,7 +330,7 @@ void wake_handler(Context& context, std::uint64_t request_id, const std::optiona
   if (handler->after_apply != HandlerPhase::Refresh) handler->response = response;
   if (!error) fill_header(context, handler->response);
   handler->phase = error ? HandlerPhase::Answer : handler->after_apply;
-  context.member.touch({.kind = LaneKind::Handler, .no = *no, .choice = 0});
+  context.touch_handler(*no);
   context.run.waiters.erase(request_id);
 }
 
@@ -348,8 +348,8 @@ Readiness handler_readiness(const Look& look, const HandlerLane& handler) {
       return ready_at(handler.deadline);
     case HandlerPhase::WaitRead:
       look.guards(handler.woken, "the read lane has released this reader");
-      return handler.woken ? kReady : kBlocked;
-    case HandlerPhase::Admit: return token_can_be_known(look, handler) ? kReady : kBlocked;
+      return ready_if(handler.woken);
+    case HandlerPhase::Admit: return ready_if(token_can_be_known(look, handler));
     case HandlerPhase::Renew:
       return is_grant_under_way(look, handler) ? ready_at(handler.deadline) : kReady;
     case HandlerPhase::WaitRevoked: return wait_revoked(look, handler);
@@ -376,7 +376,7 @@ Readiness handler_readiness(const Look& look, const HandlerLane& handler) {
 void run_handler(Context& context, std::uint64_t no) {
   HandlerLane* handler = context.run.handlers.edit(no);
   check(handler != nullptr, "the handler is there");
-  context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
+  context.touch_handler(no);
   switch (handler->phase) {
     case HandlerPhase::Admit: return admit(context, no, *handler);
     case HandlerPhase::Propose: return propose(context, no, *handler);

@@ -110,6 +110,9 @@ void run_handler(Context& context, std::uint64_t no);
 // The call ends so: its next phase is Answer.
 void answer(HandlerLane& handler, rpc::Response response);
 void refuse(HandlerLane& handler, Error error);
+void refuse(HandlerLane& handler, Errc why);  // in etcd's words
+// It goes on when the read lane lets it.
+void await_read(Context& context, std::uint64_t no, HandlerLane& handler);
 // The answer to a waiting handler of this member, if there is one.
 void wake_handler(Context& context, std::uint64_t request_id, const std::optional<Error>& error,
                   const rpc::Response& response);

@@ -130,8 +130,7 @@ rpc::LeaseLeasesResponse list_leases(const Context& context) {
 bool grants(const raftpb::Entry& entry, LeaseId id) {
   if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return false;
   const auto request = datadir::decode_payload(entry.data);
-  const auto* lease = request ? get_if<rpc::LeaseRequest>(&request->request) : nullptr;
-  const auto* grant = lease == nullptr ? nullptr : get_if<rpc::LeaseGrantRequest>(lease);
+  const auto* grant = request ? lease_request<rpc::LeaseGrantRequest>(request->request) : nullptr;
   return grant != nullptr && grant->id == id;
 }
 
@@ -162,9 +161,7 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler,
 void admit(Context& context, std::uint64_t no, HandlerLane& handler,
            const rpc::AuthRequest& request) {
   if (holds_alternative<rpc::AuthenticateRequest>(request)) {
-    handler.phase = HandlerPhase::WaitRead;
-    context.run.read.waiting.push_back(no);
-    return;
+    return await_read(context, no, handler);
   }
   const bool unknown = holds_alternative<rpc::AuthStatusRequest>(request) &&
                        context.member.plan().version == Version::V3_4;
@@ -244,7 +241,7 @@ bool was_replaced(const Context& context) {
 void renew(Context& context, std::uint64_t no, HandlerLane& handler) {
   std::erase(context.run.waiting_tokens, no);
   if (context.step.now() >= handler.deadline) {
-    return refuse(handler, fail(Errc::Timeout).value());
+    return refuse(handler, Errc::Timeout);
   }
   if (was_replaced(context)) return refuse(handler, {Errc::Unmapped, "not a primary lessor"});
   const LeaseId id = renewed(handler);
@@ -281,7 +278,7 @@ void refresh(Context& context, HandlerLane& handler) {
 
 void forward(Context& context, std::uint64_t no, HandlerLane& handler) {
   if (context.step.now() >= handler.deadline) {
-    return refuse(handler, fail(Errc::Timeout).value());
+    return refuse(handler, Errc::Timeout);
   }
   if (is_leader(context.run)) {
     const auto* lease = get_if<rpc::LeaseRequest>(&handler.request);
@@ -299,8 +296,8 @@ void forward(Context& context, std::uint64_t no, HandlerLane& handler) {
   handler.retry_at = context.step.now() + kAskAgain.value();
   handler.phase = HandlerPhase::WaitPeer;
   if (handler.asked.no == 0) return;  // its address is not known
-  context.step.send(Packet{member_address(context.member.no()), handler.asked, Channel::Calls,
-                           CallRequest{.call = no, .request = handler.request, .token = {}}});
+  context.send(handler.asked, Channel::Calls,
+               CallRequest{.call = no, .request = handler.request, .token = {}});
 }
 
 void receive_peer_answer(Context& context, const Address& from, const CallAnswer& peer) {
@@ -312,7 +309,7 @@ void receive_peer_answer(Context& context, const Address& from, const CallAnswer
   }
   // The leader we asked is one no longer: it will be asked who is, when it is time to ask again.
   if (peer.error && peer.error->code == Errc::NotLeader) return;
-  context.member.touch({.kind = LaneKind::Handler, .no = peer.call, .choice = 0});
+  context.touch_handler(peer.call);
   handler->error = peer.error;
   handler->phase = HandlerPhase::Answer;
   if (peer.error) return;
@@ -337,7 +334,7 @@ void serve_service(Context& context, HandlerLane& handler) {
 void touch_renewals(Context& context) {
   for (const auto& [no, handler] : context.run.handlers) {
     if (handler.phase != HandlerPhase::WaitRevoked) continue;
-    context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
+    context.touch_handler(no);
   }
 }
 

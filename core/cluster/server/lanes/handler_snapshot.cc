@@ -35,7 +35,7 @@ rpc::SnapshotResponse message(const Context& context) {
 
 Readiness snapshot_commit_readiness(const Look& look, const HandlerLane& handler) {
   if (handler.snapshot) return readiness(look, *handler.snapshot->commit);
-  return is_free(look, look.run.batch_tx, "the batch tx lock is free") ? kReady : kBlocked;
+  return ready_if(batch_tx_is_free(look));
 }
 
 void snapshot_commit(Context& context, std::uint64_t no, HandlerLane& handler) {
@@ -45,9 +45,7 @@ void snapshot_commit(Context& context, std::uint64_t no, HandlerLane& handler) {
     handler.snapshot = SnapshotStream{};
     handler.snapshot->commit = CommitFrame{};
   }
-  if (!run(context, *handler.snapshot->commit)) return;
-  handler.snapshot->commit.reset();
-  release_batch_tx(context);
+  if (!run_and_unlock(context, handler.snapshot->commit)) return;
   handler.snapshot->blocks = context.run.backend.blocks();
   handler.phase = HandlerPhase::SnapshotSend;
 }
@@ -57,9 +55,7 @@ void snapshot_send(Context& context, HandlerLane& handler) {
   rpc::SnapshotResponse out = message(context);
   if (stream.sent == stream.blocks.size()) {
     out.blob = sha256_of(stream.blocks);
-    handler.response = rpc::MaintenanceResponse(out);
-    handler.phase = HandlerPhase::Answer;
-    return;
+    return answer(handler, rpc::MaintenanceResponse(out));
   }
   const std::uint64_t end =
       std::min<std::uint64_t>(stream.blocks.size(), stream.sent + kBlocksPerMessage);
@@ -67,8 +63,8 @@ void snapshot_send(Context& context, HandlerLane& handler) {
   for (; stream.sent < end; ++stream.sent) bytes += bytes_of(stream.blocks[stream.sent]);
   out.blob = Blob(bytes);
   out.remaining_bytes = (stream.blocks.size() - stream.sent) * disk::kBlockBytes;
-  context.step.send(Packet{member_address(context.member.no()), handler.client, Channel::Calls,
-                           SnapshotChunk{.call = handler.call, .response = std::move(out)}});
+  context.send(handler.client, Channel::Calls,
+               SnapshotChunk{.call = handler.call, .response = std::move(out)});
 }
 
 }  // namespace orrery::server

@@ -17,9 +17,7 @@ std::string_view role_text(raft::RoleName role) {
 }
 
 void touch_handlers(Context& context) {
-  for (const auto& [no, handler] : context.run.handlers) {
-    context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
-  }
+  for (const auto& [no, handler] : context.run.handlers) context.touch_handler(no);
 }
 
 }  // namespace
@@ -101,8 +99,7 @@ void reopen_streams(Context& context) {
   for (const auto& [id, other] : context.run.membership.members()) {
     const std::uint32_t no = number_of(context.member, id);
     if (no == 0 || no == context.member.no()) continue;
-    context.step.send(Packet{member_address(context.member.no()), member_address(no),
-                             Channel::General, ConnectionMade{context.member.id()}});
+    context.send(member_address(no), Channel::General, ConnectionMade{context.member.id()});
   }
 }
 
@@ -132,8 +129,7 @@ bool is_forwarded(raftpb::MessageType type) {
 bool still_belongs(Context& context, std::uint32_t sender, NodeId who) {
   const bool removed = context.run.membership.removed().contains(who);
   if (context.step.guards()(!removed, "the sender was never removed from the cluster")) return true;
-  context.step.send(Packet{member_address(context.member.no()), member_address(sender),
-                           Channel::General, RemovedNotice{who}});
+  context.send(member_address(sender), Channel::General, RemovedNotice{who});
   return false;
 }
 

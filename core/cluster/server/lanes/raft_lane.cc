@@ -43,8 +43,7 @@ void send_messages(Context& context, const std::vector<raftpb::Message>& message
       ask_for_merge(context, message);
       continue;
     }
-    context.step.send(Packet{member_address(context.member.no()), member_address(to),
-                             channel_of(message), message});
+    context.send(member_address(to), channel_of(message), message);
   }
 }
 
@@ -119,16 +118,12 @@ void demote(Context& context) {
   run.raft_lane.phase = after_taking(context);
 }
 
-Nanos when_synced(const Context& context) {
-  return context.step.now() + context.settings().disk.fsync_latency.value();
-}
-
 // Entries and hard state are written. With a snapshot they must be on disk before older segments may go.
 void after_save(const Context& context) {
   RaftLane& lane = context.run.raft_lane;
   lane.phase = lane.ready->snapshot.empty() ? RaftPhase::Append : RaftPhase::SyncState;
   if (writes_state_first(context, *lane.ready)) lane.phase = RaftPhase::SaveSnap;
-  lane.due = when_synced(context);
+  lane.due = context.when_synced();
 }
 
 // The file before the log's record of it, and both before anything that builds on it.
@@ -137,7 +132,7 @@ void save_snap(Context& context) {
   const auto path = wal::write_snap(context.member.edit_disk(), kSnapDir, lane.ready->snapshot);
   must(context, path, "failed to save Raft snapshot");
   lane.snap_path = *path;
-  lane.due = when_synced(context);
+  lane.due = context.when_synced();
   lane.phase = RaftPhase::SyncSnap;
 }
 
@@ -155,7 +150,7 @@ void record_snap(Context& context) {
        context.run.wal.write_snapshot(context.member.edit_disk(),
                                       {snapshot.index, snapshot.term, snapshot.conf_state}),
        "failed to save Raft snapshot");
-  lane.due = when_synced(context);
+  lane.due = context.when_synced();
   lane.phase = RaftPhase::SyncRecord;
 }
 
@@ -164,7 +159,7 @@ void sync_record(Context& context) {
   must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
   lane.phase =
       writes_state_first(context, *lane.ready) ? RaftPhase::SyncState : after_record(*lane.ready);
-  lane.due = when_synced(context);  // for the hard state, if there is nothing to write
+  lane.due = context.when_synced();  // for the hard state, if there is nothing to write
 }
 
 void sync_state(Context& context) {
@@ -199,36 +194,32 @@ void wal_write(Context& context) {
   const raft::Ready& ready = *lane.ready;
   if (ready.hard_state) run.saved_hard_state = *ready.hard_state;
   const raftpb::HardState state = ready.hard_state.value_or(raftpb::HardState{});
-  const auto next = run.wal.write(context.member.edit_disk(), ready.entries, state);
-  if (!next) {
-    context.step.panic("failed to save Raft hard state and entries: " + next.error().detail);
-  }
-  switch (*next) {
+  const wal::Next next =
+      must(context.step, run.wal.write(context.member.edit_disk(), ready.entries, state),
+           "failed to save Raft hard state and entries");
+  switch (next) {
     case wal::Next::Done: return after_save(context);
     case wal::Next::Sync: lane.phase = RaftPhase::WalSync; break;
     case wal::Next::Cut: lane.phase = RaftPhase::WalCut; break;
   }
   lane.cut = wal::CutPhase::CloseTail;
-  lane.due = when_synced(context);
+  lane.due = context.when_synced();
 }
 
 void wal_sync(Context& context) {
-  const auto synced = context.run.wal.sync(context.member.edit_disk());
-  if (!synced) context.step.panic("failed to sync the WAL: " + synced.error().detail);
+  must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
   after_save(context);
 }
 
 // Going to a new segment, itself a row of phases; it syncs what was written.
 void wal_cut(Context& context) {
   RaftLane& lane = context.run.raft_lane;
-  const auto next = context.run.wal.cut(context.member.edit_disk(), lane.cut);
-  if (!next) context.step.panic("failed to cut the WAL: " + next.error().detail);
-  lane.cut = *next;
+  lane.cut = must(context.step, context.run.wal.cut(context.member.edit_disk(), lane.cut),
+                  "failed to cut the WAL");
   if (lane.cut == wal::CutPhase::Done) return after_save(context);
   const bool syncing = lane.cut == wal::CutPhase::SyncTail || lane.cut == wal::CutPhase::SyncHead ||
                        lane.cut == wal::CutPhase::SyncDir;
-  lane.due = context.step.now() +
-             (syncing ? context.settings().disk.fsync_latency.value() : std::int64_t{0});
+  lane.due = syncing ? context.when_synced() : context.step.now();
 }
 
 void append(Context& context) {
@@ -276,8 +267,7 @@ Readiness raft_readiness(const Look& look) {
   const RaftLane& lane = look.run.raft_lane;
   switch (lane.phase) {
     case RaftPhase::TakeReady:
-      return look.guards(look.run.raft.has_ready(), "raft has something to be done") ? kReady
-                                                                                     : kBlocked;
+      return ready_if(look.guards(look.run.raft.has_ready(), "raft has something to be done"));
     case RaftPhase::SyncSnap:
     case RaftPhase::SyncRecord:
     case RaftPhase::WalSync:
@@ -285,16 +275,12 @@ Readiness raft_readiness(const Look& look) {
     case RaftPhase::SyncState: return ready_at(lane.due);
     case RaftPhase::RecordSnap:
     case RaftPhase::WalWrite:
-      return look.guards(look.run.snapshot.phase != SnapshotLane::Phase::SyncRecord,
-                         "nobody else writes to the log")
-                 ? kReady
-                 : kBlocked;
+      return ready_if(look.guards(look.run.snapshot.phase != SnapshotLane::Phase::SyncRecord,
+                                  "nobody else writes to the log"));
     case RaftPhase::Append:
-      return look.guards(look.run.apply.jobs_done >= lane.wait_conf_job,
-                         "the configuration change is applied",
-                         {{"apply job", lane.wait_conf_job}, {"done", look.run.apply.jobs_done}})
-                 ? kReady
-                 : kBlocked;
+      return ready_if(look.guards(
+          look.run.apply.jobs_done >= lane.wait_conf_job, "the configuration change is applied",
+          {{"apply job", lane.wait_conf_job}, {"done", look.run.apply.jobs_done}}));
     case RaftPhase::Demote:
     case RaftPhase::LeaderSend:
     case RaftPhase::SaveSnap:

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/big_endian.h"
 #include "base/check.h"
-#include "base/text.h"
 #include "server/context.h"
 
 namespace orrery::server {
@@ -12,12 +12,13 @@ namespace {
 
 using ReadPhase = ReadLane::Phase;
 
+// A round, as the raft thesis has it in 6.4:
+//   1. all readers that wait now are taken together; who comes later waits for the next round
+//   2. raft asks the leader, who notes its commit index and has a majority confirm that it still leads
+//   3. once this member has applied so far, its store has all that was answered before the round began
+// Raft hands the question's context back with the answer; ours is a request id.
 Blob context_of(std::uint64_t id) {
-  Bytes bytes(8, '\0');
-  for (std::size_t i = 0; i < 8; ++i) {
-    bytes[i] = static_cast<char>((id >> (56 - 8 * i)) & 0xffU);
-  }
-  return Blob(bytes);
+  return Blob(big_endian(id));
 }
 
 // Raft answers the only voter at once, also before the voter has committed anything in its term: after a crash that is
@@ -65,6 +66,7 @@ void send_read_index(Context& context) {
   lane.phase = ReadPhase::WaitIndex;
 }
 
+// Among those that the raft lane has handed over; null = none yet.
 const raft::ReadState* answer_for(const Running& run) {
   for (const raft::ReadState& state : run.read_states) {
     for (const std::uint64_t id : run.read.ids) {
@@ -74,6 +76,7 @@ const raft::ReadState* answer_for(const Running& run) {
   return nullptr;
 }
 
+// Nobody says that a question or its answer was lost: it is asked again until the round's time is over.
 void wait_index(Context& context) {
   Running& run = context.run;
   ReadLane& lane = run.read;
@@ -100,12 +103,9 @@ void release_readers(Context& context) {
     check(handler != nullptr, "a waiting reader is there");
     handler->woken = true;
     handler->error = lane.error;
-    context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
+    context.touch_handler(no);
   }
-  if (context.step.noting()) {
-    context.step.note(text("n{} releases {} reader(s) at index {}", context.member.no(),
-                           lane.round.size(), lane.index.value()));
-  }
+  context.note("releases {} reader(s) at index {}", lane.round.size(), lane.index.value());
   lane.round.clear();
   lane.ids.clear();
   lane.phase = ReadPhase::SendReadIndex;
@@ -127,18 +127,16 @@ Readiness read_readiness(const Look& look) {
   const ReadLane& lane = look.run.read;
   switch (lane.phase) {
     case ReadPhase::SendReadIndex:
-      return look.guards(!lane.waiting.empty(), "a linearizable read waits") ? kReady : kBlocked;
+      return ready_if(look.guards(!lane.waiting.empty(), "a linearizable read waits"));
     case ReadPhase::WaitIndex:
       if (look.guards(answer_for(look.run) != nullptr, "raft has answered with a read index")) {
         return kReady;
       }
       return ready_at(std::min(lane.retry_at, lane.give_up_at));
     case ReadPhase::WaitApplied:
-      return look.guards(look.run.applied >= lane.index,
-                         "the applied index has reached the read index",
-                         {{"applied", look.run.applied}, {"read index", lane.index}})
-                 ? kReady
-                 : kBlocked;
+      return ready_if(look.guards(look.run.applied >= lane.index,
+                                  "the applied index has reached the read index",
+                                  {{"applied", look.run.applied}, {"read index", lane.index}}));
     case ReadPhase::Release: return kReady;
   }
   return kBlocked;

@@ -12,6 +12,7 @@ namespace {
 
 using InstallPhase = InstallFrame::Phase;
 
+// Raft's own, from the apply lane's job; the keys stand in the file that came with it.
 const raftpb::Snapshot& snapshot_at_hand(const Running& run) {
   return run.apply.jobs.front()->snapshot;
 }
@@ -28,8 +29,7 @@ void rename(Context& context, InstallFrame& frame) {
   if (!disk.exists(path)) {
     context.step.panic("failed to open snapshot backend: snap: snapshot file doesn't exist");
   }
-  const auto done = disk.rename(path, kDbPath);
-  if (!done) context.step.panic("failed to open snapshot backend: " + done.error().detail);
+  must(context, disk.rename(path, kDbPath), "failed to open snapshot backend");
   if (run.batch_tx.free()) acquire(run.batch_tx, LaneKind::Apply);
   frame.phase = InstallPhase::Open;
 }
@@ -80,21 +80,21 @@ void recover_logged(Running& run, const raftpb::Snapshot& snapshot) {
   if (!are_same_members(before, run.membership)) run.logged = std::move(before);
 }
 
+void replace_members(Context& context, InstallFrame& frame) {
+  recover_membership(context);
+  meet_members(context);
+  recover_logged(context.run, snapshot_at_hand(context.run));
+  frame.phase = InstallPhase::Finish;
+}
+
+// Only now does the member count as having applied so far: reads and tokens that waited for it go on.
 void finish(Context& context) {
   Running& run = context.run;
   const raftpb::Snapshot& snapshot = snapshot_at_hand(run);
-  run.applied = snapshot.index;
-  run.applied_term = snapshot.term;
-  run.conf_state = snapshot.conf_state;
-  run.snapshot_index = snapshot.index;
-  run.memory_snapshot = snapshot.index;
-  for (const std::uint64_t no : run.waiting_tokens) {
-    context.member.touch({.kind = LaneKind::Handler, .no = no, .choice = 0});
-  }
-  if (context.step.noting()) {
-    context.step.note(text("n{} has the snapshot at {}, revision {}", context.member.no(),
-                           snapshot.index.value(), run.store.current_revision()));
-  }
+  recover_position(run, snapshot);
+  for (const std::uint64_t no : run.waiting_tokens) context.touch_handler(no);
+  context.note("has the snapshot at {}, revision {}", snapshot.index.value(),
+               run.store.current_revision());
 }
 
 }  // namespace
@@ -123,17 +123,16 @@ Readiness readiness(const Look& look, const InstallFrame& frame) {
                     {{"job", job}, {"persisted", look.run.raft_lane.persisted_job}});
     if (!persisted) return kBlocked;
     if (is_held_by_defrag(look)) return kReady;
-    return is_free(look, look.run.batch_tx, "the batch tx lock is free") ? kReady : kBlocked;
+    return ready_if(batch_tx_is_free(look));
   }
   if (frame.phase == InstallPhase::Store) {
     if (is_held_by_defrag(look)) return kBlocked;
-    return is_free(look, look.run.watch_mutex, "the watch store's mutex is free") ? kReady
-                                                                                  : kBlocked;
+    return ready_if(watch_mutex_is_free(look));
   }
   return kReady;
 }
 
-bool run(Context& context, InstallFrame& frame) {
+bool run_frame(Context& context, InstallFrame& frame) {
   Running& run = context.run;
   switch (frame.phase) {
     case InstallPhase::Rename: rename(context, frame); return false;
@@ -158,12 +157,7 @@ bool run(Context& context, InstallFrame& frame) {
       replace_users(context);
       frame.phase = InstallPhase::Members;
       return false;
-    case InstallPhase::Members:
-      recover_membership(context);
-      meet_members(context);
-      recover_logged(run, snapshot_at_hand(run));
-      frame.phase = InstallPhase::Finish;
-      return false;
+    case InstallPhase::Members: replace_members(context, frame); return false;
     case InstallPhase::Finish: finish(context); return true;
   }
   return true;

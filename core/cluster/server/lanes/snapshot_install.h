@@ -43,6 +43,6 @@ std::string_view to_text(InstallFrame::Phase phase);
 
 Readiness readiness(const Look& look, const InstallFrame& frame);
 // One phase. True = done.
-bool run(Context& context, InstallFrame& frame);
+bool run_frame(Context& context, InstallFrame& frame);
 
 }  // namespace orrery::server

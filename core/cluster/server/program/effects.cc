@@ -4,8 +4,7 @@
 #include <array>
 #include <span>
 
-#include <nlohmann/json.hpp>
-
+#include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
 #include "base/words/pieces.h"
@@ -13,7 +12,6 @@
 namespace orrery::server {
 namespace {
 
-using nlohmann::json;
 using Names = std::span<const std::string_view>;
 
 // "; did you mean `send`?", or what there is.
@@ -33,16 +31,16 @@ std::string named(std::string_view word) {
   return text("`{}{}`", whole, word.size() > kShown ? "..." : "");
 }
 
-std::string short_text(const json& value) {
+std::string short_text(const Json& value) {
   constexpr std::size_t kShown = 80;
-  const std::string whole = value.dump(-1, ' ', false, json::error_handler_t::replace);
+  const std::string whole = json_text(value);
   return whole.size() <= kShown ? whole : valid_utf8(whole.substr(0, kShown)) + "...";
 }
 
 // One effect: its fields, and what to say where one is wrong.
 class Reader {
  public:
-  Reader(const json& effect, std::uint32_t members) : effect_(effect), members_(members) {}
+  Reader(const Json& effect, std::uint32_t members) : effect_(effect), members_(members) {}
 
   Result<Effect> read();
 
@@ -55,31 +53,28 @@ class Reader {
     if (wrong_.empty()) wrong_ = std::move(sentence);
   }
 
-  const json* find(std::string_view name) const {
-    const auto at = effect_.find(name);
-    return at == effect_.end() ? nullptr : &*at;
-  }
+  const Json* find(std::string_view name) const { return json_member(effect_, name); }
 
-  void allow(const json& object, std::string_view where, Names names) {
+  void allow(const Json& object, std::string_view where, Names names) {
     for (const auto& [name, value] : object.items()) {
       if (std::ranges::find(names, name) != names.end()) continue;
       wrong(text("`{}` has no field {}{}", where, named(name), hint(name, names)));
     }
   }
 
-  std::string words(const json& value, std::string_view what) {
+  std::string words(const Json& value, std::string_view what) {
     if (value.is_string()) return value.get<std::string>();
     wrong(text("`{}` is {}; it's words", what, short_text(value)));
     return {};
   }
 
-  std::uint64_t count(const json& value, std::string_view what) {
+  std::uint64_t count(const Json& value, std::string_view what) {
     if (value.is_number_unsigned()) return value.get<std::uint64_t>();
     wrong(text("`{}` is {}; it's a whole number from 0 on", what, short_text(value)));
     return 0;
   }
 
-  std::uint32_t member(const json& value, std::string_view what, bool may_be_nobody) {
+  std::uint32_t member(const Json& value, std::string_view what, bool may_be_nobody) {
     if (value.is_null() && may_be_nobody) return 0;
     for (std::uint32_t no = 1; no <= members_ && value.is_string(); ++no) {
       if (value.get_ref<const std::string&>() == text("n{}", no)) return no;
@@ -92,14 +87,14 @@ class Reader {
   ProgramDeed send();
   ProgramDeed save();
   SetTimer set();
-  std::int64_t milliseconds(const json& value);
+  std::int64_t milliseconds(const Json& value);
   ProgramDeed apply();
   ProgramDeed answer();
   ProgramDeed refuse();
   Shown show();
-  std::vector<std::pair<std::uint64_t, std::string>> log(const json& value);
+  std::vector<std::pair<std::uint64_t, std::string>> log(const Json& value);
 
-  const json& effect_;
+  const Json& effect_;
   std::uint32_t members_;
   std::string wrong_;
 };
@@ -107,14 +102,14 @@ class Reader {
 ProgramDeed Reader::send() {
   allow(effect_, "send", std::array<std::string_view, 2>{"send", "to"});
   ProgramDeed out{.kind = ProgramDeed::Kind::Send};
-  const json& body = *find("send");
+  const Json& body = *find("send");
   out.value = body.dump();
   const bool has_type = body.is_object() && body.contains("type") && body["type"].is_string();
   out.name = has_type ? body["type"].get<std::string>() : short_text(body);
-  const json* to = find("to");
+  const Json* to = find("to");
   if (to == nullptr) wrong("`send` has no `to`: who gets the message?");
   if (to != nullptr && to->is_array()) {
-    for (const json& one : *to) out.to.push_back(member(one, "to", false));
+    for (const Json& one : *to) out.to.push_back(member(one, "to", false));
   } else if (to != nullptr) {
     out.to.push_back(member(*to, "to", false));
   }
@@ -124,7 +119,7 @@ ProgramDeed Reader::send() {
 ProgramDeed Reader::save() {
   allow(effect_, "save", std::array<std::string_view, 1>{"save"});
   ProgramDeed out{.kind = ProgramDeed::Kind::Save};
-  const json& all = *find("save");
+  const Json& all = *find("save");
   if (!all.is_object()) {
     wrong(text("`save` is {}; it's an object: {{\"term\": 3}}", short_text(all)));
     return out;
@@ -135,7 +130,7 @@ ProgramDeed Reader::save() {
   return out;
 }
 
-std::int64_t Reader::milliseconds(const json& value) {
+std::int64_t Reader::milliseconds(const Json& value) {
   constexpr std::int64_t kMost = 1'000'000'000;
   const std::int64_t out = value.is_number() ? value.get<std::int64_t>() : -1;
   if (out < 0 || out > kMost) {
@@ -147,7 +142,7 @@ std::int64_t Reader::milliseconds(const json& value) {
 SetTimer Reader::set() {
   allow(effect_, "set", std::array<std::string_view, 2>{"set", "ms"});
   SetTimer out{.name = words(*find("set"), "set"), .time = {}};
-  const json* time = find("ms");
+  const Json* time = find("ms");
   if (time == nullptr) wrong("`set` has no `ms`: when is the timer's time over?");
   if (time == nullptr || time->is_null()) return out;
   if (!time->is_array()) {
@@ -169,7 +164,7 @@ ProgramDeed Reader::apply() {
   ProgramDeed out{.kind = ProgramDeed::Kind::Apply};
   out.index = count(*find("apply"), "apply");
   if (out.index == 0) wrong("`apply` is 0; the log's first entry is 1");
-  const json* value = find("value");
+  const Json* value = find("value");
   out.value = value == nullptr ? "null" : value->dump();
   return out;
 }
@@ -178,7 +173,7 @@ ProgramDeed Reader::answer() {
   allow(effect_, "answer", std::array<std::string_view, 2>{"answer", "value"});
   ProgramDeed out{.kind = ProgramDeed::Kind::Answer};
   out.name = words(*find("answer"), "answer");
-  const json* value = find("value");
+  const Json* value = find("value");
   out.value = value == nullptr ? "null" : value->dump();
   return out;
 }
@@ -187,19 +182,19 @@ ProgramDeed Reader::refuse() {
   allow(effect_, "refuse", std::array<std::string_view, 3>{"refuse", "why", "ask"});
   ProgramDeed out{.kind = ProgramDeed::Kind::Refuse};
   out.name = words(*find("refuse"), "refuse");
-  const json* why = find("why");
+  const Json* why = find("why");
   out.value = why == nullptr ? "" : words(*why, "why");
-  const json* ask = find("ask");
+  const Json* ask = find("ask");
   const std::uint32_t other = ask == nullptr ? 0 : member(*ask, "ask", true);
   if (other != 0) out.to.push_back(other);
   return out;
 }
 
-std::vector<std::pair<std::uint64_t, std::string>> Reader::log(const json& value) {
+std::vector<std::pair<std::uint64_t, std::string>> Reader::log(const Json& value) {
   std::vector<std::pair<std::uint64_t, std::string>> out;
   if (!value.is_array())
     wrong(text("`log` is {}; it's a list of [TERM, VALUE]", short_text(value)));
-  for (const json& entry : value.is_array() ? value : json::array()) {
+  for (const Json& entry : value.is_array() ? value : Json::array()) {
     const bool is_pair = entry.is_array() && entry.size() == 2 && entry[0].is_number_unsigned();
     if (!is_pair) {
       wrong(text("`log` has {}; an entry is [TERM, VALUE]", short_text(entry)));
@@ -216,7 +211,7 @@ Shown Reader::show() {
   constexpr std::array<std::string_view, 3> kRoles{"follower", "candidate", "leader"};
   allow(effect_, "show", std::array<std::string_view, 1>{"show"});
   Shown out;
-  const json& all = *find("show");
+  const Json& all = *find("show");
   if (!all.is_object()) {
     wrong(text("`show` is {}; it's an object: {{\"role\": \"leader\"}}", short_text(all)));
     return out;
@@ -270,11 +265,11 @@ Result<Effect> Reader::read() {
 }  // namespace
 
 Result<std::vector<Effect>> read_effects(std::string_view line, std::uint32_t members) {
-  const json all = json::parse(line, nullptr, false);
+  const Json all = parse_json(line);
   if (!all.is_array()) return fail(Errc::Syntax, "");
   std::vector<Effect> out;
   out.reserve(all.size());
-  for (const json& one : all) {
+  for (const Json& one : all) {
     if (out.empty() && one.is_object() && one.contains("protocol")) {
       if (one["protocol"] == 1) continue;
       return fail(Errc::Syntax,

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <charconv>
-#include <numeric>
 #include <optional>
 #include <utility>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 
 namespace orrery::server {
 namespace {
@@ -19,21 +19,6 @@ constexpr std::array<std::string_view, 9> kPresets{"v3.4.3", "v3.4.20",       "v
                                                    "v3.6.0", "mixed-3.2-3.3", "fixed"};
 
 constexpr std::array kLines{V3_6, V3_5, V3_4};  // newest first
-
-// How many letters must be put in, left out or changed to make one word of the other.
-std::size_t letters_apart(std::string_view a, std::string_view b) {
-  std::vector<std::size_t> row(b.size() + 1);
-  std::iota(row.begin(), row.end(), std::size_t{0});
-  for (std::size_t i = 1; i <= a.size(); ++i) {
-    std::size_t diagonal = std::exchange(row[0], i);
-    for (std::size_t j = 1; j <= b.size(); ++j) {
-      const std::size_t changed = diagonal + (a[i - 1] == b[j - 1] ? 0 : 1);
-      diagonal = row[j];
-      row[j] = std::min({row[j] + 1, row[j - 1] + 1, changed});
-    }
-  }
-  return row.back();
-}
 
 std::string_view nearest(std::string_view word) {
   const auto best = std::ranges::min_element(
@@ -173,12 +158,9 @@ Result<Preset> preset_of(std::string_view name, std::uint32_t members) {
     return Preset{.release = named->release,
                   .members = std::vector<QuirkSet>(members, defects_of(named->release))};
   }
-  std::string known;
-  for (const std::string_view one : kPresets)
-    known += (known.empty() ? "" : ", ") + std::string(one);
   return fail(Errc::WrongUse,
               text("there is no preset {}; there are {}, and any other release of 3.4 to 3.7",
-                   quoted(name), known));
+                   quoted(name), joined({kPresets.begin(), kPresets.end()}, ", ")));
 }
 
 std::span<const std::string_view> preset_names() {

@@ -1,6 +1,5 @@
 #include "server/lanes/snapshots/purge_lane.h"
 
-#include "base/text.h"
 #include "server/context.h"
 #include "wal/snap.h"
 
@@ -24,10 +23,7 @@ void run_purge(Context& context) {
     }
   }
   context.run.purge.armed = false;
-  for (const std::string& name : gone) {
-    if (!context.step.noting()) break;
-    context.step.note(text("n{} removes {}", context.member.no(), name));
-  }
+  for (const std::string& name : gone) context.note("removes {}", name);
 }
 
 }  // namespace orrery::server

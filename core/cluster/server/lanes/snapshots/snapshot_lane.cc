@@ -46,7 +46,7 @@ void write_file(Context& context) {
       wal::write_snap(context.member.edit_disk(), kSnapDir, job_at_hand(lane).snapshot);
   must(context, path, "failed to save snapshot");
   lane.path = *path;
-  lane.due = context.step.now() + context.settings().disk.fsync_latency.value();
+  lane.due = context.when_synced();
   lane.phase = SnapshotPhase::SyncFile;
 }
 
@@ -63,16 +63,14 @@ void record(Context& context) {
        context.run.wal.write_snapshot(context.member.edit_disk(),
                                       {made.index, made.term, made.conf_state}),
        "failed to save snapshot");
-  lane.due = context.step.now() + context.settings().disk.fsync_latency.value();
+  lane.due = context.when_synced();
   lane.phase = SnapshotPhase::SyncRecord;
 }
 
 void sync_snapshot_record(Context& context) {
   must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
-  if (context.step.noting()) {
-    context.step.note(text("n{} has a snapshot at {} on disk", context.member.no(),
-                           job_at_hand(context.run.snapshot).snapshot.index.value()));
-  }
+  context.note("has a snapshot at {} on disk",
+               job_at_hand(context.run.snapshot).snapshot.index.value());
   context.run.snapshot.phase = SnapshotPhase::Release;
 }
 
@@ -94,9 +92,7 @@ void compact(Context& context) {
   // What follows a snapshot that is under way must still be there when it arrives.
   if (!none_under_way || to < run.raft.storage().first_index()) return;
   must(context, run.raft.storage().compact(to), "failed to compact");
-  if (context.step.noting()) {
-    context.step.note(text("n{} forgets its log up to {}", context.member.no(), to.value()));
-  }
+  context.note("forgets its log up to {}", to.value());
 }
 
 std::uint64_t snapshot_count_of(const Settings& settings, Version version) {
@@ -139,7 +135,7 @@ bool are_same_members(const Membership& one, const Membership& other) {
 
 // The members at the applied index. While a restart goes through the log again the rows are ahead of it: whoever began
 // with theirs would judge the changes that come next as if they had been made.
-Blob snapshot_data(const Context& context) {
+raftpb::Snapshot applied_snapshot(const Context& context) {
   const Running& run = context.run;
   // After a restart the rows may be newer than what is applied.
   const bool is_ahead =
@@ -147,17 +143,17 @@ Blob snapshot_data(const Context& context) {
   const Membership& known = is_ahead ? run.logged : run.membership;
   std::vector<datadir::MemberInfo> members;
   for (const auto& [id, member] : known.members()) members.push_back(member);
-  return Blob(datadir::encode_v2_store(members, run.membership.version()));
+  return {.data = Blob(datadir::encode_v2_store(members, run.membership.version())),
+          .conf_state = run.conf_state,
+          .index = run.applied,
+          .term = run.applied_term};
 }
 
 void begin_snapshot(Context& context) {
   Running& run = context.run;
   SnapshotJob job;
   job.to_disk = wants_snapshot_on_disk(run, context.settings(), context.member.plan().version);
-  job.snapshot = {.data = snapshot_data(context),
-                  .conf_state = run.conf_state,
-                  .index = run.applied,
-                  .term = run.applied_term};
+  job.snapshot = applied_snapshot(context);
   if (job.to_disk) run.snapshot_index = run.applied;
   run.memory_snapshot = run.applied;
   run.snapshot.jobs.push_back(Shared<SnapshotJob>(std::move(job)));
@@ -204,7 +200,7 @@ Readiness snapshot_readiness(const Look& look) {
       const RaftLane::Phase raft = look.run.raft_lane.phase;
       const bool busy = raft == RaftLane::Phase::WalSync || raft == RaftLane::Phase::WalCut ||
                         raft == RaftLane::Phase::SyncRecord;
-      return look.guards(!busy, "nobody else writes to the log") ? kReady : kBlocked;
+      return ready_if(look.guards(!busy, "nobody else writes to the log"));
     }
     case SnapshotPhase::SyncFile:
     case SnapshotPhase::SyncRecord: return ready_at(lane.due);

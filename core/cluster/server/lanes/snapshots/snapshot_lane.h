@@ -68,8 +68,8 @@ bool wants_snapshot_on_disk(const Running& run, const Settings& settings, Versio
 void begin_snapshot(Context& context);
 // By their ids, and who of them learns.
 bool are_same_members(const Membership& one, const Membership& other);
-// What Raft's snapshots hold besides their position: the members, as a v2 store.
-Blob snapshot_data(const Context& context);
+// Raft's snapshot of what is applied now: its position, and the members in etcd 2's form (the v2 store).
+raftpb::Snapshot applied_snapshot(const Context& context);
 // Segments and received files before the index need not be kept.
 void release_snapshot(Context& context, Index index);
 // "member/snap/%016x.snap.db"

@@ -34,16 +34,14 @@ void give_up(Context& context, const Error& error) {
   (void)context.member.edit_disk().remove(kTmpPath);
   lane.ok = false;
   lane.phase = SnapReceivePhase::Reply;
-  if (context.step.noting()) {
-    context.step.note(text("n{} cannot keep the snapshot: {}", context.member.no(), error.detail));
-  }
+  context.note("cannot keep the snapshot: {}", error.detail);
 }
 
 void write(Context& context) {
   SnapReceiveLane& lane = context.run.snap_receive;
   const auto done = write_blocks(context.member.edit_disk(), at_hand(lane).post->db);
   if (!done) return give_up(context, done.error());
-  lane.due = context.step.now() + context.settings().disk.fsync_latency.value();
+  lane.due = context.when_synced();
   lane.phase = SnapReceivePhase::Sync;
 }
 
@@ -66,8 +64,8 @@ void rename(Context& context) {
 void reply(Context& context) {
   SnapReceiveLane& lane = context.run.snap_receive;
   const ReceivedSnapshot& received = at_hand(lane);
-  context.step.send(Packet{member_address(context.member.no()), received.from, Channel::Calls,
-                           SnapshotReply{.transfer = received.post->transfer, .ok = lane.ok}});
+  context.send(received.from, Channel::Calls,
+               SnapshotReply{.transfer = received.post->transfer, .ok = lane.ok});
   lane.queue.drop_front(1);
   lane.ok = true;
   lane.phase = SnapReceivePhase::Write;

@@ -46,21 +46,14 @@ void send_merged_snapshot(Context& context) {
   run.snap_send.asked.drop_front(1);
   const std::uint32_t to = number_of(context.member, message.to);
   if (to == 0) return;  // removed meanwhile
-  message.snapshot = {.data = snapshot_data(context),
-                      .conf_state = run.conf_state,
-                      .index = run.applied,
-                      .term = run.applied_term};
+  message.snapshot = applied_snapshot(context);
   const std::uint64_t no = run.snap_send.next++;
   const Nanos give_up = context.step.now() + context.settings().snapshots.timeout.value();
   run.snap_send.transfers.put(
       no, {.to = message.to, .to_no = to, .index = run.applied, .arrived = false, .due = give_up});
-  if (context.step.noting()) {
-    context.step.note(
-        text("n{} sends n{} a snapshot at {}", context.member.no(), to, run.applied.value()));
-  }
+  context.note("sends n{} a snapshot at {}", to, run.applied.value());
   SnapshotPost post{.transfer = no, .message = std::move(message), .db = run.backend.blocks()};
-  context.step.send(Packet{member_address(context.member.no()), member_address(to),
-                           Channel::Snapshot, Shared<SnapshotPost>(std::move(post))});
+  context.send(member_address(to), Channel::Snapshot, Shared<SnapshotPost>(std::move(post)));
 }
 
 void receive_snapshot_reply(Context& context, const SnapshotReply& reply) {

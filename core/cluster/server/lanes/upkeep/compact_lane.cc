@@ -9,16 +9,13 @@ namespace {
 
 using CompactPhase = CompactLane::Phase;
 
-void finish(Context& context) {
+void finish_compaction(Context& context) {
   Running& run = context.run;
   CompactLane& lane = run.compact;
   const CompactJob done = lane.jobs.front();
   lane.jobs.drop_front(1);
   lane.phase = CompactPhase::IndexPass;
-  if (context.step.noting()) {
-    context.step.note(
-        text("n{} has finished the compaction at {}", context.member.no(), done.revision));
-  }
+  context.note("has finished the compaction at {}", done.revision);
   if (done.waiter == 0) return;
   rpc::CompactionResponse response;
   response.header.revision = run.store.current_revision();
@@ -37,10 +34,8 @@ void batch(Context& context) {
   acquire(run.batch_tx, LaneKind::Compact);
   const auto limit = static_cast<std::size_t>(context.settings().compaction.batch);
   const auto result = run.store.compact_batch(run.backend, lane.jobs.edit(0).job, limit);
-  if (context.step.noting()) {
-    context.step.note(text("n{} compacts: {} rows read, {} deleted{}", context.member.no(),
-                           result.scanned, result.deleted, result.done ? ", the last batch" : ""));
-  }
+  context.note("compacts: {} rows read, {} deleted{}", result.scanned, result.deleted,
+               result.done ? ", the last batch" : "");
   lane.last_batch_done = result.done;
   // Erased rows force the commit at unlock; between batches etcd forces one in any case.
   if (end_batch_tx(context) || !result.done) {
@@ -49,17 +44,14 @@ void batch(Context& context) {
     lane.phase = CompactPhase::Commit;
     return;
   }
-  finish(context);
+  finish_compaction(context);
 }
 
 void commit_rows(Context& context) {
   CompactLane& lane = context.run.compact;
-  check(lane.commit.has_value(), "the commit phase has its frame");
-  if (!run(context, *lane.commit)) return;
-  lane.commit.reset();
-  release_batch_tx(context);
+  if (!run_and_unlock(context, lane.commit)) return;
   if (lane.last_batch_done) {
-    finish(context);
+    finish_compaction(context);
     return;
   }
   lane.due = context.step.now() + context.settings().compaction.sleep.value();
@@ -86,8 +78,7 @@ Readiness compact_readiness(const Look& look) {
   }
   switch (lane.phase) {
     case CompactPhase::IndexPass: return kReady;
-    case CompactPhase::Batch:
-      return is_free(look, look.run.batch_tx, "the batch tx lock is free") ? kReady : kBlocked;
+    case CompactPhase::Batch: return ready_if(batch_tx_is_free(look));
     case CompactPhase::Commit: return readiness(look, *lane.commit);
     case CompactPhase::Sleep: return ready_at(lane.due);
   }

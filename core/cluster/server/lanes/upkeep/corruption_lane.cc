@@ -32,9 +32,7 @@ void hash_own(Context& context, CorruptionPhase next) {
 }
 
 void accuse(Context& context, NodeId member) {
-  if (context.step.noting()) {
-    context.step.note(text("n{} says that {:x} is corrupt", context.member.no(), member.value()));
-  }
+  context.note("says that {:x} is corrupt", member.value());
   begin_own_call(context, rpc::MaintenanceRequest(rpc::AlarmRequest{
                               rpc::AlarmAction::Activate, member, rpc::AlarmType::Corrupt}));
 }
@@ -252,9 +250,8 @@ Readiness corruption_readiness(const Look& look) {
     case CorruptionPhase::JudgeInitial:
     case CorruptionPhase::JudgeCompared: return when_heard(look);
     case CorruptionPhase::WaitConfirm:
-      return look.guards(!look.run.handlers.contains(lane.reader), "the read is answered")
-                 ? kReady
-                 : kBlocked;
+      return ready_if(
+          look.guards(!look.run.handlers.contains(lane.reader), "the read is answered"));
     case CorruptionPhase::Initial:
     case CorruptionPhase::Judge: return kReady;
   }

@@ -31,9 +31,7 @@ void find(Context& context) {
   if (checks && (!fresh || !moves || !leads)) return;
   for (const LeaseId id : run.lessor.take_expired(now, context.step.guards())) {
     run.lease_lane.expired.push_back(id);
-    if (context.step.noting()) {
-      context.step.note(text("n{} finds lease {:016x} expired", context.member.no(), id.value()));
-    }
+    context.note("finds lease {:016x} expired", id.value());
   }
   std::vector<rpc::LeaseCheckpoint> due = run.lessor.take_due_checkpoints(now);
   if (!due.empty()) {
@@ -62,10 +60,9 @@ void revoke_one(Context& context) {
 Readiness lease_readiness(const Look& look) {
   const LeaseLane& lane = look.run.lease_lane;
   if (!lane.expired.empty()) {
-    return look.guards(lane.workers < kMaxRevocations, "a worker is free to revoke a lease",
-                       {{"at work", lane.workers}, {"workers", kMaxRevocations}})
-               ? kReady
-               : kBlocked;
+    return ready_if(look.guards(lane.workers < kMaxRevocations,
+                                "a worker is free to revoke a lease",
+                                {{"at work", lane.workers}, {"workers", kMaxRevocations}}));
   }
   const auto expiry = look.run.lessor.next_expiry();
   const auto checkpoint = look.run.lessor.next_checkpoint();

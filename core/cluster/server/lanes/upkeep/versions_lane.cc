@@ -75,7 +75,7 @@ void downgrade(Context& context, const rpc::DowngradeInfo& info) {
   propose(context, rpc::ClusterVersionSetRequest{info.target_version});
 }
 
-void decide(Context& context) {
+void decide_version(Context& context) {
   Running& run = context.run;
   run.versions.phase = VersionsPhase::Ask;
   auto version = lowest(run);
@@ -89,10 +89,7 @@ void decide(Context& context) {
   const std::string& now = run.membership.version();
   const bool raises = now.empty() || is_older(now, *version);
   if (!context.step.guards()(raises, "the lowest version is above the cluster's")) return;
-  if (context.step.noting()) {
-    context.step.note(
-        text("n{} raises the cluster's version to {}", context.member.no(), *version));
-  }
+  context.note("raises the cluster's version to {}", *version);
   propose(context, rpc::ClusterVersionSetRequest{*version});
 }
 
@@ -141,9 +138,8 @@ void ask_peers(Context& context, std::uint64_t call, const rpc::Request& request
   for (const auto& [id, member] : context.run.membership.members()) {
     const std::uint32_t no = number_of(context.member, id);
     if (id == context.member.id() || no == 0) continue;
-    context.step.send(Packet{member_address(context.member.no()), member_address(no),
-                             Channel::Calls,
-                             CallRequest{.call = call, .request = request, .token = {}}});
+    context.send(member_address(no), Channel::Calls,
+                 CallRequest{.call = call, .request = request, .token = {}});
   }
 }
 
@@ -179,7 +175,7 @@ Readiness versions_readiness(const Look& look) {
 
 void run_versions(Context& context) {
   if (context.run.versions.phase == VersionsPhase::Ask) return ask_versions(context);
-  decide(context);
+  decide_version(context);
 }
 
 }  // namespace orrery::server

@@ -7,8 +7,7 @@ namespace orrery::server {
 namespace {
 
 void answer_old(Context& context, std::uint32_t client, legacy::OldAnswer answer) {
-  context.step.send(Packet{member_address(context.member.no()), client_address(client),
-                           Channel::Calls, std::move(answer)});
+  context.send(client_address(client), Channel::Calls, std::move(answer));
 }
 
 // Everything that has the key, or lies below it, read from the one store there is.
@@ -53,10 +52,7 @@ void receive_old(Context& context, const Address& client, const legacy::OldReque
 void tell_old_watches(Context& context, const std::vector<mvccpb::Event>& events) {
   if (!context.run.old_watches.open()) return;
   for (auto& [who, answer] : context.run.old_watches.notify(events)) {
-    if (context.step.noting()) {
-      context.step.note(
-          text("n{} answers the long poll {} of c{}", context.member.no(), who.poll, who.client));
-    }
+    context.note("answers the long poll {} of c{}", who.poll, who.client);
     answer_old(context, who.client, std::move(answer));
   }
 }

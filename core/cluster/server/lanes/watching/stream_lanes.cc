@@ -90,18 +90,15 @@ void touch_stream_of(Context& context, watch::StreamId stream) {
 
 Readiness stream_recv_readiness(const Look& look, const StreamLane& lane) {
   if (lane.closing) {
-    return is_free(look, look.run.watch_mutex, "the watch store's mutex is free") ? kReady
-                                                                                  : kBlocked;
+    return ready_if(watch_mutex_is_free(look));
   }
   if (lane.stream.unsent) {
-    return look.guards(
-               !lane.stream.control.full(), "the control channel has a free slot",
-               {{"used", lane.stream.control.used()}, {"slots", lane.stream.control.slots()}})
-               ? kReady
-               : kBlocked;
+    return ready_if(look.guards(
+        !lane.stream.control.full(), "the control channel has a free slot",
+        {{"used", lane.stream.control.used()}, {"slots", lane.stream.control.slots()}}));
   }
   if (!look.guards(!lane.inbox.empty(), "a request has arrived on the stream")) return kBlocked;
-  return is_free(look, look.run.watch_mutex, "the watch store's mutex is free") ? kReady : kBlocked;
+  return ready_if(watch_mutex_is_free(look));
 }
 
 void run_stream_recv(Context& context, std::uint64_t no) {
@@ -141,17 +138,14 @@ Readiness stream_send_readiness(const Look& look, std::uint64_t no, const Stream
     const Connection* connection = look.run.connections.find(lane.client.no);
     const bool room =
         connection == nullptr || connection->has_room(lane.client_stream, look.guards);
-    return room ? kReady : kBlocked;
+    return ready_if(room);
   }
   if (!look.guards(!sending, "the last response has gone out")) return kBlocked;
   if (choice == kEvent) {
-    return look.guards(look.run.watches.has_event(watch::StreamId(no)),
-                       "the event channel has a batch")
-               ? kReady
-               : kBlocked;
+    return ready_if(look.guards(look.run.watches.has_event(watch::StreamId(no)),
+                                "the event channel has a batch"));
   }
-  return look.guards(!lane.stream.control.empty(), "the control channel has a response") ? kReady
-                                                                                         : kBlocked;
+  return ready_if(look.guards(!lane.stream.control.empty(), "the control channel has a response"));
 }
 
 void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice) {

@@ -39,10 +39,8 @@ void scan(Context& context) {
     if (!read) context.step.panic(read.error().detail);
     events = std::move(*read);
   }
-  if (context.step.noting()) {
-    context.step.note(text("n{} reads the history: {} event(s) up to revision {}",
-                           context.member.no(), events.size(), lane.round.current_revision));
-  }
+  context.note("reads the history: {} event(s) up to revision {}", events.size(),
+               lane.round.current_revision);
   run.watches.give_events(lane.round, events, context.step.guards());
   lane.phase = SyncPhase::Send;
   if (lane.round.done()) end_round(context);
@@ -54,8 +52,7 @@ void send(Context& context) {
   const watch::Sent sent = run.watches.send_one(lane.round, context.step.guards());
   touch_stream_of(context, sent.who.stream);
   if (context.step.noting()) {
-    context.step.note(text("n{} catches watcher {} up: {}", context.member.no(),
-                           watch::to_text(sent.who), watch::to_text(sent.kind)));
+    context.note("catches watcher {} up: {}", watch::to_text(sent.who), watch::to_text(sent.kind));
   }
   if (lane.round.done()) end_round(context);
 }
@@ -77,7 +74,7 @@ Readiness sync_readiness(const Look& look) {
   if (!look.guards(!look.run.watches.unsynced().empty(), "a watcher is unsynced")) {
     return kBlocked;
   }
-  if (!is_free(look, look.run.watch_mutex, "the watch store's mutex is free")) return kBlocked;
+  if (!watch_mutex_is_free(look)) return kBlocked;
   return ready_at(lane.next);
 }
 

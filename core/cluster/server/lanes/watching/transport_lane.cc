@@ -47,7 +47,7 @@ Readiness transport_readiness(const Look& look, std::uint64_t client) {
   if (!look.guards(connection != nullptr, "the connection is open", {{"client", client}})) {
     return kBlocked;
   }
-  return connection->has_frame(look.guards) ? kReady : kBlocked;
+  return ready_if(connection->has_frame(look.guards));
 }
 
 void run_transport(Context& context, std::uint64_t client) {
@@ -55,11 +55,8 @@ void run_transport(Context& context, std::uint64_t client) {
   Connection* connection = context.run.connections.edit(no);
   check(connection != nullptr, "the connection is open");
   Frame frame = connection->take_frame();
-  if (context.step.noting()) {
-    context.step.note(text("n{} writes a frame of {} bytes of stream {} to c{}{}",
-                           context.member.no(), frame.bytes, frame.stream, no,
-                           frame.response ? ", the last of its message" : ""));
-  }
+  context.note("writes a frame of {} bytes of stream {} to c{}{}", frame.bytes, frame.stream, no,
+               frame.response ? ", the last of its message" : "");
   touch_stream_of_client(context, client_address(no), frame.stream);
   touch_transport(context, no);
   send_frame(context, no, std::move(frame));

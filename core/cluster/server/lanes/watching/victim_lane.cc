@@ -33,7 +33,7 @@ Readiness victim_readiness(const Look& look) {
       !look.guards(look.run.watches.has_victims(), "a watcher is a victim")) {
     return kBlocked;
   }
-  if (needs_mutex && !is_free(look, look.run.watch_mutex, "the watch store's mutex is free")) {
+  if (needs_mutex && !watch_mutex_is_free(look)) {
     return kBlocked;
   }
   return lane.phase == VictimPhase::Take ? ready_at(lane.next) : kReady;

@@ -1,5 +1,5 @@
 // Permissions: what a user's roles together allow, as two interval trees.
-//   used by: AuthStore (its cache, one per user)    uses: base/interval_tree.h
+//   used by: AuthStore (its cache, one per user)    uses: IntervalTree
 //   ideas:   ranges of several roles join: touching ones cover what lies across their border.
 //   from: etcd server/auth/range_perm_cache.go
 #pragma once

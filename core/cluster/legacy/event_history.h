@@ -1,5 +1,5 @@
 // EventHistory: etcd v2's memory of the last thousand events, a ring that forgets.
-//   used by: hub.h, the Old watch view     uses: base/sequence.h
+//   used by: hub.h, the Old watch view     uses: Sequence
 //   ideas:   a new event takes the place of the oldest. Whoever asks for an index that is gone gets error 401 and must
 //            read everything again. v3 keeps its history in the store instead, until somebody compacts it.
 //   invariant: indexes rise by at least one; start_index() is the index of the oldest event that is left.

@@ -1,5 +1,5 @@
 // KeepSet: the rows at or below a revision that a compaction there leaves alone.
-//   used by: TreeIndex (makes it), CompactionJob and the hash (ask it)    uses: Revision, base/shared.h
+//   used by: TreeIndex (makes it), CompactionJob and the hash (ask it)    uses: Revision, Shared
 //   ideas:   collected key by key, sorted once, then asked by binary search; copies share it.
 #pragma once
 

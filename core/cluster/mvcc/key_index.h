@@ -1,5 +1,5 @@
 // KeyIndex: the history of one key, as revisions in generations.
-//   used by: TreeIndex (one per key)    uses: Revision, base/sequence.h
+//   used by: TreeIndex (one per key)    uses: revision.h, rules.h    also in: survivors.cc
 //   ideas:   a generation is one life of the key: it begins with a put and ends with a tombstone. The row
 //            of a revision holds the value; the index only knows which revisions there are.
 //            [[2, 5, 7t] [9] ] = created at 2, changed at 5, deleted at 7, created again at 9.
@@ -65,9 +65,10 @@ class KeyIndex {
   std::vector<Revision> since(std::int64_t from) const;
 
   // Adds to `kept` what a compaction at `at` leaves of the revisions <= at.
+  // `rules`, here and below: defects of etcd's that are switched on; as a rule none.
   void survivors(std::int64_t at, const Rules& rules, std::vector<Revision>& kept) const;
-  // The same for the hash at `at`, where a closing tombstone does not count: releases that removed
-  // and releases that keep it give one hash.
+  // The same for the hash by which members compare their stores (kv_hash.h). There a closing tombstone does not
+  // count: releases that removed and releases that keep it give one hash.
   void hash_survivors(std::int64_t at, const Rules& rules, std::vector<Revision>& kept) const;
   // Would compact(at) change anything?
   bool is_compactable(std::int64_t at, const Rules& rules) const;
@@ -112,6 +113,7 @@ class KeyIndex {
 // "[[2, 5, 7t][9]]"; subs only where they are not 0.
 std::string to_text(const KeyIndex& index);
 
+// The invariants above that do not hold.
 Violations violations(const KeyIndex& index);
 
 }  // namespace orrery::mvcc

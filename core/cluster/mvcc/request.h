@@ -1,5 +1,5 @@
 // What can be said of a KV request before the store is looked at.
-//   used by: server (the API's door), model    uses: proto/rpc.h
+//   used by: server (the API's door), model    uses: proto/rpc/rpc.h
 //   ideas:   validate() is everything etcd refuses before Raft, with its error and in its order.
 //            Duplicate rule of transactions: within one branch a key is put at most once and not deleted as
 //            well; the then and else of an inner transaction exclude each other.

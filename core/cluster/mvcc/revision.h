@@ -1,7 +1,8 @@
 // Revision: the store's logical clock, and its form as the key of a row.
 //   used by: key index, store, compaction, hash    uses: base
-//   ideas:   main counts transactions that changed something, sub the changes within one. Every row of
-//            the bucket `key` is one change, so rows in key order are history in order.
+//   ideas:   main counts transactions that changed something, sub the changes within one. The store's
+//            file (backend/backend.h) has sorted tables, its buckets, of rows: a key and a value each. Every row of
+//            the bucket `key` is one change, under its revision, so rows in key order are history in order.
 //   bytes:   offset 0  8 bytes  main, big endian
 //                   8  1 byte   '_'
 //                   9  8 bytes  sub, big endian

@@ -1,6 +1,6 @@
-// Store: etcd's multi-version key-value store: an index in memory over rows in the backend.
-//   used by: server (apply, reads, compact lane), watch (events_in, prev_kv), sim (a World's value)
-//   uses:    TreeIndex, txn.h, compaction.h, backend/backend.h    in: store_*.cc, by what is done
+// Store: etcd's multi-version (mvcc) key-value store: an index in memory over rows in the backend, its file.
+//   used by: server (apply, reads, compact lane), watch (events_in, prev_kv)
+//   uses:    TreeIndex, txn.h, compaction.h, backend/backend.h    in: the sources that are named below
 //   ideas:   nothing is overwritten: each change is a new row under a new revision, and the index knows which
 //            revisions a key has. A read at revision r sees what was newest at r. Rows stand in the Backend
 //            that the caller passes; the Store holds only what can be rebuilt from it.
@@ -40,7 +40,7 @@ using backend::View;
 
 inline constexpr std::size_t kStoredHashes = 10;  // of compactions, the newest
 
-// Does the lessor know this lease? A call's parameter, never a member.
+// Does the lessor know this lease? A function's parameter, never a member of a class.
 using LeaseKnown = std::function<bool(LeaseId)>;
 
 class Store {
@@ -59,7 +59,7 @@ class Store {
 
   const Rules& rules() const { return rules_; }
 
-  // -- reads (store_range.cc)
+  // -- reads (store_range.cc; read_txn in store_txn.cc). A View says which changes of the backend the reader sees.
   // At `now` = what the reader takes for the current revision: current_revision() outside, the
   // transaction's revision() inside one. Errors: FutureRev, Compacted; Corrupt = an index entry
   // without its row, where etcd panics.
@@ -80,19 +80,21 @@ class Store {
                                                std::int64_t at, const Guards& guards = {}) const;
 
   // -- for watch (store_events.cc)
-  // The changes of revisions [from, to), in order, without prev_kv: a scan of the rows that are there.
+  // The changes of revisions [from, to), in order, without what the keys were before (prev_kv): a scan of the rows
+  // that are there.
   Result<std::vector<mvccpb::Event>> events_in(const Backend& backend, std::int64_t from,
                                                std::int64_t to) const;
   // The key before the event; nothing for a creation, or when that state was compacted away.
   std::optional<mvccpb::KeyValue> prev_kv(const Backend& backend, const mvccpb::Event& event) const;
 
-  // -- writes, operation by operation (store_txn.cc)
+  // -- writes, operation by operation (store_plan.cc, store_txn.cc; apply in store_apply.cc)
   // Decides every compare, inner ones too, on the state now, and checks what can fail: revisions of
   // ranges, leases, ignore_value and ignore_lease. An error means nothing is applied.
   Result<Plan> plan(const Backend& backend, const rpc::Request& request,
                     const LeaseKnown& lease_known, const Guards& guards = {}) const;
   TxnCursor begin(Plan plan) const;
 
+  // What came of one operation of the plan.
   struct Step {
     bool done = false;  // no operation is left; finish() next
     // What was written: attach its lease, detach the key's old one
@@ -122,7 +124,7 @@ class Store {
   Result<Applied> apply(Backend& backend, const rpc::Request& request,
                         const LeaseKnown& lease_known, const Guards& guards = {});
 
-  // -- writes, change by change: for transactions that no request describes (a lease's revocation)
+  // -- writes, change by change (store_txn.cc): for transactions that no request describes, a lease's revocation
   WriteTxn begin_write() const { return {.begin_revision = current_revision_, .changes = {}}; }
 
   // Writes the next row of the key. Value and lease are final here.
@@ -152,7 +154,7 @@ class Store {
   // Everything anew from the rows; hashes of compactions stay. Error: Corrupt, naming the row.
   Result<Restored> restore(Backend& backend, const Guards& guards = {});
 
-  // -- HashKV (store_hash.cc)
+  // -- the hash by which members compare their stores (store_hash.cc)
   // revision 0 = now. Errors: Compacted, FutureRev.
   Result<KeyValueHash> hash_kv(const Backend& backend, std::int64_t revision,
                                const Guards& guards = {}) const;
@@ -184,7 +186,7 @@ class Store {
   Sequence<KeyValueHash> hashes_;       // ascending revisions
 };
 
-// Of the store and its rows together.
+// Of the store and its rows together (store_apply.cc).
 Violations violations(const Store& store, const Backend& backend);
 
 }  // namespace orrery::mvcc

@@ -1,4 +1,5 @@
-// What a compaction keeps of a key. An object of its own: a lab links the student's in its place.
+// What a compaction keeps of a key.
+// It has a source to itself, so that a lab can link a student's version in its place.
 #include "mvcc/key_index.h"
 
 namespace orrery::mvcc {

@@ -1,5 +1,5 @@
 // TreeIndex: all keys in byte order, each with its history.
-//   used by: Store    uses: IndexKey, KeyIndex, KeyInterval, base/ordered_map.h (etcd's B-tree of degree 32 too)
+//   used by: Store    uses: IndexKey, KeyIndex, KeyInterval, OrderedMap (etcd's B-tree of degree 32 too)
 //   ideas:   a read at a revision asks each key of the interval whether it existed then; rows are not
 //            touched before the answer is known.
 //   invariant: no key with an empty history is in the tree.

@@ -1,5 +1,6 @@
 // A write transaction as values: what it has changed so far, and how far a request has come.
-//   used by: Store (makes and drives them), server frames (hold them between two phases)
+//   used by: Store (makes and drives them), the apply lane (holds one between two phases)
+//   in:      store_events.cc (events_of)
 //   ideas:   a request becomes a Plan: compares decided, everything checked, a flat list of operations.
 //            A TxnCursor walks the plan, one change per step; each step leaves a piece of the answer.
 //   invariant: a plan that was made is applied whole; only a member's panic ends it early.    in: store_txn.cc

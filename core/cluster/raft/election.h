@@ -1,5 +1,7 @@
 // Elections: campaigning, answering requests for votes, counting answers.
 //   used by: step, follower, raft    uses: state.h    also in: rules/vote.cc (on_vote_request)
+//   ideas:   the leader's lease: for an election timeout after it has heard from a leader, a member votes for nobody
+//            else. It has nothing to do with the leases that clients tie keys to.
 //   from: raft paper 5.2, 5.4.1, thesis 4.2.3 (leases), 9.6 (pre-vote), 3.10 (transfer);
 //         etcd raft raft.go (hup, campaign, poll, Step)
 #pragma once

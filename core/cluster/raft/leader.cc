@@ -296,7 +296,8 @@ Result<void> step_leader(State& raft, const Io& io, const Message& m) {
     case MessageType::SnapStatus:
     case MessageType::Unreachable:
     case MessageType::TransferLeader:
-    // Nothing that concerns a leader of this term, or handled before the roles.
+    // The five above are about a member. The others change nothing there: they concern no leader of this term, or
+    // were handled before the roles.
     case MessageType::Hup:
     case MessageType::App:
     case MessageType::Vote:

@@ -1,5 +1,6 @@
 // Log: a member's whole log: the stable part it owns, the unstable end above it, and the cursors over both.
-//   used by: every rule of Raft     uses: storage.h, unstable.h    also in: rules/repair.cc (maybe_append)
+//   used by: every rule of Raft     uses: storage.h, unstable.h
+//   also in: rules/repair.cc (maybe_append, find_conflict), rules/vote.cc (is_up_to_date)
 //   ideas:   committed = safe on a majority, as far as known here; applying = handed to the state machine;
 //            applied = reported back by it. What is handed out is paged by bytes that are still outstanding.
 //   invariant 1: applied <= applying <= committed <= last_index.

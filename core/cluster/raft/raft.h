@@ -1,5 +1,5 @@
 // Raft: one member of the group as a value: messages and ticks in, a Ready out.
-//   used by: server, the scripts, tests    uses: step.h, membership.h, ready.h
+//   used by: server, the scripts, tests    uses: step.h, membership.h, ready.h    also in: ready.cc (the Ready)
 //   ideas:   owns its log storage; draws no random numbers, reads no clock, prints nothing, waits for nothing. The
 //            caller's loop: tick, step or propose; while has_ready(): take_ready(), obey it (ready.h), advance().
 //            Two copies given the same calls stay equal.

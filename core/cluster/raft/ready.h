@@ -1,10 +1,11 @@
 // Ready: what a member asks the outside to do after some steps.
-//   used by: Raft::take_ready; the server and the script runner obey it    uses: state.h
+//   used by: raft.h (Raft wraps a State, and makes them); server/lanes/raft_lane.h and script/ obey it
 //   ideas:   Raft touches no disk and no network. It says what to write, what to send and what to apply; each field
-//            says what must have happened before. Synchronous variant: do all of it, then Raft::advance().
-//            Asynchronous variant (Config::async_storage_writes): the two kinds of writing are messages,
-//            MsgStorageAppend and MsgStorageApply, to two local workers; each carries the answers to be
-//            delivered when it is done, several Readys may be under way, and there is no advance().
+//            says what must have happened before. A member takes one (Raft::take_ready), does all of it, and says so
+//            (Raft::advance). What is on disk it also puts into Storage (storage.h), where Raft reads it from.
+//   note:    only etcd's test scripts use the asynchronous variant (Config::async_storage_writes). There the two kinds
+//            of writing are messages, MsgStorageAppend and MsgStorageApply, to two local workers; each carries the
+//            answers to be delivered when it is done, several Readys may be under way, and there is no advance().
 //   from: raft paper Figure 2 (persistent state before responding), thesis 10.2.1; etcd raft node.go (Ready),
 //         rawnode.go
 #pragma once

@@ -1,5 +1,5 @@
 // Replication: the leader's sending: appends, snapshots, heartbeats; and the commit rule.
-//   used by: leader, membership, state    uses: state.h
+//   used by: leader, membership, state    uses: state.h    also in: rules/commit.cc (maybe_commit)
 //   from: raft paper 5.3, 5.4.2, section 7; etcd raft raft.go (maybeSendAppend, bcastAppend, maybeCommit)
 #pragma once
 

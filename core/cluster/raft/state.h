@@ -1,8 +1,10 @@
 // State: everything one member's Raft knows.
-//   used by: every rule (free functions over it), Raft (owns one)    uses: roles.h, log.h, cluster_config.h
+//   used by: every rule (free functions over it), raft.h (owns one)    uses: log.h, tracker/, quorum/
 //   ideas:   the paper's Figure 2 as one struct: persistent are term, vote and the log; commit and applied stand
 //            in the log; nextIndex and matchIndex in the Leader role. A rule is a free function that takes the
-//            State, edits it, and leaves messages in it; nothing here waits, prints or draws.
+//            State, edits it, and leaves messages in it; nothing here waits, prints or draws a random number.
+//            Time comes as ticks: the member calls tick() (step.h), in etcd each 100 ms. Io (io.h) is what each
+//            call brings along. Types that begin with raftpb are etcd's own (proto/raftpb.h).
 //   invariant 1: term never falls; vote changes only from nobody, within a term.
 //   invariant 2: a message in `after_append` must not leave before the state it speaks of is on disk.
 //   from: raft paper Figure 2; etcd raft raft.go (raft)
@@ -23,21 +25,22 @@ using raftpb::Message;
 using raftpb::MessageType;
 
 struct State {
+  // This member's id, timeouts and limits (config.h). The paper's "configuration" is `cluster`.
   Config config;
   Term term;    // latest seen; 0 on first boot
-  NodeId vote;  // granted to in this term; 0 = nobody
-  Log log;
-  ClusterConfig cluster;
-  Role role;
+  NodeId vote;  // granted to in this term; 0 = kNobody
+  Log log;  // with commitIndex and lastApplied; its end is "unstable" until it is on disk (log.h)
+  ClusterConfig cluster;  // who belongs to the group and who votes; a "conf change" changes it
+  Role role;              // tracker/roles.h
 
   // Ticks since hearing from a leader, voting, or (leader) a quorum check
   int election_elapsed = 0;
   // In [election_ticks, 2 * election_ticks), set at each reset
   int randomized_election_timeout = 0;
 
-  std::vector<Message> messages;      // may be sent at once
-  std::vector<Message> after_append;  // answers and votes: only after the state is on disk
-  std::vector<ReadState> read_states;
+  std::vector<Message> messages;         // may be sent at once
+  std::vector<Message> after_append;     // answers and votes: only after the state is on disk
+  std::vector<ReadState> read_states;    // reads that may be served, and from which index (reads.h)
   std::vector<Message> postponed_reads;  // came before this leader committed in its term
 
   NodeId id() const { return config.id; }

@@ -53,11 +53,11 @@ void reject_old_pre_vote(State& raft, const Io& io, const Message& m) {
 void on_lower_term(State& raft, const Io& io, const Message& m) {
   io.guards(false, "the message is of this member's term or a later one",
             {{"message term", m.term}, {"term", raft.term}, {"from", m.from}});
-  const bool silent = raft.config.quirks.ignores_old_pre_votes;  // etcd #8501
+  const bool silent = raft.config.quirks.ignores_old_pre_votes;  // a defect: etcd #8501
   const bool holds_back = raft.config.check_quorum || (raft.config.pre_vote && !silent);
   if (holds_back && (m.type == MessageType::Heartbeat || m.type == MessageType::App)) {
-    // A leader of an older term does not hear this member's votes while pre-vote or the lease hold them back; an
-    // answer of the newer term makes it step down.
+    // With pre-vote, or the leader's lease (election.h), this member's requests for votes depose nobody. So an old
+    // leader would never learn of the newer term: this answer tells it, and it steps down.
     send(raft, MessageType::AppResp, m.from);
   } else if (m.type == MessageType::PreVote && !silent) {
     reject_old_pre_vote(raft, io, m);
@@ -116,31 +116,6 @@ void tick_leader(State& raft, const Io& io) {
 
 }  // namespace
 
-Applied applied_of(std::span<const raftpb::Entry> entries) {
-  return {entries.back().index, encoded_bytes(entries), payload_bytes(entries)};
-}
-
-void on_written(State& raft, const Io& io, const Written& written) {
-  if (written.last.index != Index(0)) {
-    if (io.guards(written.term == raft.term, "the write was begun in this term",
-                  {{"term of the write", written.term}, {"term", raft.term}})) {
-      raft.log.stable_to(io, written.last);
-    } else {
-      // The entries may have been replaced since; those of this term will be reported themselves.
-      say(io, LogLevel::Info,
-          "{} [term: {}] ignored entry appends from a {} message with lower term [term: {}]",
-          raft.id(), raft.term, MessageType::StorageAppendResp, written.term);
-    }
-  }
-  // A snapshot holds committed state: it is installed whatever the term.
-  if (written.snapshot != Index(0)) on_snapshot_applied(raft, io, written.snapshot);
-}
-
-void on_applied(State& raft, const Io& io, const Applied& applied) {
-  on_applied(raft, io, applied.index, applied.encoded_bytes);
-  reduce_uncommitted(raft, applied.payload_bytes);
-}
-
 Result<void> step(State& raft, const Io& io, const Message& m) {
   if (m.type == MessageType::StorageAppendResp) {
     on_written(raft, io, {m.term, {m.log_term, m.index}, m.snapshot.index});
@@ -174,6 +149,33 @@ void tick(State& raft, const Io& io) {
   } else {
     tick_election(raft, io);
   }
+}
+
+// -- reports about a Ready; what they do to the configuration stands in membership.h
+
+Applied applied_of(std::span<const raftpb::Entry> entries) {
+  return {entries.back().index, encoded_bytes(entries), payload_bytes(entries)};
+}
+
+void on_written(State& raft, const Io& io, const Written& written) {
+  if (written.last.index != Index(0)) {
+    if (io.guards(written.term == raft.term, "the write was begun in this term",
+                  {{"term of the write", written.term}, {"term", raft.term}})) {
+      raft.log.stable_to(io, written.last);
+    } else {
+      // The entries may have been replaced since; those of this term will be reported themselves.
+      say(io, LogLevel::Info,
+          "{} [term: {}] ignored entry appends from a {} message with lower term [term: {}]",
+          raft.id(), raft.term, MessageType::StorageAppendResp, written.term);
+    }
+  }
+  // A snapshot holds committed state: it is installed whatever the term.
+  if (written.snapshot != Index(0)) on_snapshot_applied(raft, io, written.snapshot);
+}
+
+void on_applied(State& raft, const Io& io, const Applied& applied) {
+  on_applied(raft, io, applied.index, applied.encoded_bytes);
+  reduce_uncommitted(raft, applied.payload_bytes);
 }
 
 }  // namespace orrery::raft

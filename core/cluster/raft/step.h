@@ -2,6 +2,7 @@
 //   used by: raft.h, membership     uses: election.h, leader.h, follower.h
 //   ideas:   a message of a higher term makes a follower, one of a lower term is refused; what is left is of
 //            this term (paper 5.1). Messages with term 0 are local.
+//            Beside them stand two reports of whoever obeys a Ready (ready.h); they can wait until you have read that.
 //   from: raft paper 5.1, 5.2, Figure 2 (All Servers); etcd raft raft.go (Step, tickElection, tickHeartbeat)
 #pragma once
 
@@ -12,12 +13,18 @@
 
 namespace orrery::raft {
 
+// One message. Errors: a proposal that is not taken.
 Result<void> step(State& raft, const Io& io, const Message& m);
 
-// A report of the append worker: what was handed out for writing is on disk.
+// One tick of the clock: elections and heartbeats come from here.
+void tick(State& raft, const Io& io);
+
+// -- reports about a Ready
+
+// What was handed out for writing is on disk.
 struct Written {
   Term term;       // in which it was handed out
-  EntryId last;    // the log's last entry then; index 0 = nothing of it was unstable
+  EntryId last;    // the log's last entry then; index 0 = all of it was on disk already
   Index snapshot;  // 0 = no snapshot was among it
 
   ORRERY_FIELDS(term, last, snapshot);
@@ -26,11 +33,11 @@ struct Written {
 
 void on_written(State& raft, const Io& io, const Written& written);
 
-// A report of the apply worker: entries up to `index` are applied.
+// Entries up to `index` are applied.
 struct Applied {
   Index index;
-  std::uint64_t encoded_bytes = 0;  // of the entries of this report; the page's limit counts them
-  std::uint64_t payload_bytes = 0;  // likewise; the limit on uncommitted proposals
+  std::uint64_t encoded_bytes = 0;  // of these entries; so many more may be handed out
+  std::uint64_t payload_bytes = 0;  // likewise; so many more may be proposed
 
   ORRERY_FIELDS(index, encoded_bytes, payload_bytes);
   friend bool operator==(const Applied&, const Applied&) = default;
@@ -40,8 +47,5 @@ struct Applied {
 Applied applied_of(std::span<const raftpb::Entry> entries);
 
 void on_applied(State& raft, const Io& io, const Applied& applied);
-
-// One tick of the clock.
-void tick(State& raft, const Io& io);
 
 }  // namespace orrery::raft

@@ -1,5 +1,5 @@
 // Storage: the stable part of a member's log as Raft reads it back.
-//   used by: Log (owned), the server or runner that obeys Ready (writes)    uses: base/sequence.h
+//   used by: Log (owned), the server or runner that obeys Ready (writes)    uses: Sequence
 //   ideas:   entries behind a snapshot, and a place before the first one whose term is still known. What is in
 //            here counts as being on disk: whoever writes it has synced it first.
 //   invariant: entries_[i].index = compacted_index_ + 1 + i, terms never fall.

@@ -1,5 +1,5 @@
 // Unstable: the end of the log that is not known to be on disk, and a snapshot that is not yet installed.
-//   used by: Log                    uses: base/sequence.h, io.h
+//   used by: Log                    uses: Sequence, io.h
 //   ideas:   entries_[i] has index offset + i. Up to in_progress the entries have been handed out for writing;
 //            they stay here until the write is reported, because a new leader may replace them meanwhile.
 //   invariant: offset <= in_progress <= offset + size.

@@ -1,5 +1,5 @@
-// The answer to a request for a vote.
-//   used by: vote.cc    uses: state.h; defined in election.cc
+// The answer to a request for a vote: what a student's vote rule may call, so it has a header to itself.
+//   used by: rules/vote.cc    uses: state.h    in: election.cc
 #pragma once
 
 #include "raft/state.h"

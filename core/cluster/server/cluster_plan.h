@@ -39,8 +39,8 @@ struct ClusterPlan {
   std::string token;           // of the cluster; empty = the usual one
   QuirkSet quirks;             // this member's own, as its version is
   std::vector<Peer> replaced;  // founders at whose address another member has come since
-  std::optional<int> patch;    // of the version; none = worlds of before, see release/rules.h
-  std::string program = {};    // the words that start whoever plays the member; empty = etcd
+  std::optional<int> patch;    // 4 of 3.6.4; none = the world names only the line: release/rules.h
+  std::string program = {};    // the command line of whoever plays the member; empty = etcd
 
   Release release() const { return {.line = version, .patch = patch}; }
   // 1 for n1; 0 = not of this cluster
@@ -50,8 +50,8 @@ struct ClusterPlan {
   void fields(F&& f) const {
     f("version", version), f("cluster_id", cluster_id), f("peers", peers);
     f("founders", founders);
+    // What was added later counts only where it is set, so that old saved runs keep their digests.
     if (!token.empty()) f("token", token);
-    // A member without quirks has the digest that it had before there were any.
     if (!quirks.empty()) f("quirks", quirks);
     if (!replaced.empty()) f("replaced", replaced);
     if (patch) f("patch", *patch);

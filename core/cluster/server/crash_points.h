@@ -1,7 +1,7 @@
 // Crash points: places in a member's life that have a name, for "crash n2 at raftBeforeSave".
 //   used by: lang (crash, Tab), hunt    uses: member.h
 //   ideas:   a point is a phase of a lane that is about to run: whatever the phase would do has not happened. etcd's
-//            own names stand for the phase that comes next; every phase of every lane has the name LANE.PHASE too
+//            own names stand for the phase that comes next; most phases have the name LANE.PHASE too
 //            ("apply.take-tx"), and a commit of the backend is COMMIT's whichever lane runs it ("commit.write-meta").
 //   from: etcd's gofail sites (server/etcdserver/raft.go, storage/wal, storage/backend, storage/mvcc)
 //   differs: where etcd has two sites between which nothing durable or visible happens, both are the same phase here.

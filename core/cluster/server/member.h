@@ -1,9 +1,12 @@
 // Member: one etcd server: what its disk keeps, what its memory holds while it runs, and its lanes.
-//   used by: sim (schedules lanes, delivers packets, crashes), check and gui (look)    uses: everything above
-//   ideas:   Running is all that a crash loses; the disk is all that it keeps. Raft's state, the server's view of
-//            leadership and the lessor's primary flag are separate variables, as in etcd.
+//   used by: core/world/sim (schedules lanes, delivers packets, crashes); claims and pictures look at it
+//   uses:    raft, wal, backend, mvcc, watch, lease, auth; each lane's header in lanes/ (lane.h lists them)
+//   ideas:   Running is all that a crash loses; the disk is all that it keeps. Who leads is known three times, as in
+//            etcd: by Raft, a Ready later by the server, and later again by the lessor, which counts the leases' time
+//            (is "primary") only at a leader.
 //   invariant 1: applied <= raft's committed index; consistent index never falls while the member runs.
-//   invariant 2: a lock's owner is a lane inside the phases that need it.    also in: life.cc, cluster_plan.cc
+//   invariant 2: a lock's owner is a lane inside the phases that need it.
+//   also in: the sources that are named at the end
 //   from: etcd server/etcdserver/server.go (EtcdServer), bootstrap.go
 #pragma once
 
@@ -58,7 +61,7 @@ namespace orrery::server {
 enum class Status : std::uint8_t { Down, Running, Panicked };
 std::string_view to_text(Status status);
 
-// When the agenda has a lane's case.
+// When a lane's case is due in the world's agenda, the list of all that may happen next.
 struct Slot {
   bool scheduled = false;
   Nanos due;
@@ -82,20 +85,20 @@ struct Running {
   raft::Raft raft;
   wal::Wal wal;
   raftpb::HardState saved_hard_state;  // as last written to the WAL
-  backend::Backend backend;
-  mvcc::Store store;
+  backend::Backend backend;  // the store's file, and the batch that is not yet saved in it
+  mvcc::Store store;         // the index over its rows
   watch::WatchStore watches;
   lease::Lessor lessor;
   auth::AuthStore auth;
   Membership membership;
-  // What the log alone has made of the members, since the snapshot or the birth it began with (etcd: the v2 store): a
-  // change is judged by it, so that every member and every replay judges alike.
+  // What the log alone has made of the members, since its snapshot or its beginning (etcd keeps this in etcd 2's form,
+  // the "v2 store"): a change is judged by it, so that every member and every replay judges alike.
   Membership logged;
   Alarms alarms;
 
   Index applied;  // server's applied index; moves whatever the outcome
   Term applied_term;
-  Index consistent;  // consistent index in memory; reaches the file with the next commit
+  Index consistent;  // the last entry that the store contains; reaches the file with its changes
   Term consistent_term;
   Index applying;  // of the entry being applied
   Term applying_term;
@@ -117,8 +120,8 @@ struct Running {
   OrderedMap<NodeId, std::uint32_t> remotes;
   std::vector<raft::ReadState> read_states;  // handed over by the raft lane, for the read lane
 
-  Lock batch_tx;
-  Lock watch_mutex;
+  Lock batch_tx;     // whoever changes the batch, or saves it, holds this
+  Lock watch_mutex;  // whoever works on `watches`
 
   NodeLane node;
   RaftLane raft_lane;
@@ -141,7 +144,7 @@ struct Running {
   OrderedMap<std::uint64_t, StreamLane> streams;  // by watch::StreamId
   OrderedMap<std::pair<Address, std::uint64_t>, std::uint64_t> stream_numbers;
   OrderedMap<std::uint32_t, Connection> connections;  // by client
-  legacy::Hub old_watches;                            // v2's
+  legacy::Hub old_watches;                            // etcd 2's
   OrderedMap<std::uint64_t, bool> waiting_streams;    // those whose inbox is not empty
   OrderedMap<std::uint64_t, std::uint64_t> waiters;   // request id -> handler
 
@@ -197,7 +200,7 @@ class Member {
   void set_status(Status status, std::string panic_text = {});
   void count_restart() { ++restarts_; }
   void count_install() { ++installs_; }
-  // The number of draws this member has made for a purpose, counted on.
+  // How many random-looking numbers (Step::draw) this member has taken, counted on.
   std::uint64_t next_draw() { return draws_++; }
 
   // -- the agenda's side: when each lane's case is scheduled, and which handlers and streams to look at again
@@ -205,6 +208,8 @@ class Member {
   Slot& edit_slot(const LaneId& lane);
   void drop_slot(const LaneId& lane);
   void clear_slots();
+  // After each step the agenda asks the fixed lanes whether they are ready, but handlers and streams, which may be
+  // thousands, only if they were touched. So whoever changes what one of them waits for must touch it, or it sleeps on.
   void touch(LaneId lane) { touched_.push_back(lane); }
   void touch_stream(std::uint64_t stream);
   std::vector<LaneId> take_touched() { return std::exchange(touched_, {}); }
@@ -237,12 +242,24 @@ class Member {
   std::vector<Shared<ProgramState>> program_;  // one, or none
 };
 
-// -- what sim calls
+// -- what the world calls. life.cc: start and end
 
 // A new member with an empty disk: data directory, WAL and backend are made and synced, raft is bootstrapped.
 void boot(Step& step, Member& member);
 // A member that was added later: its log is empty, and the leader fills it.
 void join(Step& step, Member& member);
+// Memory is gone, the disk keeps what was synced and what `survivors` says.
+void crash(Member& member, const disk::Survivors& survivors);
+void panic(Member& member, const std::string& text);
+// The disk that a member leaves which is asked to end: log and store hold all that it knew. Errors: Io.
+Result<disk::Disk> close(Member member, const Settings& settings);
+// Another disk in the member's machine: memory is gone, and who the member is follows from `plan`.
+void install(Member& member, disk::Disk disk, ClusterPlan plan);
+// Opens the disk as etcd opens a data directory. Throws MemberPanic when it cannot.
+void restart(Step& step, Member& member);
+
+// -- member.cc: while it runs
+
 // A packet reaches a running member. Errors are the member's own affair (answers, drops).
 void deliver(Step& step, Member& member, const Packet& packet);
 // May this case of this lane go on? Pure; explains itself through `guards`.
@@ -253,20 +270,17 @@ void run(Step& step, Member& member, const LaneId& lane);
 std::vector<LaneId> lanes(const Member& member);
 // What the lane does next, in a few words: "wal-sync", "commit: write-meta", "idle".
 std::string position_of(const Member& member, const LaneId& lane);
-// Memory is gone, the disk keeps what was synced and what `survivors` says.
-void crash(Member& member, const disk::Survivors& survivors);
-void panic(Member& member, const std::string& text);
-// The disk that a member leaves which is asked to end: log and store hold all that it knew. Errors: Io.
-Result<disk::Disk> close(Member member, const Settings& settings);
-// Another disk in the member's machine: memory is gone, and who the member is follows from `plan`.
-void install(Member& member, disk::Disk disk, ClusterPlan plan);
-// Opens the disk as etcd opens a data directory. Throws MemberPanic when it cannot.
-void restart(Step& step, Member& member);
+
+// -- lanes/snapshots/snapshot_send.cc
+
 // A packet to a peer could not be sent.
 void peer_unreachable(Step& step, Member& member, const Packet& packet);
 // The peer's process has ended, and with it every connection to it.
 void peer_ended(Step& step, Member& member, std::uint32_t no);
-// The number under which this member speaks with one that lives outside; a new one at the first time.
+
+// -- membership.cc
+
+// The number under which this member speaks with one in another process; a new one at the first time.
 std::uint32_t meet(Member& member, NodeId id);
 
 }  // namespace orrery::server

@@ -30,6 +30,8 @@ Readiness program_readiness(const Member& member, const LaneId& lane, const Guar
 void run_program_lane(Step& step, Member& member, const LaneId& lane);
 // The event that waits is answered. requires: one does
 void take_answer(Step& step, Member& member, const std::string& said, const std::string& trouble);
+// The member's state gets another event to answer.
+void tell_program(Member& member, std::string event);
 
 // -- events.cc: one line of JSON each
 std::string start_event(const Step& step, const Member& member);
@@ -52,8 +54,5 @@ void refuse_call(Step& step, Member& member, const ProgramDeed& deed);
 struct Shown;
 void show_program(Step& step, Member& member, const Shown& shown);
 void show_applied(Member& member);
-
-// The member's state gets another event to answer.
-void tell_program(Member& member, std::string event);
 
 }  // namespace orrery::server

@@ -1,7 +1,8 @@
 // Step: the only door through which a phase has effects outside its own member.
-//   used by: every lane and frame of server and client    uses: packet.h, guards, draws
-//   ideas:   made anew by World::perform for each action; holds references, so it is never part of a world.
-//   differs: lives here and not in base, because what it sends are packets; pure modules take only Guards.
+//   used by: every lane and frame, and the clients of core/world    uses: packet.h, guards, draws
+//   ideas:   one for each step of the world, made anew by World::perform (core/world/sim/world.h); holds references, so
+//            it is never part of a world. A draw is a number that looks random and follows from the seed.
+//   note:    lives here and not in base, because what it sends are packets; pure modules take only Guards.
 #pragma once
 
 #include <string>

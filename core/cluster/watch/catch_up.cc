@@ -1,4 +1,5 @@
-// One watcher's turn in catching up. An object of its own: a lab links the student's in its place.
+// One watcher's turn in catching up.
+// It has a source to itself, so that a lab can link a student's version in its place.
 #include "base/check.h"
 #include "watch/store.h"
 

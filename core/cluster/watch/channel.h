@@ -1,5 +1,5 @@
 // The two channels of a stream: bounded queues between those who tell and the loop that sends.
-//   used by: store.h (event channel), stream.h (control channel)     uses: base/sequence.h
+//   used by: store.h (event channel), stream.h (control channel)     uses: Sequence
 //   ideas:   a full event channel never blocks the teller and never drops: the watcher becomes a victim.
 //            Events are shared between all watchers that get the same ones.
 //   from: etcd server/storage/mvcc/watcher.go (WatchResponse, chanBufLen),

@@ -1,5 +1,5 @@
 // WatcherGroup: watchers found by the key of an event, fast for single keys and for ranges alike.
-//   used by: store.h (synced, unsynced, one round of catching up)     uses: name_set.h, range_index.h, base/hash_map.h
+//   used by: store.h (synced, unsynced, one round of catching up)     uses: name_set.h, range_index.h, HashMap
 //   ideas:   single keys stand in a hash table, ranges in an interval tree. The group holds names only; the
 //            watchers themselves stay in the store.
 //   invariant: table and tree together have `size` names; a key or range without watchers is in neither.

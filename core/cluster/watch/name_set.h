@@ -1,5 +1,5 @@
 // NameSet: the names of the watchers that want the same key or range; seldom more than one.
-//   used by: group.h, range_index.h, the Interval tree view     uses: watcher.h, base/ordered_map.h
+//   used by: group.h, range_index.h, the Interval tree view     uses: watcher.h, OrderedMap
 //   ideas:   the least name stands in the set itself; only further ones take memory of their own.
 //   invariant 1: there is a name in it.
 //   invariant 2: the other names are greater than the first, so equality and digest are those of the names.

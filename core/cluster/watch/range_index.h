@@ -1,5 +1,5 @@
 // RangeIndex: which watched ranges hold a key, and who watches them.
-//   used by: group.h, the Interval tree view      uses: name_set.h, base/interval_tree.h
+//   used by: group.h, the Interval tree view      uses: name_set.h, IntervalTree
 //   ideas:   one node per distinct range, with the names of the watchers that share it.
 //   from: etcd server/storage/mvcc/watcher_group.go (watcherGroup.ranges)
 #pragma once

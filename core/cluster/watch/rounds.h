@@ -1,7 +1,7 @@
 // The three rounds of work that lanes drive one send at a time: notify, sync, victims.
-//   used by: store.h (makes and advances them), the server's lanes (hold them in their frames)
+//   used by: store.h (makes and advances them), the server's lanes (each holds its own)
 //   ideas:   a round is a value: what is still to be sent to whom. One send per step, so that a client may
-//            read, or a member crash, between any two of them.    in: notify.cc, sync.cc, victims.cc
+//            read, or a member crash, between any two of them.    in: notify.cc, sync.cc, victims.cc, store.cc
 //   note: etcd holds the watch store's mutex from the first to the last step of a NotifyPlan and of a
 //         SyncRound; of a VictimRound only in take_victims, settle and put_back. The lanes own that lock.
 //   from: etcd server/storage/mvcc/watchable_store.go (notify, syncWatchers, moveVictims),
@@ -70,7 +70,7 @@ struct SyncRound {
   std::int64_t compact_revision = 0;     // likewise; -1 = never compacted
   std::int64_t min_revision = kNothing;  // the scan begins here and ends with current_revision
   WatcherGroup group{};                  // whose keys the scan is for
-  Sequence<WatcherKey> notices{};        // behind the compaction; served first
+  Sequence<WatcherKey> notices{};        // to be told that their past is compacted; served first
   Sequence<WatcherKey> chosen{};         // the others, until their events are given
   Sequence<PendingSend> sends{};         // the others, once their events are given
   bool has_victims = false;              // this round has opened a victim batch

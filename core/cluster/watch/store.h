@@ -1,9 +1,11 @@
 // WatchStore: all watchers of one member, and the channels they are told through.
-//   used by: server (apply's notify, the sync-watchers and sync-victims lanes, streams), the Watchers view
+//   used by: server (apply's notify, the sync-watchers and sync-victims lanes, streams), the window's view of watchers
 //   uses:    watcher_map.h, group.h, channel.h, rounds.h; asks nobody: revisions and events come in as arguments
-//   ideas:   a watcher is Synced, Unsynced or a Victim. Whoever ends a write tells the synced ones; a lane
-//            reads the history for the unsynced; another retries the victims. None of them ever waits
-//            for a client, and none ever drops an event.
+//   ideas:   each client's stream has a channel: a queue with room for so many batches of events (channel.h).
+//            A watcher is in one Place (watcher.h): Synced if it has heard everything, Unsynced if it is behind, a
+//            Victim if its channel was full. Whoever ends a write tells the synced ones; a lane reads the history for
+//            the unsynced; another retries the victims. None of them ever waits for a client, and none ever drops an
+//            event. The synced and the unsynced are a group each, which finds watchers by key (group.h).
 //   invariant 1: every watcher is in exactly one place, and the groups and victim batches say the same.
 //   invariant 2: an unsynced watcher has min_revision <= the store's revision, unless a snapshot put it there.
 //   note: min_revision of a synced watcher is behind the last event it was told of, not behind the store's

@@ -1,5 +1,5 @@
 // Watcher: one client's wish to hear of the changes of one key or one range of keys.
-//   used by: store.h, group.h, the Watchers view     uses: proto/rpc.h
+//   used by: store.h, group.h, the Watchers view     uses: proto/rpc/rpc.h
 //   ideas:   a watcher is named by its stream and its id there; where it waits is its Place; what it has
 //            not seen yet begins at min_revision, which only rises.
 //            match() decides about one event and can say why not.

@@ -1,5 +1,5 @@
 // WatcherMap: all watchers of a member by name, in the order of names.
-//   used by: store.h     uses: watcher.h, base/ordered_map.h, base/slots.h
+//   used by: store.h     uses: watcher.h, OrderedMap, Slots
 //   ideas:   ids follow each other, for the server counts them; so neighbours stand together, 64 a block, and
 //            the ordered map has an entry a block. It stays near the processor where one with an entry a watcher
 //            would not, and a watcher is one piece of memory away from it.

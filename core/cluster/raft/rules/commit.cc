@@ -1,4 +1,5 @@
-// The commit rule: what a leader may call committed. An object of its own: a lab links the student's in its place.
+// The commit rule: what a leader may call committed.
+// It has a source to itself, so that a lab can link a student's version in its place.
 #include "raft/replication.h"
 
 namespace orrery::raft {

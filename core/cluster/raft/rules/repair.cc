@@ -1,4 +1,5 @@
-// The follower's rule that makes its log the leader's. An object of its own: a lab links the student's in its place.
+// The follower's rule that makes its log the leader's.
+// It has a source to itself, so that a lab can link a student's version in its place.
 #include <algorithm>
 
 #include "raft/log.h"

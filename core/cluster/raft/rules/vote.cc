@@ -1,4 +1,5 @@
-// The vote rule: who gets this member's vote. An object of its own: a lab links the student's in its place.
+// The vote rule: who gets this member's vote.
+// It has a source to itself, so that a lab can link a student's version in its place.
 #include "raft/election.h"
 #include "raft/vote_answer.h"
 

@@ -4,6 +4,7 @@
 //              Probe      next is a guess: one append at a time, then wait for an answer or a heartbeat's
 //              Replicate  next is known: entries are streamed, next runs ahead of match by what is in flight
 //              Snapshot   the entry before next is compacted: nothing is sent until the snapshot is through
+//            The window (inflights.h) is how many appends may be under way unanswered.
 //   invariant 1: match < next.
 //   invariant 2: in Snapshot nothing is in flight; elsewhere no snapshot is pending.
 //   from: raft paper Figure 2 (nextIndex, matchIndex), 5.3; etcd raft tracker/progress.go

@@ -1,3 +1,4 @@
+// A put: begin, take_tx, change, notify, send_watch, end, applied, wake. run_apply, at the end, lists all phases.
 #include "server/lanes/apply_lane.h"
 
 #include <utility>
@@ -31,16 +32,6 @@ bool is_forgotten(const Context& context, const raftpb::Entry& entry) {
   return context.has(carried_out ? Quirk::CiNotMovedOnTxlessApply : Quirk::CiNotMovedOnFailedApply);
 }
 
-void begin(Context& context);
-void take_tx(Context& context);
-void change(Context& context);
-void notify(Context& context);
-void send_watch(Context& context);
-void end(Context& context);
-void commit(Context& context);
-void applied(Context& context);
-void wake(Context& context);
-
 // A threshold of a nanosecond means all: in a world most entries take no time at all.
 bool leaves_trace(const Context& context, Nanos took) {
   const Nanos threshold = context.settings().calls.apply_warning;
@@ -69,6 +60,9 @@ void trace(Context& context, const raftpb::Entry& entry) {
            run.raft.log().committed().value(), run.applied.value(), run.consistent.value()));
 }
 
+// -- the phases, in their order, each behind its helpers
+
+// A request's next phase is TakeTx, unless it is refused: plan_request (apply_plan.cc) decides.
 void begin(Context& context) {
   Running& run = context.run;
   ApplyLane& lane = run.apply;
@@ -180,6 +174,7 @@ void change(Context& context) {
     lane.phase = ApplyPhase::End;
     return;
   }
+  // One operation: for a put, its row and its place in the key index (mvcc/store_txn.cc: step_put).
   const auto done = run.store.step(run.backend, lane.txn, context.step.guards());
   if (!done) {
     if (context.has(Quirk::TxnEndBeforePanic)) end_half_done(context);
@@ -192,6 +187,8 @@ void change(Context& context) {
   if (!done->done) return;
   lane.phase = lane.txn.txn.changes.empty() ? ApplyPhase::End : ApplyPhase::Notify;
 }
+
+void end(Context& context);
 
 void notify(Context& context) {
   Running& run = context.run;

@@ -1,5 +1,5 @@
 // Asking: what a member wants to know of a caller, and when. Internal to server.
-//   used by: lanes/apply_checks.cc, lanes/call_checks.cc    uses: context.h, release/rules.h
+//   used by: apply_checks.cc, call_checks.cc    uses: context.h, release/rules.h    in: apply_checks.cc
 //   from: etcd server/etcdserver/api/v3rpc (auth.go, maintenance.go), apply_auth.go
 #pragma once
 

@@ -1,5 +1,6 @@
 // The checks at the door: who may call what, before anything is written into the log.
 // from: etcd server/etcdserver/api/v3rpc (key.go, maintenance.go, member.go), v3_server.go (checkLeaseRenew and others)
+#include "mvcc/request.h"
 #include "server/lanes/asking.h"
 
 namespace orrery::server {
@@ -65,8 +66,7 @@ Result<void> may_call(const Context& context, const HandlerLane& handler,
   return auth.may_administer(handler.who, guards);
 }
 
-}  // namespace
-
+// What a client may call of the services, checked by the member that answers.
 Result<void> may_call(const Context& context, const HandlerLane& handler) {
   const auth::AuthStore& auth = context.run.auth;
   const Guards& guards = context.step.guards();
@@ -88,6 +88,7 @@ Result<void> may_call(const Context& context, const HandlerLane& handler) {
   return maintenance == nullptr ? Result<void>() : may_call(context, handler, *maintenance);
 }
 
+// Whoever renews a lease may write its keys: a rule of late patches.
 Result<void> may_renew(const Context& context, const HandlerLane& handler) {
   const Running& run = context.run;
   const Guards& guards = context.step.guards();
@@ -100,6 +101,7 @@ Result<void> may_renew(const Context& context, const HandlerLane& handler) {
   return may_write_all(run, handler.who, renewal->id, guards);
 }
 
+// Does the call look at its token at all? Old releases do not where everybody may.
 bool reads_token(const Context& context, const rpc::Request& request) {
   const Asking asking = asking_of(context);
   const auto* auth = get_if<rpc::AuthRequest>(&request);
@@ -121,7 +123,50 @@ bool reads_token(const Context& context, const rpc::Request& request) {
          !holds_alternative<rpc::DowngradeRequest>(*maintenance);
 }
 
-namespace {
+// The member itself has found it expired.
+bool ends_expired_lease(const HandlerLane& handler) {
+  return handler.is_own() && lease_request<rpc::LeaseRevokeRequest>(handler.request) != nullptr;
+}
+
+// Who asks: for a client by its token. What a member does of its own accord, or in a client's place, it may do.
+Result<void> identify(Context& context, HandlerLane& handler) {
+  auth::AuthStore& auth = context.run.auth;
+  if (!auth.enabled()) return {};
+  if (ends_expired_lease(handler)) {
+    // etcd #11689: before 3.2.31 nobody's name stands under it. Members that look at the lease's keys when they apply
+    // it refuse.
+    if (context.has(Quirk::LeaseRevokeWithoutRootToken)) return {};
+    // Later a token of root's does, which a provider that is off does not know (etcd #13172).
+    if (auth.provider_is_off()) return fail(Errc::InvalidAuthToken);
+  }
+  if (handler.client.kind == Address::Kind::Member) {
+    handler.who = {.username = std::string(auth::kRoot), .revision = auth.revision()};
+    return {};
+  }
+  if (handler.token.empty()) return {};
+  const auto who = auth.info_of(handler.token, context.step.now());
+  if (!context.step.guards()(who.has_value(), "the token is known")) {
+    return fail(Errc::InvalidAuthToken);
+  }
+  handler.who = *who;
+  return {};
+}
+
+// A learner serves what it has by itself, and nothing else.
+Result<void> check_learner(const Context& context, const HandlerLane& handler) {
+  const bool of_peer = handler.client.kind == Address::Kind::Member;
+  if (of_peer || !context.run.membership.is_learner(context.member.id())) return {};
+  const auto* maintenance = get_if<rpc::MaintenanceRequest>(&handler.request);
+  const bool status = maintenance != nullptr && holds_alternative<rpc::StatusRequest>(*maintenance);
+  const bool gives_snapshots =
+      context.settings().later.stock_details && context.follows(Rule::LearnersGiveSnapshots);
+  const bool snapshot = gives_snapshots && maintenance != nullptr &&
+                        holds_alternative<rpc::SnapshotRequest>(*maintenance);
+  const auto* range = get_if<rpc::RangeRequest>(&handler.request);
+  const bool local = status || snapshot || (range != nullptr && range->serializable);
+  if (context.step.guards()(local, "a learner may serve this call")) return {};
+  return fail(Errc::NotForLearner);
+}
 
 // Is it refused in the words of the wire? Up to 3.5 only what was not asked from the beginning.
 bool speaks_wire(const Asking& asking, const rpc::MaintenanceRequest& request) {
@@ -136,6 +181,20 @@ bool speaks_wire(const Asking& asking, const rpc::MaintenanceRequest& request) {
 }
 
 }  // namespace
+
+Result<void> check_call(Context& context, HandlerLane& handler) {
+  const Guards& guards = context.step.guards();
+  auto checked = check_learner(context, handler);
+  if (checked && reads_token(context, handler.request)) checked = identify(context, handler);
+  if (checked && !fits_quota(context, handler.request)) {
+    checked = fail(Errc::NoSpace);
+  }
+  if (checked) {
+    checked = mvcc::validate(handler.request, context.settings().calls.max_txn_ops, guards);
+  }
+  if (checked) checked = may_call(context, handler);
+  return checked ? may_renew(context, handler) : checked;
+}
 
 Error as_told(const Context& context, const rpc::Request& request, Error error) {
   const Asking asking = asking_of(context);

@@ -17,7 +17,7 @@
 namespace orrery::server {
 
 // One commit of the backend, holding the batch tx lock from Hook to SyncMeta.
-//   Hook        pre-commit hook: consistent index and term join the batch; spill into pages
+//   Hook        etcd's last word before a commit: consistent index and term join the batch; it is laid out in pages
 //   WritePages  dirty pages to the file (cached)
 //   SyncPages   fdatasync
 //   WriteMeta   the meta page of this txid

@@ -1,3 +1,4 @@
+// A put: admit, propose, wait until apply calls wake_handler, answer. run_handler, at the end, lists all phases.
 #include "server/lanes/handler_lane.h"
 
 #include "base/check.h"
@@ -23,10 +24,7 @@ bool is_serializable(const rpc::Request& request) {
   return txn != nullptr && mvcc::is_serializable(*txn);
 }
 
-bool is_own(const HandlerLane& handler) {
-  return handler.client.no == 0;
-}
-
+// Of the KV service: about keys.
 bool is_kv(const rpc::Request& request) {
   return holds_alternative<rpc::RangeRequest>(request) ||
          holds_alternative<rpc::PutRequest>(request) ||
@@ -35,51 +33,7 @@ bool is_kv(const rpc::Request& request) {
          holds_alternative<rpc::CompactionRequest>(request);
 }
 
-// The member itself has found it expired.
-bool ends_expired_lease(const HandlerLane& handler) {
-  return is_own(handler) && lease_request<rpc::LeaseRevokeRequest>(handler.request) != nullptr;
-}
-
-// Who asks: for a client by its token. What a member does of its own accord, or in a client's place, it may do.
-Result<void> identify(Context& context, HandlerLane& handler) {
-  auth::AuthStore& auth = context.run.auth;
-  if (!auth.enabled()) return {};
-  if (ends_expired_lease(handler)) {
-    // etcd #11689: before 3.2.31 nobody's name stands under it. Members that look at the lease's keys when they apply
-    // it refuse.
-    if (context.has(Quirk::LeaseRevokeWithoutRootToken)) return {};
-    // Later a token of root's does, which a provider that is off does not know (etcd #13172).
-    if (auth.provider_is_off()) return fail(Errc::InvalidAuthToken);
-  }
-  if (handler.client.kind == Address::Kind::Member) {
-    handler.who = {.username = std::string(auth::kRoot), .revision = auth.revision()};
-    return {};
-  }
-  if (handler.token.empty()) return {};
-  const auto who = auth.info_of(handler.token, context.step.now());
-  if (!context.step.guards()(who.has_value(), "the token is known")) {
-    return fail(Errc::InvalidAuthToken);
-  }
-  handler.who = *who;
-  return {};
-}
-
-// A learner serves what it has by itself, and nothing else.
-Result<void> check_learner(const Context& context, const HandlerLane& handler) {
-  const bool of_peer = handler.client.kind == Address::Kind::Member;
-  if (of_peer || !context.run.membership.is_learner(context.member.id())) return {};
-  const auto* maintenance = get_if<rpc::MaintenanceRequest>(&handler.request);
-  const bool status = maintenance != nullptr && holds_alternative<rpc::StatusRequest>(*maintenance);
-  const bool gives_snapshots =
-      context.settings().later.stock_details && context.follows(Rule::LearnersGiveSnapshots);
-  const bool snapshot = gives_snapshots && maintenance != nullptr &&
-                        holds_alternative<rpc::SnapshotRequest>(*maintenance);
-  const auto* range = get_if<rpc::RangeRequest>(&handler.request);
-  const bool local = status || snapshot || (range != nullptr && range->serializable);
-  if (context.step.guards()(local, "a learner may serve this call")) return {};
-  return fail(Errc::NotForLearner);
-}
-
+// Nothing is proposed while too much is committed and not yet applied.
 Result<void> check_gap(const Context& context) {
   const Index committed = context.run.raft.log().committed();
   const bool keeps_up =
@@ -91,19 +45,7 @@ Result<void> check_gap(const Context& context) {
   return keeps_up ? Result<void>() : fail(Errc::TooManyRequests);
 }
 
-Result<void> check_call(Context& context, HandlerLane& handler) {
-  const Guards& guards = context.step.guards();
-  auto checked = check_learner(context, handler);
-  if (checked && reads_token(context, handler.request)) checked = identify(context, handler);
-  if (checked && !fits_quota(context, handler.request)) {
-    checked = fail(Errc::NoSpace);
-  }
-  if (checked) {
-    checked = mvcc::validate(handler.request, context.settings().calls.max_txn_ops, guards);
-  }
-  if (checked) checked = may_call(context, handler);
-  return checked ? may_renew(context, handler) : checked;
-}
+// -- the phases, in their order, each behind its helpers
 
 void admit(Context& context, std::uint64_t no, HandlerLane& handler) {
   std::erase(context.run.waiting_tokens, no);
@@ -129,7 +71,7 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler) {
   handler.phase = HandlerPhase::Propose;
 }
 
-// Whose form an entry has. Worlds of 3.5 that name no patch write as 3.6 does.
+// Whose form an entry has. A member that is "3.5" and no certain patch of it writes as 3.6 does.
 datadir::StorageVersion form_of(const Release& release) {
   if (release.line == Version::V3_4) return datadir::StorageVersion::V3_4;
   const bool is_35 = release.line == Version::V3_5 && release.patch;
@@ -168,6 +110,12 @@ void timed_out(Context& context, HandlerLane& handler) {
   refuse(handler, why_timed_out(context, handler));
 }
 
+void after_read(HandlerLane& handler) {
+  const auto* auth = get_if<rpc::AuthRequest>(&handler.request);
+  handler.phase = auth != nullptr ? HandlerPhase::CheckPassword : HandlerPhase::Serve;
+  if (handler.error) handler.phase = HandlerPhase::Answer;
+}
+
 // A row that the index knows and the file has not is the member's end, as in etcd.
 void refuse_read(Context& context, HandlerLane& handler, const Error& error) {
   if (error.code == Errc::Corrupt) context.step.panic(error.detail);
@@ -201,9 +149,20 @@ void serve(Context& context, HandlerLane& handler) {
   handler.phase = HandlerPhase::Answer;
 }
 
+void defragment(Context& context, std::uint64_t no, HandlerLane& handler) {
+  if (handler.defrag->phase == DefragFrame::Phase::Lock) {
+    std::erase(context.run.waiting_defrags, no);
+  }
+  if (!run_frame(context, *handler.defrag)) return;
+  handler.defrag.reset();
+  answer(handler, rpc::MaintenanceResponse(rpc::DefragmentResponse{}));
+}
+
 // The end of a call that the member made of its own accord.
 void end_own_call(Context& context, const HandlerLane& handler) {
-  if (ends_expired_lease(handler)) --context.run.lease_lane.workers;
+  if (lease_request<rpc::LeaseRevokeRequest>(handler.request) != nullptr) {
+    --context.run.lease_lane.workers;
+  }
   if (const auto* cluster = get_if<rpc::ClusterRequest>(&handler.request)) {
     const bool publishes = holds_alternative<rpc::ClusterMemberAttrSetRequest>(*cluster);
     (publishes ? context.run.node.publishing : context.run.versions.proposing) = false;
@@ -212,7 +171,7 @@ void end_own_call(Context& context, const HandlerLane& handler) {
 }
 
 void answer(Context& context, std::uint64_t no, const HandlerLane& handler) {
-  if (is_own(handler)) {
+  if (handler.is_own()) {
     end_own_call(context, handler);
     context.run.handlers.erase(no);
     return;
@@ -223,11 +182,7 @@ void answer(Context& context, std::uint64_t no, const HandlerLane& handler) {
   context.run.handlers.erase(no);
 }
 
-void after_read(HandlerLane& handler) {
-  const auto* auth = get_if<rpc::AuthRequest>(&handler.request);
-  handler.phase = auth != nullptr ? HandlerPhase::CheckPassword : HandlerPhase::Serve;
-  if (handler.error) handler.phase = HandlerPhase::Answer;
-}
+// -- what a phase waits for
 
 // A token is known once the entry that told of it is applied.
 bool token_can_be_known(const Look& look, const HandlerLane& handler) {
@@ -245,16 +200,6 @@ Readiness wait_revoked(const Look& look, const HandlerLane& handler) {
                      {{"lease", request.id}})
              ? kReady
              : ready_at(handler.deadline);
-}
-
-void defragment(Context& context, std::uint64_t no, HandlerLane& handler) {
-  if (handler.defrag->phase == DefragFrame::Phase::Lock) {
-    std::erase(context.run.waiting_defrags, no);
-  }
-  if (!run_frame(context, *handler.defrag)) return;
-  handler.defrag.reset();
-  handler.response = rpc::MaintenanceResponse(rpc::DefragmentResponse{});
-  handler.phase = HandlerPhase::Answer;
 }
 
 }  // namespace

@@ -98,6 +98,9 @@ struct HandlerLane {
   std::optional<Error> error;
   rpc::Response response;
 
+  // Made by begin_own_call: no client waits for it.
+  bool is_own() const { return client.no == 0; }
+
   ORRERY_FIELDS(phase, client, call, request, token, who, proposal, change, changed, defrag,
                 snapshot, after_apply, password_revision, request_id, wakes, asked, retry_at,
                 deadline, woken, error, response);
@@ -122,12 +125,8 @@ std::uint64_t begin_own_call(Context& context, rpc::Request request);
 void raise_no_space(Context& context, std::uint64_t wakes);
 
 // -- call_checks.cc
-// What a client may call of the services, checked by the member that answers.
-Result<void> may_call(const Context& context, const HandlerLane& handler);
-// Whoever renews a lease may write its keys: a rule of late patches.
-Result<void> may_renew(const Context& context, const HandlerLane& handler);
-// Does the call look at its token at all? Old releases do not where everybody may.
-bool reads_token(const Context& context, const rpc::Request& request);
+// Who asks, may he, and is the request sound? Fills in `who`.
+Result<void> check_call(Context& context, HandlerLane& handler);
 // Old releases have no words of the wire for what the maintenance calls refuse.
 Error as_told(const Context& context, const rpc::Request& request, Error error);
 

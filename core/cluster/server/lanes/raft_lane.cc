@@ -1,3 +1,4 @@
+// A put: take_ready, leader_send, wal_write, wal_sync, append, advance. run_raft, at the end, lists all phases.
 #include "server/lanes/raft_lane.h"
 
 #include <algorithm>
@@ -74,6 +75,8 @@ RaftPhase after_taking(const Context& context) {
   return sends_now ? RaftPhase::LeaderSend : after_send(context);
 }
 
+// Before this member's own write, as in etcd, though ready.h asks for more: what is committed is on a majority's disks
+// already. If a crash takes the entries from this one, they come again, and the consistent index says what is done.
 void hand_to_apply(Context& context, raft::Ready& ready) {
   Running& run = context.run;
   if (ready.committed_entries.empty() && ready.snapshot.empty()) return;
@@ -92,6 +95,8 @@ void hand_to_apply(Context& context, raft::Ready& ready) {
       .no = job, .snapshot = ready.snapshot, .entries = std::move(ready.committed_entries)}));
   ready.committed_entries.clear();
 }
+
+// -- the phases, in their order
 
 void take_ready(Context& context) {
   Running& run = context.run;
@@ -118,15 +123,13 @@ void demote(Context& context) {
   run.raft_lane.phase = after_taking(context);
 }
 
-// Entries and hard state are written. With a snapshot they must be on disk before older segments may go.
-void after_save(const Context& context) {
+void leader_send(Context& context) {
   RaftLane& lane = context.run.raft_lane;
-  lane.phase = lane.ready->snapshot.empty() ? RaftPhase::Append : RaftPhase::SyncState;
-  if (writes_state_first(context, *lane.ready)) lane.phase = RaftPhase::SaveSnap;
-  lane.due = context.when_synced();
+  send_messages(context, lane.ready->messages);
+  lane.phase = after_send(context);
 }
 
-// The file before the log's record of it, and both before anything that builds on it.
+// The file before the WAL's record of it, and both before anything that builds on it.
 void save_snap(Context& context) {
   RaftLane& lane = context.run.raft_lane;
   const auto path = wal::write_snap(context.member.edit_disk(), kSnapDir, lane.ready->snapshot);
@@ -162,30 +165,12 @@ void sync_record(Context& context) {
   lane.due = context.when_synced();  // for the hard state, if there is nothing to write
 }
 
-void sync_state(Context& context) {
+// Entries and hard state are written. With a snapshot they must be on disk before older segments may go.
+void after_save(const Context& context) {
   RaftLane& lane = context.run.raft_lane;
-  must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync Raft snapshot");
-  lane.persisted_job = context.run.apply.jobs_taken;
-  lane.phase = RaftPhase::StoreSnap;
-}
-
-void store_snap(Context& context) {
-  RaftLane& lane = context.run.raft_lane;
-  must(context, context.run.raft.storage().apply_snapshot(lane.ready->snapshot),
-       "failed to apply Raft snapshot");
-  lane.phase = RaftPhase::Release;
-}
-
-void release_older(Context& context) {
-  RaftLane& lane = context.run.raft_lane;
-  release_snapshot(context, lane.ready->snapshot.index);
-  lane.phase = RaftPhase::Append;
-}
-
-void leader_send(Context& context) {
-  RaftLane& lane = context.run.raft_lane;
-  send_messages(context, lane.ready->messages);
-  lane.phase = after_send(context);
+  lane.phase = lane.ready->snapshot.empty() ? RaftPhase::Append : RaftPhase::SyncState;
+  if (writes_state_first(context, *lane.ready)) lane.phase = RaftPhase::SaveSnap;
+  lane.due = context.when_synced();
 }
 
 void wal_write(Context& context) {
@@ -220,6 +205,26 @@ void wal_cut(Context& context) {
   const bool syncing = lane.cut == wal::CutPhase::SyncTail || lane.cut == wal::CutPhase::SyncHead ||
                        lane.cut == wal::CutPhase::SyncDir;
   lane.due = syncing ? context.when_synced() : context.step.now();
+}
+
+void sync_state(Context& context) {
+  RaftLane& lane = context.run.raft_lane;
+  must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync Raft snapshot");
+  lane.persisted_job = context.run.apply.jobs_taken;
+  lane.phase = RaftPhase::StoreSnap;
+}
+
+void store_snap(Context& context) {
+  RaftLane& lane = context.run.raft_lane;
+  must(context, context.run.raft.storage().apply_snapshot(lane.ready->snapshot),
+       "failed to apply Raft snapshot");
+  lane.phase = RaftPhase::Release;
+}
+
+void release_older(Context& context) {
+  RaftLane& lane = context.run.raft_lane;
+  release_snapshot(context, lane.ready->snapshot.index);
+  lane.phase = RaftPhase::Append;
 }
 
 void append(Context& context) {

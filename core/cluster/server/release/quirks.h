@@ -1,7 +1,7 @@
 // Quirks: etcd's historic defects, each one a switch of a member; and the releases that had them.
 //   used by: member.h (ClusterPlan), life.cc (what they mean for store and watch), the apply and handler lanes,
 //            sim (configuration, restart with another binary), lang (cluster --quirk, --preset), cli (quirks, hunt)
-//   uses:    release.h, mvcc/rules.h, watch/quirks.h, raft/config.h
+//   uses:    release.h, mvcc/rules.h, watch/quirks.h, raft/config.h    also in: quirk_table.cc (the rows)
 //   ideas:   a set belongs to a member, as its release does: clusters of several binaries are the point. All off: etcd
 //            as it should be. Each quirk is one condition at the place of the defect; the table says which releases had
 //            it, which claim of core/world/check finds it, and what it needs and bars.

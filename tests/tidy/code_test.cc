@@ -177,6 +177,11 @@ TEST(Code, IncludesPointUpTheListOfFolders) {
   }
 }
 
+// A member holds its lanes, and each lane's source, beside its header, works on the member: they are one whole.
+std::string whole_of(const std::string& folder) {
+  return folder.starts_with("core/cluster/server/lanes") ? "core/cluster/server" : folder;
+}
+
 // The folders that each folder's files include, from the top of the checkout.
 std::map<std::string, std::set<std::string>> included_folders() {
   static const std::regex include(R"inc(^#include "([\w./]+)/\w+\.h")inc");
@@ -190,12 +195,12 @@ std::map<std::string, std::set<std::string>> included_folders() {
   std::map<std::string, std::set<std::string>> out;
   for (const File& file : files()) {
     if (!file.is_code() || !(file.in("core") || file.in("gui"))) continue;
-    const std::string own = file.path.substr(0, file.path.rfind('/'));
+    const std::string own = whole_of(file.path.substr(0, file.path.rfind('/')));
     for (const std::string& line : file.lines) {
       std::smatch match;
       if (!std::regex_search(line, match, include)) continue;
       const std::string named = match[1];
-      const std::string folder = named.starts_with("gui") ? named : in_core(named);
+      const std::string folder = named.starts_with("gui") ? named : whole_of(in_core(named));
       if (folder != own) out[own].insert(folder);
     }
   }

@@ -37,8 +37,8 @@ using Deep = OrderedMap<std::uint64_t, Large>;
 static_assert(std::regular<Numbers> && std::regular<Words> && std::regular<Deep>);
 static_assert(std::bidirectional_iterator<Numbers::const_iterator>);
 static_assert(sizeof(Words) == sizeof(void*));
-static_assert(BTreeNode<std::uint64_t, std::uint64_t>::kMaxItems == 63);
-static_assert(BTreeNode<std::uint64_t, Large>::kMaxItems == 7);
+static_assert(kBTreeEntries<Numbers::value_type>.most == 63);
+static_assert(kBTreeEntries<Deep::value_type>.most == 7);
 
 std::uint64_t number_of(std::uint64_t value) {
   return value;

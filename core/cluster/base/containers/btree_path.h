@@ -13,10 +13,9 @@
 
 namespace orrery {
 
-template <class K, class V>
 class BTreePath {
  public:
-  using Node = BTreeNode<K, V>;
+  using Node = BTreeNode;
 
   struct Level {
     Node* node;
@@ -41,7 +40,10 @@ class BTreePath {
     return depth_ > 0;
   }
 
-  const typename Node::Item& item() const { return last().node->item(last().at); }
+  template <class Item>
+  Item& item() const {
+    return last().node->item<Item>(last().at);
+  }
 
   void push(Node* node, std::size_t at) { levels_[depth_++] = {node, at}; }
 
@@ -110,8 +112,8 @@ class BTreePath {
   }
 
  private:
-  // Nodes have at least kMinItems + 1 >= 4 children: 4^16 entries are out of reach.
-  static constexpr std::size_t kMaxDepth = Node::kMinItems >= 15 ? 9 : 17;
+  // Nodes have at least 4 children: 4^16 entries are out of reach.
+  static constexpr std::size_t kMaxDepth = 17;
 
   std::array<Level, kMaxDepth> levels_;  // those below depth_ are meaningless
   std::size_t depth_ = 0;

@@ -1,6 +1,6 @@
 // OrderedMap<K, V>: a sorted map whose copies are free: a persistent B-tree.
 //   used by: everything in a World that grows and is looked up by key
-//   uses:    btree_node.h, btree_path.h, btree_edit.h, btree_check.h
+//   uses:    btree_node.h, btree_path.h, btree_edit.h: the tree, which is the same for all keys and values
 //   ideas:   a copy shares all nodes. An edit copies the shared nodes on its path and no others; while
 //            nobody shares them it happens in place. Keys may be queried by any type that Less compares.
 //            The digest depends on the entries alone and costs what changed since it was last read.
@@ -15,12 +15,12 @@
 #include <cstddef>
 #include <functional>
 #include <iterator>
+#include <new>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "base/check.h"
-#include "base/containers/btree_check.h"
 #include "base/containers/btree_edit.h"
 #include "base/containers/btree_node.h"
 #include "base/containers/btree_path.h"
@@ -31,9 +31,8 @@ namespace orrery {
 
 template <class K, class V, class Less = std::less<>>
 class OrderedMap {
-  using Node = BTreeNode<K, V>;
-  using Path = BTreePath<K, V>;
-  using Edit = BTreeEdit<K, V>;
+  using Node = BTreeNode;
+  using Path = BTreePath;
 
  public:
   using key_type = K;
@@ -47,7 +46,13 @@ class OrderedMap {
   static OrderedMap from_sorted(std::vector<value_type> entries) {
     OrderedMap out;
     if (entries.empty()) return out;
-    out.root_ = Node::build(entries.data(), entries.size(), Node::height_for(entries.size()));
+    out.root_ = Node::make_tree(kBTreeEntries<value_type>, entries.size());
+    Path path;
+    path.push_first(out.root_.get());
+    for (value_type& entry : entries) {
+      ::new (path.last().node->place(path.last().at)) value_type(std::move(entry));
+      path.next();
+    }
     return out;
   }
 
@@ -60,9 +65,10 @@ class OrderedMap {
     const bool far = lies_far();
     Node* node = root_.get();
     while (node != nullptr) {
-      if (far) node->prefetch();
-      const std::size_t i = lower_index(*node, key);
-      if (i < node->count && !Less{}(key, node->item(i).first)) return &node->item(i).second;
+      if (far) node->prefetch(sizeof(value_type));
+      const std::size_t i = lower_index(node, key);
+      if (i < node->count && !Less{}(key, entry_of(node, i).first))
+        return &entry_of(node, i).second;
       node = node->leaf ? nullptr : node->child(i).get();
     }
     return nullptr;
@@ -78,8 +84,7 @@ class OrderedMap {
   template <class Q>
   V* edit(const Q& key) {
     Path path = lower_path(key);
-    if (!names(path, key)) return nullptr;
-    return &Edit::own(root_, path).item(path.last().at).second;
+    return names(path, key) ? &edit_at(path) : nullptr;
   }
 
   // Calls change(key, value) for the entries at these positions (see nth), for editing their values in
@@ -87,7 +92,7 @@ class OrderedMap {
   template <class Change>
   void edit_each(const std::vector<std::size_t>& positions, Change&& change) {
     auto next = positions.begin();
-    if (next != positions.end()) Edit::edit_below(root_, 0, next, positions.end(), change);
+    if (next != positions.end()) edit_below(root_, 0, next, positions.end(), change);
     check(next == positions.end(), "entries that are edited exist");
   }
 
@@ -95,10 +100,10 @@ class OrderedMap {
   bool put(K key, V value) {
     Path path = lower_path(key);
     if (names(path, key)) {
-      Edit::own(root_, path).item(path.last().at).second = std::move(value);
+      edit_at(path) = std::move(value);
       return false;
     }
-    Edit::insert_before(root_, path, value_type(std::move(key), std::move(value)));
+    insert_at(path, std::move(key), std::move(value));
     return true;
   }
 
@@ -116,7 +121,7 @@ class OrderedMap {
   bool erase(const Q& key) {
     Path path = lower_path(key);
     if (!names(path, key)) return false;
-    Edit::erase_at(root_, path);
+    btree_edit::erase(root_, path);
     return true;
   }
 
@@ -215,14 +220,11 @@ class OrderedMap {
   // What of a B-tree's rules does not hold? For tests.
   friend std::vector<std::string> violations(const OrderedMap& map) {
     std::vector<std::string> out;
-    if (map.root_) examine_btree(*map.root_, true, out);
+    if (map.root_) out = map.root_->violations();
     const K* previous = nullptr;
     for (const auto& [key, value] : map) {
       if (previous != nullptr && !Less{}(*previous, key)) out.emplace_back("keys ascend");
       previous = &key;
-    }
-    if (map.root_ && map.root_->digest() != map.root_->digest_afresh()) {
-      out.emplace_back("the remembered digest is that of the entries");
     }
     return out;
   }
@@ -231,14 +233,16 @@ class OrderedMap {
   // Is the map too large to stay near the processor? Then a search asks for each node as a whole.
   bool lies_far() const { return size() > 10'000; }
 
+  static value_type& entry_of(Node* node, std::size_t i) { return node->item<value_type>(i); }
+
   // The first entry of the node for which `before` does not hold.
   template <class Before>
-  static std::size_t partition_index(const Node& node, const Before& before) {
+  static std::size_t partition_index(Node* node, const Before& before) {
     std::size_t low = 0;
-    std::size_t n = node.count;
+    std::size_t n = node->count;
     while (n > 0) {
       const std::size_t half = n / 2;
-      const bool right = before(node.item(low + half).first);
+      const bool right = before(entry_of(node, low + half).first);
       low = right ? low + half + 1 : low;
       n = right ? n - half - 1 : half;
     }
@@ -246,7 +250,7 @@ class OrderedMap {
   }
 
   template <class Q>
-  static std::size_t lower_index(const Node& node, const Q& key) {
+  static std::size_t lower_index(Node* node, const Q& key) {
     return partition_index(node, [&](const K& k) { return Less{}(k, key); });
   }
 
@@ -255,8 +259,8 @@ class OrderedMap {
   void descend(Path& path, const Before& before) const {
     const bool far = lies_far();
     for (Node* node = root_.get(); node != nullptr;) {
-      if (far) node->prefetch();
-      const std::size_t i = partition_index(*node, before);
+      if (far) node->prefetch(sizeof(value_type));
+      const std::size_t i = partition_index(node, before);
       path.push(node, i);
       node = node->leaf ? nullptr : node->child(i).get();
     }
@@ -268,10 +272,10 @@ class OrderedMap {
     Path path;
     const bool far = lies_far();
     for (Node* node = root_.get(); node != nullptr;) {
-      if (far) node->prefetch();
-      const std::size_t i = lower_index(*node, key);
+      if (far) node->prefetch(sizeof(value_type));
+      const std::size_t i = lower_index(node, key);
       path.push(node, i);
-      const bool here = i < node->count && !Less{}(key, node->item(i).first);
+      const bool here = i < node->count && !Less{}(key, entry_of(node, i).first);
       node = here || node->leaf ? nullptr : node->child(i).get();
     }
     return path;
@@ -281,14 +285,47 @@ class OrderedMap {
   static bool names(const Path& path, const Q& key) {
     if (path.at_end()) return false;
     const auto& [node, at] = path.last();
-    return at < node->count && !Less{}(key, node->item(at).first);
+    return at < node->count && !Less{}(key, entry_of(node, at).first);
   }
 
   template <class Q>
   V& at_or_new_as(const Q& key) {
     Path path = lower_path(key);
-    if (names(path, key)) return Edit::own(root_, path).item(path.last().at).second;
-    return *Edit::insert_before(root_, path, value_type(K(key), V()));
+    return names(path, key) ? edit_at(path) : insert_at(path, K(key), V());
+  }
+
+  V& edit_at(Path& path) {
+    btree_edit::own(root_, path);
+    return path.item<value_type>().second;
+  }
+
+  V& insert_at(Path& path, K&& key, V&& value) {
+    void* const place = btree_edit::open_place(root_, path, kBTreeEntries<value_type>);
+    return (::new (place) value_type(std::move(key), std::move(value)))->second;
+  }
+
+  // `before`: the entries before the slot's subtree, which holds the one at position *next.
+  template <class Next, class Change>
+  static void edit_below(Node::Ptr& slot, std::size_t before, Next& next, Next end,
+                         Change& change) {
+    Node::own(slot, 0);
+    Node* const node = slot.get();
+    for (std::size_t i = 0; i <= node->count && next != end; ++i) {
+      if (!node->leaf) {
+        const std::size_t after = before + node->child(i)->total;
+        if (*next < after) {
+          node->forget_child(i);
+          edit_below(node->child(i), before, next, end, change);
+        }
+        before = after;
+      }
+      if (i < node->count && next != end && *next == before) {
+        node->forget_item(i);
+        change(std::as_const(entry_of(node, i).first), entry_of(node, i).second);
+        ++next;
+      }
+      ++before;
+    }
   }
 
   // Walks both maps in step and shows each key once, passing over shared nodes. False = `show` said stop.
@@ -316,7 +353,7 @@ class OrderedMap {
     return true;
   }
 
-  typename Node::Ptr root_;  // null = empty
+  Node::Ptr root_;  // null = empty
 };
 
 }  // namespace orrery

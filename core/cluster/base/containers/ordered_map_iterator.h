@@ -16,8 +16,6 @@ class OrderedMap;
 
 template <class K, class V, class Less>
 class OrderedMapIterator {
-  using Node = BTreeNode<K, V>;
-
  public:
   using iterator_category = std::bidirectional_iterator_tag;
   using value_type = std::pair<K, V>;
@@ -27,9 +25,9 @@ class OrderedMapIterator {
 
   OrderedMapIterator() = default;
 
-  reference operator*() const { return path_.item(); }
+  reference operator*() const { return path_.item<value_type>(); }
 
-  pointer operator->() const { return &path_.item(); }
+  pointer operator->() const { return &**this; }
 
   OrderedMapIterator& operator++() {
     path_.next();
@@ -64,10 +62,10 @@ class OrderedMapIterator {
  private:
   friend class OrderedMap<K, V, Less>;
 
-  explicit OrderedMapIterator(Node* root) : root_(root) {}
+  explicit OrderedMapIterator(BTreeNode* root) : root_(root) {}
 
-  Node* root_ = nullptr;
-  BTreePath<K, V> path_;
+  BTreeNode* root_ = nullptr;
+  BTreePath path_;
 };
 
 }  // namespace orrery

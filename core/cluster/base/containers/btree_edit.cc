@@ -1,0 +1,91 @@
+#include "base/containers/btree_edit.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
+namespace orrery::btree_edit {
+namespace {
+
+using Ptr = BTreeNode::Ptr;
+
+// Makes every node of the path ours alone and tells each that what lies below it is about to change.
+// `gain`: entries that the subtrees gain, +1, 0 or -1 (as a wrapping number).
+inline void own_path(Ptr& root, BTreePath& path, std::size_t gain, std::size_t room) {
+  Ptr* slot = &root;
+  for (std::size_t l = 0; l < path.depth(); ++l) {
+    auto& [node, at] = path.level(l);
+    const bool last = l + 1 == path.depth();
+    BTreeNode::own(*slot, last ? std::min(room + node->count, node->type.most) : 0);
+    node = slot->get();
+    node->total += gain;
+    if (last) return;
+    node->forget_child(at);
+    slot = &node->child(at);
+  }
+}
+
+// What grows at its end would leave half-full leaves behind: the last leaf gives entries to the one before it
+// while that has room.
+void shift_left(Ptr& root, BTreePath& path) {
+  if (path.depth() < 2) return;
+  const BTreePath::Level& parent = path.level(path.depth() - 2);
+  if (parent.node->child(parent.at - 1)->full()) return;
+  own_path(root, path, 0, 0);
+  parent.node->give_left(parent.at - 1);
+  BTreePath::Level& leaf = path.level(path.depth() - 1);
+  leaf.node = parent.node->child(parent.at).get();
+  leaf.at = leaf.node->count;
+}
+
+// The path's place on this level, in a node with room for an entry: a full one is split, after its parent if that is
+// full, too.
+BTreePath::Level with_room(Ptr& root, const BTreePath& path, std::size_t level) {
+  const auto [node, at] = path.level(level);
+  if (!node->full()) return {node, at};
+  if (level == 0) root = BTreeNode::make_inner(std::move(root));
+  const auto [parent, i] =
+      level == 0 ? BTreePath::Level{root.get(), 0} : with_room(root, path, level - 1);
+  parent->split_child(i);
+  if (at <= node->count) return {node, at};
+  return {parent->child(i + 1).get(), at - node->count - 1};
+}
+
+}  // namespace
+
+void own(Ptr& root, BTreePath& path) {
+  own_path(root, path, 0, 0);
+  path.last().node->forget_item(path.last().at);
+}
+
+void* open_place(Ptr& root, BTreePath& path, const BTreeEntries& type) {
+  if (!root) {
+    root = BTreeNode::make_leaf(type, 1);
+    path.push(root.get(), 0);
+  }
+  if (path.last().node->full() && path.is_behind_all()) shift_left(root, path);
+  own_path(root, path, 1, 1);
+  const auto [leaf, at] = with_room(root, path, path.depth() - 1);
+  leaf->total = leaf->count + 1U;
+  return leaf->open_place(at);
+}
+
+void erase(Ptr& root, BTreePath& path) {
+  const BTreePath::Level& found = path.last();
+  // In an inner node its predecessor, the last of a leaf, takes its place.
+  if (!found.node->leaf) path.push_last(found.node->child(found.at).get());
+  own_path(root, path, std::size_t{0} - 1, 0);
+  void* vacant = nullptr;
+  if (!found.node->leaf) {
+    found.node->forget_item(found.at);
+    vacant = found.node->place(found.at);
+    found.node->type.destroy(vacant, 1);
+  }
+  path.last().node->remove_item(path.last().at, vacant);
+  for (std::size_t l = path.depth() - 1; l > 0 && path.level(l).node->count < root->least(); --l) {
+    path.level(l - 1).node->refill_child(path.level(l - 1).at);
+  }
+  if (root->count == 0) root = root->leaf ? Ptr() : root->child(0);
+}
+
+}  // namespace orrery::btree_edit

@@ -1,0 +1,78 @@
+// BTreeEntries: all that a B-tree must know of the type of its entries, as two numbers and four functions.
+//   used by: btree_node.h, ordered_map.h            uses: digest.h
+//   ideas:   to split, join and copy nodes is the same work whatever they hold. So it is compiled once and not for each
+//            pair of key and value: a node knows its entries as places in its memory, and points to one of these.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstring>
+#include <new>
+#include <type_traits>
+#include <utility>
+
+#include "base/digest.h"
+
+namespace orrery {
+
+struct BTreeEntries {
+  std::size_t size;  // units: bytes
+  std::size_t most;  // in one node
+  // `to`: places without entries.
+  void (*copy)(const void* from, std::size_t n, void* to);
+  // The same, and the places that they came from have none afterwards. The two may overlap.
+  void (*relocate)(void* from, std::size_t n, void* to);
+  void (*destroy)(void* first, std::size_t n);
+  Digest (*digest)(const void* entry);
+};
+
+namespace btree_entries {
+
+template <class Item>
+void copy(const void* from, std::size_t n, void* to) {
+  for (std::size_t i = 0; i < n; ++i) {
+    ::new (static_cast<Item*>(to) + i) Item(static_cast<const Item*>(from)[i]);
+  }
+}
+
+template <class Item>
+void relocate(void* from, std::size_t n, void* to) {
+  if constexpr (std::is_trivially_move_constructible_v<Item>) {
+    std::memmove(to, from, n * sizeof(Item));
+  } else {
+    const bool last_first = from < to;
+    for (std::size_t done = 0; done < n; ++done) {
+      const std::size_t i = last_first ? n - 1 - done : done;
+      Item& item = static_cast<Item*>(from)[i];
+      ::new (static_cast<Item*>(to) + i) Item(std::move(item));
+      item.~Item();
+    }
+  }
+}
+
+template <class Item>
+void destroy(void* first, std::size_t n) {
+  for (std::size_t i = 0; i < n; ++i) static_cast<Item*>(first)[i].~Item();
+}
+
+template <class Item>
+Digest digest(const void* entry) {
+  return digest_of(*static_cast<const Item*>(entry));
+}
+
+// 63 as etcd's tree of degree 32, fewer where entries are large: odd, so that a split leaves two halves.
+constexpr std::size_t most_of(std::size_t size) {
+  return std::clamp<std::size_t>(1024 / size, 7, 63) | 1U;
+}
+
+}  // namespace btree_entries
+
+template <class Item>
+inline constexpr BTreeEntries kBTreeEntries{.size = sizeof(Item),
+                                            .most = btree_entries::most_of(sizeof(Item)),
+                                            .copy = btree_entries::copy<Item>,
+                                            .relocate = btree_entries::relocate<Item>,
+                                            .destroy = btree_entries::destroy<Item>,
+                                            .digest = btree_entries::digest<Item>};
+
+}  // namespace orrery

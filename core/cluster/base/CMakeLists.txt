@@ -2,7 +2,8 @@ find_package(nlohmann_json REQUIRED)
 orrery_library(base
   SOURCES
     blob.cc check.cc containers/blob_row.cc containers/btree_edit.cc containers/btree_node.cc containers/range_search.cc
-    digest.cc guards.cc json_string.cc memory.cc release.cc result.cc hashes/sha.cc text.cc words/excerpt.cc words/pieces.cc
+    digest.cc guards.cc json_string.cc memory.cc release.cc result.cc hashes/crc32c.cc hashes/sha.cc
+    text.cc words/excerpt.cc words/pieces.cc
   LINKS fmt::fmt tl::expected nlohmann_json::nlohmann_json)
 orrery_replaceable(containers/range_search.cc)
 target_compile_definitions(orrery_base PRIVATE ORRERY_RELEASE="${PROJECT_VERSION}")

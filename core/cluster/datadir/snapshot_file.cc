@@ -1,7 +1,7 @@
 #include "datadir/snapshot_file.h"
 
 #include "backend/backend.h"
-#include "base/hashes/crc32c_fast.h"
+#include "base/hashes/crc32c.h"
 #include "base/hashes/sha.h"
 #include "base/text.h"
 #include "datadir/dump.h"
@@ -16,7 +16,7 @@ constexpr std::size_t kSector = 512;
 void count_rows(const backend::PageFile& file, const backend::BucketRoot& root, bool is_key,
                 SnapshotStatus& status) {
   for (auto at = backend::TreeCursor::seek(file, root, ""); at.valid(); at.next()) {
-    status.hash = crc32c_fast(crc32c_fast(status.hash, at.key()), at.value());
+    status.hash = crc32c(crc32c(status.hash, at.key()), at.value());
     ++status.total_keys;
     if (!is_key) continue;
     const auto row = mvcc::decode_bucket_key(at.key());
@@ -68,7 +68,7 @@ Result<SnapshotStatus> snapshot_status(BytesView file) {
   const auto root = backend::root_bucket(found.file.meta);
   for (auto at = backend::TreeCursor::seek(found.file, root, ""); at.valid(); at.next()) {
     if (!at.is_bucket()) continue;
-    out.hash = crc32c_fast(out.hash, at.key());
+    out.hash = crc32c(out.hash, at.key());
     count_rows(found.file, backend::decode_bucket_root(at.value()), at.key() == "key", out);
   }
   return out;

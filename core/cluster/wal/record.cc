@@ -2,7 +2,7 @@
 
 #include <cstring>
 
-#include "base/hashes/crc32c_fast.h"
+#include "base/hashes/crc32c.h"
 #include "proto/codec.h"
 #include "proto/walpb.h"
 #include "proto/wire.h"
@@ -34,7 +34,7 @@ void append_record(Bytes& out, std::uint32_t& chain, walpb::RecordType type, Byt
 
 void frame_record(Bytes& out, std::size_t at, std::uint32_t& chain, walpb::RecordType type) {
   const BytesView data = BytesView(out).substr(at);
-  if (!data.empty()) chain = crc32c_fast(chain, data);
+  if (!data.empty()) chain = crc32c(chain, data);
   Bytes head;
   head.reserve(kMostHead);
   head.resize(kWordBytes);

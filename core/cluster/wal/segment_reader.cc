@@ -4,7 +4,7 @@
 #include <cstring>
 #include <utility>
 
-#include "base/hashes/crc32c_fast.h"
+#include "base/hashes/crc32c.h"
 #include "base/text.h"
 #include "disk/content.h"
 #include "proto/codec.h"
@@ -119,7 +119,7 @@ bool SegmentReader::follow_chain(const walpb::Record& record) {
     next_chain_ = record.crc;
     return true;
   }
-  next_chain_ = is_crc ? out_.chain : crc32c_fast(out_.chain, record.data.view());
+  next_chain_ = is_crc ? out_.chain : crc32c(out_.chain, record.data.view());
   return next_chain_ == record.crc;
 }
 

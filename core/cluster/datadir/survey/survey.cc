@@ -7,7 +7,7 @@
 
 #include "backend/inspect.h"
 #include "base/big_endian.h"
-#include "base/hashes/crc32c_fast.h"
+#include "base/hashes/crc32c.h"
 #include "base/text.h"
 #include "datadir/paths.h"
 #include "datadir/rows.h"
@@ -40,7 +40,7 @@ void follow_entry(const raftpb::Entry& entry, LogSurvey& out) {
   const BytesView data = entry.data.view();
   const auto size = static_cast<std::uint64_t>(data.size());
   out.entries.push_back(
-      {.term = entry.term, .type = entry.type, .digest = crc32c_fast(0, data) | size << 32U});
+      {.term = entry.term, .type = entry.type, .digest = crc32c(0, data) | size << 32U});
   out.last = entry.index;
   out.last_term = entry.term;
   if (out.forced >= entry.index) out.forced = {};

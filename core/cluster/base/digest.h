@@ -11,7 +11,6 @@
 #include <concepts>
 #include <cstdint>
 #include <cstring>
-#include <deque>
 #include <optional>
 #include <string_view>
 #include <type_traits>

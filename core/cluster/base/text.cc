@@ -65,8 +65,6 @@ std::string hex(std::string_view bytes) {
 }
 
 std::string base64(std::string_view bytes) {
-  static constexpr std::string_view kAlphabet =
-      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
   std::string out;
   for (std::size_t i = 0; i < bytes.size(); i += 3) {
     const std::size_t have = bytes.size() - i < 3 ? bytes.size() - i : 3;
@@ -75,7 +73,7 @@ std::string base64(std::string_view bytes) {
       group = (group << 8) | (k < have ? static_cast<std::uint8_t>(bytes[i + k]) : 0U);
     }
     for (std::size_t k = 0; k < 4; ++k) {
-      out += k <= have ? kAlphabet[(group >> (18 - 6 * k)) & 63U] : '=';
+      out += k <= have ? kBase64Letters[(group >> (18 - 6 * k)) & 63U] : '=';
     }
   }
   return out;
@@ -101,15 +99,16 @@ std::string joined(const std::vector<std::string>& parts, std::string_view betwe
 }
 
 std::optional<std::string> from_base64(std::string_view text) {
-  static constexpr std::string_view kAlphabet =
-      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  if (text.size() % 4 != 0) return std::nullopt;
+  return text.size() % 4 == 0 ? from_loose_base64(text) : std::nullopt;
+}
+
+std::optional<std::string> from_loose_base64(std::string_view text) {
   while (!text.empty() && text.back() == '=') text.remove_suffix(1);
   std::string out;
   std::uint32_t group = 0;
   unsigned bits = 0;
   for (const char c : text) {
-    const std::size_t at = kAlphabet.find(c);
+    const std::size_t at = kBase64Letters.find(c);
     if (at == std::string_view::npos) return std::nullopt;
     group = (group << 6U) | static_cast<std::uint32_t>(at);
     bits += 6;

@@ -29,9 +29,13 @@ std::vector<std::string> split_list(std::string_view list);
 std::string joined(const std::vector<std::string>& parts, std::string_view between);
 // Lower-case hex, two digits a byte, nothing between.
 std::string hex(std::string_view bytes);
+inline constexpr std::string_view kBase64Letters =
+    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 // Base64 with padding (RFC 4648), as etcdctl's JSON shows keys and values.
 std::string base64(std::string_view bytes);
 // The bytes of such text; none when it is not base64.
 std::optional<std::string> from_base64(std::string_view text);
+// The same, whether its padding is there or not.
+std::optional<std::string> from_loose_base64(std::string_view text);
 
 }  // namespace orrery

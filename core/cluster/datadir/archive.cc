@@ -1,7 +1,5 @@
 #include "datadir/archive.h"
 
-#include <array>
-#include <cstring>
 #include <optional>
 #include <utility>
 
@@ -126,9 +124,6 @@ bool unpack_file(Reader& reader, disk::Disk& disk) {
   return disk.truncate(*path, *size) && disk.fsync(*path);
 }
 
-constexpr std::string_view kLetters =
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-
 }  // namespace
 
 Bytes pack(const disk::Disk& disk) {
@@ -166,23 +161,9 @@ std::uint64_t Archive::size() const {
 }
 
 Result<Bytes> unbase64(std::string_view words) {
-  while (words.ends_with('=')) words.remove_suffix(1);
-  Bytes out;
-  std::uint32_t bits = 0;
-  unsigned count = 0;
-  for (const char letter : words) {
-    const std::size_t value = kLetters.find(letter);
-    if (value == std::string_view::npos) {
-      return fail(Errc::Syntax,
-                  text("{} is no letter of base64", quoted(std::string_view(&letter, 1))));
-    }
-    bits = (bits << 6U) | static_cast<std::uint32_t>(value);
-    count += 6;
-    if (count < 8) continue;
-    count -= 8;
-    out.push_back(static_cast<char>((bits >> count) & 0xffU));
-  }
-  return out;
+  if (auto bytes = from_loose_base64(words)) return std::move(*bytes);
+  const std::string_view letter = words.substr(words.find_first_not_of(kBase64Letters), 1);
+  return fail(Errc::Syntax, text("{} is no letter of base64", quoted(letter)));
 }
 
 }  // namespace orrery::datadir

@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/big_endian.h"
 #include "base/hashes/sha.h"
 #include "base/json_string.h"
 #include "base/text.h"
@@ -109,20 +110,13 @@ std::string json_ids(const std::vector<NodeId>& ids) {
 
 NodeId member_id(std::vector<std::string> peer_urls, std::string_view token) {
   std::ranges::sort(peer_urls);
-  Bytes all;
-  for (const std::string& url : peer_urls) all += url;
-  all += token;
-  return NodeId(sha1_id(all));
+  return NodeId(sha1_id(joined(peer_urls, "").append(token)));
 }
 
 std::uint64_t cluster_id(std::vector<NodeId> members) {
   std::ranges::sort(members);
   Bytes all;
-  for (const NodeId member : members) {
-    for (unsigned shift = 64; shift != 0; shift -= 8) {
-      all.push_back(static_cast<char>((member.value() >> (shift - 8)) & 0xffU));
-    }
-  }
+  for (const NodeId member : members) all += big_endian(member.value());
   return sha1_id(all);
 }
 

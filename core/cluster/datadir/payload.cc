@@ -1,13 +1,12 @@
 #include "datadir/payload.h"
 
-#include <charconv>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
-#include "base/overloaded.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "datadir/v2_store.h"
 #include "datadir/wire_tree.h"
 #include "proto/codec.h"
@@ -45,10 +44,8 @@ std::optional<NodeId> member_of(std::string_view path) {
   path.remove_prefix(kMembersPath.size());
   if (path.size() <= kAttributes.size()) return std::nullopt;
   path.remove_suffix(kAttributes.size());
-  std::uint64_t id = 0;
-  const auto parsed = std::from_chars(path.data(), path.data() + path.size(), id, 16);
-  if (parsed.ec != std::errc() || parsed.ptr != path.data() + path.size()) return std::nullopt;
-  return NodeId(id);
+  const auto id = parse_unsigned(path, 16);
+  return id ? std::optional(NodeId(*id)) : std::nullopt;
 }
 
 Result<rpc::InternalRequest> from_v2(const rpc::V2Request& request) {

@@ -1,11 +1,9 @@
 #include "datadir/v2_store.h"
 
-#include <charconv>
-#include <map>
-
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 
 namespace orrery::datadir {
 namespace {
@@ -49,13 +47,9 @@ std::string value_of(const Json& parent, const char* name) {
 }
 
 Result<MemberInfo> read_member(const std::string& hex_id, const Json& parent) {
-  std::uint64_t id = 0;
-  const auto end = hex_id.data() + hex_id.size();
-  const auto parsed = std::from_chars(hex_id.data(), end, id, 16);
-  if (parsed.ec != std::errc() || parsed.ptr != end) {
-    return fail(Errc::Corrupt, text("v2 store: member id {}", orrery::quoted(hex_id)));
-  }
-  MemberInfo out{.id = NodeId(id), .name = {}, .peer_urls = {}, .client_urls = {}};
+  const auto id = parse_unsigned(hex_id, 16);
+  if (!id) return fail(Errc::Corrupt, text("v2 store: member id {}", orrery::quoted(hex_id)));
+  MemberInfo out{.id = NodeId(*id), .name = {}, .peer_urls = {}, .client_urls = {}};
   const auto raft = Json::parse(value_of(parent, "raftAttributes"), nullptr, false);
   if (raft.is_object()) {
     out.peer_urls = raft.value("peerURLs", std::vector<std::string>());

@@ -1,19 +1,18 @@
 #include "disk/survivors.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 
 namespace orrery::disk {
 namespace {
 
 std::optional<std::uint32_t> number(std::string_view digits) {
-  std::uint32_t out = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out);
-  if (error != std::errc() || end != digits.data() + digits.size()) return {};
-  return out;
+  const auto out = parse_unsigned(digits);
+  if (!out || *out > UINT32_MAX) return {};
+  return static_cast<std::uint32_t>(*out);
 }
 
 std::optional<Keep> parse_chosen(std::string_view list) {
@@ -104,16 +103,13 @@ std::string to_text(const Survivors& survivors) {
 Result<Survivors> parse_survivors(std::string_view words) {
   Survivors out;
   bool first = true;
-  while (!words.empty()) {
-    const std::size_t space = std::min(words.find(' '), words.size());
-    const std::string_view word = words.substr(0, space);
-    if (!word.empty() && !read_word(word, first, out)) {
+  for (const std::string_view word : words_in(words, " ")) {
+    if (!read_word(word, first, out)) {
       return fail(Errc::Syntax, text("{} does not say what survives a crash: expected none, all, "
                                      "torn:N, pieces:N+N, then PATH=... or names=N",
                                      quoted(word)));
     }
-    if (!word.empty()) first = false;
-    words.remove_prefix(std::min(space + 1, words.size()));
+    first = false;
   }
   return out;
 }

@@ -1,9 +1,9 @@
 #include "wal/wal.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "proto/walpb.h"
@@ -16,13 +16,6 @@ namespace {
 constexpr std::size_t kBufferBytes = 128U << 10U;
 constexpr std::size_t kNameBytes = 37;  // 16 digits, '-', 16 digits, ".wal"
 
-std::optional<std::uint64_t> sixteen_digits(std::string_view digits) {
-  std::uint64_t out = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out, 16);
-  if (error != std::errc() || end != digits.data() + digits.size()) return {};
-  return out;
-}
-
 }  // namespace
 
 std::string segment_name(std::uint64_t sequence, Index first) {
@@ -31,8 +24,8 @@ std::string segment_name(std::uint64_t sequence, Index first) {
 
 std::optional<SegmentName> parse_segment_name(std::string_view name) {
   if (name.size() != kNameBytes || name[16] != '-' || !name.ends_with(".wal")) return {};
-  const auto sequence = sixteen_digits(name.substr(0, 16));
-  const auto first = sixteen_digits(name.substr(17, 16));
+  const auto sequence = parse_unsigned(name.substr(0, 16), 16);
+  const auto first = parse_unsigned(name.substr(17, 16), 16);
   if (!sequence || !first) return {};
   return SegmentName{.sequence = *sequence, .first = Index(*first)};
 }

@@ -99,19 +99,17 @@ struct AuthUserAddRequest {
   friend bool operator==(const AuthUserAddRequest&, const AuthUserAddRequest&) = default;
 };
 
-struct AuthUserGetRequest {
+template <class Tag>
+struct NameOnly {
   std::string name;
 
   ORRERY_FIELDS(name);
-  friend bool operator==(const AuthUserGetRequest&, const AuthUserGetRequest&) = default;
+  friend bool operator==(const NameOnly&, const NameOnly&) = default;
 };
 
-struct AuthUserDeleteRequest {
-  std::string name;
-
-  ORRERY_FIELDS(name);
-  friend bool operator==(const AuthUserDeleteRequest&, const AuthUserDeleteRequest&) = default;
-};
+using AuthUserGetRequest = NameOnly<struct AuthUserGetTag>;
+using AuthUserDeleteRequest = NameOnly<struct AuthUserDeleteTag>;
+using AuthRoleAddRequest = NameOnly<struct AuthRoleAddTag>;
 
 struct AuthUserChangePasswordRequest {
   std::string name;
@@ -144,26 +142,16 @@ struct AuthUserRevokeRoleRequest {
                          const AuthUserRevokeRoleRequest&) = default;
 };
 
-struct AuthRoleAddRequest {
-  std::string name;
-
-  ORRERY_FIELDS(name);
-  friend bool operator==(const AuthRoleAddRequest&, const AuthRoleAddRequest&) = default;
-};
-
-struct AuthRoleGetRequest {
+template <class Tag>
+struct RoleOnly {
   std::string role;
 
   ORRERY_FIELDS(role);
-  friend bool operator==(const AuthRoleGetRequest&, const AuthRoleGetRequest&) = default;
+  friend bool operator==(const RoleOnly&, const RoleOnly&) = default;
 };
 
-struct AuthRoleDeleteRequest {
-  std::string role;
-
-  ORRERY_FIELDS(role);
-  friend bool operator==(const AuthRoleDeleteRequest&, const AuthRoleDeleteRequest&) = default;
-};
+using AuthRoleGetRequest = RoleOnly<struct AuthRoleGetTag>;
+using AuthRoleDeleteRequest = RoleOnly<struct AuthRoleDeleteTag>;
 
 struct AuthRoleGrantPermissionRequest {
   std::string name;
@@ -219,13 +207,17 @@ struct AuthenticateResponse {
   friend bool operator==(const AuthenticateResponse&, const AuthenticateResponse&) = default;
 };
 
-struct AuthUserGetResponse {
+template <class Tag>
+struct WithRoles {
   ResponseHeader header;
   std::vector<std::string> roles;
 
   ORRERY_FIELDS(header, roles);
-  friend bool operator==(const AuthUserGetResponse&, const AuthUserGetResponse&) = default;
+  friend bool operator==(const WithRoles&, const WithRoles&) = default;
 };
+
+using AuthUserGetResponse = WithRoles<struct AuthUserGetTag>;
+using AuthRoleListResponse = WithRoles<struct AuthRoleListTag>;
 
 struct AuthUserListResponse {
   ResponseHeader header;
@@ -244,14 +236,6 @@ struct AuthRoleGetResponse {
     f("header", header), f("perm", permissions);
   }
   friend bool operator==(const AuthRoleGetResponse&, const AuthRoleGetResponse&) = default;
-};
-
-struct AuthRoleListResponse {
-  ResponseHeader header;
-  std::vector<std::string> roles;
-
-  ORRERY_FIELDS(header, roles);
-  friend bool operator==(const AuthRoleListResponse&, const AuthRoleListResponse&) = default;
 };
 
 using AuthRequest =

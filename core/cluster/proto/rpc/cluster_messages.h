@@ -50,23 +50,33 @@ struct MemberAddResponse {
   friend bool operator==(const MemberAddResponse&, const MemberAddResponse&) = default;
 };
 
-struct MemberRemoveRequest {
+template <class Tag>
+struct MemberOnly {
   NodeId id;
 
   template <class F>
   void fields(F&& f) const {
     f("ID", id);
   }
-  friend bool operator==(const MemberRemoveRequest&, const MemberRemoveRequest&) = default;
+  friend bool operator==(const MemberOnly&, const MemberOnly&) = default;
 };
 
-struct MemberRemoveResponse {
+using MemberRemoveRequest = MemberOnly<struct MemberRemoveTag>;
+using MemberPromoteRequest = MemberOnly<struct MemberPromoteTag>;
+
+template <class Tag>
+struct WithMembers {
   ResponseHeader header;
   std::vector<Member> members;
 
   ORRERY_FIELDS(header, members);
-  friend bool operator==(const MemberRemoveResponse&, const MemberRemoveResponse&) = default;
+  friend bool operator==(const WithMembers&, const WithMembers&) = default;
 };
+
+using MemberRemoveResponse = WithMembers<struct MemberRemoveTag>;
+using MemberUpdateResponse = WithMembers<struct MemberUpdateTag>;
+using MemberPromoteResponse = WithMembers<struct MemberPromoteTag>;
+using MemberListResponse = WithMembers<struct MemberListTag>;
 
 struct MemberUpdateRequest {
   NodeId id;
@@ -79,45 +89,11 @@ struct MemberUpdateRequest {
   friend bool operator==(const MemberUpdateRequest&, const MemberUpdateRequest&) = default;
 };
 
-struct MemberUpdateResponse {
-  ResponseHeader header;
-  std::vector<Member> members;
-
-  ORRERY_FIELDS(header, members);
-  friend bool operator==(const MemberUpdateResponse&, const MemberUpdateResponse&) = default;
-};
-
-struct MemberPromoteRequest {
-  NodeId id;
-
-  template <class F>
-  void fields(F&& f) const {
-    f("ID", id);
-  }
-  friend bool operator==(const MemberPromoteRequest&, const MemberPromoteRequest&) = default;
-};
-
-struct MemberPromoteResponse {
-  ResponseHeader header;
-  std::vector<Member> members;
-
-  ORRERY_FIELDS(header, members);
-  friend bool operator==(const MemberPromoteResponse&, const MemberPromoteResponse&) = default;
-};
-
 struct MemberListRequest {
   bool linearizable = false;  // from 3.5
 
   ORRERY_FIELDS(linearizable);
   friend bool operator==(const MemberListRequest&, const MemberListRequest&) = default;
-};
-
-struct MemberListResponse {
-  ResponseHeader header;
-  std::vector<Member> members;
-
-  ORRERY_FIELDS(header, members);
-  friend bool operator==(const MemberListResponse&, const MemberListResponse&) = default;
 };
 
 // The version that every member can speak, decided by the leader. In the log only, as the two below.

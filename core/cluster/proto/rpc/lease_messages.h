@@ -40,27 +40,22 @@ struct LeaseGrantResponse {
   friend bool operator==(const LeaseGrantResponse&, const LeaseGrantResponse&) = default;
 };
 
-struct LeaseRevokeRequest {
+template <class Tag>
+struct LeaseOnly {
   LeaseId id;
 
   template <class F>
   void fields(F&& f) const {
     f("ID", id);
   }
-  friend bool operator==(const LeaseRevokeRequest&, const LeaseRevokeRequest&) = default;
+  friend bool operator==(const LeaseOnly&, const LeaseOnly&) = default;
 };
+
+using LeaseRevokeRequest = LeaseOnly<struct LeaseRevokeTag>;
+using LeaseKeepAliveRequest = LeaseOnly<struct LeaseKeepAliveTag>;
+using LeaseStatus = LeaseOnly<struct LeaseStatusTag>;
 
 using LeaseRevokeResponse = HeaderOnly<struct LeaseRevokeTag>;
-
-struct LeaseKeepAliveRequest {
-  LeaseId id;
-
-  template <class F>
-  void fields(F&& f) const {
-    f("ID", id);
-  }
-  friend bool operator==(const LeaseKeepAliveRequest&, const LeaseKeepAliveRequest&) = default;
-};
 
 struct LeaseKeepAliveResponse {
   ResponseHeader header;
@@ -100,16 +95,6 @@ struct LeaseTimeToLiveResponse {
 };
 
 using LeaseLeasesRequest = NoFields<struct LeaseLeasesTag>;
-
-struct LeaseStatus {
-  LeaseId id;
-
-  template <class F>
-  void fields(F&& f) const {
-    f("ID", id);
-  }
-  friend bool operator==(const LeaseStatus&, const LeaseStatus&) = default;
-};
 
 struct LeaseLeasesResponse {
   ResponseHeader header;

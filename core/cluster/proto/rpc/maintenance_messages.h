@@ -97,12 +97,16 @@ struct StatusResponse {
 
 using DefragmentRequest = NoFields<struct DefragmentTag>;
 
-struct DefragmentResponse {
+template <class Tag>
+struct HeaderIfAny {
   std::optional<ResponseHeader> header;
 
   ORRERY_FIELDS(header);
-  friend bool operator==(const DefragmentResponse&, const DefragmentResponse&) = default;
+  friend bool operator==(const HeaderIfAny&, const HeaderIfAny&) = default;
 };
+
+using DefragmentResponse = HeaderIfAny<struct DefragmentTag>;
+using MoveLeaderResponse = HeaderIfAny<struct MoveLeaderTag>;
 
 using HashRequest = NoFields<struct HashTag>;
 
@@ -151,13 +155,6 @@ struct MoveLeaderRequest {
     f("targetID", target_id);
   }
   friend bool operator==(const MoveLeaderRequest&, const MoveLeaderRequest&) = default;
-};
-
-struct MoveLeaderResponse {
-  std::optional<ResponseHeader> header;
-
-  ORRERY_FIELDS(header);
-  friend bool operator==(const MoveLeaderResponse&, const MoveLeaderResponse&) = default;
 };
 
 struct DowngradeRequest {

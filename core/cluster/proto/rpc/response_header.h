@@ -19,7 +19,7 @@ struct ResponseHeader {
   friend bool operator==(const ResponseHeader&, const ResponseHeader&) = default;
 };
 
-// Messages without fields of their own, told apart by a tag.
+// Messages of one shape are told apart by a tag.
 template <class Tag>
 struct NoFields {
   template <class F>

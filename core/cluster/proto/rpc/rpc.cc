@@ -5,21 +5,15 @@
 namespace orrery::rpc {
 namespace {
 
-struct FindHeader {
-  ResponseHeader* operator()(std::optional<ResponseHeader>& header) const {
-    return header ? &*header : nullptr;
-  }
-
-  ResponseHeader* operator()(ResponseHeader& header) const { return &header; }
-};
-
 struct OfResponse {
   template <class Held>
   ResponseHeader* operator()(Held& held) const {
     if constexpr (kIsChoice<Held>) {
       return visit(*this, held);
+    } else if constexpr (std::is_same_v<decltype(held.header), ResponseHeader>) {
+      return &held.header;
     } else {
-      return FindHeader{}(held.header);
+      return held.header ? &*held.header : nullptr;
     }
   }
 };

@@ -160,12 +160,7 @@ struct CompactionRequest {
   friend bool operator==(const CompactionRequest&, const CompactionRequest&) = default;
 };
 
-struct CompactionResponse {
-  ResponseHeader header;
-
-  ORRERY_FIELDS(header);
-  friend bool operator==(const CompactionResponse&, const CompactionResponse&) = default;
-};
+using CompactionResponse = HeaderOnly<struct CompactionTag>;
 
 enum class WatchFilter : std::uint8_t { NoPut = 0, NoDelete = 1 };
 
@@ -191,11 +186,7 @@ struct WatchCancelRequest {
   friend bool operator==(const WatchCancelRequest&, const WatchCancelRequest&) = default;
 };
 
-struct WatchProgressRequest {
-  template <class F>
-  void fields(F&&) const {}
-  friend bool operator==(const WatchProgressRequest&, const WatchProgressRequest&) = default;
-};
+using WatchProgressRequest = NoFields<struct WatchProgressTag>;
 
 using WatchRequest = OneOf<WatchCreateRequest, WatchCancelRequest, WatchProgressRequest>;
 

@@ -31,7 +31,7 @@ TEST(Payload, UpTo35AMemberIsPublishedThroughTheV2Store) {
             (rpc::V2Request{.id = 0x1234,
                             .method = "PUT",
                             .path = "/0/members/8e9e05c52164694d/attributes",
-                            .value = R"({"name":"n1","clientURLs":["http://127.0.0.1:2379"]})"}));
+                            .val = R"({"name":"n1","clientURLs":["http://127.0.0.1:2379"]})"}));
   EXPECT_TRUE(is_v2_request(old));
   EXPECT_FALSE(is_v2_request(rpc::encode(request)));
   EXPECT_EQ(encode_payload(StorageVersion::V3_5, request), old);
@@ -65,7 +65,7 @@ TEST(Payload, AV2RequestHasEveryField) {
 
 TEST(Payload, WhatUsersAskedOfTheV2StoreIsRefusedByName) {
   const auto request = decode_payload(
-      rpc::encode(rpc::V2Request{.id = 1, .method = "DELETE", .path = "/1/foo", .value = {}}));
+      rpc::encode(rpc::V2Request{.id = 1, .method = "DELETE", .path = "/1/foo", .val = {}}));
 
   ASSERT_FALSE(request);
   EXPECT_EQ(request.error().code, Errc::WrongUse);
@@ -74,8 +74,8 @@ TEST(Payload, WhatUsersAskedOfTheV2StoreIsRefusedByName) {
 
 TEST(Payload, DamagedAttributesAreCorrupt) {
   for (const char* value : {"", "[]", "{\"name\":1}", "{\"name\""}) {
-    const auto request = decode_payload(rpc::encode(rpc::V2Request{
-        .id = 1, .method = "PUT", .path = "/0/members/1/attributes", .value = value}));
+    const auto request = decode_payload(rpc::encode(
+        rpc::V2Request{.id = 1, .method = "PUT", .path = "/0/members/1/attributes", .val = value}));
     ASSERT_FALSE(request) << value;
     EXPECT_EQ(request.error().code, Errc::Corrupt) << value;
   }

@@ -159,23 +159,22 @@ struct Malformed {
 };
 
 TEST(GoldenBytes, ARequestOfEtcd2HasEveryFieldButOne) {
-  EXPECT_EQ(
-      hex_of(rpc::V2Request{.id = 7, .method = "PUT", .path = "/0/version", .value = "3.5.0"}),
-      "0807"
-      "1203505554"
-      "1a0a2f302f76657273696f6e"
-      "2205332e352e30"
-      "2800"
-      "3200"
-      "3800"
-      "4800"
-      "5000"
-      "5800"
-      "6000"
-      "6800"
-      "7000"
-      "7800"
-      "800100");
+  EXPECT_EQ(hex_of(rpc::V2Request{.id = 7, .method = "PUT", .path = "/0/version", .val = "3.5.0"}),
+            "0807"
+            "1203505554"
+            "1a0a2f302f76657273696f6e"
+            "2205332e352e30"
+            "2800"
+            "3200"
+            "3800"
+            "4800"
+            "5000"
+            "5800"
+            "6000"
+            "6800"
+            "7000"
+            "7800"
+            "800100");
 }
 
 TEST(GoldenBytes, AFieldNobodyKnowsHidesNothingBehindIt) {

@@ -26,7 +26,7 @@ std::optional<rpc::V2Request> as_v2(const rpc::InternalRequest& request) {
   if (cluster == nullptr) return std::nullopt;
   const auto put = [&](std::string path, std::string value) {
     return rpc::V2Request{
-        .id = request.id, .method = "PUT", .path = std::move(path), .value = std::move(value)};
+        .id = request.id, .method = "PUT", .path = std::move(path), .val = std::move(value)};
   };
   if (const auto* set = get_if<rpc::ClusterVersionSetRequest>(cluster)) {
     return put(std::string(kVersionPath), set->version);
@@ -52,7 +52,7 @@ Result<rpc::InternalRequest> from_v2(const rpc::V2Request& request) {
   rpc::InternalRequest out;
   out.id = request.id;
   if (request.method == "PUT" && request.path == kVersionPath) {
-    out.request = rpc::ClusterRequest(rpc::ClusterVersionSetRequest{request.value});
+    out.request = rpc::ClusterRequest(rpc::ClusterVersionSetRequest{request.val});
     return out;
   }
   const auto member = member_of(request.path);
@@ -60,7 +60,7 @@ Result<rpc::InternalRequest> from_v2(const rpc::V2Request& request) {
     return fail(Errc::WrongUse, text("the v2 request {} {} says nothing about members",
                                      request.method, request.path));
   }
-  auto attributes = decode_attributes(request.value);
+  auto attributes = decode_attributes(request.val);
   if (!attributes) return fail(attributes.error());
   out.request =
       rpc::ClusterRequest(rpc::ClusterMemberAttrSetRequest{*member, std::move(*attributes)});

@@ -1,20 +1,38 @@
 // V2Request: a request of the v2 store, which 3.4 and before propose beside v3's.
 //   used by: datadir (payload.h)    bytes: codec.h    schema: raft_internal.proto (Request)
-//   differs: only what a PUT of a member needs is kept; the other fields are written as zero, as etcd does.
+//   note:    etcd writes all of it, also what a PUT of a member does not need.
 //   from: etcd 3.4 etcdserver/etcdserverpb/etcdserver.proto
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
+
+#include "base/fields.h"
 
 namespace orrery::rpc {
 
 struct V2Request {
   std::uint64_t id = 0;
-  std::string method;  // "PUT"
-  std::string path;    // "/0/version"
-  std::string value;
+  std::string method = {};  // "PUT"
+  std::string path = {};    // "/0/version"
+  std::string val = {};
+  bool dir = false;
+  std::string prev_value = {};
+  std::uint64_t prev_index = 0;
+  std::optional<bool> prev_exist = {};
+  std::int64_t expiration = 0;
+  bool wait = false;
+  std::uint64_t since = 0;
+  bool recursive = false;
+  bool sorted = false;
+  bool quorum = false;
+  std::int64_t time = 0;
+  bool stream = false;
+  std::optional<bool> refresh = {};
 
+  ORRERY_FIELDS(id, method, path, val, dir, prev_value, prev_index, prev_exist, expiration, wait,
+                since, recursive, sorted, quorum, time, stream, refresh);
   friend bool operator==(const V2Request&, const V2Request&) = default;
 };
 

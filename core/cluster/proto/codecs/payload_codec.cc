@@ -1,55 +1,28 @@
 // The payload of a Raft entry: etcdserverpb.InternalRaftRequest, and the v2 store's Request of 3.4 and before.
 //   from: etcd api/etcdserverpb/raft_internal.proto; 3.4 etcdserver/etcdserverpb/etcdserver.proto
 #include "base/check.h"
+#include "proto/codecs/payload_fields.h"
 #include "proto/codecs/stand_ins.h"
 
 namespace orrery::wire {
 namespace {
 
-constexpr unsigned kHeader = 100;
-
-struct RequestHeader {
-  std::uint64_t id = 0;
-  BytesView username;
-  std::uint64_t auth_revision = 0;
-
-  ORRERY_FIELDS(id, username, auth_revision);
-};
-
-template <unsigned kField, class M>
-struct At {};
-
-// The field of each request.
-using Payloads =
-    Kinds<At<3, rpc::RangeRequest>, At<4, rpc::PutRequest>, At<5, rpc::DeleteRangeRequest>,
-          At<6, rpc::TxnRequest>, At<7, rpc::CompactionRequest>, At<8, rpc::LeaseGrantRequest>,
-          At<9, rpc::LeaseRevokeRequest>, At<10, rpc::AlarmRequest>,
-          At<11, rpc::LeaseCheckpointRequest>, At<1000, rpc::AuthEnableRequest>,
-          At<1011, rpc::AuthDisableRequest>, At<1012, rpc::InternalAuthenticateRequest>,
-          At<1013, rpc::AuthStatusRequest>, At<1100, rpc::AuthUserAddRequest>,
-          At<1101, rpc::AuthUserDeleteRequest>, At<1102, rpc::AuthUserGetRequest>,
-          At<1103, rpc::AuthUserChangePasswordRequest>, At<1104, rpc::AuthUserGrantRoleRequest>,
-          At<1105, rpc::AuthUserRevokeRoleRequest>, At<1106, rpc::AuthUserListRequest>,
-          At<1107, rpc::AuthRoleListRequest>, At<1200, rpc::AuthRoleAddRequest>,
-          At<1201, rpc::AuthRoleDeleteRequest>, At<1202, rpc::AuthRoleGetRequest>,
-          At<1203, rpc::AuthRoleGrantPermissionRequest>,
-          At<1204, rpc::AuthRoleRevokePermissionRequest>, At<1300, rpc::ClusterVersionSetRequest>,
-          At<1301, rpc::ClusterMemberAttrSetRequest>, At<1302, rpc::DowngradeInfoSetRequest>>;
-
 // 0 = never in a log: a member answers it from its own state.
-template <class M, unsigned... kFields, class... Ms>
-constexpr unsigned field_of(const Kinds<At<kFields, Ms>...>*) {
-  return ((std::is_same_v<M, Ms> ? kFields : 0) + ...);
+template <class M>
+constexpr unsigned field_of() {
+  if constexpr (std::is_base_of_v<PayloadField<M>, decltype(kPayloadFields)>) {
+    return static_cast<const PayloadField<M>&>(kPayloadFields).number;
+  }
+  return 0;
 }
 
-template <class M>
-constexpr unsigned kFieldOf = field_of<M>(static_cast<const Payloads*>(nullptr));
+constexpr unsigned kHeader = field_of<RequestHeader>();
 
 template <class Out>
 void write_payload(Out& out, const rpc::InternalRequest& request) {
   FieldWriter<Out, false> writer(out);
   const auto write = [&]<class M>(const M& held) {
-    constexpr unsigned kField = kFieldOf<M>;
+    constexpr unsigned kField = field_of<M>();
     check(kField != 0, "only what changes the state of all members is proposed");
     if constexpr (kField != 0) {
       if (kField < kHeader) writer.put(kField, held);
@@ -105,8 +78,8 @@ class PayloadReader {
   // Group: what an M is held by in a Request.
   template <class Group, class M>
   bool take(const Field& field, const M* /*kind*/) {
-    if constexpr (kFieldOf<M> != 0) {
-      if (field.number != kFieldOf<M>) return false;
+    if constexpr (field_of<M>() != 0) {
+      if (field.number != field_of<M>()) return false;
       M message{};
       fine_ = field.type == WireType::Bytes && MessageReader(field.bytes, faults_).read(message);
       out_.request = Group(std::move(message));

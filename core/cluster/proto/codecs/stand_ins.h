@@ -5,8 +5,6 @@
 #pragma once
 
 #include <array>
-#include <optional>
-#include <string>
 
 #include "base/overloaded.h"
 #include "proto/codecs/field_codec.h"
@@ -33,6 +31,9 @@ void writes_zeros(const void*);
 }
 namespace orrery::snappb {
 void writes_zeros(const void*);
+}
+namespace orrery::rpc {
+void writes_zeros(const V2Request*);
 }
 
 namespace orrery::wire {
@@ -133,38 +134,6 @@ struct StandIn<rpc::WatchRequest> {
   }
 
   ORRERY_FIELDS(request);
-};
-
-// etcd writes all of it, also what a PUT of a member does not need.
-template <>
-struct StandIn<rpc::V2Request> {
-  std::uint64_t id = 0;
-  std::string method;
-  std::string path;
-  std::string val;
-  bool dir = false;
-  std::string prev_value;
-  std::uint64_t prev_index = 0;
-  std::optional<bool> prev_exist;
-  std::int64_t expiration = 0;
-  bool wait = false;
-  std::uint64_t since = 0;
-  bool recursive = false;
-  bool sorted = false;
-  bool quorum = false;
-  std::int64_t time = 0;
-  bool stream = false;
-  std::optional<bool> refresh;
-
-  StandIn() = default;
-  explicit StandIn(const rpc::V2Request& from)
-      : id(from.id), method(from.method), path(from.path), val(from.value) {}
-
-  rpc::V2Request value(FirstFault&) const { return {id, method, path, val}; }
-
-  ORRERY_FIELDS(id, method, path, val, dir, prev_value, prev_index, prev_exist, expiration, wait,
-                since, recursive, sorted, quorum, time, stream, refresh);
-  friend void writes_zeros(const StandIn*);
 };
 
 // A payload's fields have numbers of their own: payload_codec.cc.

@@ -11,24 +11,18 @@
 #include "mvcc/store.h"
 #include "proto/codec.h"
 #include "proto/walpb.h"
-#include "wal/record.h"
+#include "wal/log_reader.h"
 #include "wal/snap.h"
 #include "wal/wal.h"
 
 namespace orrery::datadir {
 namespace {
 
-std::string joined(std::string_view dir, const std::string& name) {
-  return text("{}/{}", dir, name);
-}
-
 // True = the file is sound.
-bool dump_snap(const disk::Disk& disk, const std::string& path, const Sink& sink) {
+bool dump_snap(const disk::Disk& disk, const std::string& name, const Sink& sink) {
   Tree out = object("snap");
-  out.add(words("file", path));
-  const auto file = disk.read_all(path);
-  const auto snapshot =
-      file ? wal::decode_snap(*file) : Result<raftpb::Snapshot>(fail(file.error()));
+  out.add(words("file", text("{}/{}", kSnapDir, name)));
+  const auto snapshot = wal::read_snap(disk, kSnapDir, name);
   if (snapshot) {
     for (Tree& child : describe(*snapshot).children) out.children.push_back(std::move(child));
     if (!snapshot->data.empty()) out.add(json("v2store", snapshot->data));
@@ -47,27 +41,19 @@ void dump_record(const std::string& name, const wal::Located& at, const Sink& si
   sink(out);
 }
 
-struct Log {
-  std::uint32_t chain = 0;
-  bool sound = true;
-};
-
-void dump_segment(const disk::Disk& disk, const std::string& path, bool last, Log& log,
-                  const Sink& sink) {
-  const std::uint64_t size = disk.size(path).value_or(0);
-  const Bytes stored = disk.read(path, 0, disk.stored_size(path).value_or(0)).value_or(Bytes());
-  const wal::Segment segment =
-      wal::decode_segment({.stored = stored, .file_size = size, .chain = log.chain, .last = last});
-  for (const wal::Located& at : segment.records) dump_record(path, at, sink);
+// True = it ends as it should.
+bool dump_segment(wal::LogReader& log, const Sink& sink) {
+  const std::string path = log.path();
+  while (const wal::Located* const at = log.next()) dump_record(path, *at, sink);
+  const wal::Segment& segment = log.segment();
   Tree end = object("end");
-  end.add(words("file", path)).add(number("offset", segment.end)).add(number("bytes", size));
+  end.add(words("file", path))
+      .add(number("offset", segment.end))
+      .add(number("bytes", log.file_size()));
   end.add(words("ending", wal::to_text(segment.ending))).add(id("chain", segment.chain));
   if (!segment.reason.empty()) end.add(words("error", segment.reason));
   sink(end);
-  const bool is_sound =
-      segment.ending == wal::Ending::EndOfFile || segment.ending == wal::Ending::Zeros;
-  log.sound = log.sound && is_sound;
-  log.chain = segment.chain;
+  return segment.ends_well();
 }
 
 backend::BucketRoot root_of(const backend::PageFile& file) {
@@ -196,19 +182,14 @@ Sequence<Blob> blocks_of(BytesView file) {
 
 Result<bool> dump_logs(const disk::Disk& disk, const Sink& sink) {
   if (!wal::exists(disk, kWalDir)) return fail(Errc::WrongUse, "no .wal file in member/wal");
-  Log log;
-  for (const std::string& name : disk.list(kSnapDir)) {
-    if (!name.ends_with(".snap")) continue;
-    log.sound = dump_snap(disk, joined(kSnapDir, name), sink) && log.sound;
+  bool is_sound = true;
+  for (const std::string& name : disk.list(kSnapDir, ".snap")) {
+    is_sound = dump_snap(disk, name, sink) && is_sound;
   }
-  std::vector<std::string> segments;
-  for (const std::string& name : disk.list(kWalDir)) {
-    if (wal::parse_segment_name(name)) segments.push_back(joined(kWalDir, name));
+  for (wal::LogReader log(disk, kWalDir); log.next_segment();) {
+    is_sound = dump_segment(log, sink) && is_sound;
   }
-  for (const std::string& path : segments) {
-    dump_segment(disk, path, &path == &segments.back(), log, sink);
-  }
-  return log.sound;
+  return is_sound;
 }
 
 Result<void> dump_db(const Sequence<Blob>& blocks, const Sink& sink) {

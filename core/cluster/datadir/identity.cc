@@ -14,13 +14,11 @@
 #include "datadir/paths.h"
 #include "datadir/payload.h"
 #include "datadir/v2_store.h"
-#include "disk/stored_bytes.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "proto/walpb.h"
-#include "wal/segment_reader.h"
+#include "wal/log_reader.h"
 #include "wal/snap.h"
-#include "wal/wal.h"
 
 namespace orrery::datadir {
 namespace {
@@ -79,12 +77,8 @@ Result<void> read_record(const walpb::Record& record, Identity& out, Members& me
 // From the newest .snap file that holds a v2 store; none there is no error.
 Members members_of_snap(const disk::Disk& disk) {
   Members out;
-  std::vector<std::string> names = disk.list(kSnapDir);
-  std::ranges::reverse(names);
-  for (const std::string& name : names) {
-    if (!name.ends_with(".snap")) continue;
-    const auto file = disk.read_all(text("{}/{}", kSnapDir, name));
-    const auto snapshot = file ? wal::decode_snap(*file) : fail(file.error());
+  for (const std::string& name : wal::snaps_newest_first(disk, kSnapDir)) {
+    const auto snapshot = wal::read_snap(disk, kSnapDir, name);
     const auto members = snapshot ? read_v2_members(snapshot->data) : fail(snapshot.error());
     if (!members) continue;
     for (const MemberInfo& member : *members) out[member.id] = member;
@@ -173,21 +167,15 @@ Result<Identity> read_identity(const disk::Disk& disk) {
   Identity out;
   bool has_metadata = false;
   Members members = members_of_snap(disk);
-  std::uint32_t chain = 0;
-  for (const std::string& name : disk.list(kWalDir)) {
-    if (!wal::parse_segment_name(name)) continue;
-    const std::string path = text("{}/{}", kWalDir, name);
-    const disk::StoredBytes stored(disk, path);
-    wal::SegmentReader reader(
-        {.stored = stored.view(), .file_size = disk.size(path).value_or(0), .chain = chain});
-    while (const wal::Located* const at = reader.next()) {
+  for (wal::LogReader log(disk, kWalDir); log.next_segment();) {
+    while (const wal::Located* const at = log.next()) {
       has_metadata = has_metadata || at->record.type == walpb::RecordType::Metadata;
       const auto read = read_record(at->record, out, members);
       if (!read) {
-        return fail(read.error().code, text("{} at {}: {}", path, at->offset, read.error().detail));
+        return fail(read.error().code,
+                    text("{} at {}: {}", log.path(), at->offset, read.error().detail));
       }
     }
-    chain = reader.segment().chain;
   }
   if (!has_metadata) return fail(Errc::WrongUse, "no log in member/wal that says whose it is");
   for (auto& [id, member] : members) out.members.push_back(std::move(member));

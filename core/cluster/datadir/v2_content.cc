@@ -2,11 +2,9 @@
 
 #include <algorithm>
 #include <string>
-#include <vector>
 
 #include <nlohmann/json.hpp>
 
-#include "base/text.h"
 #include "datadir/paths.h"
 #include "wal/snap.h"
 
@@ -32,12 +30,8 @@ bool is_of_clients(const std::string& name, const V2Node& folder) {
 }  // namespace
 
 bool holds_v2_content(const disk::Disk& disk) {
-  std::vector<std::string> names = disk.list(kSnapDir);
-  std::ranges::reverse(names);
-  for (const std::string& name : names) {
-    if (!name.ends_with(".snap")) continue;
-    const auto file = disk.read_all(text("{}/{}", kSnapDir, name));
-    const auto snapshot = file ? wal::decode_snap(*file) : fail(file.error());
+  for (const std::string& name : wal::snaps_newest_first(disk, kSnapDir)) {
+    const auto snapshot = wal::read_snap(disk, kSnapDir, name);
     if (!snapshot) continue;
     const V2Node store = V2Node::parse(snapshot->data.view(), nullptr, false);
     const auto root = store.is_object() ? store.find("Root") : store.end();

@@ -73,8 +73,10 @@ class Disk {
   void remove_all(std::string_view dir);  // every file below; none is fine
   void sync_dir(std::string_view dir);
 
-  // Names of the files directly in `dir`, sorted.
-  std::vector<std::string> list(std::string_view dir) const { return names_.list(dir); }
+  // Names of the files directly in `dir` that end so, sorted.
+  std::vector<std::string> list(std::string_view dir, std::string_view suffix = {}) const {
+    return names_.list(dir, suffix);
+  }
 
   // Every file's path, sorted.
   std::vector<std::string> paths() const;

@@ -78,10 +78,10 @@ bool Names::exists(std::string_view path) const {
   return it != cached_.end() && is_below(it->first, path);
 }
 
-std::vector<std::string> Names::list(std::string_view dir) const {
+std::vector<std::string> Names::list(std::string_view dir, std::string_view suffix) const {
   std::vector<std::string> out;
   for (const std::string& path : below(dir)) {
-    if (is_in(path, dir)) out.push_back(path.substr(dir.size() + 1));
+    if (is_in(path, dir) && path.ends_with(suffix)) out.push_back(path.substr(dir.size() + 1));
   }
   return out;
 }

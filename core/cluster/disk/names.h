@@ -57,8 +57,8 @@ class Names {
   std::optional<Inode> find(std::string_view path) const;
   // Is it a file, or a directory with a file somewhere below?
   bool exists(std::string_view path) const;
-  // Names of the files directly in `dir`, sorted.
-  std::vector<std::string> list(std::string_view dir) const;
+  // Names of the files directly in `dir` that end so, sorted.
+  std::vector<std::string> list(std::string_view dir, std::string_view suffix) const;
   std::vector<std::string> below(std::string_view dir) const;
 
   void change(NameChange change);

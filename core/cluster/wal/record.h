@@ -55,6 +55,8 @@ struct Segment {
   Ending ending = Ending::EndOfFile;
   std::string reason;  // Torn and Damaged: what is wrong at `end`, with the offset
 
+  bool ends_well() const { return ending == Ending::EndOfFile || ending == Ending::Zeros; }
+
   ORRERY_FIELDS(records, end, chain, ending, reason);
   friend bool operator==(const Segment&, const Segment&) = default;
 };

@@ -1,5 +1,5 @@
 // SegmentReader: a WAL file record by record, none of which is kept: a log is larger than what anybody wants of it.
-//   used by: record.h (all at once), Wal (opening), datadir    uses: record.h (the format)
+//   used by: record.h (all at once), log_reader.h    uses: record.h (the format)
 #pragma once
 
 #include <cstdint>

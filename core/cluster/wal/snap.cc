@@ -1,7 +1,6 @@
 #include "wal/snap.h"
 
 #include <algorithm>
-#include <ranges>
 
 #include "base/hashes/crc32c.h"
 #include "base/text.h"
@@ -17,16 +16,12 @@ constexpr std::string_view kSuffix = ".snap";
 template <class Fits>
 LoadedSnap load_newest(disk::Disk& disk, std::string_view dir, Fits fits) {
   LoadedSnap out;
-  std::vector<std::string> names = disk.list(dir);
-  std::erase_if(names, [](const std::string& name) { return !name.ends_with(kSuffix); });
-  for (const std::string& name : std::views::reverse(names)) {
-    const std::string path = text("{}/{}", dir, name);
-    const auto bytes = disk.read_all(path);
-    auto snapshot = bytes ? decode_snap(*bytes) : Result<raftpb::Snapshot>(fail(bytes.error()));
+  for (const std::string& name : snaps_newest_first(disk, dir)) {
+    auto snapshot = read_snap(disk, dir, name);
     if (!snapshot) {
       out.broken.push_back(text("{}: {}", name, snapshot.error().detail));
       // A name that cannot be changed is tried again at the next start.
-      (void)disk.rename(path, text("{}.broken", path));
+      (void)disk.rename(text("{}/{}", dir, name), text("{}/{}.broken", dir, name));
       continue;
     }
     if (!fits(*snapshot)) continue;
@@ -64,6 +59,18 @@ Result<raftpb::Snapshot> decode_snap(BytesView file) {
   return raftpb::decode<raftpb::Snapshot>(envelope->data.view());
 }
 
+Result<raftpb::Snapshot> read_snap(const disk::Disk& disk, std::string_view dir,
+                                   std::string_view name) {
+  const auto file = disk.read_all(text("{}/{}", dir, name));
+  return file ? decode_snap(*file) : fail(file.error());
+}
+
+std::vector<std::string> snaps_newest_first(const disk::Disk& disk, std::string_view dir) {
+  std::vector<std::string> out = disk.list(dir, kSuffix);
+  std::ranges::reverse(out);
+  return out;
+}
+
 Result<std::string> write_snap(disk::Disk& disk, std::string_view dir,
                                const raftpb::Snapshot& snapshot) {
   if (snapshot.empty()) return std::string();
@@ -97,8 +104,7 @@ LoadedSnap load_newest_snap(disk::Disk& disk, std::string_view dir) {
 std::vector<std::string> purge_snaps(disk::Disk& disk, std::string_view dir,
                                      std::string_view suffix, std::size_t keep) {
   std::vector<std::string> removed;
-  std::vector<std::string> names = disk.list(dir);
-  std::erase_if(names, [&](const std::string& name) { return !name.ends_with(suffix); });
+  const std::vector<std::string> names = disk.list(dir, suffix);
   for (std::size_t i = 0; i + keep < names.size(); ++i) {
     if (!disk.remove(text("{}/{}", dir, names[i]))) break;
     removed.push_back(names[i]);

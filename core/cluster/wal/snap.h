@@ -24,6 +24,11 @@ std::string snap_name(Term term, Index index);
 // A whole .snap file.
 Bytes encode_snap(const raftpb::Snapshot& snapshot);
 Result<raftpb::Snapshot> decode_snap(BytesView file);
+// The .snap file of this name; nothing is renamed.
+Result<raftpb::Snapshot> read_snap(const disk::Disk& disk, std::string_view dir,
+                                   std::string_view name);
+// The names of the .snap files, the newest first.
+std::vector<std::string> snaps_newest_first(const disk::Disk& disk, std::string_view dir);
 
 // Phase one of saving: the file, not yet durable; its path. An empty snapshot is not saved (empty path).
 Result<std::string> write_snap(disk::Disk& disk, std::string_view dir,

@@ -137,8 +137,7 @@ void Wal::release_to(Index index) {
 
 std::vector<std::string> Wal::purge(disk::Disk& disk, std::size_t keep) {
   std::vector<std::string> removed;
-  std::vector<std::string> names = disk.list(place_->dir);
-  std::erase_if(names, [](const std::string& name) { return !name.ends_with(".wal"); });
+  const std::vector<std::string> names = disk.list(place_->dir, ".wal");
   const auto& locked = place_->locked;
   for (std::size_t i = 0; i + keep < names.size(); ++i) {
     if (std::ranges::find(locked, names[i]) != locked.end()) break;

@@ -23,28 +23,12 @@ std::string_view to_text(CutPhase phase) {
 
 Result<CutPhase> Wal::cut(disk::Disk& disk, CutPhase phase) {
   Result<void> done;
-  CutPhase next = CutPhase::Done;
   switch (phase) {
-    case CutPhase::CloseTail:
-      done = close_tail(disk);
-      next = CutPhase::SyncTail;
-      break;
-    case CutPhase::SyncTail:
-      done = sync(disk);
-      next = CutPhase::WriteHead;
-      break;
-    case CutPhase::WriteHead:
-      done = write_head(disk);
-      next = CutPhase::SyncHead;
-      break;
-    case CutPhase::SyncHead:
-      done = sync(disk);
-      next = CutPhase::Rename;
-      break;
-    case CutPhase::Rename:
-      done = rename_head(disk);
-      next = CutPhase::SyncDir;
-      break;
+    case CutPhase::CloseTail: done = close_tail(disk); break;
+    case CutPhase::SyncTail: done = sync(disk); break;
+    case CutPhase::WriteHead: done = write_head(disk); break;
+    case CutPhase::SyncHead: done = sync(disk); break;
+    case CutPhase::Rename: done = rename_head(disk); break;
     case CutPhase::SyncDir:
       disk.sync_dir(place_->dir);
       done = prepare_next(disk);
@@ -52,7 +36,7 @@ Result<CutPhase> Wal::cut(disk::Disk& disk, CutPhase phase) {
     case CutPhase::Done: check(false, "a cut that is done is not continued");
   }
   if (!done) return fail(done.error());
-  return next;
+  return static_cast<CutPhase>(static_cast<std::uint8_t>(phase) + 1);
 }
 
 // The file of the next segment, preallocated under a name that no reader takes for a segment.

@@ -5,22 +5,14 @@
 #include <utility>
 
 #include "base/text.h"
-#include "disk/stored_bytes.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "proto/walpb.h"
-#include "wal/segment_reader.h"
+#include "wal/log_reader.h"
 #include "wal/wal.h"
 
 namespace orrery::wal {
 namespace {
-
-// The names of the segments, in order. Other names (N.tmp, *.broken) are no segments.
-std::vector<std::string> segment_names(const disk::Disk& disk, std::string_view dir) {
-  std::vector<std::string> out = disk.list(dir);
-  std::erase_if(out, [](const std::string& name) { return !parse_segment_name(name); });
-  return out;
-}
 
 // The segments to read for a snapshot at `index`: from the last that begins at or before it.
 Result<std::vector<std::string>> names_from(const disk::Disk& disk, std::string_view dir,
@@ -43,51 +35,20 @@ Result<std::vector<std::string>> names_from(const disk::Disk& disk, std::string_
   return names;
 }
 
-struct Read {
-  Segment segment;  // without its records
-  std::string path;
-  std::uint64_t file_size = 0;
-  bool tail_is_zero = true;  // nothing but zeros behind the last record
-};
-
-// Each record is given to `take(record) -> error text`.
+// Each record is given to `take(record) -> error text`. The reader stays in the last segment.
 template <class Take>
-Result<Read> read_segment(const disk::Disk& disk, std::string path, std::uint32_t chain, bool last,
-                          Take take) {
-  const auto size = disk.size(path);
-  if (!size) return fail(size.error());
-  const disk::StoredBytes stored(disk, path);
-  SegmentReader reader({.stored = stored.view(), .file_size = *size, .chain = chain, .last = last});
-  while (const Located* const located = reader.next()) {
-    const std::string wrong = take(located->record);
-    if (wrong.empty()) continue;
-    return fail(Errc::Corrupt, text("{}: offset {}: {}", path, located->offset, wrong));
+Result<void> read_all(LogReader& log, Take take) {
+  while (log.next_segment()) {
+    while (const Located* const located = log.next()) {
+      const std::string wrong = take(located->record);
+      if (wrong.empty()) continue;
+      return fail(Errc::Corrupt, text("{}: offset {}: {}", log.path(), located->offset, wrong));
+    }
+    if (log.segment().ends_well()) continue;
+    return fail(log.segment().ending == Ending::Torn ? Errc::Torn : Errc::Corrupt,
+                text("{}: {}", log.path(), log.segment().reason));
   }
-  Segment segment = reader.segment();
-  const bool clean = segment.end >= stored.view().size() ||
-                     stored.view().find_first_not_of('\0', segment.end) == BytesView::npos;
-  return Read{.segment = std::move(segment),
-              .path = std::move(path),
-              .file_size = *size,
-              .tail_is_zero = clean};
-}
-
-// Segments one after another, each record given to `take(record) -> error text`; the last segment comes back.
-template <class Take>
-Result<Read> read_all(const disk::Disk& disk, std::string_view dir,
-                      const std::vector<std::string>& names, Take take) {
-  Read out;
-  for (const std::string& name : names) {
-    auto read =
-        read_segment(disk, text("{}/{}", dir, name), out.segment.chain, name == names.back(), take);
-    if (!read) return read;
-    out = std::move(*read);
-    const Ending ending = out.segment.ending;
-    if (ending == Ending::EndOfFile || ending == Ending::Zeros) continue;
-    return fail(ending == Ending::Torn ? Errc::Torn : Errc::Corrupt,
-                text("{}: {}", out.path, out.segment.reason));
-  }
-  return out;
+  return {};
 }
 
 // Puts together what a log holds from a snapshot on.
@@ -172,11 +133,14 @@ class Collector {
 };
 
 // Zeros to the end of the file: leftovers of a torn write must not mix with what is written next.
-Result<void> clear_rest(disk::Disk& disk, const Read& tail) {
-  if (tail.tail_is_zero) return {};
-  auto done = disk.truncate(tail.path, tail.segment.end);
-  if (done) done = disk.preallocate(tail.path, tail.file_size);
-  return done ? disk.fsync(tail.path) : done;
+Result<void> clear_rest(disk::Disk& disk, const LogReader& tail) {
+  const std::uint64_t end = tail.segment().end;
+  const std::uint64_t size = tail.file_size();
+  const BytesView stored = tail.stored();
+  if (end >= stored.size() || stored.find_first_not_of('\0', end) == stored.npos) return {};
+  auto done = disk.truncate(tail.path(), end);
+  if (done) done = disk.preallocate(tail.path(), size);
+  return done ? disk.fsync(tail.path()) : done;
 }
 
 }  // namespace
@@ -190,28 +154,28 @@ Result<Opened> Wal::open(disk::Disk& disk, std::string_view dir, const walpb::Sn
   const auto names = names_from(disk, dir, at.index);
   if (!names) return fail(names.error());
   Collector collector(at);
-  const auto tail = read_all(disk, dir, *names,
-                             [&](const walpb::Record& record) { return collector.take(record); });
-  if (!tail) return fail(tail.error());
+  LogReader log(disk, dir, *names);
+  auto done = read_all(log, [&](const walpb::Record& record) { return collector.take(record); });
+  if (!done) return fail(done.error());
   if (!collector.found_snapshot()) {
     return fail(Errc::Corrupt, text("{}: wal: snapshot not found: no record of index {} term {}",
                                     dir, at.index.value(), at.term.value()));
   }
-  auto done = clear_rest(disk, *tail);
+  done = clear_rest(disk, log);
   if (!done) return fail(done.error());
 
   Opened out = std::move(collector.result);
   out.wal.place_ = Shared(Place{.dir = std::string(dir),
                                 .metadata = out.metadata,
                                 .options = options,
-                                .tail_path = tail->path,
+                                .tail_path = log.path(),
                                 .sequence = parse_segment_name(names->back())->sequence,
                                 .prepared = 0,
                                 .locked = *names});
   out.wal.state_ = out.hard_state;
   out.wal.last_index_ = collector.last_index();
-  out.wal.chain_ = tail->segment.chain;
-  out.wal.offset_ = tail->segment.end;
+  out.wal.chain_ = log.segment().chain;
+  out.wal.offset_ = log.segment().end;
   done = out.wal.prepare_next(disk);
   if (!done) return fail(done.error());
   return out;
@@ -220,18 +184,19 @@ Result<Opened> Wal::open(disk::Disk& disk, std::string_view dir, const walpb::Sn
 Result<bool> repair(disk::Disk& disk, std::string_view dir) {
   const std::vector<std::string> names = segment_names(disk, dir);
   if (names.empty()) return fail(Errc::Io, text("wal: file not found: {} has no segment", dir));
-  const auto last = read_segment(disk, text("{}/{}", dir, names.back()), 0, true,
-                                 [](const walpb::Record&) { return std::string(); });
-  if (!last) return fail(last.error());
-  if (last->segment.ending == Ending::Damaged) return false;
-  if (last->segment.ending != Ending::Torn) return true;
-  const auto bytes = disk.read_all(last->path);
+  LogReader last(disk, dir, {names.back()});
+  last.next_segment();
+  while (last.next() != nullptr) {
+  }
+  if (last.segment().ending == Ending::Damaged) return false;
+  if (last.segment().ends_well()) return true;
+  const auto bytes = disk.read_all(last.path());
   if (!bytes) return fail(bytes.error());
-  const std::string broken = text("{}.broken", last->path);
+  const std::string broken = last.path() + ".broken";
   auto done = disk.create(broken);
   if (done) done = disk.write(broken, 0, *bytes);
-  if (done) done = disk.truncate(last->path, last->segment.end);
-  if (done) done = disk.fsync(last->path);
+  if (done) done = disk.truncate(last.path(), last.segment().end);
+  if (done) done = disk.fsync(last.path());
   if (!done) return fail(done.error());
   return true;
 }
@@ -251,20 +216,20 @@ Result<Opened> open_repairing(disk::Disk& disk, std::string_view dir, const walp
 Result<std::vector<walpb::Snapshot>> valid_snapshots(const disk::Disk& disk, std::string_view dir) {
   std::vector<walpb::Snapshot> found;
   Index commit;
-  const auto end = read_all(
-      disk, dir, segment_names(disk, dir), [&](const walpb::Record& record) -> std::string {
-        if (record.type == walpb::RecordType::State) {
-          const auto state = raftpb::decode<raftpb::HardState>(record.data.view());
-          if (!state) return state.error().detail;
-          commit = state->commit;
-        }
-        if (record.type == walpb::RecordType::Snapshot) {
-          auto snapshot = walpb::decode<walpb::Snapshot>(record.data.view());
-          if (!snapshot) return snapshot.error().detail;
-          found.push_back(std::move(*snapshot));
-        }
-        return {};
-      });
+  LogReader log(disk, dir);
+  const auto end = read_all(log, [&](const walpb::Record& record) -> std::string {
+    if (record.type == walpb::RecordType::State) {
+      const auto state = raftpb::decode<raftpb::HardState>(record.data.view());
+      if (!state) return state.error().detail;
+      commit = state->commit;
+    }
+    if (record.type == walpb::RecordType::Snapshot) {
+      auto snapshot = walpb::decode<walpb::Snapshot>(record.data.view());
+      if (!snapshot) return snapshot.error().detail;
+      found.push_back(std::move(*snapshot));
+    }
+    return {};
+  });
   if (!end && end.error().code != Errc::Torn) return fail(end.error());
   std::erase_if(found, [&](const walpb::Snapshot& s) { return s.index > commit; });
   return found;

@@ -96,7 +96,7 @@ class Adviser {
     const MemberInfo* const info = known(who);
     const std::string name = info == nullptr || info->name.empty() ? "NAME" : info->name;
     const std::string url =
-        info == nullptr || info->peer_urls.empty() ? "URL" : orrery::joined(info->peer_urls, ",");
+        info == nullptr || info->peer_urls.empty() ? "URL" : joined(info->peer_urls, ",");
     out.commands.push_back(text("mv -T {0} {0}.old", path_of(members_[who])));
     out.commands.push_back(text("etcdctl --endpoints={} member add {} --peer-urls={}",
                                 endpoint_of(side), shell_word(name), shell_word(url)));

@@ -11,12 +11,10 @@
 #include "base/text.h"
 #include "datadir/paths.h"
 #include "datadir/rows.h"
-#include "disk/stored_bytes.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
-#include "wal/segment_reader.h"
-#include "wal/wal.h"
+#include "wal/log_reader.h"
 
 namespace orrery::datadir {
 namespace {
@@ -68,42 +66,22 @@ void follow_log(const walpb::Record& record, LogSurvey& out) {
   if (entry) follow_entry(*entry, out);
 }
 
-std::vector<std::string> segments_of(const disk::Disk& disk) {
-  std::vector<std::string> out;
-  for (const std::string& name : disk.list(kWalDir)) {
-    if (wal::parse_segment_name(name)) out.push_back(name);
-  }
-  return out;
-}
-
-// Said of what is no clean end. `stored`: of the file's bytes, without the zeros at its end.
-void say_end(const wal::Segment& segment, const std::string& name, std::uint64_t stored,
-             std::uint64_t size, LogSurvey& out) {
-  out.is_damaged = segment.ending == wal::Ending::Damaged;
-  out.is_cut = !out.is_damaged && size - stored < disk::kSectorBytes;
+// Said of what is no clean end.
+void say_end(const wal::LogReader& log, LogSurvey& out) {
+  out.is_damaged = log.segment().ending == wal::Ending::Damaged;
+  out.is_cut = !out.is_damaged && log.file_size() - log.stored().size() < disk::kSectorBytes;
   const char* const what = out.is_damaged ? "a damaged record"
                            : out.is_cut   ? "a record of which the file has only the beginning,"
                                           : "a record that was never written to its end";
-  out.end = text("{} at byte {} of {}", what, segment.end, name);
+  out.end = text("{} at byte {} of {}", what, log.segment().end, log.name());
 }
 
 LogSurvey survey_log(const disk::Disk& disk) {
   LogSurvey out;
-  const std::vector<std::string> names = segments_of(disk);
-  std::uint32_t chain = 0;
-  for (const std::string& name : names) {
-    const std::string path = text("{}/{}", kWalDir, name);
-    const disk::StoredBytes stored(disk, path);
-    const std::uint64_t size = disk.size(path).value_or(0);
-    wal::SegmentReader reader({.stored = stored.view(),
-                               .file_size = size,
-                               .chain = chain,
-                               .last = &name == &names.back()});
-    while (const wal::Located* const at = reader.next()) follow_log(at->record, out);
-    const wal::Segment& segment = reader.segment();
-    chain = segment.chain;
-    if (segment.ending == wal::Ending::EndOfFile || segment.ending == wal::Ending::Zeros) continue;
-    say_end(segment, name, stored.view().size(), size, out);
+  for (wal::LogReader log(disk, kWalDir); log.next_segment();) {
+    while (const wal::Located* const at = log.next()) follow_log(at->record, out);
+    if (log.segment().ends_well()) continue;
+    say_end(log, out);
     break;
   }
   return out;
@@ -214,20 +192,14 @@ Index committed(const Survey& one) {
 
 std::vector<raftpb::Entry> entries_between(const disk::Disk& disk, Index from, Index to) {
   std::vector<raftpb::Entry> out;
-  std::uint32_t chain = 0;
-  for (const std::string& name : segments_of(disk)) {
-    const std::string path = text("{}/{}", kWalDir, name);
-    const disk::StoredBytes stored(disk, path);
-    wal::SegmentReader reader(
-        {.stored = stored.view(), .file_size = disk.size(path).value_or(0), .chain = chain});
-    while (const wal::Located* const at = reader.next()) {
+  for (wal::LogReader log(disk, kWalDir); log.next_segment();) {
+    while (const wal::Located* const at = log.next()) {
       if (at->record.type != walpb::RecordType::Entry) continue;
       auto entry = raftpb::decode<raftpb::Entry>(at->record.data);
       if (!entry) continue;
       while (!out.empty() && out.back().index >= entry->index) out.pop_back();
       if (entry->index >= from && entry->index <= to) out.push_back(std::move(*entry));
     }
-    chain = reader.segment().chain;
   }
   return out;
 }

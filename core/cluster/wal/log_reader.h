@@ -1,0 +1,60 @@
+// LogReader: a log on a disk, segment by segment and in each record by record.
+//   used by: Wal (opening), datadir    uses: segment_reader.h, disk
+//   ideas:   each segment goes on with the chain at which the one before it ended. What a segment's ending means, and
+//            whether to read on behind it, is the caller's to say.
+//   requires: the disk stays as it is as long as records or stored() are read
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "disk/disk.h"
+#include "disk/stored_bytes.h"
+#include "wal/segment_reader.h"
+
+namespace orrery::wal {
+
+// In order. Other names (N.tmp, *.broken) are no segments.
+std::vector<std::string> segment_names(const disk::Disk& disk, std::string_view dir);
+
+class LogReader {
+ public:
+  LogReader(const disk::Disk& disk, std::string_view dir)
+      : LogReader(disk, dir, segment_names(disk, dir)) {}
+
+  // Of these segments alone.
+  LogReader(const disk::Disk& disk, std::string_view dir, std::vector<std::string> names);
+
+  // Goes to the first segment, or the next. False = there is none, and it stays where it is.
+  bool next_segment();
+
+  // -- of the segment that it is in
+
+  // As SegmentReader's.
+  const Located* next() { return reader_->next(); }
+
+  const Segment& segment() const { return reader_->segment(); }
+
+  const std::string& name() const { return names_[begun_ - 1]; }
+
+  std::string path() const { return dir_ + '/' + name(); }
+
+  std::uint64_t file_size() const { return disk_.size(path()).value_or(0); }
+
+  // Without the zeros at its end.
+  BytesView stored() const { return stored_->view(); }
+
+ private:
+  const disk::Disk& disk_;
+  std::string dir_;
+  std::vector<std::string> names_;
+  std::size_t begun_ = 0;
+  std::optional<disk::StoredBytes> stored_;
+  std::optional<SegmentReader> reader_;
+};
+
+}  // namespace orrery::wal

@@ -59,20 +59,22 @@ std::size_t Node::size() const {
   return size_of(*this, 0, elements.size());
 }
 
+Element element_of(PageView page, std::size_t i) {
+  Element out;
+  out.key = page.key(i);
+  if (page.is_leaf()) {
+    out.value = page.leaf_value(i);
+    out.flags = page.leaf_flags(i);
+  } else {
+    out.page = page.child(i);
+  }
+  return out;
+}
+
 Node to_node(PageView page) {
   Node out{.is_leaf = page.is_leaf(), .has_lost_elements = false, .elements = {}};
   out.elements.reserve(page.count() + 1);
-  for (std::size_t i = 0; i < page.count(); ++i) {
-    Element element;
-    element.key = page.key(i);
-    if (out.is_leaf) {
-      element.value = page.leaf_value(i);
-      element.flags = page.leaf_flags(i);
-    } else {
-      element.page = page.child(i);
-    }
-    out.elements.push_back(std::move(element));
-  }
+  for (std::size_t i = 0; i < page.count(); ++i) out.elements.push_back(element_of(page, i));
   return out;
 }
 

@@ -51,6 +51,8 @@ struct Node {
   }
 };
 
+// Element i of a page, and all of them.
+Element element_of(PageView page, std::size_t i);
 Node to_node(PageView page);
 
 // Where to cut a node so that its pieces fit their pages: the end of each piece, at least one. The pieces

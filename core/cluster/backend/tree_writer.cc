@@ -1,6 +1,7 @@
 #include "backend/tree_writer.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <utility>
 
@@ -9,6 +10,9 @@
 
 namespace orrery::backend {
 namespace {
+
+// The page of a bucket that is new: a header with the flag of a leaf.
+constexpr std::array<char, kPageHeaderSize> kEmptyLeaf{0, 0, 0, 0, 0, 0, 0, 0, kLeafFlag};
 
 // A bucket's row: its header, and its page when that is small enough to lie here.
 Bytes bucket_value(PageId root, std::uint64_t sequence, BytesView inline_page) {
@@ -30,14 +34,6 @@ Element to_element(const RowChange& change) {
   out.key = change.key;
   out.value = *change.value;
   out.flags = change.flags;
-  return out;
-}
-
-Element element_of(PageView leaf, std::size_t i) {
-  Element out;
-  out.key = leaf.leaf_key(i);
-  out.value = leaf.leaf_value(i);
-  out.flags = leaf.leaf_flags(i);
   return out;
 }
 
@@ -101,23 +97,19 @@ void TreeWriter::finish() {
 // The tree's root as a node with all changes in it and no node too small.
 std::unique_ptr<Node> TreeWriter::rebuild(const BucketRoot& root,
                                           std::span<const RowChange> changes) {
-  std::unique_ptr<Node> out;
-  if (root.root != PageId{}) {
-    out = take(root.root);
-  } else if (!root.inline_page.empty()) {
-    out = std::make_unique<Node>(to_node(PageView(root.inline_page.view())));
-  } else {
-    out = std::make_unique<Node>();
-  }
-  apply(*out, changes);
+  PageView page(root.inline_page.view());
+  if (root.root != PageId{}) page = take(root.root);
+  if (page.bytes().empty()) page = PageView({kEmptyLeaf.data(), kEmptyLeaf.size()});
+  std::unique_ptr<Node> out = changed(page, changes);
   rebalance(*out);
   collapse_root(out);
   return out;
 }
 
-std::unique_ptr<Node> TreeWriter::take(PageId page) {
+// A page that is written anew.
+PageView TreeWriter::take(PageId page) {
   release_page(page);
-  return std::make_unique<Node>(to_node(committed_.page(page)));
+  return committed_.page(page);
 }
 
 void TreeWriter::release_page(PageId page) {
@@ -126,8 +118,16 @@ void TreeWriter::release_page(PageId page) {
   file_.pages.edit(page.value()) = Blob{};
 }
 
+// A leaf goes from its page to its changed form at once.
+std::unique_ptr<Node> TreeWriter::changed(PageView page, std::span<const RowChange> changes) {
+  if (page.is_leaf()) return std::make_unique<Node>(merged_leaf(page, changes));
+  auto out = std::make_unique<Node>(to_node(page));
+  apply(*out, changes);
+  return out;
+}
+
+// Gives each child of a branch its changes.
 void TreeWriter::apply(Node& node, std::span<const RowChange> changes) {
-  if (node.is_leaf) return apply_to_leaf(node, changes);
   // One child behind: while it is changed, the next one's page is on its way from memory.
   std::size_t waiting = 0;
   std::span<const RowChange> for_waiting;
@@ -140,8 +140,7 @@ void TreeWriter::apply(Node& node, std::span<const RowChange> changes) {
     }
     const auto count = static_cast<std::size_t>(end - changes.begin());
     if (count == 0) continue;
-    const Element& child = node.elements[i];
-    if (child.node == nullptr) prefetch(committed_.page(child.page));
+    prefetch(committed_.page(node.elements[i].page));
     if (!for_waiting.empty()) apply_to_child(node.elements[waiting], for_waiting);
     waiting = i;
     for_waiting = changes.first(count);
@@ -150,40 +149,13 @@ void TreeWriter::apply(Node& node, std::span<const RowChange> changes) {
   if (!for_waiting.empty()) apply_to_child(node.elements[waiting], for_waiting);
 }
 
-// A leaf that nothing has touched yet goes from its page to its changed form at once.
 void TreeWriter::apply_to_child(Element& child, std::span<const RowChange> changes) {
-  if (child.node == nullptr && committed_.page(child.page).is_leaf()) {
-    release_page(child.page);
-    child.node = std::make_unique<Node>(merged_leaf(committed_.page(child.page), changes));
-    return;
-  }
-  if (child.node == nullptr) child.node = take(child.page);
-  apply(*child.node, changes);
-}
-
-void TreeWriter::apply_to_leaf(Node& leaf, std::span<const RowChange> changes) {
-  std::vector<Element> old = std::exchange(leaf.elements, {});
-  leaf.elements.reserve(old.size() + changes.size());
-  auto at = old.begin();
-  for (const RowChange& change : changes) {
-    for (; at != old.end() && comes_before(at->key, change.key); ++at) {
-      leaf.elements.push_back(std::move(*at));
-    }
-    const bool replaces = at != old.end() && at->key == change.key;
-    if (replaces) ++at;
-    if (change.value) {
-      leaf.elements.push_back(to_element(change));
-    } else if (replaces) {
-      leaf.has_lost_elements = true;
-    }
-  }
-  leaf.elements.insert(leaf.elements.end(), std::make_move_iterator(at),
-                       std::make_move_iterator(old.end()));
+  child.node = changed(take(child.page), changes);
 }
 
 Node& TreeWriter::changing_child(Node& parent, std::size_t i) {
   Element& child = parent.elements[i];
-  if (child.node == nullptr) child.node = take(child.page);
+  if (child.node == nullptr) child.node = std::make_unique<Node>(to_node(take(child.page)));
   return *child.node;
 }
 

@@ -9,7 +9,6 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <optional>
 #include <span>
@@ -53,10 +52,10 @@ class TreeWriter {
   const std::vector<WrittenPage>& written() const { return written_; }
 
  private:
-  std::unique_ptr<Node> take(PageId page);
+  PageView take(PageId page);
+  std::unique_ptr<Node> changed(PageView page, std::span<const RowChange> changes);
   void apply(Node& node, std::span<const RowChange> changes);
   void apply_to_child(Element& child, std::span<const RowChange> changes);
-  void apply_to_leaf(Node& leaf, std::span<const RowChange> changes);
   void rebalance(Node& node);
   void merge_child(Node& parent, std::size_t i);
   Node& changing_child(Node& parent, std::size_t i);

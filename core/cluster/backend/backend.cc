@@ -49,23 +49,18 @@ std::optional<BytesView> find_merged(const PageFile& file, const Rows& rows, Buc
     if (!*changed) return std::nullopt;
     return (*changed)->view();
   }
-  const std::optional<BucketRoot>& root = file.root_of(bucket);
-  return root ? find_row(file, *root, key) : std::nullopt;
+  return find_row(file, bucket, key);
 }
 
 std::optional<Blob> get_merged(const PageFile& file, const Rows& rows, Bucket bucket,
                                BytesView key) {
   if (const std::optional<Blob>* changed = rows.find(key)) return *changed;
-  const std::optional<BucketRoot>& root = file.root_of(bucket);
-  if (!root) return std::nullopt;
-  const std::optional<BytesView> found = find_row(file, *root, key);
+  const std::optional<BytesView> found = find_row(file, bucket, key);
   return found ? std::optional<Blob>(Blob(*found)) : std::nullopt;
 }
 
 Cursor seek_merged(const PageFile& file, const Rows& rows, Bucket bucket, BytesView key) {
-  const std::optional<BucketRoot>& root = file.root_of(bucket);
-  return {root ? TreeCursor::seek(file, *root, key) : TreeCursor{}, rows.lower_bound(key),
-          rows.end()};
+  return {TreeCursor::seek(file, bucket, key), rows.lower_bound(key), rows.end()};
 }
 
 // Cuts pages with overflow into blocks; free pages become zeros.
@@ -175,17 +170,13 @@ Backend Backend::empty_for_defrag() {
 }
 
 Result<Backend> Backend::open(const Sequence<Blob>& blocks) {
-  Inspection found = inspect(blocks);
-  const auto fatal =
-      std::ranges::find_if(found.faults, [](const Fault& fault) { return fault.fatal; });
-  if (fatal != found.faults.end()) {
-    return fail(fatal->torn ? Errc::Torn : Errc::Corrupt, fatal->text);
-  }
+  auto found = inspect_readable(blocks);
+  if (!found) return fail(found.error());
   Backend out;
   out.created_ = {};
   out.pending_ = 0;
-  out.file_ = std::move(found.file);
-  for (const PageInfo& page : found.pages) {
+  out.file_ = std::move(found->file);
+  for (const PageInfo& page : found->pages) {
     if (page.kind == PageKind::Free) out.free_.add(page.id, 1);
   }
   out.free_at_commit_ = out.free_.free_count();

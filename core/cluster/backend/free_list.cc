@@ -1,8 +1,6 @@
 #include "backend/free_list.h"
 
 #include <algorithm>
-#include <iterator>
-#include <utility>
 #include <vector>
 
 #include "base/check.h"
@@ -42,28 +40,16 @@ void FreeList::add(PageId first, std::uint64_t count) {
   check(count > 0, "a run of free pages has pages");
   free_count_ += count;
   auto after = runs_.upper_bound(first);
-  std::optional<std::pair<PageId, std::uint64_t>> right;
-  if (after != runs_.end()) right.emplace(after->first, after->second);
-  std::optional<std::pair<PageId, std::uint64_t>> left;
+  const PageId end = first + count;
+  check(after == runs_.end() || end <= after->first, "no page is freed twice");
+  const std::uint64_t behind = after != runs_.end() && after->first == end ? after->second : 0;
   if (after != runs_.begin()) {
-    --after;
-    left.emplace(after->first, after->second);
+    const auto [before, length] = *--after;
+    check(before + length <= first, "no page is freed twice");
+    if (before + length == first) first = before;
   }
-  if (right) {
-    check(first + count <= right->first, "no page is freed twice");
-    if (first + count == right->first) {
-      runs_.erase(right->first);
-      count += right->second;
-    }
-  }
-  if (left) {
-    check(left->first + left->second <= first, "no page is freed twice");
-    if (left->first + left->second == first) {
-      first = left->first;
-      count += left->second;
-    }
-  }
-  runs_.put(first, count);
+  if (behind > 0) runs_.erase(end);
+  runs_.put(first, end - first + behind);
 }
 
 void FreeList::free(std::uint64_t txid, PageId first, std::uint64_t count) {

@@ -20,11 +20,11 @@ constexpr std::size_t kMaxNesting = 8;
 struct Visit {
   PageId page;
   std::string parent;  // for texts, e.g. "page 5", "the meta page"
-  std::string bucket;
+  std::string bucket = {};
   std::uint32_t depth = 0;
   std::size_t nesting = 0;  // buckets above
-  std::optional<BytesView> least;
-  std::optional<BytesView> below;
+  std::optional<BytesView> least = {};
+  std::optional<BytesView> below = {};
 };
 
 class Walk {
@@ -38,9 +38,13 @@ class Walk {
     out_.faults.push_back({.page = page, .text = std::move(what), .fatal = fatal, .torn = torn});
   }
 
+  // The text begins with the page's number.
+  void blame(PageId page, std::string_view what, bool fatal = true) {
+    report(page, text("page {}: {}", page.value(), what), fatal);
+  }
+
   BytesView block(PageId id) const;
   bool read_metas();
-  bool choose_meta(const Result<Meta>& first, const Result<Meta>& second);
   bool check_length();
   bool claim(PageId id, PageKind kind, const std::string& parent, const std::string& bucket);
   std::optional<PageView> read_page(PageId id, PageKind kind, const std::string& parent,
@@ -70,16 +74,12 @@ BytesView Walk::block(PageId id) const {
 
 bool Walk::read_metas() {
   if (blocks_.size() < 2) {
-    report(PageId(0),
-           std::string("this is no store of etcd's: one has at least two pages of 4096 bytes"),
-           true, true);
+    report(PageId(0), "this is no store of etcd's: one has at least two pages of 4096 bytes", true,
+           true);
     return false;
   }
-  return choose_meta(decode_meta_page(block(PageId(0)), PageId(0)),
-                     decode_meta_page(block(PageId(1)), PageId(1)));
-}
-
-bool Walk::choose_meta(const Result<Meta>& first, const Result<Meta>& second) {
+  const Result<Meta> first = decode_meta_page(block(PageId(0)), PageId(0));
+  const Result<Meta> second = decode_meta_page(block(PageId(1)), PageId(1));
   if (!first && !second) {
     report(PageId(0),
            text("no valid meta page: {}; {}", first.error().detail, second.error().detail));
@@ -117,14 +117,13 @@ bool Walk::check_length() {
 // Marks a page as used; false when it cannot be: outside the file, or used already.
 bool Walk::claim(PageId id, PageKind kind, const std::string& parent, const std::string& bucket) {
   if (id.value() < 2 || id.value() >= high_water()) {
-    report(id, text("page {}: {} refers to it, but the file's pages are 2 to {}", id.value(),
-                    parent, high_water() - 1));
+    blame(id, text("{} refers to it, but the file's pages are 2 to {}", parent, high_water() - 1));
     return false;
   }
   PageInfo& page = info(id);
   if (page.kind != PageKind::Free) {
-    report(id, text("page {}: used twice, as {} of bucket {} and as {} below {}", id.value(),
-                    to_text(page.kind), quoted(page.bucket), to_text(kind), parent));
+    blame(id, text("used twice, as {} of bucket {} and as {} below {}", to_text(page.kind),
+                   quoted(page.bucket), to_text(kind), parent));
     return false;
   }
   page.kind = kind;
@@ -138,13 +137,12 @@ std::optional<PageView> Walk::read_page(PageId id, PageKind kind, const std::str
   if (!claim(id, kind, parent, bucket)) return std::nullopt;
   const PageView head(block(id));
   if (head.id() != id) {
-    report(id, text("page {}: its header says page {}", id.value(), head.id().value()));
+    blame(id, text("its header says page {}", head.id().value()));
     return std::nullopt;
   }
   const std::uint64_t overflow = head.overflow();
   if (overflow >= high_water() - id.value()) {
-    report(id, text("page {}: overflows into {} more pages, past the file's end", id.value(),
-                    overflow));
+    blame(id, text("overflows into {} more pages, past the file's end", overflow));
     return std::nullopt;
   }
   for (std::uint64_t i = 1; i <= overflow; ++i) {
@@ -162,8 +160,7 @@ std::optional<PageView> Walk::read_page(PageId id, PageKind kind, const std::str
     page = Blob(joined);
   }
   if (page.size() != (overflow + 1) * kPageSize) {
-    report(id, text("page {}: {} bytes where {} pages are expected", id.value(), page.size(),
-                    overflow + 1));
+    blame(id, text("{} bytes where {} pages are expected", page.size(), overflow + 1));
     return std::nullopt;
   }
   return PageView(page.view());
@@ -182,8 +179,8 @@ void Walk::visit_tree(const Visit& visit, std::optional<std::uint32_t>& leaf_dep
   if (!keeps_promise(*page, visit)) return;
   if (page->is_branch()) return visit_branch(*page, visit, leaf_depth);
   if (leaf_depth.value_or(visit.depth) != visit.depth) {
-    report(visit.page, text("page {}: a leaf at depth {}, where the bucket's others are at {}",
-                            visit.page.value(), visit.depth, *leaf_depth));
+    blame(visit.page, text("a leaf at depth {}, where the bucket's others are at {}", visit.depth,
+                           *leaf_depth));
   }
   leaf_depth = visit.depth;
   visit_leaf(*page, visit);
@@ -195,13 +192,13 @@ bool Walk::keeps_promise(PageView page, const Visit& visit) {
   const BytesView first = page.key(0);
   const BytesView last = page.key(page.count() - 1);
   if (visit.least && first < *visit.least) {
-    report(visit.page, text("page {}: first key {} lies before {}, where {} says it begins",
-                            visit.page.value(), quoted(first), quoted(*visit.least), visit.parent));
+    blame(visit.page, text("first key {} lies before {}, where {} says it begins", quoted(first),
+                           quoted(*visit.least), visit.parent));
     return false;
   }
   if (visit.below && last >= *visit.below) {
-    report(visit.page, text("page {}: last key {} does not lie before {}, where {} says it ends",
-                            visit.page.value(), quoted(last), quoted(*visit.below), visit.parent));
+    blame(visit.page, text("last key {} does not lie before {}, where {} says it ends",
+                           quoted(last), quoted(*visit.below), visit.parent));
     return false;
   }
   return true;
@@ -210,8 +207,7 @@ bool Walk::keeps_promise(PageView page, const Visit& visit) {
 void Walk::visit_branch(PageView page, const Visit& visit,
                         std::optional<std::uint32_t>& leaf_depth) {
   if (visit.depth + 1 >= kMaxDepth) {
-    return report(visit.page, text("page {}: a branch at depth {}, deeper than any tree",
-                                   visit.page.value(), visit.depth));
+    return blame(visit.page, text("a branch at depth {}, deeper than any tree", visit.depth));
   }
   for (std::size_t i = 0; i < page.count(); ++i) {
     Visit child = visit;
@@ -230,10 +226,8 @@ void Walk::visit_leaf(PageView page, const Visit& visit) {
     if (page.is_bucket(i)) {
       visit_bucket(page.leaf_key(i), page.leaf_value(i), visit);
     } else if (is_root_bucket) {
-      report(visit.page,
-             text("page {}: row {} of the root bucket is not a bucket", visit.page.value(),
-                  quoted(page.leaf_key(i))),
-             false);
+      blame(visit.page, text("row {} of the root bucket is not a bucket", quoted(page.leaf_key(i))),
+            false);
     }
   }
 }
@@ -253,10 +247,7 @@ void Walk::visit_bucket(BytesView name, BytesView value, const Visit& parent) {
   Visit visit{.page = PageId(load<std::uint64_t>(value, 0)),
               .parent = text("bucket {}", quoted(path)),
               .bucket = path,
-              .depth = 0,
-              .nesting = parent.nesting + 1,
-              .least = std::nullopt,
-              .below = std::nullopt};
+              .nesting = parent.nesting + 1};
   if (visit.page != PageId{}) {
     std::optional<std::uint32_t> leaf_depth;
     return visit_tree(visit, leaf_depth);
@@ -275,8 +266,7 @@ void Walk::read_freelist() {
   const auto page = read_page(id, PageKind::Freelist, "the meta page", "");
   if (!page) return;
   if (page->flags() != kFreelistFlag) {
-    return report(id, text("page {}: flags are {:#06x}, a freelist (0x10) is expected", id.value(),
-                           page->flags()));
+    return blame(id, text("flags are {:#06x}, a freelist (0x10) is expected", page->flags()));
   }
   // A count that does not fit its 16 bits stands before the ids.
   const BytesView body = page->bytes().substr(kPageHeaderSize);
@@ -284,10 +274,9 @@ void Walk::read_freelist() {
   const std::uint64_t count = is_large ? load<std::uint64_t>(body, 0) : page->count();
   const std::uint64_t begin = is_large ? 1 : 0;
   if (count > body.size() / 8 - begin) {
-    return report(id,
-                  text("page {}: a freelist of {} pages does not fit into its {} bytes", id.value(),
-                       count, body.size()),
-                  false);
+    return blame(id,
+                 text("a freelist of {} pages does not fit into its {} bytes", count, body.size()),
+                 false);
   }
   info(id).count = static_cast<std::uint32_t>(count);
   listed_.assign(high_water(), 0);
@@ -295,18 +284,16 @@ void Walk::read_freelist() {
   for (std::uint64_t i = begin; i < begin + count; ++i) {
     const auto free = load<std::uint64_t>(body, i * 8);
     if (free <= before || free < 2 || free >= high_water()) {
-      report(id,
-             text("page {}: the freelist holds page {} after page {}", id.value(), free, before),
-             false);
+      blame(id, text("the freelist holds page {} after page {}", free, before), false);
       continue;
     }
     before = free;
     listed_[free] = 1;
     if (info(PageId(free)).kind == PageKind::Free) continue;
-    report(PageId(free),
-           text("page {}: the freelist says free, but it is {} of bucket {}", free,
-                to_text(info(PageId(free)).kind), quoted(info(PageId(free)).bucket)),
-           false);
+    blame(PageId(free),
+          text("the freelist says free, but it is {} of bucket {}",
+               to_text(info(PageId(free)).kind), quoted(info(PageId(free)).bucket)),
+          false);
   }
 }
 
@@ -314,7 +301,7 @@ void Walk::find_lost_pages() {
   if (listed_.empty()) return;
   for (std::uint64_t id = 2; id < high_water(); ++id) {
     if (info(PageId(id)).kind != PageKind::Free || listed_[id] != 0) continue;
-    report(PageId(id), text("page {}: neither reachable nor in the freelist", id), false);
+    blame(PageId(id), "neither reachable nor in the freelist", false);
   }
 }
 
@@ -327,15 +314,8 @@ Inspection Walk::run() {
     out_.pages[id].kind = PageKind::Meta;
     pages_[id] = Blob(block(PageId(id)).substr(0, kPageSize));
   }
-  const Visit root{.page = out_.file.meta.root,
-                   .parent = "the meta page",
-                   .bucket = "",
-                   .depth = 0,
-                   .nesting = 0,
-                   .least = std::nullopt,
-                   .below = std::nullopt};
   std::optional<std::uint32_t> leaf_depth;
-  visit_tree(root, leaf_depth);
+  visit_tree({.page = out_.file.meta.root, .parent = "the meta page"}, leaf_depth);
   read_freelist();
   find_lost_pages();
   for (Blob& page : pages_) out_.file.pages.push_back(std::move(page));
@@ -361,6 +341,14 @@ std::string_view to_text(PageKind kind) {
 
 Inspection inspect(const Sequence<Blob>& blocks) {
   return Walk(blocks).run();
+}
+
+Result<Inspection> inspect_readable(const Sequence<Blob>& blocks) {
+  Inspection out = inspect(blocks);
+  for (const Fault& fault : out.faults) {
+    if (fault.fatal) return fail(fault.torn ? Errc::Torn : Errc::Corrupt, fault.text);
+  }
+  return out;
 }
 
 std::vector<std::string> check_file(const Sequence<Blob>& blocks) {

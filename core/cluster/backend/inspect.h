@@ -52,6 +52,8 @@ struct Inspection {
 // The blocks of a file: 4096 bytes each; an empty Blob is a block of zeros, a short last one a torn
 // file.
 Inspection inspect(const Sequence<Blob>& blocks);
+// The same of a file that can be read. Errors: the first fatal fault, as Errc::Torn or Errc::Corrupt.
+Result<Inspection> inspect_readable(const Sequence<Blob>& blocks);
 
 // Just the faults, as lines.
 std::vector<std::string> check_file(const Sequence<Blob>& blocks);

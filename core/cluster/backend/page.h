@@ -98,9 +98,7 @@ class PageView {
   bool is_branch() const { return flags() == kBranchFlag; }
 
   // requires: i < count(), of the kind in question
-  bool is_bucket(std::size_t i) const {
-    return (load<std::uint32_t>(bytes_, element(i)) & kBucketElement) != 0;
-  }
+  bool is_bucket(std::size_t i) const { return (leaf_flags(i) & kBucketElement) != 0; }
 
   std::uint32_t leaf_flags(std::size_t i) const { return load<std::uint32_t>(bytes_, element(i)); }
 
@@ -110,12 +108,7 @@ class PageView {
                          load<std::uint32_t>(bytes_, at + 8));
   }
 
-  BytesView leaf_value(std::size_t i) const {
-    const std::size_t at = element(i);
-    const std::size_t key_size = load<std::uint32_t>(bytes_, at + 8);
-    return bytes_.substr(at + load<std::uint32_t>(bytes_, at + 4) + key_size,
-                         load<std::uint32_t>(bytes_, at + 12));
-  }
+  BytesView leaf_value(std::size_t i) const { return leaf_row(i).value; }
 
   LeafRow leaf_row(std::size_t i) const {
     const std::size_t at = element(i);

@@ -73,6 +73,11 @@ TreeCursor TreeCursor::seek(const PageFile& file, const BucketRoot& root, BytesV
   return out;
 }
 
+TreeCursor TreeCursor::seek(const PageFile& file, Bucket bucket, BytesView key) {
+  const std::optional<BucketRoot>& root = file.root_of(bucket);
+  return root ? seek(file, *root, key) : TreeCursor();
+}
+
 void TreeCursor::push(PageView page, std::size_t index) {
   check(depth_ < levels_.size(), "a tree of pages has few levels");
   levels_[depth_] = {.page = page, .index = index};
@@ -109,6 +114,11 @@ std::optional<BytesView> find_row(const PageFile& file, const BucketRoot& root, 
   const std::size_t i = page.lower_bound(key, heads);
   if (i == page.count() || page.leaf_key(i) != key) return std::nullopt;
   return page.leaf_value(i);
+}
+
+std::optional<BytesView> find_row(const PageFile& file, Bucket bucket, BytesView key) {
+  const std::optional<BucketRoot>& root = file.root_of(bucket);
+  return root ? find_row(file, *root, key) : std::nullopt;
 }
 
 }  // namespace orrery::backend

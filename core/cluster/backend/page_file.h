@@ -83,7 +83,9 @@ class TreeCursor {
   TreeCursor() = default;  // at the end of nothing
 
   // At the first row whose key is not below `key`.
-  static TreeCursor seek(const PageFile& file, const BucketRoot& root, BytesView key);
+  static TreeCursor seek(const PageFile& file, const BucketRoot& root, BytesView key = {});
+  // The same in one of etcd's buckets; one that the file lacks has no rows.
+  static TreeCursor seek(const PageFile& file, Bucket bucket, BytesView key = {});
 
   bool valid() const { return depth_ != 0; }
 
@@ -117,6 +119,7 @@ class TreeCursor {
 
 // The value under `key`, as it lies in the page.
 std::optional<BytesView> find_row(const PageFile& file, const BucketRoot& root, BytesView key);
+std::optional<BytesView> find_row(const PageFile& file, Bucket bucket, BytesView key);
 // The root bucket itself, whose rows are buckets.
 BucketRoot root_bucket(const Meta& meta);
 // The header (and inline page) in a row of the root bucket.

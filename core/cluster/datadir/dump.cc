@@ -1,6 +1,8 @@
 #include "datadir/dump.h"
 
 #include <algorithm>
+#include <array>
+#include <map>
 #include <utility>
 
 #include "backend/backend.h"
@@ -56,18 +58,6 @@ bool dump_segment(wal::LogReader& log, const Sink& sink) {
   return segment.ends_well();
 }
 
-backend::BucketRoot root_of(const backend::PageFile& file) {
-  return backend::root_bucket(file.meta);
-}
-
-Result<backend::PageFile> open_pages(const Sequence<Blob>& blocks) {
-  backend::Inspection found = backend::inspect(blocks);
-  for (const backend::Fault& fault : found.faults) {
-    if (fault.fatal) return fail(fault.torn ? Errc::Torn : Errc::Corrupt, fault.text);
-  }
-  return std::move(found.file);
-}
-
 void dump_rows(const backend::PageFile& file, const backend::BucketRoot& root,
                const std::string& path, const Sink& sink) {
   for (auto at = backend::TreeCursor::seek(file, root, ""); at.valid(); at.next()) {
@@ -85,15 +75,13 @@ void dump_rows(const backend::PageFile& file, const backend::BucketRoot& root,
   }
 }
 
-// A bucket's cursor in each of two files; nothing where a file lacks the bucket.
-struct Side {
-  const backend::PageFile& file;
-  std::optional<backend::BucketRoot> root;
+// Where a bucket starts in each of two files; nothing where a file lacks it.
+using TwoRoots = std::array<std::optional<backend::BucketRoot>, 2>;
 
-  backend::TreeCursor rows() const {
-    return root ? backend::TreeCursor::seek(file, *root, "") : backend::TreeCursor();
-  }
-};
+backend::TreeCursor first_in(const backend::PageFile& file,
+                             const std::optional<backend::BucketRoot>& root) {
+  return root ? backend::TreeCursor::seek(file, *root) : backend::TreeCursor();
+}
 
 void show(std::string_view verdict, const Tree& row, const Sink& sink) {
   Tree out = object(std::string(verdict));
@@ -102,10 +90,9 @@ void show(std::string_view verdict, const Tree& row, const Sink& sink) {
   sink(out);
 }
 
-bool diff_bucket(const std::string& name, const Side& a, const Side& b, const Sink& sink) {
+bool diff_bucket(const std::string& name, backend::TreeCursor left, backend::TreeCursor right,
+                 const Sink& sink) {
   bool equal = true;
-  auto left = a.rows();
-  auto right = b.rows();
   while (left.valid() || right.valid()) {
     const bool from_a = left.valid() && (!right.valid() || left.key() <= right.key());
     const bool from_b = right.valid() && (!left.valid() || right.key() <= left.key());
@@ -122,21 +109,6 @@ bool diff_bucket(const std::string& name, const Side& a, const Side& b, const Si
     if (from_b) right.next();
   }
   return equal;
-}
-
-using Roots = std::vector<std::pair<std::string, backend::BucketRoot>>;
-
-Roots buckets_of(const backend::PageFile& file) {
-  Roots out;
-  for (auto at = backend::TreeCursor::seek(file, root_of(file), ""); at.valid(); at.next()) {
-    if (at.is_bucket()) out.emplace_back(at.key(), backend::decode_bucket_root(at.value()));
-  }
-  return out;
-}
-
-std::optional<backend::BucketRoot> find_root(const Roots& roots, const std::string& name) {
-  const auto found = std::ranges::find(roots, name, &Roots::value_type::first);
-  return found == roots.end() ? std::nullopt : std::optional(found->second);
 }
 
 std::uint64_t count_kind(const std::vector<backend::PageInfo>& pages, backend::PageKind kind) {
@@ -180,6 +152,15 @@ Sequence<Blob> blocks_of(BytesView file) {
   return out;
 }
 
+Bytes joined_blocks(const Sequence<Blob>& blocks) {
+  Bytes out;
+  for (const Blob& block : blocks) {
+    out.append(block.view());
+    out.append(backend::kPageSize - block.size(), '\0');
+  }
+  return out;
+}
+
 Result<bool> dump_logs(const disk::Disk& disk, const Sink& sink) {
   if (!wal::exists(disk, kWalDir)) return fail(Errc::WrongUse, "no .wal file in member/wal");
   bool is_sound = true;
@@ -193,29 +174,30 @@ Result<bool> dump_logs(const disk::Disk& disk, const Sink& sink) {
 }
 
 Result<void> dump_db(const Sequence<Blob>& blocks, const Sink& sink) {
-  const auto file = open_pages(blocks);
-  if (!file) return fail(file.error());
-  dump_rows(*file, root_of(*file), "", sink);
+  const auto found = backend::inspect_readable(blocks);
+  if (!found) return fail(found.error());
+  dump_rows(found->file, backend::root_bucket(found->file.meta), "", sink);
   return {};
 }
 
 Result<bool> diff_db(const Sequence<Blob>& a, const Sequence<Blob>& b, const Sink& sink) {
-  const auto left = open_pages(a);
+  const auto left = backend::inspect_readable(a);
   if (!left) return fail(left.error().code, "first file: " + left.error().detail);
-  const auto right = open_pages(b);
+  const auto right = backend::inspect_readable(b);
   if (!right) return fail(right.error().code, "second file: " + right.error().detail);
-  const Roots left_roots = buckets_of(*left);
-  const Roots right_roots = buckets_of(*right);
-  std::vector<std::string> names;
-  for (const auto& [name, root] : left_roots) names.push_back(name);
-  for (const auto& [name, root] : right_roots) names.push_back(name);
-  std::ranges::sort(names);
-  names.erase(std::ranges::unique(names).begin(), names.end());
+  std::map<Bytes, TwoRoots> buckets;
+  for (const std::size_t side : {0U, 1U}) {
+    const backend::PageFile& file = (side == 0 ? left : right)->file;
+    const backend::BucketRoot root = backend::root_bucket(file.meta);
+    for (auto at = backend::TreeCursor::seek(file, root); at.valid(); at.next()) {
+      if (at.is_bucket()) buckets[Bytes(at.key())][side] = backend::decode_bucket_root(at.value());
+    }
+  }
   bool equal = true;
-  for (const std::string& name : names) {
-    equal = diff_bucket(name, {.file = *left, .root = find_root(left_roots, name)},
-                        {.file = *right, .root = find_root(right_roots, name)}, sink) &&
-            equal;
+  for (const auto& [name, roots] : buckets) {
+    equal =
+        diff_bucket(name, first_in(left->file, roots[0]), first_in(right->file, roots[1]), sink) &&
+        equal;
   }
   return equal;
 }

@@ -27,8 +27,9 @@ using Sink = std::function<void(const Tree&)>;
 // False = some record or file is damaged (it was shown with the reason). Errors: there is no log.
 Result<bool> dump_logs(const disk::Disk& disk, const Sink& sink);
 
-// A file in blocks of 4096 bytes.
+// A file in blocks of 4096 bytes, and back.
 Sequence<Blob> blocks_of(BytesView file);
+Bytes joined_blocks(const Sequence<Blob>& blocks);
 
 // Every row of every bucket, behind a line a bucket. Errors: the faults that keep it from being read.
 Result<void> dump_db(const Sequence<Blob>& blocks, const Sink& sink);

@@ -1,6 +1,7 @@
 #include "datadir/newcomer.h"
 
 #include "backend/backend.h"
+#include "datadir/dump.h"
 #include "datadir/paths.h"
 #include "proto/codec.h"
 #include "proto/walpb.h"
@@ -14,12 +15,7 @@ Result<disk::Disk> newcomer_disk(NodeId member, std::uint64_t cluster) {
   store.end_tx();
   (void)store.begin_commit();
   store.finish_commit();
-  Bytes db;
-  for (const Blob& block : store.blocks()) {
-    db.append(block.view());
-    db.append(backend::kPageSize - block.size(), '\0');
-  }
-  disk.install(kDbPath, db);
+  disk.install(kDbPath, joined_blocks(store.blocks()));
   const walpb::Metadata metadata{.node_id = member, .cluster_id = cluster};
   auto log = wal::Wal::create(disk, kWalDir, walpb::encode(metadata));
   if (!log) return fail(log.error());

@@ -71,18 +71,12 @@ Result<Bytes> rewritten_db(BytesView db, const Plan& plan, StorageVersion releas
   backend->end_tx();
   (void)backend->begin_commit();
   backend->finish_commit();
-  Bytes out;
-  for (const Blob& block : backend->blocks()) {
-    out.append(block.view());
-    out.append(backend::kPageSize - block.size(), '\0');
-  }
-  return out;
+  return joined_blocks(backend->blocks());
 }
 
 Result<void> write_log(disk::Disk& disk, const Plan& plan, StorageVersion release) {
-  std::vector<NodeId> ids;
-  for (const MemberInfo& member : plan.members) ids.push_back(member.id);
-  const walpb::Metadata metadata{.node_id = plan.self, .cluster_id = cluster_id(ids)};
+  const walpb::Metadata metadata{.node_id = plan.self,
+                                 .cluster_id = cluster_id(plan.conf_state.voters)};
   auto wal = wal::Wal::create(disk, kWalDir, walpb::encode(metadata));
   if (!wal) return fail(wal.error());
   const raftpb::HardState state{

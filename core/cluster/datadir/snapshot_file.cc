@@ -29,11 +29,7 @@ void count_rows(const backend::PageFile& file, const backend::BucketRoot& root, 
 Result<Bytes> save_snapshot(const Sequence<Blob>& db) {
   auto backend = backend::Backend::open(db);
   if (!backend) return fail(backend.error());
-  Bytes out;
-  for (const Blob& block : backend->begin_read().snapshot()) {
-    out.append(block.view());
-    out.append(backend::kPageSize - block.size(), '\0');
-  }
+  const Bytes out = joined_blocks(backend->begin_read().snapshot());
   return out + sha256(out);
 }
 
@@ -60,16 +56,14 @@ Result<BytesView> checked_db(BytesView file, bool needs_hash) {
 Result<SnapshotStatus> snapshot_status(BytesView file) {
   const auto db = checked_db(file, file.size() % kSector == kHashBytes);
   if (!db) return fail(db.error());
-  auto found = backend::inspect(blocks_of(*db));
-  for (const backend::Fault& fault : found.faults) {
-    if (fault.fatal) return fail(Errc::Corrupt, fault.text);
-  }
-  SnapshotStatus out{.total_bytes = found.file.meta.high_water.value() * backend::kPageSize};
-  const auto root = backend::root_bucket(found.file.meta);
-  for (auto at = backend::TreeCursor::seek(found.file, root, ""); at.valid(); at.next()) {
+  const auto found = backend::inspect_readable(blocks_of(*db));
+  if (!found) return fail(Errc::Corrupt, found.error().detail);
+  SnapshotStatus out{.total_bytes = found->file.meta.high_water.value() * backend::kPageSize};
+  const auto root = backend::root_bucket(found->file.meta);
+  for (auto at = backend::TreeCursor::seek(found->file, root, ""); at.valid(); at.next()) {
     if (!at.is_bucket()) continue;
     out.hash = crc32c(out.hash, at.key());
-    count_rows(found.file, backend::decode_bucket_root(at.value()), at.key() == "key", out);
+    count_rows(found->file, backend::decode_bucket_root(at.value()), at.key() == "key", out);
   }
   return out;
 }

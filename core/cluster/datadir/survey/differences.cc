@@ -281,9 +281,7 @@ class Finder {
 
   static std::vector<std::pair<Bytes, Bytes>> rows_of(const Survey& one, Bucket bucket) {
     std::vector<std::pair<Bytes, Bytes>> out;
-    const auto& root = one.store.file.root_of(bucket);
-    if (!root) return out;
-    for (auto at = backend::TreeCursor::seek(one.store.file, *root, ""); at.valid(); at.next()) {
+    for (auto at = backend::TreeCursor::seek(one.store.file, bucket); at.valid(); at.next()) {
       out.emplace_back(at.key(),
                        bucket == Bucket::AuthUsers ? without_hash(at.value()) : Bytes(at.value()));
     }

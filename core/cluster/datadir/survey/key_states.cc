@@ -12,8 +12,7 @@ namespace orrery::datadir {
 namespace {
 
 backend::TreeCursor first_row(const Survey& member) {
-  const auto& root = member.store.file.root_of(backend::Bucket::Key);
-  return root ? backend::TreeCursor::seek(member.store.file, *root, "") : backend::TreeCursor();
+  return backend::TreeCursor::seek(member.store.file, backend::Bucket::Key);
 }
 
 Bytes key_in(BytesView row) {

@@ -96,41 +96,31 @@ Sequence<Blob> db_blocks(const disk::Disk& disk) {
   return out;
 }
 
-std::optional<BytesView> row_of(const backend::PageFile& file, backend::Bucket bucket,
-                                BytesView key) {
-  const auto& root = file.root_of(bucket);
-  return root ? backend::find_row(file, *root, key) : std::nullopt;
-}
-
 std::uint64_t number_in(const backend::PageFile& file, backend::Bucket bucket, BytesView key) {
-  const auto value = row_of(file, bucket, key);
+  const auto value = backend::find_row(file, bucket, key);
   return value ? from_big_endian(*value).value_or(0) : 0;
 }
 
 // The last row of the bucket is the last change. A compaction may have taken it: then the store is as far as that.
 std::int64_t last_revision(const backend::PageFile& file, std::int64_t compacted) {
-  std::int64_t out = std::max<std::int64_t>(1, compacted);
-  const auto& root = file.root_of(backend::Bucket::Key);
-  if (!root) return out;
+  const std::int64_t out = std::max<std::int64_t>(1, compacted);
   // Upwards in halves: of a large store only the last pages are read.
   std::int64_t from = out;
   for (std::int64_t stride = std::int64_t{1} << 62; stride > 0; stride /= 2) {
     if (from > INT64_MAX - stride) continue;
     const mvcc::BucketKeyBytes key({.main = from + stride, .sub = 0});
-    const auto at = backend::TreeCursor::seek(file, *root, key);
+    const auto at = backend::TreeCursor::seek(file, backend::Bucket::Key, key);
     if (!at.valid()) continue;
     const auto row = mvcc::decode_bucket_key(at.key());
     if (row) from = row->revision.main;
   }
   const mvcc::BucketKeyBytes first({.main = from, .sub = 0});
-  const auto at = backend::TreeCursor::seek(file, *root, first);
+  const auto at = backend::TreeCursor::seek(file, backend::Bucket::Key, first);
   return at.valid() ? std::max(out, from) : out;
 }
 
 void read_alarms(const backend::PageFile& file, StoreSurvey& out) {
-  const auto& root = file.root_of(backend::Bucket::Alarm);
-  if (!root) return;
-  for (auto at = backend::TreeCursor::seek(file, *root, ""); at.valid(); at.next()) {
+  for (auto at = backend::TreeCursor::seek(file, backend::Bucket::Alarm); at.valid(); at.next()) {
     const Tree row = describe_row("alarm", at.key(), at.value());
     const Tree* const whose = row.find("memberID");
     const Tree* const kind = row.find("alarm");
@@ -142,9 +132,7 @@ void read_alarms(const backend::PageFile& file, StoreSurvey& out) {
 // Their ids in hexadecimal, as etcd writes them.
 std::vector<NodeId> ids_in(const backend::PageFile& file, backend::Bucket bucket) {
   std::vector<NodeId> out;
-  const auto& root = file.root_of(bucket);
-  if (!root) return out;
-  for (auto at = backend::TreeCursor::seek(file, *root, ""); at.valid(); at.next()) {
+  for (auto at = backend::TreeCursor::seek(file, bucket); at.valid(); at.next()) {
     const BytesView name = at.key();
     std::uint64_t id = 0;
     const auto read = std::from_chars(name.data(), name.data() + name.size(), id, 16);
@@ -172,9 +160,9 @@ StoreSurvey survey_store(const disk::Disk& disk) {
   out.file = std::move(found.file);
   out.applied = Index(number_in(out.file, backend::Bucket::Meta, "consistent_index"));
   out.auth_revision = number_in(out.file, backend::Bucket::Auth, "authRevision");
-  const auto version = row_of(out.file, backend::Bucket::Cluster, "clusterVersion");
+  const auto version = backend::find_row(out.file, backend::Bucket::Cluster, "clusterVersion");
   if (version) out.version = std::string(*version);
-  const auto compacted = row_of(out.file, backend::Bucket::Meta, "finishedCompactRev");
+  const auto compacted = backend::find_row(out.file, backend::Bucket::Meta, "finishedCompactRev");
   const auto at = compacted ? mvcc::decode_bucket_key(*compacted) : fail(Errc::Corrupt, "");
   if (at) out.compacted = at->revision.main;
   out.revision = last_revision(out.file, out.compacted);

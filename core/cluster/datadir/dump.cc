@@ -22,11 +22,10 @@ namespace {
 
 // True = the file is sound.
 bool dump_snap(const disk::Disk& disk, const std::string& name, const Sink& sink) {
-  Tree out = object("snap");
-  out.add(words("file", text("{}/{}", kSnapDir, name)));
+  Tree out = object("snap", {words("file", text("{}/{}", kSnapDir, name))});
   const auto snapshot = wal::read_snap(disk, kSnapDir, name);
   if (snapshot) {
-    for (Tree& child : describe(*snapshot).children) out.children.push_back(std::move(child));
+    out.add_all(describe(*snapshot));
     if (!snapshot->data.empty()) out.add(json("v2store", snapshot->data));
   } else {
     out.add(words("error", snapshot.error().detail));
@@ -36,11 +35,9 @@ bool dump_snap(const disk::Disk& disk, const std::string& name, const Sink& sink
 }
 
 void dump_record(const std::string& name, const wal::Located& at, const Sink& sink) {
-  const Tree what = describe(at.record);
-  Tree out = object(what.name);
-  out.add(words("file", name)).add(number("offset", at.offset));
-  for (const Tree& child : what.children) out.add(child);
-  sink(out);
+  Tree what = describe(at.record);
+  Tree out = object(what.name, {words("file", name), number("offset", at.offset)});
+  sink(out.add_all(std::move(what)));
 }
 
 // True = it ends as it should.
@@ -67,10 +64,9 @@ void dump_rows(const backend::PageFile& file, const backend::BucketRoot& root,
     }
     const backend::BucketRoot inner = backend::decode_bucket_root(at.value());
     const std::string name = path.empty() ? Bytes(at.key()) : path + '/' + Bytes(at.key());
-    Tree line = object("bucket");
-    line.add(words("name", name)).add(number("root", inner.root.value()));
-    line.add(boolean("inline", inner.root.value() == 0)).add(number("sequence", inner.sequence));
-    sink(line);
+    sink(object("bucket",
+                {words("name", name), number("root", inner.root.value()),
+                 boolean("inline", inner.root.value() == 0), number("sequence", inner.sequence)}));
     dump_rows(file, inner, name, sink);
   }
 }
@@ -84,10 +80,8 @@ backend::TreeCursor first_in(const backend::PageFile& file,
 }
 
 void show(std::string_view verdict, const Tree& row, const Sink& sink) {
-  Tree out = object(std::string(verdict));
-  out.add(words("bucket", row.name));
-  for (const Tree& child : row.children) out.add(child);
-  sink(out);
+  Tree out = object(std::string(verdict), {words("bucket", row.name)});
+  sink(out.add_all(row));
 }
 
 bool diff_bucket(const std::string& name, backend::TreeCursor left, backend::TreeCursor right,
@@ -111,17 +105,14 @@ bool diff_bucket(const std::string& name, backend::TreeCursor left, backend::Tre
   return equal;
 }
 
-std::uint64_t count_kind(const std::vector<backend::PageInfo>& pages, backend::PageKind kind) {
-  return static_cast<std::uint64_t>(std::ranges::count(pages, kind, &backend::PageInfo::kind));
-}
-
 Tree summary(const backend::Inspection& found) {
   Tree out = object("file");
   out.add(number("pages", found.pages.size())).add(number("txid", found.file.meta.txid));
   for (const auto kind :
        {backend::PageKind::Branch, backend::PageKind::Leaf, backend::PageKind::Overflow,
         backend::PageKind::Freelist, backend::PageKind::Free}) {
-    out.add(number(std::string(backend::to_text(kind)), count_kind(found.pages, kind)));
+    const auto count = std::ranges::count(found.pages, kind, &backend::PageInfo::kind);
+    out.add(number(std::string(backend::to_text(kind)), static_cast<std::uint64_t>(count)));
   }
   out.add(number("faults", found.faults.size()));
   return out;
@@ -135,11 +126,9 @@ Result<Tree> hash_line(const Sequence<Blob>& blocks, std::int64_t revision) {
   if (!restored) return fail(restored.error());
   const auto hash = store.hash_kv(*opened, revision);
   if (!hash) return fail(hash.error());
-  Tree out = object("hashkv");
-  out.add(number("hash", hash->hash)).add(integer("revision", hash->revision));
-  out.add(integer("compact_revision", hash->compact_revision));
-  out.add(integer("current_revision", store.current_revision()));
-  return out;
+  return object("hashkv", {number("hash", hash->hash), integer("revision", hash->revision),
+                           integer("compact_revision", hash->compact_revision),
+                           integer("current_revision", store.current_revision())});
 }
 
 }  // namespace
@@ -205,10 +194,8 @@ Result<bool> diff_db(const Sequence<Blob>& a, const Sequence<Blob>& b, const Sin
 Result<bool> check_db(const Sequence<Blob>& blocks, const CheckOptions& options, const Sink& sink) {
   const backend::Inspection found = backend::inspect(blocks);
   for (const backend::Fault& fault : found.faults) {
-    Tree out = object("fault");
-    out.add(number("page", fault.page.value())).add(boolean("fatal", fault.fatal));
-    out.add(words("what", fault.text));
-    sink(out);
+    sink(object("fault", {number("page", fault.page.value()), boolean("fatal", fault.fatal),
+                          words("what", fault.text)}));
   }
   sink(summary(found));
   if (!found.faults.empty() || !options.hash_kv) return found.faults.empty();

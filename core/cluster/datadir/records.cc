@@ -22,10 +22,6 @@ Tree ids(std::string name, const std::vector<NodeId>& members) {
   return out;
 }
 
-Tree& add_error(Tree& out, const Error& error) {
-  return out.add(words("error", error.detail));
-}
-
 std::string_view change_name(raftpb::ConfChangeType type) {
   switch (type) {
     case raftpb::ConfChangeType::AddNode: return "AddNode";
@@ -46,62 +42,55 @@ std::string_view entry_name(raftpb::EntryType type) {
 }
 
 Tree describe_change(const raftpb::ConfChange& change) {
-  Tree out = object("conf_change");
-  out.add(number("ID", change.id)).add(words("type", change_name(change.type)));
-  out.add(id("node", change.node_id.value()));
+  Tree out =
+      object("conf_change", {number("ID", change.id), words("type", change_name(change.type)),
+                             id("node", change.node_id.value())});
   if (!change.context.empty()) out.add(json("context", change.context));
   return out;
 }
 
-Tree describe_change(const raftpb::ConfChangeV2& change) {
-  Tree out = object("conf_change_v2");
+Tree describe_changes(const raftpb::ConfChangeV2& change) {
   Tree changes = list("changes");
   for (const raftpb::ConfChangeSingle& one : change.changes) {
-    Tree single = object("");
-    single.add(words("type", change_name(one.type))).add(id("node", one.node_id.value()));
-    changes.add(std::move(single));
+    changes.add(
+        object("", {words("type", change_name(one.type)), id("node", one.node_id.value())}));
   }
-  out.add(std::move(changes));
+  Tree out = object("conf_change_v2", {changes});
   if (!change.context.empty()) out.add(json("context", change.context));
   return out;
 }
 
 Tree describe_entry(const raftpb::Entry& entry) {
-  Tree out = object("entry");
-  out.add(number("term", entry.term.value())).add(number("index", entry.index.value()));
-  out.add(words("type", entry_name(entry.type)));
-  Tree payload = describe_payload(entry);
-  for (Tree& child : payload.children) out.children.push_back(std::move(child));
+  Tree out =
+      object("entry", {number("term", entry.term.value()), number("index", entry.index.value()),
+                       words("type", entry_name(entry.type))});
+  out.add_all(describe_payload(entry));
   return out;
 }
 
 Tree describe_state(const raftpb::HardState& state) {
-  Tree out = object("state");
-  out.add(number("term", state.term.value())).add(id("vote", state.vote.value()));
-  out.add(number("commit", state.commit.value()));
-  return out;
+  return object("state", {number("term", state.term.value()), id("vote", state.vote.value()),
+                          number("commit", state.commit.value())});
 }
 
 Tree describe_position(const walpb::Snapshot& snapshot) {
-  Tree out = object("snapshot");
-  out.add(number("index", snapshot.index.value())).add(number("term", snapshot.term.value()));
+  Tree out = object(
+      "snapshot", {number("index", snapshot.index.value()), number("term", snapshot.term.value())});
   if (snapshot.conf_state) out.add(describe(*snapshot.conf_state));
   return out;
 }
 
 Tree describe_metadata(const walpb::Metadata& metadata) {
-  Tree out = object("metadata");
-  out.add(id("node", metadata.node_id.value())).add(id("cluster", metadata.cluster_id));
-  return out;
+  return object("metadata",
+                {id("node", metadata.node_id.value()), id("cluster", metadata.cluster_id)});
 }
 
-// `decoded` as a tree, or its error.
-template <class T, class Describe>
-Tree tree_or_error(std::string_view name, const Result<T>& decoded, Describe describe_it) {
-  if (decoded) return describe_it(*decoded);
-  Tree out = object(std::string(name));
-  add_error(out, decoded.error());
-  return out;
+// The message as a tree, or why it is none.
+template <class M>
+Tree tree_or_error(std::string name, BytesView data, Tree (*describe_it)(const M&)) {
+  const Result<M> message = wire::decode<M>(data);
+  if (message) return describe_it(*message);
+  return object(std::move(name), {words("error", message.error().detail)});
 }
 
 template <class T>
@@ -153,55 +142,35 @@ Tree describe(const raftpb::ConfState& state) {
 }
 
 Tree describe(const raftpb::Snapshot& snapshot) {
-  Tree out = object("snapshot");
-  out.add(number("index", snapshot.index.value())).add(number("term", snapshot.term.value()));
-  out.add(describe(snapshot.conf_state)).add(number("data_bytes", snapshot.data.size()));
-  return out;
+  return object("snapshot",
+                {number("index", snapshot.index.value()), number("term", snapshot.term.value()),
+                 describe(snapshot.conf_state), number("data_bytes", snapshot.data.size())});
 }
 
 Tree describe_payload(const raftpb::Entry& entry) {
   Tree out = object("payload");
   if (entry.data.empty()) return out;
   if (entry.type == raftpb::EntryType::ConfChange) {
-    out.add(tree_or_error("conf_change", raftpb::decode<raftpb::ConfChange>(entry.data),
-                          [](const auto& change) { return describe_change(change); }));
-    return out;
-  }
-  if (entry.type == raftpb::EntryType::ConfChangeV2) {
-    out.add(tree_or_error("conf_change_v2", raftpb::decode<raftpb::ConfChangeV2>(entry.data),
-                          [](const auto& change) { return describe_change(change); }));
-    return out;
-  }
-  if (is_v2_request(entry.data)) {
+    out.add(tree_or_error("conf_change", entry.data, describe_change));
+  } else if (entry.type == raftpb::EntryType::ConfChangeV2) {
+    out.add(tree_or_error("conf_change_v2", entry.data, describe_changes));
+  } else if (is_v2_request(entry.data)) {
     out.add(*decode_wire("v2_request", entry.data, WireSchema::V2Request));
-    return out;
+  } else if (auto request = decode_wire("request", entry.data, WireSchema::Internal)) {
+    out.add(std::move(*request));
+  } else {
+    out.add(words("error", request.error().detail)).add(bytes("data", entry.data));
   }
-  auto request = decode_wire("request", entry.data, WireSchema::Internal);
-  if (!request) {
-    add_error(out, request.error()).add(bytes("data", entry.data));
-    return out;
-  }
-  out.add(std::move(*request));
   return out;
 }
 
 Tree describe(const Record& record) {
   switch (record.type) {
-    case RecordType::Metadata:
-      return tree_or_error("metadata", walpb::decode<walpb::Metadata>(record.data),
-                           describe_metadata);
-    case RecordType::Entry:
-      return tree_or_error("entry", raftpb::decode<raftpb::Entry>(record.data), describe_entry);
-    case RecordType::State:
-      return tree_or_error("state", raftpb::decode<raftpb::HardState>(record.data), describe_state);
-    case RecordType::Crc: {
-      Tree out = object("crc");
-      out.add(id("chain", record.crc));
-      return out;
-    }
-    case RecordType::Snapshot:
-      return tree_or_error("snapshot", walpb::decode<walpb::Snapshot>(record.data),
-                           describe_position);
+    case RecordType::Metadata: return tree_or_error("metadata", record.data, describe_metadata);
+    case RecordType::Entry: return tree_or_error("entry", record.data, describe_entry);
+    case RecordType::State: return tree_or_error("state", record.data, describe_state);
+    case RecordType::Crc: return object("crc", {id("chain", record.crc)});
+    case RecordType::Snapshot: return tree_or_error("snapshot", record.data, describe_position);
   }
   return object("");
 }

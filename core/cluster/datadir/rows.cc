@@ -11,102 +11,58 @@
 namespace orrery::datadir {
 namespace {
 
-Tree raw(Tree out, BytesView key, BytesView value) {
-  out.add(bytes("key", key)).add(bytes("value", value));
-  return out;
+// The members of a message, or its bytes with the reason.
+Tree members_of(BytesView message, WireSchema schema) {
+  auto out = decode_wire("value", message, schema);
+  if (out) return std::move(*out);
+  return object("value", {bytes("value", message), words("error", out.error().detail)});
 }
 
-// The members of `value` as a message, or the value as bytes with the reason.
-void add_message(Tree& out, BytesView value, WireSchema schema) {
-  auto message = decode_wire("value", value, schema);
-  if (!message) {
-    out.add(bytes("value", value)).add(words("error", message.error().detail));
-    return;
-  }
-  for (Tree& child : message->children) out.children.push_back(std::move(child));
-}
-
-Tree key_row(Tree out, BytesView key, BytesView value) {
-  const auto row = mvcc::decode_bucket_key(key);
-  if (!row) return raw(std::move(out), key, value);
-  out.add(words("revision", mvcc::to_text(row->revision)));
-  if (row->tombstone) out.add(boolean("tombstone", true));
-  add_message(out, value, WireSchema::KeyValue);
-  return out;
-}
-
-Tree meta_row(Tree out, BytesView key, BytesView value) {
-  out.add(words("name", key));
-  if (key == "consistent_index" || key == "term") {
-    if (const auto number_in = from_big_endian(value)) {
-      out.add(number("value", *number_in));
-      return out;
+// Of a bucket whose keys are names.
+Tree named_value(std::string_view bucket, BytesView key, BytesView value) {
+  const auto eight = from_big_endian(value);
+  if (bucket == "meta") {
+    if ((key == "consistent_index" || key == "term") && eight) return number("value", *eight);
+    if (key == "scheduledCompactRev" || key == "finishedCompactRev") {
+      if (const auto row = mvcc::decode_bucket_key(value))
+        return integer("value", row->revision.main);
     }
-  } else if (key == "scheduledCompactRev" || key == "finishedCompactRev") {
-    if (const auto row = mvcc::decode_bucket_key(value)) {
-      out.add(integer("value", row->revision.main));
-      return out;
-    }
-  } else if (key == "confState") {
-    out.add(json("value", value));
-    return out;
-  } else if (key == "storageVersion") {
-    out.add(words("value", value));
-    return out;
+    if (key == "confState") return json("value", value);
+    return key == "storageVersion" ? words("value", value) : bytes("value", value);
   }
-  out.add(bytes("value", value));
-  return out;
-}
-
-Tree lease_row(Tree out, BytesView key, BytesView value) {
-  const auto lease = from_big_endian(key);
-  if (!lease) return raw(std::move(out), key, value);
-  out.add(id("lease", *lease));
-  add_message(out, value, WireSchema::Lease);
-  return out;
-}
-
-Tree auth_row(Tree out, BytesView key, BytesView value) {
-  out.add(words("name", key));
-  if (key == "authEnabled" && value.size() == 1) {
-    out.add(boolean("value", value[0] == '\1'));
-  } else if (const auto revision = from_big_endian(value); key == "authRevision" && revision) {
-    out.add(number("value", *revision));
-  } else {
-    out.add(bytes("value", value));
+  if (bucket == "auth") {
+    if (key == "authEnabled" && value.size() == 1) return boolean("value", value[0] == '\1');
+    return key == "authRevision" && eight ? number("value", *eight) : bytes("value", value);
   }
-  return out;
-}
-
-Tree message_row(Tree out, BytesView value, WireSchema schema) {
-  add_message(out, value, schema);
-  return out;
-}
-
-Tree named_row(Tree out, BytesView key, Tree value) {
-  out.add(words("name", key)).add(std::move(value));
-  return out;
+  const bool is_json = bucket == "members" || (bucket == "cluster" && key == "downgrade");
+  return is_json ? json("value", value) : words("value", value);
 }
 
 }  // namespace
 
 Tree describe_row(std::string_view bucket, BytesView key, BytesView value) {
   Tree out = object(std::string(bucket));
-  if (bucket == "key") return key_row(std::move(out), key, value);
-  if (bucket == "meta") return meta_row(std::move(out), key, value);
-  if (bucket == "lease") return lease_row(std::move(out), key, value);
-  if (bucket == "auth") return auth_row(std::move(out), key, value);
-  if (bucket == "authUsers") return message_row(std::move(out), value, WireSchema::AuthUser);
-  if (bucket == "authRoles") return message_row(std::move(out), value, WireSchema::AuthRole);
-  if (bucket == "alarm") return message_row(std::move(out), key, WireSchema::AlarmMember);
-  if (bucket == "members") return named_row(std::move(out), key, json("value", value));
-  if (bucket == "cluster" && key == "downgrade") {
-    return named_row(std::move(out), key, json("value", value));
+  const auto row = bucket == "key" ? mvcc::decode_bucket_key(key) : fail(Errc::Corrupt, "");
+  const auto lease = bucket == "lease" ? from_big_endian(key) : std::nullopt;
+  if (row) {
+    out.add(words("revision", mvcc::to_text(row->revision)));
+    if (row->tombstone) out.add(boolean("tombstone", true));
+    out.add_all(members_of(value, WireSchema::KeyValue));
+  } else if (lease) {
+    out.add(id("lease", *lease)).add_all(members_of(value, WireSchema::Lease));
+  } else if (bucket == "authUsers") {
+    out.add_all(members_of(value, WireSchema::AuthUser));
+  } else if (bucket == "authRoles") {
+    out.add_all(members_of(value, WireSchema::AuthRole));
+  } else if (bucket == "alarm") {
+    out.add_all(members_of(key, WireSchema::AlarmMember));
+  } else if (bucket == "meta" || bucket == "auth" || bucket == "members" ||
+             bucket == "members_removed" || bucket == "cluster") {
+    out.add(words("name", key)).add(named_value(bucket, key, value));
+  } else {
+    out.add(bytes("key", key)).add(bytes("value", value));
   }
-  if (bucket == "members_removed" || bucket == "cluster") {
-    return named_row(std::move(out), key, words("value", value));
-  }
-  return raw(std::move(out), key, value);
+  return out;
 }
 
 std::optional<Bytes> re_encode_row(std::string_view bucket, BytesView key, BytesView value) {

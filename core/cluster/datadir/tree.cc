@@ -74,13 +74,20 @@ std::string value_json(const Tree& tree) {
 
 }  // namespace
 
+Tree& Tree::add_all(Tree other) & {
+  for (Tree& child : other.children) add(std::move(child));
+  return *this;
+}
+
 const Tree* Tree::find(std::string_view member) const {
   const auto found = std::ranges::find(children, member, &Tree::name);
   return found == children.end() ? nullptr : &*found;
 }
 
-Tree object(std::string name) {
-  return leaf(std::move(name), Tree::Kind::Object, 0);
+Tree object(std::string name, std::vector<Tree> members) {
+  Tree out = leaf(std::move(name), Tree::Kind::Object, 0);
+  out.children = std::move(members);
+  return out;
 }
 
 Tree list(std::string name) {

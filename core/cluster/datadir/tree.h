@@ -40,13 +40,16 @@ struct Tree {
     return *this;
   }
 
+  // Adds the members of another.
+  Tree& add_all(Tree other) &;
+
   // Null when there is none.
   const Tree* find(std::string_view member) const;
 
   friend bool operator==(const Tree&, const Tree&) = default;
 };
 
-Tree object(std::string name);
+Tree object(std::string name, std::vector<Tree> members = {});
 Tree list(std::string name);
 Tree boolean(std::string name, bool value);
 Tree integer(std::string name, std::int64_t value);

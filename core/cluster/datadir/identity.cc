@@ -48,9 +48,9 @@ Result<void> apply_change(Members& members, const raftpb::ConfChange& change) {
 // What a member of 3.4 says of itself. Other requests say nothing about members, readable or not.
 void follow_request(Members& members, BytesView payload) {
   const auto request = decode_payload(payload);
-  const auto* cluster = request ? get_if<rpc::ClusterRequest>(&request->request) : nullptr;
+  if (!request) return;
   const auto* said =
-      cluster != nullptr ? get_if<rpc::ClusterMemberAttrSetRequest>(cluster) : nullptr;
+      get_if<rpc::ClusterMemberAttrSetRequest>(get_if<rpc::ClusterRequest>(&request->request));
   const auto member = said != nullptr ? members.find(said->member_id) : members.end();
   if (member == members.end()) return;
   member->second.name = said->attributes.name;

@@ -8,8 +8,6 @@
 namespace orrery::datadir {
 namespace {
 
-using Which = std::vector<std::size_t>;
-
 // As a shell takes it for one word.
 std::string shell_word(std::string_view word) {
   constexpr std::string_view kPlain =
@@ -22,13 +20,9 @@ std::string shell_word(std::string_view word) {
 
 // Without a slash at its end: other names are made from it.
 std::string path_of(const Survey& one) {
-  std::string_view path = one.path.empty() ? one.name : one.path;
+  std::string_view path = one.path_or_name();
   while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
   return shell_word(path);
-}
-
-bool has(const Which& all, std::size_t one) {
-  return std::ranges::find(all, one) != all.end();
 }
 
 class Adviser {
@@ -36,10 +30,10 @@ class Adviser {
   Adviser(std::span<const Survey> members, const Camps& camps, const std::vector<Suspect>& suspects)
       : members_(members), camps_(camps), suspects_(suspects) {
     for (const Suspect& one : suspects) {
-      if (!has(out_, one.who)) out_.push_back(one.who);
+      if (!is_among(out_, one.who)) out_.push_back(one.who);
     }
     for (std::size_t i = 0; i < members.size(); ++i) {
-      if (!has(out_, i)) rest_.push_back(i);
+      if (!is_among(out_, i)) rest_.push_back(i);
     }
   }
 
@@ -62,7 +56,7 @@ class Adviser {
   std::size_t voters(const Which& side) const {
     std::size_t out = 0;
     for (std::size_t i = 0; i < members_.size(); ++i) {
-      if (!side.empty() && !has(side, i)) continue;
+      if (!side.empty() && !is_among(side, i)) continue;
       const auto& known = members_[i].identity.members;
       const auto count = std::ranges::count(known, false, &MemberInfo::is_learner);
       out = std::max(out, static_cast<std::size_t>(count));
@@ -86,10 +80,11 @@ class Adviser {
     return info == nullptr || info->client_urls.empty() ? "ENDPOINT" : info->client_urls.front();
   }
 
-  void keep_copies(Advice& out) const {
-    const Advice kept = keep_copies_of(members_);
-    out.commands.insert(out.commands.end(), kept.commands.begin(), kept.commands.end());
-    out.undo = kept.undo;
+  // Every piece of advice begins with keeping the directories.
+  Advice begin_with(std::string what) const {
+    Advice out = keep_copies_of(members_);
+    out.what = std::move(what);
+    return out;
   }
 
   void add_anew(Advice& out, std::size_t who, const Which& side) const {
@@ -111,9 +106,8 @@ class Adviser {
   }
 
   Advice replace_suspects() const {
-    Advice out{.what = text("Replace {}: start {} first, without it.", names_of(members_, out_),
-                            names_of(members_, rest_))};
-    keep_copies(out);
+    Advice out = begin_with(text("Replace {}: start {} first, without it.",
+                                 names_of(members_, out_), names_of(members_, rest_)));
     for (const std::size_t who : out_) replace(out, who, rest_);
     for (const Suspect& one : suspects_) {
       out.rests_on +=
@@ -130,33 +124,30 @@ class Adviser {
   }
 
   Advice look_further() const {
-    Advice out{.what = text("Remove nobody yet. Open the other members' directories, too: {} of {} "
-                            "known to be sound are no majority.",
-                            rest_.size(), voters(rest_))};
-    keep_copies(out);
+    Advice out =
+        begin_with(text("Remove nobody yet. Open the other members' directories, too: {} of {} "
+                        "known to be sound are no majority.",
+                        rest_.size(), voters(rest_)));
     out.rests_on = "a cluster that loses another member now takes no writes any more.";
     out.wrong_if = "the members that aren't here run and agree: `orrery monitor --once` asks them.";
     return out;
   }
 
   Advice go_back() const {
-    Advice out{.what =
-                   "There is no other member to have the data from: go on from the last snapshot, "
-                   "or from its store alone, if that is sound.",
-               .commands = {},
-               .rests_on = "it was the only member.",
-               .wrong_if = "there were others: open their directories, too.",
-               .undo = {}};
-    keep_copies(out);
+    Advice out = begin_with(
+        "There is no other member to have the data from: go on from the last snapshot, "
+        "or from its store alone, if that is sound.");
+    out.rests_on = "it was the only member.";
+    out.wrong_if = "there were others: open their directories, too.";
     return out;
   }
 
   Advice leave_out(const Suspect& suspect) const {
     const std::string& name = members_[suspect.who].name;
-    Advice out{.what = text("Leave {} out: etcd wouldn't let it in with this directory. To have it "
-                            "back, add it anew.",
-                            name)};
-    keep_copies(out);
+    Advice out =
+        begin_with(text("Leave {} out: etcd wouldn't let it in with this directory. To have it "
+                        "back, add it anew.",
+                        name));
     add_anew(out, suspect.who, rest_);
     out.rests_on = text("{} {}.", name, suspect.why);
     out.wrong_if = text(
@@ -173,13 +164,11 @@ class Adviser {
       if (&one != &side) others.insert(others.end(), one.begin(), one.end());
     }
     const bool is_in_logs = camps_.parting.entry != Index(0);
-    Advice out{
-        .what =
-            text("{} can go on: they are a majority and hold the same. Leave {} stopped, look "
-                 "through the keys that differ with those who wrote them, and write anew "
-                 "what only {} has. Only then replace it.",
-                 names_of(members_, side), names_of(members_, others), names_of(members_, others))};
-    keep_copies(out);
+    Advice out = begin_with(
+        text("{} can go on: they are a majority and hold the same. Leave {} stopped, look "
+             "through the keys that differ with those who wrote them, and write anew "
+             "what only {} has. Only then replace it.",
+             names_of(members_, side), names_of(members_, others), names_of(members_, others)));
     out.commands.emplace_back("# once the keys that differ have been looked through:");
     for (const std::size_t who : others) replace(out, who, side);
     out.rests_on = text(
@@ -202,14 +191,13 @@ class Adviser {
       names += (names.empty() ? "" : " or ") + members_[side.front()].name;
     }
     const bool are_all_here = members_.size() >= voters({});
-    Advice out{
-        .what = text("Keep all copies, and start none of them beside another. Nobody can tell "
-                     "from these directories whether {} is right: ask those who wrote the "
-                     "keys that differ{}. Then start the one that is chosen, alone if need be "
-                     "with --force-new-cluster, and add the others anew, with empty "
-                     "directories.",
-                     names, are_all_here ? "" : ", and open the other members' directories, too")};
-    keep_copies(out);
+    Advice out = begin_with(
+        text("Keep all copies, and start none of them beside another. Nobody can tell "
+             "from these directories whether {} is right: ask those who wrote the "
+             "keys that differ{}. Then start the one that is chosen, alone if need be "
+             "with --force-new-cluster, and add the others anew, with empty "
+             "directories.",
+             names, are_all_here ? "" : ", and open the other members' directories, too"));
     out.rests_on = "each side has what the other lacks, and none is a majority.";
     out.wrong_if = are_all_here ? "one of them was only tried out, and no client has used it."
                                 : "a further member's directory agrees with one of them.";

@@ -39,7 +39,7 @@ Advice advice_of(std::span<const Survey> members, const Camps& camps,
 Advice keep_copies_of(std::span<const Survey> members);
 
 // "n1, n2 and n3"
-std::string names_of(std::span<const Survey> members, const std::vector<std::size_t>& which);
+std::string names_of(std::span<const Survey> members, const Which& which);
 
 std::string to_text(const Advice& advice);
 

@@ -42,7 +42,7 @@ bool is_there(const KeyState* state) {
 
 // Whoever fits several sides has not come to where they part.
 void seat(std::span<const Survey> members, std::size_t who, Camps& camps) {
-  std::vector<std::size_t> fitting;
+  Which fitting;
   for (std::size_t i = 0; i < camps.sides.size(); ++i) {
     if (!parting_of(members[camps.sides[i].front()], members[who])) fitting.push_back(i);
   }
@@ -78,20 +78,18 @@ std::optional<Parting> parting_of(const Survey& a, const Survey& b) {
   const auto entry = first_conflict(a, b);
   const std::int64_t revision = difference_of_stores(a, b);
   if (!entry && revision == 0) return std::nullopt;
-  Parting out{.entry = {}, .is_in_one_term = false, .revision = revision};
-  if (!entry) return out;
-  out.entry = *entry;
-  out.is_in_one_term = a.log.mark(*entry).term == b.log.mark(*entry).term;
-  return out;
+  return Parting{.entry = entry.value_or(Index(0)),
+                 .is_in_one_term = entry && a.log.mark(*entry).term == b.log.mark(*entry).term,
+                 .revision = revision};
 }
 
 Camps camps_of(std::span<const Survey> members) {
-  std::vector<std::size_t> order(members.size());
+  Which order(members.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::ranges::stable_sort(order, std::greater(),
                            [&](std::size_t i) { return committed(members[i]); });
   // Those that found a side come first: who is behind may fit the first one alone as long as there is no other.
-  std::vector<std::size_t> founders;
+  Which founders;
   for (const std::size_t who : order) {
     const bool is_new = std::ranges::all_of(founders, [&](std::size_t founder) {
       return parting_of(members[founder], members[who]).has_value();
@@ -101,7 +99,7 @@ Camps camps_of(std::span<const Survey> members) {
   Camps out;
   for (const std::size_t who : founders) out.sides.push_back({who});
   for (const std::size_t who : order) {
-    if (std::ranges::find(founders, who) == founders.end()) seat(members, who, out);
+    if (!is_among(founders, who)) seat(members, who, out);
   }
   if (out.sides.size() > 1) {
     std::ranges::stable_sort(out.sides, std::less(), [](const auto& side) { return side.front(); });

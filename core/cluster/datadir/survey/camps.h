@@ -29,10 +29,9 @@ std::int64_t difference_of_stores(const Survey& a, const Survey& b);
 std::optional<Parting> parting_of(const Survey& a, const Survey& b);
 
 struct Camps {
-  std::vector<std::vector<std::size_t>> sides =
-      {};                                // the foremost of each first; one = nobody has parted
-  std::vector<std::size_t> behind = {};  // have not come to where the others part
-  Parting parting = {};                  // of the first two sides
+  std::vector<Which> sides = {};  // the foremost of each first; one = nobody has parted
+  Which behind = {};              // have not come to where the others part
+  Parting parting = {};           // of the first two sides
 };
 
 // requires: the stores are readable

@@ -148,9 +148,8 @@ class Finder {
     out_.keys = key_table(members_, found->camps);
   }
 
-  bool has_removed(const Survey& by, const Survey& whom) const {
-    const auto& removed = by.store.removed;
-    return std::ranges::find(removed, whom.identity.node) != removed.end();
+  static bool has_removed(const Survey& by, const Survey& whom) {
+    return is_among(by.store.removed, whom.identity.node);
   }
 
   // Who was made a cluster of its own has removed all others: that is another story.
@@ -174,7 +173,7 @@ class Finder {
 
   void compare() {
     std::vector<Survey> readable;
-    std::vector<std::size_t> places;
+    Which places;
     for (std::size_t i = 0; i < members_.size(); ++i) {
       if (!members_[i].store.is_readable || !members_[i].stranger.empty()) continue;
       readable.push_back(members_[i]);
@@ -184,8 +183,8 @@ class Finder {
     const Camps camps = camps_of(readable);
     if (camps.sides.size() > 1) tell_parting(readable, camps, places);
     for (std::size_t i = 0; i < readable.size(); ++i) {
-      const bool is_told = std::ranges::find(camps.behind, i) != camps.behind.end();
-      if (!is_told && !removed_.contains(places[i])) find_behind(readable, camps, i);
+      if (!is_among(camps.behind, i) && !removed_.contains(places[i]))
+        find_behind(readable, camps, i);
     }
     for (const auto& side : camps.sides) {
       for (const std::size_t i : side) compare_rows(readable[i], readable[side.front()]);
@@ -197,8 +196,7 @@ class Finder {
     for (std::size_t& who : camps_.behind) who = places[who];
   }
 
-  void tell_parting(std::span<const Survey> readable, const Camps& camps,
-                    const std::vector<std::size_t>& places) {
+  void tell_parting(std::span<const Survey> readable, const Camps& camps, const Which& places) {
     const std::optional<KeyWitness> witness = witness_of(readable, camps);
     Story story = story_of(readable, camps, witness);
     say(Weight::Parted, std::move(story.words), std::move(story.why));
@@ -219,7 +217,7 @@ class Finder {
   void find_behind(std::span<const Survey> readable, const Camps& camps, std::size_t who) {
     std::size_t first = camps.sides.front().front();
     for (const auto& side : camps.sides) {
-      if (std::ranges::find(side, who) != side.end()) first = side.front();
+      if (is_among(side, who)) first = side.front();
     }
     const Survey& one = readable[who];
     const Survey& foremost = readable[first];
@@ -330,7 +328,7 @@ std::string headline(std::span<const Survey> members, std::span<const SurveyFind
   if (!out.empty()) return out + ".";
   const StoreSurvey& store = members.front().store;
   const bool is_one = members.size() == 1;
-  std::vector<std::size_t> all(members.size());
+  Which all(members.size());
   std::iota(all.begin(), all.end(), std::size_t{0});
   return text("{} {} sound{}: revision {}, entries applied up to {}.", names_of(members, all),
               is_one ? "is" : "are", is_one ? "" : " and hold the same", store.revision,

@@ -1,7 +1,6 @@
 #include "datadir/survey/kinship.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "base/text.h"
@@ -10,10 +9,6 @@
 
 namespace orrery::datadir {
 namespace {
-
-bool knows(const std::vector<NodeId>& ids, NodeId id) {
-  return std::ranges::find(ids, id) != ids.end();
-}
 
 // The one that is in the others' list and has no directory here; 0 = several could be it.
 NodeId missing_member(std::span<const Survey> others) {
@@ -31,12 +26,8 @@ NodeId missing_member(std::span<const Survey> others) {
   return out;
 }
 
-std::string shown(const Survey& one) {
-  return one.path.empty() ? one.name : one.path;
-}
-
 std::string as_far_as(const Survey& one) {
-  return text("{} has entries up to {}", shown(one), committed(one).value());
+  return text("{} has entries up to {}", one.path_or_name(), committed(one).value());
 }
 
 // What two copies of one member's directory are to each other.
@@ -46,20 +37,19 @@ Strangers copies(std::span<const Survey> members, std::size_t a, std::size_t b) 
   Strangers out{
       .words = text("{} and {} are the same member", one.name, other.name),
       .why = text("Both directories are those of member {:x}. ", one.identity.node.value()),
-      .camps = {},
       .advice = keep_copies_of(members)};
   const auto parted = parting_of(one, other);
   if (parted) {
     const std::string where = parted->entry != Index(0) ? text("entry {}", parted->entry.value())
                                                         : text("revision {}", parted->revision);
     out.why += text("Each was started since they were copied: from {} on they differ.", where);
-    out.camps = {.sides = {{a}, {b}}, .behind = {}, .parting = *parted};
+    out.camps = {.sides = {{a}, {b}}, .parting = *parted};
   } else if (committed(one) == committed(other)) {
     out.why += "They hold the same.";
   } else {
     const bool is_first_older = committed(one) < committed(other);
     const Survey& older = is_first_older ? one : other;
-    out.why += text("{} is the older copy: {}, {}, and the same so far.", shown(older),
+    out.why += text("{} is the older copy: {}, {}, and the same so far.", older.path_or_name(),
                     as_far_as(older), as_far_as(is_first_older ? other : one));
   }
   out.advice.what =
@@ -73,10 +63,11 @@ Strangers copies(std::span<const Survey> members, std::size_t a, std::size_t b) 
 
 // Did both stores begin in the same way? Then they were made of one.
 Strangers clusters(std::span<const Survey> members, std::size_t a, std::size_t b) {
-  Strangers out{.words = "the directories are of different clusters", .why = {}, .camps = {}};
+  Strangers out{.words = "the directories are of different clusters"};
   for (const Survey& one : members) {
     if (!one.stranger.empty()) continue;
-    out.why += text("{}{} of {:x}", out.why.empty() ? "" : ", ", shown(one), one.identity.cluster);
+    out.why +=
+        text("{}{} of {:x}", out.why.empty() ? "" : ", ", one.path_or_name(), one.identity.cluster);
   }
   out.why += ".";
   const Survey& one = members[a];
@@ -90,10 +81,8 @@ Strangers clusters(std::span<const Survey> members, std::size_t a, std::size_t b
   out.why += text(
       " Yet {} and {} have the same keys up to revision {}: both were made of one snapshot, or of "
       "each other's copy, and each is a cluster of its own since.",
-      shown(one), shown(other), differs == 0 ? last : differs - 1);
-  out.camps = {.sides = {{a}, {b}},
-               .behind = {},
-               .parting = {.entry = {}, .is_in_one_term = false, .revision = differs}};
+      one.path_or_name(), other.path_or_name(), differs == 0 ? last : differs - 1);
+  out.camps = {.sides = {{a}, {b}}, .parting = {.revision = differs}};
   out.advice = keep_copies_of(members);
   out.advice.what =
       "Keep both, and let clients write to one of them alone. Choose it with those who wrote the "
@@ -137,7 +126,7 @@ bool has_anothers_log(const Survey& one) {
   const auto& known = one.identity.members;
   if (!one.stranger.empty() || one.store.members.empty() || known.empty()) return false;
   return std::ranges::none_of(known, [&](const MemberInfo& info) {
-    return knows(one.store.members, info.id) || knows(one.store.removed, info.id);
+    return is_among(one.store.members, info.id) || is_among(one.store.removed, info.id);
   });
 }
 

@@ -1,6 +1,5 @@
 #include "datadir/survey/log_changes.h"
 
-#include "base/overloaded.h"
 #include "base/text.h"
 #include "base/words/excerpt.h"
 #include "datadir/payload.h"
@@ -13,45 +12,28 @@ namespace {
 
 using Kind = LogChange::Kind;
 
-class Collector {
- public:
-  Collector(Index entry, std::vector<LogChange>& out) : entry_(entry), out_(out) {}
-
-  void take(const rpc::PutRequest& put, bool is_sure) {
-    out_.push_back({.entry = entry_,
-                    .kind = is_sure && !put.ignore_value ? Kind::Put : Kind::Perhaps,
-                    .key = Bytes(put.key.view()),
-                    .range_end = {},
-                    .value = Bytes(put.value.view())});
+// Request: an entry's, or one inside a transaction. What that does when nothing is asked is sure.
+template <class Request>
+void collect(const Request& request, Index entry, bool is_sure, std::vector<LogChange>& out) {
+  if (const auto* put = get_if<rpc::PutRequest>(&request)) {
+    out.push_back({.entry = entry,
+                   .kind = is_sure && !put->ignore_value ? Kind::Put : Kind::Perhaps,
+                   .key = Bytes(put->key.view()),
+                   .value = Bytes(put->value.view())});
   }
-
-  void take(const rpc::DeleteRangeRequest& one, bool is_sure) {
-    out_.push_back({.entry = entry_,
-                    .kind = is_sure ? Kind::Delete : Kind::Perhaps,
-                    .key = Bytes(one.key.view()),
-                    .range_end = Bytes(one.range_end.view()),
-                    .value = {}});
+  if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&request)) {
+    out.push_back({.entry = entry,
+                   .kind = is_sure ? Kind::Delete : Kind::Perhaps,
+                   .key = Bytes(gone->key.view()),
+                   .range_end = Bytes(gone->range_end.view())});
   }
-
-  // What it does when nothing is asked is sure.
-  void take(const rpc::TxnRequest& txn, bool is_sure) {
-    const bool is_plain = is_sure && txn.compare.empty();
-    take_all(txn.success, is_plain);
-    if (!txn.compare.empty()) take_all(txn.failure, false);
+  if (const auto* txn = get_if<rpc::TxnRequest>(&request)) {
+    const bool is_plain = txn->compare.empty();
+    for (const auto& op : txn->success) collect(op.request, entry, is_sure && is_plain, out);
+    if (is_plain) return;
+    for (const auto& op : txn->failure) collect(op.request, entry, false, out);
   }
-
- private:
-  void take_all(const std::vector<rpc::RequestOp>& all, bool is_sure) {
-    for (const rpc::RequestOp& op : all) {
-      if (const auto* put = get_if<rpc::PutRequest>(&op.request)) take(*put, is_sure);
-      if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&op.request)) take(*gone, is_sure);
-      if (const auto* inner = get_if<rpc::TxnRequest>(&op.request)) take(*inner, is_sure);
-    }
-  }
-
-  Index entry_;
-  std::vector<LogChange>& out_;  // not state: for one walk
-};
+}
 
 std::string change_words(const raftpb::Entry& entry) {
   const auto change = raftpb::decode<raftpb::ConfChange>(entry.data);
@@ -72,12 +54,7 @@ std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries) {
   for (const raftpb::Entry& entry : entries) {
     if (entry.type != raftpb::EntryType::Normal || entry.data.view().empty()) continue;
     const auto payload = decode_payload(entry.data.view());
-    if (!payload) continue;
-    Collector collector(entry.index, out);
-    if (const auto* put = get_if<rpc::PutRequest>(&payload->request)) collector.take(*put, true);
-    if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&payload->request))
-      collector.take(*gone, true);
-    if (const auto* txn = get_if<rpc::TxnRequest>(&payload->request)) collector.take(*txn, true);
+    if (payload) collect(payload->request, entry.index, true, out);
   }
   return out;
 }
@@ -95,11 +72,15 @@ std::string words_of(const raftpb::Entry& entry) {
   if (get_if<rpc::CompactionRequest>(&payload->request) != nullptr) return "is a compaction";
   if (get_if<rpc::LeaseRequest>(&payload->request) != nullptr) return "is about a lease";
   if (get_if<rpc::AuthRequest>(&payload->request) != nullptr) return "is about users";
-  const auto* cluster = get_if<rpc::ClusterRequest>(&payload->request);
   const auto* told =
-      cluster == nullptr ? nullptr : get_if<rpc::ClusterMemberAttrSetRequest>(cluster);
+      get_if<rpc::ClusterMemberAttrSetRequest>(get_if<rpc::ClusterRequest>(&payload->request));
   return told == nullptr ? "is about the cluster's version"
                          : text("says where {} is reached", told->attributes.name);
+}
+
+std::string entry_words(const Survey& one, Index at) {
+  const auto found = entries_between(one.disk, at, at);
+  return found.empty() ? "" : words_of(found.front());
 }
 
 }  // namespace orrery::datadir

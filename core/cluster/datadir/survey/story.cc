@@ -10,8 +10,6 @@
 namespace orrery::datadir {
 namespace {
 
-using Which = std::vector<std::size_t>;
-
 std::string sides_words(std::span<const Survey> members, const Camps& camps) {
   if (camps.sides.size() == 2) {
     const Which& a = camps.sides[0];
@@ -25,11 +23,6 @@ std::string sides_words(std::span<const Survey> members, const Camps& camps) {
   Which all;
   for (const Which& side : camps.sides) all.push_back(side.front());
   return names_of(members, all) + " have parted from each other";
-}
-
-std::string entry_words(const Survey& one, Index at) {
-  const auto found = entries_between(one.disk, at, at);
-  return found.empty() ? "" : words_of(found.front());
 }
 
 // Who was made a cluster of its own, by the trace in its log.

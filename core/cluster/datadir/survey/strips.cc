@@ -18,11 +18,9 @@ std::vector<StripCell> cells_of(const Survey& one, Index parting) {
   const std::uint64_t to = parting.value() + kBehind - 1;
   for (Index at(std::max(from, one.log.first.value())); at <= std::min(one.log.last, Index(to));
        ++at) {
-    StripCell cell{.entry = at, .term = one.log.mark(at).term, .words = {}};
-    const auto entry =
-        at == parting ? entries_between(one.disk, at, at) : std::vector<raftpb::Entry>();
-    if (!entry.empty()) cell.words = words_of(entry.front());
-    out.push_back(std::move(cell));
+    out.push_back({.entry = at,
+                   .term = one.log.mark(at).term,
+                   .words = at == parting ? entry_words(one, at) : ""});
   }
   return out;
 }
@@ -33,7 +31,7 @@ Strips strips_of(std::span<const Survey> members, const Camps& camps) {
   Strips out{.parting = camps.parting.entry, .members = {}};
   for (std::size_t i = 0; i < members.size(); ++i) {
     const Survey& one = members[i];
-    const bool is_behind = std::ranges::find(camps.behind, i) != camps.behind.end();
+    const bool is_behind = is_among(camps.behind, i);
     out.members.push_back(
         {.name = one.name,
          .path = one.path,

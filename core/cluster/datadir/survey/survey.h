@@ -4,6 +4,7 @@
 //            directory's bytes are only looked at.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -72,7 +73,17 @@ struct Survey {
   LogSurvey log = {};
   StoreSurvey store = {};
   disk::Disk disk = {};  // what was looked at
+
+  const std::string& path_or_name() const { return path.empty() ? name : path; }
 };
+
+// Members by their places in a list of surveys.
+using Which = std::vector<std::size_t>;
+
+template <class T>
+bool is_among(const std::vector<T>& all, const T& one) {
+  return std::ranges::find(all, one) != all.end();
+}
 
 // How far the member knows its entries to be agreed on.
 Index committed(const Survey& one);

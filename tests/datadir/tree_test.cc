@@ -98,6 +98,45 @@ TEST(V2Store, GivesBackTheMembersItWasMadeOf) {
   EXPECT_FALSE(read_v2_members("no json"));
 }
 
+TEST(V2Store, IsWrittenAsEtcdWritesIt) {
+  const MemberInfo member{.id = NodeId(0xa),
+                          .name = "a\n",
+                          .peer_urls = {"p"},
+                          .client_urls = {"c"},
+                          .is_learner = true};
+  const auto head = [](std::string_view path, int index) {
+    return text(R"({{"Path":"{0}","CreatedIndex":{1},"ModifiedIndex":{1},)"
+                R"("ExpireTime":"0001-01-01T00:00:00Z","Value":)",
+                path, index);
+  };
+
+  EXPECT_EQ(
+      encode_v2_store({member}, "3.4.0"),
+      joined({R"({"Root":)", head("/", 0), R"("","Children":{"0":)", head("/0", 0),
+              R"("","Children":{"members":)", head("/0/members", 0), R"("","Children":{"a":)",
+              head("/0/members/a", 1), R"("","Children":{"attributes":)",
+              head("/0/members/a/attributes", 2),
+              R"("{\"name\":\"a\\n\",\"clientURLs\":[\"c\"]}","Children":null},"raftAttributes":)",
+              head("/0/members/a/raftAttributes", 3),
+              R"("{\"peerURLs\":[\"p\"],\"isLearner\":true}","Children":null}}}}},"version":)",
+              head("/0/version", 4), R"("3.4.0","Children":null}}},"1":)", head("/1", 0),
+              R"("","Children":{}}}},"CurrentIndex":4,"CurrentVersion":2})"},
+             ""));
+}
+
+TEST(V2Store, JsonOfAnyDepthIsReadOrRefused) {
+  const std::string deep =
+      R"({"a":)" + Bytes(500'000, '[') + Bytes(500'000, ']') + R"(,"name":"n1"})";
+
+  EXPECT_FALSE(read_v2_members(deep));
+  EXPECT_EQ(decode_attributes(deep)->name, "n1");
+}
+
+TEST(V2Store, ANameThatIsNoUtf8IsWrittenAllTheSame) {
+  EXPECT_EQ(encode_attributes({.name = "n\xff", .client_urls = {}}),
+            "{\"name\":\"n\xef\xbf\xbd\"}");
+}
+
 TEST(Identity, IdsAreThoseEtcdDerives) {
   // As a running etcd 3.4.23 chose them.
   const NodeId member = member_id({"http://127.0.0.1:41380"}, "etcd-cluster");

@@ -1,43 +1,37 @@
 #include "datadir/v2_store.h"
 
-#include <nlohmann/json.hpp>
-
+#include "base/json.h"
 #include "base/text.h"
 #include "base/words/pieces.h"
 
 namespace orrery::datadir {
 namespace {
 
-using Json = nlohmann::ordered_json;
-
-Json node(const std::string& path, std::uint64_t index, const std::string& value) {
-  Json out;
-  out["Path"] = path;
-  out["CreatedIndex"] = index;
-  out["ModifiedIndex"] = index;
-  out["ExpireTime"] = "0001-01-01T00:00:00Z";
-  out["Value"] = value;
-  out["Children"] = nullptr;
-  return out;
+// `children`: an object of nodes by their names.
+std::string v2_node(std::string_view path, std::uint64_t index, const std::string& value,
+                    std::string_view children = "null") {
+  return text(R"({{"Path":"{0}","CreatedIndex":{1},"ModifiedIndex":{1},)"
+              R"("ExpireTime":"0001-01-01T00:00:00Z","Value":{2},"Children":{3}}})",
+              path, index, json_text(value), children);
 }
 
-void adopt(Json& parent, const std::string& name, Json child) {
-  if (parent["Children"].is_null()) parent["Children"] = Json::object();
-  parent["Children"][name] = std::move(child);
+std::string in_braces(const std::vector<std::string>& members) {
+  return '{' + joined(members, ",") + '}';
 }
 
-Json member_node(const MemberInfo& member, std::uint64_t& index) {
+std::string member_node(const MemberInfo& member, std::uint64_t& index) {
   const std::string path = text("/0/members/{:x}", member.id.value());
-  Json out = node(path, ++index, "");
-  if (!member.name.empty()) {
-    const std::string attributes = encode_attributes({member.name, member.client_urls});
-    adopt(out, "attributes", node(path + "/attributes", ++index, attributes));
-  }
-  Json raft;
-  raft["peerURLs"] = member.peer_urls;
-  if (member.is_learner) raft["isLearner"] = true;
-  adopt(out, "raftAttributes", node(path + "/raftAttributes", ++index, raft.dump()));
-  return out;
+  const std::uint64_t own_index = ++index;
+  std::vector<std::string> children;
+  const auto adopt = [&](std::string_view name, const std::string& value) {
+    children.push_back(
+        text(R"("{}":{})", name, v2_node(text("{}/{}", path, name), ++index, value)));
+  };
+  if (!member.name.empty())
+    adopt("attributes", encode_attributes({member.name, member.client_urls}));
+  adopt("raftAttributes", text(R"({{"peerURLs":{}{}}})", json_text(member.peer_urls),
+                               member.is_learner ? R"(,"isLearner":true)" : ""));
+  return text(R"("{:x}":{})", member.id.value(), v2_node(path, own_index, "", in_braces(children)));
 }
 
 // The value of a node's child; empty when it has none.
@@ -50,7 +44,7 @@ Result<MemberInfo> read_member(const std::string& hex_id, const Json& parent) {
   const auto id = parse_unsigned(hex_id, 16);
   if (!id) return fail(Errc::Corrupt, text("v2 store: member id {}", orrery::quoted(hex_id)));
   MemberInfo out{.id = NodeId(*id), .name = {}, .peer_urls = {}, .client_urls = {}};
-  const auto raft = Json::parse(value_of(parent, "raftAttributes"), nullptr, false);
+  const auto raft = parse_json(value_of(parent, "raftAttributes"));
   if (raft.is_object()) {
     out.peer_urls = raft.value("peerURLs", std::vector<std::string>());
     out.is_learner = raft.value("isLearner", false);
@@ -67,35 +61,28 @@ Result<MemberInfo> read_member(const std::string& hex_id, const Json& parent) {
 
 std::string encode_v2_store(const std::vector<MemberInfo>& members, std::string_view version) {
   std::uint64_t index = 0;
-  Json root = node("/", 0, "");
-  Json cluster = node("/0", 0, "");
-  Json list = node("/0/members", 0, "");
-  for (const MemberInfo& member : members) {
-    adopt(list, text("{:x}", member.id.value()), member_node(member, index));
-  }
-  adopt(cluster, "members", std::move(list));
-  if (!version.empty()) {
-    adopt(cluster, "version", node("/0/version", ++index, std::string(version)));
-  }
-  adopt(root, "0", std::move(cluster));
-  adopt(root, "1", node("/1", 0, ""));
-  root["Children"]["1"]["Children"] = Json::object();
-  Json out;
-  out["Root"] = std::move(root);
-  out["CurrentIndex"] = index;
-  out["CurrentVersion"] = 2;
-  return out.dump();
+  std::vector<std::string> list;
+  for (const MemberInfo& member : members) list.push_back(member_node(member, index));
+  std::vector<std::string> cluster{
+      R"("members":)" + v2_node("/0/members", 0, "", list.empty() ? "null" : in_braces(list))};
+  if (!version.empty())
+    cluster.push_back(R"("version":)" + v2_node("/0/version", ++index, std::string(version)));
+  const std::string folders = text(R"({{"0":{},"1":{}}})", v2_node("/0", 0, "", in_braces(cluster)),
+                                   v2_node("/1", 0, "", "{}"));
+  return text(R"({{"Root":{},"CurrentIndex":{},"CurrentVersion":2}})", v2_node("/", 0, "", folders),
+              index);
 }
 
 std::string encode_attributes(const rpc::MemberAttributes& attributes) {
-  Json out = Json::object();
-  if (!attributes.name.empty()) out["name"] = attributes.name;
-  if (!attributes.client_urls.empty()) out["clientURLs"] = attributes.client_urls;
-  return out.dump();
+  std::vector<std::string> out;
+  if (!attributes.name.empty()) out.push_back(R"("name":)" + json_text(attributes.name));
+  if (!attributes.client_urls.empty())
+    out.push_back(R"("clientURLs":)" + json_text(attributes.client_urls));
+  return in_braces(out);
 }
 
 Result<rpc::MemberAttributes> decode_attributes(std::string_view json) {
-  const auto in = Json::parse(json, nullptr, false);
+  const auto in = parse_json(json);
   if (!in.is_object()) return fail(Errc::Corrupt, "a member's attributes are no JSON object");
   try {
     return rpc::MemberAttributes{in.value("name", std::string()),
@@ -106,7 +93,7 @@ Result<rpc::MemberAttributes> decode_attributes(std::string_view json) {
 }
 
 Result<std::vector<MemberInfo>> read_v2_members(BytesView bytes) {
-  const Json store = Json::parse(bytes, nullptr, false);
+  const Json store = parse_json(bytes);
   try {
     std::vector<MemberInfo> out;
     if (!store.is_object()) return fail(Errc::Corrupt, "v2 store: no JSON object");

@@ -3,28 +3,23 @@
 #include <algorithm>
 #include <string>
 
-#include <nlohmann/json.hpp>
-
+#include "base/json.h"
 #include "datadir/paths.h"
 #include "wal/snap.h"
 
 namespace orrery::datadir {
 namespace {
 
-using V2Node = nlohmann::json;
-
-bool has_children(const V2Node& parent) {
-  const auto children = parent.find("Children");
-  return children != parent.end() && children->is_object() && !children->empty();
+bool has_children(const Json& parent) {
+  const Json* const children = json_member(parent, "Children");
+  return children != nullptr && children->is_object() && !children->empty();
 }
 
 // Where 3.4 keeps users and roles, empty folders stay when all of them are gone.
 // from: etcd server/etcdserver/api/membership/storev2.go (IsMetaStoreOnly)
-bool is_of_clients(const std::string& name, const V2Node& folder) {
+bool is_of_clients(const std::string& name, const Json& folder) {
   if (name == "0" || !has_children(folder)) return false;
-  if (name != "2") return true;
-  const V2Node& inner = folder.at("Children");
-  return std::ranges::any_of(inner, has_children);
+  return name != "2" || std::ranges::any_of(folder.at("Children"), has_children);
 }
 
 }  // namespace
@@ -33,9 +28,9 @@ bool holds_v2_content(const disk::Disk& disk) {
   for (const std::string& name : wal::snaps_newest_first(disk, kSnapDir)) {
     const auto snapshot = wal::read_snap(disk, kSnapDir, name);
     if (!snapshot) continue;
-    const V2Node store = V2Node::parse(snapshot->data.view(), nullptr, false);
-    const auto root = store.is_object() ? store.find("Root") : store.end();
-    if (!store.is_object() || root == store.end() || !has_children(*root)) return false;
+    const Json store = parse_json(snapshot->data);
+    const Json* const root = json_member(store, "Root");
+    if (root == nullptr || !has_children(*root)) return false;
     for (const auto& [folder, inner] : root->at("Children").items()) {
       if (is_of_clients(folder, inner)) return true;
     }

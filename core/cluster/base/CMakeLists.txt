@@ -2,9 +2,11 @@ find_package(nlohmann_json REQUIRED)
 orrery_library(base
   SOURCES
     blob.cc check.cc containers/blob_row.cc containers/btree_edit.cc containers/btree_node.cc containers/range_search.cc
-    digest.cc guards.cc json_string.cc memory.cc release.cc result.cc hashes/crc32c.cc hashes/sha.cc
+    digest.cc guards.cc json.cc json_string.cc memory.cc release.cc result.cc hashes/crc32c.cc hashes/sha.cc
     text.cc words/excerpt.cc words/pieces.cc
   LINKS fmt::fmt tl::expected nlohmann_json::nlohmann_json)
+# Large: in a unit with the others it would change what g++ inlines in the B-tree.
+set_source_files_properties(json.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 orrery_replaceable(containers/range_search.cc)
 target_compile_definitions(orrery_base PRIVATE ORRERY_RELEASE="${PROJECT_VERSION}")
 

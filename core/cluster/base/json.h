@@ -1,6 +1,7 @@
 // Json: a value of JSON, as the library for it has them, and members that may be missing or of another kind.
 //   used by: whoever reads JSON of others' making: tokens, members, records, peers, discovery    uses: nlohmann/json
 //   note:    what we write ourselves is put together with json_string.h: its bytes are etcd's, or a file's.
+//            Whoever calls the library's parse() or dump() himself compiles them anew, which takes seconds.
 #pragma once
 
 #include <cstdint>
@@ -13,10 +14,8 @@ namespace orrery {
 
 using Json = nlohmann::json;
 
-// What is no JSON has no members.
-inline Json parse_json(std::string_view text) {
-  return Json::parse(text, nullptr, false);
-}
+// What is no JSON is_discarded(), and has no members.
+Json parse_json(std::string_view text);
 
 // Null = there is no such member.
 inline const Json* json_member(const Json& object, std::string_view name) {
@@ -42,8 +41,6 @@ inline bool json_flag(const Json& object, std::string_view name) {
 }
 
 // On one line, with U+FFFD in the place of what is no UTF-8.
-inline std::string json_text(const Json& value) {
-  return value.dump(-1, ' ', false, Json::error_handler_t::replace);
-}
+std::string json_text(const Json& value);
 
 }  // namespace orrery

@@ -5,10 +5,9 @@
 #include <optional>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
 #include "base/big_endian.h"
 #include "base/hashes/sha.h"
+#include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
 #include "datadir/paths.h"
@@ -88,9 +87,9 @@ Members members_of_snap(const disk::Disk& disk) {
 }
 
 // Go writes a list that was never made as null.
-std::vector<std::string> strings(const nlohmann::json& value, const char* name) {
-  const auto found = value.find(name);
-  const bool is_none = found == value.end() || found->is_null();
+std::vector<std::string> strings(const Json& value, const char* name) {
+  const Json* const found = json_member(value, name);
+  const bool is_none = found == nullptr || found->is_null();
   return is_none ? std::vector<std::string>() : found->get<std::vector<std::string>>();
 }
 
@@ -149,7 +148,7 @@ std::vector<raftpb::Entry> founding_entries(const std::vector<MemberInfo>& membe
 }
 
 Result<MemberInfo> parse_member(BytesView bytes) {
-  const auto value = nlohmann::json::parse(bytes, nullptr, false);
+  const auto value = parse_json(bytes);
   if (!value.is_object())
     return fail(Errc::Corrupt, "a member's JSON is no object: " + quoted(bytes));
   try {
@@ -158,7 +157,7 @@ Result<MemberInfo> parse_member(BytesView bytes) {
                       .peer_urls = strings(value, "peerURLs"),
                       .client_urls = strings(value, "clientURLs"),
                       .is_learner = value.value("isLearner", false)};
-  } catch (const nlohmann::json::exception& error) {
+  } catch (const Json::exception& error) {
     return fail(Errc::Corrupt, text("a member's JSON: {}", error.what()));
   }
 }

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
+#include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
 
@@ -119,7 +118,7 @@ Tree bytes(std::string name, BytesView value) {
 }
 
 Tree json(std::string name, BytesView value) {
-  const bool is_one = nlohmann::json::accept(value) && value.find('\n') == BytesView::npos;
+  const bool is_one = !parse_json(value).is_discarded() && value.find('\n') == BytesView::npos;
   return leaf(std::move(name), is_one ? Tree::Kind::Json : Tree::Kind::Bytes, value);
 }
 

@@ -11,18 +11,23 @@ using Ptr = BTreeNode::Ptr;
 
 // Makes every node of the path ours alone and tells each that what lies below it is about to change.
 // `gain`: entries that the subtrees gain, +1, 0 or -1 (as a wrapping number).
-inline void own_path(Ptr& root, BTreePath& path, std::size_t gain, std::size_t room) {
+// `room`: for so many entries in the last node.
+[[gnu::noinline]] void own_path(Ptr& root, BTreePath& path, std::size_t gain, std::size_t room) {
+  const BTreePath::Level* const last = &path.last();
   Ptr* slot = &root;
-  for (std::size_t l = 0; l < path.depth(); ++l) {
-    auto& [node, at] = path.level(l);
-    const bool last = l + 1 == path.depth();
-    BTreeNode::own(*slot, last ? std::min(room + node->count, node->type.most) : 0);
-    node = slot->get();
+  for (BTreePath::Level* level = &path.level(0);; ++level) {
+    BTreeNode::own(*slot, level == last ? room : 0);
+    BTreeNode* const node = level->node = slot->get();
     node->total += gain;
-    if (last) return;
-    node->forget_child(at);
-    slot = &node->child(at);
+    if (level == last) return;
+    node->forget_child(level->at);
+    slot = &node->child(level->at);
   }
+}
+
+// As most maps are: then there is nothing to copy, split or refill but that leaf.
+bool is_own_leaf(const Ptr& root) {
+  return root->leaf && !root.shared();
 }
 
 // What grows at its end would leave half-full leaves behind: the last leaf gives entries to the one before it
@@ -51,26 +56,14 @@ BTreePath::Level with_room(Ptr& root, const BTreePath& path, std::size_t level) 
   return {parent->child(i + 1).get(), at - node->count - 1};
 }
 
-}  // namespace
-
-void own(Ptr& root, BTreePath& path) {
-  own_path(root, path, 0, 0);
-  path.last().node->forget_item(path.last().at);
-}
-
-void* open_place(Ptr& root, BTreePath& path, const BTreeEntries& type) {
-  if (!root) {
-    root = BTreeNode::make_leaf(type, 1);
-    path.push(root.get(), 0);
-  }
+// Apart from their callers, whose short way would else pay for their registers.
+[[gnu::noinline]] BTreePath::Level make_room(Ptr& root, BTreePath& path) {
   if (path.last().node->full() && path.is_behind_all()) shift_left(root, path);
-  own_path(root, path, 1, 1);
-  const auto [leaf, at] = with_room(root, path, path.depth() - 1);
-  leaf->total = leaf->count + 1U;
-  return leaf->open_place(at);
+  own_path(root, path, 1, std::min<std::size_t>(path.last().node->count + 1U, root->type.most));
+  return path.last().node->full() ? with_room(root, path, path.depth() - 1) : path.last();
 }
 
-void erase(Ptr& root, BTreePath& path) {
+[[gnu::noinline]] void erase_and_refill(Ptr& root, BTreePath& path) {
   const BTreePath::Level& found = path.last();
   // In an inner node its predecessor, the last of a leaf, takes its place.
   if (!found.node->leaf) path.push_last(found.node->child(found.at).get());
@@ -86,6 +79,30 @@ void erase(Ptr& root, BTreePath& path) {
     path.level(l - 1).node->refill_child(path.level(l - 1).at);
   }
   if (root->count == 0) root = root->leaf ? Ptr() : root->child(0);
+}
+
+}  // namespace
+
+void own(Ptr& root, BTreePath& path) {
+  if (!is_own_leaf(root)) own_path(root, path, 0, 0);
+  path.last().node->forget_item(path.last().at);
+}
+
+void* open_place(Ptr& root, BTreePath& path, const BTreeEntries& type) {
+  if (!root) {
+    root = BTreeNode::make_leaf(type, 1);
+    path.push(root.get(), 0);
+  }
+  const auto [leaf, at] =
+      is_own_leaf(root) && root->count < root->capacity ? path.last() : make_room(root, path);
+  leaf->total = leaf->count + 1U;
+  return leaf->open_place(at);
+}
+
+void erase(Ptr& root, BTreePath& path) {
+  if (!is_own_leaf(root) || root->count == 1) return erase_and_refill(root, path);
+  --root->total;
+  root->remove_item(path.last().at, nullptr);
 }
 
 }  // namespace orrery::btree_edit

@@ -171,7 +171,19 @@ void BTreeNode::refill_child(std::size_t i) {
 }
 
 void BTreeNode::give_left(std::size_t i) {
-  while (!child(i)->full()) move_left(i);
+  const auto [left, right] = own_children(i);
+  const std::size_t n = type.most - left->count;
+  for (std::size_t k = 0; k < n; ++k) right->forget_item(k);
+  type.relocate(place(i), 1, left->place(left->count));
+  type.relocate(right->places(), n - 1, left->place(left->count + 1U));
+  type.relocate(right->place(n - 1), 1, place(i));
+  type.relocate(right->place(n), right->count - n, right->places());
+  left->missing_items_ |= bits_below(n) << left->count;
+  right->missing_items_ >>= n;
+  left->count = static_cast<std::uint16_t>(type.most);
+  right->count = static_cast<std::uint16_t>(right->count - n);
+  left->recount();
+  right->recount();
 }
 
 // Children i and i + 1, ours alone and with room, they and entry i taken out of the digest.

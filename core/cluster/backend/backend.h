@@ -176,7 +176,7 @@ class Backend {
 
   bool commit_is_due() const { return pending_ >= kBatchLimit; }
 
-  // Unlock with write-back: what was put since the last end_tx becomes visible to View::Read.
+  // As the batch's lock is given back: what was put since the last end_tx becomes visible to View::Read.
   void end_tx();
 
   // -- reads

@@ -1,5 +1,5 @@
 // Disk: one member's simulated disk, as a value.
-//   used by: wal, backend, server, sim, host (load and eject)    uses: File, Names
+//   used by: wal, backend, server, core/world/sim, core/outside/host    uses: File, Names
 //   ideas:   files by path ("member/snap/db"), each with a cached and a durable version that share their blocks.
 //            A write is cached until fsync(path), a change of names until sync_dir(dir); a crash keeps what it is
 //            told to of the rest. A file's fsync also makes its own name durable, with every earlier change of names,
@@ -98,11 +98,11 @@ class Disk {
   void misdirect_next_write(std::string_view path, std::int64_t blocks);
   Result<void> flip_bit(std::string_view path, std::uint64_t offset, unsigned bit);
 
-  // -- whole files, for load and eject
+  // -- whole files, to be read from a real folder or written to one
   // Puts a file there as if it had always been: durable at once.
   void install(std::string_view path, BytesView bytes);
 
-  // For the inspector; null when there is none.
+  // For who shows a file; null when there is none.
   const File* find_file(std::string_view path) const;
 
   const Names& names() const { return names_; }

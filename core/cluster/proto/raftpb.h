@@ -1,5 +1,5 @@
 // raftpb: what Raft members store and tell each other, as plain values.
-//   used by: raft, wal, server, sim    uses: base    bytes: codec.h
+//   used by: raft, wal, server, core/world/sim    uses: base    bytes: proto/codec.h, made in proto/codecs
 //   ideas:   field names and numbers are etcd's; optional fields of the proto2 original are plain fields here, and
 //            the codec writes them as etcd does, zero or not.
 //   from: etcd raft raftpb/raft.proto
@@ -148,7 +148,7 @@ struct Message {
   Blob context;                    // ReadIndex id, or "CampaignTransfer"
   std::vector<Message> responses;  // MsgStorageAppend and MsgStorageApply only
 
-  // `vote` came last to the wire.
+  // Their numbers in raftpb.proto, in the order of the fields; `vote` was added last.
   static constexpr std::array<std::uint8_t, 14> kNumbers{1, 2,  3, 4,  5,  6,  7,
                                                          8, 13, 9, 10, 11, 12, 14};
   ORRERY_FIELDS(type, to, from, term, log_term, index, entries, commit, vote, snapshot, reject,

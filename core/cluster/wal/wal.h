@@ -1,9 +1,10 @@
 // Wal: etcd's write-ahead log over a disk: what Raft must not forget, in the order in which it happened.
 //   used by: server (raft lane, bootstrap)    uses: disk, record.h, proto    also in: wal_open.cc, wal_cut.cc
-//   ideas:   a directory of segments, each begun with the chain's value, the metadata and the hard state. Appending
-//            happens in phases of the caller, so that a crash may fall between any two:
+//   ideas:   a directory of files, the segments. Each record has a checksum over itself and all before it, the chain.
+//            A segment begins with the chain so far, the metadata and the hard state. Appending happens in phases of
+//            the caller, so that a crash may fall between any two:
 //                write -> Next::Done | Next::Sync -> sync | Next::Cut -> cut(CloseTail) ... until CutPhase::Done
-//            A commit that only moved waits in memory (`buffer`) for the next write that must be synced.
+//            A hard state in which only the commit index is new waits in memory (`buffer`) for the next synced write.
 //   invariant 1: what `write` was told before a successful `sync` is read again after any crash.
 //   invariant 2: opening never invents: entries and state read are a prefix of what was written, or an error.
 //   errors:  Errc::Torn = the end of the log was never completely written (repair helps); Errc::Corrupt = file, offset

@@ -1,6 +1,5 @@
 #include "cli/search/client_trial.h"
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <chrono>
@@ -16,6 +15,7 @@
 #include "console/conditions.h"
 #include "door/world/live_server.h"
 #include "host/interrupt.h"
+#include "hunt/hunt.h"
 #include "lang/parser.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
@@ -88,20 +88,9 @@ Result<lang::Condition> condition_in(const std::string& line) {
   return lang::condition_of(plain->arguments);
 }
 
-const server::Running* furthest_member(const sim::World& world) {
-  const server::Running* out = nullptr;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::Member& member = world.member(no);
-    if (!member.up()) continue;
-    const server::Running& run = member.running();
-    if (out == nullptr || out->applied < run.applied) out = &run;
-  }
-  return out;
-}
-
 std::vector<std::pair<std::string, std::string>> puts_in(const sim::World& world) {
   std::vector<std::pair<std::string, std::string>> out;
-  const server::Running* const run = furthest_member(world);
+  const server::Running* const run = hunt::best_informed(world);
   if (run == nullptr) return out;
   run->backend.range(backend::View::Batch, backend::Bucket::Key, "", "", 0,
                      [&](BytesView key, BytesView value) {

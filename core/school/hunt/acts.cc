@@ -9,6 +9,7 @@ namespace orrery::hunt {
 namespace {
 
 using client::Watch;
+using lang::FoundWatch;
 
 constexpr std::uint64_t kKeys = 4;
 constexpr std::uint64_t kRareKeys = 16;
@@ -71,20 +72,16 @@ void Hunter::compact() {
   }
 }
 
-Hunter::Watched Hunter::find_watch(std::uint64_t number) const {
-  const std::string name = text("w{}", number);
-  for (const auto& [no, client] : world().clients()) {
-    if (const Watch* watch = client->find_watch(name)) return {no, watch};
-  }
-  return {};
+FoundWatch Hunter::find_watch(std::uint64_t number) const {
+  return lang::find_watch(world(), text("w{}", number));
 }
 
 // One of those that were opened last, if it is open still.
-Hunter::Watched Hunter::some_watch() {
+FoundWatch Hunter::some_watch() {
   if (watches_ == 0) return {};
-  const Watched found = find_watch(watches_ - pick(std::min(watches_, kOpenWatches)));
+  const FoundWatch found = find_watch(watches_ - pick(std::min(watches_, kOpenWatches)));
   const bool is_open = found.watch != nullptr && found.watch->state != Watch::State::Canceled;
-  return is_open ? found : Watched{};
+  return is_open ? found : FoundWatch{};
 }
 
 // From what is compacted, from what is near, from what is to come; now and then from nowhere at all.
@@ -103,13 +100,13 @@ void Hunter::watch() {
   const std::int64_t from = some_start();
   if (watches_ >= kOpenWatches) {
     // The oldest of many ends; of those that nobody has any more none needs to.
-    const Watched oldest = find_watch(watches_ - kOpenWatches + 1);
+    const FoundWatch oldest = find_watch(watches_ - kOpenWatches + 1);
     if (oldest.watch != nullptr) ask(text("c{} cancel {}", oldest.client, oldest.watch->name));
   }
   std::uint64_t client = 5 + pick(2);
   std::string line = text("watch k{} --rev={} --name=w{}", pick(kKeys), from, watches_ + 1);
   const bool is_crowded = is_aimed_ && habits_.has(Habit::Stalls);
-  const Watched beside = (pick(3) == 0) != is_crowded ? some_watch() : Watched{};
+  const FoundWatch beside = (pick(3) == 0) != is_crowded ? some_watch() : FoundWatch{};
   if (beside.watch != nullptr) {
     client = beside.client;
     line += " --with=" + beside.watch->name;
@@ -127,7 +124,7 @@ void Hunter::watch() {
 
 // Somebody asks how far it has come, stops reading, or reads on.
 void Hunter::nudge_a_watch() {
-  const Watched found = some_watch();
+  const FoundWatch found = some_watch();
   if (found.watch == nullptr) return;
   // Whoever reads nothing for long fills what lies before it.
   if (found.watch->paused && is_aimed_ && pick(4) != 0) return read_or_write();
@@ -137,7 +134,7 @@ void Hunter::nudge_a_watch() {
 
 void Hunter::resume_all() {
   for (std::uint64_t number = 1; number <= watches_ && !found(); ++number) {
-    const Watched one = find_watch(number);
+    const FoundWatch one = find_watch(number);
     if (one.watch == nullptr || !one.watch->paused) continue;
     ask(text("c{} resume {}", one.client, one.watch->name));
   }

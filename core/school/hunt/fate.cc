@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <array>
 
-#include "base/text.h"
 #include "check/member_claims.h"
 #include "console/show/settled.h"
 #include "hunt/hunt.h"
@@ -169,7 +168,7 @@ bool Hunter::has_news_of_votes(std::uint32_t leader) const {
 
 // Somebody's log ends before everything that the leader's has still.
 bool Hunter::needs_snapshot() const {
-  const std::uint32_t leader = leading();
+  const std::uint32_t leader = lang::leader_number(world());
   if (leader == 0) return false;
   const raft::Log& known = world().member(leader).running().raft.log();
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
@@ -264,7 +263,7 @@ void Hunter::cut_in_two() {
 void Hunter::stall() {
   if (!world().held().empty() && pick(4) != 0) return follow();  // it has its time
   patience_ = kPatience[pick(kPatience.size())];
-  const std::uint32_t leader = leading();
+  const std::uint32_t leader = lang::leader_number(world());
   const std::uint32_t one = leader != 0 && pick(2) == 0 ? leader : some_member();
   if (world().member_count() == 1 || pick(4) != 0) {
     return perform(sim::Hold{sim::RunLane{.member = one, .lane = some_lane(one)}});
@@ -328,7 +327,7 @@ void Hunter::let_go() {
 
 // Somebody was added to the cluster and has not started yet.
 bool Hunter::is_somebody_awaited() const {
-  const server::Running* run = is_aimed_ ? best_informed() : somebody();
+  const server::Running* run = is_aimed_ ? best_informed(world()) : somebody();
   if (run == nullptr) return false;
   return std::ranges::any_of(run->membership.list(),
                              [](const rpc::Member& one) { return one.name.empty(); });
@@ -345,7 +344,7 @@ void Hunter::let_in() {
 
 // A majority goes on without the one that led.
 void Hunter::lose_leader() {
-  const std::uint32_t leader = leading();
+  const std::uint32_t leader = lang::leader_number(world());
   if (!is_aimed_ || !habits_.has(Habit::Crashes) || leader == 0 || is_somebody_awaited()) return;
   if (world().member(leader).running().membership.voters() < 3) return;
   if (!has_news_of_votes(leader) && pick(4) != 0) return;

@@ -1,5 +1,6 @@
 #include "hunt/habits.h"
 
+#include <algorithm>
 #include <array>
 
 #include "base/text.h"
@@ -23,16 +24,13 @@ Result<Habits> parse_habits(std::string_view words) {
   Habits out;
   if (words == "none") return out;
   for (const std::string& word : split_list(words)) {
-    std::size_t place = 0;
-    while (place < kHabits && kNames[place] != word) ++place;
-    if (place < kHabits) {
-      out.add(static_cast<Habit>(place));
-      continue;
+    const auto name = std::ranges::find(kNames, word);
+    if (name == kNames.end()) {
+      return fail(Errc::WrongUse,
+                  text("--only {}: expected all, none, or some of {}", quoted(word),
+                       joined(std::vector<std::string>(kNames.begin(), kNames.end()), ", ")));
     }
-    std::string known;
-    for (const std::string_view name : kNames) known += text(", {}", name);
-    return fail(Errc::WrongUse,
-                text("--only {}: expected all, none, or some of{}", quoted(word), known.substr(1)));
+    out.add(static_cast<Habit>(name - kNames.begin()));
   }
   return out;
 }

@@ -8,7 +8,6 @@
 #include "base/draws.h"
 #include "base/text.h"
 #include "console/binaries.h"
-#include "console/show/settled.h"
 #include "console/submission.h"
 #include "hunt/aim.h"
 #include "lang/command.h"
@@ -59,16 +58,6 @@ std::uint32_t members_for(const HuntOptions& options, std::uint64_t seed) {
   return seed % 2 == 0 && !compares_members(options.claims.alone) ? 1 : 3;
 }
 
-std::optional<Habits> habits_for(const HuntOptions& options, std::uint64_t seed) {
-  const Aim* const aim = aim_for(options, seed);
-  return aim == nullptr ? options.only : std::optional(aim->habits);
-}
-
-bool is_dangerous(const HuntOptions& options, std::uint64_t seed) {
-  const Aim* const aim = aim_for(options, seed);
-  return (aim != nullptr && aim->is_dangerous) || chance(seed, 6, 3) == 0;
-}
-
 }  // namespace
 
 Result<sim::WorldConfig> config_of(const HuntOptions& options, std::uint64_t seed) {
@@ -116,13 +105,23 @@ std::string cluster_line(const HuntOptions& options, const sim::WorldConfig& con
   return out + text(" --compaction-batch-limit {}", settings.compaction.batch);
 }
 
+const server::Running* best_informed(const sim::World& world) {
+  const server::Running* out = nullptr;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Member& member = world.member(no);
+    if (!member.up() || (out != nullptr && member.running().applied <= out->applied)) continue;
+    out = &member.running();
+  }
+  return out;
+}
+
 Hunter::Hunter(const sim::WorldConfig& config, std::uint64_t seed, const HuntOptions& options)
-    : seed_(seed),
-      only_(habits_for(options, seed)),
-      calm_(options.calm),
-      is_aimed_(aim_for(options, seed) != nullptr),
-      is_dangerous_(is_dangerous(options, seed)),
-      trial_(config, options.claims) {}
+    : seed_(seed), only_(options.only), calm_(options.calm), trial_(config, options.claims) {
+  const Aim* const aim = aim_for(options, seed);
+  is_aimed_ = aim != nullptr;
+  if (is_aimed_) only_ = aim->habits;
+  is_dangerous_ = (is_aimed_ && aim->is_dangerous) || chance(seed, 6, 3) == 0;
+}
 
 std::uint64_t Hunter::pick(std::uint64_t bound) {
   return below(draw(seed_, Purpose::TestData, 3, ++draws_), bound);
@@ -137,16 +136,6 @@ const server::Running* Hunter::somebody() const {
     if (world().member(no).up()) return &world().member(no).running();
   }
   return nullptr;
-}
-
-const server::Running* Hunter::best_informed() const {
-  const server::Running* out = nullptr;
-  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-    const server::Member& member = world().member(no);
-    if (!member.up() || (out != nullptr && member.running().applied <= out->applied)) continue;
-    out = &member.running();
-  }
-  return out;
 }
 
 void Hunter::play(std::uint64_t more) {
@@ -233,19 +222,6 @@ const sim::AgendaKey* Hunter::favourite() {
     if (out != nullptr && rank <= highest) continue;
     out = &key;
     highest = rank;
-  }
-  return out;
-}
-
-std::uint32_t Hunter::leading() const {
-  std::uint32_t out = 0;
-  Term term;
-  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-    const server::Member& member = world().member(no);
-    if (!member.up() || !member.running().raft.is_leader()) continue;
-    if (out != 0 && member.running().raft.term() < term) continue;
-    out = no;
-    term = member.running().raft.term();
   }
   return out;
 }

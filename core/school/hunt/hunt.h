@@ -18,6 +18,7 @@
 
 #include "base/result.h"
 #include "base/violation.h"
+#include "console/show/world_terms.h"
 #include "hunt/habits.h"
 #include "hunt/trial.h"
 #include "sim/timeline.h"
@@ -47,6 +48,9 @@ Result<sim::WorldConfig> config_of(const HuntOptions& options, std::uint64_t see
 
 // The script line that begins such a world.
 std::string cluster_line(const HuntOptions& options, const sim::WorldConfig& config);
+
+// The member that has applied most; null = nobody is up.
+const server::Running* best_informed(const sim::World& world);
 
 // So often clients act and fate strikes. units: of 1000 steps
 struct Tempo {
@@ -82,8 +86,6 @@ class Hunter {
   std::uint64_t pick(std::uint64_t bound);
   std::uint32_t some_member();
   const server::Running* somebody() const;
-  const server::Running* best_informed() const;  // null = nobody is up
-  std::uint32_t leading() const;                 // of the newest term; 0 = nobody does
   void perform(const sim::Action& action);
   // A line of a client's: "c1 put k1 7". What cannot be asked now is left out.
   void ask(const std::string& line);
@@ -137,16 +139,12 @@ class Hunter {
   void ask_programs();
 
   // acts.cc
-  struct Watched {
-    std::uint32_t client = 0;
-    const client::Watch* watch = nullptr;  // null = there is none; until the next action
-  };
   void act();
   std::uint64_t some_key();
   void read_or_write();
   void compact();
-  Watched find_watch(std::uint64_t number) const;
-  Watched some_watch();
+  lang::FoundWatch find_watch(std::uint64_t number) const;
+  lang::FoundWatch some_watch();
   std::int64_t some_start();
   void watch();
   void nudge_a_watch();
@@ -167,8 +165,8 @@ class Hunter {
   std::uint64_t seed_;
   std::optional<Habits> only_;
   bool calm_;
-  bool is_aimed_;
-  bool is_dangerous_;  // whoever copies its file or gets another's store mostly dies of it
+  bool is_aimed_ = false;
+  bool is_dangerous_ = false;  // whoever copies its file or gets another's store mostly dies of it
   Trial trial_;
   Habits habits_;
   Tempo tempo_;

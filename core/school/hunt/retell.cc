@@ -15,37 +15,27 @@ constexpr std::array<std::uint64_t, 3> kPauses{10, 20, 40};  // behind a deed, a
 constexpr std::uint64_t kFirstAttempts = 40;
 constexpr std::uint64_t kAttempts = 120;
 
-class Teller {
- public:
-  explicit Teller(const HuntStory& story) : seed_(story.config.seed) {}
-
-  // Without some that follow each other: half of all, a quarter, ..., none.
-  std::vector<StoryItem> tell(const HuntStory& story) {
-    std::vector<const StoryItem*> deeds;
-    for (const StoryItem& item : story.items) {
-      if (is_deed(item)) deeds.push_back(&item);
-    }
-    const std::size_t all = deeds.size();
-    const std::size_t gone = all >> (1 + pick(static_cast<std::uint64_t>(std::bit_width(all))));
-    const std::size_t from = pick(all - gone + 1);
-    const std::uint64_t pause = kPauses[pick(kPauses.size())];
-    std::vector<StoryItem> out;
-    for (std::size_t i = 0; i < all; ++i) {
-      if (i >= from && i < from + gone) continue;
-      out.push_back(*deeds[i]);
-      out.emplace_back(DefaultSteps{1 + pick(2 * pause)});
-    }
-    return out;
+// Without some that follow each other: half of all, a quarter, ..., none. `draws`: so far
+std::vector<StoryItem> told_anew(const HuntStory& story, std::uint64_t& draws) {
+  const auto pick = [&](std::uint64_t bound) {
+    return below(draw(story.config.seed, Purpose::TestData, 4, ++draws), bound);
+  };
+  std::vector<const StoryItem*> deeds;
+  for (const StoryItem& item : story.items) {
+    if (is_deed(item)) deeds.push_back(&item);
   }
-
- private:
-  std::uint64_t pick(std::uint64_t bound) {
-    return below(draw(seed_, Purpose::TestData, 4, ++draws_), bound);
+  const std::size_t all = deeds.size();
+  const std::size_t gone = all >> (1 + pick(static_cast<std::uint64_t>(std::bit_width(all))));
+  const std::size_t from = pick(all - gone + 1);
+  const std::uint64_t pause = kPauses[pick(kPauses.size())];
+  std::vector<StoryItem> out;
+  for (std::size_t i = 0; i < all; ++i) {
+    if (i >= from && i < from + gone) continue;
+    out.push_back(*deeds[i]);
+    out.emplace_back(DefaultSteps{1 + pick(2 * pause)});
   }
-
-  std::uint64_t seed_;
-  std::uint64_t draws_ = 0;
-};
+  return out;
+}
 
 bool is_simpler(const HuntStory& one, const HuntStory& other) {
   return std::pair(one.items.size(), length_of(one)) <
@@ -56,11 +46,11 @@ bool is_simpler(const HuntStory& one, const HuntStory& other) {
 
 HuntStory retold(const HuntStory& story, std::uint64_t budget, const Patience& patience) {
   HuntStory out = story;
-  Teller teller(story);
+  std::uint64_t draws = 0;
   std::uint64_t used = 0;
   std::uint64_t attempts = kFirstAttempts;
   while (attempts-- > 0 && used < budget) {
-    StoryPlayer player(out, teller.tell(out), {budget, used, patience});
+    StoryPlayer player(out, told_anew(out, draws), {budget, used, patience});
     used += player.steps();
     if (!player.is_awaited()) return out;
     auto told = std::move(player).told();

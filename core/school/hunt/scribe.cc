@@ -60,15 +60,31 @@ std::string begun_by_client(const std::string& act) {
   return text("as {}: {} &", act.substr(0, blank), act.substr(blank + 1));
 }
 
+std::string performed(const sim::Action& action) {
+  return "perform " + sim::to_text(action);
+}
+
 // An action's text is nearly what a person types.
 std::string line_of(const sim::Action& action) {
   std::string line = sim::to_text(action);
   if (holds_alternative<sim::Submit>(action)) return begun_by_client(line);
-  if (!is_act(action)) return "perform " + line;
+  if (!is_act(action)) return performed(action);
   if (line.starts_with("mend ")) return "heal " + line.substr(5);
   const std::size_t torn = line.find("torn:");
   if (torn != std::string::npos) line[torn + 4] = ' ';
   return line;
+}
+
+// A line for each item.
+Lines lines_of(const HuntStory& story, std::string (*say)(const sim::Action& action)) {
+  Lines out;
+  for (const StoryItem& item : story.items) {
+    const auto* stretch = get_if<DefaultSteps>(&item);
+    out.push_back(stretch != nullptr ? text("step phase {}", stretch->steps)
+                                     : say(get<sim::Action>(item)));
+  }
+  if (story.at_rest) out.emplace_back("settle");
+  return out;
 }
 
 // Without the flag that begins at `at`.
@@ -167,8 +183,8 @@ std::string broken(const HuntStory& story) {
 // What there is to see once a draft was played to its end.
 struct Played {
   std::uint64_t steps = 0;
-  std::string found;  // the sentence of the broken claim
-  std::string cast;   // who is what then: "n1 leads, n3 is down"
+  std::string found = {};  // the sentence of the broken claim
+  std::string cast = {};   // who is what then: "n1 leads, n3 is down"
 };
 
 std::string cast_of(const sim::World& world) {
@@ -187,19 +203,17 @@ class Scribe {
  public:
   Scribe(const HuntStory& story, std::string cluster_line, std::uint64_t budget,
          const Patience& patience)
-      : story_(story), budget_(budget), whole_budget_(budget), patience_(patience) {
-    draft_.cluster = std::move(cluster_line);
-    for (const StoryItem& item : story.items) {
-      const auto* stretch = get_if<DefaultSteps>(&item);
-      draft_.lines.push_back(stretch != nullptr ? text("step phase {}", stretch->steps)
-                                                : line_of(get<sim::Action>(item)));
-    }
-    if (story.at_rest) draft_.lines.emplace_back("settle");
-  }
+      : story_(story),
+        budget_(budget),
+        whole_budget_(budget),
+        patience_(patience),
+        draft_{std::move(cluster_line), lines_of(story, line_of)} {}
 
   WrittenScript written() && {
     // Words that mean something else than the action did: then the actions themselves stand there.
-    if (!tries(Draft(draft_), kAnyWeight)) return as_it_was();
+    if (!tries(Draft(draft_), kAnyWeight)) {
+      return said({draft_.cluster, lines_of(story_, performed)}, {.steps = length_of(story_)});
+    }
     tries(as_a_person_would(), weight(draft_));
     for (std::uint64_t before = 0; before != weight(draft_) && budget_ > 0;) {
       before = weight(draft_);
@@ -235,7 +249,7 @@ class Scribe {
     const std::uint64_t steps = interpreter.timeline().position();
     budget_ -= is_awaited() ? std::min(budget_, 2 * steps + 1) : budget_;
     if (!holds) return std::nullopt;
-    Played out{.steps = steps, .found = {}, .cast = cast_of(interpreter.world())};
+    Played out{.steps = steps, .cast = cast_of(interpreter.world())};
     for (const Violation& one : interpreter.found_violations()) {
       if (out.found.empty() && one.claim == story_.found.claim) out.found = one.sentence;
     }
@@ -320,18 +334,6 @@ class Scribe {
     std::string head = text("# {}: {}\n", story_.found.claim, sentence);
     if (!played.cast.empty()) head += text("# At the end {}.\n", played.cast);
     return {.script = head + whole(draft), .lines = draft.lines.size(), .steps = played.steps};
-  }
-
-  WrittenScript as_it_was() const {
-    Draft out{.cluster = draft_.cluster, .lines = {}};
-    for (const StoryItem& item : story_.items) {
-      const auto* stretch = get_if<DefaultSteps>(&item);
-      out.lines.push_back(stretch != nullptr
-                              ? text("step phase {}", stretch->steps)
-                              : text("perform {}", sim::to_text(get<sim::Action>(item))));
-    }
-    if (story_.at_rest) out.lines.emplace_back("settle");
-    return said(out, {.steps = length_of(story_), .found = {}, .cast = {}});
   }
 
   const HuntStory& story_;

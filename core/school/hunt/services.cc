@@ -49,10 +49,8 @@ bool may_remove(const sim::World& world, const rpc::Member& one) {
 }
 
 bool is_down(const sim::World& world, NodeId id) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (world.member(no).id() == id) return !world.member(no).up();
-  }
-  return false;
+  const std::uint32_t no = world.number_of(id);
+  return no != 0 && !world.member(no).up();
 }
 
 }  // namespace
@@ -116,7 +114,7 @@ void Hunter::change_users() {
 
 // One more, one less, another address, or a learner that gets its vote.
 void Hunter::change_members() {
-  const Running* run = is_aimed_ ? best_informed() : somebody();
+  const Running* run = is_aimed_ ? best_informed(world()) : somebody();
   if (run == nullptr) return;
   const std::vector<rpc::Member> known = run->membership.list();
   const auto learner = std::ranges::find_if(known, &rpc::Member::is_learner);

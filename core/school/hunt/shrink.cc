@@ -1,7 +1,6 @@
 #include "hunt/shrink.h"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "hunt/plainer.h"
@@ -13,6 +12,7 @@ namespace {
 
 using sim::Action;
 using Items = std::vector<StoryItem>;
+using ItemKind = bool (*)(const StoryItem& item);
 
 bool is_stretch(const StoryItem& item) {
   return holds_alternative<DefaultSteps>(item);
@@ -56,8 +56,7 @@ class Shrinker {
   }
 
   // Of the items from `begin` on, so many places; only those of the kind go.
-  template <class Kind>
-  bool leave_out_of(std::size_t begin, std::size_t places, Kind is_kind) {
+  bool leave_out_of(std::size_t begin, std::size_t places, ItemKind is_kind) {
     // Of a long story even the copies take minutes.
     if (budget_ == 0) return false;
     Items rest;
@@ -68,8 +67,7 @@ class Shrinker {
     return rest.size() < story_.items.size() && tries(rest);
   }
 
-  template <class Kind>
-  void leave_out(Kind is_kind, std::size_t places) {
+  void leave_out(ItemKind is_kind, std::size_t places) {
     for (std::size_t begin = 0; begin < story_.items.size();) {
       if (!leave_out_of(begin, places, is_kind)) begin += places;
     }
@@ -138,13 +136,10 @@ HuntStory story_of(const Trial& trial, const Patience& patience) {
     // Who waits for nothing gets it as it was.
     (void)patience.lasts(world.steps(), trial.actions().size());
     // What programs answer comes by itself.
-    if (holds_alternative<sim::Reply>(action)) {
-      (void)world.perform(action);
-      continue;
-    }
-    if (is_next(world, action)) {
+    const bool is_item = !holds_alternative<sim::Reply>(action);
+    if (is_item && is_next(world, action)) {
       add_steps(out.items, 1);
-    } else {
+    } else if (is_item) {
       out.items.emplace_back(action);
     }
     (void)world.perform(action);

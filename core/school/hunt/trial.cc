@@ -1,7 +1,6 @@
 #include "hunt/trial.h"
 
 #include <algorithm>
-#include <ranges>
 #include <utility>
 
 #include "base/text.h"
@@ -28,13 +27,6 @@ std::uint32_t newly_panicked(const checks::Past& before, const sim::World& after
     if (is_new && !checks::was_removed(after.member(no))) return no;
   }
   return 0;
-}
-
-bool somebody_leads(const sim::World& world) {
-  return std::ranges::any_of(std::views::iota(1U, world.member_count() + 1), [&](std::uint32_t no) {
-    const server::Member& member = world.member(no);
-    return member.up() && member.running().raft.is_leader();
-  });
 }
 
 }  // namespace
@@ -94,7 +86,7 @@ void Trial::come_to_rest() {
     return;
   }
   for (std::uint64_t i = 0; i < kRestBudget && !found_; ++i) {
-    if (somebody_leads(world_) && !lang::why_unsettled(world_)) {
+    if (lang::leader_number(world_) != 0 && !lang::why_unsettled(world_)) {
       judge(checks::state_violations(world_));
       judge(checks_.run_violations(world_, lang::judged_from(world_)));
       found_at_rest_ = found_.has_value();

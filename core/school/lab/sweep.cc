@@ -1,15 +1,20 @@
 #include "lab/sweep.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "base/text.h"
 #include "check/world_checks.h"
 #include "console/searches.h"
 #include "console/show/settled.h"
+#include "console/show/world_terms.h"
 
 namespace orrery::lab {
 namespace {
+
+// Empty = none is broken.
+std::string first_of(const Violations& broken) {
+  return broken.empty() ? "" : broken.front().claim + ": " + broken.front().sentence;
+}
 
 // A world and what has been seen of it.
 struct Watched {
@@ -21,9 +26,13 @@ struct Watched {
     const sim::World before = world;
     const auto done = world.perform(action);
     if (!done) return fail(done.error());
-    const Violations broken = seen.observe(before, world);
-    if (broken.empty()) return std::string();
-    return broken.front().claim + ": " + broken.front().sentence;
+    return first_of(seen.observe(before, world));
+  }
+
+  // The same, or why it can't be performed.
+  std::string trouble_with(const sim::Action& action) {
+    const auto done = perform(action);
+    return done ? *done : done.error().detail;
   }
 };
 
@@ -31,9 +40,8 @@ struct Watched {
 std::string crash_members(Watched& run, std::uint32_t member, const disk::Survivors& survivors) {
   for (std::uint32_t no = 1; no <= run.world.member_count(); ++no) {
     if (!run.world.member(no).up() || (member != 0 && member != no)) continue;
-    const auto done = run.perform(sim::Crash{.member = no, .survivors = survivors});
-    if (!done) return done.error().detail;
-    if (!done->empty()) return *done;
+    std::string broken = run.trouble_with(sim::Crash{.member = no, .survivors = survivors});
+    if (!broken.empty()) return broken;
   }
   return {};
 }
@@ -41,30 +49,21 @@ std::string crash_members(Watched& run, std::uint32_t member, const disk::Surviv
 std::string restart_all(Watched& run) {
   for (std::uint32_t no = 1; no <= run.world.member_count(); ++no) {
     if (run.world.member(no).up()) continue;
-    const auto done = run.perform(sim::Restart{.member = no});
-    if (!done) return done.error().detail;
-    if (!done->empty()) return *done;
+    std::string broken = run.trouble_with(sim::Restart{.member = no});
+    if (!broken.empty()) return broken;
     if (run.world.member(no).up()) continue;
     return text("n{} does not start: {}", no, run.world.member(no).panic_text());
   }
   return {};
 }
 
-bool has_leader(const sim::World& world) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (world.member(no).up() && world.member(no).running().raft.is_leader()) return true;
-  }
-  return false;
-}
-
 std::string settle(Watched& run, std::uint64_t budget) {
   for (std::uint64_t i = 0; i < budget; ++i) {
-    if (has_leader(run.world) && !lang::why_unsettled(run.world)) return {};
+    if (lang::leader_number(run.world) != 0 && !lang::why_unsettled(run.world)) return {};
     const auto next = run.world.next();
     if (!next) return "nothing happens any more";
-    const auto done = run.perform(*next);
-    if (!done) return done.error().detail;
-    if (!done->empty()) return *done;
+    std::string broken = run.trouble_with(*next);
+    if (!broken.empty()) return broken;
   }
   return text("not quiet after {} steps: {}", budget,
               lang::why_unsettled(run.world).value_or("there is no leader"));
@@ -78,9 +77,7 @@ std::string recover(Watched run, std::uint32_t member, const disk::Survivors& su
   if (auto broken = restart_all(run); !broken.empty()) return broken;
   if (auto broken = settle(run, budget); !broken.empty()) return broken;
   const Violations whole = run.seen.run_violations(run.world);
-  if (!whole.empty()) return whole.front().claim + ": " + whole.front().sentence;
-  const Violations now = checks::state_violations(run.world);
-  return now.empty() ? "" : now.front().claim + ": " + now.front().sentence;
+  return first_of(whole.empty() ? checks::state_violations(run.world) : whole);
 }
 
 // Who crashes at this step: 0 = all at once.

@@ -1,10 +1,8 @@
 #include "lab/ladder/drill.h"
 
-#include <utility>
-
-#include "base/text.h"
 #include "check/program_claims.h"
 #include "console/submission.h"
+#include "hunt/shrink.h"
 
 namespace orrery::lab::ladder {
 
@@ -66,8 +64,7 @@ sim::Timeline Drill::timeline() const {
   std::size_t steps = 0;
   for (const sim::Action& action : actions_) {
     if (!holds_alternative<sim::Reply>(action)) {
-      const auto next = out.world().next();
-      const bool is_next = next && *next == action;
+      const bool is_next = hunt::is_next(out.world(), action);
       if (!is_next) {
         out.begin_command("perform " + sim::to_text(action));
       } else if (steps == 0) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "console/interpreter.h"
+#include "hunt/shrink.h"
 
 namespace orrery::lab::ladder {
 
@@ -21,9 +22,7 @@ Moves moves_of(const Drill& run) {
   sim::World world(run.world().config());
   for (const sim::Action& action : run.actions()) {
     if (!holds_alternative<sim::Reply>(action)) {
-      const auto next = world.next();
-      const bool is_next = next && *next == action;
-      out.push_back(is_next ? std::nullopt : std::optional(action));
+      out.push_back(hunt::is_next(world, action) ? std::nullopt : std::optional(action));
     }
     (void)world.perform(action);
   }

@@ -41,7 +41,7 @@ std::uint64_t Hunter::some_key() {
 void Hunter::read_or_write() {
   const std::uint64_t key = some_key();
   const std::uint64_t client = 1 + pick(3);
-  const std::string flags = text("--endpoints=n{}{}", some_member(), login());
+  const std::string flags = some_flags();
   const std::uint64_t dice = pick(68);
   if (dice < 34) {
     const std::string lease = habits_.has(Habit::Leases) && pick(3) == 0 ? some_lease() : "";

@@ -152,6 +152,7 @@ class Hunter {
 
   // services.cc
   std::string login();
+  std::string some_flags();
   std::string some_lease();
   void use_leases();
   void keep_alive(const std::string& lease);

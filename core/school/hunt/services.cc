@@ -64,6 +64,12 @@ std::string Hunter::login() {
   return dice < 5 ? " --user=root:r" : " --user=u:u";
 }
 
+// Whom a call asks, and as whom. No two draws are arguments of one call: their order would be the compiler's choice.
+std::string Hunter::some_flags() {
+  const std::string user = login();
+  return text("--endpoints=n{}{}", some_member(), user);
+}
+
 // Of those that some member knows; empty = there is none.
 std::string Hunter::some_lease() {
   const Running* run = somebody();
@@ -77,7 +83,7 @@ std::string Hunter::some_lease() {
 
 void Hunter::use_leases() {
   const std::string lease = some_lease();
-  const std::string flags = text("--endpoints=n{}{}", some_member(), login());
+  const std::string flags = some_flags();
   const std::uint64_t dice = pick(10);
   if (lease.empty() || dice < 3) {
     return ask(text("c8 lease grant {} {}", 1 + pick(kLongestLease), flags));
@@ -93,14 +99,14 @@ void Hunter::keep_alive(const std::string& lease) {
   const auto* keeper = world().clients().find(kKeeper);
   const auto* program = keeper == nullptr ? nullptr : (*keeper)->find_program("keeper");
   if (program != nullptr && !program->over) return;
-  ask(text("c{} lease keep-alive {} --name=keeper --endpoints=n{}{}", kKeeper, lease, some_member(),
-           login()));
+  ask(text("c{} lease keep-alive {} --name=keeper {}", kKeeper, lease, some_flags()));
 }
 
 void Hunter::change_roles() {
   const std::uint64_t role = pick(kRoles);
   if (pick(2) == 0) return ask(text("c7 role add r{}{}", role, login()));
-  ask(text("c7 role grant-permission r{} readwrite k{}{}", role, pick(kAccessKeys), login()));
+  const std::string user = login();
+  ask(text("c7 role grant-permission r{} readwrite k{}{}", role, pick(kAccessKeys), user));
 }
 
 void Hunter::change_users() {
@@ -124,7 +130,7 @@ void Hunter::change_members() {
   const rpc::Member& chosen = is_any ? known[pick(known.size())] : *learner;
   // A machine that is dead is what members are replaced for.
   const rpc::Member& one = is_aimed_ && dead != known.end() && pick(2) == 0 ? *dead : chosen;
-  const std::string flags = text("--endpoints=n{}{}", some_member(), login());
+  const std::string flags = some_flags();
   // 3.4 never knows afterwards that a learner is one (etcd #21694): that is found already.
   const bool is_forgotten = one.is_learner && world().config().version == server::Version::V3_4;
   if (pick(6) == 0 && !is_forgotten) {

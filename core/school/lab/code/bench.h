@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "raft/state.h"
@@ -23,5 +24,8 @@ Terms terms_of(const raft::Log& log);
 
 // "1 1 4 4"; "nothing" for an empty log.
 std::string text_of(const Terms& terms);
+
+// A story for three members, which goes on with these lines once n1 leads.
+std::string led_by_n1(std::string_view lines);
 
 }  // namespace orrery::lab::code

@@ -251,7 +251,7 @@ std::span<const GradedPoint> catch_up_points() {
       GradedPoint{.rule = "Who has gone is passed over", .cases = gone_watcher, .story = kPast},
       GradedPoint{.rule = "A client that watches from the past hears of each change once",
                   .story = kPast},
-      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      kRandomSchedules,
   };
   return kPoints;
 }

@@ -44,23 +44,18 @@ std::string words_of(const Count& count) {
       count.term, text_of(count.log), matches, count.committed);
 }
 
-std::string wrong_commit(const Count& count) {
-  raft::State leader = leader_with(count);
-  const bool says = raft::maybe_commit(leader, raft::Io{});
-  const std::uint64_t committed = leader.log.committed().value();
-  if (committed != count.right) {
-    return text("{}. It now has committed up to {}, where {} is right.", words_of(count), committed,
-                count.right);
-  }
-  if (says == (committed != count.committed)) return "";
-  return text("{}. It says that this has {}, and it has {}.", words_of(count),
-              says ? "grown" : "not grown", says ? "not" : "");
-}
-
 std::string first_wrong(std::initializer_list<Count> counts) {
   for (const Count& count : counts) {
-    std::string wrong = wrong_commit(count);
-    if (!wrong.empty()) return wrong;
+    raft::State leader = leader_with(count);
+    const bool says = raft::maybe_commit(leader, raft::Io{});
+    const std::uint64_t committed = leader.log.committed().value();
+    if (committed != count.right) {
+      return text("{}. It now has committed up to {}, where {} is right.", words_of(count),
+                  committed, count.right);
+    }
+    if (says == (committed != count.committed)) continue;
+    return text("{}. It says that this has {}, and it has {}.", words_of(count),
+                says ? "grown" : "not grown", says ? "not" : "");
   }
   return "";
 }
@@ -95,13 +90,9 @@ std::string nothing_new() {
 // n1 has an entry of term 2 that fills a message, so that it comes to n2 without the first of n1's new term. n3 has
 // another at the same index, of a later term, and wins the next election. Who only takes up a term does so alone.
 std::string_view figure_8() {
-  static const std::string kText = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-run 10ms
+  static const std::string kText = led_by_n1(R"(run 10ms
 partition n1 | n2 n3
-put big )" + std::string(1'048'600, 'x') +
+put big )") + std::string(1'048'600, 'x') +
                                    R"( --via n1 &
 run 5ms
 crash n2
@@ -142,11 +133,7 @@ run 10ms
 }
 
 // n2 leads after n1, and has an entry of n1's that was not yet committed.
-constexpr std::string_view kInherited = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-run 10ms
+const std::string kInherited = led_by_n1(R"(run 10ms
 put a 1 --via n1 &
 until n2.durable == 5 within 1s
 crash n1
@@ -156,43 +143,31 @@ run 20ms
 mark begin
 campaign n2
 until n2.role == leader and n2.commit == n2.last within 500ms
-)";
+)");
 
 // Cut off, a leader has nobody who could have its entry.
-constexpr std::string_view kAlone = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-run 10ms
+const std::string kAlone = led_by_n1(R"(run 10ms
 mark begin
 partition n1 | n2 n3
 put a 1 --via n1 &
 run 10ms
 expect n1.commit < n1.last
-)";
+)");
 
 // n1 has a = 1 on its own disk, and nobody has answered yet: there is nothing that the others should hear of.
-constexpr std::string_view kQuiet = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-run 10ms
+const std::string kQuiet = led_by_n1(R"(run 10ms
 mark begin
 put a 1 --via n1 &
 until n1.match(n1) == 5 within 50ms
 step 4
 expect messages(n1->n2, MsgApp) == 0
-)";
+)");
 
-constexpr std::string_view kOneDown = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-crash n3
+const std::string kOneDown = led_by_n1(R"(crash n3
 put a 1 --via n1 &
 until c1.answers == 1 within 1s
 expect n1.value("a") == "1"
-)";
+)");
 
 }  // namespace
 
@@ -213,7 +188,7 @@ std::span<const GradedPoint> commit_points() {
                   .story = kQuiet},
       GradedPoint{.rule = "Clients hear OK also while one of three members is down",
                   .story = kOneDown},
-      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      kRandomSchedules,
   };
   return kPoints;
 }

@@ -1,5 +1,4 @@
 // What a follower's log must come to: raft paper 5.3, Figure 2 (AppendEntries 2 to 5) and Figure 7.
-#include <algorithm>
 #include <array>
 
 #include "base/text.h"
@@ -57,27 +56,21 @@ Appended do_append(const Terms& own, std::uint64_t committed, const Append& appe
   return out;
 }
 
-std::string wrong_log(const Terms& own, const Append& append, const Terms& right) {
-  const Appended result = do_append(own, 0, append);
-  if (result.log == right) return "";
-  return text("{}. The follower's log was {} and is {}, where {} is right.", words_of(append),
-              text_of(own), text_of(result.log), text_of(right));
-}
-
-template <class Cases>
-std::string first_wrong_log(const Cases& cases) {
-  for (const auto& [own, append, right] : cases) {
-    std::string wrong = wrong_log(own, append, right);
-    if (!wrong.empty()) return wrong;
-  }
-  return "";
-}
-
 struct LogCase {
   Terms own;
   Append append;
   Terms right;
 };
+
+std::string first_wrong_log(std::initializer_list<LogCase> cases) {
+  for (const auto& [own, append, right] : cases) {
+    const Terms log = do_append(own, 0, append).log;
+    if (log == right) continue;
+    return text("{}. The follower's log was {} and is {}, where {} is right.", words_of(append),
+                text_of(own), text_of(log), text_of(right));
+  }
+  return "";
+}
 
 std::string refusals() {
   for (const auto& [own, append] :
@@ -98,25 +91,25 @@ std::string refusals() {
 }
 
 std::string missing_entries() {
-  return first_wrong_log(std::array{LogCase{kShort, {kLeader, 9, 10}, kLeader},
-                                    LogCase{kVeryShort, {kLeader, 4, 10}, kLeader},
-                                    LogCase{{}, {kLeader, 0, 10}, kLeader}});
+  return first_wrong_log({LogCase{kShort, {kLeader, 9, 10}, kLeader},
+                          LogCase{kVeryShort, {kLeader, 4, 10}, kLeader},
+                          LogCase{{}, {kLeader, 0, 10}, kLeader}});
 }
 
 std::string conflicts() {
   Terms next = kLeader;
   next.push_back(8);
-  return first_wrong_log(std::array{LogCase{kOther, {kLeader, 5, 10}, kLeader},
-                                    LogCase{kVeryOther, {kLeader, 3, 10}, kLeader},
-                                    LogCase{kVeryOther, {kLeader, 3, 5}, {1, 1, 1, 4, 4}},
-                                    LogCase{kLater, {next, 10, 11}, next}});
+  return first_wrong_log({LogCase{kOther, {kLeader, 5, 10}, kLeader},
+                          LogCase{kVeryOther, {kLeader, 3, 10}, kLeader},
+                          LogCase{kVeryOther, {kLeader, 3, 5}, {1, 1, 1, 4, 4}},
+                          LogCase{kLater, {next, 10, 11}, next}});
 }
 
 // Messages come late, and twice.
 std::string agreement() {
-  return first_wrong_log(std::array{LogCase{kLeader, {kLeader, 3, 5}, kLeader},
-                                    LogCase{kLonger, {kLeader, 8, 10}, kLonger},
-                                    LogCase{kLeader, {kLeader, 3, 3}, kLeader}});
+  return first_wrong_log({LogCase{kLeader, {kLeader, 3, 5}, kLeader},
+                          LogCase{kLonger, {kLeader, 8, 10}, kLonger},
+                          LogCase{kLeader, {kLeader, 3, 3}, kLeader}});
 }
 
 std::string commits() {
@@ -154,11 +147,7 @@ std::string answers() {
 }
 
 // n1 writes what nobody else gets; n2 leads after it, and has other entries at the same places.
-constexpr std::string_view kTwoLogs = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-partition n1 | n2 n3
+const std::string kTwoLogs = led_by_n1(R"(partition n1 | n2 n3
 put lost 1 --via n1 &
 run 5ms
 campaign n2
@@ -168,14 +157,10 @@ mark begin
 heal
 run 300ms
 expect all m: m.last == n2.last
-)";
+)");
 
 // n3 leads after n2: what it sends n1 first stands behind an entry of n2's, where n1 has one of its own.
-constexpr std::string_view kThreeLeaders = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-run 10ms
+const std::string kThreeLeaders = led_by_n1(R"(run 10ms
 partition n1 | n2 n3
 put lost 1 --via n1 &
 run 5ms
@@ -192,14 +177,10 @@ until n3.role == leader and n3.commit == n3.last within 1s
 mark begin
 heal
 run 300ms
-)";
+)");
 
 // A copy of the first message comes behind the second one: what it brings is there already, and more.
-constexpr std::string_view kComesAgain = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-settle
+const std::string kComesAgain = led_by_n1(R"(settle
 partition n1 n2 | n3
 hold n1->n2
 put a 1 --via n1 &
@@ -210,26 +191,18 @@ mark begin
 release n1->n2
 run 20ms
 expect n2.last == n1.last
-)";
+)");
 
 // Who hears what the followers have need not wait for the next heartbeat.
-constexpr std::string_view kAtOnce = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-settle
+const std::string kAtOnce = led_by_n1(R"(settle
 mark begin
 put a 1 --via n1 &
 run 20ms
 expect n1.value("a") == "1"
-)";
+)");
 
-constexpr std::string_view kFirstWrite = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-put a 1
-)";
+const std::string kFirstWrite = led_by_n1(R"(put a 1
+)");
 
 }  // namespace
 
@@ -251,7 +224,7 @@ std::span<const GradedPoint> repair_points() {
       GradedPoint{
           .rule = "The answer says how far both logs agree", .cases = answers, .story = kAtOnce},
       GradedPoint{.rule = "In a running cluster two logs become one", .story = kTwoLogs},
-      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      kRandomSchedules,
   };
   return kPoints;
 }

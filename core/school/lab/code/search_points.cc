@@ -9,6 +9,7 @@
 #include "base/containers/interval_tree.h"
 #include "base/text.h"
 #include "lab/code/task.h"
+#include "story/list_words.h"
 #include "watch/explain.h"
 
 namespace orrery::lab::code {
@@ -18,12 +19,9 @@ namespace {
 using Ranges = std::vector<std::string>;  // "bm" = from b up to m
 
 std::string words_of(const Ranges& ranges) {
-  std::string out;
-  for (std::size_t i = 0; i < ranges.size(); ++i) {
-    const std::string_view between = i + 1 == ranges.size() ? " and " : ", ";
-    out += text("{}{} to {}", i == 0 ? "" : between, ranges[i][0], ranges[i][1]);
-  }
-  return out.empty() ? "none" : out;
+  std::vector<std::string> all;
+  for (const std::string& one : ranges) all.push_back(text("{} to {}", one[0], one[1]));
+  return all.empty() ? "none" : story::list_words(all);
 }
 
 // What a search for m finds. Their tree has the middle one at its top. requires: three ranges, ascending
@@ -99,25 +97,16 @@ std::string near_the_beginning() {
 }
 
 // `show n1 matches` counts what the search has looked at.
-constexpr std::string_view kNearTheEnd = R"(cluster 1
+const std::string kManyRanges = R"(cluster 1
 until leader != none within 5s
 repeat 9 watch a% --prefix
 repeat 9 watch b% --prefix
 repeat 9 watch c% --prefix
 settle
 mark begin
-put c9 1
 )";
-
-constexpr std::string_view kNearTheBeginning = R"(cluster 1
-until leader != none within 5s
-repeat 9 watch a% --prefix
-repeat 9 watch b% --prefix
-repeat 9 watch c% --prefix
-settle
-mark begin
-put a1 1
-)";
+const std::string kNearTheEnd = kManyRanges + "put c9 1\n";
+const std::string kNearTheBeginning = kManyRanges + "put a1 1\n";
 
 // Of these 27 ranges one holds the key that was written last.
 std::optional<Seen> looks_at_most(const sim::Timeline& run) {
@@ -184,7 +173,7 @@ std::span<const GradedPoint> search_points() {
                   .look = looks_at_most},
       GradedPoint{.rule = "Who watches a range hears of its keys, and of no others",
                   .story = kWatched},
-      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      kRandomSchedules,
   };
   return kPoints;
 }

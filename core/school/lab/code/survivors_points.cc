@@ -36,65 +36,50 @@ std::string revisions_text(const std::vector<Revision>& revisions) {
   return out.empty() ? "nothing" : out;
 }
 
-std::string kept_instead(const KeyIndex& key, std::int64_t at, const std::vector<Revision>& kept,
-                         const std::vector<Revision>& right) {
-  return text(
-      "A key's history is {} (t: deleted; each life in brackets). A compaction at {} kept {}, "
-      "where {} is right.",
-      to_text(key), at, revisions_text(kept), revisions_text(right));
-}
-
-std::vector<Revision> ask_survivors(const KeyIndex& key, std::int64_t at) {
-  std::vector<Revision> kept;
-  key.survivors(at, {}, kept);
-  return kept;
-}
-
 struct RowCase {
   std::int64_t at = 0;
   std::vector<Revision> right;
 };
 
-// Something that must stay is missing.
-std::string first_missing(const KeyIndex& key, std::initializer_list<RowCase> cases) {
-  for (const RowCase& one : cases) {
-    const std::vector<Revision> kept = ask_survivors(key, one.at);
-    for (const Revision must : one.right) {
-      if (std::ranges::find(kept, must) == kept.end())
-        return kept_instead(key, one.at, kept, one.right);
-    }
-  }
-  return "";
+enum class Flaw : std::uint8_t {
+  Missing,      // something that must stay
+  Superfluous,  // something stays that nobody can ask for
+};
+
+bool has_all(const std::vector<Revision>& some, const std::vector<Revision>& wanted) {
+  return std::ranges::all_of(wanted,
+                             [&](Revision one) { return std::ranges::count(some, one) > 0; });
 }
 
-// Something stays that nobody can ask for.
-std::string first_superfluous(const KeyIndex& key, std::initializer_list<RowCase> cases) {
-  for (const RowCase& one : cases) {
-    const std::vector<Revision> kept = ask_survivors(key, one.at);
-    for (const Revision extra : kept) {
-      if (std::ranges::find(one.right, extra) == one.right.end()) {
-        return kept_instead(key, one.at, kept, one.right);
-      }
-    }
+std::string first_with(Flaw flaw, const KeyIndex& key, std::initializer_list<RowCase> cases) {
+  for (const auto& [at, right] : cases) {
+    std::vector<Revision> kept;
+    key.survivors(at, {}, kept);
+    if (flaw == Flaw::Missing ? has_all(kept, right) : has_all(right, kept)) continue;
+    return text(
+        "A key's history is {} (t: deleted; each life in brackets). A compaction at {} kept {}, "
+        "where {} is right.",
+        to_text(key), at, revisions_text(kept), revisions_text(right));
   }
   return "";
 }
 
 std::string value_between() {
-  return first_missing(three_lives(),
-                       {{3, {{2, 0}}}, {9, {{8, 0}}}, {15, {{14, 0}}}, {16, {{16, 0}}}});
+  return first_with(Flaw::Missing, three_lives(),
+                    {{3, {{2, 0}}}, {9, {{8, 0}}}, {15, {{14, 0}}}, {16, {{16, 0}}}});
 }
 
 std::string older_values() {
-  return first_superfluous(three_lives(), {{3, {{2, 0}}}, {4, {{4, 0}}}, {5, {{4, 0}}}});
+  return first_with(Flaw::Superfluous, three_lives(),
+                    {{3, {{2, 0}}}, {4, {{4, 0}}}, {5, {{4, 0}}}});
 }
 
 std::string deletion_there() {
-  return first_missing(three_lives(), {{6, {{6, 0}}}, {12, {{12, 0}}}});
+  return first_with(Flaw::Missing, three_lives(), {{6, {{6, 0}}}, {12, {{12, 0}}}});
 }
 
 std::string deletion_before() {
-  return first_superfluous(three_lives(), {{7, {}}, {9, {{8, 0}}}, {13, {}}});
+  return first_with(Flaw::Superfluous, three_lives(), {{7, {}}, {9, {{8, 0}}}, {13, {}}});
 }
 
 // A transaction deletes the key and creates it again.
@@ -104,14 +89,14 @@ std::string born_again() {
   (void)key.tombstone({4, 0});
   key.put({4, 1});
   key.put({5, 0});
-  return first_missing(key, {{4, {{4, 0}, {4, 1}}}});
+  return first_with(Flaw::Missing, key, {{4, {{4, 0}, {4, 1}}}});
 }
 
 std::string not_yet() {
   KeyIndex key;
   key.put({5, 0});
-  std::string wrong = first_superfluous(key, {{3, {}}, {4, {}}});
-  return wrong.empty() ? first_superfluous(KeyIndex(), {{3, {}}}) : wrong;
+  std::string wrong = first_with(Flaw::Superfluous, key, {{3, {}}, {4, {}}});
+  return wrong.empty() ? first_with(Flaw::Superfluous, KeyIndex(), {{3, {}}}) : wrong;
 }
 
 constexpr std::string_view kValues = R"(cluster 1
@@ -192,7 +177,7 @@ std::span<const GradedPoint> survivors_points() {
                   .story = kValues},
       GradedPoint{.rule = "Behind a compaction a watch hears of the deletion, and reads are true",
                   .story = kDeletion},
-      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      kRandomSchedules,
   };
   return kPoints;
 }

@@ -36,6 +36,10 @@ struct GradedPoint {
   std::uint64_t steps = 0;
 };
 
+// The last point of every function.
+inline constexpr GradedPoint kRandomSchedules{.rule = "No random schedule breaks a claim",
+                                              .steps = 8'000};
+
 struct Task {
   std::string_view name;      // of the file without its ending: "vote"
   std::string_view function;  // as a student knows it: "on_vote_request"

@@ -142,11 +142,7 @@ run 10ms
 )";
 
 // n3 lacks what a client was told of. n2 was down, so that it follows nobody when n3 asks.
-constexpr std::string_view kLaggard = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-partition n1 n2 | n3
+const std::string kLaggard = led_by_n1(R"(partition n1 n2 | n3
 put a 1
 crash n1
 crash n2
@@ -156,14 +152,10 @@ mark begin
 heal n2<->n3
 campaign n3
 run 10ms
-)";
+)");
 
 // n1 has written more than anybody, and all of it before n3 led. Its first try only takes it to n3's term.
-constexpr std::string_view kLongOldLog = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
-run 50ms
-campaign n1
-until leader == n1 within 1s
-run 10ms
+const std::string kLongOldLog = led_by_n1(R"(run 10ms
 partition n1 | n2 n3
 repeat 3 put a % --via n1 &
 run 5ms
@@ -187,7 +179,7 @@ run 5ms
 mark begin
 campaign n1
 run 10ms
-)";
+)");
 
 // n2 is asked twice, and its first answer is lost.
 constexpr std::string_view kLostAnswer = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
@@ -240,7 +232,7 @@ std::span<const GradedPoint> vote_points() {
                   .story = kAskedFirst},
       GradedPoint{.rule = "A new leader has every write that a client was told of",
                   .story = kLongOldLog},
-      GradedPoint{.rule = "No random schedule breaks a claim", .steps = 8'000},
+      kRandomSchedules,
   };
   return kPoints;
 }

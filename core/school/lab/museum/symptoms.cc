@@ -28,104 +28,82 @@ constexpr std::array kSymptoms{
 
 enum class Size : std::uint8_t { Any, Alone, Several };
 
-// What a defect looks like, and what it cannot do without.
+// What a defect cannot do without.
+constexpr unsigned kAuth = 1;
+constexpr unsigned kCompaction = 2;
+constexpr unsigned kRestart = 4;
+
+// What a defect looks like.
 struct Signs {
   Quirk quirk = {};
-  std::array<Symptom, 2> seen = {};
-  bool auth = false;
-  bool compaction = false;
-  bool restart = false;
+  std::array<std::optional<Symptom>, 2> seen = {};
   Size size = Size::Any;
+  unsigned needs = 0;
 };
-
-constexpr Signs signs(Quirk quirk, Symptom seen, Size size = Size::Any) {
-  return {.quirk = quirk, .seen = {seen, seen}, .size = size};
-}
-
-constexpr Signs with_auth(Signs out) {
-  out.auth = true;
-  return out;
-}
-
-constexpr Signs with_compaction(Signs out) {
-  out.compaction = true;
-  return out;
-}
-
-constexpr Signs with_restart(Signs out) {
-  out.restart = true;
-  return out;
-}
-
-constexpr Signs or_seen(Signs out, Symptom other) {
-  out.seen[1] = other;
-  return out;
-}
 
 using enum Quirk;
 using enum Symptom;
 using enum Size;
 
 constexpr std::array kSigns{
-    with_compaction(with_restart(signs(RestoreIgnoresLoneTombstone, Watch))),
-    with_auth(with_restart(or_seen(signs(AuthOpsSkipCiSave, Differ, Several), Lost))),
-    with_auth(or_seen(signs(LeaseRevokeWithoutRootToken, Differ, Several), Lease)),
-    with_auth(or_seen(signs(ApplyChecksLeasePerm, Differ, Several), Lease)),
-    with_compaction(signs(CompactDropsTombstoneAtRev, Watch)),
-    with_compaction(with_restart(or_seen(signs(RestoreIgnoresScheduledCompact, Differ), Lost))),
-    with_compaction(or_seen(signs(CompactStopsAtGenerationEndingAtRev, Lost), Stops)),
-    signs(WatchMinrevStaleWhenSynced, Watch, Several),
-    signs(WatchRestoreLowersMinrev, Watch, Several),
-    signs(ProgressForFutureWatch, Watch),
-    with_compaction(signs(WatchSyncMarksUncancelledCompacted, Watch)),
-    signs(ProgressBypassesEventChannel, Watch),
-    signs(ProgressDeferredToNextEvent, Watch),
-    signs(WatchAcceptsRevMinusOne, Watch),
-    with_compaction(with_restart(signs(StoreHashAfterInterruptedCompaction, Alarm, Several))),
-    with_restart(or_seen(signs(CiHookUsesApplyingEntry, Differ), Lost)),
-    with_restart(signs(DefragCommitSkipsHook, Differ)),
-    with_auth(with_restart(signs(CiNotMovedOnFailedApply, Stops))),
-    with_restart(signs(CiNotMovedOnTxlessApply, Stops)),
-    with_restart(signs(RaftEmitsUnstableCommitted, Lost, Alone)),
-    or_seen(signs(TxnStripRangesOnNonproposer, Differ, Several), Lost),
-    with_auth(with_restart(or_seen(signs(AuthCacheNotRebuiltOnRestart, Differ, Several), Lost))),
-    with_auth(or_seen(signs(AuthCacheNotRebuiltOnSnapshot, Differ, Several), Lost)),
-    signs(ReadindexReusesRequestId, Stale, Several),
-    signs(ReadindexBeforeTermCommit, Stale, Several),
-    signs(ReadindexDroppedUntilTimeout, Stuck, Several),
-    or_seen(signs(RevokeWithoutLeadershipCheck, Symptom::Lease, Several), Lost),
-    signs(LeaseRenewBeforeApplied, Symptom::Lease, Several),
-    signs(LeaseRenewNoRecheck, Symptom::Lease),
-    signs(LeaseCheckpointFirstLeaderOnly, Symptom::Lease, Several),
-    with_auth(signs(AuthRecoverKeepsTokenProviderOff, Symptom::Lease, Several)),
-    with_restart(or_seen(signs(DefragReusesTmpFile, Back), Differ)),
-    with_restart(signs(WalHardstateBeforeSnapshot, Stops, Several)),
-    or_seen(signs(CampaignWithUnappliedConf, Differ, Several), Lost),
-    signs(PrevoteIgnoresLowerTermSilently, Stuck, Several),
-    signs(LearnerRefusesVote, Stuck, Several),
-    signs(MemberUpdateNotOverwritten, Members, Several),
-    signs(MemberUpdateClearsLearner, Members, Several),
-    or_seen(signs(DefragUnlockedVsSnapshot, Differ, Several), Stops),
-    signs(SnapdbCleanupRacesApply, Stops, Several),
-    with_restart(or_seen(signs(TxnEndBeforePanic, Differ), Lost)),
-    or_seen(signs(LeaseRevokeUnsorted, Differ, Several), Alarm),
-    signs(AcceptMsgForOtherId, Stops, Several),
+    Signs{RestoreIgnoresLoneTombstone, {Watch}, Any, kCompaction | kRestart},
+    Signs{AuthOpsSkipCiSave, {Differ, Lost}, Several, kAuth | kRestart},
+    Signs{LeaseRevokeWithoutRootToken, {Differ, Lease}, Several, kAuth},
+    Signs{ApplyChecksLeasePerm, {Differ, Lease}, Several, kAuth},
+    Signs{CompactDropsTombstoneAtRev, {Watch}, Any, kCompaction},
+    Signs{RestoreIgnoresScheduledCompact, {Differ, Lost}, Any, kCompaction | kRestart},
+    Signs{CompactStopsAtGenerationEndingAtRev, {Lost, Stops}, Any, kCompaction},
+    Signs{WatchMinrevStaleWhenSynced, {Watch}, Several},
+    Signs{WatchRestoreLowersMinrev, {Watch}, Several},
+    Signs{ProgressForFutureWatch, {Watch}},
+    Signs{WatchSyncMarksUncancelledCompacted, {Watch}, Any, kCompaction},
+    Signs{ProgressBypassesEventChannel, {Watch}},
+    Signs{ProgressDeferredToNextEvent, {Watch}},
+    Signs{WatchAcceptsRevMinusOne, {Watch}},
+    Signs{StoreHashAfterInterruptedCompaction, {Alarm}, Several, kCompaction | kRestart},
+    Signs{CiHookUsesApplyingEntry, {Differ, Lost}, Any, kRestart},
+    Signs{DefragCommitSkipsHook, {Differ}, Any, kRestart},
+    Signs{CiNotMovedOnFailedApply, {Stops}, Any, kAuth | kRestart},
+    Signs{CiNotMovedOnTxlessApply, {Stops}, Any, kRestart},
+    Signs{RaftEmitsUnstableCommitted, {Lost}, Alone, kRestart},
+    Signs{TxnStripRangesOnNonproposer, {Differ, Lost}, Several},
+    Signs{AuthCacheNotRebuiltOnRestart, {Differ, Lost}, Several, kAuth | kRestart},
+    Signs{AuthCacheNotRebuiltOnSnapshot, {Differ, Lost}, Several, kAuth},
+    Signs{ReadindexReusesRequestId, {Stale}, Several},
+    Signs{ReadindexBeforeTermCommit, {Stale}, Several},
+    Signs{ReadindexDroppedUntilTimeout, {Stuck}, Several},
+    Signs{RevokeWithoutLeadershipCheck, {Lease, Lost}, Several},
+    Signs{LeaseRenewBeforeApplied, {Lease}, Several},
+    Signs{LeaseRenewNoRecheck, {Lease}},
+    Signs{LeaseCheckpointFirstLeaderOnly, {Lease}, Several},
+    Signs{AuthRecoverKeepsTokenProviderOff, {Lease}, Several, kAuth},
+    Signs{DefragReusesTmpFile, {Back, Differ}, Any, kRestart},
+    Signs{WalHardstateBeforeSnapshot, {Stops}, Several, kRestart},
+    Signs{CampaignWithUnappliedConf, {Differ, Lost}, Several},
+    Signs{PrevoteIgnoresLowerTermSilently, {Stuck}, Several},
+    Signs{LearnerRefusesVote, {Stuck}, Several},
+    Signs{MemberUpdateNotOverwritten, {Members}, Several},
+    Signs{MemberUpdateClearsLearner, {Members}, Several},
+    Signs{DefragUnlockedVsSnapshot, {Differ, Stops}, Several},
+    Signs{SnapdbCleanupRacesApply, {Stops}, Several},
+    Signs{TxnEndBeforePanic, {Differ, Lost}, Any, kRestart},
+    Signs{LeaseRevokeUnsorted, {Differ, Alarm}, Several},
+    Signs{AcceptMsgForOtherId, {Stops}, Several},
 };
 
 static_assert(kSigns.size() == server::kQuirks, "each defect has its signs");
 
-// What is needed, and surely not there, speaks against it.
-bool lacks(bool needed, const std::optional<bool>& there) {
-  return needed && there == false;
-}
-
 bool fits(const Signs& one, const Complaint& complaint) {
+  // What is needed, and surely not there, speaks against it.
+  const auto lacks = [&](unsigned what, const std::optional<bool>& there) {
+    return (one.needs & what) != 0 && there == false;
+  };
   const bool looks_like =
-      !complaint.seen || one.seen[0] == *complaint.seen || one.seen[1] == *complaint.seen;
+      !complaint.seen || one.seen[0] == complaint.seen || one.seen[1] == complaint.seen;
   const bool lacks_peers = one.size == Several && complaint.alone == true;
   const bool has_peers = one.size == Alone && complaint.alone == false;
-  return looks_like && !lacks_peers && !has_peers && !lacks(one.auth, complaint.auth) &&
-         !lacks(one.compaction, complaint.compacted) && !lacks(one.restart, complaint.restarted);
+  return looks_like && !lacks_peers && !has_peers && !lacks(kAuth, complaint.auth) &&
+         !lacks(kCompaction, complaint.compacted) && !lacks(kRestart, complaint.restarted);
 }
 
 // "B7-..." of card B7: the first by name that names the quirk, or else the card's first.

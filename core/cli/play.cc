@@ -10,6 +10,7 @@
 #include "host/terminal.h"
 #include "lab/labs.h"
 #include "lab/narration.h"
+#include "story/words.h"
 
 namespace orrery::cli {
 
@@ -61,11 +62,9 @@ void tell_broken(const std::vector<lab::BrokenClaim>& broken, const std::string&
 }
 
 std::string json_of(const std::vector<lab::BrokenClaim>& broken) {
-  std::string names;
-  for (const lab::BrokenClaim& one : broken) {
-    names += (names.empty() ? "" : ",") + json_string(one.what.claim);
-  }
-  return names.empty() ? "" : ",\"broken\":[" + names + "]";
+  std::vector<std::string> names;
+  for (const lab::BrokenClaim& one : broken) names.push_back(one.what.claim);
+  return names.empty() ? "" : ",\"broken\":" + json_list(names);
 }
 
 int finish(Play& play, const std::optional<Error>& error, const PlayOptions& options) {
@@ -84,8 +83,9 @@ int finish(Play& play, const std::optional<Error>& error, const PlayOptions& opt
     return status;
   }
   if (status == kHolds) {
-    err(text("It holds: {} expectation{}, {} steps, {} ms of virtual time.\n", play.held(),
-             play.held() == 1 ? "" : "s", world.steps(), world.now().value() / 1'000'000));
+    err(text("It holds: {}, {} steps, {} ms of virtual time.\n",
+             story::count_words(play.held(), "expectation"), world.steps(),
+             world.now().value() / 1'000'000));
   }
   tell_broken(broken, play.script().file);
   return status;

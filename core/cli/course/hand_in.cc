@@ -1,13 +1,12 @@
 #include "cli/course/hand_in.h"
 
-#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <sys/resource.h>
-#include <utility>
 #include <vector>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "host/files.h"
 #include "host/home.h"
 #include "host/limits/confined.h"
@@ -23,12 +22,9 @@ namespace fs = std::filesystem;
 
 std::vector<std::string> lines_that_say(const std::string& bytes) {
   std::vector<std::string> out;
-  for (std::size_t at = 0; at < bytes.size();) {
-    const std::size_t end = std::min(bytes.find('\n', at), bytes.size());
-    std::string line = bytes.substr(at, end - at);
-    while (!line.empty() && (line.back() == '\r' || line.back() == ' ')) line.pop_back();
-    if (!line.empty() && !line.starts_with('#')) out.push_back(std::move(line));
-    at = end + 1;
+  for (std::string_view line : lines_in(bytes)) {
+    while (line.ends_with('\r') || line.ends_with(' ')) line.remove_suffix(1);
+    if (!line.empty() && !line.starts_with('#')) out.emplace_back(line);
   }
   return out;
 }

@@ -14,6 +14,7 @@
 #include "lab/grade.h"
 #include "lab/labs.h"
 #include "lab/record.h"
+#include "story/words.h"
 
 namespace orrery::cli {
 
@@ -27,12 +28,11 @@ int list_labs() {
   for (const lab::Lab& one : labs) {
     const auto course = lab::Course::open(one.folder);
     if (!course) return stopped(course.error());
-    const std::size_t parts = course->parts().size();
     const std::string& title = course->title();  // "Lab 1: the first watch"
     const std::size_t colon = title.find(": ");
-    out(text("{:>3}  {:<18} {} ({} part{})\n", one.number, one.name,
-             title.substr(colon == std::string::npos ? 0 : colon + 2), parts,
-             parts == 1 ? "" : "s"));
+    out(text("{:>3}  {:<18} {} ({})\n", one.number, one.name,
+             title.substr(colon == std::string::npos ? 0 : colon + 2),
+             story::count_words(course->parts().size(), "part")));
   }
   return kHolds;
 }

@@ -1,11 +1,10 @@
 #include "cli/mirror/mirror_kinds.h"
 
-#include <algorithm>
-#include <array>
 #include <string_view>
 
 #include "cli/mirror/mirror_programs.h"
 #include "cli/mirror/mirror_script.h"
+#include "lab/line_words.h"
 #include "lang/table.h"
 
 namespace orrery::cli {
@@ -26,15 +25,11 @@ MirrorKind kind_of_client(const client::ClientCommand& begun) {
 }
 
 MirrorKind kind_of_row(const lang::CommandRow& row) {
-  constexpr std::array<std::string_view, 4> kTurnsTheCrank{"until", "settle", "run", "step"};
-  constexpr std::array<std::string_view, 9> kChangesNothing{
-      "next", "enabled", "mark", "branches", "save", "answer", "help", "version", "quit"};
   if (row.name == "repeat") return MirrorKind::Repeat;
-  if (std::ranges::find(kTurnsTheCrank, row.name) != kTurnsTheCrank.end()) {
-    return MirrorKind::OfTheModel;
-  }
+  if (lab::is_one_of(row.name, {"until", "settle", "run", "step"})) return MirrorKind::OfTheModel;
   const bool looks = row.group == lang::Group::Look || row.group == lang::Group::Claim ||
-                     std::ranges::find(kChangesNothing, row.name) != kChangesNothing.end();
+                     lab::is_one_of(row.name, {"next", "enabled", "mark", "branches", "save",
+                                               "answer", "help", "version", "quit"});
   return looks ? MirrorKind::Look : MirrorKind::LeftOut;
 }
 

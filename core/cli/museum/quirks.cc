@@ -1,13 +1,10 @@
 #include "cli/museum/quirks.h"
 
-#include <algorithm>
-
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "lab/museum/museum.h"
-#include "lab/narration.h"
 #include "server/release/quirks.h"
 
 namespace orrery::cli {
@@ -24,16 +21,14 @@ std::string lines_of(const QuirkRow& row, const char* quote) {
 }
 
 std::string json_names(const server::QuirkSet& quirks) {
-  std::string out;
-  for (const server::Quirk one : quirks.list()) {
-    out += (out.empty() ? "" : ",") + json_string(std::string(server::to_text(one)));
-  }
-  return "[" + out + "]";
+  std::vector<std::string> names;
+  for (const server::Quirk one : quirks.list()) names.emplace_back(server::to_text(one));
+  return json_list(names);
 }
 
 std::string json_of(const QuirkRow& row) {
   const auto field = [](const char* name, std::string_view value) {
-    return text(R"("{}":{})", name, json_string(std::string(value)));
+    return text(R"("{}":{})", name, json_string(value));
   };
   return "{" + field("name", row.name) + "," + field("card", row.card) + "," +
          field("issue", row.issue) + "," + field("fix", row.fix) + "," +

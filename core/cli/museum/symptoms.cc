@@ -10,6 +10,7 @@
 #include "cli/print.h"
 #include "host/console.h"
 #include "host/terminal.h"
+#include "lab/line_words.h"
 #include "lab/museum/symptoms.h"
 
 namespace orrery::cli {
@@ -18,26 +19,17 @@ namespace {
 using lab::Complaint;
 using lab::SuspectedQuirk;
 
-// Nothing = it is not known.
-Result<std::optional<bool>> yes_or_no(const std::string& word) {
-  if (word.empty()) return std::optional<bool>();
-  if (word == "y" || word == "yes") return std::optional(true);
-  if (word == "n" || word == "no") return std::optional(false);
-  return fail(Errc::WrongUse, text("expected yes or no, found {}", quoted(word)));
-}
-
 Result<void> take_yes_or_no(std::optional<bool>& out, const std::string& word) {
-  const auto read = yes_or_no(word);
-  if (!read) return fail(read.error());
-  out = *read;
+  if (!lab::is_one_of(word, {"y", "yes", "n", "no"})) {
+    return fail(Errc::WrongUse, text("expected yes or no, found {}", quoted(word)));
+  }
+  out = word.starts_with('y');
   return {};
 }
 
 Result<void> take_members(Complaint& out, const std::string& word) {
-  if (word.empty()) return {};
-  unsigned count = 0;
-  const auto read = std::from_chars(word.data(), word.data() + word.size(), count);
-  if (read.ec != std::errc() || read.ptr != word.data() + word.size() || count == 0) {
+  const unsigned count = lab::whole_number<unsigned>(word).value_or(0);
+  if (count == 0) {
     return fail(Errc::WrongUse,
                 text("expected how many members there are, found {}", quoted(word)));
   }
@@ -46,7 +38,6 @@ Result<void> take_members(Complaint& out, const std::string& word) {
 }
 
 Result<void> take_seen(Complaint& out, const std::string& word) {
-  if (word.empty()) return {};
   const auto seen = lab::parse_symptom(word);
   if (!seen) return fail(seen.error());
   out.seen = *seen;
@@ -65,7 +56,7 @@ Result<void> take_release(Complaint& out, const std::string& word) {
 struct Question {
   std::string words;
   std::string SymptomsOptions::* option;
-  Result<void> (*take)(Complaint& out, const std::string& word);
+  Result<void> (*take)(Complaint& out, const std::string& word);  // requires: a word
 };
 
 std::string what_is_seen() {
@@ -103,6 +94,7 @@ bool ask(host::Console& console, const Question& question, Complaint& complaint)
   while (true) {
     const auto line = console.read_line("Enter if you don't know > ");
     if (!line) return false;
+    if (line->empty()) return true;
     const auto taken = question.take(complaint, *line);
     if (taken) return true;
     err(taken.error().detail + "\n");
@@ -125,9 +117,9 @@ void show(const std::vector<SuspectedQuirk>& suspects) {
 void show_json(const std::vector<SuspectedQuirk>& suspects) {
   for (const SuspectedQuirk& one : suspects) {
     out(text(R"({{"card":{},"quirk":{},"issue":{},"affected":{},"sentence":{},"script":{}}})",
-             json_string(std::string(one.row->card)), json_string(std::string(one.row->name)),
-             json_string(std::string(one.row->issue)), json_string(std::string(one.row->affected)),
-             json_string(std::string(one.row->sentence)), json_string(one.script)) +
+             json_string(one.row->card), json_string(one.row->name), json_string(one.row->issue),
+             json_string(one.row->affected), json_string(one.row->sentence),
+             json_string(one.script)) +
         "\n");
   }
 }
@@ -154,7 +146,8 @@ int symptoms(const SymptomsOptions& options) {
   bool says_something = false;
   for (const Question& question : questions()) {
     const std::string& word = options.*question.option;
-    says_something = says_something || !word.empty();
+    if (word.empty()) continue;
+    says_something = true;
     const auto taken = question.take(complaint, word);
     if (!taken) return stopped(taken.error());
   }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <utility>
 
 #include "base/text.h"
@@ -13,6 +12,7 @@
 #include "console/runs/run_file.h"
 #include "etcd/serving/release_flag.h"
 #include "host/files.h"
+#include "host/home.h"
 #include "host/interrupt.h"
 
 namespace orrery::cli {
@@ -113,8 +113,7 @@ lang::SavedRun explained(lang::SavedRun run, const std::string& line, const std:
 Result<void> keep(const HuntCommand& command, const std::string& line, const TriedClient& tried,
                   const std::string& misfit) {
   const std::string folder = command.save.empty() ? "." : command.save;
-  std::error_code failed;
-  std::filesystem::create_directories(folder, failed);
+  (void)host::make_folder(folder);
   const std::string base = folder + "/client";
   const std::string script = text(
       "# Faults for `{}`, in a cluster that runs:\n"

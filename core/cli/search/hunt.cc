@@ -1,10 +1,8 @@
 #include "cli/search/hunt.h"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <cmath>
-#include <optional>
 #include <utility>
 #include <vector>
 
@@ -20,7 +18,7 @@
 #include "host/crew.h"
 #include "host/interrupt.h"
 #include "host/terminal.h"
-#include "lab/narration.h"
+#include "lab/line_words.h"
 #include "programs/company.h"
 
 namespace orrery::cli {
@@ -41,19 +39,11 @@ struct Seeds {
   std::uint64_t operator[](std::uint64_t place) const { return first + place * stride; }
 };
 
-std::optional<std::uint64_t> number_of_seed(std::string_view digits) {
-  std::uint64_t out = 0;
-  const char* end = digits.data() + digits.size();
-  const auto read = std::from_chars(digits.data(), end, out);
-  const bool whole = read.ec == std::errc() && read.ptr == end && !digits.empty();
-  return whole ? std::optional(out) : std::nullopt;
-}
-
-Result<Seeds> seeds_of(const std::string& words) {
+Result<Seeds> seeds_of(std::string_view words) {
   const std::size_t dots = words.find("..");
-  const auto first = number_of_seed(std::string_view(words).substr(0, dots));
+  const auto first = lab::whole_number<std::uint64_t>(words.substr(0, dots));
   const auto last =
-      dots == std::string::npos ? first : number_of_seed(std::string_view(words).substr(dots + 2));
+      dots == words.npos ? first : lab::whole_number<std::uint64_t>(words.substr(dots + 2));
   if (first && last && *first <= *last) return Seeds{*first, *last};
   return fail(Errc::WrongUse, text("--seeds {}: expected A..B, as 1..200", words));
 }

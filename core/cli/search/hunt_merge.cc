@@ -1,22 +1,20 @@
 #include "cli/search/hunt_merge.h"
 
-#include <algorithm>
-#include <charconv>
 #include <map>
 #include <optional>
 #include <string_view>
 
-#include <nlohmann/json.hpp>
-
+#include "base/json.h"
 #include "base/text.h"
 #include "base/words/excerpt.h"
+#include "base/words/pieces.h"
 #include "host/files.h"
+#include "lab/line_words.h"
 #include "lang/text/encoding.h"
+#include "story/words.h"
 
 namespace orrery::cli {
 namespace {
-
-using Json = nlohmann::json;
 
 // What all parts of a campaign have in common.
 struct Campaign {
@@ -29,9 +27,9 @@ struct Campaign {
 };
 
 std::string to_text(const Campaign& one) {
-  return text("Orrery {}, {}, seeds {}, {} part{}", one.release,
-              one.world.empty() ? "the usual world" : one.world, one.seeds, one.shards,
-              one.shards == 1 ? "" : "s");
+  return text("Orrery {}, {}, seeds {}, {}", one.release,
+              one.world.empty() ? "the usual world" : one.world, one.seeds,
+              story::count_words(one.shards, "part"));
 }
 
 struct Merge {
@@ -41,16 +39,6 @@ struct Merge {
   std::string first;                           // the file that said which campaign it is
   std::map<std::uint64_t, std::string> parts;  // by number: the file
 };
-
-std::vector<std::string> lines_of(std::string_view bytes) {
-  std::vector<std::string> out;
-  while (!bytes.empty()) {
-    const std::size_t end = std::min(bytes.find('\n'), bytes.size());
-    if (end > 0) out.emplace_back(bytes.substr(0, end));
-    bytes.remove_prefix(std::min(end + 1, bytes.size()));
-  }
-  return out;
-}
 
 Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
   const auto shard = parse_shard(line.value("shard", "1/1"));
@@ -82,34 +70,26 @@ tl::unexpected<Error> no_line(const std::string& file, std::size_t number, std::
                    number, excerpt(line)));
 }
 
-// True = the line sums its hunt up.
-Result<bool> take_line(Merge& merge, const std::string& file, std::string_view words,
-                       const Json& line) {
-  if (line.contains("claim")) {
-    merge.violations.emplace(line.value("seed", std::uint64_t{0}), words);
-    return false;
-  }
-  const auto taken = take_sum(merge, file, line);
-  return taken ? Result<bool>(true) : fail(taken.error());
-}
-
 Result<void> take_file(Merge& merge, const std::string& file) {
   const auto read = host::read_file(file);
   if (!read) return fail(read.error());
   const std::string bytes = lang::utf8_text(*read);
-  const std::vector<std::string> lines = lines_of(bytes);
+  const std::vector<std::string_view> lines = words_in(bytes, "\n");
   bool ends = false;
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    const Json line = Json::parse(lines[i], nullptr, false);
+    const Json line = parse_json(lines[i]);
     const bool is_cut = line.is_discarded() && i + 1 == lines.size() && !bytes.ends_with('\n');
     if (is_cut) break;
     if (!line.is_object() || !(line.contains("claim") || line.contains("seeds"))) {
       return no_line(file, i + 1, lines[i]);
     }
     try {
-      const auto taken = take_line(merge, file, lines[i], line);
-      if (!taken) return fail(taken.error());
-      ends = ends || *taken;
+      if (line.contains("claim")) {
+        merge.violations.emplace(line.value("seed", std::uint64_t{0}), lines[i]);
+        continue;
+      }
+      if (const auto taken = take_sum(merge, file, line); !taken) return taken;
+      ends = true;
     } catch (const Json::type_error&) {
       return no_line(file, i + 1, lines[i]);
     }
@@ -126,13 +106,10 @@ Result<void> take_file(Merge& merge, const std::string& file) {
 }  // namespace
 
 Result<Shard> parse_shard(const std::string& word) {
-  Shard out;
-  const char* end = word.data() + word.size();
-  const auto no = std::from_chars(word.data(), end, out.no);
-  const bool has_slash = no.ec == std::errc() && no.ptr != end && *no.ptr == '/';
-  const auto of = has_slash ? std::from_chars(no.ptr + 1, end, out.of) : no;
-  const bool whole = has_slash && of.ec == std::errc() && of.ptr == end;
-  if (whole && out.no >= 1 && out.no <= out.of) return out;
+  const std::size_t slash = word.find('/');
+  const auto no = lab::whole_number<std::uint64_t>(word.substr(0, slash));
+  const auto of = lab::whole_number<std::uint64_t>(word.substr(slash + 1));
+  if (slash != word.npos && no && of && *no >= 1 && *no <= *of) return Shard{*no, *of};
   return fail(Errc::WrongUse,
               text("--shard {}: expected K/N, as 2/8 for the second of eight", quoted(word)));
 }

@@ -2,17 +2,16 @@
 
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
+#include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/print.h"
 #include "console/runs/run_file.h"
 #include "console/runs/saved_run.h"
 #include "host/files.h"
+#include "host/home.h"
 #include "host/interrupt.h"
 #include "host/terminal.h"
 #include "hunt/scribe.h"
@@ -72,8 +71,7 @@ class Shortening {
 Result<std::string> keep_run(const HuntCommand& command, const hunt::Hunter& hunter,
                              std::uint64_t seed) {
   if (command.save.empty()) return std::string();
-  std::error_code failed;
-  std::filesystem::create_directories(command.save, failed);
+  (void)host::make_folder(command.save);
   const std::string file = text("{}/{}-seed{}.orrery", command.save, hunter.found()->claim, seed);
   sim::Timeline run = hunter.timeline();
   // Whoever opens it reads at once what it is about.
@@ -173,13 +171,13 @@ SeedReport hunt_seed(const HuntCommand& command, std::uint64_t seed, SeedProgres
 }
 
 std::string to_bytes(const SeedReport& report) {
-  nlohmann::json out{{"steps", report.steps}, {"words", report.words}, {"trouble", report.trouble}};
+  Json out{{"steps", report.steps}, {"words", report.words}, {"trouble", report.trouble}};
   if (report.seconds) out["seconds"] = *report.seconds;
-  return out.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return json_text(out);
 }
 
 std::optional<SeedReport> report_from(std::string_view bytes) {
-  const auto read = nlohmann::json::parse(bytes, nullptr, false);
+  const Json read = parse_json(bytes);
   if (!read.is_object() || !read.contains("steps")) return std::nullopt;
   SeedReport out{.steps = read.value("steps", std::uint64_t{0}),
                  .seconds = {},

@@ -1,12 +1,12 @@
 #include "lab/labs.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 #include "base/text.h"
 #include "host/files.h"
 #include "host/home.h"
+#include "lab/line_words.h"
 #include "lab/variation.h"
 
 namespace orrery::lab {
@@ -15,14 +15,12 @@ namespace {
 
 // "01-first-watch" -> {1, "first-watch"}.
 std::optional<Lab> lab_in(const std::string& parent, std::string_view name) {
-  Lab lab;
   const std::string_view digits = name.substr(0, name.find('-'));
-  if (digits.size() == name.size()) return std::nullopt;
-  const char* const end = digits.data() + digits.size();
-  const auto read = std::from_chars(digits.data(), end, lab.number);
-  if (read.ec != std::errc{} || read.ptr != end) return std::nullopt;
-  lab.folder = parent + "/" + std::string(name);
-  lab.name = name.substr(digits.size() + 1);
+  const auto number = whole_number<int>(digits);
+  if (!number || digits.size() == name.size()) return std::nullopt;
+  const Lab lab{.folder = text("{}/{}", parent, name),
+                .number = *number,
+                .name = std::string(name.substr(digits.size() + 1))};
   if (!host::file_exists(lab.scenario())) return std::nullopt;
   return lab;
 }
@@ -33,8 +31,7 @@ std::string without_slash(std::string_view path) {
 }
 
 std::string last_part(std::string_view path) {
-  const std::size_t slash = path.rfind('/');
-  return std::string(slash == std::string_view::npos ? path : path.substr(slash + 1));
+  return std::string(path.substr(path.rfind('/') + 1));
 }
 
 }  // namespace
@@ -76,13 +73,10 @@ Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs) {
     const std::string parent = path == name ? "." : path.substr(0, path.size() - name.size() - 1);
     return lab_in(parent, name).value_or(Lab{.folder = path, .number = 0, .name = name});
   }
-  int number = 0;
-  const auto read = std::from_chars(path.data(), path.data() + path.size(), number);
-  const bool is_number = read.ec == std::errc{} && read.ptr == path.data() + path.size();
+  const auto number = whole_number<int>(path);
   std::string known;
   for (const Lab& lab : labs) {
-    if (lab.name == path || last_part(lab.folder) == path) return lab;
-    if (is_number && lab.number == number) return lab;
+    if (lab.name == path || last_part(lab.folder) == path || lab.number == number) return lab;
     known += (known.empty() ? "" : ", ") + last_part(lab.folder);
   }
   return fail(Errc::WrongUse,

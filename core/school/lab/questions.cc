@@ -1,13 +1,13 @@
 #include "lab/questions.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 #include "base/text.h"
 #include "host/files.h"
 #include "host/home.h"
 #include "lab/labs.h"
+#include "lab/line_words.h"
 #include "lang/script.h"
 #include "lang/text/encoding.h"
 
@@ -20,9 +20,10 @@ std::optional<Question> question_in(const std::string& folder, std::string_view 
   constexpr std::string_view kEnding = ".crank";
   const std::size_t dash = name.find('-');
   if (!name.ends_with(kEnding) || dash == std::string_view::npos) return std::nullopt;
+  const auto number = whole_number<int>(name.substr(0, dash));
+  if (!number) return std::nullopt;
   Question out;
-  const auto read = std::from_chars(name.data(), name.data() + dash, out.number);
-  if (read.ec != std::errc{} || read.ptr != name.data() + dash) return std::nullopt;
+  out.number = *number;
   out.name = name.substr(dash + 1, name.size() - dash - 1 - kEnding.size());
   out.file = folder + "/" + std::string(name);
   const auto bytes = host::read_file(out.file);
@@ -34,7 +35,7 @@ std::optional<Question> question_in(const std::string& folder, std::string_view 
 }
 
 // In lower case, without what people leave out.
-std::vector<std::string> words_in(std::string_view text) {
+std::vector<std::string> plain_words(std::string_view text) {
   std::vector<std::string> out(1);
   for (const char c : text) {
     const bool is_upper = c >= 'A' && c <= 'Z';
@@ -51,10 +52,9 @@ std::vector<std::string> words_in(std::string_view text) {
 }
 
 bool holds_all(const std::string& text, const std::vector<std::string>& wanted) {
-  const std::vector<std::string> words = words_in(text);
-  return std::ranges::all_of(wanted, [&](const std::string& one) {
-    return std::ranges::any_of(words, [&](const std::string& word) { return word == one; });
-  });
+  const std::vector<std::string> words = plain_words(text);
+  return std::ranges::all_of(
+      wanted, [&](const std::string& one) { return std::ranges::count(words, one) > 0; });
 }
 
 }  // namespace
@@ -71,14 +71,12 @@ std::vector<Question> all_questions() {
 }
 
 Result<Question> find_question(std::string_view wanted, const std::vector<Question>& questions) {
-  int number = 0;
-  const auto read = std::from_chars(wanted.data(), wanted.data() + wanted.size(), number);
-  const bool is_number = read.ec == std::errc{} && read.ptr == wanted.data() + wanted.size();
-  const std::vector<std::string> words = words_in(wanted);
+  const auto number = whole_number<int>(wanted);
+  const std::vector<std::string> words = plain_words(wanted);
   std::vector<const Question*> found;
   for (const Question& one : questions) {
-    if (one.name == wanted || (is_number && one.number == number)) return one;
-    if (!is_number && !words.empty() && holds_all(one.text, words)) found.push_back(&one);
+    if (one.name == wanted || one.number == number) return one;
+    if (!number && !words.empty() && holds_all(one.text, words)) found.push_back(&one);
   }
   if (found.size() == 1) return *found.front();
   if (found.empty()) {

@@ -1,6 +1,5 @@
 #include "lab/record_text.h"
 
-#include <array>
 #include <charconv>
 #include <optional>
 #include <utility>
@@ -8,6 +7,8 @@
 #include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
+#include "lab/line_words.h"
 #include "lang/script.h"
 #include "lang/text/encoding.h"
 
@@ -38,10 +39,8 @@ std::string command_lines(const std::vector<lang::Command>& commands) {
 }
 
 std::optional<std::size_t> count_from_one(std::string_view digits) {
-  std::size_t out = 0;
-  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), out);
-  const bool is_one = read.ec == std::errc{} && read.ptr == digits.data() + digits.size();
-  return is_one && out > 0 ? std::optional(out) : std::nullopt;
+  const auto out = whole_number<std::size_t>(digits);
+  return out == 0U ? std::nullopt : out;
 }
 
 // "first-watch 2 lines before 1"
@@ -53,8 +52,6 @@ struct RecordFact {
 };
 
 std::optional<RecordFact> record_fact(std::string_view name) {
-  constexpr std::array<std::string_view, 7> kFacts{"end",     "lines",  "tried",  "hints",
-                                                   "reached", "worlds", "release"};
   RecordFact out;
   const std::size_t before = name.rfind(kBefore);
   const auto number = before == std::string_view::npos
@@ -70,7 +67,9 @@ std::optional<RecordFact> record_fact(std::string_view name) {
   if (part == std::string_view::npos) return std::nullopt;
   out.what = name.substr(what + 1);
   const auto named = count_from_one(name.substr(part + 1, what - part - 1));
-  if (!named || std::ranges::find(kFacts, out.what) == kFacts.end()) return std::nullopt;
+  const bool is_known =
+      is_one_of(out.what, {"end", "lines", "tried", "hints", "reached", "worlds", "release"});
+  if (!named || !is_known) return std::nullopt;
   out.part = *named - 1;
   out.lab = name.substr(0, part);
   return out;
@@ -85,9 +84,7 @@ std::string plain_fact(std::string_view words) {
     out += is_hard ? ' ' : words.front();
     words.remove_prefix(is_hard ? kHard.size() : 1);
   }
-  const std::size_t begin = std::min(out.find_first_not_of(" \t\r\n"), out.size());
-  const std::size_t end = out.find_last_not_of(" \t\r\n");
-  return begin == out.size() ? "" : out.substr(begin, end + 1 - begin);
+  return std::string(trimmed(out));
 }
 
 // "57 1f3a9c02 7be4d015"; whatever else stands there says nothing.
@@ -210,11 +207,6 @@ class ScriptReader {
   std::size_t part_ = 1;
 };
 
-bool looks_like_json(std::string_view words) {
-  const std::size_t first = words.find_first_not_of(" \t\r\n");
-  return first != std::string_view::npos && words[first] == '{';
-}
-
 // A comment is one line.
 std::string on_one_line(std::string words) {
   for (char& c : words) c = c == '\n' || c == '\r' ? ' ' : c;
@@ -225,9 +217,8 @@ std::string on_one_line(std::string words) {
 
 Result<RecordText> read_record(const std::string& file, std::string_view bytes) {
   const std::string words = lang::utf8_text(bytes);
-  const bool wants_json = file.ends_with(".json");
-  return wants_json || looks_like_json(words) ? read_json(file, words)
-                                              : ScriptReader().read(file, words);
+  const bool is_json = file.ends_with(".json") || trimmed(words).starts_with('{');
+  return is_json ? read_json(file, words) : ScriptReader().read(file, words);
 }
 
 std::string to_script(const std::string& lab, const std::string& student,

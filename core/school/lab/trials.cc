@@ -21,11 +21,9 @@ Result<KeyTrial> trial_in(const std::string& file) {
   if (!bytes) return fail(bytes.error());
   const std::string script = lang::utf8_text(*bytes);
   const std::string first = script.substr(0, script.find('\n'));
-  if (first.starts_with(kBad)) {
-    return KeyTrial{.file = file, .is_bad = true, .what = first.substr(kBad.size())};
-  }
-  if (first.starts_with(kGood)) {
-    return KeyTrial{.file = file, .is_bad = false, .what = first.substr(kGood.size())};
+  for (const std::string_view mark : {kBad, kGood}) {
+    if (!first.starts_with(mark)) continue;
+    return KeyTrial{.file = file, .is_bad = mark == kBad, .what = first.substr(mark.size())};
   }
   return fail(Errc::Syntax, text("{}:1:1: expected \"{}\" or \"{}\" and what happens in this run",
                                  file, kBad, kGood));
@@ -76,10 +74,7 @@ std::string key_of(const std::string& lab) {
 Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t part) {
   const std::string runs = key_of(folder) + "/mutants";
   std::vector<KeyTrial> out;
-  if (!host::folder_exists(runs)) return out;
-  std::vector<std::string> names = host::names_in(runs);
-  std::ranges::sort(names);
-  for (const std::string& name : names) {
+  for (const std::string& name : host::names_in(runs)) {
     if (!name.starts_with(text("{}-", part + 1)) || !name.ends_with(".crank")) continue;
     auto trial = trial_in(text("{}/{}", runs, name));
     if (!trial) return fail(trial.error());

@@ -7,6 +7,7 @@
 #include "base/digest.h"
 #include "base/draws.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "host/files.h"
 #include "lab/play.h"
 #include "lang/text/source.h"
@@ -16,6 +17,7 @@ namespace orrery::lab {
 namespace {
 
 constexpr std::uint64_t kMostTries = 8;
+constexpr std::string_view kBlanks = " \t";
 constexpr std::string_view kSeedFlag = "--seed";
 constexpr std::string_view kHandedTo = "# Handed out to: ";
 constexpr std::string_view kOfLab = "# Lab: ";
@@ -24,20 +26,9 @@ bool is_word_letter(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
-std::vector<std::string_view> words_of(std::string_view line) {
-  std::vector<std::string_view> out;
-  while (!line.empty()) {
-    const std::size_t begin = std::min(line.find_first_not_of(" \t"), line.size());
-    const std::size_t end = std::min(line.find_first_of(" \t", begin), line.size());
-    if (end > begin) out.push_back(line.substr(begin, end - begin));
-    line.remove_prefix(end);
-  }
-  return out;
-}
-
 // What the line tells to begin a cluster with; none = it begins no cluster.
 std::optional<std::string_view> cluster_in(std::string_view line) {
-  const std::vector<std::string_view> words = words_of(line);
+  const std::vector<std::string_view> words = words_in(line, kBlanks);
   const std::size_t at = !words.empty() && words.front() == "quietly" ? 1 : 0;
   if (at >= words.size() || words[at] != "cluster") return std::nullopt;
   return at + 1 < words.size() ? words[at + 1] : std::string_view();
@@ -120,7 +111,7 @@ void exchange_members(const std::vector<lang::SourceLine>& lines, Dice& dice, Va
 // vary hello greeting motto
 void choose_words(const std::vector<lang::SourceLine>& lines, Dice& dice, Variation& out) {
   for (const lang::SourceLine& line : lines) {
-    const std::vector<std::string_view> words = words_of(line.text);
+    const std::vector<std::string_view> words = words_in(line.text, kBlanks);
     if (words.size() < 2 || words.front() != "vary") continue;
     const std::string_view other = words[1 + dice.below(words.size() - 1)];
     out.words.emplace_back(words[1], other);
@@ -143,7 +134,7 @@ std::vector<lang::SourceLine> all_lines(const std::string& file, std::string_vie
   std::vector<lang::SourceLine> out = lang::lines_of(file, bytes);
   const std::vector<lang::SourceLine> own = out;
   for (const lang::SourceLine& line : own) {
-    const std::vector<std::string_view> words = words_of(line.text);
+    const std::vector<std::string_view> words = words_in(line.text, kBlanks);
     if (words.size() < 2 || words[words.size() - 2] != "include") continue;
     const auto more = host::read_file(host::folder_of(file) + std::string(words.back()));
     if (!more) continue;
@@ -157,12 +148,10 @@ std::vector<lang::SourceLine> all_lines(const std::string& file, std::string_vie
 std::string varied(std::string_view text, const Variation& variation) {
   if (variation == Variation()) return std::string(text);
   std::vector<std::string> lines;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    std::string line = with_words(text.substr(0, end), variation);
+  for (const std::string_view written : lines_in(text)) {
+    std::string line = with_words(written, variation);
     if (variation.seed != 0 && cluster_in(line)) line = with_seed(std::move(line), variation.seed);
     lines.push_back(std::move(line));
-    text.remove_prefix(std::min(end + 1, text.size()));
   }
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (lines[i].starts_with("ask ")) shuffle_choices(lines, i, variation.seed);

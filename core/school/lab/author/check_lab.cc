@@ -1,14 +1,12 @@
 #include "lab/author/check_lab.h"
 
-#include <algorithm>
-#include <optional>
-#include <sstream>
-
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "host/files.h"
 #include "lab/author/slips.h"
 #include "lab/course.h"
 #include "lab/grade.h"
+#include "lab/line_words.h"
 #include "lab/record.h"
 #include "lab/variation.h"
 
@@ -22,11 +20,8 @@ using Commands = std::vector<const lang::Command*>;
 
 // What a student would not type: it tells, asks or looks whether the way was right.
 bool is_told(const lang::CommandBody& body) {
-  const std::string line = lang::to_text(body);
-  const std::string_view verb = std::string_view(line).substr(0, line.find_first_of(" \n"));
-  constexpr std::string_view kTold[] = {"say",    "ask",   "reveal", "task",  "goal", "aim",
-                                        "expect", "limit", "blame",  "sweep", "vary"};
-  return std::ranges::find(kTold, verb) != std::ranges::end(kTold);
+  return is_one_of(first_word(lang::to_text(body)), {"say", "ask", "reveal", "task", "goal", "aim",
+                                                     "expect", "limit", "blame", "sweep", "vary"});
 }
 
 // The answer's words as a student types them; the wrong ones where `is_right` is false.
@@ -177,7 +172,7 @@ class Checker {
       return;
     }
     for (std::size_t i = 0; i < course.parts().size(); ++i) {
-      const std::size_t words = words_in(course.parts()[i].told);
+      const std::size_t words = words_in(joined(course.parts()[i].told, " ")).size();
       if (course.parts()[i].name.empty()) {
         report_.mistakes.push_back(
             text("{}: expected a heading \"## Part {}: NAME\"", lab_.text(), i + 1));
@@ -187,15 +182,6 @@ class Checker {
             text("{}: part {} has {} words; {} are enough", lab_.text(), i + 1, words, kMostWords));
       }
     }
-  }
-
-  static std::size_t words_in(const std::vector<std::string>& paragraphs) {
-    std::size_t out = 0;
-    for (const std::string& one : paragraphs) {
-      std::istringstream words(one);
-      for (std::string word; words >> word;) ++out;
-    }
-    return out;
   }
 
   const Lab& lab_;

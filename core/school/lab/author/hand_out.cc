@@ -1,7 +1,5 @@
 #include "lab/author/hand_out.h"
 
-#include <algorithm>
-#include <array>
 #include <utility>
 
 #include "base/digest.h"
@@ -10,6 +8,7 @@
 #include "host/files.h"
 #include "host/home.h"
 #include "lab/course.h"
+#include "lab/line_words.h"
 
 namespace orrery::lab {
 
@@ -19,20 +18,7 @@ namespace {
 std::string_view verb_of(std::string_view line) {
   constexpr std::string_view kQuietly = "quietly ";
   if (line.starts_with(kQuietly)) line.remove_prefix(kQuietly.size());
-  return line.substr(0, line.find_first_of(" \n"));
-}
-
-template <std::size_t kSize>
-bool is_one_of(std::string_view word, const std::array<std::string_view, kSize>& words) {
-  return std::ranges::find(words, word) != words.end();
-}
-
-bool begins_world(std::string_view verb) {
-  return is_one_of(verb, std::array<std::string_view, 3>{"cluster", "include", "load"});
-}
-
-bool only_tells(std::string_view verb) {
-  return is_one_of(verb, std::array<std::string_view, 5>{"say", "ask", "task", "limit", "vary"});
+  return first_word(line);
 }
 
 using Commands = std::vector<const lang::Command*>;
@@ -73,8 +59,8 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
     const lang::CommandBody& body = commands[at]->body;
     const std::string line = lang::to_text(body);
     const std::string_view verb = verb_of(line);
-    has_world = has_world || begins_world(verb);
-    if (!has_world && !only_tells(verb)) {
+    has_world = has_world || is_one_of(verb, {"cluster", "include", "load"});
+    if (!has_world && !is_one_of(verb, {"say", "ask", "task", "limit", "vary"})) {
       return lang::fail_at(
           commands[at]->place,
           "expected `cluster` or `include` before this line: a part that goes on in "

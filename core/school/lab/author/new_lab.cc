@@ -72,12 +72,6 @@ bool is_good_name(std::string_view name) {
          });
 }
 
-std::string with(std::string_view pattern, std::string_view mark, std::string_view words) {
-  std::string out(pattern);
-  const std::size_t at = out.find(mark);
-  return at == std::string::npos ? out : out.replace(at, mark.size(), words);
-}
-
 }  // namespace
 
 Result<std::string> make_lab(const std::string& name) {
@@ -100,7 +94,7 @@ Result<std::string> make_lab(const std::string& name) {
   std::ranges::replace(title, '-', ' ');
   const auto made = host::make_folder(folder);
   if (!made) return fail(made.error());
-  const std::string page = with(with(kText, "{0}", std::to_string(number)), "{1}", title);
+  const std::string page = text(kText, number, title);
   const auto told = host::write_file(folder + "/lab.md", page);
   if (!told) return fail(told.error());
   const auto written = host::write_file(folder + "/scenario.crank", kScript);

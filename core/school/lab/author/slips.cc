@@ -1,10 +1,10 @@
 #include "lab/author/slips.h"
 
 #include <algorithm>
-#include <array>
 #include <string_view>
 
 #include "lab/grade.h"
+#include "lab/line_words.h"
 #include "lab/record.h"
 
 namespace orrery::lab {
@@ -13,12 +13,9 @@ namespace {
 
 // It looks, or lets the world go on by itself: who leaves it out has done the same.
 bool is_idle(const lang::Command& command) {
-  constexpr std::array<std::string_view, 16> kIdle{
-      "step",  "run", "settle", "until", "print", "show",  "why",    "get",
-      "watch", "log", "mark",   "jump",  "back",  "again", "always", "quietly"};
-  const std::string line = lang::to_text(command.body);
-  return std::ranges::find(kIdle, std::string_view(line).substr(0, line.find_first_of(" \n"))) !=
-         kIdle.end();
+  return is_one_of(first_word(lang::to_text(command.body)),
+                   {"step", "run", "settle", "until", "print", "show", "why", "get", "watch", "log",
+                    "mark", "jump", "back", "again", "always", "quietly"});
 }
 
 void add_all(const std::vector<std::string>& lines, LabRecord& to) {

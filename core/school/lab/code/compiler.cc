@@ -33,22 +33,23 @@ constexpr host::Limits kCompiling{.cpu_ms = 8'000,
 constexpr std::array<std::string_view, 5> kFloors{"cluster", "world", "language", "outside",
                                                   "school"};
 
+void add_archives(const std::string& folder, std::vector<std::string>& to) {
+  for (const std::string& name : host::names_in(folder)) {
+    if (name.ends_with(".a")) to.push_back(text("{}/{}", folder, name));
+  }
+}
+
 std::vector<std::string> libraries_in(const std::string& build) {
   std::vector<std::string> out;
   for (const std::string_view floor : kFloors) {
     const std::string above = text("{}/core/{}", build, floor);
     for (const std::string& folder : host::names_in(above)) {
-      if (folder == "door") continue;
-      const std::string place = text("{}/{}", above, folder);
-      for (const std::string& name : host::names_in(place)) {
-        if (name.ends_with(".a")) out.push_back(text("{}/{}", place, name));
-      }
+      if (folder != "door") add_archives(text("{}/{}", above, folder), out);
     }
   }
   return out;
 }
 
-// Lines with their line breaks cut off.
 // The number behind "vote.cc:"; 0 = the line says nothing of the file.
 std::size_t line_named(std::string_view line, std::string_view file) {
   const std::size_t at = line.find(std::string(file) + ":");
@@ -69,14 +70,10 @@ bool is_allowed(std::string_view path, std::string_view file) {
 // The core's headers and the compiler's own are there wherever somebody grades; anything else is not. `rules`: what
 // the compiler has written for make.
 std::string foreign_include(std::string_view rules, std::string_view file) {
-  constexpr std::string_view kBetween = " \\\n";
-  while (true) {
-    rules.remove_prefix(std::min(rules.find_first_not_of(kBetween), rules.size()));
-    if (rules.empty()) return "";
-    const std::string_view path = rules.substr(0, rules.find_first_of(kBetween));
+  for (const std::string_view path : words_in(rules, " \\\n")) {
     if (!is_allowed(path, file)) return std::string(path);
-    rules.remove_prefix(path.size());
   }
+  return "";
 }
 
 // Where compilers, their headers and libraries are. Nothing in there is a person's own.
@@ -201,11 +198,8 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
     out.push_back(text("-I{}/core/{}", host::share_folder(), floor));
   }
   for (const std::string& library : libraries_in(sources.build)) out.push_back(library);
-  for (const std::string& folder : {own, sources.build + "/gui/pictures"}) {
-    for (const std::string& name : host::names_in(folder)) {
-      if (name.ends_with(".a")) out.push_back(text("{}/{}", folder, name));
-    }
-  }
+  add_archives(own, out);
+  add_archives(sources.build + "/gui/pictures", out);
   return out;
 }
 

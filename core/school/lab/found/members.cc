@@ -85,8 +85,8 @@ sim::WorldConfig config_of(const std::vector<FoundMember>& members) {
   return out;
 }
 
-std::string number(std::uint64_t value) {
-  return std::to_string(value);
+std::string said_size(std::uint64_t bytes) {
+  return lang::size_text(static_cast<std::int64_t>(bytes));
 }
 
 std::string table_of(const std::vector<FoundMember>& members) {
@@ -96,10 +96,9 @@ std::string table_of(const std::vector<FoundMember>& members) {
     const datadir::LogSurvey& log = one.survey.log;
     rows.push_back({one.survey.name, one.path, own_name(one),
                     store.is_readable ? std::to_string(store.revision) : "?",
-                    store.is_readable ? number(store.applied.value()) : "?",
-                    number(log.last.value()), number(log.last_term.value()),
-                    number(store.auth_revision),
-                    lang::size_text(static_cast<std::int64_t>(store.bytes))});
+                    store.is_readable ? std::to_string(store.applied.value()) : "?",
+                    std::to_string(log.last.value()), std::to_string(log.last_term.value()),
+                    std::to_string(store.auth_revision), said_size(store.bytes)});
   }
   return lang::table_text({"member", "path", "name", "revision", "applied", "last entry", "term",
                            "auth revision", "db size"},
@@ -149,10 +148,6 @@ datadir::SurveyFinding lacks_log(const MemberPlace& place) {
       .why = text("{} has no log (member/wal): it goes on from its keys alone. If etcd ran with "
                   "--wal-dir, open that folder, too.",
                   place.shown)};
-}
-
-std::string said_size(std::uint64_t bytes) {
-  return lang::size_text(static_cast<std::int64_t>(bytes));
 }
 
 // Of directories the disk for temporary files gets copies, where it has room. A snapshot is read, and becomes a disk.

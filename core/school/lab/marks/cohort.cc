@@ -7,8 +7,10 @@
 #include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "console/runs/embedded_run.h"
 #include "story/traces/csv.h"
+#include "story/words.h"
 
 namespace orrery::lab {
 
@@ -41,11 +43,8 @@ std::vector<std::pair<std::string, std::size_t>> losses(const std::vector<Cohort
   std::map<std::string, std::size_t> counts;
   for (const CohortRow& row : rows) {
     if (part >= row.parts.size()) continue;
-    std::string_view lost = row.parts[part].lost;
-    while (!lost.empty()) {
-      const std::string_view line = lost.substr(0, lost.find('\n'));
+    for (const std::string_view line : lines_in(row.parts[part].lost)) {
       ++counts[std::string(gist_of(line))];
-      lost.remove_prefix(std::min(line.size() + 1, lost.size()));
     }
   }
   std::vector<std::pair<std::string, std::size_t>> out(counts.begin(), counts.end());
@@ -67,8 +66,8 @@ std::size_t letters_in(std::string_view words) {
 }
 
 std::string begun(const CohortPart& part) {
-  return text("Begun {} time{}, {} hint{}", part.tried, part.tried == 1 ? "" : "s", part.hints,
-              part.hints == 1 ? "" : "s");
+  return text("Begun {}, {}", story::count_words(part.tried, "time"),
+              story::count_words(part.hints, "hint"));
 }
 
 std::string part_cell(const CohortPart& part) {
@@ -240,11 +239,8 @@ std::string table_of(const std::vector<CohortRow>& rows) {
     out += row.trouble.empty() ? text("{:>2} of {}", row.points(), row.most()) : row.trouble;
     for (const CohortPart& part : row.parts) out += text("   {}/{}", part.points, part.most);
     out += "\n";
-    std::string_view notes = row.notes;
-    while (!notes.empty()) {
-      const std::string_view note = notes.substr(0, notes.find('\n'));
+    for (const std::string_view note : lines_in(row.notes)) {
       out += text("{}  {}\n", std::string(width, ' '), note);
-      notes.remove_prefix(std::min(note.size() + 1, notes.size()));
     }
   }
   return out;

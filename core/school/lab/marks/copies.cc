@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "console/runs/embedded_run.h"
 
 namespace orrery::lab {
@@ -31,13 +32,9 @@ std::string plain(std::string_view line) {
   return out;
 }
 
-std::vector<std::string> lines_in(std::string_view typed) {
+std::vector<std::string> plain_lines(std::string_view typed) {
   std::vector<std::string> out;
-  while (!typed.empty()) {
-    const std::string_view line = typed.substr(0, typed.find('\n'));
-    if (!line.empty()) out.push_back(plain(line));
-    typed.remove_prefix(std::min(line.size() + 1, typed.size()));
-  }
+  for (const std::string_view line : words_in(typed, "\n")) out.push_back(plain(line));
   return out;
 }
 
@@ -50,7 +47,7 @@ std::string all_typed(const CohortRow& row) {
 // What the lab doesn't say itself. A right answer is right for everybody.
 std::set<std::string> own_lines(const CohortRow& row, const std::string& lab) {
   std::set<std::string> out;
-  for (std::string& line : lines_in(all_typed(row))) {
+  for (std::string& line : plain_lines(all_typed(row))) {
     const bool is_given = line.starts_with("answer ") || lab.find(line) != std::string::npos;
     if (!is_given) out.insert(std::move(line));
   }
@@ -98,7 +95,7 @@ std::string marked(const CohortRow& row, const std::vector<std::string>& shared)
   for (std::size_t i = 0; i < row.parts.size(); ++i) {
     if (row.parts[i].typed.empty()) continue;
     out += text("<b>Part {}</b>\n", i + 1);
-    for (const std::string& line : lines_in(row.parts[i].typed)) {
+    for (const std::string& line : plain_lines(row.parts[i].typed)) {
       const bool is_shared = std::ranges::find(shared, line) != shared.end();
       out += (is_shared ? "<mark>" + html_text(line) + "</mark>" : html_text(line)) + "\n";
     }

@@ -1,11 +1,11 @@
 #include "lab/marks/feedback.h"
 
-#include <algorithm>
 #include <optional>
 #include <set>
 #include <string_view>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "console/runs/embedded_run.h"
 #include "console/runs/run_file.h"
 #include "console/runs/saved_run.h"
@@ -95,10 +95,8 @@ class Moments {
 // Of a function, whose runs need it: the sentences alone.
 std::string items_of_lines(std::string_view lines) {
   std::string out;
-  while (!lines.empty()) {
-    const std::string_view line = lines.substr(0, lines.find('\n'));
-    if (!line.empty()) out += "<li>" + html_text(line) + "</li>\n";
-    lines.remove_prefix(std::min(line.size() + 1, lines.size()));
+  for (const std::string_view line : words_in(lines, "\n")) {
+    out += "<li>" + html_text(line) + "</li>\n";
   }
   return out;
 }

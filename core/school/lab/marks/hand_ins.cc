@@ -10,8 +10,10 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "host/files.h"
 #include "host/found/unpack.h"
+#include "lab/line_words.h"
 #include "lab/record_text.h"
 #include "lang/text/encoding.h"
 
@@ -168,9 +170,8 @@ enum class Kind : std::uint8_t { Record, Function, Neither };
 
 // C++ that has the function, or says at least that it is C++.
 bool is_function(const std::string& words, const std::string& name, const std::string& function) {
-  constexpr std::array<std::string_view, 4> kEndings{"cc", "cpp", "cxx", "h"};
   if (function.empty()) return false;
-  if (std::ranges::find(kEndings, ending_of(name)) != kEndings.end()) return true;
+  if (is_one_of(ending_of(name), {"cc", "cpp", "cxx", "h"})) return true;
   return words.find("#include ") != std::string::npos;
 }
 
@@ -178,15 +179,9 @@ bool has_parts(const RecordText& record) {
   return std::ranges::any_of(record.labs, [](const auto& lab) { return !lab.second.empty(); });
 }
 
-bool is_blank(const std::string& words) {
-  return words.find_first_not_of(" \t\r\n") == std::string::npos;
-}
-
 // Lines of any script can be read; a record's name says that they are one, or its heads do.
 bool is_record(const HandedFile& file, const std::string& words) {
-  constexpr std::array<std::string_view, 3> kEndings{"json", "crank", "record"};
-  const std::string ending = ending_of(file.path);
-  if (std::ranges::find(kEndings, ending) != kEndings.end()) return true;
+  if (is_one_of(ending_of(file.path), {"json", "crank", "record"})) return true;
   if (words.find("\n# Part ") == std::string::npos && !words.starts_with("# Part ") &&
       !words.starts_with('{')) {
     return false;
@@ -195,28 +190,7 @@ bool is_record(const HandedFile& file, const std::string& words) {
   return record && has_parts(*record);
 }
 
-Kind kind_of(HandedFile& file, const std::string& function) {
-  std::string words = lang::utf8_text(file.bytes);
-  const std::string ending = ending_of(file.path);
-  if (ending == "html" || ending == "htm") words = text_of_html(words);
-  if (is_blank(words)) file.bytes.clear();
-  if (file.bytes.empty()) return Kind::Neither;
-  if (is_function(words, own_name(file.path), function)) return Kind::Function;
-  if (!is_record(file, words)) return Kind::Neither;
-  file.bytes = std::move(words);
-  return Kind::Record;
-}
-
-std::string why_not(const HandedFile& file, const std::string& function) {
-  if (file.bytes.empty()) return "it is empty";
-  if (file.bytes.starts_with("orrery ")) {
-    return "it is a saved run; the record is asked for, ~/.local/share/orrery/course.json";
-  }
-  return function.empty() ? "it is no record" : text("it is neither a record nor {}", function);
-}
-
-}  // namespace
-
+// What an editor on a web page makes of lines that were pasted into it.
 std::string text_of_html(std::string_view page) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kMarks{{{"&lt;", "<"},
                                                                                  {"&gt;", ">"},
@@ -243,6 +217,27 @@ std::string text_of_html(std::string_view page) {
   const std::size_t begin = std::min(out.find_first_not_of(" \r\n\t"), out.size());
   return out.substr(begin);
 }
+
+Kind kind_of(HandedFile& file, const std::string& function) {
+  std::string words = lang::utf8_text(file.bytes);
+  if (is_one_of(ending_of(file.path), {"html", "htm"})) words = text_of_html(words);
+  if (trimmed(words).empty()) file.bytes.clear();
+  if (file.bytes.empty()) return Kind::Neither;
+  if (is_function(words, own_name(file.path), function)) return Kind::Function;
+  if (!is_record(file, words)) return Kind::Neither;
+  file.bytes = std::move(words);
+  return Kind::Record;
+}
+
+std::string why_not(const HandedFile& file, const std::string& function) {
+  if (file.bytes.empty()) return "it is empty";
+  if (file.bytes.starts_with("orrery ")) {
+    return "it is a saved run; the record is asked for, ~/.local/share/orrery/course.json";
+  }
+  return function.empty() ? "it is no record" : text("it is neither a record nor {}", function);
+}
+
+}  // namespace
 
 Result<std::vector<HandIn>> hand_ins_of(const std::string& place, const std::string& function) {
   Finder finder;

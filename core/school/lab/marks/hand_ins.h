@@ -31,7 +31,4 @@ struct HandIn {
 // Errors: there is no such folder or file.
 Result<std::vector<HandIn>> hand_ins_of(const std::string& place, const std::string& function);
 
-// What an editor on a web page makes of lines that were pasted into it.
-std::string text_of_html(std::string_view page);
-
 }  // namespace orrery::lab

@@ -1,10 +1,10 @@
 #include "lab/museum/museum.h"
 
-#include <algorithm>
 #include <string_view>
 #include <vector>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "host/files.h"
 #include "server/release/quirks.h"
 
@@ -19,25 +19,16 @@ struct Exhibit {
   std::string look;   // what to look at
 };
 
-// The comment lines a script begins with, without their "# ".
-std::vector<std::string> comments_of(std::string_view bytes) {
-  std::vector<std::string> out;
-  while (bytes.starts_with("# ")) {
-    const std::size_t end = std::min(bytes.find('\n'), bytes.size());
-    out.emplace_back(bytes.substr(2, end - 2));
-    bytes.remove_prefix(std::min(end + 1, bytes.size()));
-  }
-  return out;
-}
-
 Result<Exhibit> read_exhibit(const std::string& folder, const std::string& file) {
   const auto bytes = host::read_file(folder + "/" + file);
   if (!bytes) return fail(bytes.error());
   Exhibit out{.name = file.substr(0, file.rfind('.')), .title = {}, .look = {}};
   constexpr std::string_view kLook = "Look at: ";
-  for (const std::string& line : comments_of(*bytes)) {
+  for (std::string_view line : lines_in(*bytes)) {
+    if (!line.starts_with("# ")) break;
+    line.remove_prefix(2);
     std::string& part = out.look.empty() && !line.starts_with(kLook) ? out.title : out.look;
-    const std::string words = line.starts_with(kLook) ? line.substr(kLook.size()) : line;
+    const std::string words(line.starts_with(kLook) ? line.substr(kLook.size()) : line);
     part += (part.empty() ? "" : " ") + words;
   }
   if (!out.title.empty() && !out.look.empty()) return out;

@@ -9,6 +9,7 @@
 #include "console/show/world_terms.h"
 #include "lang/expression/evaluate.h"
 #include "lang/expression/expression_terms.h"
+#include "story/list_words.h"
 
 namespace orrery::lab {
 
@@ -73,14 +74,6 @@ std::string words_of(std::string_view term, const Value& value) {
   return word->empty() ? "none" : *word;
 }
 
-std::string listed(const std::vector<std::string>& names) {
-  std::string out;
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    out += (i == 0 ? "" : i + 1 == names.size() ? " and " : ", ") + names[i];
-  }
-  return out;
-}
-
 // "value of hello" behind the member whom it is asked of.
 std::string asked_of(const Fact& fact, std::size_t from) {
   std::string more;
@@ -113,7 +106,7 @@ std::string of_members(const Fact& fact, const sim::World& world) {
   for (std::size_t i = 0; i < values.size(); ++i) {
     out += text("{} {}{} at {}", i == 0 ? ":" : ",",
                 is_known && values[i].first != "unknown" ? known->before : "", values[i].first,
-                listed(values[i].second));
+                story::list_words(values[i].second));
   }
   return out;
 }

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "lang/expression/expression_terms.h"
 #include "lang/text/duration.h"
+#include "story/list_words.h"
 
 namespace orrery::lab {
 
@@ -94,14 +95,6 @@ std::string replaced(std::string_view words, std::string_view mark, const std::s
   return std::string(words.substr(0, at)) + by + std::string(words.substr(at + mark.size()));
 }
 
-std::string listed_words(const std::vector<std::string>& all) {
-  std::string out;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    out += (i == 0 ? "" : i + 1 == all.size() ? " and " : ", ") + all[i];
-  }
-  return out;
-}
-
 // A text stands without quotes where it is one word.
 std::string unquoted(const lang::Value& value) {
   const auto* word = get_if<std::string>(&value.held);
@@ -110,7 +103,7 @@ std::string unquoted(const lang::Value& value) {
   if (items == nullptr) return lang::to_text(value);
   std::vector<std::string> all;
   for (const lang::Value& one : *items) all.push_back(unquoted(one));
-  return listed_words(all);
+  return story::list_words(all);
 }
 
 std::string_view relation(BinaryOp op) {
@@ -175,7 +168,7 @@ class Teller {
     if (const auto* list = get_if<lang::ListOf>(&what)) {
       std::vector<std::string> all;
       for (const NodeIndex one : list->items) all.push_back(name(one));
-      return all.empty() ? "nothing" : listed_words(all);
+      return all.empty() ? "nothing" : story::list_words(all);
     }
     if (const auto* both = get_if<lang::Binary>(&what)) {
       const bool is_less = both->op == BinaryOp::Subtract;

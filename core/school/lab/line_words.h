@@ -1,0 +1,33 @@
+// Line words: what a line does, and what a word of it is.
+//   used by: whoever reads names, records and scripts in core/school/lab and core/cli    uses: nothing
+#pragma once
+
+#include <charconv>
+#include <initializer_list>
+#include <optional>
+#include <string_view>
+
+namespace orrery::lab {
+
+// "put" of "put hello world1"
+inline std::string_view first_word(std::string_view line) {
+  return line.substr(0, line.find_first_of(" \n"));
+}
+
+inline bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
+  for (const std::string_view one : words) {
+    if (one == word) return true;
+  }
+  return false;
+}
+
+// None = there is more in the word than a number, or one that is too large.
+template <class Number>
+std::optional<Number> whole_number(std::string_view word) {
+  Number out = 0;
+  const char* const end = word.data() + word.size();
+  const auto read = std::from_chars(word.data(), end, out);
+  return read.ec == std::errc{} && read.ptr == end ? std::optional(out) : std::nullopt;
+}
+
+}  // namespace orrery::lab

@@ -8,7 +8,6 @@
 #include "cli/print.h"
 #include "cli/scenes.h"
 #include "console/show/world_terms.h"
-#include "host/files.h"
 #include "lab/labs.h"
 #include "lang/parser.h"
 
@@ -28,16 +27,12 @@ Result<lang::Script> beginning(const std::string& what) {
   }
   const auto file = lab::find_script(what);
   if (!file) return fail(file.error());
-  const auto bytes = host::read_file(*file);
-  if (!bytes) return fail(bytes.error());
-  auto script = lang::read_script(*file, *bytes);
+  auto script = lab::script_in(*file);
   if (!script || *file == what) return script;
-  for (const lang::ScriptBlock& block : script->blocks) {
-    for (const lang::Command& command : block.commands) {
-      if (!holds_alternative<lang::Cluster>(command.body)) continue;
-      out.blocks.emplace_back().commands.push_back(command);
-      return out;
-    }
+  for (const lang::Command* command : lab::commands_of(*script)) {
+    if (!holds_alternative<lang::Cluster>(command->body)) continue;
+    out.blocks.emplace_back().commands.push_back(*command);
+    break;
   }
   return out;
 }

@@ -245,11 +245,9 @@ bool Conversation::take(const std::string& line) {
 }
 
 bool Conversation::take(const lang::Script& script) {
-  for (const lang::ScriptBlock& block : script.blocks) {
-    for (const lang::Command& command : block.commands) {
-      show(command, session_.execute(command, lang::to_text(command.body)));
-      if (status_ != kHolds) return false;
-    }
+  for (const lang::Command* command : lab::commands_of(script)) {
+    show(*command, session_.execute(*command, lang::to_text(command->body)));
+    if (status_ != kHolds) return false;
   }
   return true;
 }

@@ -92,9 +92,7 @@ int finish(Play& play, const std::optional<Error>& error, const PlayOptions& opt
 }
 
 int rewrite(const std::string& file) {
-  const auto bytes = host::read_file(file);
-  if (!bytes) return stopped(bytes.error());
-  auto script = lang::read_script(file, *bytes);
+  auto script = lab::script_in(file);
   if (!script) return stopped(script.error());
   const auto played = lab::rewrite(std::move(*script));
   if (!played) return stopped(played.error());

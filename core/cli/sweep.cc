@@ -6,24 +6,11 @@
 #include "cli/print.h"
 #include "host/terminal.h"
 #include "lab/labs.h"
-#include "lab/narration.h"
 #include "lab/play.h"
 #include "lab/sweep.h"
 
 namespace orrery::cli {
 namespace {
-
-Result<lab::Play> played(const std::string& what) {
-  const auto file = lab::find_script(what);
-  if (!file) return fail(file.error());
-  auto play = lab::Play::open(*file);
-  if (!play) return play;
-  while (!play->done()) {
-    const lab::LabScene scene = play->next();
-    if (scene.outcome.error) return fail(*scene.outcome.error);
-  }
-  return play;
-}
 
 void show(const lab::SweepFinding& finding, bool json) {
   if (json) {
@@ -40,8 +27,10 @@ void show(const lab::SweepFinding& finding, bool json) {
 
 int sweep(const SweepCommand& options) {
   if (options.every == 0) return stopped({Errc::WrongUse, "--every wants 1 or more"});
-  const auto play = played(options.what);
-  if (!play) return stopped(play.error());
+  const auto file = lab::find_script(options.what);
+  auto play = file ? lab::Play::open(*file) : fail(file.error());
+  const auto played = play ? play->to_end() : fail(play.error());
+  if (!played) return stopped(played.error());
   lab::SweepProgress progress;
   if (host::is_terminal(host::StandardStream::Err)) {
     progress = [](std::size_t step, std::size_t steps) { err(text("\r{} of {}", step, steps)); };

@@ -12,7 +12,7 @@ Result<sim::Timeline> run_of(const std::string& what) {
   if (!script) return fail(script.error());
   auto play = lab::Play::open(*script);
   if (!play) return fail(play.error());
-  while (!play->done()) play->next();
+  (void)play->to_end();
   return play->session().interpreter().timeline();
 }
 

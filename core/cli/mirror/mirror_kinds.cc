@@ -5,6 +5,7 @@
 #include "cli/mirror/mirror_programs.h"
 #include "cli/mirror/mirror_script.h"
 #include "lab/line_words.h"
+#include "lab/session.h"
 #include "lang/table.h"
 
 namespace orrery::cli {
@@ -46,12 +47,9 @@ MirrorKind kind_of(const lang::CommandBody& body) {
 
 bool is_of_clients_alone(const lang::Script& script) {
   std::size_t clusters = 0;
-  for (const lang::ScriptBlock& block : script.blocks) {
-    for (const lang::Command& command : block.commands) {
-      const MirrorKind kind = kind_of(command.body);
-      if (kind == MirrorKind::LeftOut) return false;
-      if (holds_alternative<lang::Cluster>(command.body)) ++clusters;
-    }
+  for (const lang::Command* command : lab::commands_of(script)) {
+    if (kind_of(command->body) == MirrorKind::LeftOut) return false;
+    if (holds_alternative<lang::Cluster>(command->body)) ++clusters;
   }
   return clusters <= 1;
 }

@@ -7,7 +7,6 @@
 #include <memory>
 #include <optional>
 #include <thread>
-#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -21,7 +20,7 @@
 #include "console/show/world_terms.h"
 #include "console/submission.h"
 #include "etcd/serving/release_flag.h"
-#include "host/files.h"
+#include "lab/session.h"
 #include "lang/parser.h"
 #include "lang/script.h"
 #include "proto/codec.h"
@@ -72,9 +71,7 @@ class Mirror {
       : options_(options), cluster_(std::move(cluster)) {}
 
   int play(const lang::Script& script) {
-    for (const lang::ScriptBlock& block : script.blocks) {
-      for (const lang::Command& command : block.commands) perform(command);
-    }
+    for (const lang::Command* command : lab::commands_of(script)) perform(*command);
     finish();
     err(text("orrery: {} answer(s) and watch(es) compared, {} differ(s), {} command(s) left out\n",
              compared_, differing_, left_out_));
@@ -380,9 +377,7 @@ client::Login login_of(const std::string& user) {
 }  // namespace
 
 int mirror_script(const MirrorOptions& options) {
-  const auto words = host::read_file(options.file);
-  if (!words) return stopped(words.error());
-  const auto script = lang::read_script(options.file, *words);
+  const auto script = lab::script_in(options.file);
   if (!script) return stopped(script.error());
   auto cluster = MirroredCluster::reach(options.endpoints, login_of(options.user));
   if (!cluster) return stopped(cluster.error());

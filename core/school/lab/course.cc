@@ -51,26 +51,9 @@ std::vector<Part> parts_of(const lang::Script& script) {
   for (const lang::ScriptBlock& block : script.blocks) {
     for (const std::string& comment : block.comments) {
       const auto heading = heading_in(comment, "# Part ");
-      if (heading && heading->number == out.size() + 1) {
-        out.push_back({.name = {},
-                       .first = position,
-                       .turn = 0,
-                       .end = 0,
-                       .behind = 0,
-                       .goals = {},
-                       .limits = {},
-                       .trials = {}});
-      }
+      if (heading && heading->number == out.size() + 1) out.emplace_back().first = position;
     }
     position += block.commands.size();
-  }
-  return out;
-}
-
-std::vector<const lang::Command*> commands_of(const lang::Script& script) {
-  std::vector<const lang::Command*> out;
-  for (const lang::ScriptBlock& block : script.blocks) {
-    for (const lang::Command& command : block.commands) out.push_back(&command);
   }
   return out;
 }
@@ -319,18 +302,27 @@ const Result<std::vector<TrialResult>>& Course::verdicts() {
   return verdicts_;
 }
 
+std::vector<lang::Expression> Course::conditions() {
+  std::vector<lang::Expression> out;
+  for (const lang::Expression& written : parts_[part_].goals) {
+    const auto goal = student_.interpreter().as_begun(written);
+    for (lang::Expression& one : conditions_in(goal.value_or(written)))
+      out.push_back(std::move(one));
+  }
+  return out;
+}
+
+bool Course::holds(const lang::Expression& condition) {
+  return lang::holds(condition, student_.interpreter().terms(condition)).value_or(false);
+}
+
 std::string Course::left_undone() {
   if (is_reached()) return {};
   const Part& part = parts_[part_];
   if (!part.trials.empty()) return verdicts() ? score_of(*verdicts()) : verdicts().error().detail;
-  lang::Interpreter& run = student_.interpreter();
   std::string missing;
-  for (const lang::Expression& written : part.goals) {
-    const auto goal = run.as_begun(written);
-    for (const lang::Expression& one : conditions_in(goal ? *goal : written)) {
-      const auto truth = lang::holds(one, run.terms(one));
-      if (!truth || !*truth) missing += (missing.empty() ? "" : " and ") + wish_of(one);
-    }
+  for (const lang::Expression& one : conditions()) {
+    if (!holds(one)) missing += (missing.empty() ? "" : " and ") + wish_of(one);
   }
   if (!missing.empty()) return text("Left undone: {}.", missing);
   return part.asks ? "Left undone: the question has no answer." : "";
@@ -356,9 +348,7 @@ bool Course::is_reached() {
   if (part.asks && (!run.asked() || !run.asked()->answer)) return false;
   return std::ranges::all_of(part.goals, [&](const lang::Expression& written) {
     const auto goal = run.as_begun(written);
-    if (!goal) return false;
-    const auto truth = lang::holds(*goal, run.terms(*goal));
-    return truth && *truth;
+    return goal && holds(*goal);
   });
 }
 

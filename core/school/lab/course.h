@@ -87,6 +87,10 @@ class Course {
   // What the student's run has too much of, a sentence each.
   std::vector<std::string> over_limits() const;
 
+  // What the task asks for, each condition by itself.
+  std::vector<lang::Expression> conditions();
+  // Where the student is. The run knows what the world alone doesn't: which claims were broken on the way.
+  bool holds(const lang::Expression& condition);
   // All that the task asks for holds where the student is; false when it asks for nothing that can be checked.
   bool is_reached();
   // One sentence on what is missing for that; empty = nothing is.

@@ -21,37 +21,19 @@ using lang::Expression;
 // So often may the interpreter look up while it plays a part's lines: every 16 steps, and at each turn of a `repeat`.
 constexpr std::uint64_t kMostLooks = 40'000;
 
-bool is_true(const Expression& condition, const sim::World& world) {
-  const auto truth = lang::holds(condition, lang::WorldTerms(world));
-  return truth && *truth;
-}
-
-// The worlds of the student's run, from the first moment of the part to where it was left.
-class Walk {
- public:
-  Walk(lang::Interpreter& run, std::size_t from) : run_(run), from_(from) {}
-
-  // The last position at which all of them held; none = never.
-  std::optional<std::size_t> last_time(const std::vector<Expression>& conditions) const {
-    std::optional<std::size_t> out;
-    sim::World world = run_.world_at(from_);
-    for (std::size_t at = from_;; ++at) {
-      const auto holds = [&](const Expression& one) { return is_true(one, world); };
-      if (std::ranges::all_of(conditions, holds)) out = at;
-      if (at == run_.timeline().position()) return out;
-      if (!world.perform(run_.timeline().action_before(at + 1))) return out;
-    }
+// The last position of the student's run, from this one on, at which all of them held; 0 = never.
+std::size_t last_time(lang::Interpreter& run, std::size_t from,
+                      const std::vector<Expression>& conditions) {
+  std::size_t out = 0;
+  sim::World world = run.world_at(from);
+  const auto holds = [&](const Expression& one) {
+    return lang::holds(one, lang::WorldTerms(world)).value_or(false);
+  };
+  for (std::size_t at = from;; ++at) {
+    if (std::ranges::all_of(conditions, holds)) out = at;
+    if (at == run.timeline().position()) return out;
+    if (!world.perform(run.timeline().action_before(at + 1))) return out;
   }
-
- private:
-  lang::Interpreter& run_;
-  std::size_t from_;
-};
-
-// The run knows what the world alone doesn't: which claims were broken on the way.
-bool is_true_now(const Expression& condition, lang::Interpreter& run) {
-  const auto truth = lang::holds(condition, run.terms(condition));
-  return truth && *truth;
 }
 
 // What the task asks for, each condition by itself.
@@ -60,14 +42,10 @@ struct Wanted {
   std::vector<Expression> open;  // those that did not hold yet when the task began
 };
 
-Wanted wanted_of(const Part& part, lang::Interpreter& run) {
-  Wanted out;
-  for (const Expression& written : part.goals) {
-    const auto goal = run.as_begun(written);
-    for (Expression& one : conditions_in(goal ? *goal : written)) {
-      if (!is_true_now(one, run)) out.open.push_back(one);
-      out.all.push_back(std::move(one));
-    }
+Wanted wanted_of(Course& course) {
+  Wanted out{.all = course.conditions(), .open = {}};
+  for (const Expression& one : out.all) {
+    if (!course.holds(one)) out.open.push_back(one);
   }
   if (out.open.empty()) out.open = out.all;
   return out;
@@ -93,25 +71,23 @@ void look_whether_done(Course& course, bool is_end, std::optional<Done>& best) {
 // A point for each condition that was to be brought about; who has broken another one on the way loses one again.
 void grade_goals(Course& course, std::size_t from, const Wanted& wanted, bool is_done,
                  PartGrade& out) {
+  out.most += wanted.open.size();
   if (is_done) {
     out.points += wanted.open.size();
-    out.most += wanted.open.size();
     return;
   }
   lang::Interpreter& run = course.session().interpreter();
   const std::size_t before = out.points;
-  out.most += wanted.open.size();
   const bool same_run = run.timeline().position() >= from;
-  const Walk walk(run, same_run ? from : 0);
   std::optional<std::size_t> done;
   for (const Expression& one : wanted.all) {
     const bool counts = std::ranges::find(wanted.open, one) != wanted.open.end();
-    if (is_true_now(one, run)) {
+    if (course.holds(one)) {
       out.points += counts ? 1 : 0;
       continue;
     }
     if (!counts && out.points > before) --out.points;
-    if (!done) done = walk.last_time(wanted.all).value_or(0);
+    if (!done) done = last_time(run, same_run ? from : 0, wanted.all);
     const std::string late =
         *done == 0 ? "" : text(" At step {} it was so, but the run went on at once.", *done);
     out.lost.push_back(
@@ -199,7 +175,7 @@ Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
   PartGrade& task = out.task;
   lang::Interpreter& run = course.session().interpreter();
   const std::size_t from = run.timeline().position();
-  const Wanted wanted = wanted_of(course.parts()[part], run);
+  const Wanted wanted = wanted_of(course);
   std::uint64_t looks = 0;
   bool alone = true;
   std::optional<Done> done;
@@ -247,12 +223,6 @@ class Courses {
   std::deque<Course> all_;
 };
 
-Result<void> keep_better(Result<AttemptGrade> next, std::optional<AttemptGrade>& best) {
-  if (!next) return fail(next.error());
-  if (!best || next->points() > best->points()) best = std::move(*next);
-  return {};
-}
-
 // Lines that lead where they should are right whoever has typed them; and another release may lead elsewhere.
 void refuse_changed(const Attempt& attempt, AttemptGrade& out) {
   const std::string& end = out.task.end;
@@ -273,9 +243,9 @@ Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Att
     if (!course) return fail(course.error());
     for (const bool as_written : {false, true}) {
       if (as_written && (attempt.worlds || !has_answers(attempt.commands))) continue;
-      const auto done =
-          keep_better(grade_lines(**course, part, attempt.commands, as_written), best);
-      if (!done) return fail(done.error());
+      auto next = grade_lines(**course, part, attempt.commands, as_written);
+      if (!next) return next;
+      if (!best || next->points() > best->points()) best = std::move(*next);
       if (best->is_perfect()) break;
     }
     if (best->is_perfect()) break;
@@ -365,8 +335,7 @@ bool play_again(Course& course, const std::vector<lang::Command>& commands,
 std::size_t task_worth(Course& course) {
   const Part& part = course.parts()[course.part()];
   const auto bad = std::ranges::count_if(part.trials, &KeyTrial::is_bad);
-  return wanted_of(part, course.session().interpreter()).open.size() + part.limits.size() +
-         static_cast<std::size_t>(bad);
+  return wanted_of(course).open.size() + part.limits.size() + static_cast<std::size_t>(bad);
 }
 
 Result<Grade> grade(Course course, const LabRecord& record) {

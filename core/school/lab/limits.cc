@@ -28,8 +28,6 @@ bool is_deed(const lang::CommandRow& row) {
   return row.group == lang::Group::Fault || (row.group == lang::Group::Client && row.name != "get");
 }
 
-}  // namespace
-
 std::uint64_t count_deeds(const sim::Timeline& timeline, std::size_t from,
                           const std::string& what) {
   std::uint64_t out = 0;
@@ -46,6 +44,8 @@ std::uint64_t count_deeds(const sim::Timeline& timeline, std::size_t from,
     end = std::min(end, branch.fork);
   }
 }
+
+}  // namespace
 
 std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from) {
   const std::uint64_t count = count_deeds(timeline, from, limit.what);

@@ -17,10 +17,7 @@ struct Limit {
   std::uint64_t most = 0;
 };
 
-// Of the lines that led from this position to the cursor.
-std::uint64_t count_deeds(const sim::Timeline& timeline, std::size_t from, const std::string& what);
-
-// "3 deeds, and the task allows 2."; empty = it is kept.
+// Of the lines that led from this position to the cursor: "3 deeds, and the task allows 2."; empty = it is kept.
 std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from);
 
 }  // namespace orrery::lab

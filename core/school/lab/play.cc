@@ -25,12 +25,10 @@ bool begins_anew(const lang::CommandBody& body) {
 }  // namespace
 
 Result<Play> Play::open(const std::string& file, const Variation& variation) {
-  HostSession session;
-  session.vary(variation);
-  auto script = session.read_script(file);
+  auto script = script_in(file, variation);
   if (!script) return fail(script.error());
   Play play(std::move(*script));
-  play.session_ = std::move(session);
+  play.session_.vary(variation);
   play.skip_empty_blocks();
   return play;
 }
@@ -74,6 +72,14 @@ LabScene Play::next() {
   if (!scene.outcome.error && is_claim(scene.command.body)) ++held_;
   skip_empty_blocks();
   return scene;
+}
+
+Result<void> Play::to_end() {
+  while (!done()) {
+    const LabScene scene = next();
+    if (scene.outcome.error) return fail(*scene.outcome.error);
+  }
+  return {};
 }
 
 // Whoever puts the question knows the answer: the script is played on to where the world shows it. A hand-out doesn't.

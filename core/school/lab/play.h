@@ -44,6 +44,9 @@ class Play {
   // the world shows it only at `reveal`. requires: !done()
   LabScene next();
 
+  // All scenes that are left, unseen. Errors: the one that ends it.
+  Result<void> to_end();
+
   const lang::Script& script() const { return script_; }
 
   // Commands performed so far.

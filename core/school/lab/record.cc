@@ -62,21 +62,14 @@ std::string answer_line(const lang::Ask& ask, std::string_view answer) {
 }
 
 Result<LabRecord> LabRecord::open(std::string file, std::string lab) {
-  if (!host::file_exists(file)) {
-    LabRecord out;
-    out.file_ = std::move(file);
-    out.lab_ = std::move(lab);
-    return out;
-  }
+  if (!host::file_exists(file)) return LabRecord(std::move(file), std::move(lab));
   const auto bytes = host::read_file(file);
   if (!bytes) return fail(bytes.error());
   return read(std::move(file), *bytes, std::move(lab));
 }
 
 Result<LabRecord> LabRecord::read(std::string file, std::string_view bytes, std::string lab) {
-  LabRecord out;
-  out.file_ = std::move(file);
-  out.lab_ = std::move(lab);
+  LabRecord out(std::move(file), std::move(lab));
   auto read = read_record(out.file_, bytes);
   if (!read) return fail(read.error());
   out.student_ = std::move(read->student);
@@ -96,9 +89,7 @@ Result<LabRecord> LabRecord::open_own(std::string file, std::string lab, std::st
   const auto aside = put_aside(file);
   if (!aside) return fail(aside.error());
   told = text("{}\nIt is kept as {}, and a new record begins.\n", out.error().detail, *aside);
-  LabRecord fresh;
-  fresh.file_ = std::move(file);
-  fresh.lab_ = std::move(lab);
+  LabRecord fresh(std::move(file), std::move(lab));
   fresh.is_changed_ = true;
   return fresh;
 }

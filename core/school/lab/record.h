@@ -57,6 +57,8 @@ std::string answer_line(const lang::Ask& ask, std::string_view answer);
 
 class LabRecord {
  public:
+  LabRecord() = default;
+
   // What the file holds so far of this lab; a missing file holds nothing.
   static Result<LabRecord> open(std::string file, std::string lab = {});
   // The same of bytes that were read already; `file` is how they are called.
@@ -100,6 +102,8 @@ class LabRecord {
   void take_unknown(const std::vector<std::string>& known);
 
  private:
+  LabRecord(std::string file, std::string lab) : file_(std::move(file)), lab_(std::move(lab)) {}
+
   std::string file_;
   std::string lab_;
   std::string student_;

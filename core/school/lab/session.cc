@@ -43,12 +43,22 @@ Result<sim::Timeline> read_and_replay(const std::string& file) {
   return replay(file, *bytes);
 }
 
-bool holds_disks(const sim::Timeline& timeline) {
-  const std::size_t length = timeline.branches()[timeline.branch()].length();
-  for (std::size_t at = 1; at <= length; ++at) {
-    if (holds_alternative<sim::Install>(timeline.action_before(at))) return true;
+Result<lang::Script> script_in(const std::string& file, const Variation& variation) {
+  const auto bytes = host::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  return lang::read_script(file, varied(*bytes, variation));
+}
+
+std::vector<const lang::Command*> commands_of(const lang::Script& script) {
+  std::vector<const lang::Command*> out;
+  for (const lang::ScriptBlock& block : script.blocks) {
+    for (const lang::Command& command : block.commands) out.push_back(&command);
   }
-  return false;
+  return out;
+}
+
+bool holds_disks(const sim::Timeline& timeline) {
+  return !installs_of(timeline).empty();
 }
 
 lang::Outcome HostSession::execute(const lang::Command& command, std::string line) {
@@ -82,7 +92,10 @@ Result<void> HostSession::do_demand(lang::Outcome& outcome, const lang::TextPlac
                                                       {.is_private = true}));
           },
           [&](const lang::Load& one) { return load(find(one.file, from), outcome); },
-          [&](const lang::Include& one) { return include(find(one.file, from), outcome); },
+          [&](const lang::Include& one) {
+            const auto script = script_in(find(one.file, from), variation_);
+            return script ? include(*script, outcome) : fail(script.error());
+          },
           [&](const lang::Open& one) {
             std::vector<std::string> paths;
             for (const std::string& path : one.paths) paths.push_back(find(path, from));
@@ -172,7 +185,7 @@ Result<void> HostSession::load(const std::string& file, lang::Outcome& outcome) 
   const auto bytes = host::read_file(file);
   if (!bytes) return fail(bytes.error());
   if (!is_run(*bytes, file)) {
-    const auto script = read_script(file);
+    const auto script = script_in(file, variation_);
     if (!script) return fail(script.error());
     interpreter_.adopt(sim::Timeline());
     return include(*script, outcome);
@@ -181,18 +194,6 @@ Result<void> HostSession::load(const std::string& file, lang::Outcome& outcome) 
   if (!timeline) return fail(timeline.error());
   interpreter_.adopt(std::move(*timeline));
   return {};
-}
-
-Result<lang::Script> HostSession::read_script(const std::string& file) const {
-  const auto bytes = host::read_file(file);
-  if (!bytes) return fail(bytes.error());
-  return lang::read_script(file, varied(*bytes, variation_));
-}
-
-Result<void> HostSession::include(const std::string& file, lang::Outcome& outcome) {
-  const auto script = read_script(file);
-  if (!script) return fail(script.error());
-  return include(*script, outcome);
 }
 
 // What the script's own lines would print and expect; a question or an end is for the one who reads, not for a file.

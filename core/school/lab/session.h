@@ -35,7 +35,6 @@ class HostSession {
 
   // Scripts that are read from here on have these words and seeds.
   void vary(Variation variation) { variation_ = std::move(variation); }
-  Result<lang::Script> read_script(const std::string& file) const;
 
   // Whoever waits while files are read and written. Commands have the interpreter's look-up.
   void set_patience(const Patience& patience) { patience_ = patience; }
@@ -49,7 +48,6 @@ class HostSession {
   std::string find(const std::string& named, const lang::TextPlace& from) const;
   Result<void> load(const std::string& file, lang::Outcome& outcome);
   Result<void> open(const std::vector<std::string>& paths, lang::Outcome& outcome);
-  Result<void> include(const std::string& file, lang::Outcome& outcome);
   Result<void> include(const lang::Script& script, lang::Outcome& outcome);
   Result<void> eject(const lang::Eject& eject) const;
   Result<void> load_member(const lang::LoadMember& load, const std::string& folder,
@@ -67,6 +65,11 @@ class HostSession {
   int depth_ = 0;  // of scripts that include scripts
   bool is_guided_ = false;
 };
+
+// Errors name file, line and column.
+Result<lang::Script> script_in(const std::string& file, const Variation& variation = {});
+// Of all its blocks. They are good as long as the script is.
+std::vector<const lang::Command*> commands_of(const lang::Script& script);
 
 // Has a data directory or a snapshot been put into the run? Then a file that tells of it holds somebody's data.
 bool holds_disks(const sim::Timeline& timeline);

@@ -1,7 +1,6 @@
 #include "lab/shared_page.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <string_view>
 #include <vector>
@@ -12,6 +11,7 @@
 #include "console/runs/embedded_run.h"
 #include "console/runs/run_file.h"
 #include "console/runs/saved_run.h"
+#include "lab/line_words.h"
 #include "lang/text/duration.h"
 #include "story/chronicle.h"
 
@@ -66,11 +66,8 @@ std::vector<Span> spans_of(const sim::Timeline& timeline) {
     for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
       auto [words, colour] = condition_of(world.member(no));
       const auto known = open.find(no);
-      if (known != open.end() && out[known->second].words == words) {
-        out[known->second].to = at;
-        continue;
-      }
       if (known != open.end()) out[known->second].to = at;
+      if (known != open.end() && out[known->second].words == words) continue;
       open[no] = out.size();
       out.push_back(
           {.member = no, .from = at, .to = at, .words = std::move(words), .colour = colour});
@@ -143,21 +140,10 @@ std::string story_of(const lang::SavedRun& run, const sim::Timeline& timeline) {
 // Addresses, and how a cluster that served programs differs from others: whoever reads about a run learns nothing by
 // it.
 bool is_for_readers(const lang::Setting& one) {
-  constexpr std::array<std::string_view, 14> kInner{"place",
-                                                    "stock-details",
-                                                    "guards-renewals",
-                                                    "asks-fewer",
-                                                    "believes-log",
-                                                    "reopens-streams",
-                                                    "drops-ended-lanes",
-                                                    "confirms-renewals",
-                                                    "others-outside",
-                                                    "link-latency",
-                                                    "link-jitter",
-                                                    "call-latency",
-                                                    "fsync-latency",
-                                                    "watch-progress-notify-interval"};
-  return std::ranges::find(kInner, one.name) == kInner.end();
+  return !is_one_of(one.name, {"place", "stock-details", "guards-renewals", "asks-fewer",
+                               "believes-log", "reopens-streams", "drops-ended-lanes",
+                               "confirms-renewals", "others-outside", "link-latency", "link-jitter",
+                               "call-latency", "fsync-latency", "watch-progress-notify-interval"});
 }
 
 std::string settings_text(const lang::SavedRun& run) {
@@ -252,8 +238,13 @@ bool replace_once(std::string& page, std::string_view words, std::string_view by
 
 }  // namespace
 
-std::string_view page_style() {
-  return kPageStyle;
+std::string whole_page(const std::string& title, const std::string& body,
+                       std::string_view more_style) {
+  return text(
+      "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
+      "<meta name=\"viewport\" content=\"width=device-width\"><title>{0}</title>\n"
+      "<style>{1}{2}</style></head><body>\n<h1>{0}</h1>\n{3}</body></html>\n",
+      html_text(title), kPageStyle, more_style, body);
 }
 
 std::string told_run(const sim::Timeline& timeline, int level) {
@@ -262,13 +253,8 @@ std::string told_run(const sim::Timeline& timeline, int level) {
 
 std::string shared_page(const std::string& title, const sim::Timeline& timeline) {
   const lang::SavedRun run = lang::record(timeline);
-  const std::string head = text(
-      "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-      "<meta name=\"viewport\" content=\"width=device-width\"><title>{}</title>\n<style>{}</style>"
-      "</head><body>\n<h1>{}</h1>\n",
-      html_text(title), kPageStyle, html_text(title));
-  return head + told(run, timeline, 2) + std::string(kGoOn) + lang::embed_run(lang::to_text(run)) +
-         "</body></html>\n";
+  return whole_page(
+      title, told(run, timeline, 2) + std::string(kGoOn) + lang::embed_run(lang::to_text(run)));
 }
 
 Result<std::string> living_page(std::string_view shell, const std::string& title,

@@ -19,7 +19,9 @@ std::string shared_page(const std::string& title, const sim::Timeline& timeline)
 
 // What such a page tells, for one that tells of several runs. `level`: of its headlines, 2 = <h2>.
 std::string told_run(const sim::Timeline& timeline, int level);
-std::string_view page_style();
+// Around a body of HTML. `more_style`: behind that of shared pages.
+std::string whole_page(const std::string& title, const std::string& body,
+                       std::string_view more_style = {});
 
 // `shell`: gui/browser's page. It opens at the step `at`. Errors: this is no such shell.
 Result<std::string> living_page(std::string_view shell, const std::string& title,

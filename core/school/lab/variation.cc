@@ -118,17 +118,6 @@ void choose_words(const std::vector<lang::SourceLine>& lines, Dice& dice, Variat
   }
 }
 
-// What does not hold; empty = all does.
-std::string trouble_with(const std::string& file, const Variation& variation) {
-  auto play = Play::open(file, variation);
-  if (!play) return play.error().detail;
-  while (!play->done()) {
-    const LabScene scene = play->next();
-    if (scene.outcome.error) return scene.outcome.error->detail;
-  }
-  return {};
-}
-
 // With what the script includes: worlds may stand in files of their own.
 std::vector<lang::SourceLine> all_lines(const std::string& file, std::string_view bytes) {
   std::vector<lang::SourceLine> out = lang::lines_of(file, bytes);
@@ -189,9 +178,10 @@ Variation variation_for(const std::string& file, std::string_view student, std::
     choose_words(lines, dice, out);
     // The last tries keep the members' names, which may stand in ids and addresses.
     if (attempt + 2 < kMostTries) exchange_members(lines, dice, out);
-    const std::string trouble = trouble_with(file, out);
-    if (trouble.empty()) return out;
-    if (why != nullptr && attempt == 0) *why = trouble;
+    auto play = Play::open(file, out);
+    const auto played = play ? play->to_end() : fail(play.error());
+    if (played) return out;
+    if (why != nullptr && attempt == 0) *why = played.error().detail;
   }
   return {};
 }

@@ -16,8 +16,6 @@ namespace {
 
 constexpr std::size_t kMostWords = 120;  // of a part's text
 
-using Commands = std::vector<const lang::Command*>;
-
 // What a student would not type: it tells, asks or looks whether the way was right.
 bool is_told(const lang::CommandBody& body) {
   return is_one_of(first_word(lang::to_text(body)), {"say", "ask", "reveal", "task", "goal", "aim",
@@ -37,11 +35,9 @@ class Checker {
 
   LabReport run() {
     auto course = Course::open(lab_.folder);
-    const auto play = course ? Play::open(lab_.scenario()) : fail(course.error());
+    auto play = course ? Play::open(lab_.scenario()) : fail(course.error());
     if (!play) return stopped(play.error());
-    for (const lang::ScriptBlock& block : play->script().blocks) {
-      for (const lang::Command& command : block.commands) commands_.push_back(&command);
-    }
+    commands_ = commands_of(play->script());
     report_.parts = course->parts().size();
     ways_.resize(report_.parts);
     LabRecord key;
@@ -58,7 +54,9 @@ class Checker {
     const auto slips = slips_worth_points(*course, ways_);
     if (!slips) return stopped(slips.error());
     for (const Slip& one : *slips) tell(*course, one);
-    play_to_end(*play);
+    // What stands behind the last goal is told by `orrery play` alone, and must hold too.
+    if (const auto played = play->to_end(); !played)
+      report_.mistakes.push_back(played.error().detail);
     look_at_students();
     look_at_text(*course);
     return std::move(report_);
@@ -143,14 +141,6 @@ class Checker {
     report_.notes.push_back(lang::fail_at(place, what).value().detail);
   }
 
-  // What stands behind the last goal is told by `orrery play` alone, and must hold too.
-  void play_to_end(Play play) {
-    while (!play.done()) {
-      const LabScene scene = play.next();
-      if (scene.outcome.error) report_.mistakes.push_back(scene.outcome.error->detail);
-    }
-  }
-
   void look_at_students() {
     std::string why;
     std::vector<Variation> seen;
@@ -185,7 +175,7 @@ class Checker {
   }
 
   const Lab& lab_;
-  Commands commands_;
+  std::vector<const lang::Command*> commands_;
   std::vector<Way> ways_;  // by part
   LabReport report_;
 };

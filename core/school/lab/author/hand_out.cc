@@ -79,10 +79,7 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
 
 Result<std::string> script_for(const Course& course, const lang::Script& script,
                                const std::string& mark) {
-  Commands commands;
-  for (const lang::ScriptBlock& block : script.blocks) {
-    for (const lang::Command& command : block.commands) commands.push_back(&command);
-  }
+  const Commands commands = commands_of(script);
   std::string out = mark;
   for (std::size_t i = 0; i < course.parts().size(); ++i) {
     const auto part = part_of(course.parts()[i], commands, course.worlds());
@@ -126,15 +123,15 @@ Result<void> add_files(const std::string& folder, const std::string& below,
 Result<NamedFiles> hand_out_of(const Lab& lab, const std::string& student) {
   const auto course = Course::open(lab.folder, student);
   if (!course) return fail(course.error());
-  const auto play = Play::open(lab.scenario(), course->variation());
-  if (!play) return fail(play.error());
+  const auto written = script_in(lab.scenario(), course->variation());
+  if (!written) return fail(written.error());
   NamedFiles out;
   const auto added = add_files(lab.folder, "", course->variation(), out);
   if (!added) return fail(added.error());
   for (auto& [name, bytes] : out) {
     if (name == "lab.md") bytes = without_answers(std::move(bytes));
     if (name != "scenario.crank") continue;
-    auto script = script_for(*course, play->script(), mark_of(student, lab.record_name()));
+    auto script = script_for(*course, *written, mark_of(student, lab.record_name()));
     if (!script) return fail(script.error());
     bytes = std::move(*script);
   }

@@ -11,6 +11,7 @@
 #include "hunt/shrink.h"
 #include "lab/code/shown.h"
 #include "lab/points/missed.h"
+#include "lab/session.h"
 #include "lang/script.h"
 
 namespace orrery::lab::code {
@@ -39,22 +40,15 @@ std::string with_names(std::string sentence, const sim::World& world) {
   return rest.starts_with(sentence.substr(0, colon + 2)) ? std::string(rest) : sentence;
 }
 
-std::string saved(const sim::Timeline& run) {
-  return lang::to_text(step_by_step(run));
-}
-
 Verdict lost(std::string why, const sim::Timeline& run) {
-  return {.why = std::move(why), .run = saved(run), .presses = presses_of(run)};
+  return {
+      .why = std::move(why), .run = lang::to_text(step_by_step(run)), .presses = presses_of(run)};
 }
 
 // The claim as a sentence says it, without its full stop.
 std::string words_of_claim(const std::string& name) {
-  for (const ClaimGroup& group : kClaimGroups) {
-    for (const Claim& claim : group.claims) {
-      if (claim.name == name) return std::string(claim.says.substr(0, claim.says.size() - 1));
-    }
-  }
-  return name;
+  const Claim* claim = find_claim(name);
+  return claim == nullptr ? name : std::string(claim->says.substr(0, claim->says.size() - 1));
 }
 
 // The run that was found, made short; what follows the last item comes by itself.
@@ -104,16 +98,12 @@ Verdict play(const GradedPoint& point) {
   player.set_look_up(goes_on, &player);
   std::string stopped_by;
   std::size_t begin = 0;
-  for (const lang::ScriptBlock& block : script->blocks) {
-    for (const lang::Command& command : block.commands) {
-      if (!stopped_by.empty()) break;
-      const std::string line = lang::to_text(command.body);
-      if (line == kBegin) begin = player.timeline().position();
-      const lang::Outcome outcome = player.execute(command, line);
-      if (outcome.error) {
-        stopped_by = missed_words(command, outcome.error->detail, player.world());
-      }
-    }
+  for (const lang::Command* command : commands_of(*script)) {
+    const std::string line = lang::to_text(command->body);
+    if (line == kBegin) begin = player.timeline().position();
+    const lang::Outcome outcome = player.execute(*command, line);
+    if (outcome.error) stopped_by = missed_words(*command, outcome.error->detail, player.world());
+    if (!stopped_by.empty()) break;
   }
   const sim::Timeline& run = player.timeline();
   hunt::Trial trial(run.config());

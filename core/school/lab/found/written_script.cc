@@ -11,27 +11,6 @@
 namespace orrery::lab {
 namespace {
 
-// "my.disks" of "some/where/my.crank", and where that is.
-struct Beside {
-  std::string folder = {};
-  std::string name = {};
-
-  explicit Beside(const std::string& file) : folder(host::folder_of(file)) {
-    name = file.substr(folder.size());
-    name = name.substr(0, name.rfind('.')) + ".disks";
-  }
-};
-
-std::vector<const sim::Install*> installs_of(const sim::Timeline& timeline) {
-  std::vector<const sim::Install*> out;
-  const std::size_t length = timeline.branches()[timeline.branch()].length();
-  for (std::size_t at = 1; at <= length; ++at) {
-    const auto* install = get_if<sim::Install>(&timeline.action_before(at));
-    if (install != nullptr) out.push_back(install);
-  }
-  return out;
-}
-
 bool is_load(const lang::RecordedCommand& command) {
   return command.text.starts_with("load n") && !command.actions.empty();
 }
@@ -43,18 +22,31 @@ std::string cluster_line(const sim::WorldConfig& config) {
 
 }  // namespace
 
+std::vector<const sim::Install*> installs_of(const sim::Timeline& timeline) {
+  std::vector<const sim::Install*> out;
+  const std::size_t length = timeline.branches()[timeline.branch()].length();
+  for (std::size_t at = 1; at <= length; ++at) {
+    const auto* install = get_if<sim::Install>(&timeline.action_before(at));
+    if (install != nullptr) out.push_back(install);
+  }
+  return out;
+}
+
 Result<void> write_script(const sim::Timeline& timeline, const std::string& file,
                           const Patience& patience) {
   const std::vector<lang::RecordedCommand> commands = lang::record(timeline, patience).commands;
   if (!patience.lasts(0, 0)) return fail(Errc::Budget, text("{}: saving was stopped", file));
   const std::vector<const sim::Install*> installs = installs_of(timeline);
-  const Beside beside(file);
+  // "my.disks" of "some/where/my.crank", and where that is.
+  const std::string where = host::folder_of(file);
+  const std::string name = file.substr(where.size());
+  const std::string disks = name.substr(0, name.rfind('.')) + ".disks";
   std::vector<std::string> folders;
   for (std::size_t i = 0; i < installs.size(); ++i) {
     const bool is_first = i < timeline.config().members;
-    folders.push_back(text("{}/n{}{}", beside.name, installs[i]->member,
+    folders.push_back(text("{}/n{}{}", disks, installs[i]->member,
                            is_first ? std::string() : text("-{}", i + 1)));
-    const std::string folder = beside.folder + folders.back();
+    const std::string folder = where + folders.back();
     const disk::Disk& disk = installs[i]->archive.disk();
     const auto done = host::folder_exists(folder + "/member") ? host::replace_data_dir(disk, folder)
                                                               : host::write_data_dir(disk, folder);

@@ -4,12 +4,16 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "base/result.h"
 #include "base/waiting/patience.h"
 #include "sim/timeline.h"
 
 namespace orrery::lab {
+
+// Of its branch: where a member gets a disk.
+std::vector<const sim::Install*> installs_of(const sim::Timeline& timeline);
 
 // Of the branch at the cursor. Errors: a file that can't be written; Budget: nobody waited for the end.
 Result<void> write_script(const sim::Timeline& timeline, const std::string& file,

@@ -4,10 +4,10 @@
 
 #include "base/text.h"
 #include "console/interpreter.h"
-#include "host/files.h"
 #include "lab/ladder/drill.h"
 #include "lab/ladder/looks.h"
 #include "lab/points/missed.h"
+#include "lab/session.h"
 #include "lang/script.h"
 
 namespace orrery::lab::ladder {
@@ -31,7 +31,7 @@ class Teller {
     constexpr std::string_view kMark = "mark ";
     if (line.starts_with(kMark)) {
       if (!ends_well()) return false;
-      sections_.push_back({.rule = line.substr(kMark.size()), .begin = position(), .end = 0});
+      sections_.push_back({.rule = line.substr(kMark.size()), .begin = position()});
     }
     const lang::Outcome outcome = player_.execute(command, line);
     if (!outcome.error) return true;
@@ -43,7 +43,6 @@ class Teller {
     if (!found_) ends_well();
     PlayedStory out{
         .run = player_.timeline(), .sections = std::move(sections_), .found = std::move(found_)};
-    if (!out.sections.empty()) out.sections.back().end = out.run.position();
     look_again(out);
     return out;
   }
@@ -59,8 +58,7 @@ class Teller {
 
   bool ends_well() {
     if (sections_.empty()) return true;
-    Section& last = sections_.back();
-    last.end = position();
+    const Section& last = sections_.back();
     const std::string wrong = look_at_section(last.rule, player_.timeline(), last.begin);
     if (!wrong.empty()) complain(wrong, "");
     return wrong.empty();
@@ -89,15 +87,11 @@ class Teller {
 
 Result<PlayedStory> tell_story(const std::string& file, const std::string& program,
                                sim::Programs programs) {
-  const auto bytes = host::read_file(file);
-  if (!bytes) return fail(bytes.error());
-  const auto script = lang::read_script(file, *bytes);
+  const auto script = script_in(file);
   if (!script) return fail(script.error());
   Teller teller(program, programs);
-  for (const lang::ScriptBlock& block : script->blocks) {
-    for (const lang::Command& command : block.commands) {
-      if (!teller.tell(command)) return std::move(teller).told();
-    }
+  for (const lang::Command* command : commands_of(*script)) {
+    if (!teller.tell(*command)) break;
   }
   return std::move(teller).told();
 }

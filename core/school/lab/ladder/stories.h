@@ -19,7 +19,6 @@ namespace orrery::lab::ladder {
 struct Section {
   std::string rule;
   std::size_t begin = 0;  // units: steps
-  std::size_t end = 0;
 };
 
 struct PlayedStory {

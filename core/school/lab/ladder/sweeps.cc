@@ -1,7 +1,6 @@
 #include "lab/ladder/sweeps.h"
 
 #include <string>
-#include <utility>
 
 #include "base/text.h"
 #include "lab/ladder/shorter.h"
@@ -31,14 +30,40 @@ std::string everybody(const sim::World& world) {
   return out;
 }
 
-// By the default schedule until the client has its answer or an error.
-void wait_for(Drill& drill, std::uint32_t no) {
-  while (!drill.found()) {
-    const client::Client* client = client_of(drill, no);
-    if (client == nullptr || client->open_calls().empty()) return;
-    const auto next = drill.world().next();
-    if (!next || !drill.perform(*next)) return;
+// For its answer or an error, and nothing was found.
+bool waits(const Drill& drill, std::uint32_t no) {
+  const client::Client* client = client_of(drill, no);
+  return !drill.found() && client != nullptr && !client->open_calls().empty();
+}
+
+// Of the default schedule. False = there is none, or something was found.
+bool take_next(Drill& drill) {
+  const auto next = drill.world().next();
+  return next && drill.perform(*next);
+}
+
+// Somebody is asked, and answers within ten seconds. Otherwise that is what is found.
+void expect_answer(Drill& drill) {
+  const Nanos begin = drill.world().now();
+  const Nanos end = begin + 10'000 * kMillisecond;
+  while (!drill.found() && drill.world().now() < end) {
+    drill.run(Nanos(300 * kMillisecond));
+    const Nanos before = drill.world().now();
+    drill.ask(text("c{} get a --endpoints={}", kReader, everybody(drill.world())));
+    while (waits(drill, kReader) && take_next(drill)) {
+    }
+    if (has_answer(drill, kReader)) return;
+    // Nothing happens any more.
+    if (drill.world().now() == before && !drill.world().next()) break;
   }
+  if (drill.found()) return;
+  drill.find(
+      {.what = Sight::Silence,
+       .why = text(
+           "c{} has asked for a for 10 seconds: a majority runs, the network is whole, and nobody "
+           "answers.",
+           kReader),
+       .step = drill.actions().size()});
 }
 
 // Any majority must know what was certain: one after the other doesn't come back, and now and then all do.
@@ -55,42 +80,18 @@ void fail_everywhere(Drill& drill) {
 
 }  // namespace
 
-void expect_answer(Drill& drill, std::uint32_t client) {
-  const Nanos begin = drill.world().now();
-  const Nanos end = begin + 10'000 * kMillisecond;
-  while (!drill.found() && drill.world().now() < end) {
-    drill.run(Nanos(300 * kMillisecond));
-    const Nanos before = drill.world().now();
-    drill.ask(text("c{} get a --endpoints={}", client, everybody(drill.world())));
-    wait_for(drill, client);
-    if (has_answer(drill, client)) return;
-    // Nothing happens any more.
-    if (drill.world().now() == before && !drill.world().next()) break;
-  }
-  if (drill.found()) return;
-  drill.find(
-      {.what = Sight::Silence,
-       .why = text(
-           "c{} has asked for a for 10 seconds: a majority runs, the network is whole, and nobody "
-           "answers.",
-           client),
-       .step = drill.actions().size()});
-}
-
 std::optional<Drill> cut_power_everywhere(const std::string& program, sim::Programs programs,
                                           std::uint64_t puts, std::int64_t room) {
   Drill drill(config_for(program, 3, 1, room), programs);
-  expect_answer(drill, kReader);
+  expect_answer(drill);
   for (std::uint64_t value = 1; value <= puts && !drill.found(); ++value) {
     drill.ask(text("c1 put a {}", value));
-    while (!drill.found() && client_of(drill, 1) != nullptr &&
-           !client_of(drill, 1)->open_calls().empty()) {
+    while (waits(drill, 1)) {
       Drill other = drill;
       fail_everywhere(other);
-      expect_answer(other, kReader);
+      expect_answer(other);
       if (other.found()) return other;
-      const auto next = drill.world().next();
-      if (!next || !drill.perform(*next)) break;
+      if (!take_next(drill)) break;
     }
   }
   if (drill.found()) return drill;

@@ -10,9 +10,6 @@
 
 namespace orrery::lab::ladder {
 
-// Somebody is asked, and answers within ten seconds. Otherwise that is what is found.
-void expect_answer(Drill& drill, std::uint32_t client);
-
 // The run that shows something; nothing = none does. `puts`: before the power fails; `room`: of each disk, in bytes.
 std::optional<Drill> cut_power_everywhere(const std::string& program, sim::Programs programs,
                                           std::uint64_t puts, std::int64_t room);

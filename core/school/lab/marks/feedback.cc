@@ -136,13 +136,8 @@ std::string feedback_page(const Course& course, const CohortRow& row, const Grad
             "feedback.html</code></p>\n" +
                 living_in(living)
           : "";
-  return text(
-      "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-      "<meta name=\"viewport\" content=\"width=device-width\"><title>{0}</title>\n"
-      "<style>{1}{2}</style></head><body>\n<h1>{0}</h1>\n<p>{3} of {4} points</p>\n{5}{6}{7}"
-      "</body></html>\n",
-      html_text(course.title()), page_style(), kFeedbackStyle, row.points(), row.most(), trouble,
-      parts, end);
+  const std::string points = text("<p>{} of {} points</p>\n", row.points(), row.most());
+  return whole_page(course.title(), points + trouble + parts + end, kFeedbackStyle);
 }
 
 }  // namespace orrery::lab

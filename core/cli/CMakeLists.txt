@@ -2,8 +2,8 @@ find_package(CLI11 REQUIRED)
 orrery_library(cli
   SOURCES
     console.cc conversation.cc monitor.cc monitor_round.cc play.cc replay.cc scenes.cc serve.cc storage.cc sweep.cc
-    course/apart.cc course/ask.cc course/class_tables.cc course/classroom.cc course/grade.cc course/grade_class.cc
-    course/grade_code.cc course/grade_program.cc course/grade_programs.cc course/hand_in.cc course/lab.cc course/lab_tools.cc
+    course/apart.cc course/ask.cc course/classroom.cc course/grade.cc course/grade_class.cc
+    course/grade_code.cc course/hand_in.cc course/lab.cc course/lab_tools.cc
     files/check_history.cc files/export.cc files/join.cc files/open.cc files/run_source.cc files/share.cc
     mirror/mirror_cluster.cc mirror/mirror_kinds.cc mirror/mirror_programs.cc mirror/mirror_script.cc
     museum/quirks.cc museum/symptoms.cc

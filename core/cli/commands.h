@@ -73,10 +73,6 @@ struct GradeOptions {
 
 // What was done in a lab, in points, and what is missing.
 int grade(const GradeOptions& options);
-// The same of a function of the core that a student has written. requires: one file
-int grade_code(const GradeOptions& options);
-// The same of a member of the student's own. requires: a program, or one folder with a file `start`
-int grade_program(const GradeOptions& options);
 
 // `what`: a script or a lab to begin with, or a saved run (*.orrery); empty = three members.
 int console(const std::string& what);

@@ -4,16 +4,17 @@
 #include <csignal>
 #include <sys/resource.h>
 #include <thread>
-#include <utility>
 
 #include "base/text.h"
+#include "cli/print.h"
 #include "host/crew.h"
+#include "host/terminal.h"
 
 namespace orrery::cli {
 
 namespace {
 
-constexpr rlim_t kMostSeconds = 60;  // of one piece, on the processor
+constexpr rlim_t kMostSeconds = 60;  // of one student, on the processor
 constexpr rlim_t kMostBytes = 4'000'000'000;
 
 void limit_itself() {
@@ -23,34 +24,38 @@ void limit_itself() {
   ::setrlimit(RLIMIT_AS, &bytes);
 }
 
-Apart told_by(host::Crew::Done done) {
-  if (done.trouble.empty()) return {.said = std::move(done.bytes)};
+std::string why_stopped(const host::Crew::Done& done) {
   const bool is_late = done.signal != 0 && done.signal != SIGSEGV;
-  return {.trouble = is_late ? text("stopped after {} seconds", kMostSeconds)
-                             : "stopped: it took too much memory"};
+  return is_late ? text("stopped after {} seconds", kMostSeconds)
+                 : "stopped: it took too much memory";
 }
 
 }  // namespace
 
-std::vector<Apart> do_apart(std::size_t count, const std::function<std::string(std::size_t)>& work,
-                            const std::function<void(std::size_t)>& done) {
+std::vector<lab::CohortRow> rows_apart(const std::vector<lab::Owner>& owners,
+                                       const std::function<lab::CohortRow(std::size_t)>& row_of) {
   const std::size_t most = std::max(1U, std::thread::hardware_concurrency());
-  std::vector<Apart> out(count);
+  const bool is_watched = host::is_terminal(host::StandardStream::Err);
+  std::vector<lab::CohortRow> rows;
+  for (const lab::Owner& one : owners) rows.push_back({.name = one.name});
   host::Crew crew;
-  for (std::size_t next = 0; next < count || crew.size() > 0;) {
-    for (; next < count && crew.size() < most; ++next) {
+  for (std::size_t next = 0; next < rows.size() || crew.size() > 0;) {
+    for (; next < rows.size() && crew.size() < most; ++next) {
       const bool begun = crew.begin(next, [&] {
         limit_itself();
-        return work(next);
+        return lab::to_line(row_of(next));
       });
-      if (!begun) out[next].trouble = "no process can be had for it";
+      if (!begun) rows[next].trouble = "no process can be had for it";
     }
-    auto one = crew.size() > 0 ? crew.wait(-1) : std::nullopt;
-    if (!one) continue;
-    out[one->job] = told_by(*std::move(one));
-    done(next - crew.size());
+    const auto done = crew.size() > 0 ? crew.wait(-1) : std::nullopt;
+    if (!done) continue;
+    lab::CohortRow& row = rows[done->job];
+    if (done->trouble.empty()) row = lab::row_in(done->bytes).value_or(row);
+    if (!done->trouble.empty()) row.trouble = why_stopped(*done);
+    if (is_watched) err(text("\r{} of {} ", next - crew.size(), rows.size()));
   }
-  return out;
+  if (is_watched) err("\r                \r");
+  return rows;
 }
 
 }  // namespace orrery::cli

@@ -1,22 +1,19 @@
-// Apart: pieces of work in processes of their own, as many at a time as there are processors.
-//   used by: grade_class.cc    uses: host (crew.h)
+// Apart: each student graded in a process of its own, as many at a time as there are processors.
+//   used by: grade_class.cc    uses: host (crew.h), lab/marks
 //   ideas:   one that takes all memory or never ends is stopped and told so, and the others are done all the same.
 #pragma once
 
 #include <cstddef>
 #include <functional>
-#include <string>
 #include <vector>
+
+#include "lab/marks/cohort.h"
+#include "lab/marks/platform.h"
 
 namespace orrery::cli {
 
-struct Apart {
-  std::string said = {};
-  std::string trouble = {};  // why it has said nothing
-};
-
-// What each of the pieces, numbered from 0, has to say. `done`: hears how many are, after each.
-std::vector<Apart> do_apart(std::size_t count, const std::function<std::string(std::size_t)>& work,
-                            const std::function<void(std::size_t)>& done);
+// A row for each owner, who are numbered from 0. A terminal shows how many are done.
+std::vector<lab::CohortRow> rows_apart(const std::vector<lab::Owner>& owners,
+                                       const std::function<lab::CohortRow(std::size_t)>& row_of);
 
 }  // namespace orrery::cli

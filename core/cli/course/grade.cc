@@ -7,7 +7,7 @@
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/course/grade_class.h"
+#include "cli/course/graders.h"
 #include "cli/course/hand_in.h"
 #include "cli/print.h"
 #include "cli/scenes.h"
@@ -87,13 +87,13 @@ int grade_one(const GradeOptions& options, const lab::Lab& lab, const std::strin
 }  // namespace
 
 int grade(const GradeOptions& options) {
-  const bool is_folder = options.files.size() == 1 && is_hand_in(options.files.front());
-  if (!options.program.empty() || is_folder) return grade_program(options);
-  if (options.files.size() == 1 && options.files.front().ends_with(".cc")) {
-    return grade_code(options);
-  }
   const auto lab = lab::find_lab(options.what);
   if (!lab) return stopped(lab.error());
+  const bool is_folder = options.files.size() == 1 && is_hand_in(options.files.front());
+  if (!options.program.empty() || is_folder) return grade_program(options, *lab);
+  if (options.files.size() == 1 && options.files.front().ends_with(".cc")) {
+    return grade_code(options, *lab);
+  }
   if (!options.folder.empty()) return grade_class(options, *lab);
   if (options.files.empty()) return grade_one(options, *lab, "");
   int worst = kHolds;

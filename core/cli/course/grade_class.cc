@@ -1,45 +1,128 @@
-#include "cli/course/grade_class.h"
-
+// orrery grade --class: all that a class has handed in, graded; its points as tables, and pages for the students.
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 #include <vector>
 
 #include "base/text.h"
 #include "cli/course/apart.h"
-#include "cli/course/class_tables.h"
-#include "cli/course/grade_programs.h"
+#include "cli/course/graders.h"
+#include "cli/course/hand_in.h"
 #include "cli/files/share.h"
 #include "cli/print.h"
 #include "host/files.h"
-#include "host/home.h"
 #include "host/scratch.h"
-#include "host/terminal.h"
 #include "lab/author/zip.h"
 #include "lab/code/submission.h"
 #include "lab/course.h"
 #include "lab/marks/cohort.h"
 #include "lab/marks/copies.h"
 #include "lab/marks/feedback.h"
+#include "lab/marks/gradebook.h"
 #include "lab/marks/hand_ins.h"
 
 namespace orrery::cli {
 
 namespace {
 
+// Nobody vanishes.
+std::string left_out_of(const std::string& file, const lab::Gradebook& book) {
+  if (file.empty() || book.left_out.empty()) return {};
+  std::string out = text("\nNot in {}:\n", file);
+  for (const std::string& one : book.left_out) out += one + "\n";
+  return out;
+}
+
+// In the files that were asked for: for a spreadsheet, a browser and learning platforms; and on the terminal.
+// `pages`: for the students. requires: an owner for each row
+int tell_points(const GradeOptions& options, const std::string& title,
+                const std::vector<lab::CohortRow>& rows, const std::vector<lab::Owner>& owners,
+                const std::vector<lab::Alike>& alike, const Result<lab::NamedFiles>& pages) {
+  const lab::Gradebook moodle = lab::moodle_gradebook(rows, owners);
+  const lab::Gradebook canvas = lab::canvas_gradebook(title, rows, owners);
+  const lab::NamedFiles tables{{options.csv, lab::csv_of(rows)},
+                               {options.html, lab::html_of(title, rows, lab::html_of(alike, rows))},
+                               {options.moodle, moodle.csv},
+                               {options.canvas, canvas.csv}};
+  for (const auto& [file, bytes] : tables) {
+    const auto written = file.empty() ? Result<void>() : host::write_file(file, bytes);
+    if (!written) return stopped(written.error());
+  }
+  if (!options.feedback.empty()) {
+    const auto written = pages ? lab::write_files(options.feedback, *pages) : fail(pages.error());
+    if (!written) return stopped(written.error());
+  }
+  out(text("{}\n{}{}{}{}", title, lab::table_of(rows), lab::words_of(alike, rows),
+           left_out_of(options.moodle, moodle), left_out_of(options.canvas, canvas)));
+  return kHolds;
+}
+
+// -- members of their own: a folder each, with a file `start`
+
+lab::CohortPart graded_member(const lab::Lab& lab, const lab::ladder::Stage& stage,
+                              const std::string& folder) {
+  lab::CohortPart out{.function = "program"};
+  for (const lab::ladder::StageRule& rule : stage.rules) out.most += rule.points;
+  const auto grade = grade_hand_in(lab, stage, folder);
+  if (!grade) {
+    out.lost = grade.error().detail + "\n";
+    return out;
+  }
+  out.points = grade->points;
+  for (const lab::code::LostRule& lost : grade->lost) {
+    out.lost += text("{} ({}). {}\n", lost.rule, lost.points, lost.why);
+  }
+  return out;
+}
+
+std::vector<std::string> folders_with_programs(const std::string& place) {
+  std::vector<std::string> out;
+  for (const std::string& name : host::names_in(place)) {
+    if (is_hand_in(text("{}/{}", place, name))) out.push_back(name);
+  }
+  return out;
+}
+
+Result<lab::NamedFiles> pages_of_programs(const GradeOptions& options,
+                                          const std::vector<lab::CohortRow>& rows,
+                                          const std::vector<lab::Owner>& owners) {
+  lab::NamedFiles pages;
+  if (options.feedback.empty()) return pages;
+  const auto course = lab::Course::open(options.what);
+  if (!course) return fail(course.error());
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    pages.emplace_back(owners[i].place + "feedback.html",
+                       lab::feedback_page(*course, rows[i], {}, {}));
+  }
+  return pages;
+}
+
+int grade_programs(const GradeOptions& options, const lab::Lab& lab,
+                   const lab::ladder::Stage& stage, const std::vector<std::string>& names) {
+  const std::string place = std::filesystem::absolute(options.folder);
+  std::vector<lab::Owner> owners;
+  for (const std::string& name : names) {
+    owners.push_back(
+        lab::owner_of(name + "/start").value_or(lab::Owner{.name = name, .place = name + "/"}));
+  }
+  const std::vector<lab::CohortRow> rows = rows_apart(owners, [&](std::size_t at) {
+    const std::string folder = text("{}/{}", place, names[at]);
+    // Whose it is, a record beside the program says.
+    const auto record = lab::LabRecord::open(folder + "/course.json");
+    return lab::CohortRow{.name = owners[at].name,
+                          .student = record ? record->student() : "",
+                          .parts = {graded_member(lab, stage, folder)}};
+  });
+  return tell_points(options, text("Lab {}: {}", lab.number, lab.name), rows, owners, {},
+                     pages_of_programs(options, rows, owners));
+}
+
+// -- records and functions
+
 // The lab's function that students write; null = it has none.
 const lab::code::Task* function_of(const lab::Lab& lab) {
   const auto tasks = lab::code::tasks_in(lab.folder);
   return tasks.empty() ? nullptr : tasks.front();
-}
-
-std::string file_of(const lab::code::Task& task) {
-  return std::string(task.name) + ".cc";
-}
-
-std::string as_lines(const std::vector<std::string>& sentences) {
-  std::string out;
-  for (const std::string& one : sentences) out += one + "\n";
-  return out;
 }
 
 // All that one student has handed in as records, in one.
@@ -78,12 +161,12 @@ Recorded recorded_in(const lab::HandIn& one, const lab::Lab& lab) {
 // Of several versions the best one counts. `folder`: for what the compiler makes.
 lab::CohortPart graded_function(const lab::Lab& lab, const lab::code::Task& task,
                                 const std::vector<lab::HandedFile>& versions) {
-  lab::CohortPart out{.function = file_of(task), .most = task.points.size()};
+  lab::CohortPart out{.function = task.file(), .most = task.points.size()};
   if (versions.empty()) out.lost = "It was not handed in.\n";
   bool is_first = true;
   for (const lab::HandedFile& one : versions) {
     const host::Scratch scratch;
-    const std::string file = text("{}/{}", scratch.folder(), file_of(task));
+    const std::string file = text("{}/{}", scratch.folder(), task.file());
     const auto kept = host::write_file(file, one.bytes);
     const auto grade = kept ? lab::code::grade_submission(
                                   task, file, {.given = lab::code::given_file(lab.folder, task)})
@@ -116,50 +199,11 @@ class Class {
     if (!options.feedback.empty()) core_ = empty_page();
   }
 
-  std::vector<lab::CohortRow> grade() {
-    const bool is_watched = host::is_terminal(host::StandardStream::Err);
-    const auto tell = [&](std::size_t done) {
-      if (is_watched) err(text("\r{} of {} ", done, all_.size()));
-    };
-    const std::vector<Apart> said =
-        do_apart(all_.size(), [this](std::size_t at) { return line_of(at); }, tell);
-    if (is_watched) err("\r                \r");
-    std::vector<lab::CohortRow> out;
-    for (std::size_t i = 0; i < said.size(); ++i) {
-      auto row = lab::row_in(said[i].said);
-      if (!row) {
-        row = lab::CohortRow{
-            .name = all_[i].owner.name, .student = {}, .trouble = said[i].trouble, .parts = {}};
-      }
-      out.push_back(std::move(*row));
-    }
-    return out;
-  }
-
-  // What each student gets back, where their platform wants it.
-  lab::NamedFiles feedback() const {
-    lab::NamedFiles out;
-    for (std::size_t i = 0; i < all_.size(); ++i) {
-      auto page = host::read_file(page_of(i));
-      if (page) out.emplace_back(all_[i].owner.place + "feedback.html", std::move(*page));
-    }
-    if (has_common_core()) out.emplace_back(kCore, core_);
-    return out;
-  }
-
-  std::vector<lab::Owner> owners() const {
-    std::vector<lab::Owner> out;
-    for (const lab::HandIn& one : all_) out.push_back(one.owner);
-    return out;
-  }
-
- private:
   // In a process of its own.
-  std::string line_of(std::size_t at) const {
+  lab::CohortRow row_of(std::size_t at) const {
     const lab::HandIn& one = all_[at];
     const Recorded done = recorded_in(one, lab_);
-    lab::CohortRow row{.name = one.owner.name, .student = {}, .trouble = done.trouble, .parts = {}};
-    const std::string notes = done.notes + as_lines(one.unread);
+    lab::CohortRow row{.name = one.owner.name, .trouble = done.trouble};
     const std::string worlds = options_.student.empty() ? done.record.worlds() : options_.student;
     auto course = lab::Course::open(options_.what, worlds);
     if (!course) row.trouble = course.error().detail;
@@ -180,14 +224,33 @@ class Class {
     if (task_ != nullptr && !has_nothing && !is_unread) {
       row.parts.push_back(graded_function(lab_, *task_, one.functions));
     }
-    row.notes += notes;
+    row.notes += done.notes;
+    for (const std::string& unread : one.unread) row.notes += unread + "\n";
     if (has_nothing) {
       row.trouble = "nothing in it could be graded";
     }
     if (course && !options_.feedback.empty()) keep_feedback(at, *course, row, graded, done.record);
-    return lab::to_line(row);
+    return row;
   }
 
+  // What each student gets back, where their platform wants it.
+  lab::NamedFiles feedback() const {
+    lab::NamedFiles out;
+    for (std::size_t i = 0; i < all_.size(); ++i) {
+      auto page = host::read_file(page_of(i));
+      if (page) out.emplace_back(all_[i].owner.place + "feedback.html", std::move(*page));
+    }
+    if (has_common_core()) out.emplace_back(kCore, core_);
+    return out;
+  }
+
+  std::vector<lab::Owner> owners() const {
+    std::vector<lab::Owner> out;
+    for (const lab::HandIn& one : all_) out.push_back(one.owner);
+    return out;
+  }
+
+ private:
   void keep_feedback(std::size_t at, const lab::Course& course, const lab::CohortRow& row,
                      const lab::Grade& grade, const lab::LabRecord& record) const {
     lab::Living living;
@@ -220,9 +283,11 @@ class Class {
 }  // namespace
 
 int grade_class(const GradeOptions& options, const lab::Lab& lab) {
-  if (const auto status = grade_programs(options, lab)) return *status;
+  const lab::ladder::Stage* stage = lab::ladder::find_stage(lab.number);
+  const std::vector<std::string> programs = folders_with_programs(options.folder);
+  if (stage != nullptr && !programs.empty()) return grade_programs(options, lab, *stage, programs);
   const lab::code::Task* task = function_of(lab);
-  const std::string function = task == nullptr ? "" : file_of(*task);
+  const std::string function = task == nullptr ? "" : task->file();
   auto all = lab::hand_ins_of(options.folder, function);
   if (!all) return stopped(all.error());
   if (all->empty()) {
@@ -232,22 +297,14 @@ int grade_class(const GradeOptions& options, const lab::Lab& lab) {
   }
   const auto course = lab::Course::open(options.what);
   if (!course) return stopped(course.error());
-  Class students(options, lab, std::move(*all));
-  const std::vector<lab::CohortRow> rows = students.grade();
+  const Class students(options, lab, std::move(*all));
   const std::vector<lab::Owner> owners = students.owners();
+  const std::vector<lab::CohortRow> rows =
+      rows_apart(owners, [&](std::size_t at) { return students.row_of(at); });
   const std::string own =
       host::read_file(lab.scenario()).value_or("") + host::read_file(lab.text()).value_or("");
-  const std::vector<lab::Alike> alike = lab::alike_in(rows, own);
-  const auto left_out =
-      write_class_tables(options, course->title(), rows, owners, lab::html_of(alike, rows));
-  if (!left_out) return stopped(left_out.error());
-  if (!options.feedback.empty()) {
-    const auto written = write_feedback(options.feedback, students.feedback());
-    if (!written) return stopped(written.error());
-  }
-  out(text("{}\n{}{}{}", course->title(), lab::table_of(rows), lab::words_of(alike, rows),
-           *left_out));
-  return kHolds;
+  return tell_points(options, course->title(), rows, owners, lab::alike_in(rows, own),
+                     students.feedback());
 }
 
 }  // namespace orrery::cli

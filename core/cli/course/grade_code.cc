@@ -1,20 +1,27 @@
-// orrery grade LAB FILE.cc: a function of the core that a student has written, in points; and the runs that show what
-// is wrong with it.
+// orrery grade LAB FILE.cc, a function of the core; and orrery grade LAB -- PROGRAM, or LAB FOLDER as it's handed in, a
+// member: what a student has written, in points, and the runs that show what is wrong with it.
 #include <algorithm>
+#include <filesystem>
 #include <string_view>
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "cli/commands.h"
+#include "cli/conversation.h"
+#include "cli/course/graders.h"
+#include "cli/course/hand_in.h"
 #include "cli/print.h"
 #include "cli/scenes.h"
+#include "console/show/show_story.h"
 #include "host/files.h"
 #include "host/home.h"
 #include "host/scratch.h"
 #include "lab/code/compiler.h"
+#include "lab/code/shown.h"
 #include "lab/code/submission.h"
 #include "lab/labs.h"
+#include "lab/ladder/grade.h"
 #include "lang/command.h"
+#include "story/words.h"
 
 namespace orrery::cli {
 
@@ -25,50 +32,59 @@ using lab::code::Executable;
 using lab::code::LostRule;
 using lab::code::Task;
 
-// The file's name says which function it is.
-Result<const Task*> task_of(const lab::Lab& lab, const std::string& file) {
-  const std::vector<const Task*> tasks = lab::code::tasks_in(lab.folder);
-  const std::string_view name = std::string_view(file).substr(host::folder_of(file).size());
-  std::string names;
-  for (const Task* task : tasks) {
-    if (name == std::string(task->name) + ".cc") return task;
-    names += text("{}{}.cc", names.empty() ? "" : ", ", task->name);
+// The runs that show lost points, as files. They are numbered as the points are, from 1.
+class LostRuns {
+ public:
+  // `name`: with which those of the files begin
+  LostRuns(const GradeOptions& options, const lab::Lab& lab, std::string_view name)
+      : name_(name), folder_(options.save), is_wanted_(!options.save.empty()) {
+    const std::string home = host::data_home();
+    if (!is_wanted_ && !home.empty()) folder_ = text("{}/orrery/graded/{}", home, lab.name);
   }
-  if (names.empty()) {
-    return fail(Errc::WrongUse, text("lab {} has no function to write", lab.name));
+
+  // Without a home there is no usual place.
+  bool has_place() const { return !folder_.empty(); }
+  std::string file(std::size_t number) const {
+    return text("{}/{}-{}.orrery", folder_, name_, number);
   }
-  return fail(Errc::WrongUse, text("{}: lab {} expects {}; the name says which function it is",
-                                   file, lab.name, names));
-}
 
-std::string folder_for_runs(const GradeOptions& options, const lab::Lab& lab) {
-  if (!options.save.empty()) return options.save;
-  const std::string home = host::data_home();
-  return home.empty() ? "" : text("{}/orrery/graded/{}", home, lab.name);
-}
-
-std::string run_of(const std::string& folder, const Task& task, std::size_t number) {
-  return text("{}/{}-{}.orrery", folder, task.name, number);
-}
-
-Result<void> save_runs(const CodeGrade& grade, const Task& task, const std::string& folder) {
-  if (folder.empty() || grade.lost.empty()) return {};
-  if (const auto made = host::make_folder(folder); !made) return made;
-  for (std::size_t i = 0; i < grade.lost.size(); ++i) {
-    if (grade.lost[i].run.empty()) continue;
-    const auto saved = host::write_file(run_of(folder, task, i + 1), grade.lost[i].run);
-    if (!saved) return saved;
+  // Errors: only of a place that somebody has asked for.
+  Result<void> save(const CodeGrade& grade) const {
+    if (!has_place() || grade.lost.empty()) return {};
+    Result<void> saved = host::make_folder(folder_);
+    for (std::size_t i = 0; saved && i < grade.lost.size(); ++i) {
+      if (!grade.lost[i].run.empty()) saved = host::write_file(file(i + 1), grade.lost[i].run);
+    }
+    return is_wanted_ ? saved : Result<void>();
   }
-  return {};
+
+ private:
+  std::string name_;
+  std::string folder_;
+  bool is_wanted_;
+};
+
+// `graded`: as the command line has it
+int no_such_run(const GradeOptions& options, const std::string& graded) {
+  return stopped({Errc::WrongUse,
+                  text("there is no run {}: `orrery grade {} {}` says which lost points have one",
+                       options.see, options.what, graded)});
 }
 
+// As the command line has it.
+std::string whose_program(const GradeOptions& options) {
+  return options.program.empty() ? lang::word_text(options.files.front()) : "-- " + options.program;
+}
+
+// A function's rules have no names. Empty = there is nothing to see.
 std::string how_to_see(const GradeOptions& options, const LostRule& lost, std::size_t number) {
   if (lost.run.empty()) return "";
-  std::string out = text("orrery grade {} {} --see {}", options.what,
-                         lang::word_text(options.files.front()), number);
-  if (!options.save.empty()) out += " --save " + lang::word_text(options.save);
-  if (!options.build.empty()) out += " --build " + lang::word_text(options.build);
-  return out;
+  std::string flags = text("--see {}", number);
+  if (!options.save.empty()) flags += " --save " + lang::word_text(options.save);
+  if (!lost.name.empty())
+    return text("orrery grade {} {} {}", options.what, flags, whose_program(options));
+  if (!options.build.empty()) flags += " --build " + lang::word_text(options.build);
+  return text("orrery grade {} {} {}", options.what, lang::word_text(options.files.front()), flags);
 }
 
 // What students print may hold anything, also what a terminal would obey.
@@ -86,27 +102,46 @@ std::string words_of(const GradeOptions& options, const CodeGrade& grade) {
   std::string out = text("{} of {} points\n", grade.points, grade.most);
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
     const LostRule& lost = grade.lost[i];
-    out += text("{}. {}.\n   {}\n", i + 1, lost.rule, lost.why);
-    const std::string see = how_to_see(options, lost, i + 1);
-    if (!see.empty())
-      out += text("   To see it, in {}: {}\n",
-                  lost.presses == 1 ? "one step" : text("{} steps", lost.presses), see);
+    const std::string worth =
+        lost.name.empty() ? "" : text(" ({})", story::count_words(lost.points, "point"));
+    out += text("{}. {}{}.\n   {}\n", i + 1, lost.rule, worth, lost.why);
+    if (lost.run.empty()) continue;
+    out += text("   To see it, in {}: {}\n",
+                lost.presses == 1 ? "one step" : text("{} steps", lost.presses),
+                how_to_see(options, lost, i + 1));
   }
   if (!grade.printed.empty()) out += "It printed:\n" + harmless(grade.printed);
-  return out;
+  return lab::fitted(out, terminal_style());
 }
 
-// `folder`: of the runs; empty = there are none.
-std::string json_of(const GradeOptions& options, const lab::Lab& lab, const Task& task,
-                    const std::string& folder, const CodeGrade& grade) {
+// -- a function
+
+// The file's name says which function it is.
+Result<const Task*> task_of(const lab::Lab& lab, const std::string& file) {
+  const std::vector<const Task*> tasks = lab::code::tasks_in(lab.folder);
+  const std::string_view name = std::string_view(file).substr(host::folder_of(file).size());
+  std::string names;
+  for (const Task* task : tasks) {
+    if (name == task->file()) return task;
+    names += text("{}{}.cc", names.empty() ? "" : ", ", task->name);
+  }
+  if (names.empty()) {
+    return fail(Errc::WrongUse, text("lab {} has no function to write", lab.name));
+  }
+  return fail(Errc::WrongUse, text("{}: lab {} expects {}; the name says which function it is",
+                                   file, lab.name, names));
+}
+
+std::string json_of_function(const GradeOptions& options, const lab::Lab& lab, const LostRuns& runs,
+                             const CodeGrade& grade) {
   std::string lost;
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
     const LostRule& one = grade.lost[i];
-    const bool has_run = !folder.empty() && !one.run.empty();
+    const bool has_run = runs.has_place() && !one.run.empty();
     lost += text("{}{{\"rule\":{},\"why\":{},\"see\":{},\"steps\":{},\"run\":{}}}",
                  lost.empty() ? "" : ",", json_string(one.rule), json_string(one.why),
                  json_string(how_to_see(options, one, i + 1)), one.presses,
-                 json_string(has_run ? run_of(folder, task, i + 1) : ""));
+                 json_string(has_run ? runs.file(i + 1) : ""));
   }
   return text("{{\"lab\":{},\"file\":{},\"points\":{},\"of\":{},\"lost\":[{}],\"printed\":{}}}\n",
               json_string(lab.name), json_string(options.files.front()), grade.points, grade.most,
@@ -118,7 +153,7 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
                             const std::string& scratch) {
   const std::string module = scratch + "/orrery.wasm";
   const auto made = lab::code::compile_for_page({.file = options.files.front(),
-                                                 .name = std::string(task.name) + ".cc",
+                                                 .name = task.file(),
                                                  .function = std::string(task.function),
                                                  .build = options.page,
                                                  .program = module});
@@ -127,44 +162,97 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
   return bytes ? host::write_file(options.save + "/orrery.wasm", *bytes) : fail(bytes.error());
 }
 
-int see(const GradeOptions& options, const Executable& program, const std::string& run) {
-  if (!host::file_exists(run)) {
-    return stopped({Errc::WrongUse, text("there is no run {}: `orrery grade {} {}` says which lost "
-                                         "points have one",
-                                         options.see, options.what, options.files.front())});
+// -- a member
+
+std::string json_of_program(const GradeOptions& options, const lab::Lab& lab,
+                            const CodeGrade& grade) {
+  std::string lost;
+  for (std::size_t i = 0; i < grade.lost.size(); ++i) {
+    const LostRule& one = grade.lost[i];
+    lost += text("{}{{\"rule\":{},\"says\":{},\"points\":{},\"why\":{},\"see\":{},\"steps\":{}}}",
+                 lost.empty() ? "" : ",", json_string(one.name), json_string(one.rule), one.points,
+                 json_string(one.why), json_string(how_to_see(options, one, i + 1)), one.presses);
   }
-  const auto status = program.open(run);
-  return status ? *status : stopped(status.error());
+  return text("{{\"lab\":{},\"program\":{},\"points\":{},\"of\":{},\"lost\":[{}]}}\n",
+              json_string(lab.name),
+              json_string(options.program.empty() ? options.files.front() : options.program),
+              grade.points, grade.most, lost);
+}
+
+// The prompt behind the step that decided, with the program in its members from there on.
+int see_program(const GradeOptions& options, const std::string& file) {
+  auto run = lab::read_and_replay(file);
+  if (!run) return stopped(run.error());
+  // There it is started from here on.
+  std::error_code stays;
+  if (options.program.empty()) std::filesystem::current_path(options.files.front(), stays);
+  lab::HostSession session;
+  session.interpreter().adopt(*std::move(run));
+  const sim::Timeline& timeline = session.interpreter().timeline();
+  // The runs that are kept are those of whoever was graded last.
+  const std::string& whose = timeline.config().program;
+  if (!options.program.empty() && whose != options.program) {
+    return stopped({Errc::WrongUse, text("the last program graded in lab {} was `{}`: grade yours "
+                                         "again, `orrery grade {} -- {}`",
+                                         options.what, whose, options.what, options.program)});
+  }
+  const std::string story = lang::show_story(timeline, lab::code::presses_of(timeline));
+  out(text("This is how it came about:\n\n{}\n", story));
+  Conversation conversation(session, terminal_style());
+  return conversation.converse(
+      text("The cluster stands at step {}, which decides. `why`, `show logs` and `history` look, "
+           "`jump N` goes to another\nstep; `help` lists the commands, `quit` ends.\n",
+           timeline.position()));
 }
 
 }  // namespace
 
-int grade_code(const GradeOptions& options) {
-  const auto lab = lab::find_lab(options.what);
-  if (!lab) return stopped(lab.error());
+int grade_code(const GradeOptions& options, const lab::Lab& lab) {
   const std::string& file = options.files.front();
-  const auto task = task_of(*lab, file);
+  const auto task = task_of(lab, file);
   if (!task) return stopped(task.error());
   const host::Scratch scratch;
   const auto program = Executable::make(
       **task, file, scratch.folder(),
-      {.build = options.build, .given = lab::code::given_file(lab->folder, **task)});
+      {.build = options.build, .given = lab::code::given_file(lab.folder, **task)});
   if (!program) return stopped(program.error());
-  const std::string folder = folder_for_runs(options, *lab);
-  if (options.see > 0) return see(options, *program, run_of(folder, **task, options.see));
+  const LostRuns runs(options, lab, (*task)->name);
+  if (options.see > 0) {
+    if (!host::file_exists(runs.file(options.see))) return no_such_run(options, file);
+    const auto status = program->open(runs.file(options.see));
+    return status ? *status : stopped(status.error());
+  }
   const CodeGrade grade = program->grade();
-  // Without a home there is no usual place, and nobody has asked for one.
-  const auto saved = save_runs(grade, **task, folder);
-  if (!saved && !options.save.empty()) return stopped(saved.error());
+  if (const auto saved = runs.save(grade); !saved) return stopped(saved.error());
   const bool has_runs =
       std::ranges::any_of(grade.lost, [](const LostRule& one) { return !one.run.empty(); });
   if (has_runs && !options.page.empty() && !options.save.empty()) {
     const auto made = save_page_core(options, **task, scratch.folder());
     if (!made) err(made.error().detail + "\n");
   }
-  out(options.json ? json_of(options, *lab, **task, folder, grade)
-                   : lab::fitted(words_of(options, grade), terminal_style()));
+  out(options.json ? json_of_function(options, lab, runs, grade) : words_of(options, grade));
   return grade.points == grade.most ? kHolds : kDoesNotHold;
+}
+
+int grade_program(const GradeOptions& options, const lab::Lab& lab) {
+  const auto* stage = lab::ladder::find_stage(lab.number);
+  if (stage == nullptr) {
+    return stopped(
+        {Errc::WrongUse, text("lab {} has no program to write; labs 21 to 28 have", lab.name)});
+  }
+  const LostRuns runs(options, lab, "program");
+  if (options.see > 0) {
+    const std::string run = runs.file(options.see);
+    return host::file_exists(run) ? see_program(options, run)
+                                  : no_such_run(options, whose_program(options));
+  }
+  const auto grade = options.program.empty()
+                         ? grade_hand_in(lab, *stage, options.files.front())
+                         : lab::ladder::grade_program(lab, *stage, options.program);
+  if (!grade) return stopped(grade.error());
+  if (const auto saved = runs.save(*grade); !saved) return stopped(saved.error());
+  out(options.json ? json_of_program(options, lab, *grade) : words_of(options, *grade));
+  return grade->points == grade->most ? kHolds : kDoesNotHold;
 }
 
 }  // namespace orrery::cli

@@ -92,8 +92,8 @@ void take_whole_limits() {
   ::setrlimit(RLIMIT_DATA, &kBytes);
 }
 
-Result<lab::ladder::ProgramGrade> grade_here(const lab::Lab& lab, const lab::ladder::Stage& stage,
-                                             const std::string& folder) {
+Result<lab::code::CodeGrade> grade_here(const lab::Lab& lab, const lab::ladder::Stage& stage,
+                                        const std::string& folder) {
   // Where compilers may write: Go keeps what it has compiled.
   ::setenv("GOCACHE", (folder + "/.cache").c_str(), 1);
   ::setenv("TMPDIR", folder.c_str(), 1);
@@ -111,7 +111,7 @@ Result<lab::ladder::ProgramGrade> grade_here(const lab::Lab& lab, const lab::lad
     if (!trouble.empty()) return fail(Errc::WrongUse, trouble);
   }
   take_whole_limits();
-  Result<lab::ladder::ProgramGrade> out;
+  Result<lab::code::CodeGrade> out;
   host::do_within(rooms_of_member(folder, lab.folder + "/stories", languages),
                   [&] { out = lab::ladder::grade_program(lab, stage, program); });
   return out;
@@ -123,9 +123,8 @@ bool is_hand_in(const std::string& folder) {
   return host::file_exists(folder + "/start");
 }
 
-Result<lab::ladder::ProgramGrade> grade_hand_in(const lab::Lab& found,
-                                                const lab::ladder::Stage& stage,
-                                                const std::string& handed_in) {
+Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& found, const lab::ladder::Stage& stage,
+                                           const std::string& handed_in) {
   std::error_code error;
   const fs::path before = fs::current_path(error);
   lab::Lab lab = found;

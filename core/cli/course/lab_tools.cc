@@ -5,8 +5,6 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "host/files.h"
-#include "host/home.h"
 #include "lab/author/check_lab.h"
 #include "lab/author/hand_out.h"
 #include "lab/author/new_lab.h"
@@ -69,25 +67,15 @@ int hand_out(const HandOutOptions& options) {
   const auto files = is_program ? lab::hand_out_for(*lab, options.language)
                                 : lab::hand_out_of(*lab, options.student);
   if (!files) return stopped(files.error());
-  const bool is_zip = options.to.ends_with(".zip");
-  if (is_zip) {
-    const auto written = host::write_file(options.to, lab::zip_of(*files));
-    if (!written) return stopped(written.error());
-  }
-  for (const auto& [name, bytes] : *files) {
-    if (is_zip) continue;
-    const std::string file = options.to + "/" + name;
-    auto done = host::make_folder(host::folder_of(file));
-    if (done) done = host::write_file(file, bytes);
-    if (!done) return stopped(done.error());
-  }
+  if (const auto written = lab::write_files(options.to, *files); !written)
+    return stopped(written.error());
   if (is_program) {
     out(text("{}: {} files. README.md leads from here to an elected leader.\n", options.to,
              files->size()));
     return kHolds;
   }
   out(text("{}: {} files. Students do it with `orrery lab {}`.\n", options.to, files->size(),
-           is_zip ? "FOLDER" : options.to));
+           options.to.ends_with(".zip") ? "FOLDER" : options.to));
   return kHolds;
 }
 

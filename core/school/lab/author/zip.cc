@@ -3,6 +3,10 @@
 #include <cstdint>
 #include <string_view>
 
+#include "base/text.h"
+#include "host/files.h"
+#include "host/home.h"
+
 namespace orrery::lab {
 
 namespace {
@@ -67,6 +71,17 @@ std::string zip_of(const NamedFiles& files) {
   put_number(out, begin, 4);
   put_number(out, 0, 2);
   return out;
+}
+
+Result<void> write_files(const std::string& to, const NamedFiles& files) {
+  if (to.ends_with(".zip")) return host::write_file(to, zip_of(files));
+  for (const auto& [name, bytes] : files) {
+    const std::string file = text("{}/{}", to, name);
+    auto done = host::make_folder(host::folder_of(file));
+    if (done) done = host::write_file(file, bytes);
+    if (!done) return done;
+  }
+  return {};
 }
 
 }  // namespace orrery::lab

@@ -84,7 +84,7 @@ Result<Executable> Executable::make(const Task& task, const std::string& file,
   out.is_untouched_ = source && given && is_untouched(*source, *given);
   if (out.is_untouched_) return out;
   const auto done = compile({.file = file,
-                             .name = std::string(task.name) + ".cc",
+                             .name = task.file(),
                              .function = std::string(task.function),
                              .build = options.build.empty() ? host::build_folder() : options.build,
                              .program = path});

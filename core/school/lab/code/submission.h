@@ -20,6 +20,8 @@ struct LostRule {
   std::string why = {};     // one sentence: what does not, with its numbers
   std::string run = {};     // saved, up to the step that shows it; empty = there is none
   std::size_t presses = 0;  // of Step, until it shows
+  std::size_t points = 1;
+  std::string name = {};  // of a member's rule, as stories mark it
 
   friend bool operator==(const LostRule&, const LostRule&) = default;
 };

@@ -44,6 +44,8 @@ struct Task {
   std::string_view name;      // of the file without its ending: "vote"
   std::string_view function;  // as a student knows it: "on_vote_request"
   std::span<const GradedPoint> points;
+
+  std::string file() const { return std::string(name) + ".cc"; }
 };
 
 std::span<const Task> all_tasks();

@@ -6,7 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "base/text.h"
 #include "console/runs/run_file.h"
 #include "host/files.h"
 #include "lab/code/shown.h"
@@ -21,12 +20,15 @@ namespace orrery::lab::ladder {
 
 namespace {
 
+using code::CodeGrade;
+using code::LostRule;
+
 class Grader {
  public:
   Grader(const Lab& lab, const Stage& stage, std::string program)
       : lab_(lab), stage_(stage), program_(std::move(program)) {}
 
-  Result<ProgramGrade> grade() {
+  Result<CodeGrade> grade() {
     const std::string folder = lab_.folder + "/stories/";
     for (const std::string& name : host::names_in(folder)) {
       if (!name.ends_with(".crank")) continue;
@@ -113,7 +115,7 @@ class Grader {
   void lose(const std::string& rule, const Sighting& found, const sim::Timeline& run,
             std::size_t begin) {
     if (is_lost(rule)) return;
-    Lost out{.rule = rule, .why = found.why};
+    LostRule out{.why = found.why};
     if (found.step > 0) {
       const std::size_t end = std::min(found.step, run.position());
       sim::Timeline shown = code::shown_up_to(run, end, begin);
@@ -124,8 +126,8 @@ class Grader {
     lost_.emplace(rule, std::move(out));
   }
 
-  ProgramGrade sum() {
-    ProgramGrade out;
+  CodeGrade sum() {
+    CodeGrade out;
     for (const StageRule& rule : stage_.rules) {
       const std::string name(rule.name);
       out.most += rule.points;
@@ -134,10 +136,10 @@ class Grader {
         out.points += rule.points;
         continue;
       }
-      Lost lost = found == lost_.end()
-                      ? Lost{.rule = name, .why = "It didn't come to that: mend the others first."}
-                      : std::move(found->second);
-      lost.says = rule.says;
+      LostRule lost{.why = "It didn't come to that: mend the others first."};
+      if (found != lost_.end()) lost = std::move(found->second);
+      lost.rule = rule.says;
+      lost.name = name;
       lost.points = rule.points;
       out.lost.push_back(std::move(lost));
     }
@@ -149,13 +151,13 @@ class Grader {
   std::string program_;
   orrery::programs::Company company_;
   std::set<std::string> tried_;
-  std::map<std::string, Lost> lost_;
+  std::map<std::string, LostRule> lost_;
   bool is_dumb_ = false;  // it has never answered: nobody waits for that again and again
 };
 
 }  // namespace
 
-Result<ProgramGrade> grade_program(const Lab& lab, const Stage& stage, const std::string& program) {
+Result<CodeGrade> grade_program(const Lab& lab, const Stage& stage, const std::string& program) {
   return Grader(lab, stage, program).grade();
 }
 

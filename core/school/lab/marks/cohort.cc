@@ -119,14 +119,13 @@ std::size_t CohortRow::most() const {
 }
 
 CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record) {
-  CohortRow out{.name = std::move(name), .student = record.student(), .trouble = {}, .parts = {}};
+  CohortRow out{.name = std::move(name), .student = record.student()};
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
     const PartRecord done = record.part(i);
     CohortPart part{.points = grade.parts[i].points,
                     .most = grade.parts[i].most,
                     .tried = done.tried,
                     .hints = done.hints,
-                    .lost = {},
                     .typed = typed_in(record.commands_of(i, grade.parts[i].attempt))};
     for (const LostPoint& one : grade.parts[i].lost) {
       std::string why = one.why;
@@ -164,8 +163,7 @@ std::optional<CohortRow> row_in(std::string_view line) {
   CohortRow out{.name = words("name"),
                 .student = words("student"),
                 .trouble = words("trouble"),
-                .notes = words("notes"),
-                .parts = {}};
+                .notes = words("notes")};
   for (std::uint32_t i = 0; i < number("parts"); ++i) {
     out.parts.push_back({.function = words(text("{} function", i)),
                          .points = number(text("{} points", i)),

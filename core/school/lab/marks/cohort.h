@@ -26,11 +26,11 @@ struct CohortPart {
 };
 
 struct CohortRow {
-  std::string name;        // of the submission's file
-  std::string student;     // the id whose worlds it has; empty = none
-  std::string trouble;     // why it has no points; empty = it has
-  std::string notes = {};  // what else was handed in and why it doesn't count, a sentence a line
-  std::vector<CohortPart> parts;
+  std::string name;          // of the submission's file
+  std::string student = {};  // the id whose worlds it has; empty = none
+  std::string trouble = {};  // why it has no points; empty = it has
+  std::string notes = {};    // what else was handed in and why it doesn't count, a sentence a line
+  std::vector<CohortPart> parts = {};
 
   std::size_t points() const;
   std::size_t most() const;

@@ -1,5 +1,5 @@
 // Commands of the program `orrery`: each takes what the command line said and gives the exit status.
-//   used by: main.cc (arguments only)    uses: lab, lang, host    in: a file of each name, course/
+//   used by: program/ (arguments only)    uses: lab, lang, host    in: a file of each name, course/, museum/
 //   exit status: 0 it holds; 1 it does not (an expectation, a divergence); 2 wrong use or unreadable input; 3 the
 //            budget ran out. Data go to stdout, words to stderr; colour only on a terminal.
 #pragma once
@@ -41,15 +41,30 @@ struct LabOptions {
 // A part of a lab, with the crank in the reader's hands.
 int lab(const LabOptions& options);
 
+struct CheckLabOptions {
+  std::vector<std::string> labs;  // numbers, names or folders
+  bool all = false;
+};
+
+// Plays the labs, solves them by their own way, tries wrong answers, and says how long that took.
+int check_labs(const CheckLabOptions& options);
+
+int new_lab(const std::string& name);
+
+struct HandOutOptions {
+  std::string what;  // a lab's number, name or folder
+  std::string to;    // a folder, or a *.zip
+  std::string student;
+  std::string language;  // of the program that is written in it; empty = the lab itself
+};
+
+int hand_out(const HandOutOptions& options);
+
 // Serves the window to browsers, for a class. `words` stand behind the command. Comes back only if it can't begin.
 int classroom(const std::vector<std::string>& words);
 
-struct AskOptions {
-  std::vector<std::string> words;  // a question's number, name or words; none = they are listed
-};
-
-// A question about etcd, answered by a cluster that plays.
-int ask(const AskOptions& options);
+// A question about etcd, answered by a cluster that plays. `words`: its number, name or words; none = they are listed
+int ask(const std::vector<std::string>& words);
 
 struct GradeOptions {
   std::string what;                // a lab's number, name or folder
@@ -96,5 +111,38 @@ struct RaftScriptOptions {
 };
 
 int raft_script(const RaftScriptOptions& options);
+
+struct SweepCommand {
+  std::string what;  // a script's file, or a lab's number, name or folder
+  std::size_t from = 0;
+  std::size_t every = 1;
+  bool json = false;
+};
+
+// A script's run, crashed after each of its steps.
+int sweep(const SweepCommand& options);
+
+struct QuirksOptions {
+  std::string name;  // a quirk or a preset; empty = all
+  std::string page;  // the folder with the museum's scripts: prints its page instead
+  bool json = false;
+};
+
+// etcd's defects, as a list for people or for programs.
+int quirks(const QuirksOptions& options);
+
+// What is empty is asked for, if somebody is there to answer.
+struct SymptomsOptions {
+  std::string seen;
+  std::string release;
+  std::string auth;  // yes, no
+  std::string compacted;
+  std::string restarted;
+  std::string members;
+  bool json = false;
+};
+
+// At most six questions, the defects that fit, and each of them played.
+int symptoms(const SymptomsOptions& options);
 
 }  // namespace orrery::cli

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "base/text.h"
-#include "cli/commands.h"
 #include "cli/print.h"
 #include "console/once_more.h"
 #include "console/password_prompt.h"

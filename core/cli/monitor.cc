@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "base/text.h"
-#include "cli/commands.h"
 #include "cli/monitor_round.h"
 #include "cli/print.h"
 #include "door/client/grpc_client.h"

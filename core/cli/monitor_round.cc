@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "base/text.h"
-#include "cli/commands.h"
+#include "cli/print.h"
 #include "etcdctl/text_table.h"
 
 namespace orrery::cli {

@@ -1,7 +1,6 @@
 #include "cli/storage.h"
 
 #include "base/text.h"
-#include "cli/commands.h"
 #include "cli/print.h"
 #include "datadir/dump.h"
 #include "datadir/restore.h"

@@ -1,4 +1,5 @@
-#include "cli/sweep.h"
+// orrery sweep: a script's run, crashed after each of its steps.
+#include "lab/sweep.h"
 
 #include "base/json_string.h"
 #include "base/text.h"
@@ -7,7 +8,6 @@
 #include "host/terminal.h"
 #include "lab/labs.h"
 #include "lab/play.h"
-#include "lab/sweep.h"
 
 namespace orrery::cli {
 namespace {

@@ -55,10 +55,10 @@ int list(const std::vector<lab::Question>& questions) {
 
 }  // namespace
 
-int ask(const AskOptions& options) {
+int ask(const std::vector<std::string>& words) {
   const std::vector<lab::Question> questions = lab::all_questions();
-  if (options.words.empty()) return list(questions);
-  const auto question = lab::find_question(joined(options.words, " "), questions);
+  if (words.empty()) return list(questions);
+  const auto question = lab::find_question(joined(words, " "), questions);
   if (!question) return stopped(question.error());
   auto play = lab::Play::open(fs::absolute(question->file));
   if (!play) return stopped(play.error());

@@ -8,7 +8,7 @@
 #include "cli/course/apart.h"
 #include "cli/course/graders.h"
 #include "cli/course/hand_in.h"
-#include "cli/files/share.h"
+#include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "host/files.h"
 #include "host/scratch.h"

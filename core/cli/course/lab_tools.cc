@@ -1,5 +1,4 @@
-#include "cli/course/lab_tools.h"
-
+// What a lab's author and a teacher do with labs: new, check, hand out.
 #include <chrono>
 
 #include "base/text.h"

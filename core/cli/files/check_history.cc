@@ -1,5 +1,4 @@
-#include "cli/files/check_history.h"
-
+// orrery check-history: can what clients were told be put in an order?
 #include <algorithm>
 #include <chrono>
 
@@ -7,7 +6,7 @@
 #include "base/text.h"
 #include "check/history/judge.h"
 #include "check/history/run_history.h"
-#include "cli/commands.h"
+#include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "host/files.h"
 #include "host/found/unpack.h"

@@ -1,14 +1,24 @@
-#include "cli/files/export.h"
-
+// orrery export: a run in the words of another tool, or a table of it.
 #include "base/text.h"
-#include "cli/commands.h"
-#include "cli/files/run_source.h"
+#include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "host/files.h"
+#include "lab/labs.h"
+#include "lab/play.h"
 #include "lab/session.h"
 #include "story/traces/formats.h"
 
 namespace orrery::cli {
+
+Result<sim::Timeline> run_of(const std::string& what) {
+  if (what.ends_with(".orrery") || what.ends_with(".html")) return lab::read_and_replay(what);
+  const auto script = lab::find_script(what);
+  if (!script) return fail(script.error());
+  auto play = lab::Play::open(*script);
+  if (!play) return fail(play.error());
+  (void)play->to_end();
+  return play->session().interpreter().timeline();
+}
 
 std::string format_list() {
   std::string out;

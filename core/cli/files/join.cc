@@ -1,10 +1,8 @@
-#include "cli/files/join.h"
-
-#include <algorithm>
+// orrery join: the records of a cluster's members as one run.
 #include <utility>
 
 #include "base/text.h"
-#include "cli/commands.h"
+#include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "console/runs/join_runs.h"
 #include "console/runs/run_file.h"

@@ -1,13 +1,12 @@
-#include "cli/files/open.h"
-
-#include "cli/commands.h"
+// orrery open: what members' data directories say.
+#include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "lab/found/members.h"
 
 namespace orrery::cli {
 
-int open_members(const OpenOptions& options) {
-  const auto found = lab::find_members(options.paths);
+int open_members(const std::vector<std::string>& paths) {
+  const auto found = lab::find_members(paths);
   if (!found) return stopped(found.error());
   out(lab::to_text(*found));
   if (!found->refusal.empty()) return stopped({Errc::WrongUse, found->refusal});

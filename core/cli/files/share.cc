@@ -1,8 +1,6 @@
-#include "cli/files/share.h"
-
+// orrery share: a run as one page that anybody can open.
 #include "base/text.h"
-#include "cli/commands.h"
-#include "cli/files/run_source.h"
+#include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "host/files.h"
 #include "host/home.h"

@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "base/text.h"
-#include "cli/commands.h"
 #include "cli/mirror/mirror_cluster.h"
 #include "cli/mirror/mirror_kinds.h"
 #include "cli/mirror/mirror_programs.h"

@@ -1,11 +1,11 @@
-#include "cli/museum/quirks.h"
+// orrery quirks: etcd's defects, as a list for people or for programs.
+#include "server/release/quirks.h"
 
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "lab/museum/museum.h"
-#include "server/release/quirks.h"
 
 namespace orrery::cli {
 namespace {

@@ -1,4 +1,5 @@
-#include "cli/museum/symptoms.h"
+// orrery symptoms: at most six questions, the defects that fit, and each of them played.
+#include "lab/museum/symptoms.h"
 
 #include <charconv>
 #include <optional>
@@ -11,7 +12,6 @@
 #include "host/console.h"
 #include "host/terminal.h"
 #include "lab/line_words.h"
-#include "lab/museum/symptoms.h"
 
 namespace orrery::cli {
 namespace {

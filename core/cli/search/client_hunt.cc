@@ -6,7 +6,6 @@
 
 #include "base/text.h"
 #include "check/history/judge.h"
-#include "cli/commands.h"
 #include "cli/print.h"
 #include "cli/search/client_trial.h"
 #include "console/runs/run_file.h"

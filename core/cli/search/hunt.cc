@@ -10,7 +10,6 @@
 #include "base/json_string.h"
 #include "base/release.h"
 #include "base/text.h"
-#include "cli/commands.h"
 #include "cli/print.h"
 #include "cli/search/client_hunt.h"
 #include "cli/search/hunt_merge.h"
@@ -241,7 +240,8 @@ Result<void> read_words(HuntCommand& command) {
 
 }  // namespace
 
-int hunt_seeds(HuntCommand command) {
+int hunt_seeds(const HuntCommand& asked) {
+  HuntCommand command = asked;
   if (!command.merge.empty()) return merge(command);
   if (!command.client.empty()) return hunt_with_client(command);
   const programs::Company company;

@@ -27,6 +27,6 @@ struct HuntCommand {
 };
 
 // 0 no claim broke; 1 one did; 2 wrong use.
-int hunt_seeds(HuntCommand command);
+int hunt_seeds(const HuntCommand& asked);
 
 }  // namespace orrery::cli

@@ -1,0 +1,54 @@
+// ProgramCommands: the commands of the program, each with its options and the function that does it.
+//   used by: main.cc    uses: CLI11    in: lab_arguments.cc, storage_arguments.cc, serve_arguments.cc
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <CLI/CLI.hpp>
+
+#include "cli/print.h"
+
+namespace orrery::cli {
+
+class ProgramCommands {
+ public:
+  // requires: the app lives longer
+  explicit ProgramCommands(CLI::App& app) : app_(app) {}
+
+  CLI::App& app() { return app_; }
+
+  // The command, and what its options are to be read into. `above`: null = it stands behind `orrery` itself
+  template <class Options>
+  std::pair<CLI::App*, Options&> add(const std::string& name, int (*act)(const Options&),
+                                     const std::string& help, CLI::App* above = nullptr) {
+    CLI::App* const command = (above == nullptr ? &app_ : above)->add_subcommand(name, help);
+    const auto options = std::make_shared<Options>();
+    acts_.emplace_back(command, [act, options] { return act(*options); });
+    return {command, *options};
+  }
+
+  // After parsing: does what was named, and gives its exit status. Of `lab check` that is `check`: it was added later.
+  int run() const {
+    for (auto one = acts_.rbegin(); one != acts_.rend(); ++one) {
+      if (one->first->parsed()) return one->second();
+    }
+    return kHolds;
+  }
+
+ private:
+  CLI::App& app_;
+  std::vector<std::pair<CLI::App*, std::function<int()>>> acts_;
+};
+
+// lab, and what authors and teachers do with labs
+void add_lab_commands(ProgramCommands& all);
+// open, dump-logs, dump-db, diff-db, check-db, check-history, export, join, snapshot
+void add_storage_commands(ProgramCommands& all);
+// serve, monitor, mirror-script
+void add_serve_commands(ProgramCommands& all);
+
+}  // namespace orrery::cli

@@ -170,8 +170,7 @@ class Lesson {
 
   // Keeps the line, and says when the task is done.
   void follow(const lang::Command& command) {
-    const bool moves_on = lang::arguments_of(command.body, "continue") != nullptr ||
-                          lang::arguments_of(command.body, "quit") != nullptr;
+    const bool moves_on = lab::is_command(command.body, {"continue", "quit"});
     const auto body =
         lang::without_passwords(command.body, course_.session().interpreter().world());
     if (!moves_on && body) keep_line(line_of(*body));
@@ -197,13 +196,10 @@ class Lesson {
   // What was stopped goes on when it is played again, files are not read then, and another password makes another
   // world.
   void note_end(const lang::CommandBody& body, const std::string& kept) {
-    constexpr std::array<const char*, 4> kElsewhere{"load", "open", "include", "show"};
-    const auto is = [&](const char* name) {
-      const lang::Arguments* words = lang::arguments_of(body, name);
-      return words != nullptr && (std::string_view(name) != "show" || words->has("me"));
-    };
+    const lang::Arguments* show = lang::arguments_of(body, "show");
     const bool is_other = host::Interrupt::came() || kept != lang::to_text(body) ||
-                          std::ranges::any_of(kElsewhere, is);
+                          lab::is_command(body, {"load", "open", "include"}) ||
+                          (show != nullptr && show->has("me"));
     leads_there_ = leads_there_ && !is_other;
     if (looks_back_) return;
     record_.note_end(leads_there_ ? lab::end_of(course_.session().interpreter().timeline()) : "");

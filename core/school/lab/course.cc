@@ -59,12 +59,7 @@ std::vector<Part> parts_of(const lang::Script& script) {
 }
 
 bool asks(const lang::CommandBody& body) {
-  return holds_alternative<lang::Ask>(body) || lang::arguments_of(body, "blame") != nullptr ||
-         lang::arguments_of(body, "sweep") != nullptr;
-}
-
-bool belongs_to_task(const lang::CommandBody& body) {
-  return asks(body) || lang::arguments_of(body, "limit") != nullptr;
+  return holds_alternative<lang::Ask>(body) || is_command(body, {"blame", "sweep"});
 }
 
 void add_to_task(const lang::CommandBody& body, Part& part) {
@@ -85,7 +80,7 @@ void find_turn(Part& part, std::size_t behind, const std::vector<const lang::Com
   bool has_task = false;
   for (std::size_t at = part.first; at < behind; ++at) {
     const lang::CommandBody& body = commands[at]->body;
-    if (has_task && at == part.turn && belongs_to_task(body)) {
+    if (has_task && at == part.turn && (asks(body) || is_command(body, {"limit"}))) {
       part.turn = at + 1;
       add_to_task(body, part);
     }

@@ -47,10 +47,8 @@ std::string lines_painted(std::string_view lines, std::string_view code, std::st
 }
 
 bool is_silent(const lang::CommandBody& body) {
-  const auto is = [&](std::string_view name) { return lang::arguments_of(body, name) != nullptr; };
-  return holds_alternative<lang::Say>(body) || holds_alternative<lang::Ask>(body) || is("task") ||
-         is("goal") || is("reveal") || is("blame") || is("sweep") || is("limit") || is("vary") ||
-         is("quietly");
+  return holds_alternative<lang::Say>(body) || holds_alternative<lang::Ask>(body) ||
+         is_command(body, {"task", "goal", "reveal", "blame", "sweep", "limit", "vary", "quietly"});
 }
 
 std::string joined_json(const std::vector<std::string>& items) {
@@ -60,11 +58,6 @@ std::string joined_json(const std::vector<std::string>& items) {
 // What clients print may be any bytes.
 std::string json_of(std::string_view printed) {
   return json_string(valid_utf8(printed));
-}
-
-// Its output is sentences, not what a client prints.
-bool explains(const lang::CommandBody& body) {
-  return lang::arguments_of(body, "why") != nullptr || lang::arguments_of(body, "help") != nullptr;
 }
 
 // Where the text of "  crash        stops a member dead" begins; of any other line a little behind its first word.
@@ -101,7 +94,8 @@ std::string fitted(std::string_view lines, const Style& style) {
 
 std::string narrate(const lang::CommandBody& command, const lang::Outcome& outcome,
                     const Style& style) {
-  if (!style.is_terminal || !explains(command)) return narrate(outcome, style);
+  // Their output is sentences, not what a client prints.
+  if (!style.is_terminal || !is_command(command, {"why", "help"})) return narrate(outcome, style);
   lang::Outcome explained = outcome;
   for (lang::Piece& piece : explained.pieces) {
     if (piece.kind == lang::Piece::Kind::Output) piece.text = fitted(piece.text, style);

@@ -10,12 +10,6 @@ namespace orrery::lab {
 
 namespace {
 
-bool is_claim(const lang::CommandBody& body) {
-  return lang::arguments_of(body, "expect") != nullptr ||
-         lang::arguments_of(body, "goal") != nullptr ||
-         lang::arguments_of(body, "until") != nullptr;
-}
-
 // Another run than the one before?
 bool begins_anew(const lang::CommandBody& body) {
   const lang::Arguments* load = lang::arguments_of(body, "load");
@@ -69,7 +63,7 @@ LabScene Play::next() {
   }
   if (!scene.outcome.error && !is_ahead_) foresee(scene);
   ended_ = scene.outcome.error || holds_alternative<lang::Quit>(scene.outcome.demand);
-  if (!scene.outcome.error && is_claim(scene.command.body)) ++held_;
+  if (!scene.outcome.error && is_command(scene.command.body, {"expect", "goal", "until"})) ++held_;
   skip_empty_blocks();
   return scene;
 }

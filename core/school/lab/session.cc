@@ -1,5 +1,6 @@
 #include "lab/session.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/overloaded.h"
@@ -55,6 +56,11 @@ std::vector<const lang::Command*> commands_of(const lang::Script& script) {
     for (const lang::Command& command : block.commands) out.push_back(&command);
   }
   return out;
+}
+
+bool is_command(const lang::CommandBody& body, std::initializer_list<std::string_view> names) {
+  return std::ranges::any_of(
+      names, [&](std::string_view name) { return lang::arguments_of(body, name) != nullptr; });
 }
 
 bool holds_disks(const sim::Timeline& timeline) {

@@ -5,9 +5,11 @@
 //            written lies where it was told to write.
 #pragma once
 
+#include <initializer_list>
 #include <memory>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/waiting/patience.h"
@@ -70,6 +72,8 @@ class HostSession {
 Result<lang::Script> script_in(const std::string& file, const Variation& variation = {});
 // Of all its blocks. They are good as long as the script is.
 std::vector<const lang::Command*> commands_of(const lang::Script& script);
+// Is it a command of one of these names?
+bool is_command(const lang::CommandBody& body, std::initializer_list<std::string_view> names);
 
 // Has a data directory or a snapshot been put into the run? Then a file that tells of it holds somebody's data.
 bool holds_disks(const sim::Timeline& timeline);

@@ -4,14 +4,11 @@
 //            budget ran out. Data go to stdout, words to stderr; colour only on a terminal.
 #pragma once
 
-#include <memory>
+#include <cstddef>
 #include <string>
 #include <vector>
 
 #include "cli/print.h"
-#include "door/tls/token_key.h"
-#include "door/world/endpoints.h"
-#include "sim/world.h"
 
 namespace orrery::cli {
 
@@ -91,11 +88,6 @@ int grade(const GradeOptions& options);
 
 // `what`: a script or a lab to begin with, or a saved run (*.orrery); empty = three members.
 int console(const std::string& what);
-
-// The same over a world of this configuration, settled, with its door open. `token_key` as in LiveServerOptions.
-int console_with_server(sim::WorldConfig config,
-                        const std::vector<door::MemberAddresses>& addresses,
-                        std::shared_ptr<const door::TokenKey> token_key, const std::string& record);
 
 struct ReplayOptions {
   std::vector<std::string> files;

@@ -67,30 +67,4 @@ int console(const std::string& what) {
   return conversation.converse(greeting_of(session.interpreter().world()));
 }
 
-int console_with_server(sim::WorldConfig config,
-                        const std::vector<door::MemberAddresses>& addresses,
-                        std::shared_ptr<const door::TokenKey> token_key,
-                        const std::string& record) {
-  auto door = door::SteppedServer::listen(config, addresses, std::move(token_key));
-  if (!door) return stopped(door.error());
-  const std::vector<std::string> endpoints = (*door)->endpoints();
-  config.places.resize(config.members);
-  for (std::size_t i = 0; i < endpoints.size(); ++i) {
-    config.places[i].client_url = "http://" + endpoints[i];
-  }
-  lab::HostSession session;
-  session.interpreter().adopt(sim::Timeline(config));
-  Conversation conversation(session, terminal_style());
-  if (!conversation.take("settle")) return conversation.status();
-  const auto opened = conversation.open(std::move(*door));
-  if (!opened) return stopped(opened.error());
-  out(door::environment_of(endpoints) + "\n");
-  const int status = conversation.converse(
-      "The world stands still: whoever calls waits until you crank. `step`, `next`, `settle`; "
-      "`help` lists\nthe commands, `quit` ends.\n");
-  if (record.empty()) return status;
-  const auto saved = session.save(record, true);
-  return saved ? status : stopped(saved.error());
-}
-
 }  // namespace orrery::cli

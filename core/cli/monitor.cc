@@ -31,19 +31,13 @@ struct Asking {
 };
 
 // Members say themselves that they are unavailable, too.
-Result<Bytes> call(Asking& asking, std::string_view method, BytesView request) {
+template <class Response>
+Result<Response> ask(Asking& asking, std::string_view method, BytesView request = {}) {
   constexpr int kUnavailable = 14;  // gRPC's
-  door::GrpcClient::Reply reply = asking.caller.ask(method, request, kTimeout, asking.token);
+  const door::GrpcClient::Reply reply = asking.caller.ask(method, request, kTimeout, asking.token);
   asking.is_connected = reply.code != kUnavailable || reply.words.starts_with("etcdserver: ");
   if (reply.code != 0) return fail(Errc::Unavailable, reply.words);
-  return std::move(reply.bytes);
-}
-
-template <class Response>
-Result<Response> ask(Asking& asking, std::string_view method, BytesView request) {
-  const auto bytes = call(asking, method, request);
-  if (!bytes) return fail(bytes.error());
-  return rpc::decode<Response>(*bytes);
+  return rpc::decode<Response>(reply.bytes);
 }
 
 // Each round anew: tokens end. Empty = it is let in, or nobody is asked for a name.
@@ -66,21 +60,18 @@ void ask_keys(Asking& asking, MemberSample& sample) {
   range.range_end = range.key;
   range.count_only = true;
   range.serializable = true;
-  const auto bytes = call(asking, "/etcdserverpb.KV/Range", rpc::encode(range));
-  const auto found = bytes ? rpc::decode<rpc::RangeResponse>(*bytes) : fail(bytes.error());
+  const auto found = ask<rpc::RangeResponse>(asking, "/etcdserverpb.KV/Range", rpc::encode(range));
   if (found) sample.keys = found->count;
   if (!found) sample.trouble = found.error().detail;
 }
 
 std::optional<std::uint64_t> ask_auth_revision(Asking& asking) {
-  const auto auth =
-      ask<rpc::AuthStatusResponse>(asking, "/etcdserverpb.Auth/AuthStatus", BytesView());
+  const auto auth = ask<rpc::AuthStatusResponse>(asking, "/etcdserverpb.Auth/AuthStatus");
   return auth ? std::optional(auth->auth_revision) : std::nullopt;
 }
 
 void ask_status(Asking& asking, MemberSample& sample) {
-  const auto status =
-      ask<rpc::StatusResponse>(asking, "/etcdserverpb.Maintenance/Status", BytesView());
+  const auto status = ask<rpc::StatusResponse>(asking, "/etcdserverpb.Maintenance/Status");
   if (!status) {
     sample.trouble = status.error().detail;
     return;
@@ -120,8 +111,7 @@ void ask_hash(Asking& asking, MemberSample& sample, std::int64_t revision) {
 // revision doesn't show that. Between two questions a member may have gone on, so both are asked twice.
 void judge_applied(std::vector<Asking>& callers, Round& round) {
   const auto again = [&](std::size_t i) {
-    const auto status =
-        ask<rpc::StatusResponse>(callers[i], "/etcdserverpb.Maintenance/Status", BytesView());
+    const auto status = ask<rpc::StatusResponse>(callers[i], "/etcdserverpb.Maintenance/Status");
     const MemberSample& one = round.samples[i];
     return status && status->raft_applied_index == one.applied &&
            status->header.revision == one.revision;
@@ -181,8 +171,6 @@ Round ask_round(std::vector<Asking>& callers, const MonitorOptions& options, con
   }
   for (std::size_t i = 0; i < callers.size(); ++i) {
     if (round.samples[i].trouble.empty()) ask_hash(callers[i], round.samples[i], lowest);
-  }
-  for (std::size_t i = 0; i < callers.size(); ++i) {
     round.samples[i].is_connected = callers[i].is_connected;
   }
   judge(round, options);
@@ -195,10 +183,9 @@ Round ask_round(std::vector<Asking>& callers, const MonitorOptions& options, con
 // /metrics while the rounds go on.
 class MetricsPort {
  public:
-  static Result<std::unique_ptr<MetricsPort>> open(std::uint16_t port) {
-    auto acceptor = door::Acceptor::listen("127.0.0.1", port);
-    if (!acceptor) return fail(acceptor.error());
-    return std::unique_ptr<MetricsPort>(new MetricsPort(std::move(*acceptor)));
+  explicit MetricsPort(std::unique_ptr<door::Acceptor> acceptor)
+      : http_(1, mailbox_), acceptor_(std::move(acceptor)) {
+    acceptor_->start(http_.handlers());
   }
 
   std::uint16_t port() const { return acceptor_->port(); }
@@ -224,11 +211,6 @@ class MetricsPort {
   }
 
  private:
-  explicit MetricsPort(std::unique_ptr<door::Acceptor> acceptor)
-      : http_(1, mailbox_), acceptor_(std::move(acceptor)) {
-    acceptor_->start(http_.handlers());
-  }
-
   door::Mailbox<door::Incoming> mailbox_;
   door::HttpServer http_;
   std::unique_ptr<door::Acceptor> acceptor_;
@@ -274,11 +256,11 @@ int monitor(const MonitorOptions& options) {
   for (const std::string& endpoint : options.endpoints) {
     callers.push_back({.caller = door::GrpcClient(endpoint, *tls), .token = {}});
   }
-  std::unique_ptr<MetricsPort> metrics;
+  std::optional<MetricsPort> metrics;
   if (options.metrics_port && !options.once) {
-    auto opened = MetricsPort::open(*options.metrics_port);
+    auto opened = door::Acceptor::listen("127.0.0.1", *options.metrics_port);
     if (!opened) return stopped(opened.error());
-    metrics = std::move(*opened);
+    metrics.emplace(std::move(*opened));
     err(text("orrery: http://127.0.0.1:{}/metrics\n", metrics->port()));
   }
   Round round;
@@ -291,9 +273,8 @@ int monitor(const MonitorOptions& options) {
       err(verdict_of(round));
       return status_of_round(round);
     }
-    const Nanos pause = seconds(options.every_seconds);
-    if (metrics != nullptr) {
-      metrics->serve(round, pause);
+    if (metrics) {
+      metrics->serve(round, seconds(options.every_seconds));
     } else {
       ::sleep(static_cast<unsigned>(options.every_seconds));
     }

@@ -1,8 +1,9 @@
 #include "cli/serve.h"
 
 #include "base/text.h"
-#include "cli/commands.h"
+#include "cli/conversation.h"
 #include "cli/print.h"
+#include "cli/scenes.h"
 #include "door/world/live_server.h"
 #include "etcd/serving/auth_token.h"
 #include "etcd/serving/live_console.h"
@@ -89,7 +90,26 @@ int serve_paused(const ServeOptions& options, const door::LiveServerOptions& wan
   addresses.reserve(wanted.places.size());
   for (const door::LiveServerOptions::Place& place : wanted.places)
     addresses.push_back(place.addresses);
-  return console_with_server(config, addresses, wanted.token_key, options.record);
+  auto door = door::SteppedServer::listen(config, addresses, wanted.token_key);
+  if (!door) return stopped(door.error());
+  const std::vector<std::string> endpoints = (*door)->endpoints();
+  config.places.resize(config.members);
+  for (std::size_t i = 0; i < endpoints.size(); ++i) {
+    config.places[i].client_url = "http://" + endpoints[i];
+  }
+  lab::HostSession session;
+  session.interpreter().adopt(sim::Timeline(config));
+  Conversation conversation(session, terminal_style());
+  if (!conversation.take("settle")) return conversation.status();
+  const auto opened = conversation.open(std::move(*door));
+  if (!opened) return stopped(opened.error());
+  out(door::environment_of(endpoints) + "\n");
+  const int status = conversation.converse(
+      "The world stands still: whoever calls waits until you crank. `step`, `next`, `settle`; "
+      "`help` lists\nthe commands, `quit` ends.\n");
+  if (options.record.empty()) return status;
+  const auto saved = session.save(options.record, true);
+  return saved ? status : stopped(saved.error());
 }
 
 // Whoever sits before it may hurt the cluster.

@@ -18,15 +18,11 @@ datadir::Sink printer(bool json) {
   };
 }
 
-// An error with the file in front.
-int stopped_at(const std::string& file, const Error& error) {
-  const bool has_file = error.detail.starts_with(file);
-  return stopped({error.code, has_file ? error.detail : text("{}: {}", file, error.detail)});
-}
-
-// What is damaged does not hold; what cannot be found is wrong use.
+// Says the error with the file in front. What is damaged does not hold; what cannot be found is wrong use.
 int status_of(const std::string& file, const Error& error) {
-  const int status = stopped_at(file, error);
+  const bool has_file = error.detail.starts_with(file);
+  const int status =
+      stopped({error.code, has_file ? error.detail : text("{}: {}", file, error.detail)});
   const bool damaged = error.code == Errc::Corrupt || error.code == Errc::Torn;
   return damaged ? kDoesNotHold : status;
 }

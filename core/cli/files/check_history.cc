@@ -12,6 +12,7 @@
 #include "host/found/unpack.h"
 #include "lab/session.h"
 #include "lang/text/encoding.h"
+#include "story/words.h"
 
 namespace orrery::cli {
 namespace {
@@ -22,19 +23,11 @@ using checks::Order;
 
 constexpr int kNotKnown = 3;
 
-class Deadline {
- public:
-  explicit Deadline(std::uint64_t seconds)
-      : end_(std::chrono::steady_clock::now() +
-             std::chrono::seconds(std::min<std::uint64_t>(seconds, 1'000'000'000))) {}
+using Clock = std::chrono::steady_clock;
 
-  static bool go_on(void* whose) {
-    return std::chrono::steady_clock::now() < static_cast<const Deadline*>(whose)->end_;
-  }
-
- private:
-  std::chrono::steady_clock::time_point end_;
-};
+bool is_before(void* deadline) {
+  return Clock::now() < *static_cast<const Clock::time_point*>(deadline);
+}
 
 std::string key_words(const KeyVerdict& one) {
   return one.key.empty() ? std::string() : text("key {}: ", quoted(one.key));
@@ -63,8 +56,8 @@ std::string words_of(const HistoryVerdict& verdict, const CheckHistoryOptions& o
       out += "  " + checks::to_text(misfit) + "\n";
     }
     if (one.order != Order::NotKnown) continue;
-    out += text("  {}{} of {} operation{} were put in order\n", key_words(one), one.ordered,
-                one.operations, one.operations == 1 ? "" : "s");
+    out += text("  {}{} of {} were put in order\n", key_words(one), one.ordered,
+                story::count_words(one.operations, "operation"));
   }
   return out;
 }
@@ -115,10 +108,11 @@ int check_history(const CheckHistoryOptions& options) {
     if (!bytes) return stopped(bytes.error());
     const auto history = history_in(file, *bytes);
     if (!history) return stopped(history.error());
-    Deadline deadline(options.seconds);
+    Clock::time_point deadline = Clock::now() + std::chrono::seconds(std::min<std::uint64_t>(
+                                                    options.seconds, 1'000'000'000));
     const std::uint64_t megabytes = std::min<std::uint64_t>(options.megabytes, 1'000'000);
     const HistoryVerdict verdict = checks::judge(
-        *history, {.bytes = megabytes * 1'000'000, .go_on = &Deadline::go_on, .whose = &deadline});
+        *history, {.bytes = megabytes * 1'000'000, .go_on = is_before, .whose = &deadline});
     out(options.json ? json_of(file, verdict) : text("{}: {}", file, words_of(verdict, options)));
     if (verdict.order == Order::None) status = kDoesNotHold;
     if (verdict.order == Order::NotKnown && status == kHolds) status = kNotKnown;

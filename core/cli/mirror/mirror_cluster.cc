@@ -1,7 +1,5 @@
 #include "cli/mirror/mirror_cluster.h"
 
-#include <utility>
-
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"
@@ -43,6 +41,11 @@ bool disarms_everything(rpc::Request& request) {
          alarm->member_id == rpc::AlarmRequest{}.member_id;
 }
 
+Result<rpc::StatusResponse> status_at(GrpcClient& caller) {
+  const auto bytes = caller.call("/etcdserverpb.Maintenance/Status", BytesView(), kPatience);
+  return bytes ? rpc::decode<rpc::StatusResponse>(*bytes) : fail(bytes.error());
+}
+
 }  // namespace
 
 Result<MirroredCluster> MirroredCluster::reach(const std::vector<std::string>& endpoints,
@@ -51,10 +54,7 @@ Result<MirroredCluster> MirroredCluster::reach(const std::vector<std::string>& e
   out.endpoints_ = endpoints;
   out.login_ = login;
   for (const std::string& endpoint : endpoints) {
-    out.callers_.emplace_back(endpoint);
-    const auto bytes =
-        out.callers_.back().call("/etcdserverpb.Maintenance/Status", BytesView(), kPatience);
-    const auto status = bytes ? rpc::decode<rpc::StatusResponse>(*bytes) : fail(bytes.error());
+    const auto status = status_at(out.callers_.emplace_back(endpoint));
     if (!status) {
       return fail(Errc::Unavailable, text("--endpoints {}: {}", endpoint, status.error().detail));
     }
@@ -126,8 +126,7 @@ Reply MirroredCluster::disarm(std::size_t endpoint, const rpc::Request& request,
 // etcdctl looks for it before it moves a leader.
 std::size_t MirroredCluster::leaders_endpoint() {
   for (std::size_t i = 0; i < callers_.size(); ++i) {
-    const auto bytes = callers_[i].call("/etcdserverpb.Maintenance/Status", BytesView(), kPatience);
-    const auto status = bytes ? rpc::decode<rpc::StatusResponse>(*bytes) : fail(bytes.error());
+    const auto status = status_at(callers_[i]);
     if (status && status->leader.value() == status->header.member_id) return i;
   }
   return 0;

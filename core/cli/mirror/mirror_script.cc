@@ -94,6 +94,11 @@ class Mirror {
     }
   }
 
+  void tell_model(const std::string& line) {
+    const auto command = lang::parse_command_text("", line);
+    if (command) (void)model_.execute(*command);
+  }
+
   // -- what is no client's
 
   void leave_out(const lang::Command& command, std::string_view why) {
@@ -152,12 +157,8 @@ class Mirror {
       command.body = usual;
       (void)model_.execute(command);
     }
-    for (const char* line : {"until leader != none within 10s", "settle"}) {
-      const auto command = lang::parse_command_text("", line);
-      if (command && (lang::leader_number(world()) == 0 || std::string_view(line) == "settle")) {
-        (void)model_.execute(*command);
-      }
-    }
+    if (lang::leader_number(world()) == 0) tell_model("until leader != none within 10s");
+    tell_model("settle");
     std::vector<std::uint64_t> ids;
     for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
       ids.push_back(world().member(no).id().value());
@@ -326,16 +327,11 @@ class Mirror {
     }
   }
 
-  void settle() {
-    const auto command = lang::parse_command_text("", "settle");
-    if (command) (void)model_.execute(*command);
-  }
-
   void cancel(const lang::Command& command) {
     const std::string name = lang::arguments_of(command.body, "cancel")->text("WATCH");
     if (lang::find_program(world(), name).program != nullptr) return run_program(command);
     if (!pairs_.contains(name)) return leave_out(command, "no watch of this name is compared");
-    settle();
+    tell_model("settle");
     wait_for_model();
     end_watches({name});
     (void)model_.execute(command);
@@ -344,7 +340,7 @@ class Mirror {
   void finish() {
     if (began_) follow_programs(world().now());
     if (pairs_.empty()) return;
-    settle();
+    tell_model("settle");
     wait_for_model();
     std::vector<std::string> names;
     names.reserve(pairs_.size());

@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "console/conditions.h"
 #include "door/world/live_server.h"
+#include "host/descriptor.h"
 #include "host/interrupt.h"
 #include "hunt/hunt.h"
 #include "lang/parser.h"
@@ -26,57 +27,48 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
+// False: the time was over, or somebody has pressed Ctrl+C.
+bool read_to_end(const host::Descriptor& from, std::string& out) {
+  const auto until = Clock::now() + std::chrono::seconds(kMostSeconds);
+  constexpr int kBetweenLooks = 200;
+  while (Clock::now() < until && !host::Interrupt::came()) {
+    pollfd input{.fd = from.number(), .events = POLLIN, .revents = 0};
+    if (::poll(&input, 1, kBetweenLooks) <= 0) continue;
+    std::array<char, 65'536> buffer{};
+    const ssize_t got = ::read(from.number(), buffer.data(), buffer.size());
+    if (got <= 0) return true;
+    out.append(buffer.data(), static_cast<std::size_t>(got));
+  }
+  return false;
+}
+
 // A shell's command in a process group of its own, whose output is read to the end.
-class Program {
- public:
-  static Result<Program> start(const std::string& command, const std::string& endpoints) {
-    std::array<int, 2> ends{};
-    if (::pipe2(ends.data(), O_CLOEXEC) != 0) return fail(Errc::Io, std::strerror(errno));
-    Program out;
-    out.output_ = ends[0];
-    posix_spawn_file_actions_t files;
-    ::posix_spawn_file_actions_init(&files);
-    ::posix_spawn_file_actions_adddup2(&files, ends[1], STDOUT_FILENO);
-    posix_spawnattr_t how;
-    ::posix_spawnattr_init(&how);
-    ::posix_spawnattr_setflags(&how, POSIX_SPAWN_SETPGROUP);
-    std::string shell = "sh";
-    std::string flag = "-c";
-    std::string line = text("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS={}; {}", endpoints, command);
-    std::array<char*, 4> words{shell.data(), flag.data(), line.data(), nullptr};
-    const int failed = ::posix_spawn(&out.process_, "/bin/sh", &files, &how, words.data(), environ);
-    ::posix_spawn_file_actions_destroy(&files);
-    ::posix_spawnattr_destroy(&how);
-    ::close(ends[1]);
-    if (failed == 0) return out;
-    ::close(ends[0]);
-    return fail(Errc::Io, text("{}: {}", command, std::strerror(failed)));
-  }
-
-  // False: the time was over, or somebody has pressed Ctrl+C.
-  bool read_all(std::string& out) {
-    const auto until = Clock::now() + std::chrono::seconds(kMostSeconds);
-    constexpr int kBetweenLooks = 200;
-    bool has_ended = false;
-    while (!has_ended && Clock::now() < until && !host::Interrupt::came()) {
-      pollfd input{.fd = output_, .events = POLLIN, .revents = 0};
-      if (::poll(&input, 1, kBetweenLooks) <= 0) continue;
-      std::array<char, 65'536> buffer{};
-      const ssize_t got = ::read(output_, buffer.data(), buffer.size());
-      has_ended = got <= 0;
-      if (got > 0) out.append(buffer.data(), static_cast<std::size_t>(got));
-    }
-    ::close(output_);
-    if (!has_ended) ::kill(-process_, SIGKILL);
-    int status = 0;
-    ::waitpid(process_, &status, 0);
-    return has_ended;
-  }
-
- private:
-  pid_t process_ = 0;
-  int output_ = -1;
-};
+Result<void> run_shell(const std::string& command, const std::string& endpoints, TriedClient& out) {
+  std::array<int, 2> ends{};
+  if (::pipe2(ends.data(), O_CLOEXEC) != 0) return fail(Errc::Io, std::strerror(errno));
+  host::Descriptor output(ends[0]);
+  posix_spawn_file_actions_t files;
+  ::posix_spawn_file_actions_init(&files);
+  ::posix_spawn_file_actions_adddup2(&files, ends[1], STDOUT_FILENO);
+  posix_spawnattr_t how;
+  ::posix_spawnattr_init(&how);
+  ::posix_spawnattr_setflags(&how, POSIX_SPAWN_SETPGROUP);
+  std::string shell = "sh";
+  std::string flag = "-c";
+  std::string line = text("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS={}; {}", endpoints, command);
+  std::array<char*, 4> words{shell.data(), flag.data(), line.data(), nullptr};
+  pid_t process = 0;
+  const int failed = ::posix_spawn(&process, "/bin/sh", &files, &how, words.data(), environ);
+  ::posix_spawn_file_actions_destroy(&files);
+  ::posix_spawnattr_destroy(&how);
+  ::close(ends[1]);
+  if (failed != 0) return fail(Errc::Io, text("{}: {}", command, std::strerror(failed)));
+  out.has_ended = read_to_end(output, out.printed);
+  output.close();
+  if (!out.has_ended) ::kill(-process, SIGKILL);
+  ::waitpid(process, nullptr, 0);
+  return {};
+}
 
 Result<lang::Condition> condition_in(const std::string& line) {
   const auto command = lang::parse_command_text("when", line);
@@ -134,8 +126,7 @@ Result<TriedClient> try_client(const std::string& program, const sim::WorldConfi
   });
   Result<void> served;
   std::thread world([&] { served = (*door)->run(); });
-  auto running = Program::start(program, joined((*door)->endpoints(), ","));
-  if (running) out.has_ended = running->read_all(out.printed);
+  const auto running = run_shell(program, joined((*door)->endpoints(), ","), out);
   (*door)->stop();
   world.join();
   if (!running) return fail(running.error());

@@ -1,5 +1,4 @@
 // The program as a person or a script meets it: arguments, streams, exit statuses.
-#include <algorithm>
 #include <filesystem>
 #include <string>
 #include <unistd.h>
@@ -215,6 +214,16 @@ TEST(Program, HuntsInPartsAreSummedUp) {
   const Ran cut = orrery("hunt --merge " + one + " " + two);
   EXPECT_NE(cut.err.find("was cut short"), std::string::npos) << cut.err;
   EXPECT_NE(cut.status, 2);
+}
+
+TEST(Program, AMergeCountsEmptyLinesWhenItNamesAWrongOne) {
+  const std::string file = scratch("gaps.json");
+  ASSERT_TRUE(host::write_file(file, "\n\nnonsense\n"));
+
+  const Ran ran = orrery("hunt --merge " + file);
+
+  EXPECT_EQ(ran.status, 2);
+  EXPECT_NE(ran.err.find(file + ":3: expected a line"), std::string::npos) << ran.err;
 }
 
 TEST(Program, PartsOfHuntsForOtherClaimsAreNotSummedUp) {

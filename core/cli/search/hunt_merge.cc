@@ -74,9 +74,10 @@ Result<void> take_file(Merge& merge, const std::string& file) {
   const auto read = host::read_file(file);
   if (!read) return fail(read.error());
   const std::string bytes = lang::utf8_text(*read);
-  const std::vector<std::string_view> lines = words_in(bytes, "\n");
+  const std::vector<std::string_view> lines = lines_in(bytes);
   bool ends = false;
   for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (lines[i].empty()) continue;
     const Json line = parse_json(lines[i]);
     const bool is_cut = line.is_discarded() && i + 1 == lines.size() && !bytes.ends_with('\n');
     if (is_cut) break;

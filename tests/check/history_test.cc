@@ -15,6 +15,18 @@
 namespace orrery::checks {
 namespace {
 
+// Everything in the text, one behind the other.
+Result<std::vector<Edn>> read_edn_all(std::string_view text) {
+  EdnReader reader(text);
+  std::vector<Edn> out;
+  while (reader.peek() != '\0') {
+    auto one = reader.read();
+    if (!one) return fail(one.error());
+    out.push_back(std::move(*one));
+  }
+  return out;
+}
+
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using Kind = Operation::Kind;

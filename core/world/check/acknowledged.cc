@@ -28,21 +28,20 @@ void add_delete(const rpc::DeleteRangeRequest& request, std::int64_t deleted, st
   out.push_back(event);
 }
 
-// An inner transaction's header is not filled: all of it happens at the outer one's revision.
-void add_txn(const rpc::TxnRequest& txn, const rpc::TxnResponse& response, std::int64_t revision,
-             Events& out) {
-  const auto& asked = response.succeeded ? txn.success : txn.failure;
-  const std::size_t known = std::min(asked.size(), response.responses.size());
-  for (std::size_t i = 0; i < known; ++i) {
-    const auto& request = asked[i].request;
-    const auto& answer = response.responses[i].response;
-    if (const auto* put = get_if<rpc::PutRequest>(&request)) add_put(*put, revision, out);
-    const auto* erase = get_if<rpc::DeleteRangeRequest>(&request);
-    const auto* erased = get_if<rpc::DeleteRangeResponse>(&answer);
-    if (erase != nullptr && erased != nullptr) add_delete(*erase, erased->deleted, revision, out);
-    const auto* inner = get_if<rpc::TxnRequest>(&request);
-    const auto* told = get_if<rpc::TxnResponse>(&answer);
-    if (inner != nullptr && told != nullptr) add_txn(*inner, *told, revision, out);
+// Of a request, or of a part of a transaction. An inner transaction's header is not filled: all of it happens at the
+// outer one's revision.
+template <class Asked, class Answer>
+void add_events(const Asked& request, const Answer& answer, std::int64_t revision, Events& out) {
+  if (const auto* put = get_if<rpc::PutRequest>(&request)) add_put(*put, revision, out);
+  const auto* erase = get_if<rpc::DeleteRangeRequest>(&request);
+  const auto* erased = get_if<rpc::DeleteRangeResponse>(&answer);
+  if (erase != nullptr && erased != nullptr) add_delete(*erase, erased->deleted, revision, out);
+  const auto* txn = get_if<rpc::TxnRequest>(&request);
+  const auto* told = get_if<rpc::TxnResponse>(&answer);
+  if (txn == nullptr || told == nullptr) return;
+  const auto& asked = told->succeeded ? txn->success : txn->failure;
+  for (std::size_t i = 0; i < std::min(asked.size(), told->responses.size()); ++i) {
+    add_events(asked[i].request, told->responses[i].response, revision, out);
   }
 }
 
@@ -51,15 +50,7 @@ void add_txn(const rpc::TxnRequest& txn, const rpc::TxnResponse& response, std::
 Events events_told_of(const rpc::Request& request, const rpc::Response& response) {
   Events out;
   const rpc::ResponseHeader* header = rpc::header_of(response);
-  if (header == nullptr) return out;
-  const std::int64_t revision = header->revision;
-  if (const auto* put = get_if<rpc::PutRequest>(&request)) add_put(*put, revision, out);
-  const auto* erase = get_if<rpc::DeleteRangeRequest>(&request);
-  const auto* erased = get_if<rpc::DeleteRangeResponse>(&response);
-  if (erase != nullptr && erased != nullptr) add_delete(*erase, erased->deleted, revision, out);
-  const auto* txn = get_if<rpc::TxnRequest>(&request);
-  const auto* told = get_if<rpc::TxnResponse>(&response);
-  if (txn != nullptr && told != nullptr) add_txn(*txn, *told, revision, out);
+  if (header != nullptr) add_events(request, response, header->revision, out);
   return out;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "check/service_claims.h"
+#include "sim/look_up.h"
 
 namespace orrery::checks {
 namespace {
@@ -14,16 +15,14 @@ constexpr std::int64_t kMillisecond = 1'000'000;
 // Whoever leads and has applied an entry of its own term has applied all that was ever committed. Where nobody has come
 // so far, members that are down or behind may still have the lease.
 bool is_surely_gone(const World& world, LeaseId lease) {
-  const server::Running* newest = nullptr;
+  bool one_knows_all = false;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const Member& member = world.member(no);
-    if (!member.up()) continue;
-    const server::Running& run = member.running();
-    if (run.lessor.find(lease) != nullptr) return false;
-    const bool knows_all = run.lessor.is_primary() && run.applied_term == run.raft.term();
-    if (knows_all && (newest == nullptr || run.raft.term() > newest->raft.term())) newest = &run;
+    const server::Running* run = sim::find_running(world, no);
+    if (run == nullptr) continue;
+    if (run->lessor.find(lease) != nullptr) return false;
+    if (run->lessor.is_primary() && run->applied_term == run->raft.term()) one_knows_all = true;
   }
-  return newest != nullptr;
+  return one_knows_all;
 }
 
 // One of them was replaced and has not heard of it: it knows no newer leases, and says so to whoever asks. etcd's does,
@@ -38,8 +37,8 @@ bool have_two_primaries(const World& world) {
 }
 
 void judge_renewal(const World& world, const client::Call& call, Violations& out) {
-  const auto* group = get_if<rpc::LeaseRequest>(&call.request);
-  const auto* renewal = group == nullptr ? nullptr : get_if<rpc::LeaseKeepAliveRequest>(group);
+  const auto* renewal =
+      get_if<rpc::LeaseKeepAliveRequest>(get_if<rpc::LeaseRequest>(&call.request));
   if (renewal == nullptr || !call.answer || call.answer->error) return;
   const auto& response = get<rpc::LeaseResponse>(call.answer->response);
   const std::int64_t ttl = get<rpc::LeaseKeepAliveResponse>(response).ttl;

@@ -9,23 +9,14 @@
 namespace orrery::checks {
 namespace {
 
-bool wrote(const rpc::TxnResponse& response) {
-  return std::ranges::any_of(response.responses, [](const rpc::ResponseOp& op) {
-    return visit(
-        Overloaded{[](const rpc::PutResponse&) { return true; },
-                   [](const rpc::DeleteRangeResponse& erased) { return erased.deleted > 0; },
-                   [](const rpc::TxnResponse& inner) { return wrote(inner); },
-                   [](const auto&) { return false; }},
-        op.response);
-  });
-}
-
-bool wrote(const rpc::Response& response) {
-  return visit(Overloaded{[](const rpc::PutResponse&) { return true; },
-                          [](const rpc::DeleteRangeResponse& erased) { return erased.deleted > 0; },
-                          [](const rpc::TxnResponse& txn) { return wrote(txn); },
-                          [](const auto&) { return false; }},
-               response);
+// Of a response, or of a part of a transaction's.
+template <class Answer>
+bool wrote(const Answer& answer) {
+  if (const auto* erased = get_if<rpc::DeleteRangeResponse>(&answer)) return erased->deleted > 0;
+  const auto* txn = get_if<rpc::TxnResponse>(&answer);
+  if (txn == nullptr) return holds_alternative<rpc::PutResponse>(answer);
+  return std::ranges::any_of(txn->responses,
+                             [](const rpc::ResponseOp& op) { return wrote(op.response); });
 }
 
 // A transaction of reads is one read: serializable when all of them are.

@@ -2,22 +2,14 @@
 
 #include <algorithm>
 
+#include "sim/look_up.h"
+
 namespace orrery::checks {
 namespace {
 
 using server::CompactLane;
 using server::Member;
 using server::Running;
-
-// The client that takes part, if no other can. 0 = any.
-std::uint32_t sole_client(const sim::Action& action) {
-  if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) return timeout->client;
-  if (const auto* wake = get_if<sim::ClientWake>(&action)) return wake->client;
-  const auto* deliver = get_if<sim::Deliver>(&action);
-  const bool is_to_client =
-      deliver != nullptr && deliver->message.to.kind == server::Address::Kind::Client;
-  return is_to_client ? deliver->message.to.no : 0;
-}
 
 }  // namespace
 
@@ -82,7 +74,7 @@ Past::Past(const sim::World& before, const sim::Action& action)
       members_.emplace_back(before.member(reply->member), false);
     return;
   }
-  const std::uint32_t client = sole_client(action);
+  const std::uint32_t client = sim::client_reached_by(action);  // 0 = any may take part
   if (client == 0 && deliver != nullptr) {
     const std::uint32_t no = deliver->message.to.no;
     if (no - 1 < member_count_) members_.emplace_back(before.member(no), false);

@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "check/member_claims.h"
+#include "sim/look_up.h"
 
 namespace orrery::checks {
 namespace {
@@ -19,27 +20,17 @@ bool somebody_leads(const World& world) {
   return false;
 }
 
-// The configuration of whoever has applied most.
-const server::Membership* newest_members(const World& world) {
-  const Member* newest = nullptr;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const Member& member = world.member(no);
-    if (!member.up()) continue;
-    if (newest == nullptr || member.running().applied > newest->running().applied) newest = &member;
-  }
-  return newest == nullptr ? nullptr : &newest->running().membership;
-}
-
+// By the configuration of whoever has applied most.
 bool is_majority_up(const World& world) {
-  const server::Membership* members = newest_members(world);
-  if (members == nullptr) return false;
+  const server::Running* furthest = sim::find_furthest(world);
+  if (furthest == nullptr) return false;
   std::size_t up = 0;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
-    const rpc::Member* known = members->find(member.id());
+    const rpc::Member* known = furthest->membership.find(member.id());
     up += member.up() && known != nullptr && !known->is_learner ? 1U : 0U;
   }
-  return up > members->voters() / 2;
+  return up > furthest->membership.voters() / 2;
 }
 
 }  // namespace

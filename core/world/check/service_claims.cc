@@ -19,12 +19,9 @@ constexpr std::int64_t kSecond = 1'000'000'000;
 // What the answer promises: a lease's id and its whole time.
 std::pair<LeaseId, std::int64_t> promised(const rpc::Response& response) {
   const auto* group = get_if<rpc::LeaseResponse>(&response);
-  if (group == nullptr) return {};
-  if (const auto* grant = get_if<rpc::LeaseGrantResponse>(group)) {
-    return {grant->id, grant->ttl};
-  }
-  const auto* alive = get_if<rpc::LeaseKeepAliveResponse>(group);
-  return alive == nullptr ? std::pair<LeaseId, std::int64_t>() : std::pair(alive->id, alive->ttl);
+  if (const auto* grant = get_if<rpc::LeaseGrantResponse>(group)) return {grant->id, grant->ttl};
+  if (const auto* kept = get_if<rpc::LeaseKeepAliveResponse>(group)) return {kept->id, kept->ttl};
+  return {};
 }
 
 // How far the fastest clock has run ahead of the world's since the promise was asked for.
@@ -182,8 +179,8 @@ void judge_holders(const World& world, Violations& out) {
 bool was_revoked_by_a_client(const World& world, LeaseId lease) {
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
-      const auto* group = get_if<rpc::LeaseRequest>(&call.request);
-      const auto* revoke = group == nullptr ? nullptr : get_if<rpc::LeaseRevokeRequest>(group);
+      const auto* revoke =
+          get_if<rpc::LeaseRevokeRequest>(get_if<rpc::LeaseRequest>(&call.request));
       if (revoke != nullptr && revoke->id == lease) return true;
     }
   }

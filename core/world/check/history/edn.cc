@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/utf8.h"
 
 namespace orrery::checks {
 namespace {
@@ -20,22 +21,6 @@ char closing_of(char opening) {
 
 char lower(char c) {
   return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
-void append_letter(std::string& out, std::uint32_t letter) {
-  const auto add = [&](std::uint32_t value) { out += static_cast<char>(value); };
-  if (letter < 0x80) return add(letter);
-  if (letter < 0x800) {
-    add(0xc0U | (letter >> 6U));
-  } else if (letter < 0x10000) {
-    add(0xe0U | (letter >> 12U));
-    add(0x80U | ((letter >> 6U) & 0x3fU));
-  } else {
-    add(0xf0U | (letter >> 18U));
-    add(0x80U | ((letter >> 12U) & 0x3fU));
-    add(0x80U | ((letter >> 6U) & 0x3fU));
-  }
-  add(0x80U | (letter & 0x3fU));
 }
 
 // Tables make 3.0 of 3 where a column has gaps.
@@ -71,12 +56,19 @@ std::size_t append_escaped(std::string& out, std::string_view name) {
   const bool is_half = *letter >= 0xd800 && *letter < 0xdc00 && name.substr(5).starts_with('\\');
   const auto other = is_half ? numbered_letter(name.substr(6)) : std::nullopt;
   const bool is_whole = other && *other >= 0xdc00 && *other < 0xe000;
-  append_letter(out,
-                is_whole ? 0x10000U + ((*letter - 0xd800U) << 10U) + (*other - 0xdc00U) : *letter);
+  append_utf8(out,
+              is_whole ? 0x10000U + ((*letter - 0xd800U) << 10U) + (*other - 0xdc00U) : *letter);
   return is_whole ? 11 : 5;
 }
 
 }  // namespace
+
+std::optional<std::int64_t> integer_in(std::string_view digits) {
+  std::int64_t out = 0;
+  const char* const end = digits.data() + digits.size();
+  const auto read = std::from_chars(digits.data(), end, out);
+  return read.ec == std::errc{} && read.ptr == end ? std::optional(out) : std::nullopt;
+}
 
 const Edn* Edn::find(std::string_view key) const {
   const auto is_key = [&](const Edn& one) {
@@ -239,24 +231,11 @@ Result<Edn> EdnReader::read_text() {
   return ends_early("a text without its end");
 }
 
-Result<std::vector<Edn>> read_edn_all(std::string_view text) {
-  EdnReader reader(text);
-  std::vector<Edn> out;
-  while (reader.peek() != '\0') {
-    auto one = reader.read();
-    if (!one) return fail(one.error());
-    out.push_back(std::move(*one));
-  }
-  return out;
-}
-
 std::string to_text(const Edn& value) {
   using Kind = Edn::Kind;
   if (value.kind == Kind::Nil) return "nil";
-  const bool is_many =
-      value.kind == Kind::List || value.kind == Kind::Set || value.kind == Kind::Map;
   const bool is_plain = value.text.find_first_of(" ,\"[](){}") == std::string::npos;
-  if (!is_many) return is_plain ? value.text : quoted(value.text);
+  if (!value.is_many()) return is_plain ? value.text : quoted(value.text);
   const std::size_t at_once = value.kind == Kind::Map ? 2 : 1;
   std::vector<std::string> parts;
   for (std::size_t i = 0; i + at_once <= value.items.size(); i += at_once) {

@@ -24,6 +24,7 @@ struct Edn {
 
   // The value of a key, a keyword or a text in any letter case; null when the map lacks it.
   const Edn* find(std::string_view key) const;
+  bool is_many() const { return kind == Kind::List || kind == Kind::Set || kind == Kind::Map; }
   bool is_pair() const { return kind == Kind::List && items.size() == 2; }
 
   friend bool operator==(const Edn&, const Edn&) = default;
@@ -65,8 +66,8 @@ class EdnReader {
   std::size_t counted_ = 0;
 };
 
-// Everything in the text, one behind the other.
-Result<std::vector<Edn>> read_edn_all(std::string_view text);
+// Nothing = it is none, or too large.
+std::optional<std::int64_t> integer_in(std::string_view digits);
 // The same words for equal values: sets and maps in order.
 std::string to_text(const Edn& value);
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
 #include "base/text.h"
@@ -12,14 +11,6 @@ namespace orrery::checks {
 namespace {
 
 constexpr std::string_view kBlanks = " \t\r";
-
-template <class Number>
-std::optional<Number> number_in(std::string_view digits) {
-  Number out = 0;
-  const char* const end = digits.data() + digits.size();
-  const auto read = std::from_chars(digits.data(), end, out);
-  return read.ec == std::errc{} && read.ptr == end ? std::optional(out) : std::nullopt;
-}
 
 std::string in_small_letters(std::string_view word) {
   std::string out(word);
@@ -62,7 +53,7 @@ Result<std::optional<ClientEvent>> event_of_line(std::string_view line) {
   for (std::size_t at = line.find(':'); at != std::string_view::npos; at = line.find(':', at + 1)) {
     const std::size_t end = std::min(line.find_first_of(kBlanks, at), line.size());
     const auto type = type_of(line.substr(at, end - at));
-    const auto process = number_in<std::int64_t>(last_word(line.substr(0, at)));
+    const auto process = integer_in(last_word(line.substr(0, at)));
     if (!type || !process || at == 0 || kBlanks.find(line[at - 1]) == std::string_view::npos) {
       continue;
     }
@@ -94,7 +85,7 @@ Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
   if (process != nullptr && process->kind != Edn::Kind::Nil) {
     // What the nemesis does is no client's.
     if (process->text.find("nemesis") != std::string::npos) return std::nullopt;
-    const auto number = number_in<std::int64_t>(process->text);
+    const auto number = integer_in(process->text);
     if (!number) {
       return fail(Errc::Corrupt,
                   text("expected the number of a process, found {}", excerpt(to_text(*process))));
@@ -128,8 +119,9 @@ Edn map_of_list(Edn list) {
 // What porcupine's own model of keys and values numbers: 0 get, 1 put, 2 append.
 std::string name_of_op(const Edn& op) {
   constexpr std::array kNames{"get", "put", "append"};
-  const auto number = number_in<std::size_t>(op.text);
-  return number && *number < kNames.size() ? kNames[*number] : in_small_letters(op.text);
+  const auto number = op.text.starts_with('-') ? std::nullopt : integer_in(op.text);
+  const bool is_known = number && *number < std::ssize(kNames);
+  return is_known ? kNames[static_cast<std::size_t>(*number)] : in_small_letters(op.text);
 }
 
 struct TimedEvent {
@@ -137,10 +129,9 @@ struct TimedEvent {
   ClientEvent event = {};
 };
 
-template <class Number>
-Number number_at(const Edn& map, std::string_view key, Number otherwise) {
+std::int64_t number_at(const Edn& map, std::string_view key, std::int64_t otherwise) {
   const Edn* const found = map.find(key);
-  return found == nullptr ? otherwise : number_in<Number>(found->text).value_or(otherwise);
+  return found == nullptr ? otherwise : integer_in(found->text).value_or(otherwise);
 }
 
 // An operation's call and its return.
@@ -155,8 +146,7 @@ Result<void> append_timed(std::vector<TimedEvent>& all, const Edn& operation) {
                 "an operation of porcupine's can be judged if its Input has an Op (get, put, "
                 "append or 0, 1, 2), a Key and a Value, and its Output a Value");
   }
-  ClientEvent event{.process = number_at<std::int64_t>(operation, "clientid", 0),
-                    .what = name_of_op(*op)};
+  ClientEvent event{.process = number_at(operation, "clientid", 0), .what = name_of_op(*op)};
   if (const Edn* const key = input->find("key")) event.key = to_text(*key);
   if (const Edn* const value = input->find("value")) event.value = *value;
   all.push_back({.time = call, .event = event});

@@ -6,9 +6,9 @@
 #include <string>
 #include <utility>
 
-#include "client/guests.h"
 #include "mvcc/interval.h"
 #include "proto/rpc/rpc.h"
+#include "sim/look_up.h"
 
 namespace orrery::checks {
 namespace {
@@ -75,18 +75,14 @@ class Listener {
     all_.operations.push_back(std::move(one));
   }
 
-  void note_keys(const rpc::Request& request) {
+  // `Asked` is a request, or a part of a transaction; so is `Answer` below.
+  template <class Asked>
+  void note_keys(const Asked& request) {
     if (const auto* put = get_if<rpc::PutRequest>(&request)) keys_.insert(text_of(put->key));
-    if (const auto* txn = get_if<rpc::TxnRequest>(&request)) note_keys(*txn);
-  }
-
-  void note_keys(const rpc::TxnRequest& txn) {
-    for (const auto* branch : {&txn.success, &txn.failure}) {
-      for (const rpc::RequestOp& op : *branch) {
-        if (const auto* put = get_if<rpc::PutRequest>(&op.request)) keys_.insert(text_of(put->key));
-        if (const auto* inner = get_if<rpc::TxnRequest>(&op.request)) note_keys(*inner);
-      }
-    }
+    const auto* txn = get_if<rpc::TxnRequest>(&request);
+    if (txn == nullptr) return;
+    for (const rpc::RequestOp& op : txn->success) note_keys(op.request);
+    for (const rpc::RequestOp& op : txn->failure) note_keys(op.request);
   }
 
   // The value of a put with a lease may go at any later time.
@@ -131,63 +127,51 @@ class Listener {
     if (counts && one.number == 0) out.push_back(reads(text_of(one.key), std::nullopt));
   }
 
-  void transact(const rpc::TxnRequest& txn, const rpc::TxnResponse& told, const Call& call,
+  template <class Asked, class Answer>
+  void has_done(const Asked& asked, const Answer& got, const Call& call,
                 std::vector<Operation>& out) {
-    if (told.succeeded) {
-      for (const rpc::Compare& one : txn.compare) compare(one, out);
+    const auto* get = get_if<rpc::RangeRequest>(&asked);
+    const auto* found = get_if<rpc::RangeResponse>(&got);
+    if (get != nullptr && found != nullptr) read(*get, *found, out);
+    if (const auto* one = get_if<rpc::PutRequest>(&asked)) put(*one, call, out);
+    if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&asked)) remove(*gone, out);
+    const auto* txn = get_if<rpc::TxnRequest>(&asked);
+    const auto* told = get_if<rpc::TxnResponse>(&got);
+    if (txn == nullptr || told == nullptr) return;
+    if (told->succeeded) {
+      for (const rpc::Compare& one : txn->compare) compare(one, out);
     }
-    const auto& branch = told.succeeded ? txn.success : txn.failure;
-    for (std::size_t i = 0; i < std::min(branch.size(), told.responses.size()); ++i) {
-      const auto& asked = branch[i].request;
-      const auto& got = told.responses[i].response;
-      const auto* get = get_if<rpc::RangeRequest>(&asked);
-      const auto* found = get_if<rpc::RangeResponse>(&got);
-      if (get != nullptr && found != nullptr) read(*get, *found, out);
-      if (const auto* one = get_if<rpc::PutRequest>(&asked)) put(*one, call, out);
-      if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&asked)) remove(*gone, out);
-      const auto* inner = get_if<rpc::TxnRequest>(&asked);
-      const auto* inner_told = get_if<rpc::TxnResponse>(&got);
-      if (inner != nullptr && inner_told != nullptr) transact(*inner, *inner_told, call, out);
+    const auto& branch = told->succeeded ? txn->success : txn->failure;
+    for (std::size_t i = 0; i < std::min(branch.size(), told->responses.size()); ++i) {
+      has_done(branch[i].request, told->responses[i].response, call, out);
     }
+  }
+
+  // Of a transaction either branch, or none.
+  template <class Asked>
+  void may_do(const Asked& asked, const Call& call, std::vector<Operation>& out) {
+    if (const auto* one = get_if<rpc::PutRequest>(&asked)) put(*one, call, out);
+    if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&asked)) remove(*gone, out);
+    const auto* txn = get_if<rpc::TxnRequest>(&asked);
+    if (txn == nullptr) return;
+    for (const rpc::RequestOp& op : txn->success) may_do(op.request, call, out);
+    for (const rpc::RequestOp& op : txn->failure) may_do(op.request, call, out);
   }
 
   void answer(const Call& call, std::size_t step, const rpc::Response& response) {
     std::vector<Operation> steps;
-    if (const auto* get = get_if<rpc::RangeRequest>(&call.request)) {
-      if (const auto* told = get_if<rpc::RangeResponse>(&response)) read(*get, *told, steps);
-      // Each key by itself: together they would be judged as one.
-      for (Operation& one : steps) add(std::move(one), call, step);
-      return;
+    has_done(call.request, response, call, steps);
+    // Of a range each key by itself: together they would be judged as one.
+    if (steps.size() > 1 && !holds_alternative<rpc::RangeRequest>(call.request)) {
+      return add({.kind = Kind::Transaction, .steps = std::move(steps)}, call, step);
     }
-    if (const auto* one = get_if<rpc::PutRequest>(&call.request)) put(*one, call, steps);
-    if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&call.request)) remove(*gone, steps);
-    const auto* txn = get_if<rpc::TxnRequest>(&call.request);
-    const auto* told = get_if<rpc::TxnResponse>(&response);
-    if (txn != nullptr && told != nullptr) transact(*txn, *told, call, steps);
-    if (steps.empty()) return;
-    if (steps.size() == 1) return add(std::move(steps.front()), call, step);
-    Operation together{.kind = Kind::Transaction};
-    together.steps = std::move(steps);
-    add(std::move(together), call, step);
+    for (Operation& one : steps) add(std::move(one), call, step);
   }
 
   void leave_open(const Call& call) {
     std::vector<Operation> steps;
-    if (const auto* one = get_if<rpc::PutRequest>(&call.request)) put(*one, call, steps);
-    if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&call.request)) remove(*gone, steps);
-    if (const auto* txn = get_if<rpc::TxnRequest>(&call.request)) leave_open(*txn, call, steps);
+    may_do(call.request, call, steps);
     for (Operation& one : steps) add(std::move(one), call, 0);
-  }
-
-  // Either branch, or none.
-  void leave_open(const rpc::TxnRequest& txn, const Call& call, std::vector<Operation>& out) {
-    for (const auto* branch : {&txn.success, &txn.failure}) {
-      for (const rpc::RequestOp& op : *branch) {
-        if (const auto* one = get_if<rpc::PutRequest>(&op.request)) put(*one, call, out);
-        if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&op.request)) remove(*gone, out);
-        if (const auto* inner = get_if<rpc::TxnRequest>(&op.request)) leave_open(*inner, call, out);
-      }
-    }
   }
 
   History all_;
@@ -197,12 +181,7 @@ class Listener {
 
 // The store of the member that has applied most.
 rpc::RangeResponse store_of(const sim::World& world) {
-  const server::Running* furthest = nullptr;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const server::Running& run = world.member(no).running();
-    if (furthest == nullptr || furthest->applied < run.applied) furthest = &run;
-  }
+  const server::Running* furthest = sim::find_furthest(world);
   rpc::RangeRequest all;
   all.key = Blob(BytesView("\0", 1));
   all.range_end = all.key;
@@ -220,12 +199,9 @@ History history_of(const sim::Timeline& timeline, const Patience& patience) {
   bool has_begun = false;
   for (std::size_t step = 1; step <= length && patience.lasts(step, length); ++step) {
     const sim::Action& action = timeline.action_before(step);
-    const auto* submit = get_if<sim::Submit>(&action);
-    const auto* command =
-        submit == nullptr ? nullptr : get_if<client::GuestCommand>(&submit->command);
-    const auto* ask = command == nullptr ? nullptr : get_if<client::GuestAsk>(command);
+    const auto* ask = sim::guest_submitted<client::GuestAsk>(action);
     if (ask != nullptr && !std::exchange(has_begun, true)) listener.begin_with(store_of(world));
-    if (ask != nullptr) listener.ask(step, submit->client, *ask);
+    if (ask != nullptr) listener.ask(step, get<sim::Submit>(action).client, *ask);
     if (!world.perform(action)) break;
     for (const client::GuestNews& one : world.told()) listener.hear(step, one);
   }

@@ -1,6 +1,5 @@
 #include "check/history/shape.h"
 
-#include <charconv>
 #include <utility>
 
 namespace orrery::checks {
@@ -8,16 +7,8 @@ namespace {
 
 using Form = Edn::Kind;
 
-bool is_many(const Edn& value) {
-  return value.kind == Form::List || value.kind == Form::Set || value.kind == Form::Map;
-}
-
 std::optional<std::int64_t> number_of(const Edn& value) {
-  std::int64_t out = 0;
-  const char* const end = value.text.data() + value.text.size();
-  const auto read = std::from_chars(value.text.data(), end, out);
-  const bool is_number = value.kind == Form::Word && read.ec == std::errc{} && read.ptr == end;
-  return is_number ? std::optional(out) : std::nullopt;
+  return value.kind == Form::Word ? integer_in(value.text) : std::nullopt;
 }
 
 bool is_read(const ClientEvent& event) {
@@ -80,7 +71,7 @@ void ShapeFinder::see_question(const ClientEvent& event) {
   has_texts_ = has_texts_ || event.what == "get" || event.what == "put" || event.what == "append";
   if (event.what == "append") ++appends_;
   if (is_read(event) || is_swap(event)) return;
-  ++(is_many(*value) ? many_writes_ : single_writes_);
+  ++(value->is_many() ? many_writes_ : single_writes_);
 }
 
 void ShapeFinder::see_answer(const ClientEvent& event) {
@@ -92,7 +83,7 @@ void ShapeFinder::see_answer(const ClientEvent& event) {
   const bool has_version = value->is_pair() && (value->items[0].kind == Form::Nil ||
                                                 number_of(value->items[0]).has_value());
   if (has_version) ++pairs_read_;
-  if (!is_many(*value)) return;
+  if (!value->is_many()) return;
   ++many_read_;
   if (first_many_ == 0) first_many_ = event.line;
 }

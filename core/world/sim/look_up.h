@@ -1,0 +1,53 @@
+// Look-ups: what is often asked of a world or an action, where it may not be there.
+//   used by: check, story    uses: world.h
+#pragma once
+
+#include <cstdint>
+
+#include "sim/world.h"
+
+namespace orrery::sim {
+
+// Null while the member is down, or isn't there yet.
+inline const server::Running* find_running(const World& world, std::uint32_t no) {
+  const bool is_up = no >= 1 && no <= world.member_count() && world.member(no).up();
+  return is_up ? &world.member(no).running() : nullptr;
+}
+
+// The first of those that run and have applied most; null = none runs.
+inline const server::Running* find_furthest(const World& world) {
+  const server::Running* out = nullptr;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Running* run = find_running(world, no);
+    if (run != nullptr && (out == nullptr || run->applied > out->applied)) out = run;
+  }
+  return out;
+}
+
+inline const client::Client* find_client(const World& world, std::uint32_t no) {
+  const auto* found = world.clients().find(no);
+  return found == nullptr ? nullptr : &**found;
+}
+
+// The client whose timer is due, or who gets a message; 0 = the action is none of these.
+inline std::uint32_t client_reached_by(const Action& action) {
+  if (const auto* late = get_if<ClientTimeout>(&action)) return late->client;
+  if (const auto* wake = get_if<ClientWake>(&action)) return wake->client;
+  const auto* deliver = get_if<Deliver>(&action);
+  const bool is_to_client =
+      deliver != nullptr && deliver->message.to.kind == server::Address::Kind::Client;
+  return is_to_client ? deliver->message.to.no : 0;
+}
+
+template <class Command>
+const Command* submitted(const Action& action) {
+  const auto* submit = get_if<Submit>(&action);
+  return submit == nullptr ? nullptr : get_if<Command>(&submit->command);
+}
+
+template <class Command>
+const Command* guest_submitted(const Action& action) {
+  return get_if<Command>(submitted<client::GuestCommand>(action));
+}
+
+}  // namespace orrery::sim

@@ -9,6 +9,7 @@
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "base/words/excerpt.h"
+#include "base/words/pieces.h"
 #include "datadir/archive.h"
 
 namespace orrery::sim {
@@ -19,26 +20,11 @@ using server::Channel;
 using server::LaneId;
 using server::LaneKind;
 
-std::vector<std::string_view> words_of(std::string_view line) {
-  std::vector<std::string_view> out;
-  std::size_t i = 0;
-  while (i < line.size()) {
-    const std::size_t start = line.find_first_not_of(' ', i);
-    if (start == std::string_view::npos) break;
-    const std::size_t end = std::min(line.find(' ', start), line.size());
-    out.push_back(line.substr(start, end - start));
-    i = end;
-  }
-  return out;
-}
-
 template <class Number>
 std::optional<Number> read_number(std::string_view word) {
   Number out = 0;
   const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), out);
-  if (error != std::errc() || end != word.data() + word.size() || word.empty()) {
-    return std::nullopt;
-  }
+  if (error != std::errc() || end != word.data() + word.size()) return std::nullopt;
   return out;
 }
 
@@ -49,11 +35,31 @@ std::optional<Address> read_address(std::string_view word) {
   return word[0] == 'n' ? server::member_address(*no) : server::client_address(*no);
 }
 
+// "n2", or "c1": the number.
+std::optional<std::uint32_t> read_party(std::string_view word,
+                                        Address::Kind kind = Address::Kind::Member) {
+  const auto address = read_address(word);
+  return address && address->kind == kind ? std::optional(address->no) : std::nullopt;
+}
+
+// "5000000ns"
+std::optional<Nanos> read_time(std::string_view word) {
+  if (!word.ends_with("ns")) return std::nullopt;
+  const auto count = read_number<std::int64_t>(word.substr(0, word.size() - 2));
+  return count && *count >= 0 ? std::optional(Nanos(*count)) : std::nullopt;
+}
+
+// What stands before the sign, and behind it: nothing, where there is none.
+std::pair<std::string_view, std::string_view> parted_at(std::string_view word,
+                                                        std::string_view sign) {
+  const std::size_t at = word.find(sign);
+  if (at == std::string_view::npos) return {word, ""};
+  return {word.substr(0, at), word.substr(at + sign.size())};
+}
+
 std::optional<std::pair<Address, Address>> read_link(std::string_view word) {
-  const std::size_t arrow = word.find("->");
-  if (arrow == std::string_view::npos) return std::nullopt;
-  const auto from = read_address(word.substr(0, arrow));
-  const auto to = read_address(word.substr(arrow + 2));
+  const auto from = read_address(parted_at(word, "->").first);
+  const auto to = read_address(parted_at(word, "->").second);
   if (!from || !to) return std::nullopt;
   return std::pair(*from, *to);
 }
@@ -66,235 +72,195 @@ std::optional<Channel> read_channel(std::string_view word) {
   return std::nullopt;
 }
 
-// "append#17"
-std::optional<std::pair<Channel, std::uint64_t>> read_message_name(std::string_view word) {
-  const std::size_t hash = word.find('#');
-  if (hash == std::string_view::npos) return std::nullopt;
-  const auto number = read_number<std::uint64_t>(word.substr(hash + 1));
-  const auto channel = read_channel(word.substr(0, hash));
-  if (!number || !channel) return std::nullopt;
-  return std::pair(*channel, *number);
+// "n1->n2", "append#17"
+std::optional<MessageId> read_message(std::string_view between, std::string_view name) {
+  const auto link = read_link(between);
+  const auto channel = read_channel(parted_at(name, "#").first);
+  const auto number = read_number<std::uint64_t>(parted_at(name, "#").second);
+  if (!link || !channel || !number) return std::nullopt;
+  return MessageId{link->first, link->second, *channel, *number};
 }
 
-Result<Action> bad(std::string_view line, std::string_view expected) {
-  return fail(Errc::Syntax,
-              text("cannot read the action {}: expected {}", excerpt(line), expected));
-}
-
-template <class A>
-Result<Action> read_message_action(std::string_view line,
-                                   const std::vector<std::string_view>& words) {
-  constexpr std::string_view kForm = "VERB FROM->TO CHANNEL#NUMBER, e.g. deliver n1->n2 append#3";
-  if (words.size() != 3) return bad(line, kForm);
-  const auto link = read_link(words[1]);
-  const auto name = read_message_name(words[2]);
-  if (!link || !name) return bad(line, kForm);
-  return Action(A{{link->first, link->second, name->first, name->second}});
-}
-
-template <class A>
-Result<Action> read_link_action(std::string_view line, const std::vector<std::string_view>& words) {
-  const auto link = words.size() == 2 ? read_link(words[1]) : std::nullopt;
-  if (!link) return bad(line, "VERB FROM->TO, e.g. cut n1->n2");
-  return Action(A{link->first, link->second});
-}
-
-std::optional<LaneId> read_lane(std::string_view word) {
-  LaneId lane;
-  const std::size_t dot = word.find('.');
-  const std::string_view choice = dot == std::string_view::npos ? "" : word.substr(dot + 1);
-  word = word.substr(0, dot);
+// "n1", "stream-send#3.control"
+std::optional<RunLane> read_lane(std::string_view whose, std::string_view word) {
+  const auto member = read_party(whose);
+  const auto [name, choice] = parted_at(word, ".");
+  const auto [kind_name, digits] = parted_at(name, "#");
+  const auto no = read_number<std::uint64_t>(kind_name == name ? "0" : digits);
+  if (!member || !no) return std::nullopt;
+  LaneId lane{.no = *no};
   if (choice == "control") lane.choice = 1;
   if (choice == "response") lane.choice = 2;
   if (choice == "progress") lane.choice = 3;
-  const std::size_t hash = word.find('#');
-  if (hash != std::string_view::npos) {
-    const auto no = read_number<std::uint64_t>(word.substr(hash + 1));
-    if (!no) return std::nullopt;
-    lane.no = *no;
-    word = word.substr(0, hash);
-  }
   for (std::uint8_t kind = 0; kind < server::kLaneKinds; ++kind) {
     lane.kind = static_cast<LaneKind>(kind);
-    if (server::to_text(lane.kind) == word) return lane;
+    if (server::to_text(lane.kind) == kind_name) return RunLane{.member = *member, .lane = lane};
   }
   return std::nullopt;
 }
 
-Result<Action> read_run(std::string_view line, const std::vector<std::string_view>& words) {
-  constexpr std::string_view kForm = "run MEMBER LANE, e.g. run n1 apply";
-  if (words.size() != 3) return bad(line, kForm);
-  const auto member = read_address(words[1]);
-  const auto lane = read_lane(words[2]);
-  if (!member || member->kind != Address::Kind::Member || !lane) return bad(line, kForm);
-  return Action(RunLane{.member = member->no, .lane = *lane});
+// A line whose verb is known.
+struct ActionLine {
+  std::string_view all;
+  std::vector<std::string_view> words;
+  std::string_view form;  // what is expected
+
+  std::size_t size() const { return words.size(); }
+  // Behind the last one they are empty.
+  std::string_view operator[](std::size_t i) const { return i < size() ? words[i] : ""; }
+
+  Result<Action> bad() const {
+    return fail(Errc::Syntax, text("cannot read the action {}: expected {}", excerpt(all), form));
+  }
+};
+
+template <class A>
+Result<Action> read_message_action(const ActionLine& line) {
+  const auto message = read_message(line[1], line[2]);
+  return line.size() == 3 && message ? Action(A{*message}) : line.bad();
 }
 
-Result<Action> read_crash(std::string_view line, const std::vector<std::string_view>& words) {
-  constexpr std::string_view kForm = "crash MEMBER [keep SURVIVORS], e.g. crash n2 keep torn:3";
-  const auto member = words.size() >= 2 ? read_address(words[1]) : std::nullopt;
-  if (!member || member->kind != Address::Kind::Member) return bad(line, kForm);
-  Crash crash{.member = member->no, .survivors = {}};
-  if (words.size() == 2) return Action(crash);
-  if (words[2] != "keep" || words.size() < 4) return bad(line, kForm);
-  const auto at = static_cast<std::size_t>(words[3].data() - line.data());
-  const auto survivors = disk::parse_survivors(line.substr(at));
+template <class A>
+Result<Action> read_link_action(const ActionLine& line) {
+  const auto link = read_link(line[1]);
+  return line.size() == 2 && link ? Action(A{link->first, link->second}) : line.bad();
+}
+
+Result<Action> read_run(const ActionLine& line) {
+  const auto lane = read_lane(line[1], line[2]);
+  return line.size() == 3 && lane ? Action(*lane) : line.bad();
+}
+
+Result<Action> read_crash(const ActionLine& line) {
+  const auto member = read_party(line[1]);
+  if (!member) return line.bad();
+  if (line.size() == 2) return Action(Crash{.member = *member, .survivors = {}});
+  if (line[2] != "keep" || line.size() < 4) return line.bad();
+  const auto at = static_cast<std::size_t>(line[3].data() - line.all.data());
+  const auto survivors = disk::parse_survivors(line.all.substr(at));
   if (!survivors) return fail(survivors.error());
-  crash.survivors = *survivors;
-  return Action(crash);
+  return Action(Crash{.member = *member, .survivors = *survivors});
 }
 
-Result<Action> read_restart(std::string_view line, const std::vector<std::string_view>& words) {
-  constexpr std::string_view kForm =
-      "restart MEMBER [as VERSION] [quirks NAMES], e.g. restart n2 as v3.5 quirks none";
-  const auto member = words.size() >= 2 ? read_address(words[1]) : std::nullopt;
-  if (!member || member->kind != Address::Kind::Member) return bad(line, kForm);
-  Restart out{.member = member->no};
+Result<Action> read_restart(const ActionLine& line) {
+  const auto member = read_party(line[1]);
+  if (!member) return line.bad();
+  Restart out{.member = *member};
   std::size_t at = 2;
-  if (at + 1 < words.size() && words[at] == "as") {
-    const auto as = server::find_release(words[at + 1]);
-    if (!as || !words[at + 1].starts_with('v')) return bad(line, kForm);
+  if (at + 1 < line.size() && line[at] == "as") {
+    const auto as = server::find_release(line[at + 1]);
+    if (!as || !line[at + 1].starts_with('v')) return line.bad();
     out.as = as->release.line;
     out.patch = as->release.patch;
     at += 2;
   }
-  if (at + 1 < words.size() && words[at] == "quirks") {
-    const auto quirks = server::parse_quirks(words[at + 1]);
+  if (at + 1 < line.size() && line[at] == "quirks") {
+    const auto quirks = server::parse_quirks(line[at + 1]);
     if (!quirks) return fail(quirks.error());
     out.quirks = *quirks;
     at += 2;
   }
-  return at == words.size() ? Result<Action>(out) : bad(line, kForm);
+  return at == line.size() ? Action(out) : line.bad();
 }
 
-Result<Action> read_join(std::string_view line, const std::vector<std::string_view>& words) {
-  const auto member = words.size() == 2 ? read_address(words[1]) : std::nullopt;
-  if (!member || member->kind != Address::Kind::Member) return bad(line, "restart MEMBER");
-  return Action(Join{.member = member->no});
+Result<Action> read_join(const ActionLine& line) {
+  const auto member = read_party(line[1]);
+  return line.size() == 2 && member ? Action(Join{.member = *member}) : line.bad();
 }
 
-Result<Action> read_clock(std::string_view line, const std::vector<std::string_view>& words) {
-  const auto member = words.size() == 3 ? read_address(words[1]) : std::nullopt;
-  const auto pace = words.size() == 3 ? read_number<std::uint32_t>(words[2]) : std::nullopt;
-  if (!member || member->kind != Address::Kind::Member || !pace) {
-    return bad(line, "clock MEMBER PERCENT, e.g. clock n2 150");
-  }
-  return Action(SetClock{.member = member->no, .pace = *pace});
+Result<Action> read_clock(const ActionLine& line) {
+  const auto member = read_party(line[1]);
+  const auto pace = read_number<std::uint32_t>(line[2]);
+  if (line.size() != 3 || !member || !pace) return line.bad();
+  return Action(SetClock{.member = *member, .pace = *pace});
 }
 
-Result<Action> read_wait(std::string_view line, const std::vector<std::string_view>& words) {
-  const bool has_member = words.size() == 3;
-  const bool says_when = (words.size() == 2 || has_member) && words[1].ends_with("ns");
-  const auto until =
-      says_when ? read_number<std::int64_t>(words[1].substr(0, words[1].size() - 2)) : std::nullopt;
-  const auto member = has_member ? read_address(words[2]) : Address();
-  if (!until || *until < 0 || !member || member->kind != Address::Kind::Member) {
-    return bad(line, "wait NANOSECONDSns [MEMBER], e.g. wait 1500000000ns");
-  }
-  return Action(Wait{.until = Nanos(*until), .member = member->no});
+Result<Action> read_wait(const ActionLine& line) {
+  const auto until = read_time(line[1]);
+  const auto member = line.size() == 2 ? std::optional(0U) : read_party(line[2]);
+  if (line.size() > 3 || !until || !member) return line.bad();
+  return Action(Wait{.until = *until, .member = *member});
 }
 
-Result<Action> read_arrive(std::string_view line, const std::vector<std::string_view>& /*words*/) {
-  return parse_arrival(line);
-}
-
-Result<Action> read_reply(std::string_view line, const std::vector<std::string_view>& /*words*/) {
-  return parse_reply(line);
-}
-
-Result<Action> read_install(std::string_view line, const std::vector<std::string_view>& words) {
-  const auto member = words.size() == 3 ? read_address(words[1]) : std::nullopt;
-  if (!member || member->kind != Address::Kind::Member) return bad(line, "install MEMBER BASE64");
-  const auto packed = datadir::unbase64(words[2]);
+Result<Action> read_install(const ActionLine& line) {
+  const auto member = read_party(line[1]);
+  if (line.size() != 3 || !member) return line.bad();
+  const auto packed = datadir::unbase64(line[2]);
   if (!packed) return fail(packed.error());
   auto archive = datadir::Archive::of(*packed);
   if (!archive) return fail(archive.error());
-  return Action(Install{.member = member->no, .archive = std::move(*archive)});
+  return Action(Install{.member = *member, .archive = std::move(*archive)});
 }
 
-Result<Action> read_timeout(std::string_view line, const std::vector<std::string_view>& words) {
-  constexpr std::string_view kForm = "timeout CLIENT call#NUMBER, e.g. timeout c1 call#2";
-  if (words.size() != 3 || !words[2].starts_with("call#")) return bad(line, kForm);
-  const auto client = read_address(words[1]);
-  const auto call = read_number<std::uint64_t>(words[2].substr(5));
-  if (!client || client->kind != Address::Kind::Client || !call) return bad(line, kForm);
-  return Action(ClientTimeout{.client = client->no, .call = *call});
+Result<Action> read_timeout(const ActionLine& line) {
+  const auto client = read_party(line[1], Address::Kind::Client);
+  const auto [name, digits] = parted_at(line[2], "#");
+  const auto call = read_number<std::uint64_t>(digits);
+  if (line.size() != 3 || !client || name != "call" || !call) return line.bad();
+  return Action(ClientTimeout{.client = *client, .call = *call});
 }
 
-Result<Action> read_wake(std::string_view line, const std::vector<std::string_view>& words) {
-  constexpr std::string_view kForm = "wake CLIENT KIND#NUMBER, e.g. wake c1 program#2";
-  if (words.size() != 3) return bad(line, kForm);
-  const std::size_t hash = words[2].find('#');
-  const auto client = read_address(words[1]);
-  if (!client || client->kind != Address::Kind::Client || hash == std::string_view::npos) {
-    return bad(line, kForm);
-  }
-  const auto number = read_number<std::uint64_t>(words[2].substr(hash + 1));
+Result<Action> read_wake(const ActionLine& line) {
+  const auto client = read_party(line[1], Address::Kind::Client);
+  const auto [name, digits] = parted_at(line[2], "#");
+  const auto number = read_number<std::uint64_t>(digits);
+  if (line.size() != 3 || !client || !number) return line.bad();
   using Kind = client::TimerId::Kind;
   for (const Kind kind : {Kind::Program, Kind::Watch, Kind::Call}) {
-    if (client::to_text(kind) != words[2].substr(0, hash) || !number) continue;
-    return Action(ClientWake{.client = client->no, .timer = {.kind = kind, .no = *number}});
+    if (client::to_text(kind) != name) continue;
+    return Action(ClientWake{.client = *client, .timer = {.kind = kind, .no = *number}});
   }
-  return bad(line, kForm);
-}
-
-std::optional<OneOf<ChannelId, RunLane>> read_subject(const std::vector<std::string_view>& words) {
-  if (words.size() != 3) return std::nullopt;
-  if (const auto link = read_link(words[1])) {
-    const auto channel = read_channel(words[2]);
-    if (!channel) return std::nullopt;
-    return ChannelId{link->first, link->second, *channel};
-  }
-  const auto member = read_address(words[1]);
-  const auto lane = read_lane(words[2]);
-  if (!member || member->kind != Address::Kind::Member || !lane) return std::nullopt;
-  return RunLane{.member = member->no, .lane = *lane};
+  return line.bad();
 }
 
 template <class A>
-Result<Action> read_hold(std::string_view line, const std::vector<std::string_view>& words) {
-  const auto what = read_subject(words);
-  if (!what) return bad(line, "VERB FROM->TO CHANNEL or VERB MEMBER LANE, e.g. hold n1 apply");
-  return Action(A{*what});
+Result<Action> read_hold(const ActionLine& line) {
+  if (line.size() != 3) return line.bad();
+  if (const auto lane = read_lane(line[1], line[2])) return Action(A{*lane});
+  const auto link = read_link(line[1]);
+  const auto channel = read_channel(line[2]);
+  return link && channel ? Action(A{ChannelId{link->first, link->second, *channel}}) : line.bad();
 }
 
-Result<Action> read_delay(std::string_view line, const std::vector<std::string_view>& words) {
-  constexpr std::string_view kForm =
-      "delay FROM->TO CHANNEL#NUMBER NANOSECONDSns, e.g. delay n1->n2 append#3 5000000ns";
-  if (words.size() != 4 || !words[3].ends_with("ns")) return bad(line, kForm);
-  const auto link = read_link(words[1]);
-  const auto name = read_message_name(words[2]);
-  const auto by = read_number<std::int64_t>(words[3].substr(0, words[3].size() - 2));
-  if (!link || !name || !by || *by < 0) return bad(line, kForm);
-  return Action(Delay{{link->first, link->second, name->first, name->second}, Nanos(*by)});
+Result<Action> read_delay(const ActionLine& line) {
+  const auto message = read_message(line[1], line[2]);
+  const auto by = read_time(line[3]);
+  return line.size() == 4 && message && by ? Action(Delay{*message, *by}) : line.bad();
 }
-
-using Reader = Result<Action> (*)(std::string_view, const std::vector<std::string_view>&);
 
 struct Verb {
   std::string_view name;
-  Reader read;
+  Result<Action> (*read)(const ActionLine& line);
+  std::string_view form;
 };
 
-constexpr std::array kVerbs{Verb{"deliver", read_message_action<Deliver>},
-                            Verb{"drop", read_message_action<Drop>},
-                            Verb{"duplicate", read_message_action<Duplicate>},
-                            Verb{"run", read_run},
-                            Verb{"timeout", read_timeout},
-                            Verb{"wake", read_wake},
-                            Verb{"crash", read_crash},
-                            Verb{"restart", read_restart},
-                            Verb{"join", read_join},
-                            Verb{"install", read_install},
-                            Verb{"cut", read_link_action<Cut>},
-                            Verb{"mend", read_link_action<Mend>},
-                            Verb{"hold", read_hold<Hold>},
-                            Verb{"release", read_hold<LetGo>},
-                            Verb{"delay", read_delay},
-                            Verb{"clock", read_clock},
-                            Verb{"wait", read_wait},
-                            Verb{"arrive", read_arrive},
-                            Verb{"reply", read_reply}};
+constexpr std::string_view kOfMessage =
+    "VERB FROM->TO CHANNEL#NUMBER, e.g. deliver n1->n2 append#3";
+constexpr std::string_view kOfLink = "VERB FROM->TO, e.g. cut n1->n2";
+constexpr std::string_view kOfHeld =
+    "VERB FROM->TO CHANNEL or VERB MEMBER LANE, e.g. hold n1 apply";
+
+constexpr auto kVerbs = std::to_array<Verb>({
+    {"deliver", read_message_action<Deliver>, kOfMessage},
+    {"drop", read_message_action<Drop>, kOfMessage},
+    {"duplicate", read_message_action<Duplicate>, kOfMessage},
+    {"run", read_run, "run MEMBER LANE, e.g. run n1 apply"},
+    {"timeout", read_timeout, "timeout CLIENT call#NUMBER, e.g. timeout c1 call#2"},
+    {"wake", read_wake, "wake CLIENT KIND#NUMBER, e.g. wake c1 program#2"},
+    {"crash", read_crash, "crash MEMBER [keep SURVIVORS], e.g. crash n2 keep torn:3"},
+    {"restart", read_restart,
+     "restart MEMBER [as VERSION] [quirks NAMES], e.g. restart n2 as v3.5 quirks none"},
+    {"join", read_join, "restart MEMBER"},
+    {"install", read_install, "install MEMBER BASE64"},
+    {"cut", read_link_action<Cut>, kOfLink},
+    {"mend", read_link_action<Mend>, kOfLink},
+    {"hold", read_hold<Hold>, kOfHeld},
+    {"release", read_hold<LetGo>, kOfHeld},
+    {"delay", read_delay,
+     "delay FROM->TO CHANNEL#NUMBER NANOSECONDSns, e.g. delay n1->n2 append#3 5000000ns"},
+    {"clock", read_clock, "clock MEMBER PERCENT, e.g. clock n2 150"},
+    {"wait", read_wait, "wait NANOSECONDSns [MEMBER], e.g. wait 1500000000ns"},
+});
 
 std::string subject_text(const OneOf<ChannelId, RunLane>& what) {
   if (const auto* channel = get_if<ChannelId>(&what)) return to_text(*channel);
@@ -360,15 +326,19 @@ std::string to_text(const Action& action) {
 }
 
 Result<Action> parse_action(std::string_view line) {
-  const std::vector<std::string_view> words = words_of(line);
-  if (!words.empty()) {
-    for (const Verb& verb : kVerbs) {
-      if (verb.name == words[0]) return verb.read(line, words);
-    }
+  ActionLine read{.all = line,
+                  .words = words_in(line, " "),
+                  .form =
+                      "deliver, drop, duplicate, delay, hold, release, run, timeout, wake, crash, "
+                      "restart, install, cut, mend, clock or wait"};
+  if (read[0] == "arrive") return parse_arrival(line);
+  if (read[0] == "reply") return parse_reply(line);
+  for (const Verb& verb : kVerbs) {
+    if (verb.name != read[0]) continue;
+    read.form = verb.form;
+    return verb.read(read);
   }
-  return bad(line,
-             "deliver, drop, duplicate, delay, hold, release, run, timeout, wake, crash, restart, "
-             "install, cut, mend, clock or wait");
+  return read.bad();
 }
 
 }  // namespace orrery::sim

@@ -22,15 +22,17 @@ Subject message_subject(const ChannelId& id) {
 }
 
 Subject deadline_subject(std::uint32_t client, std::uint64_t call) {
-  Subject out{.kind = Subject::Kind::ClientTimer, .channel = {}, .owner = client};
-  out.number = call;
-  return out;
+  return {.kind = Subject::Kind::ClientTimer, .owner = client, .number = call};
 }
 
 Subject wake_subject(std::uint32_t client, const client::TimerId& timer) {
-  Subject out{.kind = Subject::Kind::ClientWake, .channel = {}, .owner = client};
-  out.timer = timer;
-  return out;
+  return {.kind = Subject::Kind::ClientWake, .owner = client, .timer = timer};
+}
+
+Subject subject_of(const OneOf<ChannelId, RunLane>& what) {
+  if (const auto* channel = get_if<ChannelId>(&what)) return message_subject(*channel);
+  const auto& lane = get<RunLane>(what);
+  return lane_subject(lane.member, lane.lane);
 }
 
 }  // namespace
@@ -51,16 +53,6 @@ Action action_of(const World& world, const Subject& subject) {
   }
   return {};
 }
-
-namespace {
-
-Subject subject_of(const OneOf<ChannelId, RunLane>& what) {
-  if (const auto* channel = get_if<ChannelId>(&what)) return message_subject(*channel);
-  const auto& lane = get<RunLane>(what);
-  return lane_subject(lane.member, lane.lane);
-}
-
-}  // namespace
 
 Result<void> World::act(Effects& /*effects*/, const Hold& action) {
   if (!held_.put(subject_of(action.what), true)) {
@@ -278,8 +270,7 @@ void check_messages(const Network& network, OrderedMap<Subject, Nanos>& listed,
   for (const auto& [id, channel] : network.channels()) {
     const bool deliverable = !channel.queue.empty() && !network.is_cut(id.from, id.to);
     if (deliverable == listed.erase(message_subject(id))) continue;
-    out.push_back(text("{}->{} {}: message and agenda disagree", server::to_text(id.from),
-                       server::to_text(id.to), server::to_text(id.channel)));
+    out.push_back(to_text(id) + ": message and agenda disagree");
   }
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "datadir/archive.h"
 #include "disk/disk.h"
 #include "proto/codec.h"
@@ -44,8 +45,7 @@ template <class Service, class Answer>
 constexpr AnswerKind answer_kind(std::string_view name) {
   return {.name = name,
           .encode = [](const rpc::Response& response) -> std::optional<Bytes> {
-            const auto* service = get_if<Service>(&response);
-            const auto* answer = service == nullptr ? nullptr : get_if<Answer>(service);
+            const auto* answer = get_if<Answer>(get_if<Service>(&response));
             if (answer == nullptr) return std::nullopt;
             return rpc::encode(*answer);
           },
@@ -200,16 +200,6 @@ Result<Payload> read_payload(const Words& words) {
   return Payload(std::move(*message));
 }
 
-Words split_words(std::string_view line) {
-  Words out;
-  while (!line.empty()) {
-    const std::size_t end = std::min(line.find(' '), line.size());
-    if (end > 0) out.push_back(line.substr(0, end));
-    line.remove_prefix(std::min(end + 1, line.size()));
-  }
-  return out;
-}
-
 }  // namespace
 
 std::string to_text(const Arrive& arrival) {
@@ -218,7 +208,7 @@ std::string to_text(const Arrive& arrival) {
 }
 
 Result<Action> parse_arrival(std::string_view line) {
-  const Words words = split_words(line);
+  const Words words = words_in(line, " ");
   if (words.size() < kHead || !words[1].starts_with('n')) return unreadable("words are missing");
   const auto member = number_in(words[1].substr(1));
   const auto sender = number_in(words[2], 16);

@@ -12,8 +12,6 @@
 namespace orrery::sim {
 
 using server::Address;
-using server::Member;
-using server::Packet;
 
 namespace {
 

@@ -1,8 +1,7 @@
 // A program's answer: its text form, and what it does to the world.
 #include <charconv>
 
-#include <nlohmann/json.hpp>
-
+#include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
 #include "server/program.h"
@@ -45,13 +44,11 @@ Result<Action> parse_reply(std::string_view line) {
     out.said = line;
     return Action(std::move(out));
   }
-  const auto parts = nlohmann::json::parse(line, nullptr, false);
+  const Json parts = parse_json(line);
   if (!parts.is_object()) return no_reply("neither a list nor an object");
-  for (const auto& [name, field] :
-       {std::pair("said", &out.said), {"trouble", &out.trouble}, {"beside", &out.beside}}) {
-    const auto at = parts.find(name);
-    if (at != parts.end() && at->is_string()) *field = at->get<std::string>();
-  }
+  out.said = json_words(parts, "said");
+  out.trouble = json_words(parts, "trouble");
+  out.beside = json_words(parts, "beside");
   return Action(std::move(out));
 }
 

@@ -38,19 +38,15 @@ void World::transmit(Step& step, const Packet& packet) {
   const bool lost = network_.is_cut(packet.from, packet.to) ||
                     (between_members && !leaves && !is_letter && !is_up(packet.to)) ||
                     network_.is_reset(packet);
+  if (step.noting()) {
+    step.note(text("{} {} {} {}", server::to_text(packet.from), lost ? "x" : "->",
+                   server::to_text(packet.to), server::describe(packet.payload)));
+  }
   if (lost) {
-    if (step.noting()) {
-      step.note(text("{} x {} {}", server::to_text(packet.from), server::to_text(packet.to),
-                     server::describe(packet.payload)));
-    }
     if (between_members && !is_letter && member(packet.from.no).up()) {
       server::peer_unreachable(step, edit_member(packet.from.no), packet);
     }
     return;
-  }
-  if (step.noting()) {
-    step.note(text("{} -> {} {}", server::to_text(packet.from), server::to_text(packet.to),
-                   server::describe(packet.payload)));
   }
   if (leaves) {
     elsewhere_.outgoing.push_back(packet);

@@ -16,12 +16,6 @@ using server::Step;
 
 constexpr Nanos kNever{std::int64_t{1} << 62};  // a deadline that does not come
 
-template <class M, class Group>
-bool asks(const rpc::Request& request) {
-  const auto* group = get_if<Group>(&request);
-  return group != nullptr && holds_alternative<M>(*group);
-}
-
 // The token is not, or no longer, good: another one may be.
 bool wants_new_token(const Call& call, const Error& error) {
   if (call.login.name.empty()) return false;
@@ -31,14 +25,13 @@ bool wants_new_token(const Call& call, const Error& error) {
 
 // "alarm disarm": the client asks which alarms there are, and takes each back by name.
 bool disarms_all(const rpc::Request& request) {
-  const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
-  const auto* alarm = maintenance == nullptr ? nullptr : get_if<rpc::AlarmRequest>(maintenance);
+  const auto* alarm = get_if<rpc::AlarmRequest>(get_if<rpc::MaintenanceRequest>(&request));
   return alarm != nullptr && alarm->action == rpc::AlarmAction::Deactivate &&
          alarm->member_id == NodeId(0) && alarm->alarm == rpc::AlarmType::None;
 }
 
 bool enables_auth(const rpc::Request& request) {
-  return asks<rpc::AuthEnableRequest, rpc::AuthRequest>(request);
+  return get_if<rpc::AuthEnableRequest>(get_if<rpc::AuthRequest>(&request)) != nullptr;
 }
 
 const std::vector<rpc::AlarmMember>& alarms_in(const rpc::Response& response) {

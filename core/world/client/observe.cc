@@ -1,6 +1,7 @@
 // Following an election, and keeping a lease alive.
 // from: etcd clientv3/concurrency/election.go (observe), lease.go (keepAliveLoop); etcdctl lease keep-alive
 #include "base/text.h"
+#include "client/candidates.h"
 #include "client/hands.h"
 
 namespace orrery::client {
@@ -10,13 +11,7 @@ using ObservePhase = Observe::Phase;
 
 void find_leader(Hands& hands, Observe& work) {
   work.phase = ObservePhase::Find;
-  rpc::RangeRequest oldest;
-  oldest.key = Blob(std::string(work.name.view()) + "/");
-  oldest.range_end = Blob(std::string(work.name.view()) + "0");
-  oldest.limit = 1;
-  oldest.sort_target = rpc::SortTarget::Create;
-  oldest.sort_order = rpc::SortOrder::Ascend;
-  hands.ask(oldest);
+  hands.ask(oldest_below(work.name));
 }
 
 void show(Hands& hands, const mvccpb::KeyValue& pair) {
@@ -37,8 +32,8 @@ void follow(Hands& hands, Observe& work, const Blob& key, std::int64_t from) {
 void await_leader(Hands& hands, Observe& work, std::int64_t from) {
   work.phase = ObservePhase::AwaitLeader;
   rpc::WatchCreateRequest request;
-  request.key = Blob(std::string(work.name.view()) + "/");
-  request.range_end = Blob(std::string(work.name.view()) + "0");
+  request.key = below(work.name);
+  request.range_end = end_below(work.name);
   request.start_revision = from;
   request.filters = {rpc::WatchFilter::NoDelete};
   work.watch = hands.watch(std::move(request));

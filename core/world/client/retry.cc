@@ -59,23 +59,15 @@ void Client::try_next(server::Step& step, std::uint64_t number) {
 void Client::connection_lost(server::Step& step, std::uint64_t number, bool refused) {
   const Call& call = *calls_.find(number);
   if (timers_.contains(TimerId{TimerId::Kind::Call, number})) return;
-  if (call.each) {
-    server::CallAnswer answer{.call = number, .error = {}, .response = {}};
-    answer.error = Error{Errc::Timeout, "context deadline exceeded"};
-    return take_part(step, number, std::move(answer));
-  }
-  // The watch itself will knock again, and log in again: one login at a time.
-  if (call.watches_on != 0) {
-    server::CallAnswer answer{.call = number, .error = {}, .response = {}};
-    answer.error = fail(Errc::Unavailable).value();
-    return finish(step, number, std::move(answer));
-  }
+  const auto failed = [&](Error error) {
+    return server::CallAnswer{.call = number, .error = std::move(error), .response = {}};
+  };
+  if (call.each)
+    return take_part(step, number, failed({Errc::Timeout, "context deadline exceeded"}));
   const bool harmless = refused || call.logging_in || is_repeatable(call.request);
-  if (!harmless) {
-    server::CallAnswer answer{.call = number, .error = {}, .response = {}};
-    answer.error = fail(Errc::Unavailable).value();
-    return finish(step, number, std::move(answer));
-  }
+  // A watch itself will knock again, and log in again: one login at a time.
+  if (call.watches_on != 0 || !harmless)
+    return finish(step, number, failed(fail(Errc::Unavailable).value()));
   // Nobody at any endpoint: the call waits for its deadline, as a blocked dial does.
   if (call.fixed_via || call.attempts >= endpoint_count(call.among)) return;
   try_next(step, number);

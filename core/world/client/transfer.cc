@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "base/text.h"
+#include "client/candidates.h"
 #include "client/hands.h"
 
 namespace orrery::client {
@@ -55,16 +56,9 @@ rpc::RequestOp put(const Blob& key, std::int64_t number) {
   return {.request = out};
 }
 
-rpc::RequestOp get(const Blob& key) {
-  rpc::RangeRequest out;
-  out.key = key;
-  return {.request = out};
-}
-
 void read(Hands& hands, Transfer& work, TransferPhase phase) {
   work.phase = phase;
-  rpc::RangeRequest range;
-  range.key = phase == TransferPhase::ReadFrom ? work.from : work.to;
+  rpc::RangeRequest range = range_of(phase == TransferPhase::ReadFrom ? work.from : work.to);
   if (is_pinned(work.isolation)) range.revision = work.first_revision;
   hands.ask(range);
 }
@@ -81,7 +75,7 @@ void commit(Hands& hands, Transfer& work) {
   txn.compare = compares_of(work);
   txn.success = {put(work.from, work.from_read.number - work.amount),
                  put(work.to, work.to_read.number + work.amount)};
-  if (is_pinned(work.isolation)) txn.failure = {get(work.from), get(work.to)};
+  if (is_pinned(work.isolation)) txn.failure = {{range_of(work.from)}, {range_of(work.to)}};
   hands.ask(txn);
 }
 

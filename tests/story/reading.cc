@@ -1,6 +1,7 @@
 #include "tests/story/reading.h"
 
 #include <algorithm>
+#include <span>
 
 #include <gtest/gtest.h>
 
@@ -69,6 +70,20 @@ const std::vector<Reading>& readings() {
 std::optional<Words> read_as(std::string_view pattern, std::string_view text) {
   Words words;
   return fits(pattern, text, words) ? std::optional(std::move(words)) : std::nullopt;
+}
+
+std::vector<const Row*> all_rows() {
+  std::vector<const Row*> out;
+  const auto add = [&](std::span<const RowTable* const> tables) {
+    for (const RowTable* rows : tables) {
+      for (const Row& row : *rows) out.push_back(&row);
+    }
+  };
+  add(kOutcomeTables);
+  add(kActTables);
+  add(kArrivalTables);
+  add(kWorkTables);
+  return out;
 }
 
 }  // namespace orrery::story::testing

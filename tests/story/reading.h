@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "story/row.h"
+
 namespace orrery::story::testing {
 
 struct Reading {
@@ -22,5 +24,8 @@ using Words = std::map<std::string, std::string, std::less<>>;
 
 // What stands at the pattern's places; none = the text reads otherwise.
 std::optional<Words> read_as(std::string_view pattern, std::string_view text);
+
+// But for those of members that are somebody's programs: no script here has any.
+std::vector<const Row*> all_rows();
 
 }  // namespace orrery::story::testing

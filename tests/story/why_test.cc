@@ -27,15 +27,6 @@ constexpr std::size_t kAskedOften = 3;     // times that each answer is asked fo
 constexpr std::size_t kMostInAnswer = 40;  // of an answer
 constexpr std::size_t kMostDoubts = 30;    // complaints
 
-// But for those of members that are somebody's programs: no script here has any.
-std::vector<const Row*> all_rows() {
-  std::vector<const Row*> out;
-  for (const auto rows : {outcomes(), acts(), arrivals(), work()}) {
-    for (const Row& row : rows) out.push_back(&row);
-  }
-  return out;
-}
-
 // "n1", "c2", "entry 6" in a text: what it speaks of.
 std::set<std::string> named_in(std::string_view text) {
   std::set<std::string> out;
@@ -167,21 +158,13 @@ class Asker {
 
 TEST(Why, HasAnAnswerOfItsOwnForEachSentence) {
   std::vector<const Row*> rows = all_rows();
-  for (const Row& row : programs()) rows.push_back(&row);
-  std::map<std::string_view, std::size_t> rows_of;
-  for (const Row* row : rows) ++rows_of[row->kind];
-  std::vector<Because> answers;
-  for (const auto table :
-       {because_of_outcomes(), because_of_acts(), because_of_work(), because_of_programs()}) {
-    answers.insert(answers.end(), table.begin(), table.end());
-  }
+  for (const Row& row : kPrograms) rows.push_back(&row);
+  std::set<std::string_view> kinds;
   for (const Row* row : rows) {
-    const bool is_there = std::ranges::any_of(answers, [&](const Because& one) {
-      return one.kind == row->kind && (one.when == row->when || rows_of[row->kind] == 1);
-    });
-    EXPECT_TRUE(is_there) << row->kind << " | " << row->text;
+    EXPECT_FALSE(row->because.empty()) << row->kind << " | " << row->text;
+    kinds.insert(row->kind);
   }
-  for (const Because& one : answers) EXPECT_TRUE(rows_of.contains(one.kind)) << one.kind;
+  for (const Because& one : better_answers()) EXPECT_TRUE(kinds.contains(one.kind)) << one.kind;
 }
 
 TEST(Why, AnswersEachSentenceWhereItIsTold) {

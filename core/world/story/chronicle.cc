@@ -8,6 +8,7 @@
 
 #include "base/check.h"
 #include "sim/branches.h"
+#include "sim/look_up.h"
 #include "sim/walk.h"
 #include "story/lately.h"
 #include "story/words.h"
@@ -26,13 +27,8 @@ bool is_fault(const sim::Action& action) {
 
 // Whose calls may have moved; 0 = nobody's.
 std::uint32_t client_in(const sim::Action& action) {
-  if (const auto* submit = get_if<sim::Submit>(&action)) return submit->client;
-  if (const auto* late = get_if<sim::ClientTimeout>(&action)) return late->client;
-  if (const auto* wake = get_if<sim::ClientWake>(&action)) return wake->client;
-  const auto* deliver = get_if<sim::Deliver>(&action);
-  const bool to_client =
-      deliver != nullptr && deliver->message.to.kind == server::Address::Kind::Client;
-  return to_client ? deliver->message.to.no : 0;
+  const auto* submit = get_if<sim::Submit>(&action);
+  return submit != nullptr ? submit->client : sim::client_reached_by(action);
 }
 
 // Does this step cut or mend another link for the same line as the step before?

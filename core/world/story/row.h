@@ -1,9 +1,10 @@
-// Row: one kind of sentence: when it is true, how it reads, why it matters.
-//   used by: the tables (outcomes.cc, acts.cc, work.cc), story.cc, why.cc    uses: scene.h
-//   ideas:   a finder looks at the step and fills in the names that the text wants: {m}, {term}. {n}, who acts, and
-//            {c}, the client, are there already. The first row that is true speaks.
+// Row: one kind of sentence: when it is true, how it reads, what answers "Why?" about it, why it matters.
+//   used by: the tables (see/*.cc), story.cc, why/    in: story.cc    uses: scene.h
+//   ideas:   a finder looks at the step and fills in the names that the texts want: {m}, {rev}. {n}, who acts, its
+//            {term}, and {c}, the client, are there already. The first row that is true speaks.
 #pragma once
 
+#include <array>
 #include <concepts>
 #include <cstdint>
 #include <span>
@@ -34,7 +35,9 @@ class Values {
 
   // Another member, besides the one that acts.
   void set_member(std::string_view name, std::uint32_t no);
-  // "entry 6", "entries 6 to 8"
+  // A member or a client.
+  void set_party(std::string_view name, const server::Address& party);
+  // "entry 6", "entries 6 to 8"; with a capital letter {E}, and {is} and {it} to go with it.
   void set_span(std::string_view name, Index first, Index last);
 
   About& about() { return about_; }
@@ -62,9 +65,11 @@ struct Row {
   Tone tone;
   Finder when;  // null = always
   std::string_view text;
+  std::string_view because;  // where why/because.cc knows no better
   std::string_view why = {};
   std::string_view label = {};
   Speaks speaks = Speaks::Always;
+  std::string_view later_kind = {};
 };
 
 constexpr Row otherwise(Row row) {
@@ -77,23 +82,48 @@ constexpr Row alone(Row row) {
   return row;
 }
 
+// Each member learns by itself what the log says. The first one's sentence is a landmark; those of the others are of
+// this kind, and none.
+constexpr Row later_as(std::string_view kind, Row row) {
+  row.later_kind = kind;
+  return row;
+}
+
 // A row that is true of a step, and what it has to say there.
 struct Spoken {
   const Row* row = nullptr;
   Values values;
+  bool is_later = false;  // see later_as()
 };
 // The first speaks, at most two more follow.
 std::vector<Spoken> spoken_of(const StepScene& scene);
 
+// The tables, each beside its finders.
+using RowTable = std::span<const Row>;
+extern const RowTable kStops, kActs;                         // see/acts.cc
+extern const RowTable kLinkActs;                             // see/links.cc
+extern const RowTable kMemberArrivals;                       // see/arrivals.cc
+extern const RowTable kElectionOutcomes, kElectionArrivals;  // see/elections.cc
+extern const RowTable kClientOutcomes, kClientArrivals;      // see/clients.cc
+extern const RowTable kLogOutcomes, kLogArrivals;            // see/log.cc
+extern const RowTable kStoreOutcomes;                        // see/store.cc
+extern const RowTable kWatchOutcomes;                        // see/watches.cc
+extern const RowTable kLogWork;                              // see/log_work.cc
+extern const RowTable kOtherWork;                            // see/work.cc
+extern const RowTable kPrograms;                             // see/programs.cc
+
 // What became true; from the top, the first that fits speaks.
-std::span<const Row> outcomes();
-// All of it about a member that is somebody's program. see/programs.cc
-std::span<const Row> programs();
+inline constexpr std::array kOutcomeTables{&kStops,       &kElectionOutcomes, &kClientOutcomes,
+                                           &kLogOutcomes, &kStoreOutcomes,    &kWatchOutcomes};
 // What people did to the world.
-std::span<const Row> acts();
+inline constexpr std::array kActTables{&kActs, &kLinkActs};
 // A message arrived, and nothing became true.
-std::span<const Row> arrivals();
-// A member worked, and nothing became true. The kind is lane and position, "raft wal-write", or a position alone.
-std::span<const Row> work();
+inline constexpr std::array kArrivalTables{&kMemberArrivals, &kLogArrivals, &kElectionArrivals,
+                                           &kClientArrivals};
+// A member worked, and nothing became true. The kind is lane and position as server::position_of names them,
+// "raft wal-write", or one of them alone.
+inline constexpr std::array kWorkTables{&kLogWork, &kOtherWork};
+// All of it about a member that is somebody's program.
+inline constexpr std::array kProgramTables{&kPrograms};
 
 }  // namespace orrery::story

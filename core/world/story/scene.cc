@@ -2,19 +2,10 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "sim/look_up.h"
 
 namespace orrery::story {
 namespace {
-
-const server::Running* memory_of(const sim::World& world, std::uint32_t member) {
-  if (member < 1 || member > world.member_count() || !world.member(member).up()) return nullptr;
-  return &world.member(member).running();
-}
-
-const client::Client* client_of(const sim::World& world, std::uint32_t client) {
-  const auto* found = world.clients().find(client);
-  return found == nullptr ? nullptr : &**found;
-}
 
 // A client's program may start a member again.
 std::uint32_t started_member(const sim::World& before, const sim::World& after) {
@@ -59,11 +50,11 @@ StepScene::StepScene(const sim::World& world_before, const sim::Action& what,
                  [&](const sim::Arrive& a) { member = a.member; },
                  [&](const sim::Reply& a) { member = a.member; }, [](const auto& /*of nobody*/) {}},
       action);
-  was = memory_of(before, member);
-  is = memory_of(after, member);
-  client_was = client_of(before, client);
-  client_is = client_of(after, client);
-  if (payload != nullptr) raft_message = get_if<raftpb::Message>(payload);
+  was = sim::find_running(before, member);
+  is = sim::find_running(after, member);
+  client_was = sim::find_client(before, client);
+  client_is = sim::find_client(after, client);
+  raft_message = get_if<raftpb::Message>(payload);
 }
 
 const raftpb::Message* StepScene::arrived(raftpb::MessageType type) const {

@@ -1,5 +1,5 @@
 // StepScene: a step as the finders see it: both worlds, and whom it happened to.
-//   used by: row.h, see_*.cc    uses: sim
+//   used by: row.h, see/*.cc    uses: sim
 //   note:    lives within one call of tell(): never part of a world.
 #pragma once
 
@@ -38,10 +38,18 @@ struct StepScene {
 
   bool on_lane(server::LaneKind kind) const { return lane != nullptr && lane->kind == kind; }
 
+  bool runs_on(server::LaneKind kind) const { return runs() && on_lane(kind); }
+
+  // The action, if it is of this type.
+  template <class T>
+  const T* act() const {
+    return get_if<T>(&action);
+  }
+
   // The payload, if a message of this type has arrived.
   template <class T>
   const T* arrived() const {
-    return is_arrival() && payload != nullptr ? get_if<T>(payload) : nullptr;
+    return is_arrival() ? get_if<T>(payload) : nullptr;
   }
 
   // If a message of Raft's of this type has arrived, and the member runs.

@@ -1,6 +1,7 @@
 #include "story/story.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "story/finders.h"
@@ -18,6 +19,7 @@ void tell_who(const StepScene& scene, Values& values) {
     auto& members = values.about().members;
     members.insert(members.begin(), scene.member);
   }
+  if (scene.is != nullptr) values.set("term", scene.is->raft.term());
   if (scene.client != 0) {
     values.set("c", text("c{}", scene.client));
     if (values.about().client == 0) values.about().client = scene.client;
@@ -27,28 +29,32 @@ void tell_who(const StepScene& scene, Values& values) {
 
 Sentence sentence_of(const Spoken& one) {
   const Row& row = *one.row;
-  return {.kind = row.kind,
-          .rank = row.rank,
+  return {.kind = one.is_later ? row.later_kind : row.kind,
+          .rank = one.is_later ? Rank::Story : row.rank,
           .tone = row.tone,
           .text = one.values.fill(row.text),
           .why = one.values.fill(row.why),
-          .label = cut(one.values.fill(row.label)),
+          .label = one.is_later ? "" : cut(one.values.fill(row.label)),
           .about = one.values.about()};
 }
 
 // The rows that are true, at most so many.
-std::vector<Spoken> find(const StepScene& scene, std::span<const Row> rows, std::size_t most) {
+std::vector<Spoken> find(const StepScene& scene, std::span<const RowTable* const> tables,
+                         std::size_t most) {
   std::vector<Spoken> out;
   bool spoke = false;  // the row above, or the one that it stands in for
-  for (const Row& row : rows) {
-    if (out.size() == most) break;
-    if (row.speaks != Speaks::Otherwise) spoke = false;
-    if (spoke || (row.speaks == Speaks::Alone && !out.empty())) continue;
-    Values values;
-    if (row.when != nullptr && !row.when(scene, values)) continue;
-    tell_who(scene, values);
-    out.push_back({&row, std::move(values)});
-    spoke = true;
+  for (const RowTable* rows : tables) {
+    for (const Row& row : *rows) {
+      if (out.size() == most) return out;
+      if (row.speaks != Speaks::Otherwise) spoke = false;
+      if (spoke || (row.speaks == Speaks::Alone && !out.empty())) continue;
+      Values values;
+      if (!row.when(scene, values)) continue;
+      tell_who(scene, values);
+      out.push_back(
+          {&row, std::move(values), !row.later_kind.empty() && !is_first_to_apply(scene)});
+      spoke = true;
+    }
   }
   return out;
 }
@@ -63,13 +69,15 @@ std::vector<Spoken> find_work(const StepScene& scene) {
   if (!scene.runs() || scene.lane == nullptr) return {};
   const std::string_view lane = server::to_text(scene.lane->kind);
   const std::string position = server::position_of(scene.before.member(scene.member), *scene.lane);
-  for (const Row& row : work()) {
-    Values values;
-    if (!is_about(row, lane, position)) continue;
-    if (row.when != nullptr && !row.when(scene, values)) continue;
-    tell_work(scene, values);
-    tell_who(scene, values);
-    return {{&row, std::move(values)}};
+  for (const RowTable* rows : kWorkTables) {
+    for (const Row& row : *rows) {
+      Values values;
+      if (!is_about(row, lane, position)) continue;
+      if (row.when != kAlways && !row.when(scene, values)) continue;
+      tell_work(scene, values);
+      tell_who(scene, values);
+      return {{&row, std::move(values)}};
+    }
   }
   return {};
 }
@@ -81,11 +89,12 @@ bool is_of_program(const StepScene& scene) {
 
 std::vector<Spoken> find_own(const StepScene& scene) {
   if (is_of_program(scene)) {
-    std::vector<Spoken> said = find(scene, programs(), 1);
+    std::vector<Spoken> said = find(scene, kProgramTables, 1);
+    for (Spoken& one : said) tell_note(scene, one.values);
     if (!said.empty()) return said;
   }
-  if (scene.is_arrival()) return find(scene, arrivals(), 1);
-  return scene.lane != nullptr ? find_work(scene) : find(scene, acts(), 1);
+  if (scene.is_arrival()) return find(scene, kArrivalTables, 1);
+  return scene.lane != nullptr ? find_work(scene) : find(scene, kActTables, 1);
 }
 
 }  // namespace
@@ -112,6 +121,12 @@ void Values::set_member(std::string_view name, std::uint32_t no) {
   if (no != 0) about_.members.push_back(no);
 }
 
+void Values::set_party(std::string_view name, const server::Address& party) {
+  set(name, server::to_text(party));
+  if (party.kind == server::Address::Kind::Member) about_.members.push_back(party.no);
+  if (party.kind == server::Address::Kind::Client) about_.client = party.no;
+}
+
 void Values::set_span(std::string_view name, Index first, Index last) {
   std::string words = span_words(first, last);
   about_.first_entry = first;
@@ -119,6 +134,8 @@ void Values::set_span(std::string_view name, Index first, Index last) {
   set(name, words);
   words[0] = 'E';
   set("E", std::move(words));
+  set("is", first == last ? "is" : "are");
+  set("it", first == last ? "it" : "them");
 }
 
 std::string Values::fill(std::string_view pattern) const {
@@ -142,7 +159,7 @@ std::vector<Spoken> spoken_of(const StepScene& scene) {
   const bool by_people = is_act_of_people(scene.action);
   if (!by_people && is_of_program(scene)) return find_own(scene);
   std::vector<Spoken> all = by_people ? find_own(scene) : std::vector<Spoken>{};
-  for (Spoken& one : find(scene, outcomes(), kMostBesides + 1 - all.size())) {
+  for (Spoken& one : find(scene, kOutcomeTables, kMostBesides + 1 - all.size())) {
     all.push_back(std::move(one));
   }
   return all.empty() ? find_own(scene) : all;

@@ -10,8 +10,8 @@
 //     carries(world, payload)               what stands on a message's pill
 //     press.h                               how far one press of Step goes
 //     chronicle.h                           the timeline: landmarks, calls as bars, faults as marks
-//   files:   outcomes.cc, acts.cc, work.cc (the tables of sentences), see_*.cc (when each of them is true),
-//            words.h (how things are called)
+//   files:   see/*.cc (the sentences by subject, and when each is true), row.h (their order), words.h (how things are
+//            called)
 #pragma once
 
 #include <cstdint>

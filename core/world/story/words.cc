@@ -72,8 +72,7 @@ std::string decided_words(const rpc::TxnRequest& request, const rpc::TxnResponse
 
 template <class Message, class Group>
 const Message* part(const rpc::Request& request) {
-  const auto* group = get_if<Group>(&request);
-  return group == nullptr ? nullptr : get_if<Message>(group);
+  return get_if<Message>(get_if<Group>(&request));
 }
 
 std::string lease_answer_words(const rpc::LeaseResponse& response) {

@@ -1,5 +1,5 @@
 // Words: how the story calls keys, entries, requests and answers.
-//   used by: see_*.cc, story.cc    uses: proto, datadir (what an entry asks for)
+//   used by: see/*.cc, story.cc    uses: proto, datadir (what an entry asks for)
 //   ideas:   what users typed stays text: cut after 18 characters, bytes that are no text as 0x...; no type's name.
 #pragma once
 

@@ -1,6 +1,4 @@
 // What people do to the world, and what clients do by themselves.
-#include <utility>
-
 #include "check/member_claims.h"
 #include "server/release/release.h"
 #include "story/disks.h"
@@ -10,62 +8,96 @@
 namespace orrery::story {
 namespace {
 
-template <class Act>
-const Act* act_of(const StepScene& s) {
-  return get_if<Act>(&s.action);
-}
+using sim::submitted;
 
-template <class Command>
-const Command* submitted(const StepScene& s) {
-  const auto* submit = act_of<sim::Submit>(s);
-  return submit == nullptr ? nullptr : get_if<Command>(&submit->command);
-}
+// -- clients
 
-template <class Command>
-const Command* guest_submitted(const StepScene& s) {
-  const auto* guest = submitted<client::GuestCommand>(s);
-  return guest == nullptr ? nullptr : get_if<Command>(guest);
-}
-
-void tell_asked(std::uint32_t via, Values& v) {
-  v.set_member("m", via);
-}
-
-void tell_message(const StepScene& s, Values& v) {
-  tell_link(s.message->from, s.message->to, v);
-  v.set("what", s.payload == nullptr ? "message" : carries(s.before, *s.payload));
+bool asks(const StepScene& s, Values& v) {
+  if (const auto* guest = sim::guest_submitted<client::GuestAsk>(s.action)) {
+    v.set_member("m", guest->via);
+    v.set("what", request_words(guest->request));
+    return true;
+  }
+  const auto* call = submitted<client::BeginCall>(s.action);
+  if (call == nullptr || s.client_is == nullptr || s.client_is->calls().empty()) return false;
+  v.set_member("m", s.client_is->calls().last()->second.via);
+  v.set("what", request_words(call->request));
+  return true;
 }
 
 // Nothing of it is on its way: the link is cut.
-bool is_lost(const StepScene& s, std::uint32_t via) {
-  return s.after.network().is_cut(server::client_address(s.client), server::member_address(via));
+bool asks_in_vain(const StepScene& s, Values& v) {
+  return asks(s, v) && !v.about().members.empty() &&
+         s.after.network().is_cut(server::client_address(s.client),
+                                  server::member_address(v.about().members.front()));
 }
 
-void tell_held(const OneOf<sim::ChannelId, sim::RunLane>& what, Values& v) {
-  if (const auto* channel = get_if<sim::ChannelId>(&what)) {
-    tell_link(channel->from, channel->to, v);
-  } else {
-    v.set_member("n", get<sim::RunLane>(what).member);
+bool asks_to_watch(const StepScene& s, Values& v) {
+  const rpc::WatchCreateRequest* request = nullptr;
+  if (const auto* guest = sim::guest_submitted<client::GuestWatch>(s.action)) {
+    request = get_if<rpc::WatchCreateRequest>(&guest->request);
+    v.set_member("m", guest->via);
+  } else if (const auto* watch = submitted<client::BeginWatch>(s.action)) {
+    request = &watch->request;
+    v.set_member("m", s.client_is->watches().last()->second.via);
   }
+  if (request == nullptr) return false;
+  v.set("keys", range_words(request->key, request->range_end));
+  return true;
 }
 
-bool is_link(const OneOf<sim::ChannelId, sim::RunLane>& what) {
-  return holds_alternative<sim::ChannelId>(what);
+// A command about the watch or program {name}.
+template <class Command>
+bool submits(const StepScene& s, Values& v) {
+  const auto* command = submitted<Command>(s.action);
+  if (command == nullptr) return false;
+  v.set("name", cut(command->name));
+  return true;
 }
 
-// What the crash surely took from the log; none = nothing, or nobody can say.
-std::optional<Span> lost_in_crash(const StepScene& s) {
-  const auto* crash = act_of<sim::Crash>(s);
-  if (crash == nullptr || s.was == nullptr || s.was->raft.log().unstable().has_snapshot()) {
-    return std::nullopt;
-  }
-  const bool keeps_none =
-      crash->survivors.files.empty() && holds_alternative<disk::KeepNone>(crash->survivors.writes);
-  const Span lost{end_on_disk(*s.was) + 1, s.was->raft.log().last_index()};
-  return keeps_none && lost.first <= lost.last ? std::optional(lost) : std::nullopt;
+bool stops_reading(const StepScene& s, Values& v) {
+  return submits<client::PauseWatch>(s, v) && submitted<client::PauseWatch>(s.action)->paused;
 }
 
-}  // namespace
+bool asks_old_way(const StepScene& s, Values& v) {
+  const auto* poll = submitted<client::BeginPoll>(s.action);
+  if (poll == nullptr) return false;
+  v.set_member("m", s.client_is->polls().last()->second.via);
+  v.set("key", shown(poll->key));
+  return true;
+}
+
+bool hangs_up(const StepScene& s, Values& /*v*/) {
+  return sim::guest_submitted<client::GuestLeft>(s.action) != nullptr;
+}
+
+bool tries_again(const StepScene& s, Values& v) {
+  const auto* wake = s.act<sim::ClientWake>();
+  if (wake == nullptr || wake->timer.kind != client::TimerId::Kind::Call) return false;
+  const client::Call* call = s.client_is->calls().find(wake->timer.no);
+  if (call == nullptr) return false;
+  v.set_member("m", call->via);
+  return true;
+}
+
+bool watches_again(const StepScene& s, Values& v) {
+  const auto* wake = s.act<sim::ClientWake>();
+  if (wake == nullptr || wake->timer.kind != client::TimerId::Kind::Watch) return false;
+  const client::Watch* watch = s.client_is->watches().find(wake->timer.no);
+  if (watch == nullptr) return false;
+  v.set_member("m", watch->via);
+  return true;
+}
+
+bool program_goes_on(const StepScene& s, Values& v) {
+  const auto* wake = s.act<sim::ClientWake>();
+  if (wake == nullptr) return false;
+  const client::Program* program = s.client_is->programs().find(wake->timer.no);
+  v.set("name", program == nullptr ? "program" : cut(program->name));
+  return true;
+}
+
+// -- members
 
 bool panics(const StepScene& s, Values& v) {
   if (s.was == nullptr || s.after.member(s.member).status() != server::Status::Panicked)
@@ -78,241 +110,126 @@ bool learns_removal(const StepScene& s, Values& v) {
   return panics(s, v) && checks::was_removed(s.after.member(s.member));
 }
 
-bool asks_in_vain(const StepScene& s, Values& v) {
-  return asks(s, v) && !v.about().members.empty() && is_lost(s, v.about().members.front());
+// With all of its log in the log, and none in a snapshot that has just come.
+bool crashes_with_log(const StepScene& s) {
+  return s.act<sim::Crash>() != nullptr && s.was != nullptr &&
+         !s.was->raft.log().unstable().has_snapshot();
 }
 
-bool asks(const StepScene& s, Values& v) {
-  if (const auto* guest = guest_submitted<client::GuestAsk>(s)) {
-    tell_asked(guest->via, v);
-    v.set("what", request_words(guest->request));
-    return true;
-  }
-  const auto* call = submitted<client::BeginCall>(s);
-  if (call == nullptr || s.client_is == nullptr || s.client_is->calls().empty()) return false;
-  tell_asked(s.client_is->calls().last()->second.via, v);
-  v.set("what", request_words(call->request));
-  return true;
-}
-
-bool asks_to_watch(const StepScene& s, Values& v) {
-  const rpc::WatchCreateRequest* request = nullptr;
-  if (const auto* guest = guest_submitted<client::GuestWatch>(s)) {
-    request = get_if<rpc::WatchCreateRequest>(&guest->request);
-    tell_asked(guest->via, v);
-  } else if (const auto* watch = submitted<client::BeginWatch>(s)) {
-    request = &watch->request;
-    tell_asked(s.client_is->watches().last()->second.via, v);
-  }
-  if (request == nullptr) return false;
-  v.set("keys", range_words(request->key, request->range_end));
-  return true;
-}
-
-bool ends_watch(const StepScene& s, Values& v) {
-  const auto* cancel = submitted<client::CancelWatch>(s);
-  if (cancel == nullptr) return false;
-  v.set("name", cut(cancel->name));
-  return true;
-}
-
-bool stops_reading(const StepScene& s, Values& v) {
-  const auto* pause = submitted<client::PauseWatch>(s);
-  if (pause == nullptr || !pause->paused) return false;
-  v.set("name", cut(pause->name));
-  return true;
-}
-
-bool reads_on(const StepScene& s, Values& v) {
-  const auto* pause = submitted<client::PauseWatch>(s);
-  if (pause == nullptr) return false;
-  v.set("name", cut(pause->name));
-  return true;
-}
-
-bool asks_progress(const StepScene& s, Values& v) {
-  const auto* ask = submitted<client::AskProgress>(s);
-  if (ask == nullptr) return false;
-  v.set("name", cut(ask->name));
-  return true;
-}
-
-bool asks_old_way(const StepScene& s, Values& v) {
-  const auto* poll = submitted<client::BeginPoll>(s);
-  if (poll == nullptr) return false;
-  tell_asked(s.client_is->polls().last()->second.via, v);
-  v.set("key", shown(poll->key));
-  return true;
-}
-
-bool starts_program(const StepScene& s, Values& v) {
-  const auto* program = submitted<client::BeginProgram>(s);
-  if (program == nullptr) return false;
-  v.set("name", cut(program->name));
-  return true;
-}
-
-bool hangs_up(const StepScene& s, Values& /*v*/) {
-  return guest_submitted<client::GuestLeft>(s) != nullptr;
-}
-
-bool submits(const StepScene& s, Values& /*v*/) {
-  return act_of<sim::Submit>(s) != nullptr;
-}
-
+// What the crash surely took from the log.
 bool crash_loses(const StepScene& s, Values& v) {
-  const auto lost = lost_in_crash(s);
-  if (!lost) return false;
-  const bool one = lost->first == lost->last;
-  v.set_span("e", lost->first, lost->last);
-  v.set("they", one ? "it was" : "they were");
-  v.set("is", one ? "is" : "are");
-  return true;
+  if (!crashes_with_log(s)) return false;
+  const disk::Survivors& kept = s.act<sim::Crash>()->survivors;
+  const Span lost{end_on_disk(*s.was) + 1, s.was->raft.log().last_index()};
+  v.set_span("e", lost.first, lost.last);
+  v.set("they", lost.first == lost.last ? "it was" : "they were");
+  return kept.files.empty() && holds_alternative<disk::KeepNone>(kept.writes) &&
+         lost.first <= lost.last;
 }
 
 bool crash_keeps_log(const StepScene& s, Values& /*v*/) {
-  return act_of<sim::Crash>(s) != nullptr && s.was != nullptr &&
-         !s.was->raft.log().unstable().has_snapshot() &&
-         end_on_disk(*s.was) == s.was->raft.log().last_index();
-}
-
-bool crashes(const StepScene& s, Values& /*v*/) {
-  return act_of<sim::Crash>(s) != nullptr;
+  return crashes_with_log(s) && end_on_disk(*s.was) == s.was->raft.log().last_index();
 }
 
 bool cannot_start(const StepScene& s, Values& v) {
-  const bool starts = act_of<sim::Restart>(s) != nullptr || act_of<sim::Join>(s) != nullptr;
+  const bool starts = s.act<sim::Restart>() != nullptr || s.act<sim::Join>() != nullptr;
   if (!starts || s.is != nullptr) return false;
   v.set("text", error_words({Errc::Unmapped, s.after.member(s.member).panic_text()}));
   return true;
 }
 
 bool starts_as(const StepScene& s, Values& v) {
-  const auto* restart = act_of<sim::Restart>(s);
+  const auto* restart = s.act<sim::Restart>();
   if (restart == nullptr || !restart->as) return false;
   v.set("release", server::release_of({.line = *restart->as, .patch = restart->patch}));
   return true;
 }
 
 bool starts_with_defects(const StepScene& s, Values& /*v*/) {
-  const auto* restart = act_of<sim::Restart>(s);
+  const auto* restart = s.act<sim::Restart>();
   return restart != nullptr && restart->quirks && !restart->quirks->empty();
 }
 
 // By hand, or by a client's program.
 bool starts_again(const StepScene& s, Values& v) {
-  if (s.was != nullptr || s.is == nullptr || act_of<sim::Join>(s) != nullptr) return false;
+  if (s.was != nullptr || s.is == nullptr || s.act<sim::Join>() != nullptr) return false;
   v.set("last", s.is->raft.log().last_index());
   return true;
 }
 
-bool joins(const StepScene& s, Values& /*v*/) {
-  return act_of<sim::Join>(s) != nullptr;
-}
+}  // namespace
 
-bool gets_disk(const StepScene& s, Values& /*v*/) {
-  return act_of<sim::Install>(s) != nullptr;
-}
+constexpr auto kStopRows = std::to_array<Row>({
+    {"removed", kMark, kNeutral, learns_removal, "{n} was removed from the cluster, and stops.",
+     "The others have decided to go on without {n}, and it has just learnt so.", "", "{n} removed"},
+    otherwise({"panics", kMark, kLost, panics, "{n} stops by itself: {text}.",
+               "It met something that must never be, and can't know which of its data are right.",
+               "It would rather stand still than go on with wrong data.", "{n} stops"}),
+});
+constexpr RowTable kStops = kStopRows;
 
-bool drops(const StepScene& s, Values& v) {
-  if (act_of<sim::Drop>(s) == nullptr) return false;
-  tell_message(s, v);
-  return true;
-}
-
-bool duplicates(const StepScene& s, Values& v) {
-  if (act_of<sim::Duplicate>(s) == nullptr) return false;
-  tell_message(s, v);
-  return true;
-}
-
-bool delays(const StepScene& s, Values& v) {
-  const auto* delay = act_of<sim::Delay>(s);
-  if (delay == nullptr) return false;
-  tell_message(s, v);
-  v.set("time", time_words(delay->by));
-  return true;
-}
-
-bool holds_link(const StepScene& s, Values& v) {
-  const auto* hold = act_of<sim::Hold>(s);
-  if (hold == nullptr || !is_link(hold->what)) return false;
-  tell_held(hold->what, v);
-  return true;
-}
-
-bool holds_lane(const StepScene& s, Values& v) {
-  const auto* hold = act_of<sim::Hold>(s);
-  if (hold == nullptr) return false;
-  tell_held(hold->what, v);
-  return true;
-}
-
-bool releases_link(const StepScene& s, Values& v) {
-  const auto* release = act_of<sim::LetGo>(s);
-  if (release == nullptr || !is_link(release->what)) return false;
-  tell_held(release->what, v);
-  return true;
-}
-
-bool releases_lane(const StepScene& s, Values& v) {
-  const auto* release = act_of<sim::LetGo>(s);
-  if (release == nullptr) return false;
-  tell_held(release->what, v);
-  return true;
-}
-
-bool clock_stands(const StepScene& s, Values& /*v*/) {
-  const auto* clock = act_of<sim::SetClock>(s);
-  return clock != nullptr && clock->pace == 0;
-}
-
-bool clock_right(const StepScene& s, Values& /*v*/) {
-  const auto* clock = act_of<sim::SetClock>(s);
-  return clock != nullptr && clock->pace == 100;
-}
-
-bool clock_runs(const StepScene& s, Values& v) {
-  const auto* clock = act_of<sim::SetClock>(s);
-  if (clock == nullptr) return false;
-  v.set("pace", clock->pace);
-  return true;
-}
-
-bool waits(const StepScene& s, Values& v) {
-  if (act_of<sim::Wait>(s) == nullptr) return false;
-  v.set("time", time_words(s.after.now() - s.before.now().value()));
-  return true;
-}
-
-bool arrives_from_outside(const StepScene& s, Values& /*v*/) {
-  return act_of<sim::Arrive>(s) != nullptr;
-}
-
-bool tries_again(const StepScene& s, Values& v) {
-  const auto* wake = act_of<sim::ClientWake>(s);
-  if (wake == nullptr || wake->timer.kind != client::TimerId::Kind::Call) return false;
-  const client::Call* call = s.client_is->calls().find(wake->timer.no);
-  if (call == nullptr) return false;
-  tell_asked(call->via, v);
-  return true;
-}
-
-bool watches_again(const StepScene& s, Values& v) {
-  const auto* wake = act_of<sim::ClientWake>(s);
-  if (wake == nullptr || wake->timer.kind != client::TimerId::Kind::Watch) return false;
-  const client::Watch* watch = s.client_is->watches().find(wake->timer.no);
-  if (watch == nullptr) return false;
-  tell_asked(watch->via, v);
-  return true;
-}
-
-bool program_goes_on(const StepScene& s, Values& v) {
-  const auto* wake = act_of<sim::ClientWake>(s);
-  if (wake == nullptr) return false;
-  const client::Program* program = s.client_is->programs().find(wake->timer.no);
-  v.set("name", program == nullptr ? "program" : cut(program->name));
-  return true;
-}
+constexpr auto kActRows = std::to_array<Row>({
+    {"asks-in-vain", kStory, kLost, asks_in_vain,
+     "{c} asks {m}: {what}. The link is cut, and the request is lost.",
+     "The link between {c} and {m} is cut: nothing gets through, and {c} can't know that."},
+    {"asks", kStory, kNeutral, asks, "{c} asks {m}: {what}.",
+     "{c} wants it: nothing in the cluster led to that. Any member may be asked."},
+    {"asks-to-watch", kStory, kNeutral, asks_to_watch, "{c} asks {m} to watch {keys}.",
+     "{c} wants to hear of changes without asking again and again."},
+    {"ends-watch", kStory, kNeutral, submits<client::CancelWatch>, "{c} wants {name} no longer.",
+     "{c} has heard enough: nothing in the cluster led to that."},
+    {"stops-reading", kStory, kNeutral, stops_reading, "{c} stops reading {name}.",
+     "{c}'s program is busy with something else, as programs sometimes are.",
+     "What comes now has to wait."},
+    {"reads-on", kStory, kNeutral, submits<client::PauseWatch>, "{c} reads {name} again.",
+     "{c}'s program has time for it again."},
+    {"asks-progress", kStory, kNeutral, submits<client::AskProgress>,
+     "{c} asks how far {name} has come.",
+     "When nothing comes, {c} can't tell whether nothing happened or news are late."},
+    {"asks-old-way", kStory, kNeutral, asks_old_way, "{c} asks {m} the old way to watch {key}.",
+     "{c} speaks as clients did before there were watches.", "One question for each event."},
+    {"starts-program", kStory, kNeutral, submits<client::BeginProgram>,
+     "{c} starts its program {name}.", "{c} wants it: nothing in the cluster led to that."},
+    {"hangs-up", kDetail, kNeutral, hangs_up, "{c} has closed its connection, and is gone.",
+     "{c} wants it: nothing in the cluster led to that."},
+    {"submits", kDetail, kNeutral, is_act<sim::Submit>, "{c} goes on with what it has begun.",
+     "{c} wants it: nothing in the cluster led to that."},
+    {"cannot-start", kMark, kLost, cannot_start, "{n} can't start: {text}.",
+     "It found something on its disk with which it can't go on.", "", "{n} can't start"},
+    {"crash-loses", kMark, kLost, crash_loses,
+     "{n} crashes and forgets {e}: {they} not yet on disk.",
+     "{n}'s disk hadn't written {e} yet, and memory dies with the process.",
+     "What is in memory only dies with the process.", "{n} crashes"},
+    {"crash-keeps-log", kMark, kLost, crash_keeps_log, "{n} crashes. Its whole log is on disk.",
+     "Its process was stopped. Its disk had written the whole log before, and disks forget "
+     "nothing.",
+     "", "{n} crashes"},
+    {"crashes", kMark, kLost, is_act<sim::Crash>,
+     "{n} crashes. What was not yet on disk may be gone.",
+     "Its process was stopped. What its disk had in hand just then may be written, or not.", "",
+     "{n} crashes"},
+    {"starts-with-defects", kMark, kNeutral, starts_with_defects,
+     "{n} starts again, with a defect of etcd's past.",
+     "It was started with a program that has this defect.", "", "{n} starts"},
+    {"starts-as", kMark, kSafe, starts_as, "{n} starts again as etcd {release}.",
+     "It was started with another release's program, and has the same disk.", "",
+     "{n} is {release}"},
+    {"starts-again", kMark, kSafe, starts_again,
+     "{n} starts again: its disk has all up to entry {last}.",
+     "It was started again. It knows what its disk has kept, and no more.", "", "{n} starts"},
+    {"joins", kMark, kNeutral, is_act<sim::Join>, "{n} starts with an empty disk.",
+     "It was added to the cluster and has never run: others have to tell it everything.",
+     "The leader fills its log.", "{n} starts"},
+    {"gets-disk", kMark, kLost, is_act<sim::Install>, "{n} gets another disk, and is down.",
+     "It was given that disk. What is on the old one it can't read any more.", "", "{n}: new disk"},
+    {"tries-again", kStory, kNeutral, tries_again, "{c} tries again, now at {m}.",
+     "The member that it had asked couldn't answer, so it waited a moment. A question changes "
+     "nothing: it may be asked twice."},
+    {"watches-again", kStory, kNeutral, watches_again, "{c} asks {m} to go on with its watch.",
+     "It lost its connection, and goes on behind what it has already heard."},
+    {"program-goes-on", kStory, kNeutral, program_goes_on, "{c}'s program {name} goes on.",
+     "It had waited until this moment."},
+});
+constexpr RowTable kActs = kActRows;
 
 }  // namespace orrery::story

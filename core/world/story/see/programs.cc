@@ -1,6 +1,5 @@
 // Members that are somebody's programs: their sentences, and when each is true.
 #include <algorithm>
-#include <array>
 
 #include "base/text.h"
 #include "server/program/told.h"
@@ -16,98 +15,40 @@ const ProgramState* program_in(const sim::World& world, std::uint32_t no) {
   return no >= 1 && no <= world.member_count() ? world.member(no).program() : nullptr;
 }
 
-const sim::Reply* reply_in(const StepScene& s) {
-  return get_if<sim::Reply>(&s.action);
-}
-
-// The program's own words go below the sentence: its note, or what it wrote on standard error.
-bool tell_note(const StepScene& s, Values& v) {
-  constexpr std::size_t kMost = 80;
-  if (s.is != nullptr) v.set("term", s.is->raft.term());
-  const sim::Reply* reply = reply_in(s);
-  const ProgramState* is = program_in(s.after, s.member);
-  std::string words;
-  if (reply != nullptr && is != nullptr && reply->said.find("\"note\"") != std::string::npos) {
-    words = is->note;
-  } else if (reply != nullptr) {
-    words = reply->beside.substr(0, reply->beside.find('\n'));
-  }
-  v.set("note", words.empty() ? words : text("\"{}\"", cut(words, kMost)));
-  return !words.empty();
-}
-
 bool program_stops(const StepScene& s, Values& v) {
-  if (reply_in(s) == nullptr && s.lane == nullptr) return false;
+  if (s.act<sim::Reply>() == nullptr && s.lane == nullptr) return false;
   if (s.was == nullptr || s.is != nullptr) return false;
   v.set("trouble", s.after.member(s.member).panic_text());
   return true;
 }
 
-bool begins_to_lead_program(const StepScene& s) {
+bool program_leads(const StepScene& s, Values& /*v*/) {
   const bool led = s.runs() && s.was->raft.is_leader() && s.was->raft.term() == s.is->raft.term();
   return s.runs() && s.is->raft.is_leader() && !led;
 }
 
 bool program_leads_too(const StepScene& s, Values& v) {
-  if (!begins_to_lead_program(s)) return false;
+  if (!program_leads(s, v)) return false;
   for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
-    const server::Member& other = s.after.member(no);
-    if (no == s.member || !other.up() || !other.running().raft.is_leader()) continue;
-    if (other.running().raft.term() != s.is->raft.term()) continue;
+    const server::Running* other = sim::find_running(s.after, no);
+    if (no == s.member || other == nullptr || !other->raft.is_leader()) continue;
+    if (other->raft.term() != s.is->raft.term()) continue;
     v.set_member("m", no);
-    tell_note(s, v);
     return true;
   }
   return false;
 }
 
-bool program_leads(const StepScene& s, Values& v) {
-  tell_note(s, v);
-  return begins_to_lead_program(s);
-}
-
-bool program_leads_no_more(const StepScene& s, Values& v) {
-  tell_note(s, v);
-  return s.runs() && s.was->raft.is_leader() && !s.is->raft.is_leader();
-}
-
-bool program_stands(const StepScene& s, Values& v) {
-  tell_note(s, v);
-  return s.runs() && s.is->raft.role() == raft::RoleName::Candidate &&
-         s.is->raft.term() > s.was->raft.term();
-}
-
 bool program_votes(const StepScene& s, Values& v) {
   if (!s.runs() || s.is->raft.vote() == NodeId(0)) return false;
-  const bool is_new =
-      s.is->raft.vote() != s.was->raft.vote() || s.is->raft.term() != s.was->raft.term();
-  if (!is_new) return false;
-  tell_note(s, v);
   v.set_member("m", s.after.number_of(s.is->raft.vote()));
-  return true;
+  return s.is->raft.vote() != s.was->raft.vote() || s.is->raft.term() != s.was->raft.term();
 }
 
 bool program_follows(const StepScene& s, Values& v) {
   if (!s.runs() || s.is->raft.leader() == NodeId(0)) return false;
-  if (s.is->raft.leader() == s.was->raft.leader()) return false;
-  tell_note(s, v);
   v.set_member("m", s.after.number_of(s.is->raft.leader()));
-  return true;
-}
-
-bool program_commits(const StepScene& s, Values& v) {
-  if (!s.runs() || s.is->raft.log().committed() <= s.was->raft.log().committed()) return false;
-  tell_note(s, v);
-  v.set_span("e", s.was->raft.log().committed() + 1, s.is->raft.log().committed());
-  v.set("is", s.was->raft.log().committed() + 1 == s.is->raft.log().committed() ? "is" : "are");
-  return true;
-}
-
-bool program_takes(const StepScene& s, Values& v) {
-  if (!s.runs() || s.is->raft.log().last_index() <= s.was->raft.log().last_index()) return false;
-  tell_note(s, v);
-  v.set_span("e", s.was->raft.log().last_index() + 1, s.is->raft.log().last_index());
-  return true;
+  return s.is->raft.leader() != s.was->raft.leader();
 }
 
 bool program_carries_out(const StepScene& s, Values& v) {
@@ -130,24 +71,20 @@ std::string_view without_time(std::string_view event) {
 bool program_repeats(const StepScene& s, Values& /*v*/) {
   constexpr std::size_t kLookedAt = 12;
   const ProgramState* was = program_in(s.before, s.member);
-  if (reply_in(s) == nullptr || was == nullptr) return false;
+  if (s.act<sim::Reply>() == nullptr || was == nullptr) return false;
   const std::size_t now = was->answers.size();
   for (std::size_t i = now; i > 0 && i + kLookedAt > now; --i) {
     if (without_time(was->events[i - 1]) != without_time(was->events[now])) continue;
-    return was->answers[i - 1] == reply_in(s)->said;
+    return was->answers[i - 1] == s.act<sim::Reply>()->said;
   }
   return false;
 }
 
-bool program_notes(const StepScene& s, Values& v) {
-  return tell_note(s, v);
-}
-
 bool program_answers(const StepScene& s, Values& v) {
   const ProgramState* was = program_in(s.before, s.member);
-  if (reply_in(s) == nullptr || was == nullptr) return false;
+  if (s.act<sim::Reply>() == nullptr || was == nullptr) return false;
   const server::ToldEvent told = server::told_event(was->next_event());
-  const std::string said = server::first_message(reply_in(s)->said);
+  const std::string said = server::first_message(s.act<sim::Reply>()->said);
   if (told.on != "message" || said.empty()) return false;
   v.set("m", told.who);
   v.set("what", cut(told.what));
@@ -156,13 +93,10 @@ bool program_answers(const StepScene& s, Values& v) {
 }
 
 bool program_says(const StepScene& s, Values& v) {
-  const std::string said = reply_in(s) == nullptr ? "" : server::first_message(reply_in(s)->said);
+  const std::string said =
+      s.act<sim::Reply>() == nullptr ? "" : server::first_message(s.act<sim::Reply>()->said);
   v.set("said", cut(said));
   return !said.empty();
-}
-
-bool program_does(const StepScene& s, Values& /*v*/) {
-  return reply_in(s) != nullptr;
 }
 
 bool program_saved(const StepScene& s, Values& v) {
@@ -211,65 +145,79 @@ std::string words_on_disk(const ProgramState& program) {
 }
 
 // What a power cut leaves is all that the program gets back.
-bool program_crashes(const StepScene& s, Values& v) {
+template <class Act>
+bool with_disk(const StepScene& s, Values& v) {
   const ProgramState* is = program_in(s.after, s.member);
-  if (is == nullptr || get_if<sim::Crash>(&s.action) == nullptr) return false;
+  if (is == nullptr || s.act<Act>() == nullptr) return false;
   v.set("disk", words_on_disk(*is));
   return true;
 }
 
-bool program_starts_again(const StepScene& s, Values& v) {
-  const ProgramState* is = program_in(s.after, s.member);
-  if (is == nullptr || get_if<sim::Restart>(&s.action) == nullptr) return false;
-  v.set("disk", words_on_disk(*is));
-  return true;
-}
-
-constexpr Rank kLandmark = Rank::Landmark;
-constexpr Rank kTellable = Rank::Story;
-
-constexpr auto kPrograms = std::to_array<Row>({
-    {"program-crashes", kLandmark, Tone::Lost, program_crashes, "{n} crashes.", "{disk}",
-     "{n} crashes"},
-    {"program-starts-again", kLandmark, Tone::Safe, program_starts_again, "{n} starts again.",
-     "{disk}", "{n} starts"},
-    {"program-stops", kLandmark, Tone::Lost, program_stops,
-     "{n} stops: its program did something wrong.", "{trouble}", "{n} stops"},
-    {"program-leads-too", kLandmark, Tone::Lost, program_leads_too,
-     "Two members lead term {term}: {m} and {n}.",
-     "A term has one leader at most: two majorities always share a member.", "two leaders"},
-    {"program-leads", kLandmark, Tone::Safe, program_leads, "{n} leads term {term}.", "{note}",
-     "{n} leads term {term}"},
-    {"program-leads-no-more", kLandmark, Tone::Neutral, program_leads_no_more,
-     "{n} leads no longer.", "{note}", "{n} leads no more"},
-    {"program-stands", kTellable, Tone::Neutral, program_stands,
-     "{n} asks for votes in term {term}.", "{note}"},
-    {"program-votes", kTellable, Tone::Neutral, program_votes, "{n} votes for {m} in term {term}.",
-     "{note}"},
-    {"program-commits", kTellable, Tone::Safe, program_commits, "{n} takes {e} for certain.",
-     "{note}"},
-    {"program-takes", kTellable, Tone::Neutral, program_takes, "{n} has {e} in its log.", "{note}"},
-    {"program-follows", kTellable, Tone::Neutral, program_follows,
-     "{n} follows {m} in term {term}.", "{note}"},
-    {"program-repeats", Rank::Quiet, Tone::Neutral, program_repeats,
-     "{n} does what it did before."},
-    {"program-carries-out", kTellable, Tone::Safe, program_carries_out,
-     "{n} carries out entry {last}: {what}."},
-    {"program-notes", kTellable, Tone::Neutral, program_notes, "{n}: {note}"},
-    {"program-answers", kTellable, Tone::Neutral, program_answers,
-     "{n} answers {m}'s \"{what}\" with \"{said}\"."},
-    {"program-says", kTellable, Tone::Neutral, program_says, "{n} says \"{said}\"."},
-    {"program-does", Rank::Detail, Tone::Neutral, program_does, "{n} has done what it wants to."},
-    {"program-saved", Rank::Storage, Tone::Safe, program_saved, "{n} has {what} on disk.",
-     "What it says about that may leave now."},
-    {"program-timer", Rank::Detail, Tone::Neutral, program_timer, "{n}'s time is over: {what}."},
-    {"program-gets", Rank::Detail, Tone::Neutral, program_gets, "{n} gets {m}'s \"{what}\"."},
-});
+constexpr std::string_view kSaysSo =
+    "The program says so, in its answer to what {n} has just heard.";
 
 }  // namespace
 
-std::span<const Row> programs() {
-  return kPrograms;
+bool tell_note(const StepScene& s, Values& v) {
+  constexpr std::size_t kMost = 80;
+  const sim::Reply* reply = s.act<sim::Reply>();
+  const ProgramState* is = program_in(s.after, s.member);
+  std::string words;
+  if (reply != nullptr && is != nullptr && reply->said.find("\"note\"") != std::string::npos) {
+    words = is->note;
+  } else if (reply != nullptr) {
+    words = reply->beside.substr(0, reply->beside.find('\n'));
+  }
+  v.set("note", words.empty() ? words : text("\"{}\"", cut(words, kMost)));
+  return !words.empty();
 }
+
+constexpr auto kProgramRows = std::to_array<Row>({
+    {"program-crashes", kMark, kLost, with_disk<sim::Crash>, "{n} crashes.",
+     "Its process was stopped. What it knew is gone, but for what it had saved.", "{disk}",
+     "{n} crashes"},
+    {"program-starts-again", kMark, kSafe, with_disk<sim::Restart>, "{n} starts again.",
+     "It was started again. Its `start` event has what the disk has kept, and it knows no more.",
+     "{disk}", "{n} starts"},
+    {"program-stops", kMark, kLost, program_stops, "{n} stops: its program did something wrong.",
+     "{trouble}", "{trouble}", "{n} stops"},
+    {"program-leads-too", kMark, kLost, program_leads_too,
+     "Two members lead term {term}: {m} and {n}.",
+     "Each of them believes that it has a majority. Somebody voted twice, or miscounted.",
+     "A term has one leader at most: two majorities always share a member.", "two leaders"},
+    {"program-leads", kMark, kSafe, program_leads, "{n} leads term {term}.", kSaysSo, "{note}",
+     "{n} leads term {term}"},
+    {"program-leads-no-more", kMark, kNeutral, stops_leading, "{n} leads no longer.", kSaysSo,
+     "{note}", "{n} leads no more"},
+    {"program-stands", kStory, kNeutral, stands, "{n} asks for votes in term {term}.", kSaysSo,
+     "{note}"},
+    {"program-votes", kStory, kNeutral, program_votes, "{n} votes for {m} in term {term}.", kSaysSo,
+     "{note}"},
+    {"program-commits", kStory, kSafe, commit_grows, "{n} takes {e} for certain.", kSaysSo,
+     "{note}"},
+    {"program-takes", kStory, kNeutral, log_grows, "{n} has {e} in its log.", kSaysSo, "{note}"},
+    {"program-follows", kStory, kNeutral, program_follows, "{n} follows {m} in term {term}.",
+     kSaysSo, "{note}"},
+    {"program-repeats", kQuiet, kNeutral, program_repeats, "{n} does what it did before.",
+     "It has heard the same before, and answered the same."},
+    {"program-carries-out", kStory, kSafe, program_carries_out,
+     "{n} carries out entry {last}: {what}.", "The program takes the entry for certain."},
+    {"program-notes", kStory, kNeutral, tell_note, "{n}: {note}",
+     "The program wants you to know it."},
+    {"program-answers", kStory, kNeutral, program_answers,
+     "{n} answers {m}'s \"{what}\" with \"{said}\".", "The program decided so when {n} heard {m}."},
+    {"program-says", kStory, kNeutral, program_says, "{n} says \"{said}\".",
+     "The program decided so when its time was over, or when it started."},
+    {"program-does", kDetail, kNeutral, is_act<sim::Reply>, "{n} has done what it wants to.",
+     "The program has answered what {n} heard."},
+    {"program-saved", kStorage, kSafe, program_saved, "{n} has {what} on disk.",
+     "The program asked for it; until then, what it says behind it has to wait.",
+     "What it says about that may leave now."},
+    {"program-timer", kDetail, kNeutral, program_timer, "{n}'s time is over: {what}.",
+     "The program had set this time itself."},
+    {"program-gets", kDetail, kNeutral, program_gets, "{n} gets {m}'s \"{what}\".",
+     "{m} sent it, and the message has arrived."},
+});
+constexpr RowTable kPrograms = kProgramRows;
 
 }  // namespace orrery::story

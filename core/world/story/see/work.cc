@@ -1,67 +1,21 @@
-// A member works: which of a phase's sentences is true.
-#include <algorithm>
-
-#include "story/disks.h"
+// A member works on anything but its log: its store's file, watchers, reads, leases, snapshots, calls.
 #include "story/finders.h"
 #include "story/words.h"
 
 namespace orrery::story {
 namespace {
 
-using raftpb::MessageType;
 using server::CommitFrame;
 using server::HandlerLane;
 using server::LaneKind;
 
-const raft::Ready& at_hand(const StepScene& s) {
-  return *s.was->raft_lane.ready;
-}
-
-bool has_type(const raftpb::Message& message, std::initializer_list<MessageType> types) {
-  return std::ranges::find(types, message.type) != types.end();
-}
-
-// Nothing to write, nothing to say but "still here".
-bool is_beat(const raft::Ready& ready) {
-  return ready.entries.empty() && !ready.hard_state && ready.snapshot.empty() &&
-         std::ranges::all_of(ready.messages, [](const raftpb::Message& message) {
-           return has_type(message, {MessageType::Heartbeat, MessageType::HeartbeatResp});
-         });
-}
-
-bool sends_any(const StepScene& s, std::initializer_list<MessageType> types) {
-  return std::ranges::any_of(at_hand(s).messages,
-                             [&](const auto& message) { return has_type(message, types); });
-}
-
-// "n1", "n1 and n2", "4 members"
-std::string several(const StepScene& s, const std::vector<NodeId>& ids) {
-  if (ids.size() > 2) return text("{} members", ids.size());
-  if (ids.size() < 2) return ids.empty() ? "nobody" : s.name(ids.front());
-  const auto [first, second] = std::minmax({s.name(ids[0]), s.name(ids[1])});
-  return text("{} and {}", first, second);
-}
-
-// The entries that the Ready's messages carry, and to whom.
-std::optional<Span> entries_to_send(const StepScene& s, std::vector<NodeId>& to) {
-  std::optional<Span> out;
-  for (const raftpb::Message& message : at_hand(s).messages) {
-    if (message.type != MessageType::App || message.entries.empty()) continue;
-    if (std::ranges::find(to, message.to) == to.end()) to.push_back(message.to);
-    if (!out) out = Span{message.entries.front().index, message.entries.back().index};
-    out->first = std::min(out->first, message.entries.front().index);
-    out->last = std::max(out->last, message.entries.back().index);
-  }
-  return out;
-}
-
 const HandlerLane* handler_of(const StepScene& s) {
-  return s.runs() && s.on_lane(LaneKind::Handler) ? s.was->handlers.find(s.lane->no) : nullptr;
+  return s.runs_on(LaneKind::Handler) ? s.was->handlers.find(s.lane->no) : nullptr;
 }
 
 // As the step has left it; null = it has ended.
 const HandlerLane* handler_now(const StepScene& s) {
-  return s.runs() && s.on_lane(LaneKind::Handler) ? s.is->handlers.find(s.lane->no) : nullptr;
+  return s.runs_on(LaneKind::Handler) ? s.is->handlers.find(s.lane->no) : nullptr;
 }
 
 const CommitFrame* frame_of(const StepScene& s) {
@@ -80,165 +34,6 @@ const CommitFrame* frame_of(const StepScene& s) {
 const server::StreamLane* stream_of(const StepScene& s) {
   const bool is_stream = s.on_lane(LaneKind::StreamRecv) || s.on_lane(LaneKind::StreamSend);
   return s.runs() && is_stream ? s.was->streams.find(s.lane->no) : nullptr;
-}
-
-void tell_client(const server::Address& client, Values& v) {
-  v.set("c", client.no == 0 ? "itself" : server::to_text(client));
-  if (client.kind == server::Address::Kind::Client) v.about().client = client.no;
-}
-
-void tell_entry_at_hand(const StepScene& s, Values& v) {
-  if (s.on_lane(LaneKind::Raft) && !at_hand(s).entries.empty()) {
-    v.set_span("e", at_hand(s).entries.front().index, at_hand(s).entries.back().index);
-  }
-  const server::ApplyLane& apply = s.was->apply;
-  if (!s.on_lane(LaneKind::Apply) || apply.jobs.empty()) return;
-  const auto& entries = apply.jobs.front()->entries;
-  if (apply.next_entry >= entries.size()) return;
-  v.set_span("e", entries[apply.next_entry].index, entries[apply.next_entry].index);
-}
-
-}  // namespace
-
-void tell_work(const StepScene& s, Values& v) {
-  tell_entry_at_hand(s, v);
-  if (const HandlerLane* handler = handler_of(s)) {
-    tell_client(handler->client, v);
-    v.set("what", request_words(handler->request));
-  }
-  if (const server::StreamLane* stream = stream_of(s)) tell_client(stream->client, v);
-  if (s.on_lane(LaneKind::Transport)) {
-    tell_client(server::client_address(static_cast<std::uint32_t>(s.lane->no)), v);
-  }
-  const NodeId leader = s.is->raft.leader();
-  v.set("leader", leader == NodeId(0) ? "nobody" : s.name(leader));
-}
-
-// -- raft
-
-bool gathers_beats(const StepScene& s, Values& v) {
-  return s.is->raft.is_leader() && gathers_answer_to_beat(s, v);
-}
-
-bool gathers_answer_to_beat(const StepScene& s, Values& /*v*/) {
-  return is_beat(*s.is->raft_lane.ready) && s.is->apply.jobs_taken == s.was->apply.jobs_taken;
-}
-
-bool has_only_beats(const StepScene& s, Values& /*v*/) {
-  return is_beat(at_hand(s));
-}
-
-bool has_sent_beats(const StepScene& s, Values& v) {
-  return has_only_beats(s, v) && !at_hand(s).messages.empty() && s.was->raft_lane.leader;
-}
-
-bool answers_beat(const StepScene& s, Values& v) {
-  return has_only_beats(s, v) && !at_hand(s).messages.empty();
-}
-
-bool sends_fresh_entries(const StepScene& s, Values& v) {
-  std::vector<NodeId> to;
-  const auto span = entries_to_send(s, to);
-  if (!span || span->last <= end_on_disk(*s.was)) return false;
-  v.set_span("sent", span->first, span->last);
-  v.set("who", several(s, to));
-  return true;
-}
-
-bool sends_entries(const StepScene& s, Values& v) {
-  std::vector<NodeId> to;
-  const auto span = entries_to_send(s, to);
-  if (!span) return false;
-  v.set_span("sent", span->first, span->last);
-  v.set("who", several(s, to));
-  return true;
-}
-
-bool sends_beats(const StepScene& s, Values& /*v*/) {
-  return std::ranges::all_of(at_hand(s).messages, [](const auto& message) {
-    return has_type(message, {MessageType::Heartbeat, MessageType::HeartbeatResp});
-  });
-}
-
-bool sends_commit(const StepScene& s, Values& v) {
-  std::vector<NodeId> to;
-  for (const raftpb::Message& message : at_hand(s).messages) {
-    if (message.type != MessageType::App) return false;
-    if (std::ranges::find(to, message.to) == to.end()) to.push_back(message.to);
-  }
-  v.set("who", several(s, to));
-  return true;
-}
-
-bool writes_entries(const StepScene& s, Values& /*v*/) {
-  return !at_hand(s).entries.empty();
-}
-
-bool writes_vote(const StepScene& s, Values& /*v*/) {
-  const raftpb::HardState& known = s.was->raft.storage().hard_state();
-  const auto& now = at_hand(s).hard_state;
-  return now && (now->term != known.term || now->vote != known.vote);
-}
-
-bool sends_nothing(const StepScene& s, Values& /*v*/) {
-  return s.was->raft_lane.leader || at_hand(s).messages.empty();
-}
-
-bool sends_question(const StepScene& s, Values& /*v*/) {
-  return sends_any(s, {MessageType::PreVote});
-}
-
-bool sends_vote_requests(const StepScene& s, Values& /*v*/) {
-  return sends_any(s, {MessageType::Vote});
-}
-
-bool sends_vote(const StepScene& s, Values& /*v*/) {
-  return sends_any(s, {MessageType::VoteResp, MessageType::PreVoteResp});
-}
-
-// -- apply
-
-bool begins_install(const StepScene& s, Values& /*v*/) {
-  return s.is->apply.install.has_value();
-}
-
-bool begins_merge(const StepScene& s, Values& /*v*/) {
-  return s.was->apply.jobs.empty();
-}
-
-bool skips_known_entry(const StepScene& s, Values& /*v*/) {
-  const server::ApplyLane& lane = s.was->apply;
-  const auto& entries = lane.jobs.front()->entries;
-  return lane.next_entry < entries.size() && entries[lane.next_entry].index <= s.was->consistent;
-}
-
-bool writes_row(const StepScene& s, Values& v) {
-  const auto& was = s.was->apply.txn.txn.changes;
-  const auto& is = s.is->apply.txn.txn.changes;
-  if (is.size() <= was.size()) return false;
-  const mvccpb::KeyValue& change = is.back();
-  v.set("change", mvcc::is_tombstone(change)
-                      ? text("the end of {}", shown(change.key))
-                      : text("{} = {}", shown(change.key), shown(change.value)));
-  return true;
-}
-
-bool looks_for_watchers(const StepScene& s, Values& v) {
-  const auto& changes = s.was->apply.txn.txn.changes;
-  if (changes.empty()) return false;
-  v.set("key",
-        changes.size() == 1 ? shown(changes.back().key) : count_words(changes.size(), "key"));
-  const std::size_t found = s.is->apply.notify.sends.size();
-  v.set("count", found == 0 ? "nobody" : count_words(found, "watcher"));
-  return true;
-}
-
-bool wakes_client(const StepScene& s, Values& v) {
-  const std::uint64_t* no = s.was->waiters.find(s.was->apply.request_id);
-  const HandlerLane* handler = no == nullptr ? nullptr : s.was->handlers.find(*no);
-  if (handler == nullptr || handler->client.no == 0) return false;
-  tell_client(handler->client, v);
-  return true;
 }
 
 // -- commits of the store
@@ -273,10 +68,6 @@ bool asks_for_compaction(const StepScene& s, Values& v) {
   return true;
 }
 
-bool is_itself_leader(const StepScene& s, Values& /*v*/) {
-  return s.is->raft.is_leader();
-}
-
 bool knows_no_leader(const StepScene& s, Values& /*v*/) {
   return s.is->raft.leader() == NodeId(0);
 }
@@ -292,11 +83,6 @@ bool gives_up_read(const StepScene& s, Values& /*v*/) {
 }
 
 // -- calls
-
-bool is_own_call(const StepScene& s, Values& /*v*/) {
-  const HandlerLane* handler = handler_of(s);
-  return handler != nullptr && handler->client.no == 0;
-}
 
 bool refuses_call(const StepScene& s, Values& v) {
   const HandlerLane* now = handler_now(s);
@@ -335,8 +121,257 @@ bool compares_equal(const StepScene& s, Values& /*v*/) {
   return s.is->handlers.size() == s.was->handlers.size();
 }
 
-bool shares_heartbeat(const StepScene& s, Values& /*v*/) {
+}  // namespace
+
+bool is_itself_leader(const StepScene& s, Values& /*v*/) {
   return s.is->raft.is_leader();
 }
+
+bool is_own_call(const StepScene& s, Values& /*v*/) {
+  const HandlerLane* handler = handler_of(s);
+  return handler != nullptr && handler->client.no == 0;
+}
+
+void tell_client(const server::Address& client, Values& v) {
+  v.set("c", client.no == 0 ? "itself" : server::to_text(client));
+  if (client.kind == server::Address::Kind::Client) v.about().client = client.no;
+}
+
+void tell_work(const StepScene& s, Values& v) {
+  if (s.on_lane(LaneKind::Raft) && !ready_of(s).entries.empty()) {
+    v.set_span("e", ready_of(s).entries.front().index, ready_of(s).entries.back().index);
+  }
+  const raftpb::Entry* entry = s.on_lane(LaneKind::Apply) ? entry_in_hand(s.was->apply) : nullptr;
+  if (entry != nullptr) v.set_span("e", entry->index, entry->index);
+  if (const HandlerLane* handler = handler_of(s)) {
+    tell_client(handler->client, v);
+    v.set("what", request_words(handler->request));
+  }
+  if (const server::StreamLane* stream = stream_of(s)) tell_client(stream->client, v);
+  if (s.on_lane(LaneKind::Transport)) {
+    tell_client(server::client_address(static_cast<std::uint32_t>(s.lane->no)), v);
+  }
+  const NodeId leader = s.is->raft.leader();
+  v.set("leader", leader == NodeId(0) ? "nobody" : s.name(leader));
+}
+
+constexpr auto kOtherWorkRows = std::to_array<Row>({
+    // backend commits, whoever makes them
+    {"commit idle", kStorage, kNeutral, begins_commit,
+     "{n} begins to save its store, up to entry {last}.",
+     "It does so every 100 ms if anything has changed: fewer and larger writes."},
+    {"commit: hook", kStorage, kNeutral, begins_commit,
+     "{n} begins to save its store, up to entry {last}.",
+     "It has changed much, or needs the file to be up to date."},
+    {"commit: write-pages", kStorage, kNeutral, writes_pages,
+     "{n} writes {count} to its store's file.",
+     "Only what has changed is written. Old pages stay as they are, in case it crashes."},
+    {"commit: sync-pages", kStorage, kNeutral, kAlways,
+     "{n}'s pages are on disk. The file still shows the old state.",
+     "The disk has said so. The new pages count only when the first one names them."},
+    {"commit: write-meta", kStorage, kNeutral, kAlways,
+     "The first page of {n}'s file points to the new state.",
+     "All that it points to is on disk already.", "A crash may still undo that."},
+    {"commit: sync-meta", kStorage, kSafe, kAlways, "{n}'s store file is on disk.",
+     "The disk has just said so."},
+    // compaction
+    {"compact index-pass", kDetail, kNeutral, kAlways, "{n} forgets old versions in its index.",
+     "Somebody asked to forget the history, and that was committed."},
+    {"compact batch", kStorage, kNeutral, compacts_last_batch,
+     "{n} deletes the last of the old rows.",
+     "The index has forgotten them, so nobody can find them any more."},
+    {"compact batch", kStorage, kNeutral, kAlways, "{n} deletes some old rows.",
+     "The index has forgotten them, so nobody can find them any more."},
+    {"compact sleep", kDetail, kNeutral, kAlways, "{n} goes on with its compaction.",
+     "Some old rows are still there.", "It pauses in between, so that others get a turn."},
+    // watchers
+    {"sync-watchers choose", kDetail, kNeutral, kAlways,
+     "{n} takes up to 512 watchers that are behind.",
+     "They lack changes that were made before they could be told."},
+    {"sync-watchers scan", kStory, kNeutral, kAlways,
+     "{n} reads once what all watchers behind have missed.",
+     "One look at the history serves all of them."},
+    {"sync-watchers send", kDetail, kNeutral, kAlways, "{n} has nothing for this watcher.",
+     "What it missed was about other keys, or it has ended meanwhile."},
+    {"sync-victims take", kDetail, kNeutral, kAlways, "{n} turns to the watchers that wait aside.",
+     "Their clients may have read something, so that there is room again."},
+    {"sync-victims retry", kDetail, kNeutral, kAlways, "{n} tries a slow watcher again, in vain.",
+     "Its client has read nothing, so there is no room for more."},
+    {"sync-victims settle", kDetail, kNeutral, kAlways, "{n} puts watchers back among the others.",
+     "What they were waiting for is in their queues now."},
+    {"sync-victims put-back", kDetail, kNeutral, kAlways, "Some watchers at {n} still wait aside.",
+     "Their clients still haven't read enough."},
+    {"stream-recv request", kDetail, kNeutral, ends_watcher, "{n} ends a watcher of {c}.",
+     "{c} wants it no longer."},
+    {"stream-recv request", kDetail, kNeutral, kAlways, "{n} reads {c}'s next wish.",
+     "{c} has sent it on its stream."},
+    {"stream-send event", kDetail, kNeutral, kAlways, "{n} takes the next news for {c}.",
+     "A key that {c} watches has changed, or {c} waits to hear how far all is."},
+    {"stream-send control", kDetail, kNeutral, kAlways,
+     "{n} takes the next answer for {c}'s watch.", "{c} had asked for something about its watch."},
+    {"stream-send response", kDetail, kNeutral, sends_events, "{n} sends {c} revision {rev}.",
+     "{c} watches a key that was changed by revision {rev}."},
+    {"stream-send response", kDetail, kNeutral, kAlways, "{n} sends {c} an answer about its watch.",
+     "{c} had asked for something about its watch."},
+    {"stream-send progress", kDetail, kNeutral, kAlways,
+     "{n} tells {c}'s quiet watchers how far it is.",
+     "{c} wanted to be told from time to time, even if nothing happens."},
+    {"transport frame", kDetail, kNeutral, kAlways, "{n} sends {c} a part of an answer.",
+     "{c} has room for it."},
+    // reads
+    {"read send-read-index", kStory, kNeutral, knows_no_leader,
+     "{n} can't ask how far a read must see: nobody leads.",
+     "Without a leader nobody can say what is committed."},
+    {"read send-read-index", kStory, kNeutral, is_itself_leader,
+     "{n} asks the others whether it still leads.",
+     "Somebody wants to read, and another one might lead by now.",
+     "Otherwise it could read old data."},
+    {"read send-read-index", kStory, kNeutral, kAlways,
+     "{n} asks {leader} how far a read must see.",
+     "Somebody wants to read, and {n}'s own store may be behind."},
+    {"read wait-index", kDetail, kNeutral, learns_read_index,
+     "{n} knows that a read must see entry {last}.",
+     "The leader has made sure that it still leads, and said so."},
+    {"read wait-index", kDetail, kNeutral, gives_up_read,
+     "{n} waits no longer to hear how far reads must see.", "No answer has come in all that time."},
+    {"read wait-index", kDetail, kNeutral, kAlways, "{n} asks once more how far a read must see.",
+     "No answer has come so far."},
+    {"read wait-applied", kDetail, kNeutral, kAlways, "{n} has applied all that the read must see.",
+     "It has come to that entry in its log."},
+    // leases, tokens, automatic compaction
+    {"lease find", kDetail, kNeutral, kAlways, "{n} looks for leases that have run out.",
+     "Only the leader counts their time, and it looks twice a second."},
+    {"lease revoke", kStory, kNeutral, proposes_lease_end, "{n} proposes the end of lease {lease}.",
+     "Lease {lease} has run out. All members must end it at the same place of the log."},
+    {"lease revoke", kDetail, kNeutral, kAlways, "{n} lets a lease live: it was given more time.",
+     "Somebody asked to keep it at the last moment."},
+    {"tokens expire", kDetail, kNeutral, kAlways, "{n} forgets old logins.",
+     "Who hasn't come back for some minutes must log in again."},
+    {"compactor sample", kStory, kNeutral, asks_for_compaction,
+     "{n} asks for a compaction up to {rev}, as set.", "It was told to keep only so much history.",
+     "It was told to do so from time to time."},
+    {"compactor sample", kDetail, kNeutral, kAlways,
+     "{n} notes its revision for a later compaction.",
+     "It was told to keep only so much history, and must know how old it is."},
+    // snapshots of the log
+    {"snapshot create", kDetail, kNeutral, kAlways, "{n} keeps a snapshot in memory.",
+     "So many entries were carried out since the last one that it is time."},
+    {"snapshot write-file", kStorage, kNeutral, kAlways, "{n} writes the snapshot's file.",
+     "After a crash it begins with the snapshot, not with the first entry."},
+    {"snapshot sync-file", kStorage, kNeutral, kAlways, "{n}'s snapshot file is on disk.",
+     "Only what is on disk survives a crash, so it waited for its disk."},
+    {"snapshot record", kStorage, kNeutral, kAlways,
+     "{n} notes in its log file that the snapshot is complete.",
+     "A snapshot counts only when the log file names it."},
+    {"snapshot release", kDetail, kNeutral, kAlways, "{n} needs some old files no more.",
+     "The new snapshot has all that they hold."},
+    {"snapshot compact", kDetail, kNeutral, kAlways, "{n} shortens its log in memory.",
+     "The snapshot has what the old entries did. Some stay for who is behind."},
+    {"snap-send settle", kDetail, kNeutral, kAlways,
+     "{n} counts a snapshot no longer as on its way.", "It has arrived, or was lost long ago."},
+    {"snap-receive write", kStorage, kNeutral, kAlways, "{n} writes the store that it was sent.",
+     "Its leader sent it because the log alone couldn't help any more."},
+    {"snap-receive sync", kStorage, kNeutral, kAlways, "The store that {n} was sent is on disk.",
+     "Only what is on disk survives a crash, so it waited for its disk."},
+    {"snap-receive rename", kStorage, kNeutral, kAlways, "{n} keeps it beside its own.",
+     "It takes the old one's place only when the log has agreed."},
+    {"snap-receive process", kDetail, kNeutral, kAlways, "{n}'s log learns of the store that came.",
+     "The store is on disk, and the log must go on behind it."},
+    {"snap-receive reply", kDetail, kNeutral, kAlways, "{n} tells who sent the store how it went.",
+     "Who sent it waits to know."},
+    // what watches over the cluster
+    {"purge purge", kDetail, kNeutral, kAlways, "{n} deletes files that it needs no more.",
+     "It keeps a few old ones, and there are more."},
+    {"versions ask", kDetail, kNeutral, kAlways, "{n} asks the others which release they are.",
+     "It leads, and all must speak a version that each of them knows."},
+    {"versions decide", kDetail, kNeutral, kAlways, "{n} knows which version all can speak.",
+     "All have answered, or were silent for long."},
+    {"corruption hash", kStory, kNeutral, kAlways, "{n} compares its store with the others'.",
+     "It was told to do so from time to time: the same log must give the same store."},
+    {"corruption initial", kStory, kNeutral, kAlways,
+     "{n} compares its store with the others' before it starts.",
+     "It was told to do so before it serves anybody."},
+    {"corruption judge-initial", kDetail, kNeutral, kAlways, "{n}'s store is like the others'.",
+     "All that answered have the same at the same revision."},
+    {"corruption confirm", kDetail, kNeutral, kAlways,
+     "{n} has heard from the others about their stores.", "It had asked them."},
+    {"corruption wait-confirm", kDetail, kNeutral, kAlways,
+     "{n} has made sure that it still leads.", "Another one might lead by now."},
+    {"corruption judge", kStory, kNeutral, compares_equal, "{n} finds no store that differs.",
+     "All that answered have the same at the same revision."},
+    {"corruption judge", kStory, kLost, kAlways, "{n} finds a store that differs.",
+     "At the same revision another member has something else."},
+    {"corruption judge-compared", kStory, kNeutral, compares_equal,
+     "{n} finds no store that differs.", "All that answered have the same at the same revision."},
+    {"corruption judge-compared", kStory, kLost, kAlways, "{n} finds a store that differs.",
+     "At the same revision another member has something else."},
+    // calls
+    {"handler", kDetail, kNeutral, is_own_call, "{n} goes on with a call of its own: {what}.",
+     "It needs that itself, and asks as clients do."},
+    {"handler wait-apply", kStory, kLost, kAlways,
+     "{n} stops waiting for {c}'s request to be carried out.",
+     "The entry wasn't committed and carried out in the time there was.",
+     "It may happen all the same."},
+    {"handler", kStory, kLost, refuses_call, "{n} refuses {c}: {reason}.",
+     "{n} looked at the request, and it can't be done like this."},
+    {"handler admit", kDetail, kNeutral, kAlways, "{n} accepts {c}'s request.",
+     "The request is well formed, and {c} may ask."},
+    {"handler propose", kStory, kNeutral, kAlways,
+     "{n} passes {c}'s request on to {leader}, who leads.",
+     "Only the leader puts entries into the log."},
+    {"handler wait-read", kDetail, kNeutral, kAlways, "{n} may read for {c} now.",
+     "It has made sure that its store is new enough."},
+    {"handler serve", kStory, kNeutral, reads_old_state,
+     "{n} reads for {c} from its own store, which may be behind.",
+     "{c} asked for just that: it's quick, and nobody else is asked."},
+    {"handler serve", kStory, kNeutral, kAlways, "{n} looks up what {c} wants to know.",
+     "{c} asked for it, and {n} knows it."},
+    {"handler check-password", kDetail, kNeutral, kAlways, "{n} compares {c}'s password.",
+     "{c} wants to log in."},
+    {"handler confirm", kDetail, kNeutral, password_outdated,
+     "Users have changed meanwhile: {n} looks again.",
+     "The password was compared with what counted before."},
+    {"handler confirm", kDetail, kNeutral, kAlways,
+     "Users haven't changed meanwhile: {c}'s login counts.",
+     "What the password was compared with still counts."},
+    {"handler renew", kDetail, kNeutral, kAlways, "{n} looks whether the lease still lives.",
+     "Somebody asked to keep it."},
+    {"handler wait-revoked", kDetail, kNeutral, kAlways,
+     "{n} looks again whether the lease is gone.",
+     "Its time had run out, and its end is on its way through the log."},
+    {"handler refresh", kDetail, kNeutral, kAlways, "{n} looks at the lease once more.",
+     "It might have ended while {n} looked."},
+    {"handler forward", kDetail, kNeutral, kAlways, "{n} turns to the leader for {c}.",
+     "Only the leader counts the time of leases."},
+    {"handler wait-peer", kDetail, kNeutral, kAlways, "{n} has no answer yet, and asks again.",
+     "The member that it had asked was silent, or couldn't help."},
+    {"handler wait-leader", kDetail, kNeutral, kAlways,
+     "{n} looks whether the leadership has moved.",
+     "{c} wants another member to lead, and waits to hear of it."},
+    {"defrag: lock", kDetail, kNeutral, kAlways, "{n} copies its store into a smaller file.",
+     "Somebody asked for it: the file has room in it that nothing needs.",
+     "Nobody can read or write meanwhile."},
+    {"defrag: commit", kDetail, kNeutral, kAlways, "{n} saves its store before it copies it.",
+     "The copy must have all."},
+    {"defrag: copy", kStorage, kNeutral, kAlways, "{n} copies some rows into the new file.",
+     "The new file holds only what is needed."},
+    {"defrag: sync", kStorage, kNeutral, kAlways, "{n}'s new file is on disk.",
+     "The disk has just said so."},
+    {"defrag: rename", kStorage, kNeutral, kAlways, "{n}'s new file takes the old one's place.",
+     "It has all that the old one had, and is on disk."},
+    {"handler snapshot-commit", kDetail, kNeutral, kAlways,
+     "{n} saves its store before it sends it.",
+     "{c} asked for the whole store, and shall get all of it."},
+    {"handler snapshot-send", kDetail, kNeutral, kAlways, "{n} sends {c} a part of its store.",
+     "{c} asked for the whole store."},
+    {"handler answer", kStory, kNeutral, kAlways, "{n} answers {c}.",
+     "What {c} asked for is done, looked up or refused."},
+    // raft.node.run
+    {"node tick", kQuiet, kNeutral, is_itself_leader, "{n}'s clock ticks: it leads.",
+     "Clocks tick. When a leader's has ticked often enough, it sends heartbeats."},
+    {"node tick", kQuiet, kNeutral, kAlways, "{n}'s clock ticks: its patience gets shorter.",
+     "Clocks tick. Whoever hears from no leader for so many ticks asks for votes."},
+});
+constexpr RowTable kOtherWork = kOtherWorkRows;
 
 }  // namespace orrery::story

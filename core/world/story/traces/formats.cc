@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "story/traces/answers.h"
 #include "story/traces/requests.h"
 #include "story/traces/tables.h"
 

@@ -5,43 +5,24 @@
 #include <set>
 #include <utility>
 
-#include "base/overloaded.h"
 #include "sim/walk.h"
+#include "story/scene.h"
 
 namespace orrery::story {
 namespace {
 
 using server::Address;
 
-struct Whereabouts {
-  Address at = {};
-  std::string part = {};
-};
+// No. 0 = it happened to a link, to time, or outside.
+Address party_of(const StepScene& s) {
+  if (s.client != 0) return server::client_address(s.client);
+  const bool is_outside = s.act<sim::Arrive>() != nullptr || s.act<sim::Reply>() != nullptr;
+  return server::member_address(is_outside ? 0 : s.member);
+}
 
-Whereabouts whereabouts_of(const sim::Action& action) {
-  const auto member = [](const auto& one) {
-    return Whereabouts{.at = server::member_address(one.member), .part = {}};
-  };
-  const auto client = [](const auto& one) {
-    return Whereabouts{.at = server::client_address(one.client), .part = {}};
-  };
-  return visit(Overloaded{[](const sim::Deliver& one) {
-                            return Whereabouts{.at = one.message.to, .part = "network"};
-                          },
-                          [](const sim::RunLane& one) {
-                            return Whereabouts{.at = server::member_address(one.member),
-                                               .part = server::to_text(one.lane)};
-                          },
-                          [&](const sim::Submit& one) { return client(one); },
-                          [&](const sim::ClientTimeout& one) { return client(one); },
-                          [&](const sim::ClientWake& one) { return client(one); },
-                          [&](const sim::Crash& one) { return member(one); },
-                          [&](const sim::Restart& one) { return member(one); },
-                          [&](const sim::Join& one) { return member(one); },
-                          [&](const sim::Install& one) { return member(one); },
-                          [&](const sim::SetClock& one) { return member(one); },
-                          [](const auto&) { return Whereabouts(); }},
-               action);
+std::string part_of(const StepScene& s) {
+  if (s.lane != nullptr) return server::to_text(*s.lane);
+  return s.is_arrival() ? "network" : "";
 }
 
 // An installed disk is as long as its files: here its name is enough.
@@ -78,23 +59,21 @@ class Tracer {
  private:
   void look(const sim::World& before, const sim::Action& action, const sim::World& after,
             std::size_t at) {
-    Whereabouts here = whereabouts_of(action);
+    const StepScene scene(before, action, after);
     const Telling telling = tell(before, action, after);
     TracedStep step{.position = at,
                     .when = after.now(),
-                    .at = here.at,
-                    .part = std::move(here.part),
+                    .at = party_of(scene),
+                    .part = part_of(scene),
                     .action = action_text(action),
                     .text = telling.said.text,
                     .rank = telling.said.rank};
-    const auto* deliver = get_if<sim::Deliver>(&action);
-    const auto* drop = get_if<sim::Drop>(&action);
-    if (deliver != nullptr) step.heard = add_letter(before, deliver->message, at, step.rank);
-    if (drop != nullptr) {
-      const int lost = add_letter(before, drop->message, at, step.rank);
-      if (lost >= 0) out_.letters.back().is_dropped = true;
+    if (scene.is_arrival()) step.heard = add_letter(before, *scene.message, at, step.rank);
+    if (scene.act<sim::Drop>() != nullptr &&
+        add_letter(before, *scene.message, at, step.rank) >= 0) {
+      out_.letters.back().is_dropped = true;
     }
-    if (here.at.no != 0) parties_.insert(here.at);
+    if (step.at.no != 0) parties_.insert(step.at);
     out_.steps.push_back(std::move(step));
     note_sent(before, after, at);
   }

@@ -8,6 +8,7 @@
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "sim/look_up.h"
 #include "story/chronicle.h"
 #include "story/traces/csv.h"
 
@@ -28,17 +29,6 @@ std::string number(Number value) {
 // units: seconds
 std::string seconds_text(Nanos when) {
   return text("{}.{:09}", when.value() / 1'000'000'000, when.value() % 1'000'000'000);
-}
-
-// The member that has applied most of those that run; null = none runs.
-const server::Running* furthest(const sim::World& world) {
-  const server::Running* out = nullptr;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const server::Running& run = world.member(no).running();
-    if (out == nullptr || run.applied > out->applied) out = &run;
-  }
-  return out;
 }
 
 Cells row_of(const mvccpb::KeyValue& one) {
@@ -90,7 +80,7 @@ std::string members_table(const sim::Timeline& timeline, const Patience& /*short
 
 std::string keys_table(const sim::Timeline& timeline, const Patience& patience) {
   std::string out = csv_line({"key", "created", "changed", "version", "lease", "value"});
-  const server::Running* const run = furthest(timeline.world());
+  const server::Running* const run = sim::find_furthest(timeline.world());
   if (run == nullptr) return out;
   rpc::RangeRequest all;
   all.key = Blob(BytesView("\0", 1));
@@ -110,7 +100,7 @@ std::string keys_table(const sim::Timeline& timeline, const Patience& patience) 
 std::string changes_table(const sim::Timeline& timeline, const Patience& patience) {
   std::string out =
       csv_line({"revision", "change", "key", "created", "changed", "version", "lease", "value"});
-  const server::Running* const run = furthest(timeline.world());
+  const server::Running* const run = sim::find_furthest(timeline.world());
   if (run == nullptr) return out;
   std::uint64_t done = 0;
   run->backend.range(backend::View::Batch, backend::Bucket::Key, "", "", 0,

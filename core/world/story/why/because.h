@@ -1,7 +1,7 @@
-// Because: what answers "Why?" about each sentence of the story, before the steps that led to it are listed.
-//   used by: why.cc    in: because_*.cc, by where the sentence stands    uses: row.h, finders.h
-//   ideas:   one answer for each row of the tables, in the same names: {m}, {term}. Where a kind has several, the
-//            first whose finder is true speaks, as in the tables.
+// Because: what answers "Why?" about a sentence of the story, before the steps that led to it are listed.
+//   used by: why.cc    uses: row.h, finders.h, reasons.h
+//   ideas:   each row has its answer. Some kinds have better ones for some steps, in the same names: the first whose
+//            finder is true speaks, as in the tables.
 #pragma once
 
 #include <span>
@@ -13,14 +13,11 @@ namespace orrery::story {
 
 struct Because {
   std::string_view kind;  // of the row
+  Finder when;
   std::string_view text;
-  Finder when = nullptr;  // null = always
 };
 
-std::span<const Because> because_of_outcomes();
-std::span<const Because> because_of_acts();  // arrivals, too
-std::span<const Because> because_of_work();
-std::span<const Because> because_of_programs();
+std::span<const Because> better_answers();
 
 struct Reason {
   std::string text;

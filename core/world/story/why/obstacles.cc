@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "datadir/payload.h"
+#include "sim/look_up.h"
 #include "story/list_words.h"
 #include "story/why/reasons.h"
-#include "story/why/trail_facts.h"
 #include "story/words.h"
 
 namespace orrery::story {
@@ -106,11 +106,11 @@ bool is_under_way(const sim::World& world, std::uint64_t request) {
 // The handler that waits until what the call wants is carried out; null = none does.
 const server::HandlerLane* waiting_for(const sim::World& world, std::uint32_t client,
                                        std::uint64_t call) {
-  const auto* found = world.clients().find(client);
-  const client::Call* asked = found == nullptr ? nullptr : (*found)->calls().find(call);
-  if (asked == nullptr || asked->via == 0 || asked->via > world.member_count()) return nullptr;
-  if (!world.member(asked->via).up()) return nullptr;
-  for (const auto& [no, handler] : world.member(asked->via).running().handlers) {
+  const client::Client* found = sim::find_client(world, client);
+  const client::Call* asked = found == nullptr ? nullptr : found->calls().find(call);
+  const server::Running* run = asked == nullptr ? nullptr : sim::find_running(world, asked->via);
+  if (run == nullptr) return nullptr;
+  for (const auto& [no, handler] : run->handlers) {
     const bool is_its = handler.client == server::client_address(client) && handler.call == call;
     const bool waits = handler.phase == server::HandlerLane::Phase::WaitApply && !handler.woken;
     if (is_its && waits && !handler.change) return &handler;
@@ -205,8 +205,8 @@ bool names_silent(const StepScene& s, Values& v) {
 }
 
 bool beats_too_rarely(const sim::World& world, std::uint32_t leader, std::uint32_t member) {
-  const server::Running* leads = running(world, leader);
-  const server::Running* waits = running(world, member);
+  const server::Running* leads = sim::find_running(world, leader);
+  const server::Running* waits = sim::find_running(world, member);
   if (leads == nullptr || waits == nullptr) return false;
   const auto pace_of = [&](std::uint32_t no) {
     const sim::Clock* clock = world.clocks().find(no);

@@ -1,9 +1,9 @@
 // Reasons: why a request was refused, or why nobody could answer it.
-//   used by: because_outcomes.cc, because_work.cc    in: refusals.cc, obstacles.cc    uses: row.h
+//   used by: because.cc, trail.h    in: refusals.cc, obstacles.cc    uses: row.h
 //   ideas:   each is a finder: it puts a whole sentence in place of {reason-why}. False: this step doesn't prove any.
 #pragma once
 
-#include <string_view>
+#include <cstdint>
 
 #include "story/row.h"
 
@@ -11,9 +11,7 @@ namespace orrery::story {
 
 // -- refusals.cc
 
-// Why etcd refuses with this error; empty = its own words say all there is to say.
-std::string_view meaning_of(const Error& error);
-// The same for whatever this step has refused: a call, a watch, an entry, a read.
+// Why etcd refuses whatever this step has refused: a call, a watch, an entry, a read.
 bool explains_refusal(const StepScene& s, Values& v);
 // Why a member stopped by itself, or can't start.
 bool explains_panic(const StepScene& s, Values& v);
@@ -28,5 +26,10 @@ bool names_trouble(const StepScene& s, Values& v);
 bool names_silent(const StepScene& s, Values& v);
 // What has become of the leader that a member hears no more: {lost}.
 bool names_lost_leader(const StepScene& s, Values& v);
+
+// A member waits to carry out what this call wants, and no log and no message has it any more.
+bool is_request_lost(const sim::World& world, std::uint32_t client, std::uint64_t call);
+// The leader's clock is so slow that its heartbeats don't come as often as the member is ready to wait.
+bool beats_too_rarely(const sim::World& world, std::uint32_t leader, std::uint32_t member);
 
 }  // namespace orrery::story

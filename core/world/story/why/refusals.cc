@@ -94,7 +94,7 @@ constexpr auto kMeanings = std::to_array<Meaning>({
 });
 
 struct Panic {
-  std::string_view begins;
+  std::string_view part;  // of what the member says
   std::string_view text;
 };
 
@@ -105,6 +105,8 @@ constexpr auto kPanics = std::to_array<Panic>({
     {"invalid downgrade",
      "Its disk says that the cluster has gone on to a newer version, which this release doesn't "
      "speak."},
+    {"found data inconsistency with peers",
+     "At the same revision the others have something else in their stores."},
 });
 
 // What is refused stands in a different place for each who may refuse.
@@ -131,9 +133,7 @@ std::uint32_t who_is_alarmed(const sim::World& world) {
   return 0;
 }
 
-}  // namespace
-
-// Some come in words alone.
+// Empty = its own words say all there is to say. Some come in words alone.
 std::string_view meaning_of(const Error& error) {
   const std::string words = error_words(error);
   const auto found = std::ranges::find_if(kMeanings, [&](const Meaning& one) {
@@ -142,6 +142,8 @@ std::string_view meaning_of(const Error& error) {
   });
   return found == kMeanings.end() ? std::string_view() : found->text;
 }
+
+}  // namespace
 
 bool explains_refusal(const StepScene& s, Values& v) {
   const auto error = refusal_in(s);
@@ -158,13 +160,9 @@ bool explains_refusal(const StepScene& s, Values& v) {
 
 bool explains_panic(const StepScene& s, Values& v) {
   const std::string& text = s.after.member(s.member).panic_text();
-  const std::string_view differs = "found data inconsistency with peers";
   std::string_view meaning;
   for (const Panic& one : kPanics) {
-    if (text.find(one.begins) != std::string::npos) meaning = one.text;
-  }
-  if (text.find(differs) != std::string::npos) {
-    meaning = "At the same revision the others have something else in their stores.";
+    if (text.find(one.part) != std::string::npos) meaning = one.text;
   }
   v.set("reason-why", std::string(meaning));
   return !meaning.empty();

@@ -4,7 +4,6 @@
 
 #include "sim/walk.h"
 #include "story/disks.h"
-#include "story/why/trail_facts.h"
 
 namespace orrery::story {
 namespace {
@@ -46,6 +45,33 @@ const sim::World& Trail::at(std::size_t position) {
   return at_.at(position);
 }
 
+void Trail::append(Steps& steps, const Steps& more) {
+  steps.insert(steps.end(), more.begin(), more.end());
+}
+
+const Running* Trail::memory(std::size_t position, std::uint32_t member) {
+  return sim::find_running(at(position), member);
+}
+
+std::size_t Trail::logged(std::size_t position, std::uint32_t member, raft::EntryId entry) {
+  return earlier(position, member, [&](const Running& run) { return run.raft.log().has(entry); });
+}
+
+std::size_t Trail::committed(std::size_t position, std::uint32_t member, Index entry) {
+  return earlier(position, member,
+                 [&](const Running& run) { return run.raft.log().committed() >= entry; });
+}
+
+std::size_t Trail::compacted(std::size_t position, std::uint32_t member, std::int64_t revision) {
+  return earlier(position, member,
+                 [&](const Running& run) { return run.store.compact_revision() >= revision; });
+}
+
+std::size_t Trail::watched(std::size_t position, std::uint32_t member, watch::WatcherKey who) {
+  return earlier(position, member,
+                 [&](const Running& run) { return run.watches.find(who) != nullptr; });
+}
+
 std::size_t Trail::silence(const server::Address& from, const server::Address& to,
                            std::size_t position) {
   const auto is_down = [&](const sim::World& world) {
@@ -56,7 +82,13 @@ std::size_t Trail::silence(const server::Address& from, const server::Address& t
   const auto holds = [&](const sim::World& world) { return is_held(world, from, to); };
   if (is_down(at(position))) return since(position, is_down);
   if (is_cut(at(position))) return since(position, is_cut);
-  return holds(at(position)) ? since(position, holds) : 0;
+  return since(position, holds);
+}
+
+std::size_t Trail::either_silence(const server::Address& from, const server::Address& to,
+                                  std::size_t position) {
+  const std::size_t lost = silence(from, to, position);
+  return lost != 0 ? lost : silence(to, from, position);
 }
 
 std::size_t Trail::of_message(std::size_t position, const sim::MessageId& message) {
@@ -77,97 +109,85 @@ std::size_t Trail::last_message(std::size_t position, const server::Address& fro
   return 0;
 }
 
-std::vector<std::size_t> Trail::of_act(std::size_t position) {
-  const sim::Action& act = action(position);
+std::size_t Trail::of_act(std::size_t position) {
   const std::size_t before = position - 1;
-  const auto when = [&](const auto& fact) {
-    return fact(at(before)) ? known({since(before, fact)}) : std::vector<std::size_t>{};
+  const StepScene s(at(before), action(position), at(position));
+  if (s.act<sim::Crash>() != nullptr) {
+    if (s.was == nullptr || end_on_disk(*s.was) == s.was->raft.log().last_index()) return 0;
+    return logged(position, s.member, s.was->raft.log().last_entry());
+  }
+  const auto cut = [&](const server::Address& from, const server::Address& to) {
+    return since(before, [&](const sim::World& world) { return world.network().is_cut(from, to); });
   };
-  if (const auto* crash = get_if<sim::Crash>(&act)) {
-    const Running* run = running(at(before), crash->member);
-    if (run == nullptr || end_on_disk(*run) == run->raft.log().last_index()) return {};
-    const raft::EntryId last = run->raft.log().last_entry();
-    return when(
-        of_member(crash->member, [&](const Running& then) { return then.raft.log().has(last); }));
+  if (const auto* mend = s.act<sim::Mend>()) return cut(mend->from, mend->to);
+  if (s.act<sim::Submit>() != nullptr) {
+    const auto* call = s.client_is == nullptr ? nullptr : s.client_is->calls().last();
+    if (call == nullptr || call->second.via == 0) return 0;
+    return cut(server::client_address(s.client), server::member_address(call->second.via));
   }
-  if (const auto* submit = get_if<sim::Submit>(&act)) {
-    const auto* client = at(position).clients().find(submit->client);
-    const auto* call = client == nullptr ? nullptr : (*client)->calls().last();
-    if (call == nullptr || call->second.via == 0) return {};
-    const auto there = server::member_address(call->second.via);
-    const auto is_cut = [&](const sim::World& world) {
-      return world.network().is_cut(server::client_address(submit->client), there);
-    };
-    return when(is_cut);
-  }
-  if (const auto* join = get_if<sim::Join>(&act)) {
-    const NodeId id = at(position).member(join->member).id();
-    return when([&](const sim::World& world) {
+  if (s.act<sim::Join>() != nullptr) {
+    const NodeId id = s.after.member(s.member).id();
+    return since(before, [&](const sim::World& world) {
       for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-        const Running* run = running(world, no);
+        const Running* run = sim::find_running(world, no);
         if (run != nullptr && run->membership.find(id) != nullptr) return true;
       }
       return false;
     });
   }
-  if (const auto* restart = get_if<sim::Restart>(&act)) {
-    return when([&](const sim::World& world) {
-      return restart->member <= world.member_count() && !world.member(restart->member).up();
+  if (s.act<sim::Restart>() != nullptr) {
+    return since(before, [&](const sim::World& world) {
+      return s.member <= world.member_count() && !world.member(s.member).up();
     });
   }
-  if (const auto* mend = get_if<sim::Mend>(&act)) {
-    return when(
-        [&](const sim::World& world) { return world.network().is_cut(mend->from, mend->to); });
-  }
-  const auto sent = [&](const sim::MessageId& message) {
-    return at(before).network().find(message) == nullptr ? std::vector<std::size_t>{}
-                                                         : known({of_message(position, message)});
-  };
-  if (const auto* drop = get_if<sim::Drop>(&act)) return sent(drop->message);
-  if (const auto* twice = get_if<sim::Duplicate>(&act)) return sent(twice->message);
-  if (const auto* delay = get_if<sim::Delay>(&act)) return sent(delay->message);
-  return {};
+  // A message is dropped, duplicated or delayed.
+  return s.payload == nullptr ? 0 : of_message(position, *s.message);
 }
 
-std::vector<std::size_t> Trail::causes_of(std::size_t position) {
-  if (position == 0) return {};
-  const sim::Action& act = action(position);
-  if (const auto* deliver = get_if<sim::Deliver>(&act)) {
-    const std::size_t sent = of_message(position, deliver->message);
-    const std::uint32_t no = member_no(deliver->message.to);
-    const sim::InFlight* flying = at(position - 1).network().find(deliver->message);
-    if (flying != nullptr && holds_alternative<server::RemovedNotice>(flying->payload)) {
-      const NodeId removed = get<server::RemovedNotice>(flying->payload).member;
-      const auto counts_out = of_member(deliver->message.from.no, [&](const server::Running& run) {
-        return !run.raft.cluster().is_voter(removed) && !run.raft.cluster().is_learner(removed);
-      });
-      return known({since(position - 1, counts_out)});
-    }
-    std::vector<std::size_t> out = known({sent});
-    if (no == 0 && flying != nullptr) {
-      append(out, of_news_for_client(position, flying->payload, deliver->message.to.no));
-    } else if (no != 0 && running(at(position - 1), no) == nullptr) {
-      append(out, known({silence(deliver->message.to, deliver->message.from, position - 1)}));
-    } else {
-      append(out, of_lost_entries(position));
-    }
-    return out;
+Trail::Steps Trail::of_arrival(std::size_t position, const sim::MessageId& message) {
+  const std::uint32_t no = member_no(message.to);
+  const sim::InFlight* flying = at(position - 1).network().find(message);
+  if (flying != nullptr && holds_alternative<server::RemovedNotice>(flying->payload)) {
+    const NodeId removed = get<server::RemovedNotice>(flying->payload).member;
+    return {earlier(position, message.from.no, [&](const Running& run) {
+      return !run.raft.cluster().is_voter(removed) && !run.raft.cluster().is_learner(removed);
+    })};
   }
+  const std::size_t sent = of_message(position, message);
+  if (no == 0 && flying != nullptr) {
+    return {sent, of_news_for_client(position, flying->payload, message.to.no)};
+  }
+  if (no != 0 && memory(position - 1, no) == nullptr) {
+    return {sent, silence(message.to, message.from, position - 1)};
+  }
+  Steps out{sent};
+  append(out, of_lost_entries(position));
+  return out;
+}
+
+Trail::Steps Trail::of_step(std::size_t position) {
+  const sim::Action& act = action(position);
+  if (const auto* deliver = get_if<sim::Deliver>(&act))
+    return of_arrival(position, deliver->message);
   if (const auto* reply = get_if<sim::Reply>(&act)) return of_reply(position, reply->member);
   if (const auto* run = get_if<sim::RunLane>(&act)) {
     const bool is_program = !at(position).config().program.empty();
-    return is_program ? of_program_lane(position, *run) : of_lane(position, *run);
+    return is_program ? Steps{of_program_lane(position, *run)} : of_lane(position, *run);
   }
   if (const auto* late = get_if<sim::ClientTimeout>(&act)) return of_client(position, *late);
   if (const auto* wake = get_if<sim::ClientWake>(&act)) {
-    const auto is_set = [&](const sim::World& world) {
-      const auto* client = world.clients().find(wake->client);
-      return client != nullptr && (*client)->timers().contains(wake->timer);
-    };
-    return is_set(at(position - 1)) ? known({since(position - 1, is_set)})
-                                    : std::vector<std::size_t>{};
+    return {since(position - 1, [&](const sim::World& world) {
+      const client::Client* client = sim::find_client(world, wake->client);
+      return client != nullptr && client->timers().contains(wake->timer);
+    })};
   }
-  return of_act(position);
+  return {of_act(position)};
+}
+
+std::vector<std::size_t> Trail::causes_of(std::size_t position) {
+  Steps out = position == 0 ? Steps{} : of_step(position);
+  std::erase(out, 0U);
+  return out;
 }
 
 }  // namespace orrery::story

@@ -1,8 +1,9 @@
 // What a member's own work came of, lane by lane.
 #include <algorithm>
 
+#include "story/finders.h"
+#include "story/why/reasons.h"
 #include "story/why/trail.h"
-#include "story/why/trail_facts.h"
 
 namespace orrery::story {
 namespace {
@@ -11,6 +12,10 @@ using raftpb::MessageType;
 using server::LaneKind;
 using server::Running;
 using RaftPhase = server::RaftLane::Phase;
+
+bool is_at_work(const Running& run) {
+  return run.raft_lane.phase != RaftPhase::TakeReady;
+}
 
 bool is_answer(MessageType type) {
   return type == MessageType::AppResp || type == MessageType::HeartbeatResp ||
@@ -22,7 +27,9 @@ bool is_answer(MessageType type) {
 
 // Whoever lacks so much was away: since when is it back?
 std::size_t Trail::back_since(std::size_t position, std::uint32_t member, std::uint32_t other) {
-  const auto is_up = [&](const sim::World& world) { return running(world, other) != nullptr; };
+  const auto is_up = [&](const sim::World& world) {
+    return sim::find_running(world, other) != nullptr;
+  };
   const auto is_whole = [&](const sim::World& world) {
     return !world.network().is_cut(server::member_address(member), server::member_address(other));
   };
@@ -31,10 +38,8 @@ std::size_t Trail::back_since(std::size_t position, std::uint32_t member, std::u
 
 // The step that took the Ready before the one at hand: what is at hand is newer.
 std::size_t Trail::ready_before(std::size_t position, std::uint32_t member) {
-  const auto at_work = of_member(
-      member, [](const Running& run) { return run.raft_lane.phase != RaftPhase::TakeReady; });
-  const auto at_rest = of_member(
-      member, [](const Running& run) { return run.raft_lane.phase == RaftPhase::TakeReady; });
+  const auto at_work = of_member(member, is_at_work);
+  const auto at_rest = of_member(member, [](const Running& run) { return !is_at_work(run); });
   std::size_t here = position - 1;
   if (at_work(at(here))) here = lately(here, at_work);
   if (here > 0) here = lately(here - 1, at_rest);
@@ -49,30 +54,24 @@ std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member
   };
   if (message.type == MessageType::App && !message.entries.empty()) {
     const raftpb::Entry& last = message.entries.back();
-    return since(position - 1, of_member(member, [&](const Running& run) {
-                   return run.raft.log().has({last.term, last.index});
-                 }));
+    return logged(position, member, {last.term, last.index});
   }
   if (message.type == MessageType::App) {
     // It tells of a commit that is new, or goes on with somebody who has answered.
-    const std::size_t committed = since(position - 1, of_member(member, [&](const Running& run) {
-                                          return run.raft.log().committed() >= message.commit;
-                                        }));
-    return committed >= ready_before(position, member) ? committed : answered();
+    const std::size_t commit = committed(position, member, message.commit);
+    return commit >= ready_before(position, member) ? commit : answered();
   }
   if (message.type == MessageType::Vote || message.type == MessageType::PreVote) {
-    return since(position - 1, of_member(member, [&](const Running& run) {
-                   return run.raft.role() == raft::RoleName::Candidate ||
-                          run.raft.role() == raft::RoleName::PreCandidate;
-                 }));
+    return earlier(position, member, [&](const Running& run) {
+      return run.raft.role() == raft::RoleName::Candidate ||
+             run.raft.role() == raft::RoleName::PreCandidate;
+    });
   }
   if (message.type == MessageType::Snap) return back_since(position - 1, member, to);
   if (is_answer(message.type)) return answered();
   if (message.type == MessageType::Heartbeat) return 0;  // time has passed
   // Whatever put it among those to be sent.
-  const std::size_t taken = lately(position - 1, of_member(member, [](const Running& run) {
-                                     return run.raft_lane.phase != RaftPhase::TakeReady;
-                                   }));
+  const std::size_t taken = lately(position - 1, of_member(member, is_at_work));
   return lately(std::max<std::size_t>(taken, 1) - 1, of_member(member, [](const Running& run) {
                   return !run.raft.state().messages.empty();
                 }));
@@ -80,12 +79,12 @@ std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member
 
 // What is written and sent together came into memory before; what is sent after the write came of the disk.
 std::size_t Trail::of_raft_lane(std::size_t position, std::uint32_t member) {
-  const server::RaftLane& lane = running(at(position - 1), member)->raft_lane;
+  const server::RaftLane& lane = memory(position - 1, member)->raft_lane;
   const bool is_taken = lane.phase != RaftPhase::TakeReady;
-  const Running* after = running(at(position), member);
+  const Running* after = memory(position, member);
   if (!is_taken && after == nullptr) return 0;
   const raft::Ready ready = is_taken ? *lane.ready : *after->raft_lane.ready;
-  const raftpb::HardState& saved = running(at(position - 1), member)->raft.storage().hard_state();
+  const raftpb::HardState& saved = memory(position - 1, member)->raft.storage().hard_state();
   const bool has_vote = ready.hard_state && (ready.hard_state->term != saved.term ||
                                              ready.hard_state->vote != saved.vote);
   if (lane.phase > RaftPhase::WalSync && (has_vote || !ready.entries.empty())) {
@@ -95,94 +94,74 @@ std::size_t Trail::of_raft_lane(std::size_t position, std::uint32_t member) {
   }
   if (!ready.entries.empty()) {
     const raftpb::Entry& last = ready.entries.back();
-    return since(position - 1, of_member(member, [&](const Running& run) {
-                   return run.raft.log().has({last.term, last.index});
-                 }));
+    return logged(position, member, {last.term, last.index});
   }
   if (has_vote) {
-    return since(position - 1, of_member(member, [&](const Running& run) {
-                   return run.raft.term() == ready.hard_state->term &&
-                          run.raft.vote() == ready.hard_state->vote;
-                 }));
+    return earlier(position, member, [&](const Running& run) {
+      return run.raft.term() == ready.hard_state->term && run.raft.vote() == ready.hard_state->vote;
+    });
   }
   if (!ready.messages.empty()) return of_message_to_send(position, member, ready.messages.front());
   if (ready.committed_entries.empty()) return 0;
-  return since(position - 1, of_member(member, [&](const Running& run) {
-                 return run.raft.log().committed() >= ready.committed_entries.back().index;
-               }));
+  return committed(position, member, ready.committed_entries.back().index);
 }
 
-std::vector<std::size_t> Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
-  const server::ApplyLane& lane = running(at(position - 1), member)->apply;
-  if (!lane.jobs.empty() && !lane.jobs.front()->snapshot.empty()) {
-    const Index index = lane.jobs.front()->snapshot.index;
-    return known({since(position - 1, of_member(member, [&](const Running& run) {
-                          return run.raft.log().committed() >= index;
-                        }))});
-  }
+Trail::Steps Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
+  const Running& was = *memory(position - 1, member);
+  const server::ApplyLane& lane = was.apply;
   // Another member needs the whole store.
-  if (lane.jobs.empty() && !running(at(position - 1), member)->snap_send.asked.empty()) {
-    return known({since(position - 1, of_member(member, [&](const Running& run) {
-                          return !run.snap_send.asked.empty();
-                        }))});
+  if (lane.jobs.empty()) {
+    return {
+        earlier(position, member, [](const Running& run) { return !run.snap_send.asked.empty(); })};
   }
-  if (lane.jobs.empty() || lane.next_entry >= lane.jobs.front()->entries.size()) return {};
-  const Index entry = lane.jobs.front()->entries[lane.next_entry].index;
-  const std::size_t committed = since(position - 1, of_member(member, [&](const Running& run) {
-                                        return run.raft.log().committed() >= entry;
-                                      }));
+  if (!lane.jobs.front()->snapshot.empty()) {
+    return {committed(position, member, lane.jobs.front()->snapshot.index)};
+  }
+  if (entry_in_hand(lane) == nullptr) return {};
+  const std::size_t commit = committed(position, member, entry_in_hand(lane)->index);
   if (lane.phase == server::ApplyLane::Phase::Applied && lane.error) {
-    return known({committed, of_refusal(position - 1, member, lane.error->code)});
+    return {commit, of_refusal(position, member, lane.error->code)};
   }
-  if (lane.phase != server::ApplyLane::Phase::SendWatch) return known({committed});
+  if (lane.phase != server::ApplyLane::Phase::SendWatch) return {commit};
   const watch::WatcherKey who = lane.notify.sends.front().who;
-  if (running(at(position - 1), member)->watches.find(who) == nullptr) return known({committed});
-  const std::size_t watched = since(position - 1, of_member(member, [&](const Running& run) {
-                                      return run.watches.find(who) != nullptr;
-                                    }));
-  const Running* is = running(at(position), member);
+  if (was.watches.find(who) == nullptr) return {commit};
+  const Running* is = memory(position, member);
   const watch::Watcher* now = is == nullptr ? nullptr : is->watches.find(who);
-  const server::StreamLane* stream =
-      running(at(position - 1), member)->streams.find(who.stream.value());
+  const server::StreamLane* stream = was.streams.find(who.stream.value());
   const bool goes_aside = now != nullptr && now->place == watch::Place::Victim && stream != nullptr;
-  return known(
-      {committed, watched, goes_aside ? stopped_reading(position - 1, stream->client.no) : 0});
+  return {commit, watched(position, member, who),
+          goes_aside ? stopped_reading(position - 1, stream->client.no) : 0};
 }
 
 // What keeps the member from getting anything committed.
-std::vector<std::size_t> Trail::hindrances(std::size_t position, std::uint32_t member) {
-  const Running* run = running(at(position), member);
+Trail::Steps Trail::hindrances(std::size_t position, std::uint32_t member) {
+  const Running* run = memory(position, member);
   if (run == nullptr) return {};
   const auto here = server::member_address(member);
   const std::uint32_t leader = at(position).number_of(run->raft.leader());
   if (leader != 0 && leader != member) {
-    const auto there = server::member_address(leader);
-    const std::size_t lost = silence(there, here, position);
-    return known({lost != 0 ? lost : silence(here, there, position)});
+    return {either_silence(server::member_address(leader), here, position)};
   }
-  std::vector<std::size_t> out;
+  Steps out;
   const auto& voters = run->raft.cluster().voters.ids();
   for (const NodeId id : voters) {
     const std::uint32_t no = at(position).number_of(id);
     if (no == 0 || no == member) continue;
-    const auto there = server::member_address(no);
-    const std::size_t lost = silence(there, here, position);
-    const std::size_t either = lost != 0 ? lost : silence(here, there, position);
-    if (either != 0) out.push_back(either);
+    const std::size_t lost = either_silence(server::member_address(no), here, position);
+    if (lost != 0) out.push_back(lost);
   }
   // Whoever still reaches a majority isn't hindered by the rest.
-  return voters.size() - out.size() < raft::majority_of(voters.size()) ? out
-                                                                       : std::vector<std::size_t>{};
+  return voters.size() - out.size() < raft::majority_of(voters.size()) ? out : Steps{};
 }
 
 // Its patience ended, or it counted who still answers.
-std::vector<std::size_t> Trail::of_tick(std::size_t position, std::uint32_t member) {
-  const Running* was = running(at(position - 1), member);
-  const Running* is = running(at(position), member);
+Trail::Steps Trail::of_tick(std::size_t position, std::uint32_t member) {
+  const Running* was = memory(position - 1, member);
+  const Running* is = memory(position, member);
   if (was != nullptr && is == nullptr) {
-    return known({since(position - 1, of_member(member, [](const Running& run) {
-                          return run.node.stop_at.has_value();  // it was removed
-                        }))});
+    return {earlier(position, member, [](const Running& run) {
+      return run.node.stop_at.has_value();  // it was removed
+    })};
   }
   if (was == nullptr || is == nullptr) return {};
   const raft::RoleName role = was->raft.role();
@@ -193,10 +172,9 @@ std::vector<std::size_t> Trail::of_tick(std::size_t position, std::uint32_t memb
   const bool stood = role == raft::RoleName::Candidate || role == raft::RoleName::PreCandidate;
   if (stood && is->raft.state().election_elapsed == 0) {
     const Term term = was->raft.term();
-    std::vector<std::size_t> out =
-        known({since(position - 1, of_member(member, [&](const Running& run) {
-                       return run.raft.role() == role && run.raft.term() == term;
-                     }))});
+    Steps out{earlier(position, member, [&](const Running& run) {
+      return run.raft.role() == role && run.raft.term() == term;
+    })};
     append(out, hindrances(position - 1, member));
     return out;
   }
@@ -208,12 +186,12 @@ std::vector<std::size_t> Trail::of_tick(std::size_t position, std::uint32_t memb
   std::size_t with = position - 1;
   if (has_none(at(with))) with = since(with, has_none);
   if (with == 0) return {};
-  const Running* then = running(at(has_none(at(with)) ? with - 1 : with), member);
+  const Running* then = memory(has_none(at(with)) ? with - 1 : with, member);
   const std::uint32_t leader = then == nullptr ? 0 : at(position).number_of(then->raft.leader());
   if (leader == 0 || leader == member) return {};
   const std::size_t silent =
       silence(server::member_address(leader), server::member_address(member), position - 1);
-  return known({silent != 0 ? silent : clock_set(position - 1, leader, member)});
+  return {silent != 0 ? silent : clock_set(position - 1, leader, member)};
 }
 
 // The step at which somebody set the leader's clock so slow that the member hears it too rarely.
@@ -226,33 +204,30 @@ std::size_t Trail::clock_set(std::size_t position, std::uint32_t leader, std::ui
   });
 }
 
-std::vector<std::size_t> Trail::of_handler(std::size_t position, std::uint32_t member,
-                                           std::uint64_t no) {
+Trail::Steps Trail::of_handler(std::size_t position, std::uint32_t member, std::uint64_t no) {
   using Phase = server::HandlerLane::Phase;
-  const server::HandlerLane* handler = running(at(position - 1), member)->handlers.find(no);
+  const server::HandlerLane* handler = memory(position - 1, member)->handlers.find(no);
   if (handler == nullptr) return {};
   const Phase phase = handler->phase;
   const bool is_woken = handler->woken;
-  const std::size_t so =
-      since(position - 1, of_member(member, [&](const Running& run) {
-              const server::HandlerLane* then = run.handlers.find(no);
-              return then != nullptr && then->phase == phase && then->woken == is_woken;
-            }));
-  std::vector<std::size_t> out = known({so});
+  Steps out{earlier(position, member, [&](const Running& run) {
+    const server::HandlerLane* then = run.handlers.find(no);
+    return then != nullptr && then->phase == phase && then->woken == is_woken;
+  })};
   const auto* range = get_if<rpc::RangeRequest>(&handler->request);
   const bool reads_alone = phase == Phase::Serve && range != nullptr && range->serializable;
   if ((phase == Phase::WaitApply && !is_woken) || reads_alone) {
     append(out, hindrances(position - 1, member));
   }
-  const Running* after = running(at(position), member);
+  const Running* after = memory(position, member);
   const server::HandlerLane* is = after == nullptr ? nullptr : after->handlers.find(no);
   const bool refuses = is != nullptr && is->error && !handler->error;
-  if (refuses) append(out, known({of_refusal(position - 1, member, is->error->code)}));
+  if (refuses) out.push_back(of_refusal(position, member, is->error->code));
   return out;
 }
 
-std::vector<std::size_t> Trail::of_watch_lane(std::size_t position, const sim::RunLane& lane) {
-  const Running& run = *running(at(position - 1), lane.member);
+Trail::Steps Trail::of_watch_lane(std::size_t position, const sim::RunLane& lane) {
+  const Running& run = *memory(position - 1, lane.member);
   const server::StreamLane* stream = run.streams.find(lane.lane.no);
   if (stream == nullptr) return {};
   const auto here = server::member_address(lane.member);
@@ -260,23 +235,18 @@ std::vector<std::size_t> Trail::of_watch_lane(std::size_t position, const sim::R
   if (lane.lane.kind == LaneKind::StreamSend && !stream->stream.outbox.empty()) {
     const rpc::WatchResponse& response = stream->stream.outbox.front();
     if (response.compact_revision > 0) {
-      return known({since(position - 1, of_member(lane.member,
-                                                  [&](const Running& then) {
-                                                    return then.store.compact_revision() >=
-                                                           response.compact_revision;
-                                                  })),
-                    last_message(position, stream->client, here)});
+      return {compacted(position, lane.member, response.compact_revision),
+              last_message(position, stream->client, here)};
     }
     if (!response.events.empty()) revision = response.events.back().kv.mod_revision;
   }
-  if (revision == 0) return known({last_message(position, stream->client, here)});
-  return known({since(position - 1, of_member(lane.member, [&](const Running& then) {
-                        return then.store.current_revision() >= revision;
-                      }))});
+  if (revision == 0) return {last_message(position, stream->client, here)};
+  return {earlier(position, lane.member,
+                  [&](const Running& then) { return then.store.current_revision() >= revision; })};
 }
 
 // Whose turn it is now; or whoever comes next in a round that has just begun.
-std::vector<std::size_t> Trail::of_watcher_behind(std::size_t position, std::uint32_t member) {
+Trail::Steps Trail::of_watcher_behind(std::size_t position, std::uint32_t member) {
   const auto served = [](const Running& run) -> std::optional<watch::WatcherKey> {
     const watch::SyncRound& round = run.sync.round;
     if (!round.notices.empty()) return round.notices.front();
@@ -287,32 +257,26 @@ std::vector<std::size_t> Trail::of_watcher_behind(std::size_t position, std::uin
     if (!victims.delivered.empty()) return victims.delivered.begin()->first;
     return std::nullopt;
   };
-  const Running* was = running(at(position - 1), member);
-  const Running* is = running(at(position), member);
+  const Running* was = memory(position - 1, member);
+  const Running* is = memory(position, member);
   auto who = served(*was);
   if (!who && is != nullptr) who = served(*is);
   const watch::Watcher* watcher = who ? was->watches.find(*who) : nullptr;
   if (watcher == nullptr) return {};
-  const std::int64_t wanted = watcher->min_revision;
-  const std::size_t begun = since(position - 1, of_member(member, [&](const Running& run) {
-                                    return run.watches.find(*who) != nullptr;
-                                  }));
-  const std::size_t compacted = since(position - 1, of_member(member, [&](const Running& run) {
-                                        return run.store.compact_revision() > wanted;
-                                      }));
   const server::StreamLane* stream = was->streams.find(who->stream.value());
   const std::uint32_t client = stream == nullptr ? 0 : stream->client.no;
   const bool is_aside = watcher->place == watch::Place::Victim;
-  return known({begun, compacted, is_aside ? stopped_reading(position - 1, client) : 0});
+  return {watched(position, member, *who), compacted(position, member, watcher->min_revision + 1),
+          is_aside ? stopped_reading(position - 1, client) : 0};
 }
 
-std::vector<std::size_t> Trail::of_lane(std::size_t position, const sim::RunLane& run) {
+Trail::Steps Trail::of_lane(std::size_t position, const sim::RunLane& run) {
   const std::uint32_t member = run.member;
-  const Running* was = running(at(position - 1), member);
+  const Running* was = memory(position - 1, member);
   if (was == nullptr) return {};
-  const Running* is = running(at(position), member);
+  const Running* is = memory(position, member);
   switch (run.lane.kind) {
-    case LaneKind::Raft: return known({of_raft_lane(position, member)});
+    case LaneKind::Raft: return {of_raft_lane(position, member)};
     case LaneKind::Apply: return of_apply_lane(position, member);
     case LaneKind::Node: return of_tick(position, member);
     case LaneKind::Handler: return of_handler(position, member, run.lane.no);
@@ -322,10 +286,8 @@ std::vector<std::size_t> Trail::of_lane(std::size_t position, const sim::RunLane
       const auto& readers = was->read.round.empty() ? was->read.waiting : was->read.round;
       if (readers.empty() || !was->handlers.contains(readers.front())) return {};
       const std::uint64_t reader = readers.front();
-      std::vector<std::size_t> out =
-          known({since(position - 1, of_member(member, [&](const Running& then) {
-                         return then.handlers.contains(reader);
-                       }))});
+      Steps out{earlier(position, member,
+                        [&](const Running& then) { return then.handlers.contains(reader); })};
       const bool waits = was->read.phase == server::ReadLane::Phase::WaitIndex;
       if (waits || was->read.error) append(out, hindrances(position - 1, member));
       return out;
@@ -336,36 +298,25 @@ std::vector<std::size_t> Trail::of_lane(std::size_t position, const sim::RunLane
                               : was->lease_lane.expired;
       if (found.empty() || was->lessor.find(found.front()) == nullptr) return {};
       const LeaseId lease = found.front();
-      const auto has_run_out = of_member(member, [&](const Running& then) {
+      const auto has_run_out = [&](const Running& then) {
         return std::ranges::find(then.lease_lane.expired, lease) != then.lease_lane.expired.end();
-      });
-      return known({since(position - 1, has_run_out),
-                    since(position - 1, of_member(member, [&](const Running& then) {
-                            return then.lessor.find(lease) != nullptr;
-                          }))});
+      };
+      const auto is_there = [&](const Running& then) { return then.lessor.find(lease) != nullptr; };
+      return {earlier(position, member, has_run_out), earlier(position, member, is_there)};
     }
-    case LaneKind::Commit: {
-      const Index last = was->consistent_in_tx;
-      return known({since(position - 1, of_member(member, [&](const Running& then) {
-                            return then.consistent_in_tx >= last;
-                          }))});
-    }
-    case LaneKind::Compact: {
-      const std::int64_t revision = was->store.compact_revision();
-      return known({since(position - 1, of_member(member, [&](const Running& then) {
-                            return then.store.compact_revision() >= revision;
-                          }))});
-    }
+    case LaneKind::Commit:
+      return {earlier(position, member, [&](const Running& then) {
+        return then.consistent_in_tx >= was->consistent_in_tx;
+      })};
+    case LaneKind::Compact: return {compacted(position, member, was->store.compact_revision())};
     case LaneKind::SyncWatchers:
     case LaneKind::SyncVictims: return of_watcher_behind(position, member);
     case LaneKind::SnapReceive:
-      return known({since(position - 1, of_member(member, [](const Running& then) {
-                            return !then.snap_receive.queue.empty();
-                          }))});
+      return {earlier(position, member,
+                      [](const Running& then) { return !then.snap_receive.queue.empty(); })};
     case LaneKind::Snapshot:
-      return known({since(position - 1, of_member(member, [](const Running& then) {
-                            return !then.snapshot.jobs.empty();
-                          }))});
+      return {earlier(position, member,
+                      [](const Running& then) { return !then.snapshot.jobs.empty(); })};
     case LaneKind::Tokens:
     case LaneKind::Compactor:
     case LaneKind::SnapSend:

@@ -4,7 +4,6 @@
 
 #include "server/program/state.h"
 #include "story/why/trail.h"
-#include "story/why/trail_facts.h"
 
 namespace orrery::story {
 namespace {
@@ -26,29 +25,29 @@ auto votes(std::uint32_t no, Term term, NodeId whom) {
 }  // namespace
 
 // An answer came of what brought the event.
-std::vector<std::size_t> Trail::of_reply(std::size_t position, std::uint32_t member) {
+Trail::Steps Trail::of_reply(std::size_t position, std::uint32_t member) {
   const server::ProgramState* program = at(position - 1).member(member).program();
   if (program == nullptr || !program->awaits_answer()) return {};
   const std::uint64_t number = program->next_number();
-  std::vector<std::size_t> out = known({since(position - 1, [&](const sim::World& world) {
+  Steps out{since(position - 1, [&](const sim::World& world) {
     const server::ProgramState* then = world.member(member).program();
     return then != nullptr && then->told >= number;
-  })});
+  })};
   append(out, of_second_leader(position, member));
   return out;
 }
 
 // Where another member leads the same term: since when, and who has voted for both.
-std::vector<std::size_t> Trail::of_second_leader(std::size_t position, std::uint32_t member) {
-  const server::Running* now = running(at(position), member);
+Trail::Steps Trail::of_second_leader(std::size_t position, std::uint32_t member) {
+  const server::Running* now = memory(position, member);
   if (now == nullptr || !now->raft.is_leader()) return {};
   const Term term = now->raft.term();
   if (leads(member, term)(at(position - 1))) return {};
-  std::vector<std::size_t> out;
+  Steps out;
   const std::uint32_t members = at(position).member_count();
   for (std::uint32_t other = 1; other <= members; ++other) {
     if (other == member || !leads(other, term)(at(position))) continue;
-    append(out, known({lately(position, leads(other, term))}));
+    out.push_back(lately(position, leads(other, term)));
     for (std::uint32_t voter = 1; voter <= members; ++voter)
       append(out, of_two_votes(position, voter, {other, member}));
   }
@@ -56,8 +55,8 @@ std::vector<std::size_t> Trail::of_second_leader(std::size_t position, std::uint
 }
 
 // Both votes of a term, and the power cut between them; empty = it has voted once.
-std::vector<std::size_t> Trail::of_two_votes(std::size_t position, std::uint32_t voter,
-                                             std::pair<std::uint32_t, std::uint32_t> candidates) {
+Trail::Steps Trail::of_two_votes(std::size_t position, std::uint32_t voter,
+                                 std::pair<std::uint32_t, std::uint32_t> candidates) {
   const sim::World& now = at(position);
   const Term term = now.member(candidates.second).running().raft.term();
   const auto for_first = votes(voter, term, now.member(candidates.first).id());
@@ -66,7 +65,7 @@ std::vector<std::size_t> Trail::of_two_votes(std::size_t position, std::uint32_t
   std::size_t crash = 0;
   const std::size_t end = second - std::min(second, kLookedAt);
   for (std::size_t before = second; before > end; --before) {
-    if (for_first(at(before))) return known({lately(before, for_first), crash, second});
+    if (for_first(at(before))) return {lately(before, for_first), crash, second};
     const auto* cut = get_if<sim::Crash>(&action(before));
     if (cut != nullptr && cut->member == voter) crash = before;
   }
@@ -74,12 +73,12 @@ std::vector<std::size_t> Trail::of_two_votes(std::size_t position, std::uint32_t
 }
 
 // A timer, or a write, came of the answer that asked for it: the last one that is still so.
-std::vector<std::size_t> Trail::of_program_lane(std::size_t position, const sim::RunLane& run) {
-  return known({lately(position - 1, [&](const sim::World& world) {
+std::size_t Trail::of_program_lane(std::size_t position, const sim::RunLane& run) {
+  return lately(position - 1, [&](const sim::World& world) {
     const server::Slot* slot = world.member(run.member).find_slot(run.lane);
     const server::Slot* now = at(position - 1).member(run.member).find_slot(run.lane);
     return slot != nullptr && now != nullptr && *slot == *now;
-  })});
+  });
 }
 
 }  // namespace orrery::story

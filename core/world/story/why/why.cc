@@ -88,10 +88,9 @@ std::string what_if_words(const sim::Action& action) {
   if (holds_alternative<sim::Hold>(action)) return "What if nothing had been held back?";
   if (holds_alternative<sim::Drop>(action)) return "What if that hadn't been lost?";
   if (holds_alternative<sim::Delay>(action)) return "What if that had been in time?";
-  const auto* submit = get_if<sim::Submit>(&action);
-  const auto* pause = submit == nullptr ? nullptr : get_if<client::PauseWatch>(&submit->command);
+  const auto* pause = sim::submitted<client::PauseWatch>(action);
   if (pause != nullptr && pause->paused) {
-    return text("What if c{} had gone on reading?", submit->client);
+    return text("What if c{} had gone on reading?", get<sim::Submit>(action).client);
   }
   const auto* clock = get_if<sim::SetClock>(&action);
   if (clock != nullptr && clock->pace != 100) {

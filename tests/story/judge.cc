@@ -184,6 +184,10 @@ std::string Judge::doubt(const Step& step, const Sentence& said) {
       if (value == "{" + name + "}") return "a name is missing";
     }
     const Claim claim{.step = step, .said = said, .words = *words, .past = past_};
+    if (words->contains("sent") && (claim.span("sent").first != said.about.first_entry ||
+                                    claim.span("sent").last != said.about.last_entry)) {
+      return "it points at other entries than it names";
+    }
     for (const auto* proofs : {&raft_proofs(), &store_proofs()}) {
       const auto proof = proofs->find(said.kind);
       if (proof != proofs->end() && !proof->second(claim)) return "the worlds don't prove it";

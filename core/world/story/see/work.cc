@@ -138,7 +138,9 @@ void tell_client(const server::Address& client, Values& v) {
 }
 
 void tell_work(const StepScene& s, Values& v) {
-  if (s.on_lane(LaneKind::Raft) && !ready_of(s).entries.empty()) {
+  // What a leader sends may be other entries than those that it writes.
+  const bool names_sent = v.about().last_entry != Index(0);
+  if (s.on_lane(LaneKind::Raft) && !names_sent && !ready_of(s).entries.empty()) {
     v.set_span("e", ready_of(s).entries.front().index, ready_of(s).entries.back().index);
   }
   const raftpb::Entry* entry = s.on_lane(LaneKind::Apply) ? entry_in_hand(s.was->apply) : nullptr;

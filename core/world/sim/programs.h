@@ -1,5 +1,5 @@
 // Programs: how a world whose members are played by somebody's programs gets their answers.
-//   used by: whoever cranks: console, story (looks ahead), hunt, gui    uses: world.h
+//   used by: whoever cranks: console, story (looks ahead), hunt, gui    uses: world.h    in: reply.cc
 //   ideas:   a world never calls anybody. Whoever owns the processes hands over this pair, and lets them answer between
 //            two actions; an answer is an action like any other (action.h: Reply).
 #pragma once

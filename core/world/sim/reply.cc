@@ -1,10 +1,11 @@
-// A program's answer: its text form, and what it does to the world.
+// A program's answer: how it is asked for, its text form, and what it does to the world.
 #include <charconv>
 
 #include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
 #include "server/program.h"
+#include "sim/programs.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
@@ -15,6 +16,23 @@ tl::unexpected<Error> no_reply(std::string_view why) {
 }
 
 }  // namespace
+
+Result<Reply> Programs::ask(const World& world, std::uint32_t member) const {
+  if (answer != nullptr) return answer(whose, world, member);
+  return fail(Errc::WrongUse,
+              text("n{} waits for the answer of `{}`, and programs aren't started here", member,
+                   world.config().program));
+}
+
+Result<void> Programs::settle(World& world) const {
+  while (const std::uint32_t no = world.awaited_program()) {
+    const auto reply = ask(world, no);
+    if (!reply) return fail(reply.error());
+    const auto done = world.perform(*reply);
+    if (!done) return done;
+  }
+  return {};
+}
 
 // What can be taken for a list stands as it was said.
 std::string to_text(const Reply& reply) {

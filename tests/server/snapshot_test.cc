@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "datadir/dump.h"
 #include "server/context.h"
 #include "tests/server/services.h"
 #include "wal/snap.h"
@@ -288,7 +289,8 @@ TEST(Snapshots, OneThatFindsNoRoomLeavesNothingAndItsSenderLearnsOfIt) {
   Member member(1, plan_cluster(2, Version::V3_6));
   boot(step, member);
   member.edit_disk().set_capacity(member.disk().used_bytes());
-  const SnapshotPost post{.transfer = 7, .message = {}, .db = in_blocks(Bytes(8'192, 'x'))};
+  const SnapshotPost post{
+      .transfer = 7, .message = {}, .db = datadir::blocks_of(Bytes(8'192, 'x'))};
   deliver(step, member,
           {member_address(2), member_address(1), Channel::Snapshot, Shared<SnapshotPost>(post)});
 

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "datadir/dump.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "sim/timeline.h"
@@ -136,7 +137,7 @@ TEST(Outside, EverythingThatArrivesIsALine) {
   snap.type = raftpb::MessageType::Snap;
   const auto post = [&] {
     return Shared<server::SnapshotPost>(
-        {.transfer = 3, .message = snap, .db = server::in_blocks(Bytes(8'192, 'x'))});
+        {.transfer = 3, .message = snap, .db = datadir::blocks_of(Bytes(8'192, 'x'))});
   };
   server::CallAnswer version{.call = 5, .error = {}, .response = {}};
   rpc::StatusResponse status;

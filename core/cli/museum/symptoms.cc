@@ -1,12 +1,12 @@
 // orrery symptoms: at most six questions, the defects that fit, and each of them played.
 #include "lab/museum/symptoms.h"
 
-#include <charconv>
 #include <optional>
 #include <vector>
 
 #include "base/json_string.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "host/console.h"
@@ -28,7 +28,7 @@ Result<void> take_yes_or_no(std::optional<bool>& out, const std::string& word) {
 }
 
 Result<void> take_members(Complaint& out, const std::string& word) {
-  const unsigned count = lab::whole_number<unsigned>(word).value_or(0);
+  const unsigned count = whole_number<unsigned>(word).value_or(0);
   if (count == 0) {
     return fail(Errc::WrongUse,
                 text("expected how many members there are, found {}", quoted(word)));
@@ -126,8 +126,7 @@ void show_json(const std::vector<SuspectedQuirk>& suspects) {
 
 void play_some(host::Console& console, const std::vector<SuspectedQuirk>& suspects) {
   while (const auto line = console.read_line("Number to play, Enter to end > ")) {
-    std::size_t number = 0;
-    std::from_chars(line->data(), line->data() + line->size(), number);
+    const auto number = leading_number<std::size_t>(*line);
     if (line->empty()) return;
     if (number == 0 || number > suspects.size() || suspects[number - 1].script.empty()) {
       err(text("expected a number from 1 to {}\n", suspects.size()));

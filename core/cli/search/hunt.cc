@@ -10,6 +10,7 @@
 #include "base/json_string.h"
 #include "base/release.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "cli/print.h"
 #include "cli/search/client_hunt.h"
 #include "cli/search/hunt_merge.h"
@@ -17,7 +18,6 @@
 #include "host/crew.h"
 #include "host/interrupt.h"
 #include "host/terminal.h"
-#include "lab/line_words.h"
 #include "programs/company.h"
 
 namespace orrery::cli {
@@ -40,9 +40,8 @@ struct Seeds {
 
 Result<Seeds> seeds_of(std::string_view words) {
   const std::size_t dots = words.find("..");
-  const auto first = lab::whole_number<std::uint64_t>(words.substr(0, dots));
-  const auto last =
-      dots == words.npos ? first : lab::whole_number<std::uint64_t>(words.substr(dots + 2));
+  const auto first = whole_number(words.substr(0, dots));
+  const auto last = dots == words.npos ? first : whole_number(words.substr(dots + 2));
   if (first && last && *first <= *last) return Seeds{*first, *last};
   return fail(Errc::WrongUse, text("--seeds {}: expected A..B, as 1..200", words));
 }

@@ -9,7 +9,6 @@
 #include "base/words/excerpt.h"
 #include "base/words/pieces.h"
 #include "host/files.h"
-#include "lab/line_words.h"
 #include "lang/text/encoding.h"
 #include "story/words.h"
 
@@ -108,8 +107,8 @@ Result<void> take_file(Merge& merge, const std::string& file) {
 
 Result<Shard> parse_shard(const std::string& word) {
   const std::size_t slash = word.find('/');
-  const auto no = lab::whole_number<std::uint64_t>(word.substr(0, slash));
-  const auto of = lab::whole_number<std::uint64_t>(word.substr(slash + 1));
+  const auto no = whole_number(word.substr(0, slash));
+  const auto of = whole_number(word.substr(slash + 1));
   if (slash != word.npos && no && of && *no >= 1 && *no <= *of) return Shard{*no, *of};
   return fail(Errc::WrongUse,
               text("--shard {}: expected K/N, as 2/8 for the second of eight", quoted(word)));

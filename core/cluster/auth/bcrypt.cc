@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 
 #include "auth/blowfish.h"
 #include "base/digest.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 
 namespace orrery::auth {
 namespace {
@@ -107,9 +107,8 @@ std::string crypted(std::string_view password, std::string_view setting) {
       setting[3] != '$')
     return {};
   const auto salt = read_salt(setting.substr(kSaltAt, kHashAt - kSaltAt));
-  std::uint32_t cost = 0;
-  const auto read = std::from_chars(setting.data() + 4, setting.data() + 6, cost);
-  if (!salt || read.ptr != setting.data() + 6 || cost < 4 || cost > 31) return {};
+  const auto cost = whole_number<std::uint32_t>(setting.substr(4, 2)).value_or(0);
+  if (!salt || cost < 4 || cost > 31) return {};
   // What ends a phrase for crypt(3) stands for no end here: or whoever knows the beginning would know the whole.
   std::string phrase(password.substr(0, kLongestPassword));
   std::ranges::replace(phrase, '\0', '\xff');

@@ -1,12 +1,12 @@
 #include "auth/tokens.h"
 
-#include <charconv>
 #include <vector>
 
 #include "auth/jwt.h"
 #include "base/digest.h"
 #include "base/hashes/sha.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 
 namespace orrery::auth {
 namespace {
@@ -28,11 +28,7 @@ std::optional<std::uint64_t> token_index(std::string_view token) {
   if (dot == std::string_view::npos || token.find('.', dot + 1) != std::string_view::npos) {
     return std::nullopt;
   }
-  std::uint64_t index = 0;
-  const char* end = token.data() + token.size();
-  const auto read = std::from_chars(token.data() + dot + 1, end, index);
-  if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
-  return index;
+  return whole_number(token.substr(dot + 1));
 }
 
 void SimpleTokens::assign(const std::string& token, const std::string& username, Nanos expiry) {

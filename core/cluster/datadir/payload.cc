@@ -44,7 +44,7 @@ std::optional<NodeId> member_of(std::string_view path) {
   path.remove_prefix(kMembersPath.size());
   if (path.size() <= kAttributes.size()) return std::nullopt;
   path.remove_suffix(kAttributes.size());
-  const auto id = parse_unsigned(path, 16);
+  const auto id = whole_number(path, 16);
   return id ? std::optional(NodeId(*id)) : std::nullopt;
 }
 

@@ -41,7 +41,7 @@ std::string value_of(const Json& parent, const char* name) {
 }
 
 Result<MemberInfo> read_member(const std::string& hex_id, const Json& parent) {
-  const auto id = parse_unsigned(hex_id, 16);
+  const auto id = whole_number(hex_id, 16);
   if (!id) return fail(Errc::Corrupt, text("v2 store: member id {}", orrery::quoted(hex_id)));
   MemberInfo out{.id = NodeId(*id), .name = {}, .peer_urls = {}, .client_urls = {}};
   const auto raft = parse_json(value_of(parent, "raftAttributes"));

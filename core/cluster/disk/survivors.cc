@@ -10,7 +10,7 @@ namespace orrery::disk {
 namespace {
 
 std::optional<std::uint32_t> number(std::string_view digits) {
-  const auto out = parse_unsigned(digits);
+  const auto out = whole_number(digits);
   if (!out || *out > UINT32_MAX) return {};
   return static_cast<std::uint32_t>(*out);
 }

@@ -1,11 +1,11 @@
 #include "server/cluster_plan.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/big_endian.h"
 #include "base/hashes/sha.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "server/membership.h"
 
 namespace orrery::server {
@@ -32,11 +32,8 @@ std::string client_url_of(std::uint32_t no) {
 
 std::uint32_t number_of_url(std::string_view peer_url) {
   if (!peer_url.starts_with(kHost)) return 0;
-  peer_url.remove_prefix(kHost.size());
-  std::uint32_t port = 0;
-  const char* end = peer_url.data() + peer_url.size();
-  const auto read = std::from_chars(peer_url.data(), end, port);
-  if (read.ec != std::errc() || read.ptr != end || port % 10'000 != 2380) return 0;
+  const auto port = whole_number<std::uint32_t>(peer_url.substr(kHost.size())).value_or(0);
+  if (port % 10'000 != 2380) return 0;
   const std::uint32_t no = port == 2380 ? 1 : port / 10'000;
   return port_of(no, 2380) == port ? no : 0;
 }

@@ -1,10 +1,10 @@
 #include "server/membership.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/check.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "datadir/identity.h"
 #include "server/context.h"
 
@@ -176,11 +176,8 @@ Result<void> Membership::ready_to_remove(NodeId id, const Guards& guards) const 
 }
 
 std::optional<NodeId> id_of_row(std::string_view key) {
-  std::uint64_t id = 0;
-  const char* end = key.data() + key.size();
-  const auto read = std::from_chars(key.data(), end, id, 16);
-  if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
-  return NodeId(id);
+  const auto id = whole_number(key, 16);
+  return id ? std::optional(NodeId(*id)) : std::nullopt;
 }
 
 void write_member_row(Context& context, NodeId id) {

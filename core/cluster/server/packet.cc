@@ -3,17 +3,8 @@
 #include <array>
 
 #include "base/text.h"
-#include "disk/disk.h"
 
 namespace orrery::server {
-
-Sequence<Blob> in_blocks(BytesView file) {
-  Sequence<Blob> out;
-  for (std::size_t at = 0; at < file.size(); at += disk::kBlockBytes) {
-    out.push_back(Blob(file.substr(at, disk::kBlockBytes)));
-  }
-  return out;
-}
 
 namespace {
 

@@ -149,9 +149,6 @@ struct SnapshotPost {
   friend bool operator==(const SnapshotPost&, const SnapshotPost&) = default;
 };
 
-// A file's bytes as SnapshotPost has them.
-Sequence<Blob> in_blocks(BytesView file);
-
 // Its answer, once Raft has the message.
 struct SnapshotReply {
   std::uint64_t transfer = 0;

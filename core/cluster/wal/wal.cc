@@ -24,8 +24,8 @@ std::string segment_name(std::uint64_t sequence, Index first) {
 
 std::optional<SegmentName> parse_segment_name(std::string_view name) {
   if (name.size() != kNameBytes || name[16] != '-' || !name.ends_with(".wal")) return {};
-  const auto sequence = parse_unsigned(name.substr(0, 16), 16);
-  const auto first = parse_unsigned(name.substr(17, 16), 16);
+  const auto sequence = whole_number(name.substr(0, 16), 16);
+  const auto first = whole_number(name.substr(17, 16), 16);
   if (!sequence || !first) return {};
   return SegmentName{.sequence = *sequence, .first = Index(*first)};
 }

@@ -8,9 +8,9 @@
 
 #include "base/text.h"
 #include "base/words/excerpt.h"
+#include "base/words/pieces.h"
 #include "console/show/world_terms.h"
 #include "lang/parser.h"
-#include "lang/text/signs.h"
 #include "lang/typed/programs.h"
 #include "server/membership.h"
 
@@ -81,7 +81,7 @@ Result<Endpoints> endpoints_of(const Arguments& arguments, const sim::World& wor
 std::size_t number_behind(std::string_view stem, std::string_view name) {
   if (!name.starts_with(stem)) return 0;
   const std::string_view digits = name.substr(stem.size());
-  return digits.starts_with('0') ? 0 : number_in<std::size_t>(digits).value_or(0);
+  return digits.starts_with('0') ? 0 : whole_number<std::size_t>(digits).value_or(0);
 }
 
 // The first of w1, w2, ... that no watch, poll or program has.

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "base/check.h"
+#include "base/words/pieces.h"
 #include "lang/text/duration.h"
-#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -46,7 +46,7 @@ template <class Number>
 Number number_of(const Capture* capture, Number otherwise, int base = 10) {
   if (capture == nullptr) return otherwise;
   const std::string_view word = capture->text;
-  const auto number = number_in<Number>(word.substr(word.starts_with('#') ? 1 : 0), base);
+  const auto number = whole_number<Number>(word.substr(word.starts_with('#') ? 1 : 0), base);
   check(number.has_value(), "the placeholder has tested the number");
   return *number;
 }

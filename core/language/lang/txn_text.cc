@@ -7,10 +7,10 @@
 
 #include "base/text.h"
 #include "base/words/excerpt.h"
+#include "base/words/pieces.h"
 #include "lang/parser.h"
 #include "lang/table.h"
 #include "lang/text/scanner.h"
-#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -102,7 +102,7 @@ Result<rpc::Compare> parse_compare(const SourceLine& line) {
     return compare;
   }
   const int base = compare.target == rpc::CompareTarget::Lease ? 16 : 10;
-  const auto number = number_in<std::int64_t>(value.text, base);
+  const auto number = whole_number<std::int64_t>(value.text, base);
   if (!number) {
     return fail_at(line.place(value.offset),
                    text("expected a number, found {}", excerpt(value.text)));

@@ -4,9 +4,9 @@
 #include <optional>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "host/files.h"
 #include "host/home.h"
-#include "lab/line_words.h"
 #include "lab/variation.h"
 
 namespace orrery::lab {

@@ -2,9 +2,7 @@
 //   used by: whoever reads names, records and scripts in core/school/lab and core/cli    uses: nothing
 #pragma once
 
-#include <charconv>
 #include <initializer_list>
-#include <optional>
 #include <string_view>
 
 namespace orrery::lab {
@@ -19,15 +17,6 @@ inline bool is_one_of(std::string_view word, std::initializer_list<std::string_v
     if (one == word) return true;
   }
   return false;
-}
-
-// None = there is more in the word than a number, or one that is too large.
-template <class Number>
-std::optional<Number> whole_number(std::string_view word) {
-  Number out = 0;
-  const char* const end = word.data() + word.size();
-  const auto read = std::from_chars(word.data(), end, out);
-  return read.ec == std::errc{} && read.ptr == end ? std::optional(out) : std::nullopt;
 }
 
 }  // namespace orrery::lab

@@ -4,10 +4,10 @@
 #include <optional>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "host/files.h"
 #include "host/home.h"
 #include "lab/labs.h"
-#include "lab/line_words.h"
 #include "lang/script.h"
 #include "lang/text/encoding.h"
 

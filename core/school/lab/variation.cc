@@ -1,7 +1,6 @@
 #include "lab/variation.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 #include "base/digest.h"
@@ -34,12 +33,6 @@ std::optional<std::string_view> cluster_in(std::string_view line) {
   return at + 1 < words.size() ? words[at + 1] : std::string_view();
 }
 
-std::uint64_t number_in(std::string_view digits) {
-  std::uint64_t out = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), out);
-  return out;
-}
-
 // "cluster 3 --seed 1" with another seed, which follows from the one that stood there.
 std::string with_seed(std::string line, std::uint64_t seed) {
   const auto other = [&](std::uint64_t old) {
@@ -50,7 +43,7 @@ std::string with_seed(std::string line, std::uint64_t seed) {
   const std::size_t begin = line.find_first_not_of(" =", flag + kSeedFlag.size());
   if (begin == std::string::npos) return line;
   const std::size_t end = std::min(line.find_first_not_of("0123456789", begin), line.size());
-  return line.replace(begin, end - begin, other(number_in(line.substr(begin, end - begin))));
+  return line.replace(begin, end - begin, other(leading_number(line.substr(begin, end - begin))));
 }
 
 std::string with_words(std::string_view line, const Variation& variation) {
@@ -99,7 +92,7 @@ void exchange_members(const std::vector<lang::SourceLine>& lines, Dice& dice, Va
   std::uint64_t members = 9;
   for (const lang::SourceLine& line : lines) {
     const auto size = cluster_in(line.text);
-    if (size) members = std::min(members, std::max<std::uint64_t>(1, number_in(*size)));
+    if (size) members = std::min(members, std::max<std::uint64_t>(1, leading_number(*size)));
   }
   std::vector<std::string> names;
   for (std::uint64_t i = 1; i <= members && members < 9; ++i) names.push_back(text("n{}", i));

@@ -1,6 +1,5 @@
 // Guests' commands as lines of a saved run, and back.
 #include <array>
-#include <charconv>
 #include <optional>
 
 #include "base/overloaded.h"
@@ -28,18 +27,9 @@ std::optional<std::string> bytes_of_word(std::string_view word) {
   return word == "=" ? std::optional<std::string>("") : from_base64(word);
 }
 
-template <class Number>
-std::optional<Number> number_of(std::string_view word) {
-  Number out = 0;
-  const char* end = word.data() + word.size();
-  const auto read = std::from_chars(word.data(), end, out);
-  if (word.empty() || read.ec != std::errc() || read.ptr != end) return std::nullopt;
-  return out;
-}
-
 std::optional<std::uint32_t> member_of(std::string_view word) {
   if (!word.starts_with('n')) return std::nullopt;
-  return number_of<std::uint32_t>(word.substr(1));
+  return whole_number<std::uint32_t>(word.substr(1));
 }
 
 Result<GuestCommand> unreadable(std::string_view line) {
@@ -104,11 +94,11 @@ Result<GuestCommand> parse_guest(std::string_view line) {
   const std::vector<std::string_view> words = words_in(line, " ");
   if (line == "guest left") return GuestCommand(GuestLeft{});
   const auto ticket =
-      words.size() < 3 || words[0] != "guest" ? std::nullopt : number_of<Ticket>(words[1]);
+      words.size() < 3 || words[0] != "guest" ? std::nullopt : whole_number<Ticket>(words[1]);
   if (!ticket) return unreadable(line);
   if (words[2] == "end" && words.size() == 3) return GuestCommand(GuestEnd{*ticket});
   if (words[2] == "read" && words.size() == 4) {
-    const auto bytes = number_of<std::uint64_t>(words[3]);
+    const auto bytes = whole_number(words[3]);
     if (!bytes) return unreadable(line);
     return GuestCommand(GuestRead{*ticket, *bytes});
   }

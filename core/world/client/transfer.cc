@@ -1,8 +1,8 @@
 // A software transaction: reads remember what they saw, the write asks that it is still so.
 // from: etcd clientv3/concurrency/stm.go (stmSerializable, stmReadCommitted; cmps, commit)
-#include <charconv>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "client/candidates.h"
 #include "client/hands.h"
 
@@ -12,15 +12,9 @@ namespace {
 using Isolation = Transfer::Isolation;
 using TransferPhase = Transfer::Phase;
 
-std::int64_t number_in(BytesView value) {
-  std::int64_t out = 0;
-  std::from_chars(value.data(), value.data() + value.size(), out);
-  return out;
-}
-
 Transfer::Read read_of(const rpc::RangeResponse& found) {
   if (found.kvs.empty()) return {};
-  return {.number = number_in(found.kvs.front().value.view()),
+  return {.number = leading_number<std::int64_t>(found.kvs.front().value.view()),
           .mod_revision = found.kvs.front().mod_revision};
 }
 

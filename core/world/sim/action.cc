@@ -2,7 +2,6 @@
 #include "sim/action.h"
 
 #include <array>
-#include <charconv>
 #include <optional>
 #include <vector>
 
@@ -20,17 +19,9 @@ using server::Channel;
 using server::LaneId;
 using server::LaneKind;
 
-template <class Number>
-std::optional<Number> read_number(std::string_view word) {
-  Number out = 0;
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), out);
-  if (error != std::errc() || end != word.data() + word.size()) return std::nullopt;
-  return out;
-}
-
 std::optional<Address> read_address(std::string_view word) {
   if (word.size() < 2 || (word[0] != 'n' && word[0] != 'c')) return std::nullopt;
-  const auto no = read_number<std::uint32_t>(word.substr(1));
+  const auto no = whole_number<std::uint32_t>(word.substr(1));
   if (!no || *no == 0) return std::nullopt;
   return word[0] == 'n' ? server::member_address(*no) : server::client_address(*no);
 }
@@ -45,7 +36,7 @@ std::optional<std::uint32_t> read_party(std::string_view word,
 // "5000000ns"
 std::optional<Nanos> read_time(std::string_view word) {
   if (!word.ends_with("ns")) return std::nullopt;
-  const auto count = read_number<std::int64_t>(word.substr(0, word.size() - 2));
+  const auto count = whole_number<std::int64_t>(word.substr(0, word.size() - 2));
   return count && *count >= 0 ? std::optional(Nanos(*count)) : std::nullopt;
 }
 
@@ -76,7 +67,7 @@ std::optional<Channel> read_channel(std::string_view word) {
 std::optional<MessageId> read_message(std::string_view between, std::string_view name) {
   const auto link = read_link(between);
   const auto channel = read_channel(parted_at(name, "#").first);
-  const auto number = read_number<std::uint64_t>(parted_at(name, "#").second);
+  const auto number = whole_number(parted_at(name, "#").second);
   if (!link || !channel || !number) return std::nullopt;
   return MessageId{link->first, link->second, *channel, *number};
 }
@@ -86,7 +77,7 @@ std::optional<RunLane> read_lane(std::string_view whose, std::string_view word) 
   const auto member = read_party(whose);
   const auto [name, choice] = parted_at(word, ".");
   const auto [kind_name, digits] = parted_at(name, "#");
-  const auto no = read_number<std::uint64_t>(kind_name == name ? "0" : digits);
+  const auto no = whole_number(kind_name == name ? "0" : digits);
   if (!member || !no) return std::nullopt;
   LaneId lane{.no = *no};
   if (choice == "control") lane.choice = 1;
@@ -170,7 +161,7 @@ Result<Action> read_join(const ActionLine& line) {
 
 Result<Action> read_clock(const ActionLine& line) {
   const auto member = read_party(line[1]);
-  const auto pace = read_number<std::uint32_t>(line[2]);
+  const auto pace = whole_number<std::uint32_t>(line[2]);
   if (line.size() != 3 || !member || !pace) return line.bad();
   return Action(SetClock{.member = *member, .pace = *pace});
 }
@@ -195,7 +186,7 @@ Result<Action> read_install(const ActionLine& line) {
 Result<Action> read_timeout(const ActionLine& line) {
   const auto client = read_party(line[1], Address::Kind::Client);
   const auto [name, digits] = parted_at(line[2], "#");
-  const auto call = read_number<std::uint64_t>(digits);
+  const auto call = whole_number(digits);
   if (line.size() != 3 || !client || name != "call" || !call) return line.bad();
   return Action(ClientTimeout{.client = *client, .call = *call});
 }
@@ -203,7 +194,7 @@ Result<Action> read_timeout(const ActionLine& line) {
 Result<Action> read_wake(const ActionLine& line) {
   const auto client = read_party(line[1], Address::Kind::Client);
   const auto [name, digits] = parted_at(line[2], "#");
-  const auto number = read_number<std::uint64_t>(digits);
+  const auto number = whole_number(digits);
   if (line.size() != 3 || !client || !number) return line.bad();
   using Kind = client::TimerId::Kind;
   for (const Kind kind : {Kind::Program, Kind::Watch, Kind::Call}) {
@@ -250,7 +241,7 @@ constexpr auto kVerbs = std::to_array<Verb>({
     {"crash", read_crash, "crash MEMBER [keep SURVIVORS], e.g. crash n2 keep torn:3"},
     {"restart", read_restart,
      "restart MEMBER [as VERSION] [quirks NAMES], e.g. restart n2 as v3.5 quirks none"},
-    {"join", read_join, "restart MEMBER"},
+    {"join", read_join, "join MEMBER"},
     {"install", read_install, "install MEMBER BASE64"},
     {"cut", read_link_action<Cut>, kOfLink},
     {"mend", read_link_action<Mend>, kOfLink},

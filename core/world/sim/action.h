@@ -245,7 +245,7 @@ std::string to_text(const ChannelId& channel);
 std::string to_text(const Arrive& arrival);
 Result<Action> parse_arrival(std::string_view line);
 
-// "reply n1 [...]" and back. reply_text.cc
+// "reply n1 [...]" and back. reply.cc
 std::string to_text(const Reply& reply);
 Result<Action> parse_reply(std::string_view line);
 

@@ -1,6 +1,5 @@
 // What members of other processes say, as a line of a saved run: "arrive n1 SENDER CHANNEL KIND WORDS".
 #include <array>
-#include <charconv>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -9,6 +8,7 @@
 #include "base/text.h"
 #include "base/words/pieces.h"
 #include "datadir/archive.h"
+#include "datadir/dump.h"
 #include "disk/disk.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
@@ -122,13 +122,6 @@ tl::unexpected<Error> unreadable(std::string_view why) {
   return fail(Errc::Syntax, text("cannot read what arrives: {}", why));
 }
 
-std::optional<std::uint64_t> number_in(std::string_view word, int base = 10) {
-  std::uint64_t out = 0;
-  const auto read = std::from_chars(word.data(), word.data() + word.size(), out, base);
-  const bool is_whole = read.ec == std::errc() && read.ptr == word.data() + word.size();
-  return is_whole ? std::optional(out) : std::nullopt;
-}
-
 Result<Payload> read_answer(std::uint64_t call, const Words& words) {
   const auto bytes = decoded(words[kHead + 2]);
   if (!bytes) return fail(bytes.error());
@@ -164,13 +157,13 @@ Result<Payload> read_snapshot(std::uint64_t transfer, const Words& words) {
   auto read = raftpb::decode<raftpb::Message>(*message);
   if (!read) return fail(read.error());
   return Payload(Shared<server::SnapshotPost>(server::SnapshotPost{
-      .transfer = transfer, .message = std::move(*read), .db = server::in_blocks(*db)}));
+      .transfer = transfer, .message = std::move(*read), .db = datadir::blocks_of(*db)}));
 }
 
 // KIND NUMBER WORD WORD
 Result<Payload> read_numbered(const Words& words) {
   const std::string_view kind = words[kHead - 1];
-  const auto number = words.size() > kHead ? number_in(words[kHead]) : std::nullopt;
+  const auto number = words.size() > kHead ? whole_number(words[kHead]) : std::nullopt;
   if (!number) return unreadable("a number is missing");
   if (kind == "got" && words.size() == kHead + 2) {
     return Payload(server::SnapshotReply{.transfer = *number, .ok = words.back() == "ok"});
@@ -189,7 +182,7 @@ Result<Payload> read_payload(const Words& words) {
   if (kind != "message" && kind != "removed") return read_numbered(words);
   if (words.size() != kHead + 1) return unreadable("it has too few words, or too many");
   if (kind == "removed") {
-    const auto id = number_in(words.back(), 16);
+    const auto id = whole_number(words.back(), 16);
     if (!id) return unreadable("no id");
     return Payload(server::RemovedNotice{NodeId(*id)});
   }
@@ -210,8 +203,8 @@ std::string to_text(const Arrive& arrival) {
 Result<Action> parse_arrival(std::string_view line) {
   const Words words = words_in(line, " ");
   if (words.size() < kHead || !words[1].starts_with('n')) return unreadable("words are missing");
-  const auto member = number_in(words[1].substr(1));
-  const auto sender = number_in(words[2], 16);
+  const auto member = whole_number(words[1].substr(1));
+  const auto sender = whole_number(words[2], 16);
   if (!member || !sender) return unreadable("who speaks with whom?");
   Arrive out{.sender = NodeId(*sender),
              .member = static_cast<std::uint32_t>(*member),

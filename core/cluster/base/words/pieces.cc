@@ -1,7 +1,6 @@
 #include "base/words/pieces.h"
 
 #include <algorithm>
-#include <charconv>
 #include <numeric>
 
 namespace orrery {
@@ -31,13 +30,6 @@ std::vector<std::string_view> lines_in(std::string_view text) {
     text.remove_prefix(std::min(end + 1, text.size()));
   }
   return out;
-}
-
-std::optional<std::uint64_t> parse_unsigned(std::string_view digits, int base) {
-  const char* const end = digits.data() + digits.size();
-  std::uint64_t out = 0;
-  const auto read = std::from_chars(digits.data(), end, out, base);
-  return read.ec == std::errc() && read.ptr == end ? std::optional(out) : std::nullopt;
 }
 
 std::size_t letters_apart(std::string_view a, std::string_view b) {

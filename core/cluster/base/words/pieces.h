@@ -2,6 +2,7 @@
 //   used by: whoever reads lines that people or programs wrote    uses: nothing
 #pragma once
 
+#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -16,9 +17,24 @@ std::string_view trimmed(std::string_view text);
 std::vector<std::string_view> words_in(std::string_view text, std::string_view between = " \t\r\n");
 // Without their newlines. Behind the last newline there is no further line.
 std::vector<std::string_view> lines_in(std::string_view text);
-// None = something else than digits of this base, no digit at all, or more than 64 bits.
-std::optional<std::uint64_t> parse_unsigned(std::string_view digits, int base = 10);
 // How many letters must be changed, added or left out to make one word of the other.
 std::size_t letters_apart(std::string_view a, std::string_view b);
+
+// None = there is more in the word than a number, or one that is too large.
+template <class Number = std::uint64_t>
+std::optional<Number> whole_number(std::string_view word, int base = 10) {
+  Number out = 0;
+  const char* const end = word.data() + word.size();
+  const auto read = std::from_chars(word.data(), end, out, base);
+  return read.ec == std::errc() && read.ptr == end ? std::optional(out) : std::nullopt;
+}
+
+// Whatever follows it; 0 = there is none, or one that is too large.
+template <class Number = std::uint64_t>
+Number leading_number(std::string_view text) {
+  Number out = 0;
+  std::from_chars(text.data(), text.data() + text.size(), out);
+  return out;
+}
 
 }  // namespace orrery

@@ -1,5 +1,4 @@
 // The spellings of configuration changes.
-#include <charconv>
 
 #include "base/text.h"
 #include "base/words/pieces.h"
@@ -57,12 +56,9 @@ Result<raftpb::ConfChangeSingle> parse_change(std::string_view word) {
   if (word.size() < 2) return fail(Errc::Syntax, text("unknown token {}", word));
   const auto type = type_of(word[0]);
   if (!type) return fail(Errc::Syntax, text("unknown input: {}", word));
-  std::uint64_t id = 0;
-  const auto [end, error] = std::from_chars(word.data() + 1, word.data() + word.size(), id);
-  if (error != std::errc() || end != word.data() + word.size()) {
-    return fail(Errc::Syntax, text("no member id in: {}", word));
-  }
-  return raftpb::ConfChangeSingle{*type, NodeId(id)};
+  const auto id = whole_number(word.substr(1));
+  if (!id) return fail(Errc::Syntax, text("no member id in: {}", word));
+  return raftpb::ConfChangeSingle{*type, NodeId(*id)};
 }
 
 }  // namespace

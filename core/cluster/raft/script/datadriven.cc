@@ -1,7 +1,6 @@
 #include "raft/script/datadriven.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 #include "base/text.h"
@@ -188,9 +187,7 @@ std::string answer_block(std::string_view answer) {
 }
 
 Result<std::uint64_t> parse_number(std::string_view word) {
-  std::uint64_t out = 0;
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), out);
-  if (error == std::errc() && end == word.data() + word.size()) return out;
+  if (const auto number = whole_number(word)) return *number;
   return fail(Errc::Syntax, text("not a number: {}", word));
 }
 

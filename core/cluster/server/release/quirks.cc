@@ -1,7 +1,6 @@
 #include "server/release/quirks.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
@@ -51,9 +50,7 @@ Preset mixed(std::uint32_t members) {
 
 // B2 before B10.
 std::pair<char, int> place_of(std::string_view card) {
-  int number = 0;
-  std::from_chars(card.data() + 1, card.data() + card.size(), number);
-  return {card.front(), number};
+  return {card.front(), leading_number<int>(card.substr(1))};
 }
 
 }  // namespace

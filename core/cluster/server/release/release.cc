@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 
 namespace orrery::server {
 namespace {
@@ -79,12 +79,11 @@ Result<NamedRelease> find_release(std::string_view word) {
   const std::size_t digits = std::min(number.find_first_not_of("0123456789"), number.size());
   const bool is_whole = digits == number.size();
   if (digits == 0 || (!is_whole && number[digits] != '-')) return no_release(word);
-  int patch = 0;
-  const auto read = std::from_chars(number.data(), number.data() + digits, patch);
   // A number that is too long for an int is a release that is not known, too.
   const int newest = newest_patch(*line);
-  out.release.patch = read.ec == std::errc() ? std::min(patch, newest) : newest;
-  if (read.ec == std::errc() && patch <= newest && is_whole) return out;
+  const auto patch = whole_number<int>(number.substr(0, digits));
+  out.release.patch = std::min(patch.value_or(newest), newest);
+  if (patch == out.release.patch && is_whole) return out;
   out.told = text("there is no {} here; the nearest release that is known is {}", word,
                   word_of(out.release));
   return out;

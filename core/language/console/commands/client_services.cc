@@ -3,9 +3,9 @@
 #include <array>
 
 #include "auth/bcrypt.h"
+#include "base/words/pieces.h"
 #include "console/commands/client.h"
 #include "console/submission.h"
-#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -107,7 +107,7 @@ Result<client::ClientCommand> begin_auth(const Arguments& arguments) {
 }
 
 NodeId id_in(const Arguments& arguments) {
-  return NodeId(number_in<std::uint64_t>(arguments.text("ID"), 16).value_or(0));
+  return NodeId(whole_number(arguments.text("ID"), 16).value_or(0));
 }
 
 Result<client::ClientCommand> begin_member(const Arguments& arguments) {

@@ -11,7 +11,6 @@
 #include "console/commands/parties.h"
 #include "console/commands/rows.h"
 #include "console/interpreter.h"
-#include "lang/text/signs.h"
 
 namespace orrery::lang {
 namespace {
@@ -123,7 +122,7 @@ Result<Actions> join(const sim::World& /*world*/, const Arguments& arguments) {
 
 // "150", "150%"; what no clock can do is the world's to refuse.
 std::uint32_t percent_of(std::string_view word) {
-  return number_in<std::uint32_t>(word.substr(0, word.find('%'))).value_or(UINT32_MAX);
+  return whole_number<std::uint32_t>(word.substr(0, word.find('%'))).value_or(UINT32_MAX);
 }
 
 Result<Actions> clock(const sim::World& world, const Arguments& arguments) {

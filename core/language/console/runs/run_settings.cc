@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "lang/text/scanner.h"
-#include "lang/text/signs.h"
 #include "lang/text/source.h"
 
 namespace orrery::lang {
@@ -72,7 +72,7 @@ std::string number_text(Nanos time) {
 
 template <std::integral Number>
 bool read_number(std::string_view digits, Number& out) {
-  const auto number = number_in<Number>(digits);
+  const auto number = whole_number<Number>(digits);
   if (number) out = *number;
   return number.has_value();
 }

@@ -4,10 +4,10 @@
 
 #include "base/text.h"
 #include "base/words/excerpt.h"
+#include "base/words/pieces.h"
 #include "console/runs/embedded_run.h"
 #include "console/runs/saved_run.h"
 #include "lang/text/encoding.h"
-#include "lang/text/signs.h"
 #include "lang/text/source.h"
 
 namespace orrery::lang {
@@ -73,8 +73,9 @@ class RunReader {
   }
 
   Result<void> read_format() {
-    const auto number =
-        here().starts_with("orrery ") ? number_in<std::uint32_t>(here().substr(7)) : std::nullopt;
+    const auto number = here().starts_with("orrery ")
+                            ? whole_number<std::uint32_t>(here().substr(7))
+                            : std::nullopt;
     if (!number || *number == 0) return expected("\"orrery 1\", as a saved run begins");
     if (*number > kRunFormat) {
       return fail_at(
@@ -96,8 +97,9 @@ class RunReader {
   }
 
   Result<void> read_schedule() {
-    const auto number =
-        here().starts_with("schedule ") ? number_in<std::uint32_t>(here().substr(9)) : std::nullopt;
+    const auto number = here().starts_with("schedule ")
+                            ? whole_number<std::uint32_t>(here().substr(9))
+                            : std::nullopt;
     if (!number) return expected("\"schedule\" and a number");
     run_.schedule = *number;
     next();
@@ -122,7 +124,7 @@ class RunReader {
       if (!done) return done;
       next();
     }
-    const auto count = number_in<std::uint64_t>(here().substr(4));
+    const auto count = whole_number(here().substr(4));
     if (!count || *count != action_count(run_)) {
       return expected(text("{} here, as there are so many actions above", action_count(run_)), 4);
     }
@@ -176,10 +178,10 @@ class RunReader {
     }
     RecordedAction action{.text = std::string(line.substr(2, end - 2)),
                           .times = 1,
-                          .digest = *number_in<std::uint32_t>(line.substr(digits), 16),
+                          .digest = *whole_number<std::uint32_t>(line.substr(digits), 16),
                           .line = number_};
     if (action.text.starts_with("next x")) {
-      const auto times = number_in<std::uint64_t>(std::string_view(action.text).substr(6));
+      const auto times = whole_number(std::string_view(action.text).substr(6));
       if (!times || *times == 0 || *times > kFoldMax) {
         return expected(text("a number of steps from 1 to {}", kFoldMax), 8);
       }

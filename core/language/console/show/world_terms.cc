@@ -8,10 +8,10 @@
 #include "base/claims.h"
 #include "base/text.h"
 #include "base/words/excerpt.h"
+#include "base/words/pieces.h"
 #include "console/show/settled.h"
 #include "console/show/watch_terms.h"
 #include "lang/expression/expression_terms.h"
-#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -22,7 +22,7 @@ using server::Running;
 using Values = std::vector<Value>;
 
 std::uint32_t number_after(char letter, std::string_view name) {
-  return name.starts_with(letter) ? number_in<std::uint32_t>(name.substr(1)).value_or(0) : 0;
+  return name.starts_with(letter) ? whole_number<std::uint32_t>(name.substr(1)).value_or(0) : 0;
 }
 
 const std::string& word(const Value& value) {

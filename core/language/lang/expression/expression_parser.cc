@@ -5,12 +5,12 @@
 
 #include "base/text.h"
 #include "base/words/excerpt.h"
+#include "base/words/pieces.h"
 #include "lang/expression/expression.h"
 #include "lang/expression/expression_check.h"
 #include "lang/expression/expression_lexer.h"
 #include "lang/expression/expression_terms.h"
 #include "lang/text/duration.h"
-#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -260,7 +260,7 @@ class ExpressionParser {
   }
 
   Result<NodeIndex> number() {
-    const auto number = number_in<std::int64_t>(token_.text);
+    const auto number = whole_number<std::int64_t>(token_.text);
     if (!number) return expected("a number below 9223372036854775808");
     return literal({.value = Value(*number)});
   }

@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "base/check.h"
+#include "base/words/pieces.h"
 #include "lang/text/duration.h"
 #include "lang/text/scanner.h"
 #include "lang/text/signs.h"
@@ -48,15 +49,15 @@ bool is_lane(std::string_view word) {
 }
 
 bool is_integer(std::string_view word) {
-  return number_in<std::int64_t>(word).has_value();
+  return whole_number<std::int64_t>(word).has_value();
 }
 
 bool is_hex(std::string_view word) {
-  return number_in<std::uint64_t>(word, 16).value_or(UINT64_MAX) <= INT64_MAX;
+  return whole_number(word, 16).value_or(UINT64_MAX) <= INT64_MAX;
 }
 
 bool is_id(std::string_view word) {
-  return number_in<std::uint64_t>(word, 16).has_value();
+  return whole_number(word, 16).has_value();
 }
 
 // "auth_ops_skip_ci_save,compact_drops_tombstone_at_rev"
@@ -162,7 +163,7 @@ const Placeholder& placeholder(std::string_view name) {
 }
 
 bool is_count(std::string_view word) {
-  return number_in<std::uint64_t>(word).has_value();
+  return whole_number(word).has_value();
 }
 
 bool is_member_name(std::string_view word) {

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "base/words/excerpt.h"
-#include "lang/text/signs.h"
+#include "base/words/pieces.h"
 
 namespace orrery::lang {
 
@@ -21,7 +21,7 @@ bool is_blank(char c) {
 // So many digits of the text; none unless all of them are there.
 std::optional<std::uint32_t> hex_number(std::string_view text, std::size_t at, std::size_t digits) {
   if (text.size() < at + digits) return std::nullopt;
-  return number_in<std::uint32_t>(text.substr(at, digits), 16);
+  return whole_number<std::uint32_t>(text.substr(at, digits), 16);
 }
 
 // "\u00a0" or "\U0001f600" as UTF-8, and `at` behind it; empty = none stands there.

@@ -1,9 +1,8 @@
-// Signs: the letters and digits of ASCII, whatever the locale is, and the numbers that digits make.
+// Signs: the letters and digits of ASCII, whatever the locale is.
 //   used by: whoever reads words      uses: nothing
 #pragma once
 
-#include <charconv>
-#include <optional>
+#include <cstddef>
 #include <string_view>
 
 namespace orrery::lang {
@@ -27,15 +26,6 @@ constexpr std::size_t name_length(std::string_view text) {
          (is_letter(text[end]) || text[end] == '_' || (end > 0 && is_digit(text[end]))))
     ++end;
   return end;
-}
-
-// None unless all of the text is a number of this type.
-template <class Number>
-std::optional<Number> number_in(std::string_view digits, int base = 10) {
-  Number number{};
-  const char* end = digits.data() + digits.size();
-  const auto read = std::from_chars(digits.data(), end, number, base);
-  return read.ec == std::errc{} && read.ptr == end ? std::optional(number) : std::nullopt;
 }
 
 }  // namespace orrery::lang

@@ -4,7 +4,6 @@
 
 #include "base/text.h"
 #include "base/words/pieces.h"
-#include "lang/text/signs.h"
 
 namespace orrery::lang {
 
@@ -14,7 +13,7 @@ namespace {
 std::optional<std::uint32_t> take_number(std::string_view& text) {
   const std::size_t colon = text.rfind(':');
   if (colon == std::string_view::npos) return std::nullopt;
-  const auto number = number_in<std::uint32_t>(text.substr(colon + 1));
+  const auto number = whole_number<std::uint32_t>(text.substr(colon + 1));
   text = text.substr(0, colon);
   return number;
 }

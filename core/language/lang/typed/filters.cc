@@ -1,11 +1,11 @@
 #include "lang/typed/filters.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "base/text.h"
 #include "base/words/excerpt.h"
+#include "base/words/pieces.h"
 #include "lang/text/scanner.h"
 #include "lang/typed/pattern.h"
 
@@ -56,12 +56,6 @@ Result<Program> program_of(const SourceLine& line) {
     }
   }
   return out;
-}
-
-std::size_t number_of(std::string_view digits) {
-  std::size_t number = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), number);
-  return number;
 }
 
 // What the pattern takes of a line, each on a line of its own.
@@ -174,7 +168,7 @@ Result<std::string> filtered(const std::string& answer, const SourceLine& source
   const std::vector<SourceLine> lines = lines_of("", answer);
   const std::string& name = program->name;
   if (name == "grep" || name == "egrep") return grep(lines, *program, source.place(0));
-  const std::size_t number = number_of(program->fields);
+  const std::size_t number = leading_number<std::size_t>(program->fields);
   if (name == "head") return joined_texts(lines, 0, std::min(number, lines.size()));
   if (name == "tail") {
     return joined_texts(lines, lines.size() - std::min(number, lines.size()), lines.size());
@@ -188,7 +182,8 @@ Result<std::string> filtered(const std::string& answer, const SourceLine& source
   }
   std::string out;
   for (const SourceLine& line : lines) {
-    out += is_awk ? word_number(line, number_of(program->operand.substr(kPrint.size())))
+    out += is_awk ? word_number(line,
+                                leading_number<std::size_t>(program->operand.substr(kPrint.size())))
                   : field_of(line.text, program->divider, number);
     out += "\n";
   }

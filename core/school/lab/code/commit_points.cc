@@ -54,8 +54,8 @@ std::string first_wrong(std::initializer_list<Count> counts) {
                   committed, count.right);
     }
     if (says == (committed != count.committed)) continue;
-    return text("{}. It says that this has {}, and it has {}.", words_of(count),
-                says ? "grown" : "not grown", says ? "not" : "");
+    return text("{}. It says that this has {}, and it has{}.", words_of(count),
+                says ? "grown" : "not grown", says ? " not" : "");
   }
   return "";
 }

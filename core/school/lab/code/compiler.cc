@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <vector>
 
 #include "base/text.h"
@@ -54,10 +53,7 @@ std::vector<std::string> libraries_in(const std::string& build) {
 std::size_t line_named(std::string_view line, std::string_view file) {
   const std::size_t at = line.find(std::string(file) + ":");
   if (at == std::string_view::npos) return 0;
-  const std::string_view rest = line.substr(at + file.size() + 1);
-  std::size_t out = 0;
-  std::from_chars(rest.begin(), rest.end(), out);
-  return out;
+  return leading_number<std::size_t>(line.substr(at + file.size() + 1));
 }
 
 // `file`: the student's.

@@ -6,6 +6,7 @@
 
 #include "backend/inspect.h"
 #include "base/text.h"
+#include "datadir/dump.h"
 #include "datadir/payload.h"
 #include "datadir/v2_content.h"
 #include "lab/disguise/message_texts.h"
@@ -79,7 +80,7 @@ class StoreWriter {
   explicit StoreWriter(StandIns& words) : words_(words) {}
 
   Result<Bytes> file(BytesView stored) {
-    const backend::Inspection found = backend::inspect(server::in_blocks(stored));
+    const backend::Inspection found = backend::inspect(datadir::blocks_of(stored));
     for (const backend::Fault& fault : found.faults) {
       if (fault.fatal) return fail(Errc::Corrupt, fault.text);
     }
@@ -210,7 +211,7 @@ Result<server::Payload> disguised(StandIns& words, const server::Payload& payloa
     }
     auto db = StoreWriter(words).file(file);
     if (!db) return fail(db.error());
-    post->edit().db = server::in_blocks(*db);
+    post->edit().db = datadir::blocks_of(*db);
   } else if (auto* call = get_if<server::CallRequest>(&out)) {
     MessageTexts(words).replace(call->request);
   }

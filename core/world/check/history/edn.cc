@@ -1,11 +1,11 @@
 #include "check/history/edn.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "base/text.h"
 #include "base/utf8.h"
+#include "base/words/pieces.h"
 
 namespace orrery::checks {
 namespace {
@@ -24,7 +24,7 @@ char lower(char c) {
 }
 
 // Tables make 3.0 of 3 where a column has gaps.
-std::string_view whole_number(std::string_view word) {
+std::string_view without_zero_fraction(std::string_view word) {
   const std::size_t point = word.find('.');
   if (point == 0 || point == std::string_view::npos) return word;
   const std::string_view whole = word.substr(0, point);
@@ -35,11 +35,8 @@ std::string_view whole_number(std::string_view word) {
 
 // uNNNN at the front; nothing = it is none.
 std::optional<std::uint32_t> numbered_letter(std::string_view text) {
-  std::uint32_t out = 0;
   if (text.size() < 5 || text[0] != 'u') return std::nullopt;
-  const char* const end = text.data() + 5;
-  return std::from_chars(text.data() + 1, end, out, 16).ptr == end ? std::optional(out)
-                                                                   : std::nullopt;
+  return whole_number<std::uint32_t>(text.substr(1, 4), 16);
 }
 
 // What stands behind a backslash: the letter is appended, its name's length is the answer.
@@ -62,13 +59,6 @@ std::size_t append_escaped(std::string& out, std::string_view name) {
 }
 
 }  // namespace
-
-std::optional<std::int64_t> integer_in(std::string_view digits) {
-  std::int64_t out = 0;
-  const char* const end = digits.data() + digits.size();
-  const auto read = std::from_chars(digits.data(), end, out);
-  return read.ec == std::errc{} && read.ptr == end ? std::optional(out) : std::nullopt;
-}
 
 const Edn* Edn::find(std::string_view key) const {
   const auto is_key = [&](const Edn& one) {
@@ -209,7 +199,7 @@ Edn EdnReader::read_word() {
     ++at_;
   } while (at_ < text_.size() && !is_blank(text_[at_]) &&
            std::string_view("[](){}\";").find(text_[at_]) == std::string_view::npos);
-  const std::string_view word = whole_number(text_.substr(begin, at_ - begin));
+  const std::string_view word = without_zero_fraction(text_.substr(begin, at_ - begin));
   if (word == "nil" || (is_json_ && (word == "null" || word == "NaN"))) return {};
   const bool is_keyword = word.starts_with(':');
   return {.kind = is_keyword ? Edn::Kind::Keyword : Edn::Kind::Word,

@@ -4,8 +4,9 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
 add_library(orrery_gui STATIC
   paint/font_ruler.cc paint/glossary.cc paint/icons.cc paint/marks.cc
   paint/painter.cc paint/shaped_words.cc paint/svg_device.cc paint/theme.cc
-  session/kept_run.cc session/lab.cc session/player.cc session/session.cc session/session_lab.cc
-  session/session_open.cc session/session_record.cc session/session_time.cc session/world_server.cc
+  session/kept_run.cc session/lab.cc session/player.cc session/reading.cc session/session.cc
+  session/session_lab.cc session/session_open.cc session/session_record.cc session/session_time.cc
+  session/world_server.cc
   window/panels/accessible_picture.cc window/panels/checks_model.cc window/panels/checks_panel.cc
   window/panels/choice_menu.cc window/panels/console_panel.cc window/panels/freshener.cc
   window/panels/inspector_model.cc window/panels/inspector_panel.cc window/panels/lab_list.cc

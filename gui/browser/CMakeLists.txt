@@ -27,7 +27,7 @@ target_compile_definitions(orrery_exceptions PRIVATE NDEBUG _LIBCPP_BUILDING_LIB
 target_include_directories(orrery_exceptions PRIVATE ${abi}/include ${ORRERY_LLVM}/libunwind/include ${ORRERY_LLVM}/libcxx/src)
 
 add_executable(orrery-page core/browser_ruler.cc core/exports.cc core/facts.cc core/lesson.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
-  core/visit.cc core/without_host.cc)
+  core/visit.cc core/without_host.cc ../session/reading.cc)
 set_target_properties(orrery-page PROPERTIES OUTPUT_NAME orrery SUFFIX .wasm)
 orrery_unity(orrery-page)
 target_include_directories(orrery-page PRIVATE ${PROJECT_SOURCE_DIR})

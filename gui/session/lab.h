@@ -14,6 +14,7 @@
 #include <QStringList>
 
 #include "base/result.h"
+#include "gui/session/reading.h"
 #include "lab/labs.h"
 #include "lang/command.h"
 
@@ -21,14 +22,6 @@ namespace orrery::gui {
 
 // Whose the crank is where a lab has a task: a script shows one way to do it and goes on by itself.
 enum class Crank : std::uint8_t { Script, Reader };
-
-// Where a cursor stands.
-struct Stand {
-  QString branch;
-  std::size_t position = 0;
-
-  friend bool operator==(const Stand&, const Stand&) = default;
-};
 
 // How what the reader is to do stands at the cursor.
 struct TaskState {

@@ -68,8 +68,7 @@ void Player::turn() {
 }
 
 bool Player::turn_phases() {
-  const auto& timeline = session_->timeline();
-  const std::size_t left = timeline.branches()[timeline.branch()].length() - session_->position();
+  const std::size_t left = session_->branch().length() - session_->position();
   const std::size_t wanted = kPlayPaces[static_cast<std::size_t>(pace_)].at_once;
   const bool in_past = left > 0;
   const std::size_t count = in_past ? std::min(left, wanted) : wanted;

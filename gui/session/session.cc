@@ -1,10 +1,8 @@
 #include "gui/session/session.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
-#include "base/overloaded.h"
 #include "base/text.h"
 #include "gui/paint/words.h"
 #include "gui/pictures/facts/claim_lights.h"
@@ -17,28 +15,11 @@
 namespace orrery::gui {
 namespace {
 
-using namespace Qt::Literals::StringLiterals;
-
 constexpr std::size_t kConsoleLines = 5'000;
 constexpr std::size_t kLookedAtLast = 200;
 
-// The file that lines by hand are from.
-constexpr std::string_view kTyped = "console";
-
 // How long a command keeps the reader waiting at most. units: milliseconds
 constexpr int kUnseenFor = 30;
-
-// What was typed stands above what is said of it, so its place is no news; a place in a script is.
-QString words_of(const Error& error) {
-  const auto place = lang::place_of(error);
-  const QString words = q(error.detail);
-  const bool is_typed = place && place->file == kTyped;
-  return is_typed ? words.mid(q(lang::to_text(*place)).size() + 2) : words;
-}
-
-std::size_t length_of(const sim::Timeline& timeline) {
-  return timeline.branches()[timeline.branch()].length();
-}
 
 // The guard that settled a step: the last that refused, else the last.
 int deciding_of(const std::vector<GuardRecord>& guards) {
@@ -82,7 +63,7 @@ bool Session::perform(const QString& line) {
   const Place before = place();
   const std::size_t branches = timeline().branches().size();
   complaint_.clear();
-  const auto command = lang::parse_command_text(kTyped, line.toStdString());
+  const auto command = parse_typed(line.toStdString());
   if (!command) {
     complain(command.error());
     return false;
@@ -104,20 +85,16 @@ bool Session::perform(const QString& line) {
   show(outcome);
   for (const QString& one : server_.poll(run_->interpreter())) say(ConsoleLine::Kind::Note, one);
   moved(before);
-  branched_ = timeline().branches().size() == branches + 1 &&
-              !timeline().branches()[timeline().branch()].actions.empty();
+  branched_ = timeline().branches().size() == branches + 1 && !branch().actions.empty();
   // Who has started a part again knows that he went back.
-  const bool has_grown =
-      timeline().branch() != before.branch || length_of(timeline()) != before.length;
+  const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
   if (has_grown && std::exchange(starts_over_, false)) branched_ = false;
   if (branched_) announce_branch();
   return !outcome.error.has_value();
 }
 
 lang::Outcome Session::run(const lang::Command& command, const std::string& line) {
-  busy_ = true;
-  stops_ = false;
-  since_look_.start();
+  become_busy();
   run_->interpreter().set_look_up(&Session::look_up, this);
   run_->set_patience(patience());
   lang::Outcome outcome = run_->execute(command, line);
@@ -149,21 +126,23 @@ void Session::poll_server() {
 
 void Session::show(const lang::Outcome& outcome) {
   for (const lang::Piece& piece : outcome.pieces) {
-    ConsoleLine::Kind kind = ConsoleLine::Kind::Output;
-    if (piece.kind == lang::Piece::Kind::Error) kind = ConsoleLine::Kind::Error;
-    if (piece.kind == lang::Piece::Kind::Note || piece.kind == lang::Piece::Kind::Say) {
-      kind = ConsoleLine::Kind::Note;
-    }
     QString text = q(piece.text);
     while (text.endsWith(QLatin1Char('\n'))) text.chop(1);
-    say(kind, text);
+    say(kind_of(piece), text);
   }
   if (outcome.error) complain(*outcome.error);
 }
 
 void Session::complain(const Error& error) {
-  complaint_ = words_of(error);
+  complaint_ = q(complaint_of(error));
   say(ConsoleLine::Kind::Error, complaint_);
+}
+
+// It was no line, so the console has nothing to show of it.
+bool Session::refuse(const char* words) {
+  complaint_ = phrase(words);
+  Q_EMIT console_changed();
+  return false;
 }
 
 bool Session::execute_quietly(const QString& line) {
@@ -182,7 +161,7 @@ void Session::note_performed(const QString& line) {
 void Session::scrub(std::size_t position) {
   if (busy_) return;
   const Place before = place();
-  const std::string line = text("jump {}", std::min(position, length_of(timeline())));
+  const std::string line = text("jump {}", std::min(position, branch().length()));
   const auto jump = lang::parse_command_text("", line);
   if (!jump || run_->execute(*jump, line).error) return;
   moved(before);
@@ -192,7 +171,7 @@ Session::Place Session::place() const {
   return {.world = world(),
           .position = position(),
           .branch = timeline().branch(),
-          .length = length_of(timeline())};
+          .length = branch().length()};
 }
 
 void Session::moved(const Place& before) {
@@ -211,7 +190,7 @@ void Session::moved(const Place& before) {
     // Forwards: what the act changed. Backwards: what the step that led here had changed.
     const bool forwards =
         now.position > before.position && (now.branch == before.branch || grown) && !is_another_run;
-    base_ = forwards ? before.world : world_before(now.position);
+    base_ = forwards ? before.world : world_before(timeline());
   }
   forget_derived();
   drop_what_is_gone();
@@ -223,12 +202,16 @@ void Session::moved(const Place& before) {
 bool Session::forget_old_timeline() {
   const bool is_same = !std::exchange(is_another_run_, false);
   if (is_same && timelines_ == interpreter().timelines()) return false;
+  forget_timeline();
+  return true;
+}
+
+void Session::forget_timeline() {
   ++runs_;
   timelines_ = interpreter().timelines();
   steps_ = {};
   chronicle_ = {};
   sampler_ = {};
-  return true;
 }
 
 // A message that has arrived must not be acted on again in the guise of another.
@@ -246,7 +229,7 @@ void Session::forget_derived() {
 
 // Acting in the past never overwrites it; who did so should know where the old line is.
 void Session::announce_branch() {
-  const sim::Branch& now = timeline().branches()[timeline().branch()];
+  const sim::Branch& now = branch();
   say(ConsoleLine::Kind::Note,
       phrase(
           "You acted in the past. What came after is kept: Ctrl+Z returns to it. (Here begins %1, "
@@ -292,10 +275,7 @@ bool Session::look_again(int by) {
 
 bool Session::go_to_origin() {
   const auto origin = origin_of(timeline(), selected_);
-  if (origin) return execute(u"jump "_s + q(*origin));
-  complaint_ = phrase("No step up to here has made this.");
-  Q_EMIT console_changed();
-  return false;
+  return origin ? jump(*origin) : refuse("No step up to here has made this.");
 }
 
 void Session::show_selected(const Ref& ref) {
@@ -321,7 +301,7 @@ void Session::pin_base() {
 
 void Session::unpin_base() {
   pinned_ = false;
-  base_ = world_before(position());
+  base_ = world_before(timeline());
   Q_EMIT cursor_moved();
 }
 
@@ -330,7 +310,7 @@ const Why& Session::why() const {
   why_.emplace();
   if (position() == 0) return *why_;
   const sim::Action& action = timeline().action_before(position());
-  const sim::World before = world_before(position());
+  const sim::World before = world_before(timeline());
   why_->action = q(sim::to_text(action));
   why_->exact = q(exact_words(before, action));
   // It would start a second time, and decide something about each of a million rows.
@@ -366,12 +346,6 @@ std::uint32_t Session::shown_member() const {
 std::string Session::hash_badge(std::uint32_t member) const {
   const auto hash = hashes_.hash(world(), member);
   return hash ? text("{:04x}", *hash & 0xffffU) : std::string();
-}
-
-// The timeline lends no world but the one at the cursor; a copy of it, which costs little, does.
-sim::World Session::world_before(std::size_t position) const {
-  sim::Timeline copy = timeline();
-  return copy.world_at(position == 0 ? 0 : position - 1);
 }
 
 void Session::say(ConsoleLine::Kind kind, const QString& text) {

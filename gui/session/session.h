@@ -1,5 +1,6 @@
-// HostSession: one run of the debugger: its timeline, its cursor, what is selected, what was said.
-//   used by: every view (reads), the main window (acts)    uses: lab (executes lines), sim (Timeline), lab.h
+// Session: one run of the debugger: its timeline, its cursor, what is selected, what was said.
+//   used by: every view (reads), the main window (acts)    uses: lab (executes lines), sim (Timeline), lab.h,
+//            reading.h
 //   ideas:   every act is a line of the command language, whoever causes it; execute() is the only door. Views read
 //            world() and base() and are told by signals that carry no data: they look for themselves. What a
 //            view may ask often (why, checks, owners of steps) is computed once per cursor position, when first asked.
@@ -37,7 +38,7 @@
 namespace orrery::gui {
 
 struct ConsoleLine {
-  enum class Kind : std::uint8_t { Command, Output, Error, Note };
+  using Kind = LineKind;
   Kind kind = Kind::Output;
   QString text;
 };
@@ -51,19 +52,6 @@ struct Why {
   int deciding = -1;  // of guards: the one that settled it
 };
 
-// What there is to say of the way that led to the cursor.
-struct ToldHere {
-  story::Telling telling;
-  std::size_t position = 0;  // of the step that it is about
-  std::size_t smaller = 0;   // steps that ran along before it, beats and ticks apart
-};
-
-// A step that ran along.
-struct SmallerStep {
-  std::size_t position = 0;
-  QString words;
-};
-
 class Session : public QObject, public pictures::RunFacts {
   Q_OBJECT
 
@@ -74,7 +62,8 @@ class Session : public QObject, public pictures::RunFacts {
   // -- to act
   // True = it was performed. What it printed, and why it failed, goes to the console.
   bool execute(const QString& line);
-  // The same without an echo: while a handle is dragged. The last of them should be an execute().
+  bool jump(std::size_t position);
+  // The same without an echo: while a handle is dragged. The last of them should be a jump().
   void scrub(std::size_t position);
   // The same as execute() without an echo, for what comes in slices; note_performed() then says what it came to.
   bool execute_quietly(const QString& line);
@@ -152,7 +141,8 @@ class Session : public QObject, public pictures::RunFacts {
   const sim::World& base() const { return base_; }
   bool has_pinned_base() const { return pinned_; }
   std::size_t position() const { return timeline().position(); }
-  Stand stand() const;
+  const sim::Branch& branch() const { return branch_of(timeline()); }
+  Stand stand() const { return stand_of(timeline()); }
   const std::vector<ConsoleLine>& console() const { return console_; }
   const QStringList& typed() const { return typed_; }
   const Ref& selected() const { return selected_; }
@@ -218,6 +208,9 @@ class Session : public QObject, public pictures::RunFacts {
   const lang::Interpreter& interpreter() const { return run_->interpreter(); }
   static bool look_up(void* session);
   Patience patience();
+  void become_busy();
+  static tl::unexpected<Error> still_busy();
+  bool refuse(const char* words);
   lang::Outcome run(const lang::Command& command, const std::string& line);
   void begin(std::unique_ptr<lab::HostSession> run, std::unique_ptr<Lesson> lesson = nullptr);
   void set_aside();
@@ -232,7 +225,6 @@ class Session : public QObject, public pictures::RunFacts {
   void complain(const Error& error);
   void poll_server();
   void show(const lang::Outcome& outcome);
-  sim::World world_before(std::size_t position) const;
   Place place() const;
   void moved(const Place& before);
   void announce_branch();
@@ -259,6 +251,7 @@ class Session : public QObject, public pictures::RunFacts {
   void forget_derived();
   void follow_story();
   bool forget_old_timeline();
+  void forget_timeline();
 
   // A run that another one has taken the place of, with its lab.
   struct Gone {

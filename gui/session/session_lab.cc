@@ -9,19 +9,6 @@ namespace orrery::gui {
 
 using namespace Qt::Literals::StringLiterals;
 
-namespace {
-
-// As the world filled them in.
-QString words_said(const lang::Outcome& outcome) {
-  QString out;
-  for (const lang::Piece& piece : outcome.pieces) {
-    if (piece.kind == lang::Piece::Kind::Say) out += q(piece.text);
-  }
-  return out.trimmed();
-}
-
-}  // namespace
-
 // -- what the lab tells
 
 bool Session::continue_lab() {
@@ -55,9 +42,7 @@ bool Session::tell_on(std::optional<std::size_t> part) {
   leave_behind();
   lab_.question.reset();
   lab_.answer.reset();
-  busy_ = true;
-  stops_ = false;
-  since_look_.start();
+  become_busy();
   bool goes_on = !part || enter_part(*part);
   while (goes_on) goes_on = tell_next();
   busy_ = false;
@@ -95,14 +80,12 @@ bool Session::show_scene(const lab::LabScene& scene) {
     return false;
   }
   if (holds_alternative<lang::Say>(scene.command.body)) {
-    lab_.said = words_said(scene.outcome);
+    lab_.said = q(words_said(scene.outcome)).trimmed();
     if (!lesson_->plays_way) lesson_->told << lab_.said;
     return false;
   }
   if (lang::arguments_of(scene.command.body, "task") != nullptr) {
-    lab_.given = words_said(scene.outcome);
-    const QString mark = u"Task: "_s;
-    if (lab_.given.startsWith(mark)) lab_.given.remove(0, mark.size());
+    lab_.given = q(task_given(scene.outcome)).trimmed();
   }
   say(ConsoleLine::Kind::Command, q(scene.line));
   show(scene.outcome);
@@ -246,8 +229,8 @@ bool Session::show_way() {
 bool Session::return_to_done() {
   if (!lab_.task || lab_.task->state != TaskState::State::Undone) return false;
   const Stand there = lab_.task->done_at;
-  if (there.branch != stand().branch && !execute(u"switch "_s + there.branch)) return false;
-  return execute(u"jump "_s + q(there.position));
+  if (there.branch != stand().branch && !execute(u"switch "_s + q(there.branch))) return false;
+  return jump(there.position);
 }
 
 // What was typed in the console.
@@ -289,7 +272,7 @@ void Session::look_at_task() {
     for (const std::string& one : lesson_->course.closing_words()) words << q(one);
     now.closing = words.join(u'\n');
   } else {
-    now.state = now.done_at.branch.isEmpty() ? TaskState::State::Open : TaskState::State::Undone;
+    now.state = now.done_at.branch.empty() ? TaskState::State::Open : TaskState::State::Undone;
     now.closing.clear();
   }
   const TaskState before = std::exchange(*lab_.task, now);

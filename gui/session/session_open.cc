@@ -70,15 +70,11 @@ void Session::begin(std::unique_ptr<lab::HostSession> run, std::unique_ptr<Lesso
   looked_at_ = 0;
   member_ = 0;
   findings_.clear();
-  ++runs_;
   complaint_.clear();
   stood_.clear();
-  timelines_ = interpreter().timelines();
-  steps_ = {};
+  forget_timeline();
   steps_.update(timeline());
-  chronicle_ = {};
   follow_story();
-  sampler_ = {};
   forget_derived();
   saved_length_ = length_of_all();
   Q_EMIT lab_changed();
@@ -129,7 +125,7 @@ void Session::begin_anew() {
 }
 
 Result<void> Session::open_lab(const QString& path, Crank crank) {
-  if (busy_) return fail(Errc::WrongUse, "a command still goes on; Escape stops it");
+  if (busy_) return still_busy();
   auto lab = find_lab(path.toStdString());
   if (!lab) return fail(lab.error());
   auto course = lab::Course::open(lab->source);
@@ -162,12 +158,20 @@ Result<void> Session::open_lab(const QString& path, Crank crank) {
   return {};
 }
 
-void Session::work(const QString& words, const std::function<void(Patience patience)>& act) {
+void Session::become_busy() {
   busy_ = true;
   stops_ = false;
+  since_look_.start();
+}
+
+tl::unexpected<Error> Session::still_busy() {
+  return fail(Errc::WrongUse, "a command still goes on; Escape stops it");
+}
+
+void Session::work(const QString& words, const std::function<void(Patience patience)>& act) {
+  become_busy();
   work_ = words;
   share_ = 0;
-  since_look_.start();
   act(patience());
   busy_ = false;
   stops_ = false;
@@ -223,7 +227,7 @@ Result<void> Session::open(const QStringList& paths, Crank crank) {
 
 // The sentence that `open` begins with stands first.
 Result<void> Session::open_members(const QStringList& paths) {
-  if (busy_) return fail(Errc::WrongUse, "a command still goes on; Escape stops it");
+  if (busy_) return still_busy();
   std::string line = "open";
   for (const QString& path : paths) line += " " + lang::word_text(path.toStdString());
   const std::size_t said = console_.size();
@@ -240,14 +244,14 @@ Result<void> Session::open_members(const QStringList& paths) {
 Result<void> Session::open_run(const std::string& file) {
   const auto opened = take_over("load " + lang::word_text(file), 3);
   if (!opened) return opened;
-  const auto& lines = timeline().branches()[timeline().branch()].commands;
+  const auto& lines = branch().commands;
   if (!lines.empty() && lines.back().line.starts_with("# "))
     findings_ = q(lines.back().line.substr(2));
   return {};
 }
 
 Result<void> Session::open(const QString& path, Crank crank) {
-  if (busy_) return fail(Errc::WrongUse, "a command still goes on; Escape stops it");
+  if (busy_) return still_busy();
   const std::string name = path.toStdString();
   const bool is_run = name.ends_with(".orrery") || name.ends_with(".html");
   if (is_run) return open_run(name);

@@ -17,7 +17,7 @@ void Session::note_place() {
   }
   const Stand now = stand();
   if (at.noted == now) return;
-  if (at.noted.branch != now.branch) at.record.add("switch " + now.branch.toStdString());
+  if (at.noted.branch != now.branch) at.record.add("switch " + now.branch);
   at.record.add(text("jump {}", now.position));
   at.noted = now;
 }
@@ -40,13 +40,11 @@ void Session::keep_record() {
 }
 
 Result<lab::Grade> Session::grade_lab() {
-  if (busy_) return fail(Errc::WrongUse, "a command still goes on; Escape stops it");
+  if (busy_) return still_busy();
   if (!lesson_) return fail(Errc::WrongUse, "no lab is open");
   if (lab_.task && lesson_->has_deeds) note_place();
   keep_record();
-  busy_ = true;
-  stops_ = false;
-  since_look_.start();
+  become_busy();
   auto grade = lab::grade(lesson_->course, lesson_->record);
   if (grade) take_grade(*grade);
   busy_ = false;
@@ -73,9 +71,7 @@ bool Session::look_back(std::size_t part, std::size_t step) {
   const Place before = place();
   leave_behind();
   is_another_run_ = true;
-  busy_ = true;
-  stops_ = false;
-  since_look_.start();
+  become_busy();
   bool goes_on = enter_part(part);
   while (goes_on && lesson_->course.has_next_scene()) {
     const auto scene = lesson_->course.next_scene();

@@ -358,7 +358,7 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
   const auto opened = written ? session_->open(file) : fail(written.error());
   if (!opened) return trouble(opened.error());
   show_view(WindowView::Story);
-  const auto& lines = session_->timeline().branches()[session_->timeline().branch()].commands;
+  const auto& lines = session_->branch().commands;
   const auto begin = std::ranges::find(lines, lab::code::kBegin, &sim::CommandMark::line);
   if (begin != lines.end()) session_->scrub(begin->at);
   watched_run_ = session_->runs();

@@ -163,9 +163,8 @@ void MainWindow::add_past_commands() {
                          .act = std::move(what)});
   };
   act("Undo the last act", {u"Ctrl+Z"_s}, [this] { session_->undo(); });
-  act("To the beginning", {u"Home"_s}, [this] { session_->execute(u"jump 0"_s); });
-  act("To the end", {u"End"_s},
-      [this] { session_->execute(u"jump "_s + q(session_->steps().marks().size())); });
+  act("To the beginning", {u"Home"_s}, [this] { session_->jump(0); });
+  act("To the end", {u"End"_s}, [this] { session_->jump(session_->steps().marks().size()); });
   act("Branch here", {u"F"_s}, [this] { session_->execute(u"branch"_s); });
   act("Compare with this step from now on", {}, [this] { session_->pin_base(); });
   act("Compare with the step before again", {}, [this] { session_->unpin_base(); });

@@ -20,7 +20,7 @@ using Json = nlohmann::json;
 
 Json smaller(Visit& visit, const Json&) {
   Json out = Json::array();
-  for (const SmallerStep& one : visit.smaller_steps()) {
+  for (const gui::SmallerStep& one : gui::steps_along(visit.timeline(), visit.chronicle())) {
     out.push_back({{"step", one.position}, {"words", one.words}});
   }
   return {{"smaller", std::move(out)}};

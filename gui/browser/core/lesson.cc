@@ -12,15 +12,6 @@ namespace {
 // Where the page's record lies among its files.
 constexpr const char* kRecord = "course.json";
 
-std::string words_said(const lang::Outcome& outcome) {
-  std::string out;
-  for (const lang::Piece& piece : outcome.pieces) {
-    if (piece.kind == lang::Piece::Kind::Say) out += piece.text;
-  }
-  while (out.ends_with('\n')) out.pop_back();
-  return out;
-}
-
 }  // namespace
 
 Result<PageLesson> PageLesson::open(const std::string& lab, const std::string& kept) {
@@ -86,13 +77,11 @@ bool PageLesson::show_scene(Visit& visit, const lab::LabScene& scene) {
     return false;
   }
   if (holds_alternative<lang::Say>(scene.command.body)) {
-    said_ = words_said(scene.outcome);
+    said_ = gui::words_said(scene.outcome);
     return false;
   }
   if (lang::arguments_of(scene.command.body, "task") != nullptr) {
-    given_ = words_said(scene.outcome);
-    constexpr std::string_view kMark = "Task: ";
-    if (given_.starts_with(kMark)) given_.erase(0, kMark.size());
+    given_ = gui::task_given(scene.outcome);
   }
   visit.say(VisitLine::Kind::Command, scene.line);
   visit.show(scene.outcome);

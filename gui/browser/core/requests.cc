@@ -30,7 +30,7 @@ Visit& visit() {
 }
 
 Json told_json(Visit& visit) {
-  const WayHere told = visit.told();
+  const gui::ToldHere told = visit.told();
   Json more = Json::array();
   for (const story::Sentence& one : told.telling.more) more.push_back(sentence_json(one));
   Json out = sentence_json(told.telling.said);
@@ -50,7 +50,7 @@ Json stand_json(Visit& visit) {
   const sim::Timeline& timeline = visit.timeline();
   return {{"step", timeline.position()},
           {"steps", visit.length()},
-          {"branch", timeline.branches()[timeline.branch()].name},
+          {"branch", gui::branch_of(timeline).name},
           {"clock", lang::clock_text(timeline.world().now())},
           {"told", told_json(visit)},
           {"lines", std::move(lines)},

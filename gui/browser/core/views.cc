@@ -48,15 +48,14 @@ Picture timeline_of(Visit& visit, const Scene& scene) {
   return pictures::draw_landmarks(visit.timeline(), visit.chronicle(), scene);
 }
 
-Picture storage_of(Visit&, const Scene& scene) {
-  if (scene.now.member(scene.member).up()) return pictures::draw_storage(scene, nullptr);
+Picture crash_of(Visit&, const Scene& scene) {
   const auto after = pictures::ask_after_crash(scene.now, scene.member, pictures::kMostShown);
   return pictures::draw_storage(scene, &after);
 }
 
-Picture crash_of(Visit&, const Scene& scene) {
-  const auto after = pictures::ask_after_crash(scene.now, scene.member, pictures::kMostShown);
-  return pictures::draw_storage(scene, &after);
+Picture storage_of(Visit& visit, const Scene& scene) {
+  const bool is_up = scene.now.member(scene.member).up();
+  return is_up ? pictures::draw_storage(scene, nullptr) : crash_of(visit, scene);
 }
 
 Picture traffic_of(Visit& visit, const Scene& scene) {

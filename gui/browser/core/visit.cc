@@ -5,9 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "gui/pictures/facts/describe.h"
 #include "gui/pictures/facts/origin.h"
-#include "lang/parser.h"
 #include "story/press.h"
 
 namespace orrery::browser {
@@ -20,43 +18,26 @@ __attribute__((import_module("page"), import_name("goes_on"))) int page_goes_on(
 
 namespace {
 
-constexpr std::string_view kTyped = "console";
 constexpr std::size_t kAll = std::numeric_limits<std::size_t>::max();
 constexpr std::size_t kMostLines = 2'000;  // that a page keeps, too
-
-story::Telling beginning(const sim::World& world) {
-  const std::size_t members = world.member_count();
-  story::Telling out;
-  out.said.text = members == 1 ? "One member has been started."
-                               : text("{} members have been started. Nobody leads yet.", members);
-  out.said.why = "Whoever's time runs out first asks the others for their votes.";
-  return out;
-}
-
-// What was typed stands above what is said of it, so its place is no news; a place in a script is.
-std::string words_of(const Error& error) {
-  const auto place = lang::place_of(error);
-  const bool is_typed = place && place->file == kTyped;
-  return is_typed ? error.detail.substr(lang::to_text(*place).size() + 2) : error.detail;
-}
 
 }  // namespace
 
 bool Visit::execute(const std::string& line) {
   lines_.push_back({VisitLine::Kind::Command, line});
-  const Stand from = stand();
+  const gui::Stand from = stand();
   const bool done = perform(line);
   if (stand() != from) stood_.push_back(from);
   return done;
 }
 
 bool Visit::perform(const std::string& line) {
-  const Stand from = stand();
+  const gui::Stand from = stand();
   const sim::World world = this->world();
   complaint_.clear();
-  const auto command = lang::parse_command_text(kTyped, line);
+  const auto command = gui::parse_typed(line);
   if (!command) {
-    complain(words_of(command.error()));
+    complain(gui::complaint_of(command.error()));
     return false;
   }
   const lang::Outcome outcome = run_->execute(*command, line);
@@ -71,13 +52,8 @@ bool Visit::perform(const std::string& line) {
 }
 
 void Visit::show(const lang::Outcome& outcome) {
-  for (const lang::Piece& piece : outcome.pieces) {
-    VisitLine::Kind kind = VisitLine::Kind::Note;
-    if (piece.kind == lang::Piece::Kind::Output) kind = VisitLine::Kind::Output;
-    if (piece.kind == lang::Piece::Kind::Error) kind = VisitLine::Kind::Error;
-    lines_.push_back({kind, piece.text});
-  }
-  if (outcome.error) complain(words_of(*outcome.error));
+  for (const lang::Piece& piece : outcome.pieces) say(gui::kind_of(piece), piece.text);
+  if (outcome.error) complain(gui::complaint_of(*outcome.error));
 }
 
 void Visit::complain(std::string words) {
@@ -85,20 +61,12 @@ void Visit::complain(std::string words) {
   lines_.push_back({VisitLine::Kind::Error, complaint_});
 }
 
-Visit::Stand Visit::stand() const {
-  return {.branch = timeline().branches()[timeline().branch()].name, .position = position()};
-}
-
 // Forwards: what the act changed. Backwards: what the step that led here had changed.
-void Visit::moved(const Stand& from, const sim::World& world) {
+void Visit::moved(const gui::Stand& from, const sim::World& world) {
   const bool is_another_run = timelines_ != run_->interpreter().timelines();
   if (!is_another_run && stand() == from) return;
-  if (!is_another_run && position() > from.position) {
-    before_ = world;
-    return;
-  }
-  sim::Timeline copy = timeline();
-  before_ = copy.world_at(position() == 0 ? 0 : position() - 1);
+  const bool forwards = !is_another_run && position() > from.position;
+  before_ = forwards ? world : gui::world_before(timeline());
 }
 
 const story::Chronicle& Visit::chronicle() {
@@ -145,7 +113,7 @@ bool Visit::back() {
 
 bool Visit::undo() {
   if (stood_.empty()) return false;
-  const Stand to = stood_.back();
+  const gui::Stand to = stood_.back();
   stood_.pop_back();
   const std::size_t kept = stood_.size();
   bool done = to.branch == stand().branch || execute("switch " + to.branch);
@@ -172,41 +140,6 @@ void Visit::go_to(lab::HostSession* run) {
   stood_.clear();
   timelines_ = std::numeric_limits<std::uint64_t>::max();
   moved({}, world());
-}
-
-// Where the last step is one that runs along, the last one that is told speaks.
-WayHere Visit::told() {
-  const auto& ranks = chronicle().ranks();
-  WayHere out{.telling = {}, .position = position()};
-  const bool is_told = out.position > 0 && ranks[out.position - 1] <= story::Rank::Story;
-  if (!is_told) out.position = chronicle_.stop_before(out.position);
-  if (out.position == 0) {
-    out.telling = beginning(world());
-    return out;
-  }
-  sim::Timeline copy = timeline();
-  const sim::World before = copy.world_at(out.position - 1);
-  out.telling =
-      story::tell(before, timeline().action_before(out.position), copy.world_at(out.position));
-  for (std::size_t i = chronicle_.stop_before(out.position); i + 1 < out.position; ++i) {
-    if (ranks[i] != story::Rank::Quiet) ++out.smaller;
-  }
-  return out;
-}
-
-std::vector<SmallerStep> Visit::smaller_steps() {
-  std::vector<SmallerStep> out;
-  const std::size_t end = told().position;
-  const auto& ranks = chronicle_.ranks();
-  sim::Timeline copy = timeline();
-  for (std::size_t i = chronicle_.stop_before(end); i + 1 < end; ++i) {
-    if (ranks[i] == story::Rank::Quiet) continue;
-    const sim::World before = copy.world_at(i);
-    const sim::Action& action = timeline().action_before(i + 1);
-    std::string words = story::tell(before, action, copy.world_at(i + 1)).said.text;
-    out.push_back({i + 1, words.empty() ? pictures::action_words(before, action) : words});
-  }
-  return out;
 }
 
 const story::Answer& Visit::explain(bool is_wanted) {

@@ -1,5 +1,5 @@
 // Visit: one reader's run in a page: what the window's Session is, without a window.
-//   used by: requests.cc    uses: lab (HostSession), story, gui/pictures
+//   used by: requests.cc    uses: lab (HostSession), story, gui/pictures, gui/session/reading.h
 //   ideas:   every act is a line of the command language, whoever causes it, and goes through execute(). What a
 //            press of Step or Back comes to is the story's affair, so that window and page stop at the same places.
 //   invariant: before() is the world before the last act, or before the step that led here.
@@ -12,29 +12,16 @@
 
 #include "gui/pictures/base/picture.h"
 #include "gui/pictures/facts/claim_lights.h"
+#include "gui/session/reading.h"
 #include "lab/session.h"
-#include "story/chronicle.h"
 #include "story/why/why.h"
 
 namespace orrery::browser {
 
-// What was typed or done, and what came of it.
 struct VisitLine {
-  enum class Kind : std::uint8_t { Command, Output, Error, Note };
+  using Kind = gui::LineKind;
   Kind kind = Kind::Output;
   std::string text;
-};
-
-// What there is to say of the way that led to the cursor.
-struct WayHere {
-  story::Telling telling;
-  std::size_t position = 0;  // of the step that it is about
-  std::size_t smaller = 0;   // steps that ran along before it, beats and ticks apart
-};
-
-struct SmallerStep {
-  std::size_t position = 0;
-  std::string words;
 };
 
 class Visit {
@@ -61,12 +48,10 @@ class Visit {
   const sim::World& world() const { return timeline().world(); }
   const sim::World& before() const { return before_; }
   std::size_t position() const { return timeline().position(); }
-  std::size_t length() const { return timeline().branches()[timeline().branch()].length(); }
+  std::size_t length() const { return gui::branch_of(timeline()).length(); }
   const std::string& complaint() const { return complaint_; }
   const story::Chronicle& chronicle();
-  WayHere told();
-  // Those that ran along.
-  std::vector<SmallerStep> smaller_steps();
+  gui::ToldHere told() { return gui::told_here(timeline(), chronicle()); }
   // Why the sentence is so; what is not wanted any more is empty.
   const story::Answer& explain(bool is_wanted);
   const story::Answer& explanation() const { return explanation_; }
@@ -84,17 +69,10 @@ class Visit {
   static Patience patience();
 
  private:
-  struct Stand {
-    std::string branch;
-    std::size_t position = 0;
-
-    friend bool operator==(const Stand&, const Stand&) = default;
-  };
-
   static void wait_for(lab::HostSession& run);
-  Stand stand() const;
+  gui::Stand stand() const { return gui::stand_of(timeline()); }
   bool perform(const std::string& line);
-  void moved(const Stand& from, const sim::World& world);
+  void moved(const gui::Stand& from, const sim::World& world);
   void complain(std::string words);
   bool refuse(std::string words);
 
@@ -103,7 +81,7 @@ class Visit {
   sim::World before_;
   std::uint64_t timelines_ = 0;  // the interpreter's, when the chronicle was begun
   story::Chronicle chronicle_;
-  std::vector<Stand> stood_;  // before each act, for undo()
+  std::vector<gui::Stand> stood_;  // before each act, for undo()
   std::vector<VisitLine> lines_;
   std::vector<lang::Command> deeds_;
   story::Answer explanation_;

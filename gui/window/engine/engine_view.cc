@@ -36,12 +36,10 @@ QString claims_note(const std::vector<CheckLight>& lights) {
 
 // Where in all that has happened the panels stand, and what they mark as changed.
 QString time_note(const Session& session) {
-  const sim::Timeline& timeline = session.timeline();
-  const QString branch = q(timeline.branches()[timeline.branch()].name);
   const QString since =
       session.has_pinned_base() ? phrase("changes since %1, pinned") : phrase("changes since %1");
   return QStringList{q(time_words(session.world().now())),
-                     phrase("step %1, %2").arg(q(session.position()), branch),
+                     phrase("step %1, %2").arg(q(session.position()), q(session.branch().name)),
                      since.arg(session.base().steps())}
       .join(u'\n');
 }

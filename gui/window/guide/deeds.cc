@@ -71,13 +71,12 @@ Deeds::Deeds(Session* session, const Theme* theme, QWidget* parent)
 }
 
 void Deeds::mark_done() {
-  const sim::Timeline& timeline = session_->timeline();
-  const auto& commands = timeline.branches()[timeline.branch()].commands;
+  const auto& commands = session_->branch().commands;
   for (std::size_t i = 0; i < buttons_.size(); ++i) {
     const OfferedDeed& deed = shown_[i];
     if (deed.icon != Icon::None || deed.is_draft) continue;
     const bool is_done = std::ranges::any_of(commands, [&](const sim::CommandMark& one) {
-      return one.line == deed.line.toStdString() && one.at < timeline.position();
+      return one.line == deed.line.toStdString() && one.at < session_->position();
     });
     buttons_[i]->set_words(is_done ? Icon::Check : Icon::None, deed.words);
   }

@@ -73,7 +73,7 @@ void LandmarksPanel::mouseMoveEvent(QMouseEvent* event) {
 
 void LandmarksPanel::mouseReleaseEvent(QMouseEvent* event) {
   using namespace Qt::Literals::StringLiterals;
-  if (dragging_) session().execute(u"jump "_s + q(position_under(event)));
+  if (dragging_) session().jump(position_under(event));
   dragging_ = false;
 }
 

@@ -46,8 +46,7 @@ PromiseBanner::PromiseBanner(Session* session, const Theme* theme, QWidget* pare
   for (Button* one : {to_moment_, shorter_, save_}) acts->addWidget(one);
   acts->addStretch();
   column->addLayout(acts);
-  connect(to_moment_, &QAbstractButton::clicked, this,
-          [this] { session_->execute(u"jump "_s + q(since_)); });
+  connect(to_moment_, &QAbstractButton::clicked, this, [this] { session_->jump(since_); });
   connect(shorter_, &QAbstractButton::clicked, this, [this] { ask_for_file(true); });
   connect(save_, &QAbstractButton::clicked, this, [this] { ask_for_file(false); });
   connect(session_, &Session::cursor_moved, this, &PromiseBanner::mark);

@@ -118,7 +118,7 @@ void SearchBox::take(int row) {
   const Ref ref = found_[static_cast<std::size_t>(row)].ref;
   fold();
   if (ref.kind == Ref::Kind::Step) {
-    session_->execute(QStringLiteral("jump ") + q(ref.number));
+    session_->jump(ref.number);
   } else {
     session_->select(ref);
   }

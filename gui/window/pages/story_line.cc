@@ -157,7 +157,7 @@ void StoryLine::show_smaller() {
   const std::vector<SmallerStep> smaller = session_->smaller_steps();
   for (std::size_t i = 0; i < smaller.size() && i < kMostSmaller; ++i) {
     const std::size_t at = smaller[i].position;
-    menu->addAction(smaller[i].words, this, [this, at] { session_->execute(u"jump "_s + q(at)); });
+    menu->addAction(q(smaller[i].words), this, [this, at] { session_->jump(at); });
   }
   if (smaller.size() > kMostSmaller) {
     menu->addAction(phrase("and %1 more: Engine shows each").arg(smaller.size() - kMostSmaller))

@@ -163,7 +163,7 @@ void WhyPanel::show_answer() {
     const story::Cause& cause = answer_.causes[i];
     auto* row = new CauseRow(theme_, i + 1, cause, i + 1 == answer_.causes.size(), this);
     connect(row, &QAbstractButton::clicked, this,
-            [this, at = cause.position] { session_->execute(u"jump "_s + q(at)); });
+            [this, at = cause.position] { session_->jump(at); });
     list_->addWidget(row);
     causes_.push_back(row);
   }

@@ -376,16 +376,16 @@ void TimelinePanel::mouseMoveEvent(QMouseEvent* event) {
 void TimelinePanel::keyPressEvent(QKeyEvent* event) {
   const std::size_t at = session().position();
   if (event->key() == Qt::Key_Left && at > 0) {
-    session().execute(u"jump "_s + q(at - 1));
+    session().jump(at - 1);
   } else if (event->key() == Qt::Key_Right && at < session().steps().marks().size()) {
-    session().execute(u"jump "_s + q(at + 1));
+    session().jump(at + 1);
   } else {
     PicturePanel::keyPressEvent(event);
   }
 }
 
 void TimelinePanel::mouseReleaseEvent(QMouseEvent* event) {
-  if (dragging_) session().execute(u"jump "_s + q(position_under(event)));
+  if (dragging_) session().jump(position_under(event));
   dragging_ = false;
 }
 

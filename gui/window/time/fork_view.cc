@@ -86,7 +86,7 @@ void ForkView::show_branch(const QString& other) {
 
 void ForkView::refresh() {
   const sim::Timeline& timeline = session_->timeline();
-  const QString own = q(timeline.branches()[timeline.branch()].name);
+  const QString own = q(branch_of(timeline).name);
   // Whoever went to the other one looks back at this.
   if (own == other_ && !own_.isEmpty()) std::swap(own_, other_);
   own_ = own;

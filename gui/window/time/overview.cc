@@ -10,8 +10,6 @@
 
 namespace orrery::gui {
 
-using namespace Qt::Literals::StringLiterals;
-
 Overview::Overview(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent), session_(session), theme_(theme) {
   setFixedHeight(36);
@@ -53,7 +51,7 @@ void Overview::mouseMoveEvent(QMouseEvent* event) {
 
 void Overview::mouseReleaseEvent(QMouseEvent* event) {
   if (event->button() != Qt::LeftButton) return;
-  session_->execute(u"jump "_s + q(position_at(event->position().x())));
+  session_->jump(position_at(event->position().x()));
 }
 
 }  // namespace orrery::gui

@@ -11,8 +11,6 @@
 namespace orrery::gui {
 namespace {
 
-using namespace Qt::Literals::StringLiterals;
-
 constexpr std::size_t kLeastTold = 4;
 constexpr std::size_t kMostTold = 128;
 
@@ -80,9 +78,8 @@ void TrafficView::zoom(std::size_t told) {
 Picture TrafficView::draw(const Scene& scene) {
   const sim::Timeline& timeline = session_->timeline();
   const Stretch span = stretch_around(session_->chronicle(), timeline.position(), told_);
-  span_->setText(phrase("%1 of %2 steps")
-                     .arg(span.to - span.from)
-                     .arg(timeline.branches()[timeline.branch()].length()));
+  span_->setText(
+      phrase("%1 of %2 steps").arg(span.to - span.from).arg(branch_of(timeline).length()));
   overview_->show_stretch(span);
   const ToldHere& told = session_->told();
   const bool is_told = told.position == timeline.position();

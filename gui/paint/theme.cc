@@ -15,16 +15,12 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-QPalette::ColorRole role_of(std::size_t index) {
-  return static_cast<QPalette::ColorRole>(index);
-}
-
 struct RoleInk {
   QPalette::ColorRole role;
   Ink ink;
 };
 
-constexpr std::array<RoleInk, 16> kRoles{{
+constexpr std::array<RoleInk, 18> kRoles{{
     {QPalette::Window, Ink::Page},
     {QPalette::WindowText, Ink::Text},
     {QPalette::Base, Ink::Card},
@@ -41,6 +37,8 @@ constexpr std::array<RoleInk, 16> kRoles{{
     {QPalette::Highlight, Ink::SelectedTint},
     {QPalette::HighlightedText, Ink::Text},
     {QPalette::Mid, Ink::Frame},
+    {QPalette::Midlight, Ink::Faint},
+    {QPalette::Dark, Ink::Frame},
 }};
 
 }  // namespace
@@ -79,10 +77,8 @@ QPalette Theme::palette() const {
     out.setColor(QPalette::Disabled, role, color(Ink::Frame));
   }
   const QColor card = color(Ink::Card);
-  out.setColor(role_of(QPalette::Light), card.lighter(115));
-  out.setColor(role_of(QPalette::Midlight), color(Ink::Faint));
-  out.setColor(role_of(QPalette::Dark), color(Ink::Frame));
-  out.setColor(role_of(QPalette::Shadow), card.darker(200));
+  out.setColor(QPalette::Light, card.lighter(115));
+  out.setColor(QPalette::Shadow, card.darker(200));
   return out;
 }
 

@@ -58,6 +58,11 @@ inline Rect plain(const QRectF& rect) {
   return {plain(rect.topLeft()), plain(rect.size())};
 }
 
+inline QString with_capital(QString words) {
+  if (!words.isEmpty()) words[0] = words[0].toUpper();
+  return words;
+}
+
 // A sentence or label for people; the literal is what translators see.
 inline QString phrase(const char* words) {
   return QCoreApplication::translate("orrery", words);

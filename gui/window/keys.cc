@@ -7,6 +7,7 @@
 #include <QPlainTextEdit>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/engine/engine_view.h"
 #include "gui/window/main_window.h"
 #include "gui/window/panels/choice_menu.h"
@@ -214,8 +215,7 @@ bool MainWindow::on_choice_key(const QString& key) {
   }
   for (const pictures::Choice& fault : fault_choices(world)) {
     if (q(fault.key) != key || fault.more.empty()) continue;
-    auto* menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    auto* menu = new_popup(this);
     menu->addSection(q(fault.words));
     add_choices(*menu, fault.more, theme_,
                 [this](const pictures::Choice& taken) { session_->take(taken); });

@@ -3,10 +3,10 @@
 #include <QApplication>
 #include <QMenuBar>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/panels/lab_panel.h"
 #include "gui/window/panels/next_steps_panel.h"
@@ -75,14 +75,10 @@ void MainWindow::lay_out() {
   auto* whole_window = new QWidget(this);
   // Pages scroll or shrink: none of them makes the window larger than its screen.
   whole_window->setMinimumSize(480, 320);
-  auto* column = new QVBoxLayout(whole_window);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+  auto* column = new_column(whole_window);
   column->addWidget(pages_, 1);
   setCentralWidget(whole_window);
-  auto* desk = new QVBoxLayout(desk_);
-  desk->setContentsMargins(0, 0, 0, 0);
-  desk->setSpacing(0);
+  auto* desk = new_column(desk_);
   desk->addWidget(tools_);
   beside_->setSpacing(0);
   beside_->addWidget(views_, 1);
@@ -180,9 +176,7 @@ StoryPage& MainWindow::story() {
 EngineView& MainWindow::engine() {
   if (engine_ != nullptr) return *engine_;
   engine_page_ = new QWidget(views_);
-  auto* column = new QVBoxLayout(engine_page_);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+  auto* column = new_column(engine_page_);
   engine_ = new EngineView(session_, &theme_, engine_page_);
   column->addWidget(new StoryLine(session_, &theme_, StoryLine::Form::Slim, engine_page_));
   column->addWidget(engine_, 1);

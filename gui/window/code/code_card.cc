@@ -5,11 +5,9 @@
 #include <QDesktopServices>
 #include <QDir>
 #include <QFile>
-#include <QHBoxLayout>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QPainter>
 #include <QUrl>
 
 #include "gui/paint/words.h"
@@ -30,38 +28,32 @@ QStringList files_to_write(const QString& lab_folder) {
 
 CodeCard::CodeCard(const Theme* theme, const QString& lab_folder, const QString& name,
                    QWidget* parent)
-    : QWidget(parent),
-      theme_(theme),
+    : Surface(theme, kBoard, parent),
       lab_(lab_folder),
       name_(name),
       program_(QCoreApplication::applicationDirPath() + u"/orrery"_s),
-      title_(new Label(theme, Face::Name, Ink::Text, this)),
+      title_(new WrappedLabel(theme, Face::Name, Ink::Text, this,
+                              phrase("Write a function: %1").arg(name))),
       points_(new Label(theme, Face::Name, Ink::Text, this)),
-      place_(new Label(theme, Face::Label, Ink::Muted, this)),
-      state_(new Label(theme, Face::Body, Ink::Muted, this)),
-      lost_(new QVBoxLayout),
+      place_(new WrappedLabel(theme, Face::Label, Ink::Muted, this)),
+      state_(new WrappedLabel(theme, Face::Body, Ink::Muted, this)),
+      lost_(new_column(nullptr, 6)),
       open_(new Button(theme, Button::Kind::Plain, Icon::Folder, phrase("Open in your editor"),
                        this)),
       edit_(new Button(theme, Button::Kind::Primary, Icon::None, phrase("Write it here"), this)),
       check_(new Button(theme, Button::Kind::Plain, Icon::Check, phrase("Check it"), this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(24, 16, 24, 16);
-  column->setSpacing(8);
+  auto* column = new_column(this, 8, {24, 16, 24, 16});
   auto* head = new QHBoxLayout;
-  title_->setText(phrase("Write a function: %1").arg(name));
-  title_->setWordWrap(true);
   head->addWidget(title_, 1);
   head->addWidget(points_, 0, Qt::AlignTop);
   column->addLayout(head);
   for (Label* one : {place_, state_}) {
-    one->setWordWrap(true);
     one->setTextInteractionFlags(Qt::TextSelectableByMouse);
     column->addWidget(one);
   }
   state_->setText(
       phrase("The file says what the function must do. It runs in a whole cluster, in place of "
              "Orrery's own."));
-  lost_->setSpacing(6);
   column->addLayout(lost_);
   auto* ways = new Flow(nullptr, 12, 8);
   ways->addWidget(edit_);
@@ -191,21 +183,9 @@ void CodeCard::add_reason(const QString& said, const QString& run, const QString
 }
 
 void CodeCard::clear_reasons() {
-  for (QWidget* old : shown_) {
-    old->hide();
-    old->deleteLater();
-  }
-  shown_.clear();
+  discard_all(shown_);
   watch_.clear();
   reasons_.clear();
-}
-
-void CodeCard::paintEvent(QPaintEvent*) {
-  QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(theme_->color(Ink::Line), 1));
-  painter.setBrush(theme_->color(Ink::Card));
-  painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 10, 10);
 }
 
 }  // namespace orrery::gui

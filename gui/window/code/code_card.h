@@ -11,13 +11,14 @@
 
 #include "gui/window/controls/button.h"
 #include "gui/window/controls/label.h"
+#include "gui/window/controls/surface.h"
 
 namespace orrery::gui {
 
 // The files that the lab's folder hands out: "vote.cc".
 QStringList files_to_write(const QString& lab_folder);
 
-class CodeCard : public QWidget {
+class CodeCard : public Surface {
   Q_OBJECT
 
  public:
@@ -42,9 +43,6 @@ class CodeCard : public QWidget {
   // The run that shows a lost point, and why it is lost.
   void watch_wanted(const QString& run, const QString& why);
 
- protected:
-  void paintEvent(QPaintEvent* event) override;
-
  private:
   void check();
   void on_end();
@@ -52,7 +50,6 @@ class CodeCard : public QWidget {
   void add_reason(const QString& words, const QString& run, const QString& see);
   void clear_reasons();
 
-  const Theme* theme_;
   QString lab_;
   QString name_;
   QString program_;

@@ -28,7 +28,7 @@ CodeEditor::CodeEditor(const Theme* theme, const QString& file, const QString& t
     : QDialog(parent),
       file_(file),
       text_(new QPlainTextEdit(this)),
-      state_(new Label(theme, Face::Label, Ink::Muted, this)),
+      state_(new WrappedLabel(theme, Face::Label, Ink::Muted, this, file)),
       check_(
           new Button(theme, Button::Kind::Primary, Icon::Check, phrase("Save and check"), this)) {
   setWindowTitle(file.section(u'/', -1));
@@ -52,8 +52,6 @@ CodeEditor::CodeEditor(const Theme* theme, const QString& file, const QString& t
   auto* column = new QVBoxLayout(this);
   column->addWidget(both, 1);
   auto* foot = new QHBoxLayout;
-  state_->setText(file);
-  state_->setWordWrap(true);
   foot->addWidget(state_, 1);
   auto* keep = new Button(theme, Button::Kind::Plain, Icon::None, phrase("Save"), this);
   foot->addWidget(keep);

@@ -4,7 +4,6 @@
 
 #include <QButtonGroup>
 #include <QFontMetricsF>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 
 #include "gui/paint/icons.h"
@@ -49,22 +48,44 @@ double paint_key(QPainter& painter, const Theme& theme, QPointF right, const QSt
   const QRectF cap(right.x() - width, right.y() - height / 2, width, height);
   QColor edge = color;
   edge.setAlphaF(0.55F);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(edge, 1));
-  painter.setBrush(Qt::NoBrush);
-  painter.drawRoundedRect(cap.adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
+  paint_box(painter, cap.adjusted(0.5, 0.5, -0.5, -0.5), 5, Qt::NoBrush, QPen(edge, 1));
   painter.setPen(color);
   painter.setFont(theme.font(Face::Label));
   painter.drawText(cap, Qt::AlignCenter, key);
   return cap.left();
 }
 
+// -- Pressable
+
+Pressable::Pressable(const Theme* theme, QWidget* parent) : QAbstractButton(parent), theme_(theme) {
+  setFocusPolicy(Qt::TabFocus);
+  setCursor(Qt::PointingHandCursor);
+}
+
+void Pressable::keyPressEvent(QKeyEvent* event) {
+  if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return click();
+  QAbstractButton::keyPressEvent(event);
+}
+
+void Pressable::enterEvent(QEnterEvent* event) {
+  update();
+  QAbstractButton::enterEvent(event);
+}
+
+void Pressable::leaveEvent(QEvent* event) {
+  update();
+  QAbstractButton::leaveEvent(event);
+}
+
+void Pressable::changeEvent(QEvent* event) {
+  if (is_new_look(event)) updateGeometry();
+  QAbstractButton::changeEvent(event);
+}
+
 // -- Button
 
 Button::Button(const Theme* theme, Kind kind, Icon icon, const QString& words, QWidget* parent)
-    : QAbstractButton(parent), theme_(theme), kind_(kind), icon_(icon) {
-  setFocusPolicy(Qt::TabFocus);
-  setCursor(Qt::PointingHandCursor);
+    : Pressable(theme, parent), kind_(kind), icon_(icon) {
   setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
   set_words(icon, words);
 }
@@ -165,11 +186,10 @@ void Button::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   const Colors shown = colors();
-  const QRectF all = QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5);
+  const QRectF all = inside_of(this, 0.5);
   const double corner = kind_ == Kind::Part ? kCorner - 2 : kCorner;
-  painter.setPen(shown.edge.isValid() ? QPen(shown.edge, 1) : QPen(Qt::NoPen));
-  painter.setBrush(shown.fill.isValid() ? QBrush(shown.fill) : QBrush(Qt::NoBrush));
-  painter.drawRoundedRect(all, corner, corner);
+  paint_box(painter, all, corner, shown.fill.isValid() ? QBrush(shown.fill) : QBrush(Qt::NoBrush),
+            shown.edge.isValid() ? QPen(shown.edge, 1) : QPen(Qt::NoPen));
   const double margin = scaled(*theme_, margin_of(kind_));
   const bool at_left = !key_.isEmpty() || kind_ == Kind::Quiet || wraps();
   const double left = at_left ? margin : (width() - words_width()) / 2;
@@ -178,9 +198,8 @@ void Button::paintEvent(QPaintEvent*) {
     paint_key(painter, *theme_, {width() - margin + 4, height() / 2.0}, key_, shown.ink);
   }
   if (!hasFocus()) return;
-  painter.setPen(QPen(theme_->color(Ink::Accent), 2));
-  painter.setBrush(Qt::NoBrush);
-  painter.drawRoundedRect(all.adjusted(0.5, 0.5, -0.5, -0.5), corner, corner);
+  paint_box(painter, all.adjusted(0.5, 0.5, -0.5, -0.5), corner, Qt::NoBrush,
+            QPen(theme_->color(Ink::Accent), 2));
 }
 
 void Button::paint_words(QPainter& painter, const Colors& shown, double left) const {
@@ -207,38 +226,11 @@ void Button::paint_words(QPainter& painter, const Colors& shown, double left) co
   paint_icon(painter, Icon::Down, square_at(arrow, scaled(*theme_, 12)), shown.ink);
 }
 
-void Button::keyPressEvent(QKeyEvent* event) {
-  if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
-    click();
-  } else {
-    QAbstractButton::keyPressEvent(event);
-  }
-}
-
-void Button::enterEvent(QEnterEvent* event) {
-  update();
-  QAbstractButton::enterEvent(event);
-}
-
-void Button::leaveEvent(QEvent* event) {
-  update();
-  QAbstractButton::leaveEvent(event);
-}
-
-void Button::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) {
-    updateGeometry();
-  }
-  QAbstractButton::changeEvent(event);
-}
-
 // -- Switch
 
 Switch::Switch(const Theme* theme, const QStringList& names, QWidget* parent)
-    : QWidget(parent), theme_(theme) {
-  auto* row = new QHBoxLayout(this);
-  row->setContentsMargins(3, 3, 3, 3);
-  row->setSpacing(0);
+    : Surface(theme, {Ink::Faint, Ink::Line, kCorner}, parent) {
+  auto* row = new_row(this, 0, {3, 3, 3, 3});
   auto* group = new QButtonGroup(this);
   for (const QString& name : names) {
     auto* part = new Button(theme, Button::Kind::Part, Icon::None, name, this);
@@ -258,14 +250,6 @@ void Switch::choose(int part) {
 int Switch::chosen() const {
   const auto on = std::ranges::find_if(parts_, [](const Button* one) { return one->isChecked(); });
   return on == parts_.end() ? -1 : static_cast<int>(on - parts_.begin());
-}
-
-void Switch::paintEvent(QPaintEvent*) {
-  QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(theme_->color(Ink::Line), 1));
-  painter.setBrush(theme_->color(Ink::Faint));
-  painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), kCorner, kCorner);
 }
 
 }  // namespace orrery::gui

@@ -10,10 +10,24 @@
 
 #include "gui/paint/icons.h"
 #include "gui/paint/theme.h"
+#include "gui/window/controls/surface.h"
 
 namespace orrery::gui {
 
-class Button : public QAbstractButton {
+// What all buttons of the window have in common; each paints itself.
+class Pressable : public QAbstractButton {
+ protected:
+  Pressable(const Theme* theme, QWidget* parent);
+
+  void keyPressEvent(QKeyEvent* event) override;
+  void enterEvent(QEnterEvent* event) override;
+  void leaveEvent(QEvent* event) override;
+  void changeEvent(QEvent* event) override;
+
+  const Theme* theme_;
+};
+
+class Button : public Pressable {
   Q_OBJECT
 
  public:
@@ -39,10 +53,6 @@ class Button : public QAbstractButton {
 
  protected:
   void paintEvent(QPaintEvent* event) override;
-  void keyPressEvent(QKeyEvent* event) override;
-  void enterEvent(QEnterEvent* event) override;
-  void leaveEvent(QEvent* event) override;
-  void changeEvent(QEvent* event) override;
 
  private:
   struct Colors {
@@ -57,7 +67,6 @@ class Button : public QAbstractButton {
   bool wraps() const;
   void paint_words(QPainter& painter, const Colors& colors, double left) const;
 
-  const Theme* theme_;
   Kind kind_;
   Icon icon_;
   QString key_;
@@ -71,7 +80,7 @@ double paint_key(QPainter& painter, const Theme& theme, QPointF right, const QSt
                  const QColor& color);
 double key_width(const Theme& theme, const QString& key);
 
-class Switch : public QWidget {
+class Switch : public Surface {
   Q_OBJECT
 
  public:
@@ -86,11 +95,7 @@ class Switch : public QWidget {
   // By a hand, not by choose().
   void changed(int part);
 
- protected:
-  void paintEvent(QPaintEvent* event) override;
-
  private:
-  const Theme* theme_;
   std::vector<Button*> parts_;
 };
 

@@ -11,9 +11,10 @@ namespace orrery::gui {
 
 class Label : public QLabel {
  public:
-  Label(const Theme* theme, Face face, Ink ink, QWidget* parent)
+  Label(const Theme* theme, Face face, Ink ink, QWidget* parent, const QString& words = {})
       : QLabel(parent), theme_(theme), face_(face), ink_(ink) {
     setTextFormat(Qt::PlainText);
+    setText(words);
     restyle();
   }
 
@@ -48,6 +49,15 @@ class Label : public QLabel {
   Face face_;
   Ink ink_;
   bool restyling_ = false;
+};
+
+// It goes on in the next line where the room ends.
+class WrappedLabel : public Label {
+ public:
+  WrappedLabel(const Theme* theme, Face face, Ink ink, QWidget* parent, const QString& words = {})
+      : Label(theme, face, ink, parent, words) {
+    setWordWrap(true);
+  }
 };
 
 }  // namespace orrery::gui

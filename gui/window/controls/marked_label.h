@@ -7,12 +7,11 @@
 
 namespace orrery::gui {
 
-class MarkedLabel : public Label {
+class MarkedLabel : public WrappedLabel {
  public:
   MarkedLabel(const Theme* theme, Face face, Ink ink, QWidget* parent, ShowCode code = as_code)
-      : Label(theme, face, ink, parent), show_(code) {
+      : WrappedLabel(theme, face, ink, parent), show_(code) {
     setTextFormat(Qt::RichText);
-    setWordWrap(true);
   }
 
   void say(const QString& words) {

@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include <QAccessible>
-#include <QHBoxLayout>
 #include <QMessageBox>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -20,11 +19,9 @@ NoticeBar::NoticeBar(const Theme* theme, QWidget* parent)
       act_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       close_(
           new Button(theme, Button::Kind::Link, Icon::Cross, phrase("Close this message"), this)) {
-  auto* row = new QHBoxLayout(this);
-  row->setContentsMargins(18, 0, 8, 0);
-  row->setSpacing(8);
+  auto* row = new_row(this, 8, {18, 0, 8, 0});
   row->addWidget(words_, 1);
-  for (Button* one : {more_, act_, close_}) row->addWidget(one);
+  add_all(row, {more_, act_, close_});
   words_->setMinimumWidth(1);
   close_->set_bare(true);
   connect(more_, &QAbstractButton::clicked, this, [this] {
@@ -103,9 +100,7 @@ void NoticeBar::show_first() {
   act_->set_words(Icon::None, first.act);
   fit();
   update();
-  if (!is_new) return;
-  QAccessibleEvent heard(words_, QAccessible::Alert);
-  QAccessible::updateAccessibility(&heard);
+  if (is_new) announce(words_);
 }
 
 void NoticeBar::paintEvent(QPaintEvent*) {

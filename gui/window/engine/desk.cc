@@ -9,13 +9,11 @@
 #include <QScreen>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
-#include "gui/window/panels/rows.h"
 
 namespace orrery::gui {
 namespace {
-
-using namespace Qt::Literals::StringLiterals;
 
 constexpr double kGap = 12;
 constexpr double kLeastWidth = 150;
@@ -40,7 +38,7 @@ class DropMark : public QWidget {
     painter.setPen(QPen(fill, 2));
     fill.setAlphaF(0.18F);
     painter.setBrush(fill);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 10, 10);
+    painter.drawRoundedRect(inside_of(this, 1), 10, 10);
   }
 
  private:
@@ -220,8 +218,7 @@ void Desk::move_panel(const QString& name, const Spot& spot) {
 
 // All that the mouse can do, for who has none.
 void Desk::show_menu(const QString& panel, QPoint place) {
-  auto* menu = new QMenu(this);
-  menu->setAttribute(Qt::WA_DeleteOnClose);
+  auto* menu = new_popup(this);
   menu->addSection(faces_.at(panel).title);
   const bool floats = plan_.windows.contains(panel);
   menu->addAction(floats ? phrase("Back into the window") : phrase("Into a window of its own"),

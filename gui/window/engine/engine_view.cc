@@ -47,11 +47,7 @@ QString time_note(const Session& session) {
 }  // namespace
 
 EngineView::EngineView(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent),
-      session_(session),
-      theme_(theme),
-      desk_(new Desk(theme, this)),
-      freshener_(new Freshener(this, [this] { write_notes(); })) {
+    : QWidget(parent), session_(session), theme_(theme), desk_(new Desk(theme, this)) {
   auto* whole = new QVBoxLayout(this);
   whole->setContentsMargins(0, 0, 0, 0);
   whole->addWidget(desk_);
@@ -69,22 +65,14 @@ void EngineView::add_panel(const QString& name, const char* title, QWidget* widg
 }
 
 void EngineView::make_panels() {
-  const auto picture = [this](const QString& name, const char* title, Draw draw,
-                              PicturePanel::Follow follow) {
-    auto* panel = new PicturePanel(session_, theme_, std::move(draw), follow, this);
-    panel->set_ground(Ink::Card);
-    add_panel(name, title, panel);
-  };
-  picture(
-      u"cluster"_s, "Cluster",
-      [](const Session&, const Scene& scene) { return draw_cluster(scene); },
-      PicturePanel::Follow::Nothing);
+  const auto cluster = [](const Session&, const Scene& scene) { return draw_cluster(scene); };
+  add_panel(u"cluster"_s, "Cluster",
+            new PicturePanel(session_, theme_, cluster, Follow::Nothing, this));
   for (const PictureRow& row : picture_rows()) {
-    picture(QString::fromLatin1(row.name), row.title, row.draw, row.follow);
+    add_panel(q(row.name), row.title,
+              new PicturePanel(session_, theme_, row.draw, row.follow, this));
   }
-  auto* timeline = new TimelinePanel(session_, theme_, this);
-  timeline->set_ground(Ink::Card);
-  add_panel(u"timeline"_s, "Timeline", timeline);
+  add_panel(u"timeline"_s, "Timeline", new TimelinePanel(session_, theme_, this));
   auto* landmarks = new LandmarksPanel(session_, theme_, this);
   landmarks->set_ground(Ink::Card);
   add_panel(u"landmarks"_s, "Landmarks", landmarks, true);
@@ -104,11 +92,10 @@ void EngineView::make_panels() {
 }
 
 void EngineView::connect_all() {
-  const auto mark = [this] { freshener_->mark(); };
-  connect(session_, &Session::cursor_moved, this, mark);
-  connect(session_, &Session::history_changed, this, mark);
-  connect(session_, &Session::selection_changed, this, mark);
-  connect(session_, &Session::console_changed, this, mark);
+  new Freshener(this, session_,
+                {&Session::cursor_moved, &Session::history_changed, &Session::selection_changed,
+                 &Session::console_changed},
+                [this] { write_notes(); });
   connect(session_, &Session::lab_changed, this, &EngineView::follow_lab);
   connect(inspector_, &InspectorPanel::shows, this,
           [this](const QString& thing) { desk_->set_note(u"inspector"_s, thing); });

@@ -13,7 +13,6 @@
 namespace orrery::gui {
 
 class ConsolePanel;
-class Freshener;
 class InspectorPanel;
 class LabPanel;
 class NextStepsPanel;
@@ -74,7 +73,6 @@ class EngineView : public QWidget {
   ConsolePanel* console_ = nullptr;
   LabPanel* lab_ = nullptr;
   InspectorPanel* inspector_ = nullptr;
-  Freshener* freshener_;
 };
 
 }  // namespace orrery::gui

@@ -10,12 +10,11 @@
 
 #include "gui/paint/icons.h"
 #include "gui/paint/words.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
 namespace {
-
-using namespace Qt::Literals::StringLiterals;
 
 constexpr double kHeadHeight = 36;
 constexpr double kCardCorner = 10;
@@ -28,8 +27,8 @@ constexpr double kSideWidth = 150;  // of the signs and words beside a panel wit
 // -- CardSign
 
 CardSign::CardSign(const Theme* theme, Icon icon, QWidget* parent)
-    : QAbstractButton(parent), theme_(theme), icon_(icon) {
-  setFocusPolicy(Qt::TabFocus);
+    : Pressable(theme, parent), icon_(icon) {
+  unsetCursor();
   setCheckable(icon == Icon::None);
 }
 
@@ -52,9 +51,7 @@ void CardSign::paintEvent(QPaintEvent*) {
   const bool is_front = isChecked() || is_alone_;
   const QColor ink = theme_->color(is_front || is_lit ? Ink::Text : Ink::Muted);
   if (is_sign && is_lit) {
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(theme_->color(Ink::Faint));
-    painter.drawRoundedRect(rect(), 6, 6);
+    paint_box(painter, rect(), 6, theme_->color(Ink::Faint));
   }
   if (is_sign) {
     paint_icon(painter, icon_, square_at(QRectF(rect()).center(), scaled(*theme_, 12)), ink, 1.5);
@@ -79,9 +76,7 @@ void CardSign::paintEvent(QPaintEvent*) {
     }
   }
   if (!hasFocus()) return;
-  painter.setPen(QPen(theme_->color(Ink::Accent), 2));
-  painter.setBrush(Qt::NoBrush);
-  painter.drawRoundedRect(QRectF(rect()).adjusted(2, 2, -2, -2), 6, 6);
+  paint_box(painter, inside_of(this, 2), 6, Qt::NoBrush, QPen(theme_->color(Ink::Accent), 2));
 }
 
 void CardSign::mousePressEvent(QMouseEvent* event) {
@@ -112,24 +107,6 @@ void CardSign::mouseDoubleClickEvent(QMouseEvent* event) {
   } else {
     QAbstractButton::mouseDoubleClickEvent(event);
   }
-}
-
-void CardSign::keyPressEvent(QKeyEvent* event) {
-  if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
-    click();
-  } else {
-    QAbstractButton::keyPressEvent(event);
-  }
-}
-
-void CardSign::enterEvent(QEnterEvent* event) {
-  update();
-  QAbstractButton::enterEvent(event);
-}
-
-void CardSign::leaveEvent(QEvent* event) {
-  update();
-  QAbstractButton::leaveEvent(event);
 }
 
 // -- StackCard
@@ -285,8 +262,7 @@ void StackCard::place_tabs(int from, int to) {
 }
 
 void StackCard::show_hidden_tabs() {
-  auto* menu = new QMenu(this);
-  menu->setAttribute(Qt::WA_DeleteOnClose);
+  auto* menu = new_popup(this);
   for (const QString& name : names_) {
     if (tab(name) != nullptr) continue;
     const QString title = tabs_[static_cast<std::size_t>(names_.indexOf(name))]->text();
@@ -299,9 +275,8 @@ void StackCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   const double corner = isWindow() ? 0 : kCardCorner;
-  painter.setPen(QPen(theme_->color(Ink::Line), 1));
-  painter.setBrush(theme_->color(Ink::Card));
-  painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), corner, corner);
+  paint_box(painter, inside_of(this, 0.5), corner, theme_->color(Ink::Card),
+            QPen(theme_->color(Ink::Line), 1));
   if (!has_no_head_) {
     painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Ink::Line));
   }

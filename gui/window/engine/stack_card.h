@@ -13,6 +13,7 @@
 
 #include "gui/paint/icons.h"
 #include "gui/paint/theme.h"
+#include "gui/window/controls/button.h"
 #include "gui/window/engine/plan.h"
 
 namespace orrery::gui {
@@ -25,7 +26,7 @@ struct PanelFace {
 };
 
 // A panel's name, or one of the signs. It can be dragged.
-class CardSign : public QAbstractButton {
+class CardSign : public Pressable {
   Q_OBJECT
 
  public:
@@ -46,12 +47,8 @@ class CardSign : public QAbstractButton {
   void mouseMoveEvent(QMouseEvent* event) override;
   void mouseReleaseEvent(QMouseEvent* event) override;
   void mouseDoubleClickEvent(QMouseEvent* event) override;
-  void keyPressEvent(QKeyEvent* event) override;
-  void enterEvent(QEnterEvent* event) override;
-  void leaveEvent(QEvent* event) override;
 
  private:
-  const Theme* theme_;
   Icon icon_;
   bool is_alone_ = false;
   bool is_dragged_ = false;

@@ -6,6 +6,7 @@
 #include <QRegularExpression>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 
 namespace orrery::gui {
 
@@ -64,9 +65,7 @@ std::vector<OfferedDeed> deeds_in(const QString& text) {
 }
 
 Deeds::Deeds(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent), session_(session), theme_(theme), column_(new QVBoxLayout(this)) {
-  column_->setContentsMargins(0, 0, 0, 0);
-  column_->setSpacing(4);
+    : QWidget(parent), session_(session), theme_(theme), column_(new_column(this, 4)) {
   connect(session_, &Session::cursor_moved, this, &Deeds::mark_done);
 }
 
@@ -101,9 +100,7 @@ void Deeds::show_deeds(const std::vector<OfferedDeed>& deeds) {
                       .command = one.line.toStdString(),
                       .is_draft = one.is_draft});
     });
-    auto* line = new Label(theme_, Face::Mono, Ink::Muted, this);
-    line->setText(one.line);
-    line->setWordWrap(true);
+    auto* line = new WrappedLabel(theme_, Face::Mono, Ink::Muted, this, one.line);
     line->setIndent(12);
     column_->addWidget(button);
     column_->addWidget(line);

@@ -1,6 +1,7 @@
 #include "gui/window/guide/free_play.h"
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 
 namespace orrery::gui {
 
@@ -20,14 +21,9 @@ std::vector<OfferedDeed> first_deeds() {
 
 FreePlay::FreePlay(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent), deeds_(new Deeds(session, theme, this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(12);
+  auto* column = new_column(this, 12);
   const auto say = [&](Face face, Ink ink, const QString& words) {
-    auto* one = new Label(theme, face, ink, this);
-    one->setWordWrap(true);
-    one->setText(words);
-    column->addWidget(one);
+    column->addWidget(new WrappedLabel(theme, face, ink, this, words));
   };
   say(Face::Sentence, Ink::Text, phrase("What you can do"));
   say(Face::Body, Ink::Text,

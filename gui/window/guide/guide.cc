@@ -5,12 +5,11 @@
 #include <QPainter>
 #include <QScrollBar>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
 #include "gui/pictures/stage/now.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
-#include "gui/window/panels/rows.h"
 
 namespace orrery::gui {
 namespace {
@@ -19,11 +18,6 @@ constexpr int kGuideMargin = 24;
 constexpr double kWideGuide = 400;   // wider than it ever is beside the stage
 constexpr double kWideFoot = 212;    // the button's place, where it stands beside
 constexpr double kTwoColumns = 460;  // what is told, and what there is to do beside it
-
-QString with_capital(QString words) {
-  if (!words.isEmpty()) words[0] = words[0].toUpper();
-  return words;
-}
 
 // It is seen whole, from its first line on; what comes before it as far as there is room.
 void scroll_to(QScrollArea& area, const QWidget& part) {
@@ -41,9 +35,9 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
       proof_(new Proof(session, this)),
       place_(new Label(theme, Face::LabelStrong, Ink::Muted, this)),
       parts_(new PartsBar(session, theme, this)),
-      title_(new Label(theme, Face::Sentence, Ink::Text, this)),
+      title_(new WrappedLabel(theme, Face::Sentence, Ink::Text, this)),
       text_(new LabText(session, theme, Face::Body, this)),
-      way_back_(new Label(theme, Face::Label, Ink::Muted, this)),
+      way_back_(new WrappedLabel(theme, Face::Label, Ink::Muted, this)),
       verdict_(new VerdictCard(theme, this)),
       question_(new QuestionCard(session, theme, this)),
       task_(new TaskCard(session, theme, this)),
@@ -73,34 +67,19 @@ void Guide::lay_out() {
   whole_->setSpacing(0);
   whole_->addWidget(scroll_, 1);
   whole_->addWidget(foot_);
-  scroll_->setWidget(column_);
-  scroll_->setWidgetResizable(true);
-  scroll_->setFrameShape(QFrame::NoFrame);
-  scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  let_scroll_on_ground(*scroll_, column_);
   scroll_->setFocusPolicy(Qt::NoFocus);
-  scroll_->viewport()->setAutoFillBackground(false);
-  make_bars_thin(*scroll_);
-  column_->setAutoFillBackground(false);
-  auto* told = new QVBoxLayout;
-  told->setContentsMargins(8, 0, 8, 0);
-  told->setSpacing(8);
-  for (QWidget* one : std::initializer_list<QWidget*>{place_, parts_, title_, text_, way_back_}) {
-    told->addWidget(one);
-  }
+  auto* told = new_column(nullptr, 8, {8, 0, 8, 0});
+  add_all(told, {place_, parts_, title_, text_, way_back_});
   told->addStretch();
-  auto* to_do = new QVBoxLayout;
-  to_do->setSpacing(12);
-  for (QWidget* one :
-       std::initializer_list<QWidget*>{verdict_, question_, task_, hand_, free_play_}) {
-    to_do->addWidget(one);
-  }
+  auto* to_do = new_column(nullptr, 12);
+  add_all(to_do, {verdict_, question_, task_, hand_, free_play_});
   to_do->addStretch(1);
   parts_of_column_ = new QBoxLayout(QBoxLayout::TopToBottom, column_);
   parts_of_column_->setContentsMargins(kGuideMargin - 8, 20, kGuideMargin - 8, 12);
   parts_of_column_->setSpacing(14);
   parts_of_column_->addLayout(told);
   parts_of_column_->addLayout(to_do, 1);
-  for (Label* one : {title_, way_back_}) one->setWordWrap(true);
   auto* foot = new QVBoxLayout(foot_);
   foot->setContentsMargins(kGuideMargin, 18, kGuideMargin, 18);
   foot->addStretch();

@@ -13,9 +13,7 @@ HandPanel::HandPanel(Session* session, const Theme* theme, QWidget* parent)
           session, theme, [](const Session&, const Scene& scene) { return draw_hand(scene); },
           Follow::Nothing, parent) {
   setAccessibleName(phrase("in your hand"));
-  set_ground(Ink::Card);
-  setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  hide_bars();
   hide();
   connect(session, &Session::selection_changed, this, &HandPanel::mark);
   connect(session, &Session::cursor_moved, this, &HandPanel::mark);
@@ -44,8 +42,7 @@ bool HandPanel::act_on(int row) {
 }
 
 void HandPanel::mousePressEvent(QMouseEvent* event) {
-  if (event->button() == Qt::LeftButton)
-    act_on(picture().item_at(plain(on_picture(event->position()))));
+  if (event->button() == Qt::LeftButton) act_on(item_under(event->position()));
 }
 
 void HandPanel::resizeEvent(QResizeEvent* event) {

@@ -1,9 +1,10 @@
 #include "gui/window/guide/parts_bar.h"
 
-#include <QKeyEvent>
 #include <QPainter>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/button.h"
+#include "gui/window/controls/parts.h"
 
 namespace orrery::gui {
 namespace {
@@ -11,13 +12,11 @@ namespace {
 constexpr int kBarHeight = 6;
 constexpr int kPartHeight = 24;  // to be hit by a finger
 
-class PartMark : public QAbstractButton {
+class PartMark : public Pressable {
  public:
-  PartMark(const Theme* theme, QWidget* parent) : QAbstractButton(parent), theme_(theme) {
+  PartMark(const Theme* theme, QWidget* parent) : Pressable(theme, parent) {
     setFixedHeight(kPartHeight);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setCursor(Qt::PointingHandCursor);
-    setFocusPolicy(Qt::TabFocus);
   }
 
   QSize sizeHint() const override { return {24, kPartHeight}; }
@@ -37,17 +36,7 @@ class PartMark : public QAbstractButton {
     painter.drawRoundedRect(QRectF(0, (height() - high) / 2, width(), high), high / 2, high / 2);
   }
 
-  void enterEvent(QEnterEvent*) override { update(); }
-
-  void leaveEvent(QEvent*) override { update(); }
-
-  void keyPressEvent(QKeyEvent* event) override {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return click();
-    QAbstractButton::keyPressEvent(event);
-  }
-
  private:
-  const Theme* theme_;
   Ink ink_ = Ink::Line;
 };
 
@@ -61,10 +50,7 @@ QString part_name(const OpenLab& lab, std::size_t part) {
 }  // namespace
 
 PartsBar::PartsBar(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent), session_(session), theme_(theme), row_(new QHBoxLayout(this)) {
-  row_->setContentsMargins(0, 0, 0, 0);
-  row_->setSpacing(6);
-}
+    : QWidget(parent), session_(session), theme_(theme), row_(new_row(this, 6)) {}
 
 void PartsBar::refresh() {
   const OpenLab& lab = session_->lab();

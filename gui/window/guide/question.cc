@@ -4,11 +4,11 @@
 
 #include <QApplication>
 #include <QFontMetricsF>
-#include <QKeyEvent>
 #include <QPainter>
 
 #include "gui/paint/icons.h"
 #include "gui/paint/words.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -37,13 +37,9 @@ QString letter_of(std::uint32_t choice) {
 // -- Choosable
 
 Choosable::Choosable(const Theme* theme, int number, const QString& words, QWidget* parent)
-    : QAbstractButton(parent),
-      theme_(theme),
-      letter_(letter_of(static_cast<std::uint32_t>(number) + 1)) {
+    : Pressable(theme, parent), letter_(letter_of(static_cast<std::uint32_t>(number) + 1)) {
   setText(without_marks(words));
   setAccessibleName(letter_ + QStringLiteral(": ") + text());
-  setFocusPolicy(Qt::TabFocus);
-  setCursor(Qt::PointingHandCursor);
   QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Fixed);
   policy.setHeightForWidth(true);
   setSizePolicy(policy);
@@ -72,9 +68,9 @@ void Choosable::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   const bool focused = hasFocus() || (underMouse() && isEnabled());
-  painter.setPen(QPen(theme_->color(focused ? Ink::Accent : edge_of(mark_)), focused ? 2 : 1));
-  painter.setBrush(theme_->color(isDown() ? Ink::SelectedTint : ground_of(mark_)));
-  painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 8, 8);
+  paint_box(painter, inside_of(this, 1), 8,
+            theme_->color(isDown() ? Ink::SelectedTint : ground_of(mark_)),
+            QPen(theme_->color(focused ? Ink::Accent : edge_of(mark_)), focused ? 2 : 1));
   const QColor ink = theme_->color(mark_ == Mark::Other ? Ink::Muted : Ink::Text);
   const double middle = height() / 2.0;
   paint_key(painter, *theme_, {scaled(*theme_, 34), middle}, letter_, theme_->color(Ink::Muted));
@@ -90,29 +86,18 @@ void Choosable::paintEvent(QPaintEvent*) {
              square_at(sign, scaled(*theme_, 14)), theme_->color(edge_of(mark_)), 2);
 }
 
-void Choosable::keyPressEvent(QKeyEvent* event) {
-  if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
-    click();
-  } else {
-    QAbstractButton::keyPressEvent(event);
-  }
-}
-
 // -- Question
 
 QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      column_(new QVBoxLayout(this)),
-      head_(new Label(theme, Face::LabelStrong, Ink::Muted, this)),
+      column_(new_column(this, 6, {16, 14, 16, 14})),
+      head_(new WrappedLabel(theme, Face::LabelStrong, Ink::Muted, this)),
       words_(new MarkedLabel(theme, Face::BodyStrong, Ink::Text, this)),
       below_(new MarkedLabel(theme, Face::Label, Ink::Muted, this)),
       typed_(new QLineEdit(this)),
       skip_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)) {
-  column_->setContentsMargins(16, 14, 16, 14);
-  column_->setSpacing(6);
-  head_->setWordWrap(true);
   column_->addWidget(head_);
   column_->addWidget(words_);
   column_->addSpacing(4);
@@ -137,13 +122,7 @@ void QuestionCard::show_skip(bool is_open) {
 }
 
 void QuestionCard::make_choices(const lang::Ask& ask) {
-  // One of them may be the button whose click this is.
-  for (Choosable* old : choices_) {
-    column_->removeWidget(old);
-    old->hide();
-    old->deleteLater();
-  }
-  choices_.clear();
+  discard_all(choices_);
   for (std::size_t i = 0; i < ask.choices.size(); ++i) {
     auto* one = new Choosable(theme_, static_cast<int>(i), q(ask.choices[i]), this);
     connect(one, &QAbstractButton::clicked, this,
@@ -205,10 +184,8 @@ bool QuestionCard::has_keyboard() const {
 
 void QuestionCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(has_keyboard() ? QPen(theme_->color(Ink::Accent), 2) : QPen(Qt::NoPen));
-  painter.setBrush(theme_->color(Ink::Page));
-  painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 10, 10);
+  paint_box(painter, inside_of(this, 1), 10, theme_->color(Ink::Page),
+            has_keyboard() ? QPen(theme_->color(Ink::Accent), 2) : QPen(Qt::NoPen));
 }
 
 // -- Verdict
@@ -218,9 +195,7 @@ VerdictCard::VerdictCard(const Theme* theme, QWidget* parent)
       theme_(theme),
       words_(new MarkedLabel(theme, Face::BodyStrong, Ink::Text, this)),
       why_(new MarkedLabel(theme, Face::Body, Ink::Text, this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(44, 12, 16, 12);
-  column->setSpacing(4);
+  auto* column = new_column(this, 4, {44, 12, 16, 12});
   column->addWidget(words_);
   column->addWidget(why_);
   hide();
@@ -243,10 +218,8 @@ void VerdictCard::tell(const Answered& answered) {
 
 void VerdictCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(Qt::NoPen);
-  painter.setBrush(theme_->color(is_right_ ? Ink::AddedTint : Ink::RemovedTint));
-  painter.drawRoundedRect(QRectF(rect()), 10, 10);
+  paint_box(painter, QRectF(rect()), 10,
+            theme_->color(is_right_ ? Ink::AddedTint : Ink::RemovedTint));
   const QPointF sign(24, 12 + words_->fontMetrics().height() / 2.0);
   paint_icon(painter, is_right_ ? Icon::Check : Icon::Cross, square_at(sign, scaled(*theme_, 16)),
              theme_->color(is_right_ ? Ink::Good : Ink::Bad), 2.2);

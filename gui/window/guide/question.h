@@ -19,7 +19,7 @@
 namespace orrery::gui {
 
 // One choice: its letter in a cap, its words, and once answered whether it was right.
-class Choosable : public QAbstractButton {
+class Choosable : public Pressable {
   Q_OBJECT
 
  public:
@@ -35,12 +35,10 @@ class Choosable : public QAbstractButton {
 
  protected:
   void paintEvent(QPaintEvent* event) override;
-  void keyPressEvent(QKeyEvent* event) override;
 
  private:
   QRectF words_area(int width) const;
 
-  const Theme* theme_;
   QString letter_;
   Mark mark_ = Mark::Open;
 };

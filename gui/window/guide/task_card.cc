@@ -1,10 +1,10 @@
 #include "gui/window/guide/task_card.h"
 
 #include <QPainter>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
 #include "gui/window/controls/flow.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -19,27 +19,21 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      head_(new Label(theme, Face::LabelStrong, Ink::Muted, this)),
+      head_(new WrappedLabel(theme, Face::LabelStrong, Ink::Muted, this)),
       words_(new LabText(session, theme, Face::BodyStrong, this)),
       deeds_(new Deeds(session, theme, this)),
-      expected_(new Label(theme, Face::Label, Ink::Muted, this)),
-      state_(new Label(theme, Face::Body, Ink::Text, this)),
+      expected_(new WrappedLabel(theme, Face::Label, Ink::Muted, this)),
+      state_(new WrappedLabel(theme, Face::Body, Ink::Text, this)),
       closing_(new LabText(session, theme, Face::Body, this)),
       to_done_(new Button(theme, Button::Kind::Link, Icon::Back, {}, this)),
       again_(new Button(theme, Button::Kind::Link, Icon::Restart, phrase("Start this part again"),
                         this)),
       show_me_(new Button(theme, Button::Kind::Link, Icon::Play,
                           phrase("Show me (takes the points)"), this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(16, 14, 16, 12);
-  column->setSpacing(8);
-  for (Label* one : {head_, expected_, state_}) one->setWordWrap(true);
-  for (QWidget* one :
-       std::initializer_list<QWidget*>{head_, words_, expected_, deeds_, state_, closing_}) {
-    column->addWidget(one);
-  }
+  auto* column = new_column(this, 8, {16, 14, 16, 12});
+  add_all(column, {head_, words_, expected_, deeds_, state_, closing_});
   auto* ways = new Flow(nullptr, 4, 2);
-  for (Button* one : {to_done_, again_, show_me_}) ways->addWidget(one);
+  add_all(ways, {to_done_, again_, show_me_});
   column->addLayout(ways);
   show_me_->setToolTip(phrase("It plays one way, and takes this part's points."));
   connect(again_, &QAbstractButton::clicked, this, [this] { session_->begin_task_again(); });
@@ -93,10 +87,7 @@ void TaskCard::refresh(const QString& expected) {
 
 void TaskCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(Qt::NoPen);
-  painter.setBrush(theme_->color(is_done_ ? Ink::AddedTint : Ink::Page));
-  painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 10, 10);
+  paint_box(painter, inside_of(this, 1), 10, theme_->color(is_done_ ? Ink::AddedTint : Ink::Page));
 }
 
 }  // namespace orrery::gui

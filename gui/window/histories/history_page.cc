@@ -5,10 +5,7 @@
 
 #include <QFile>
 #include <QFileInfo>
-#include <QHBoxLayout>
-#include <QPainter>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
 #include "host/files.h"
@@ -16,8 +13,6 @@
 
 namespace orrery::gui {
 namespace {
-
-using namespace Qt::Literals::StringLiterals;
 
 constexpr double kWidestMoment = 160;  // units: pixels
 
@@ -31,12 +26,11 @@ bool holds_history(const QString& path) {
 }
 
 HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent),
+    : Surface(theme, {Ink::Card}, parent),
       session_(session),
-      theme_(theme),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Back"), this)),
       title_(new Label(theme, Face::Name, Ink::Text, this)),
-      verdict_(new Label(theme, Face::Body, Ink::Text, this)),
+      verdict_(new WrappedLabel(theme, Face::Body, Ink::Text, this)),
       next_(new Button(theme, Button::Kind::Primary, Icon::Forward, {}, this)),
       farther_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("See more of it"), this)),
       nearer_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("See it larger"), this)),
@@ -49,7 +43,7 @@ HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
                                         .moment = moment_});
           },
           PicturePanel::Follow::Nothing, this)),
-      words_(new Label(theme, Face::Body, Ink::Muted, this)) {
+      words_(new WrappedLabel(theme, Face::Body, Ink::Muted, this)) {
   lay_out();
   show_plan({});
   title_->setText(phrase("No history is open. File > Open opens one."));
@@ -62,20 +56,15 @@ HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
 
 void HistoryPage::lay_out() {
   panel_->setAccessibleName(phrase("what each client asked and was told"));
-  panel_->set_ground(Ink::Card);
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(32, 16, 32, 16);
-  column->setSpacing(12);
-  auto* head = new QHBoxLayout;
-  head->setSpacing(12);
+  auto* column = new_column(this, 12, {32, 16, 32, 16});
+  auto* head = new_row(nullptr, 12);
   head->addWidget(back_);
   head->addWidget(title_);
   head->addStretch();
-  for (Button* one : {next_, farther_, nearer_}) head->addWidget(one);
+  add_all(head, {next_, farther_, nearer_});
   farther_->set_bare(true);
   nearer_->set_bare(true);
   column->addLayout(head);
-  for (Label* one : {verdict_, words_}) one->setWordWrap(true);
   column->addWidget(verdict_);
   column->addWidget(panel_, 1);
   column->addWidget(words_);
@@ -114,13 +103,7 @@ void HistoryPage::show_plan(checks::HistoryVerdict verdict) {
                                       ? phrase("To the misfit")
                                       : phrase("Next of %1 misfits").arg(plan_.misfits.size()));
   words_->setText(q(history_legend()));
-  redraw();
-}
-
-// Any change of its room makes it draw anew.
-void HistoryPage::redraw() {
-  QEvent stale(QEvent::FontChange);
-  QCoreApplication::sendEvent(panel_, &stale);
+  panel_->stale();
 }
 
 void HistoryPage::show_next() {
@@ -164,11 +147,11 @@ void HistoryPage::zoom(double by) {
   moment_ = std::min(now * by, kWidestMoment);
   // From where all of it is seen one can't go farther away.
   if (by < 1 && before <= room) moment_ = 0;
-  redraw();
+  panel_->stale();
   const double after = panel_->picture().size.width();
   if (after <= room) moment_ = 0;
   bar->setValue(static_cast<int>(middle * after / before - room / 2));
-  redraw();
+  panel_->stale();
   farther_->setEnabled(moment_ != 0);
   nearer_->setEnabled(moment_ < kWidestMoment);
 }
@@ -184,10 +167,6 @@ Picture HistoryPage::whole() const {
   // Once for its size.
   frame.visible = Rect(Point(), draw_history(plan_, frame).size);
   return draw_history(plan_, frame);
-}
-
-void HistoryPage::paintEvent(QPaintEvent*) {
-  QPainter(this).fillRect(rect(), theme_->color(Ink::Card));
 }
 
 }  // namespace orrery::gui

@@ -9,6 +9,7 @@
 #include "gui/pictures/time/history_picture.h"
 #include "gui/window/controls/button.h"
 #include "gui/window/controls/label.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/panels/picture_panel.h"
 
 namespace orrery::gui {
@@ -16,7 +17,7 @@ namespace orrery::gui {
 // Its first bytes say so.
 bool holds_history(const QString& path);
 
-class HistoryPage : public QWidget {
+class HistoryPage : public Surface {
   Q_OBJECT
 
  public:
@@ -44,18 +45,13 @@ class HistoryPage : public QWidget {
  Q_SIGNALS:
   void left();
 
- protected:
-  void paintEvent(QPaintEvent* event) override;
-
  private:
   void lay_out();
   void show_plan(checks::HistoryVerdict verdict);
   void zoom(double by);
   void look_at(int item);
-  void redraw();
 
   Session* session_;
-  const Theme* theme_;
   QString name_;
   checks::History history_;
   HistoryPlan plan_;

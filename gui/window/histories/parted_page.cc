@@ -7,12 +7,11 @@
 #include "base/text.h"
 #include "gui/paint/words.h"
 #include "gui/pictures/time/parted_picture.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
 namespace {
-
-using namespace Qt::Literals::StringLiterals;
 
 constexpr int kAdviceWidth = 360;
 constexpr int kAdviceBesideFrom = 900;  // where the page is narrower it stands below
@@ -30,21 +29,18 @@ PartedPage::PartedPage(Session* session, const Theme* theme, QWidget* parent)
             return pictures::draw_parted(strips_, scene.metrics, scene.room);
           },
           PicturePanel::Follow::Nothing, page_)),
-      headline_(new Label(theme, Face::Sentence, Ink::Text, page_)),
-      why_(new Label(theme, Face::Body, Ink::Muted, page_)),
+      headline_(new WrappedLabel(theme, Face::Sentence, Ink::Text, page_)),
+      why_(new WrappedLabel(theme, Face::Body, Ink::Muted, page_)),
       differing_(new Label(theme, Face::BodyStrong, Ink::Text, page_)),
-      left_(new QVBoxLayout),
+      left_(new_column(nullptr, 12)),
       beside_(new QWidget(page_)),
-      right_(new QVBoxLayout(beside_)),
+      right_(new_column(beside_, 12)),
       cluster_(new Button(theme, Button::Kind::Primary, Icon::Play, phrase("Let them run on here"),
                           beside_)),
       copy_(new Button(theme, Button::Kind::Plain, Icon::Copy, phrase("Copy the commands"),
                        beside_)) {
-  setFrameShape(QFrame::NoFrame);
-  setWidgetResizable(true);
-  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  let_scroll(*this, page_);
   setAccessibleName(phrase("how the members have parted"));
-  setWidget(page_);
   lay_out();
   connect(cluster_, &QAbstractButton::clicked, this, &PartedPage::cluster_wanted);
   connect(copy_, &QAbstractButton::clicked, this,
@@ -53,19 +49,10 @@ PartedPage::PartedPage(Session* session, const Theme* theme, QWidget* parent)
 
 void PartedPage::lay_out() {
   logs_->setAccessibleName(phrase("the members' logs, side by side"));
-  logs_->set_ground(Ink::Card);
-  logs_->setFrameShape(QFrame::NoFrame);
-  for (Label* one : {headline_, why_}) one->setWordWrap(true);
   sides_->setContentsMargins(32, 24, 24, 24);
   sides_->setSpacing(24);
-  left_->setSpacing(12);
-  for (QWidget* one : {static_cast<QWidget*>(logs_), static_cast<QWidget*>(headline_),
-                       static_cast<QWidget*>(why_), static_cast<QWidget*>(differing_)}) {
-    left_->addWidget(one);
-  }
+  add_all(left_, {logs_, headline_, why_, differing_});
   left_->addStretch(1);
-  right_->setContentsMargins(0, 0, 0, 0);
-  right_->setSpacing(12);
   right_->addStretch(1);
   right_->addWidget(cluster_);
   right_->addWidget(copy_);
@@ -74,9 +61,7 @@ void PartedPage::lay_out() {
 }
 
 Label* PartedPage::say(QVBoxLayout* column, Face face, Ink ink, const QString& words) {
-  auto* label = new Label(theme_, face, ink, column->parentWidget());
-  label->setText(words);
-  label->setWordWrap(true);
+  auto* label = new WrappedLabel(theme_, face, ink, column->parentWidget(), words);
   label->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
   column->addWidget(label);
   return label;
@@ -90,8 +75,7 @@ void PartedPage::show_account(const datadir::Account& account) {
   show_advice(account);
   const auto rows = static_cast<double>(strips_.members.size());
   logs_->setFixedHeight(whole(*theme_, 64 + 54 * rows));
-  QEvent stale(QEvent::FontChange);
-  QCoreApplication::sendEvent(logs_, &stale);
+  logs_->stale();
 }
 
 void PartedPage::show_keys(const datadir::KeyTable& keys) {
@@ -102,9 +86,7 @@ void PartedPage::show_keys(const datadir::KeyTable& keys) {
   grid->setHorizontalSpacing(24);
   grid->setVerticalSpacing(8);
   const auto put = [&](int row, int column, const std::string& words, Face face, Ink ink) {
-    auto* label = new Label(theme_, face, ink, keys_);
-    label->setText(q(words));
-    label->setWordWrap(true);
+    auto* label = new WrappedLabel(theme_, face, ink, keys_, q(words));
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     grid->addWidget(label, row, column, Qt::AlignTop);
   };
@@ -126,9 +108,7 @@ void PartedPage::show_keys(const datadir::KeyTable& keys) {
 void PartedPage::show_advice(const datadir::Account& account) {
   delete told_;
   told_ = new QWidget(beside_);
-  auto* column = new QVBoxLayout(told_);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(10);
+  auto* column = new_column(told_, 10);
   const datadir::Advice& advice = account.advice;
   commands_.clear();
   for (const std::string& one : advice.commands) commands_ += q(one) + u'\n';

@@ -73,10 +73,8 @@ QWidget* make_inside_panel(const QString& name, Session* session, const Theme* t
                            QWidget* parent) {
   if (const ListRow* list = find_list(name)) return list->make(session, theme, parent);
   const PictureRow& row = picture_row(name.toStdString());
-  auto* panel = new PicturePanel(session, theme, row.inside != nullptr ? row.inside : row.draw,
-                                 row.follow, parent);
-  panel->set_ground(Ink::Card);
-  return panel;
+  return new PicturePanel(session, theme, row.inside != nullptr ? row.inside : row.draw, row.follow,
+                          parent);
 }
 
 }  // namespace orrery::gui

@@ -3,12 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include <QPainter>
-#include <QVBoxLayout>
-
 #include "gui/paint/words.h"
 #include "gui/window/inside/inside_panels.h"
-#include "gui/window/panels/rows.h"
 
 namespace orrery::gui {
 namespace {
@@ -42,23 +38,19 @@ const Related* related_to(const QString& name) {
 }  // namespace
 
 InsideView::InsideView(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent),
+    : Surface(theme, {Ink::Card}, parent),
       session_(session),
-      theme_(theme),
       head_(new MemberHead(session, theme, this)),
       related_(new Button(theme, Button::Kind::Link, Icon::Eye, {}, this)),
-      legend_(new Label(theme, Face::Label, Ink::Muted, this)),
+      legend_(new WrappedLabel(theme, Face::Label, Ink::Muted, this)),
       place_(new QStackedWidget(this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+  auto* column = new_column(this);
   column->addWidget(head_);
   auto* about = new QHBoxLayout;
   about->setContentsMargins(32, 0, 32, 8);
   about->addWidget(legend_, 1);
   about->addWidget(related_, 0, Qt::AlignTop);
   column->addLayout(about);
-  legend_->setWordWrap(true);
   connect(related_, &QAbstractButton::clicked, this, [this] {
     const Related* row = related_to(shown_);
     if (row != nullptr) session_->take({.words = {}, .look = row->other});
@@ -87,10 +79,6 @@ void InsideView::show_panel(const QString& name) {
   if (more != nullptr) {
     related_->set_words(Icon::Eye, phrase(inside_panel(QLatin1String(more->other)).title));
   }
-}
-
-void InsideView::paintEvent(QPaintEvent*) {
-  QPainter(this).fillRect(rect(), theme_->color(Ink::Card));
 }
 
 }  // namespace orrery::gui

@@ -6,11 +6,12 @@
 
 #include <QStackedWidget>
 
+#include "gui/window/controls/surface.h"
 #include "gui/window/inside/member_head.h"
 
 namespace orrery::gui {
 
-class InsideView : public QWidget {
+class InsideView : public Surface {
   Q_OBJECT
 
  public:
@@ -24,12 +25,8 @@ class InsideView : public QWidget {
   QWidget* panel() { return panels_.at(shown_); }
   MemberHead* head() { return head_; }
 
- protected:
-  void paintEvent(QPaintEvent* event) override;
-
  private:
   Session* session_;
-  const Theme* theme_;
   MemberHead* head_;
   Button* related_;
   Label* legend_;

@@ -5,6 +5,7 @@
 #include <QFontMetrics>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/panels/freshener.h"
 
 namespace orrery::gui {
@@ -22,22 +23,18 @@ MemberHead::MemberHead(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      row_(new QHBoxLayout(this)),
+      row_(new_row(this, kSpace, {kHeadSide, 12, kHeadSide, 10})),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Cluster"), this)),
       title_(new Label(theme, Face::Name, Ink::Text, this)),
-      inside_(new Label(theme, Face::Body, Ink::Muted, this)),
-      freshener_(new Freshener(this, [this] { refresh(); })) {
-  row_->setContentsMargins(kHeadSide, 12, kHeadSide, 10);
-  row_->setSpacing(kSpace);
+      inside_(new Label(theme, Face::Body, Ink::Muted, this, phrase("inside"))) {
   row_->addWidget(back_);
   row_->addSpacing(8);
   row_->addWidget(title_);
   row_->addStretch();
   row_->addWidget(inside_);
-  inside_->setText(phrase("inside"));
   connect(back_, &QAbstractButton::clicked, this, &MemberHead::left);
-  connect(session_, &Session::cursor_moved, this, [this] { freshener_->mark(); });
-  connect(session_, &Session::selection_changed, this, [this] { freshener_->mark(); });
+  new Freshener(this, session_, {&Session::cursor_moved, &Session::selection_changed},
+                [this] { refresh(); });
   refresh();
 }
 
@@ -72,9 +69,7 @@ void MemberHead::refresh() {
 int MemberHead::wanted_width() const {
   int out = 2 * kHeadSide + 8;
   for (const QWidget* one :
-       {static_cast<const QWidget*>(back_), static_cast<const QWidget*>(title_),
-        static_cast<const QWidget*>(inside_), static_cast<const QWidget*>(members_),
-        static_cast<const QWidget*>(control_)}) {
+       std::initializer_list<QWidget*>{back_, title_, inside_, members_, control_}) {
     if (one != nullptr && !one->isHidden()) out += one->sizeHint().width() + kSpace;
   }
   return out;

@@ -12,8 +12,6 @@
 
 namespace orrery::gui {
 
-class Freshener;
-
 class MemberHead : public QWidget {
   Q_OBJECT
 
@@ -48,7 +46,6 @@ class MemberHead : public QWidget {
   Label* inside_;
   QWidget* control_ = nullptr;
   Switch* members_ = nullptr;
-  Freshener* freshener_;
   QString words_;  // of the title, uncut
   bool of_one_ = true;
 };

@@ -8,6 +8,7 @@
 #include "gui/paint/font_ruler.h"
 #include "gui/paint/words.h"
 #include "gui/pictures/base/part_words.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/inside/inside_panels.h"
 
@@ -29,24 +30,24 @@ PanelCard::PanelCard(const Theme* theme, const QString& title, const QString& sh
 }
 
 double PanelCard::height_at(double width) const {
-  const QFontMetricsF metrics(theme().font(Face::Label));
-  const double inner = width - 2 * scaled(theme(), kCardPad);
+  const QFontMetricsF metrics(theme_->font(Face::Label));
+  const double inner = width - 2 * scaled(*theme_, kCardPad);
   const QRectF words = metrics.boundingRect(QRectF(0, 0, inner, 1e6), Qt::TextWordWrap, shows_);
-  return font_ruler(theme().scale()).height(Face::BodyStrong) + words.height() +
-         scaled(theme(), 18);
+  return font_ruler(theme_->scale()).height(Face::BodyStrong) + words.height() +
+         scaled(*theme_, 18);
 }
 
 void PanelCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   paint_frame(painter, Ink::Card);
-  const double pad = scaled(theme(), kCardPad);
-  const double title = font_ruler(theme().scale()).height(Face::BodyStrong);
-  const QRectF inner = QRectF(rect()).adjusted(pad, scaled(theme(), 8), -pad, 0);
-  painter.setPen(theme().color(Ink::Text));
-  painter.setFont(theme().font(Face::BodyStrong));
+  const double pad = scaled(*theme_, kCardPad);
+  const double title = font_ruler(theme_->scale()).height(Face::BodyStrong);
+  const QRectF inner = QRectF(rect()).adjusted(pad, scaled(*theme_, 8), -pad, 0);
+  painter.setPen(theme_->color(Ink::Text));
+  painter.setFont(theme_->font(Face::BodyStrong));
   painter.drawText(QRectF(inner.topLeft(), QSizeF(inner.width(), title)), Qt::AlignVCenter, text());
-  painter.setPen(theme().color(Ink::Muted));
-  painter.setFont(theme().font(Face::Label));
+  painter.setPen(theme_->color(Ink::Muted));
+  painter.setFont(theme_->font(Face::Label));
   painter.drawText(inner.adjusted(0, title + 2, 0, 0), Qt::TextWordWrap, shows_);
 }
 
@@ -95,7 +96,7 @@ void PanelList::resizeEvent(QResizeEvent* event) {
 
 void PanelList::changeEvent(QEvent* event) {
   QScrollArea::changeEvent(event);
-  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) lay_out();
+  if (is_new_look(event)) lay_out();
 }
 
 }  // namespace orrery::gui

@@ -1,8 +1,5 @@
 #include "gui/window/inside/storage_view.h"
 
-#include <QPainter>
-#include <QVBoxLayout>
-
 #include "gui/paint/words.h"
 #include "gui/pictures/inside/storage_picture.h"
 #include "gui/window/panels/freshener.h"
@@ -10,28 +7,23 @@
 namespace orrery::gui {
 
 StorageView::StorageView(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent),
+    : Surface(theme, {Ink::Card}, parent),
       session_(session),
-      theme_(theme),
       head_(new MemberHead(session, theme, this)),
       switch_(new Toggle(theme, this)),
-      panel_(new StoragePanel(
+      panel_(new PicturePanel(
           session, theme, [this](const Session&, const Scene& scene) { return draw(scene); },
-          PicturePanel::Follow::Nothing, this)),
-      freshener_(new Freshener(this, [this] { refresh(); })) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+          PicturePanel::Follow::Nothing, this)) {
+  auto* column = new_column(this);
   column->addWidget(head_);
   column->addWidget(panel_, 1);
   head_->show_title(phrase("From request to file"), true);
   head_->add(switch_);
   panel_->setAccessibleName(phrase("storage"));
-  panel_->set_ground(Ink::Card);
   setFocusProxy(panel_);
-  connect(switch_, &QAbstractButton::toggled, panel_, &StoragePanel::look_again);
-  connect(session_, &Session::cursor_moved, this, [this] { freshener_->mark(); });
-  connect(session_, &Session::selection_changed, this, [this] { freshener_->mark(); });
+  connect(switch_, &QAbstractButton::toggled, panel_, &PicturePanel::stale);
+  new Freshener(this, session_, {&Session::cursor_moved, &Session::selection_changed},
+                [this] { refresh(); });
   refresh();
 }
 
@@ -53,17 +45,6 @@ Picture StorageView::draw(const Scene& scene) {
                    .after = ask_after_crash(scene.now, scene.member, kMostShown)};
   }
   return draw_storage(scene, &asked_->after);
-}
-
-void StorageView::paintEvent(QPaintEvent*) {
-  QPainter(this).fillRect(rect(), theme_->color(Ink::Card));
-}
-
-StorageView* make_storage_view(Session* session, const Theme* theme, QWidget* parent,
-                               std::function<void()> leave) {
-  auto* view = new StorageView(session, theme, parent);
-  QObject::connect(view->head(), &MemberHead::left, view, std::move(leave));
-  return view;
 }
 
 }  // namespace orrery::gui

@@ -1,9 +1,9 @@
 #include "gui/window/inside/toggle.h"
 
 #include <QFontMetricsF>
-#include <QKeyEvent>
 #include <QPainter>
 
+#include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -15,10 +15,8 @@ constexpr double kToWords = 10;  // from the track to the words
 
 }  // namespace
 
-Toggle::Toggle(const Theme* theme, QWidget* parent) : QAbstractButton(parent), theme_(theme) {
+Toggle::Toggle(const Theme* theme, QWidget* parent) : Pressable(theme, parent) {
   setCheckable(true);
-  setFocusPolicy(Qt::TabFocus);
-  setCursor(Qt::PointingHandCursor);
   setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
 }
 
@@ -41,9 +39,8 @@ void Toggle::paintEvent(QPaintEvent*) {
   const double high = scaled(*theme_, kHigh);
   const QRectF track(3, (height() - high) / 2, scaled(*theme_, kTrack), high);
   const QColor line = theme_->color(Ink::Muted);
-  painter.setPen(isChecked() ? QPen(Qt::NoPen) : QPen(line, 1));
-  painter.setBrush(theme_->color(isChecked() ? Ink::Accent : Ink::Faint));
-  painter.drawRoundedRect(track, high / 2, high / 2);
+  paint_box(painter, track, high / 2, theme_->color(isChecked() ? Ink::Accent : Ink::Faint),
+            isChecked() ? QPen(Qt::NoPen) : QPen(line, 1));
   painter.setBrush(theme_->color(Ink::Card));
   const double x = isChecked() ? track.right() - high / 2 : track.left() + high / 2;
   painter.drawEllipse(square_at({x, track.center().y()}, scaled(*theme_, 16)));
@@ -53,24 +50,8 @@ void Toggle::paintEvent(QPaintEvent*) {
   painter.drawText(QRectF(left, 0, width() - left, height()), Qt::AlignVCenter | Qt::TextSingleLine,
                    text());
   if (!hasFocus()) return;
-  painter.setPen(QPen(theme_->color(Ink::Accent), 2));
-  painter.setBrush(Qt::NoBrush);
-  painter.drawRoundedRect(track.adjusted(-2, -2, 2, 2), high / 2 + 2, high / 2 + 2);
-}
-
-void Toggle::keyPressEvent(QKeyEvent* event) {
-  if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
-    click();
-  } else {
-    QAbstractButton::keyPressEvent(event);
-  }
-}
-
-void Toggle::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) {
-    updateGeometry();
-  }
-  QAbstractButton::changeEvent(event);
+  paint_box(painter, track.adjusted(-2, -2, 2, 2), high / 2 + 2, Qt::NoBrush,
+            QPen(theme_->color(Ink::Accent), 2));
 }
 
 }  // namespace orrery::gui

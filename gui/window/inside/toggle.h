@@ -1,14 +1,12 @@
 // Toggle: one question that is on or off: "If n1 crashed now".
-//   used by: storage_view.cc    uses: type.h
+//   used by: storage_view.cc    uses: button.h, type.h
 #pragma once
 
-#include <QAbstractButton>
-
-#include "gui/paint/theme.h"
+#include "gui/window/controls/button.h"
 
 namespace orrery::gui {
 
-class Toggle : public QAbstractButton {
+class Toggle : public Pressable {
   Q_OBJECT
 
  public:
@@ -20,11 +18,6 @@ class Toggle : public QAbstractButton {
 
  protected:
   void paintEvent(QPaintEvent* event) override;
-  void keyPressEvent(QKeyEvent* event) override;
-  void changeEvent(QEvent* event) override;
-
- private:
-  const Theme* theme_;
 };
 
 }  // namespace orrery::gui

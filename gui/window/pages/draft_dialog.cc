@@ -3,10 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include <QHBoxLayout>
-#include <QVBoxLayout>
-
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 #include "lang/parser.h"
 
 namespace orrery::gui {
@@ -35,22 +33,19 @@ DraftDialog::DraftDialog(Session* session, const Theme* theme, QWidget* parent)
       words_(new Label(theme, Face::Name, Ink::Text, this)),
       line_(new CommandLine(session, this)),
       act_(new Button(theme, Button::Kind::Primary, Icon::None, phrase("Do it"), this)),
-      trouble_(new Label(theme, Face::Label, Ink::Bad, this)),
+      trouble_(new WrappedLabel(theme, Face::Label, Ink::Bad, this)),
       answer_(new QPlainTextEdit(this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(24, 20, 24, 20);
-  column->setSpacing(12);
+  auto* column = new_column(this, 12, {24, 20, 24, 20});
   column->addWidget(words_);
   column->addWidget(line_);
   auto* foot = new QHBoxLayout;
-  auto* hint = new Label(theme, Face::Label, Ink::Muted, this);
-  hint->setText(phrase("Change what you like. Tab completes, Escape leaves it."));
+  auto* hint = new Label(theme, Face::Label, Ink::Muted, this,
+                         phrase("Change what you like. Tab completes, Escape leaves it."));
   act_->set_key(phrase("Enter"));
   foot->addWidget(hint, 1);
   foot->addWidget(act_);
   column->addLayout(foot);
   column->addWidget(trouble_);
-  trouble_->setWordWrap(true);
   column->addWidget(answer_);
   answer_->setReadOnly(true);
   answer_->setFont(theme->font(Face::Mono));

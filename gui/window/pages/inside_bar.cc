@@ -1,18 +1,14 @@
 #include "gui/window/pages/inside_bar.h"
 
-#include <QHBoxLayout>
-
 #include "gui/paint/words.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
 
 InsideBar::InsideBar(const Theme* theme, QWidget* parent)
-    : QWidget(parent), theme_(theme), words_(new Label(theme, Face::Label, Ink::Muted, this)) {
-  auto* row = new QHBoxLayout(this);
-  row->setContentsMargins(32, 8, 16, 16);
-  row->setSpacing(7);
-  words_->setText(phrase("Look inside"));
+    : Surface(theme, {Ink::Page}, parent),
+      words_(new Label(theme, Face::Label, Ink::Muted, this, phrase("Look inside"))) {
+  auto* row = new_row(this, 7, {32, 8, 16, 16});
   row->addWidget(words_);
   row->addSpacing(8);
   for (const pictures::InsideRow& one : kInside) {
@@ -62,12 +58,8 @@ void InsideBar::resizeEvent(QResizeEvent* event) {
 }
 
 void InsideBar::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) fit();
+  if (is_new_look(event)) fit();
   QWidget::changeEvent(event);
-}
-
-void InsideBar::paintEvent(QPaintEvent*) {
-  QPainter(this).fillRect(rect(), theme_->color(Ink::Page));
 }
 
 }  // namespace orrery::gui

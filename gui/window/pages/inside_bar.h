@@ -9,13 +9,14 @@
 #include "gui/pictures/views/inside_rows.h"
 #include "gui/window/controls/button.h"
 #include "gui/window/controls/label.h"
+#include "gui/window/controls/surface.h"
 
 namespace orrery::gui {
 
 using pictures::kInside;
 using pictures::kTrafficPanel;
 
-class InsideBar : public QWidget {
+class InsideBar : public Surface {
   Q_OBJECT
 
  public:
@@ -31,7 +32,6 @@ class InsideBar : public QWidget {
   void asked(const QString& panel);
 
  protected:
-  void paintEvent(QPaintEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
   void changeEvent(QEvent* event) override;
   QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
@@ -40,7 +40,6 @@ class InsideBar : public QWidget {
   void offer();
   void fit();
 
-  const Theme* theme_;
   Label* words_;
   std::vector<Button*> buttons_;
   bool is_program_ = false;

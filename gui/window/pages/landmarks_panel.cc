@@ -24,8 +24,8 @@ LandmarksPanel::LandmarksPanel(Session* session, const Theme* theme, QWidget* pa
           },
           Follow::Nothing, parent) {
   setAccessibleName(phrase("landmarks"));
-  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  set_ground(Ink::Page);
+  hide_bars();
   fit();
 }
 

@@ -1,8 +1,8 @@
 #include "gui/window/pages/lecture_page.h"
 
 #include <QPainter>
-#include <QVBoxLayout>
 
+#include "gui/window/controls/parts.h"
 #include "gui/window/pages/story_page.h"
 
 namespace orrery::gui {
@@ -17,12 +17,9 @@ LecturePage::LecturePage(Session* session, const Theme& theme, QWidget* parent)
       theme_(theme.mode(), kLectureScale),
       stage_(make_stage(session, &theme_, true, this)),
       line_(new StoryLine(session, &theme_, StoryLine::Form::Large, this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+  auto* column = new_column(this);
   // What doesn't fit is for a desk.
-  stage_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  stage_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  stage_->hide_bars();
   column->addWidget(stage_, 1);
   column->addWidget(line_);
 }

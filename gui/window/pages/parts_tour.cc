@@ -21,13 +21,12 @@ PartsTour::PartsTour(const Theme* theme, QWidget* window)
     : QWidget(window),
       theme_(theme),
       card_(new QWidget(this)),
-      words_(new Label(theme, Face::Body, Ink::Text, card_)),
+      words_(new WrappedLabel(theme, Face::Body, Ink::Text, card_)),
       hint_(new Label(theme, Face::Label, Ink::Muted, card_)) {
   auto* column = new QVBoxLayout(card_);
   column->setContentsMargins(16, 12, 16, 12);
   column->addWidget(words_);
   column->addWidget(hint_);
-  words_->setWordWrap(true);
   card_->setAutoFillBackground(true);
   setFocusPolicy(Qt::StrongFocus);
   window->installEventFilter(this);

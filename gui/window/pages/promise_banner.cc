@@ -2,12 +2,11 @@
 
 #include <algorithm>
 
-#include <QAccessible>
-#include <QHBoxLayout>
 #include <QTimer>
 
 #include "gui/paint/icons.h"
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/save_dialog.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/pages/promise_script.h"
@@ -26,24 +25,17 @@ PromiseBanner::PromiseBanner(Session* session, const Theme* theme, QWidget* pare
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      promise_(new Label(theme, Face::Sentence, Ink::Text, this)),
-      witness_(new Label(theme, Face::Body, Ink::Text, this)),
+      promise_(new WrappedLabel(theme, Face::Sentence, Ink::Text, this)),
+      witness_(new WrappedLabel(theme, Face::Body, Ink::Text, this)),
       to_moment_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("To the moment"), this)),
       shorter_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Make it shorter\u2026"),
                           this)),
       save_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Save as script\u2026"),
                        this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(kBannerSide, 12, 32, 12);
-  column->setSpacing(4);
-  for (Label* one : {promise_, witness_}) {
-    one->setWordWrap(true);
-    column->addWidget(one);
-  }
-  auto* acts = new QHBoxLayout;
-  acts->setContentsMargins(0, 6, 0, 0);
-  acts->setSpacing(8);
-  for (Button* one : {to_moment_, shorter_, save_}) acts->addWidget(one);
+  auto* column = new_column(this, 4, {kBannerSide, 12, 32, 12});
+  add_all(column, {promise_, witness_});
+  auto* acts = new_row(nullptr, 8, {0, 6, 0, 0});
+  add_all(acts, {to_moment_, shorter_, save_});
   acts->addStretch();
   column->addLayout(acts);
   connect(to_moment_, &QAbstractButton::clicked, this, [this] { session_->jump(since_); });
@@ -83,9 +75,7 @@ void PromiseBanner::show_light(const CheckLight& light) {
   witness_->setText(q(said.why));
   to_moment_->setVisible(since_ != session_->position());
   show();
-  if (!is_new) return;
-  QAccessibleEvent heard(promise_, QAccessible::Alert);
-  QAccessible::updateAccessibility(&heard);
+  if (is_new) announce(promise_);
 }
 
 void PromiseBanner::ask_for_file(bool shorter) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include <QHBoxLayout>
 #include <QPainter>
 
 #include "gui/paint/icons.h"
@@ -19,14 +18,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int kResultSide = 32;
-constexpr double kWidestResult = 960;  // of what is on the page
 constexpr int kSignRoom = 60;
-
-QString with_capital(QString words) {
-  if (!words.isEmpty()) words[0] = words[0].toUpper();
-  return words;
-}
 
 // How much of all points there is.
 class PointsBar : public QWidget {
@@ -39,10 +31,7 @@ class PointsBar : public QWidget {
  protected:
   void paintEvent(QPaintEvent*) override {
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(theme_->color(Ink::Line));
-    painter.drawRoundedRect(QRectF(rect()), 5, 5);
+    paint_box(painter, QRectF(rect()), 5, theme_->color(Ink::Line));
     if (grade_->points() == 0) return;
     const double share =
         static_cast<double>(grade_->points()) / static_cast<double>(grade_->most());
@@ -61,18 +50,14 @@ class PointsBar : public QWidget {
 
 PartResult::PartResult(const Theme* theme, std::size_t part, const lab::PartGrade& grade,
                        QWidget* parent)
-    : QWidget(parent),
-      theme_(theme),
+    : Surface(theme, kBoard, parent),
       is_whole_(grade.points == grade.most),
-      name_(new Label(theme, Face::Name, Ink::Text, this)),
+      name_(new WrappedLabel(theme, Face::Name, Ink::Text, this)),
       points_(new Label(theme, Face::Name, Ink::Text, this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(kSignRoom, 16, 24, 16);
-  column->setSpacing(6);
+  auto* column = new_column(this, 6, {kSignRoom, 16, 24, 16});
   auto* row = new QHBoxLayout;
   name_->setText(grade.name.empty() ? phrase("Part %1").arg(part + 1)
                                     : with_capital(q(grade.name)));
-  name_->setWordWrap(true);
   points_->setText(phrase("%1 of %2").arg(grade.points).arg(grade.most));
   row->addWidget(name_, 1);
   row->addWidget(points_, 0, Qt::AlignTop);
@@ -97,12 +82,10 @@ void PartResult::add_reason(std::size_t part, const lab::LostPoint& lost, const 
   ways_.push_back(way);
 }
 
-void PartResult::paintEvent(QPaintEvent*) {
+void PartResult::paintEvent(QPaintEvent* event) {
+  Surface::paintEvent(event);
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(theme_->color(Ink::Line), 1));
-  painter.setBrush(theme_->color(Ink::Card));
-  painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 10, 10);
   const QPointF centre(32, 16 + name_->fontMetrics().height() / 2.0);
   painter.setPen(is_whole_ ? QPen(Qt::NoPen) : QPen(theme_->color(Ink::Bad), 2));
   painter.setBrush(is_whole_ ? QBrush(theme_->color(Ink::Good)) : QBrush(Qt::NoBrush));
@@ -114,27 +97,20 @@ void PartResult::paintEvent(QPaintEvent*) {
 // -- ResultPage
 
 ResultPage::ResultPage(Session* session, const Theme* theme, QWidget* parent)
-    : QScrollArea(parent),
+    : ScrollPage(theme, {.widest = 960, .top = 28, .bottom = 28}, parent),
       session_(session),
-      theme_(theme),
-      page_(new QWidget(this)),
-      column_(new QVBoxLayout(page_)),
       lab_(new Label(theme, Face::BodyStrong, Ink::Muted, page_)),
-      headline_(new Label(theme, Face::Headline, Ink::Text, page_)),
+      headline_(new WrappedLabel(theme, Face::Headline, Ink::Text, page_)),
       bar_(new PointsBar(theme, &grade_, page_)),
-      cards_(new QVBoxLayout),
+      cards_(new_column(nullptr, 12)),
       again_(new Button(theme, Button::Kind::Primary, Icon::Restart,
                         phrase("Get the missing points"), page_)),
       next_(new Button(theme, Button::Kind::Plain, Icon::Play, {}, page_)),
       save_(new Button(theme, Button::Kind::Plain, Icon::Copy, phrase("Save as a page\u2026"),
                        page_)),
-      note_(new Label(theme, Face::Label, Ink::Muted, page_)) {
-  setFrameShape(QFrame::NoFrame);
-  setWidgetResizable(true);
-  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+      note_(new WrappedLabel(theme, Face::Label, Ink::Muted, page_)) {
   setFocusPolicy(Qt::StrongFocus);
   setAccessibleName(phrase("your points"));
-  setWidget(page_);
   lay_out();
   connect(again_, &QAbstractButton::clicked, this, [this] {
     if (const auto open = missing(); !open.empty()) open_at(open.front(), 0);
@@ -152,14 +128,11 @@ ResultPage::ResultPage(Session* session, const Theme* theme, QWidget* parent)
 
 void ResultPage::lay_out() {
   column_->setSpacing(8);
-  headline_->setWordWrap(true);
-  note_->setWordWrap(true);
   column_->addWidget(lab_);
   column_->addWidget(headline_);
   column_->addSpacing(4);
   column_->addWidget(bar_);
   column_->addSpacing(16);
-  cards_->setSpacing(12);
   column_->addLayout(cards_);
   column_->addSpacing(16);
   auto* foot = new Flow(nullptr, 16, 8);
@@ -172,34 +145,11 @@ void ResultPage::lay_out() {
   fit();
 }
 
-void ResultPage::fit() {
-  const int wide = viewport()->width();
-  const int side = std::max(kResultSide, (wide - whole(*theme_, kWidestResult)) / 2);
-  column_->setContentsMargins(side, 28, side, 28);
-  QPalette colors = palette();
-  colors.setColor(QPalette::Window, theme_->color(Ink::Page));
-  viewport()->setPalette(colors);
-}
-
-void ResultPage::resizeEvent(QResizeEvent* event) {
-  fit();
-  QScrollArea::resizeEvent(event);
-}
-
-void ResultPage::changeEvent(QEvent* event) {
-  QScrollArea::changeEvent(event);
-  if (event->type() == QEvent::PaletteChange) fit();
-}
-
 void ResultPage::look() {
   const OpenLab& lab = session_->lab();
   lab_->setText(lab.is_open() ? lab_words(lab) : QString());
   headline_->setText(phrase("Checking what you did"));
-  for (PartResult* old : parts_) {
-    old->hide();
-    old->deleteLater();
-  }
-  parts_.clear();
+  discard_all(parts_);
   const auto grade = session_->grade_lab();
   if (grade) show_grade(*grade);
   if (!grade) show_grade({});
@@ -210,11 +160,7 @@ void ResultPage::look() {
 // What was said of a file stays as long as the lab does.
 void ResultPage::show_code(const OpenLab& lab) {
   if (shown_lab_ != lab.title) {
-    for (CodeCard* old : code_) {
-      old->hide();
-      old->deleteLater();
-    }
-    code_.clear();
+    discard_all(code_);
     shown_lab_ = lab.title;
     const QString folder = q(lab.source);
     for (const QString& name : files_to_write(folder)) {

@@ -5,18 +5,18 @@
 
 #include <vector>
 
-#include <QScrollArea>
 #include <QVBoxLayout>
 
 #include "gui/session/session.h"
 #include "gui/window/code/code_card.h"
 #include "gui/window/controls/button.h"
 #include "gui/window/controls/label.h"
+#include "gui/window/controls/surface.h"
 
 namespace orrery::gui {
 
 // One part: its sign, its name, its points; below them what is missing.
-class PartResult : public QWidget {
+class PartResult : public Surface {
   Q_OBJECT
 
  public:
@@ -38,7 +38,6 @@ class PartResult : public QWidget {
   void add_reason(std::size_t part, const lab::LostPoint& lost, const QString& begin,
                   QVBoxLayout* column);
 
-  const Theme* theme_;
   bool is_whole_;
   Label* name_;
   Label* points_;
@@ -46,7 +45,7 @@ class PartResult : public QWidget {
   std::vector<Button*> ways_;
 };
 
-class ResultPage : public QScrollArea {
+class ResultPage : public ScrollPage {
   Q_OBJECT
 
  public:
@@ -72,13 +71,8 @@ class ResultPage : public QScrollArea {
   // With the function that a student has written.
   void run_wanted(const QString& run, const QString& why);
 
- protected:
-  void changeEvent(QEvent* event) override;
-  void resizeEvent(QResizeEvent* event) override;
-
  private:
   void lay_out();
-  void fit();
   void show_grade(const lab::Grade& grade);
   void show_code(const OpenLab& lab);
   void open_at(std::size_t part, std::size_t step);
@@ -86,9 +80,6 @@ class ResultPage : public QScrollArea {
   void show_next();
 
   Session* session_;
-  const Theme* theme_;
-  QWidget* page_;
-  QVBoxLayout* column_;
   Label* lab_;
   Label* headline_;
   QWidget* bar_;

@@ -9,9 +9,7 @@ using namespace Qt::Literals::StringLiterals;
 
 QString lab_words(const OpenLab& lab) {
   if (lab.number == 0) return lab.title;
-  QString name = lab.name;
-  if (!name.isEmpty()) name[0] = name[0].toUpper();
-  return phrase("Lab %1 \u00b7 %2").arg(lab.number).arg(name);
+  return phrase("Lab %1 \u00b7 %2").arg(lab.number).arg(with_capital(lab.name));
 }
 
 QString points_words(std::size_t points, std::size_t most) {

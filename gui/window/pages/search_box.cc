@@ -8,6 +8,7 @@
 #include "gui/paint/icons.h"
 #include "gui/paint/words.h"
 #include "gui/window/controls/button.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -50,7 +51,7 @@ void SearchBox::restyle() {
 
 void SearchBox::changeEvent(QEvent* event) {
   QWidget::changeEvent(event);
-  if (event->type() == QEvent::FontChange || event->type() == QEvent::PaletteChange) restyle();
+  if (is_new_look(event)) restyle();
 }
 
 QSize SearchBox::sizeHint() const {
@@ -160,9 +161,8 @@ void SearchBox::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   const bool typing = line_->hasFocus();
-  painter.setPen(QPen(theme_->color(typing ? Ink::Accent : Ink::Line), typing ? 2 : 1));
-  painter.setBrush(theme_->color(Ink::Page));
-  painter.drawRoundedRect(QRectF(rect()).adjusted(1, 0.5, -1, -0.5), 8, 8);
+  paint_box(painter, QRectF(rect()).adjusted(1, 0.5, -1, -0.5), 8, theme_->color(Ink::Page),
+            QPen(theme_->color(typing ? Ink::Accent : Ink::Line), typing ? 2 : 1));
   const QColor muted = theme_->color(Ink::Muted);
   const double middle = height() / 2.0;
   const QPointF sign(scaled(*theme_, bare_ ? 22 : 20), middle);

@@ -1,13 +1,11 @@
 #include "gui/window/pages/story_line.h"
 
-#include <QAccessible>
-#include <QHBoxLayout>
 #include <QMenu>
-#include <QVBoxLayout>
 
 #include "gui/paint/icons.h"
 #include "gui/paint/words.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/panels/freshener.h"
 
@@ -54,12 +52,11 @@ StoryLine::StoryLine(Session* session, const Theme* theme, Form form, QWidget* p
       form_(form),
       sentence_(
           new Label(theme, form == Form::Slim ? Face::Name : Face::Sentence, Ink::Text, this)),
-      reason_(new Label(theme, form == Form::Slim ? Face::Label : Face::Body, Ink::Muted, this)),
+      reason_(
+          new WrappedLabel(theme, form == Form::Slim ? Face::Label : Face::Body, Ink::Muted, this)),
       smaller_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
-      why_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Why?"), this)),
-      freshener_(new Freshener(this, [this] { refresh(); })) {
+      why_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Why?"), this)) {
   sentence_->setWordWrap(form != Form::Slim);
-  reason_->setWordWrap(true);
   sentence_->setAccessibleName(phrase("what has just happened"));
   lay_out();
   connect(smaller_, &QAbstractButton::clicked, this, &StoryLine::show_smaller);
@@ -71,7 +68,7 @@ StoryLine::StoryLine(Session* session, const Theme* theme, Form form, QWidget* p
       Q_EMIT why_wanted();
     }
   });
-  connect(session_, &Session::cursor_moved, this, [this] { freshener_->mark(); });
+  new Freshener(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
   refresh();
 }
 
@@ -133,10 +130,7 @@ void StoryLine::refresh() {
                                       ? phrase("and 1 smaller step")
                                       : phrase("and %1 smaller steps").arg(told.smaller));
   update();
-  if (!is_new || !isVisible()) return;
-  // For who listens: the line is read when it changes.
-  QAccessibleEvent heard(sentence_, QAccessible::Alert);
-  QAccessible::updateAccessibility(&heard);
+  if (is_new && isVisible()) announce(sentence_);
 }
 
 // As long as it stands there it keeps its reason.
@@ -152,8 +146,7 @@ bool StoryLine::has_new_reason(const ToldHere& told) {
 
 // What ran along, in order; each leads to its moment.
 void StoryLine::show_smaller() {
-  auto* menu = new QMenu(this);
-  menu->setAttribute(Qt::WA_DeleteOnClose);
+  auto* menu = new_popup(this);
   const std::vector<SmallerStep> smaller = session_->smaller_steps();
   for (std::size_t i = 0; i < smaller.size() && i < kMostSmaller; ++i) {
     const std::size_t at = smaller[i].position;

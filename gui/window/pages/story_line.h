@@ -13,8 +13,6 @@
 
 namespace orrery::gui {
 
-class Freshener;
-
 class StoryLine : public QWidget {
   Q_OBJECT
 
@@ -58,7 +56,6 @@ class StoryLine : public QWidget {
   Label* reason_;
   Button* smaller_;
   Button* why_;
-  Freshener* freshener_;
 };
 
 }  // namespace orrery::gui

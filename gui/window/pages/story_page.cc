@@ -2,11 +2,9 @@
 
 #include <utility>
 
-#include <QHBoxLayout>
-#include <QVBoxLayout>
-
 #include "gui/paint/words.h"
 #include "gui/pictures/stage/stage.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/panels/inspector_panel.h"
 
@@ -35,7 +33,6 @@ PicturePanel* make_stage(Session* session, const Theme* theme, bool is_lecture, 
   };
   auto* stage = new PicturePanel(session, theme, draw, PicturePanel::Follow::Nothing, parent);
   stage->setAccessibleName(phrase("stage"));
-  stage->set_ground(Ink::Card);
   stage->set_stage(true);
   return stage;
 }
@@ -51,13 +48,10 @@ StoryPage::StoryPage(Session* session, const Theme* theme, QWidget* parent)
       line_(new StoryLine(session, theme, StoryLine::Form::Full, this)),
       landmarks_(new LandmarksPanel(session, theme, this)),
       bar_(new InsideBar(theme, this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+  auto* column = new_column(this);
   place_->addWidget(stage_);
   column->addWidget(banner_);
-  auto* row = new QHBoxLayout;
-  row->setSpacing(0);
+  auto* row = new_row(nullptr);
   row->addWidget(place_, 1);
   row->addWidget(why_);
   column->addLayout(row, 1);
@@ -79,11 +73,10 @@ StoryPage::StoryPage(Session* session, const Theme* theme, QWidget* parent)
 void StoryPage::on_inside_asked(const QString& panel) {
   if (panel.isEmpty()) return Q_EMIT all_panels_wanted();
   if (panel == QLatin1String(kTrafficPanel)) {
-    const bool is_shown = traffic_ != nullptr && place_->currentWidget() == traffic_;
+    const bool is_shown = place_->currentWidget() == traffic_;
     return is_shown ? Q_EMIT cluster_wanted() : show_traffic();
   }
-  const bool is_shown =
-      inside_ != nullptr && place_->currentWidget() == inside_ && inside_->shown() == panel;
+  const bool is_shown = place_->currentWidget() == inside_ && inside_->shown() == panel;
   if (is_shown) return Q_EMIT cluster_wanted();
   show_inside(panel);
 }
@@ -117,7 +110,8 @@ void StoryPage::show_inside(const QString& panel) {
 
 void StoryPage::show_storage() {
   if (storage_ == nullptr) {
-    storage_ = make_storage_view(session_, theme_, this, [this] { Q_EMIT cluster_wanted(); });
+    storage_ = new StorageView(session_, theme_, this);
+    connect(storage_->head(), &MemberHead::left, this, &StoryPage::cluster_wanted);
     storage_->panel()->set_motion(motion_);
     place_->addWidget(storage_);
   }
@@ -171,10 +165,10 @@ void StoryPage::show_conditions() {
 }
 
 QWidget* StoryPage::main_part() {
-  if (traffic_ != nullptr && place_->currentWidget() == traffic_) return traffic_->panel();
-  if (inside_ != nullptr && place_->currentWidget() == inside_) return inside_->panel();
-  if (storage_ != nullptr && place_->currentWidget() == storage_) return storage_->focusProxy();
-  if (fork_ != nullptr && place_->currentWidget() == fork_) return fork_;
+  if (place_->currentWidget() == traffic_) return traffic_->panel();
+  if (place_->currentWidget() == inside_) return inside_->panel();
+  if (place_->currentWidget() == storage_) return storage_->focusProxy();
+  if (place_->currentWidget() == fork_) return fork_;
   return stage_;
 }
 

@@ -1,6 +1,7 @@
 #include "gui/window/pages/tool_bar.h"
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -26,12 +27,10 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
       run_to_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Run to"), this)),
       views_(new Switch(theme, {phrase("Story"), phrase("Storage"), phrase("Engine")}, this)),
       search_(new SearchBox(session, theme, this)),
-      row_(new QHBoxLayout(this)),
+      row_(new_row(this, kBetween, {kSides, 10, kSides, 10})),
       gaps_{{new_gap(), new_gap()}} {
   run_to_->set_opens(true);
-  row_->setContentsMargins(kSides, 10, kSides, 10);
-  row_->setSpacing(kBetween);
-  for (Button* one : {back_, step_, play_, run_to_}) row_->addWidget(one);
+  add_all(row_, {back_, step_, play_, run_to_});
   row_->addSpacerItem(gaps_[0]);
   row_->addWidget(views_);
   row_->addSpacerItem(gaps_[1]);
@@ -82,7 +81,7 @@ void ToolBar::resizeEvent(QResizeEvent* event) {
 }
 
 void ToolBar::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) fit();
+  if (is_new_look(event)) fit();
   QWidget::changeEvent(event);
 }
 

@@ -2,13 +2,11 @@
 
 #include <algorithm>
 
-#include <QHBoxLayout>
 #include <QPainter>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
-#include "gui/window/panels/rows.h"
 
 namespace orrery::gui {
 namespace {
@@ -19,30 +17,16 @@ constexpr int kWhyWide = 300;  // units: pixels, as on every page
 constexpr int kNumber = 24;
 constexpr int kAround = 40;  // the page's margins, and a scroll bar
 
-template <class Widget>
-void clear(std::vector<Widget*>& widgets) {
-  for (Widget* one : widgets) {
-    one->hide();
-    one->deleteLater();  // it may be what was clicked
-  }
-  widgets.clear();
-}
-
 }  // namespace
 
 CauseRow::CauseRow(const Theme* theme, std::size_t number, const story::Cause& cause, bool is_now,
                    QWidget* parent)
-    : QAbstractButton(parent), theme_(theme), number_(q(number)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(whole(*theme, kNumber) + 20, 8, 8, 8);
-  column->setSpacing(2);
+    : Pressable(theme, parent), number_(q(number)) {
+  auto* column = new_column(this, 2, {whole(*theme, kNumber) + 20, 8, 8, 8});
   const QString step = phrase("step %1").arg(cause.position);
-  auto* place = new Label(theme, Face::LabelStrong, Ink::Muted, this);
-  place->setWordWrap(true);
-  place->setText(is_now ? step + phrase(": what you asked about") : step);
-  auto* words = new Label(theme, Face::Body, Ink::Text, this);
-  words->setWordWrap(true);
-  words->setText(q(cause.text));
+  auto* place = new WrappedLabel(theme, Face::LabelStrong, Ink::Muted, this,
+                                 is_now ? step + phrase(": what you asked about") : step);
+  auto* words = new WrappedLabel(theme, Face::Body, Ink::Text, this, q(cause.text));
   for (Label* one : {place, words}) {
     one->setAttribute(Qt::WA_TransparentForMouseEvents);
     one->setMinimumSize(1, 1);  // words wrap, and say how high they are then
@@ -50,8 +34,6 @@ CauseRow::CauseRow(const Theme* theme, std::size_t number, const story::Cause& c
   }
   setText(q(cause.text));
   setAccessibleName(step + u": "_s + q(cause.text));
-  setCursor(Qt::PointingHandCursor);
-  setFocusPolicy(Qt::TabFocus);
 }
 
 void CauseRow::set_here(bool is_here) {
@@ -63,9 +45,7 @@ void CauseRow::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   if (is_here_ || underMouse()) {
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(theme_->color(is_here_ ? Ink::SelectedTint : Ink::Faint));
-    painter.drawRoundedRect(rect(), 6, 6);
+    paint_box(painter, rect(), 6, theme_->color(is_here_ ? Ink::SelectedTint : Ink::Faint));
   }
   const double side = scaled(*theme_, kNumber);
   const QRectF circle(8, 8, side, side);
@@ -81,27 +61,21 @@ WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      text_(new Label(theme, Face::Name, Ink::Text, this)),
-      what_if_title_(new Label(theme, Face::LabelStrong, Ink::Muted, this)),
-      list_(new QVBoxLayout),
-      others_(new QVBoxLayout) {
+      text_(new WrappedLabel(theme, Face::Name, Ink::Text, this)),
+      what_if_title_(new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("What if?"))),
+      list_(new_column(nullptr, 2)),
+      others_(new_column(nullptr, 6)) {
   auto* head = new QHBoxLayout;
-  auto* title = new Label(theme, Face::LabelStrong, Ink::Muted, this);
-  title->setText(phrase("Why?"));
+  head->setContentsMargins(16, 0, 12, 0);
+  auto* title = new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("Why?"));
   auto* close = new Button(theme, Button::Kind::Link, Icon::None, phrase("Close"), this);
   head->addWidget(title, 1);
   head->addWidget(close);
   auto* page = new QWidget;
-  auto* column = new QVBoxLayout(page);
-  column->setContentsMargins(16, 4, 12, 12);
-  column->setSpacing(10);
-  text_->setWordWrap(true);
+  auto* column = new_column(page, 10, {16, 4, 12, 12});
   text_->setMinimumSize(1, 1);
-  what_if_title_->setText(phrase("What if?"));
   auto* conditions =
       new Button(theme, Button::Kind::Link, Icon::None, phrase("The conditions in the code"), this);
-  list_->setSpacing(2);
-  others_->setSpacing(6);
   column->addWidget(text_);
   column->addLayout(list_);
   column->addWidget(what_if_title_);
@@ -109,17 +83,8 @@ WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
   column->addWidget(conditions, 0, Qt::AlignLeft);
   column->addStretch();
   auto* scroll = new QScrollArea(this);
-  scroll->setWidgetResizable(true);
-  scroll->setFrameShape(QFrame::NoFrame);
-  scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  scroll->viewport()->setAutoFillBackground(false);
-  scroll->setWidget(page);
-  page->setAutoFillBackground(false);  // which setWidget() has turned on
-  make_bars_thin(*scroll);
-  auto* whole_column = new QVBoxLayout(this);
-  whole_column->setContentsMargins(0, 8, 0, 0);
-  whole_column->setSpacing(0);
-  head->setContentsMargins(16, 0, 12, 0);
+  let_scroll_on_ground(*scroll, page);
+  auto* whole_column = new_column(this, 0, {0, 8, 0, 0});
   whole_column->addLayout(head);
   whole_column->addWidget(scroll, 1);
   setMinimumWidth(whole(*theme, kWhyWide));
@@ -156,8 +121,8 @@ void WhyPanel::follow() {
 }
 
 void WhyPanel::show_answer() {
-  clear(causes_);
-  clear(what_if_);
+  discard_all(causes_);
+  discard_all(what_if_);
   text_->setText(q(answer_.text));
   for (std::size_t i = 0; i < answer_.causes.size(); ++i) {
     const story::Cause& cause = answer_.causes[i];

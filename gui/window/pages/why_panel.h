@@ -18,7 +18,7 @@ class QVBoxLayout;
 namespace orrery::gui {
 
 // A cause in the list: its number, its step, its sentence.
-class CauseRow : public QAbstractButton {
+class CauseRow : public Pressable {
   Q_OBJECT
 
  public:
@@ -31,7 +31,6 @@ class CauseRow : public QAbstractButton {
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  const Theme* theme_;
   QString number_;
   bool is_here_ = false;
 };

@@ -12,8 +12,6 @@
 namespace orrery::gui {
 namespace {
 
-using namespace Qt::Literals::StringLiterals;
-
 constexpr double kClaimHeight = 27;
 constexpr double kLightSize = 16;
 constexpr double kLightColumn = 36;
@@ -66,8 +64,7 @@ ChecksPanel::ChecksPanel(Session* session, const Theme* theme, QWidget* parent)
     : QTableView(parent),
       session_(session),
       theme_(theme),
-      model_(new ChecksModel(session, theme, this)),
-      freshener_(new Freshener(this, [this] { refresh(); })) {
+      model_(new ChecksModel(session, theme, this)) {
   setModel(model_);
   setItemDelegate(new RowDelegate(theme, kClaimHeight, this));
   setItemDelegateForColumn(ChecksModel::Light, new LightDelegate(theme, kClaimHeight, this));
@@ -81,8 +78,8 @@ ChecksPanel::ChecksPanel(Session* session, const Theme* theme, QWidget* parent)
   horizontalHeader()->setStretchLastSection(true);
   verticalHeader()->hide();
   verticalHeader()->setMinimumSectionSize(8);
-  connect(session, &Session::cursor_moved, this, [this] { freshener_->mark(); });
-  connect(session, &Session::console_changed, this, [this] { freshener_->mark(); });
+  new Freshener(this, session_, {&Session::cursor_moved, &Session::console_changed},
+                [this] { refresh(); });
   connect(this, &QAbstractItemView::clicked, this, &ChecksPanel::open_row);
 }
 

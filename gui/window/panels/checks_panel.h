@@ -8,8 +8,6 @@
 
 namespace orrery::gui {
 
-class Freshener;
-
 class ChecksPanel : public QTableView {
   Q_OBJECT
 
@@ -26,7 +24,6 @@ class ChecksPanel : public QTableView {
   Session* session_;
   const Theme* theme_;
   ChecksModel* model_;
-  Freshener* freshener_;
   int measured_at_ = 0;  // the text's size when rows were made as high as their words
 };
 

@@ -2,12 +2,11 @@
 
 #include <algorithm>
 
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 
 namespace orrery::gui {
 namespace {
@@ -123,19 +122,14 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
       session_(session),
       theme_(theme),
       log_(new ConsoleLog(this)),
-      prompt_(new Label(theme, Face::Mono, Ink::Accent, this)),
+      prompt_(new Label(theme, Face::Mono, Ink::Accent, this, u">"_s)),
       line_(new CommandLine(session, this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+  auto* column = new_column(this);
   column->addWidget(log_);
-  auto* row = new QHBoxLayout;
-  row->setContentsMargins(12, 2, 4, 4);
-  row->setSpacing(2);
+  auto* row = new_row(nullptr, 2, {12, 2, 4, 4});
   row->addWidget(prompt_);
   row->addWidget(line_, 1);
   column->addLayout(row);
-  prompt_->setText(u">"_s);
   line_->setFrame(false);
   log_->setReadOnly(true);
   log_->setUndoRedoEnabled(false);

@@ -3,11 +3,17 @@
 #include <QEvent>
 #include <QWidget>
 
+#include "gui/session/session.h"
+#include "gui/window/controls/parts.h"
+
 namespace orrery::gui {
 
-Freshener::Freshener(QWidget* widget, std::function<void()> refresh)
+Freshener::Freshener(QWidget* widget, const Session* session,
+                     std::initializer_list<void (Session::*)()> changes,
+                     std::function<void()> refresh)
     : QObject(widget), widget_(widget), refresh_(std::move(refresh)) {
   widget->installEventFilter(this);
+  for (const auto change : changes) connect(session, change, this, &Freshener::mark);
 }
 
 void Freshener::mark() {
@@ -19,7 +25,7 @@ void Freshener::mark() {
 
 bool Freshener::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() == QEvent::Show) run();
-  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) mark();
+  if (is_new_look(event)) mark();
   return QObject::eventFilter(watched, event);
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <functional>
+#include <initializer_list>
 
 #include <QObject>
 
@@ -11,12 +12,13 @@ class QWidget;
 
 namespace orrery::gui {
 
-class Freshener : public QObject {
-  Q_OBJECT
+class Session;
 
+class Freshener : public QObject {
  public:
-  // The widget owns it.
-  Freshener(QWidget* widget, std::function<void()> refresh);
+  // The widget owns it. Each of these signals of the session marks it.
+  Freshener(QWidget* widget, const Session* session,
+            std::initializer_list<void (Session::*)()> changes, std::function<void()> refresh);
 
   void mark();
 

@@ -5,9 +5,9 @@
 #include <QFontMetricsF>
 #include <QHeaderView>
 #include <QTabBar>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/panels/freshener.h"
 
@@ -38,17 +38,16 @@ InspectorPanel::InspectorPanel(Session* session, const Theme* theme, QWidget* pa
       tree_(new RowTree(theme, this)),
       why_(new QLabel(this)),
       guards_(new QListWidget(this)),
-      bytes_title_(new Label(theme, Face::LabelStrong, Ink::Muted, this)),
+      bytes_title_(new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("Its bytes"))),
       bytes_(new QPlainTextEdit(this)),
-      freshener_(new Freshener(this, [this] { refresh(); })) {
+      freshener_(new Freshener(this, session, {&Session::cursor_moved, &Session::selection_changed},
+                               [this] { refresh(); })) {
   setDocumentMode(true);
   tabBar()->setDrawBase(false);
   tabBar()->setFocusPolicy(Qt::TabFocus);
   addTab(make_thing_page(), phrase("What it is"));
   addTab(make_why_page(), phrase("Why?"));
   restyle();
-  connect(session_, &Session::cursor_moved, this, [this] { freshener_->mark(); });
-  connect(session_, &Session::selection_changed, this, [this] { freshener_->mark(); });
   connect(this, &QTabWidget::currentChanged, this, [this] { freshener_->mark(); });
 }
 
@@ -58,15 +57,12 @@ QWidget* InspectorPanel::make_thing_page() {
   tree_->setIndentation(14);
   tree_->header()->setMinimumSectionSize(20);
   tree_->setAccessibleName(phrase("selected thing"));
-  bytes_title_->setText(phrase("Its bytes"));
   bytes_->setReadOnly(true);
   bytes_->setFrameShape(QFrame::NoFrame);
   bytes_->setLineWrapMode(QPlainTextEdit::NoWrap);
   bytes_->setAccessibleName(phrase("its bytes"));
   auto* page = new QWidget(this);
-  auto* column = new QVBoxLayout(page);
-  column->setContentsMargins(0, 2, 0, 0);
-  column->setSpacing(2);
+  auto* column = new_column(page, 2, {0, 2, 0, 0});
   column->addWidget(tree_, 1);
   column->addWidget(bytes_title_);
   column->addWidget(bytes_);
@@ -132,10 +128,7 @@ void InspectorPanel::refresh_thing() {
   InspectorNode shown{.name = {}, .value = {}};
   shown.children.push_back(std::move(now));
   model_->show(std::move(shown));
-  const QModelIndex thing = model_->index(0, 0, {});
-  const bool is_open = !has_name_ && model_->rowCount(thing) > 0;
-  if (is_open) tree_->setRootIndex(thing);
-  tree_->expandToDepth(is_open ? 0 : 1);
+  tree_->expandToDepth(1);
   Q_EMIT shows(name);
   shown_bytes_ = bytes_of(session_->world(), ref);
   bytes_title_->setVisible(!shown_bytes_.empty());

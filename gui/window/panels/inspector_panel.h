@@ -27,8 +27,6 @@ class InspectorPanel : public QTabWidget {
   QLabel* why_label() { return why_; }
   QPlainTextEdit* bytes() { return bytes_; }
   void show_why() { setCurrentIndex(1); }
-  // Somebody else says what is chosen: its own row is left out.
-  void leave_out_name() { has_name_ = false; }
 
  Q_SIGNALS:
   // The name of the chosen thing: "entry 6".
@@ -57,7 +55,6 @@ class InspectorPanel : public QTabWidget {
   QPlainTextEdit* bytes_;
   Freshener* freshener_;
   Bytes shown_bytes_;
-  bool has_name_ = true;
 };
 
 }  // namespace orrery::gui

@@ -61,14 +61,12 @@ Ref ref_of(const sim::Action& action) {
     const server::Address& to = deliver->message.to;
     return {.kind = Ref::Kind::Message,
             .member = to.kind == server::Address::Kind::Member ? to.no : 0,
-            .text = QString(q(sim::to_text(deliver->message))).toStdString()};
+            .text = sim::to_text(deliver->message)};
   }
   if (const auto* run = get_if<sim::RunLane>(&action)) {
-    return {.kind = Ref::Kind::Lane,
-            .member = run->member,
-            .text = QString(q(server::to_text(run->lane))).toStdString()};
+    return {.kind = Ref::Kind::Lane, .member = run->member, .text = server::to_text(run->lane)};
   }
-  return {.kind = Ref::Kind::Action, .text = QString(q(sim::to_text(action))).toStdString()};
+  return {.kind = Ref::Kind::Action, .text = sim::to_text(action)};
 }
 
 NextRow row_of(const sim::World& world, const sim::EnabledAction& enabled) {

@@ -6,9 +6,9 @@
 #include <QHeaderView>
 #include <QScrollBar>
 #include <QSignalBlocker>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/panels/freshener.h"
 
@@ -30,11 +30,8 @@ NextStepsPanel::NextStepsPanel(Session* session, const Theme* theme, QWidget* pa
       theme_(theme),
       view_(new RowTree(theme, this)),
       filter_(new QLineEdit(this)),
-      model_(new NextStepsModel(session, theme, this)),
-      freshener_(new Freshener(this, [this] { refresh(); })) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(4, 4, 4, 0);
-  column->setSpacing(2);
+      model_(new NextStepsModel(session, theme, this)) {
+  auto* column = new_column(this, 2, {4, 4, 4, 0});
   column->addWidget(view_);
   column->addWidget(filter_);
   filter_->setPlaceholderText(phrase("Show only: n2, MsgApp, commit \u2026"));
@@ -55,8 +52,8 @@ NextStepsPanel::NextStepsPanel(Session* session, const Theme* theme, QWidget* pa
 }
 
 void NextStepsPanel::connect_all() {
-  connect(session_, &Session::cursor_moved, this, [this] { freshener_->mark(); });
-  connect(session_, &Session::history_changed, this, [this] { freshener_->mark(); });
+  new Freshener(this, session_, {&Session::cursor_moved, &Session::history_changed},
+                [this] { refresh(); });
   // Both a double click and Enter arrive as `activated` or `doubleClicked`, depending on the platform's style.
   connect(view_, &QTreeView::doubleClicked, this, &NextStepsPanel::perform);
   connect(view_, &QTreeView::clicked, this, [this](const QModelIndex& index) {

@@ -10,8 +10,6 @@
 
 namespace orrery::gui {
 
-class Freshener;
-
 class NextStepsPanel : public QWidget {
   Q_OBJECT
 
@@ -42,7 +40,6 @@ class NextStepsPanel : public QWidget {
   RowTree* view_;
   QLineEdit* filter_;
   NextStepsModel* model_;
-  Freshener* freshener_;
   bool is_filtered_ = false;
   QStringList open_;  // titles of folded groups that the reader has opened
 };

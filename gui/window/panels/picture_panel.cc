@@ -11,13 +11,13 @@
 #include <QMenu>
 #include <QPainter>
 #include <QScrollBar>
-#include <QStyle>
 #include <QToolTip>
 
 #include "gui/paint/glossary.h"
 #include "gui/paint/painter.h"
 #include "gui/paint/words.h"
 #include "gui/pictures/base/motion.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/panels/accessible_picture.h"
 #include "gui/window/panels/choice_menu.h"
 
@@ -38,12 +38,6 @@ Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QR
     scene.badges.push_back(session.hash_badge(no));
   }
   return scene;
-}
-
-Motion usual_motion(const QWidget& widget) {
-  const int millis =
-      widget.style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, &widget);
-  return millis > 0 ? Motion::Moves : Motion::Rings;
 }
 
 PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, Follow follow,
@@ -88,6 +82,15 @@ QPointF PicturePanel::origin() const {
 
 QPointF PicturePanel::on_picture(QPointF at) const {
   return at + origin();
+}
+
+int PicturePanel::item_under(QPointF at) {
+  return picture().item_at(plain(on_picture(at)));
+}
+
+void PicturePanel::hide_bars() {
+  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 }
 
 // Two passes at most: the first tells the size, the second, if bars moved, what is seen.
@@ -249,7 +252,7 @@ void PicturePanel::press(int item, Qt::KeyboardModifiers modifiers) {
 void PicturePanel::mousePressEvent(QMouseEvent* event) {
   if (event->button() != Qt::LeftButton) return;
   end_motion();
-  const int item = picture().item_at(plain(on_picture(event->position())));
+  const int item = item_under(event->position());
   pressed_ = -1;
   came_by_key_ = false;
   focus(item);
@@ -258,7 +261,7 @@ void PicturePanel::mousePressEvent(QMouseEvent* event) {
 
 void PicturePanel::mouseMoveEvent(QMouseEvent* event) {
   if ((event->buttons() & Qt::LeftButton) != 0 && pressed_ >= 0) {
-    press(picture().item_at(plain(on_picture(event->position()))), event->modifiers());
+    press(item_under(event->position()), event->modifiers());
   }
 }
 
@@ -267,7 +270,7 @@ void PicturePanel::mouseReleaseEvent(QMouseEvent*) {
 }
 
 void PicturePanel::mouseDoubleClickEvent(QMouseEvent* event) {
-  const int item = picture().item_at(plain(on_picture(event->position())));
+  const int item = item_under(event->position());
   if (item < 0 || picture_.items[static_cast<std::size_t>(item)].on_press) return;
   act_on(item);
 }
@@ -296,9 +299,8 @@ void PicturePanel::keyPressEvent(QKeyEvent* event) {
 
 void PicturePanel::contextMenuEvent(QContextMenuEvent* event) {
   const bool by_key = event->reason() == QContextMenuEvent::Keyboard;
-  const int item = by_key ? focused_ : picture().item_at(plain(on_picture(event->pos())));
-  auto* menu = new QMenu(this);
-  menu->setAttribute(Qt::WA_DeleteOnClose);
+  const int item = by_key ? focused_ : item_under(event->pos());
+  auto* menu = new_popup(this);
   if (item >= 0) {
     focus(item);
     const Item one = picture().items[static_cast<std::size_t>(item)];
@@ -318,7 +320,7 @@ void PicturePanel::contextMenuEvent(QContextMenuEvent* event) {
 }
 
 void PicturePanel::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) stale();
+  if (is_new_look(event)) stale();
   QAbstractScrollArea::changeEvent(event);
 }
 

@@ -29,8 +29,6 @@ enum class Motion : std::uint8_t {
   Moves,  // for a moment; the next press ends it
   Rings,  // nothing moves: what has changed is ringed for a second
 };
-// As the reader's desktop wants it.
-Motion usual_motion(const QWidget& widget);
 
 class PicturePanel : public QAbstractScrollArea {
   Q_OBJECT
@@ -42,6 +40,7 @@ class PicturePanel : public QAbstractScrollArea {
 
   // What lies behind the picture.
   void set_ground(Ink ground) { ground_ = ground; }
+  void hide_bars();
   // On the stage Up and Down alone go from thing to thing, and a click beside all of them chooses nothing.
   void set_stage(bool is_stage) { is_stage_ = is_stage; }
   bool is_stage() const { return is_stage_; }
@@ -76,6 +75,8 @@ class PicturePanel : public QAbstractScrollArea {
   QSize sizeHint() const override { return {320, 200}; }
 
   QPointF on_picture(QPointF at) const;
+  // -1 = none.
+  int item_under(QPointF at);
   Session& session() { return *session_; }
   const Theme& theme() const { return *theme_; }
 
@@ -105,7 +106,7 @@ class PicturePanel : public QAbstractScrollArea {
   int place_ = 0;  // of the last one that had it: where the arrows go on when it is gone
   int pressed_ = -1;
   bool came_by_key_ = true;  // the focus
-  Ink ground_ = Ink::Page;
+  Ink ground_ = Ink::Card;
   bool is_stage_ = false;
   Motion motion_ = Motion::None;
   bool cursor_moved_ = false;  // since the picture was made

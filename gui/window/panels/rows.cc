@@ -2,7 +2,6 @@
 
 #include <QHeaderView>
 #include <QPainter>
-#include <QScrollBar>
 
 #include "gui/paint/shaped_words.h"
 #include "gui/window/controls/type.h"
@@ -61,19 +60,6 @@ void RowTree::drawRow(QPainter* painter, const QStyleOptionViewItem& option,
     painter->restore();
   }
   QTreeView::drawRow(painter, option, index);
-}
-
-void make_bars_thin(QWidget& widget) {
-  using namespace Qt::Literals::StringLiterals;
-  const QString look =
-      u"QScrollBar { background: transparent; border: none; }"
-      "QScrollBar:vertical { width: 10px; } QScrollBar:horizontal { height: 10px; }"
-      "QScrollBar::handle { background: palette(mid); border-radius: 3px; margin: 2px; }"
-      "QScrollBar::handle:vertical { min-height: 24px; }"
-      "QScrollBar::handle:horizontal { min-width: 24px; }"
-      "QScrollBar::add-line, QScrollBar::sub-line { width: 0; height: 0; }"
-      "QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }"_s;
-  for (QScrollBar* bar : widget.findChildren<QScrollBar*>()) bar->setStyleSheet(look);
 }
 
 void make_calm(QAbstractItemView& view) {

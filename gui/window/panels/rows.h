@@ -46,8 +46,6 @@ class RowTree : public QTreeView {
   const Theme* theme_;
 };
 
-// Thin bars without arrows, for all that scrolls in the widget.
-void make_bars_thin(QWidget& widget);
 // Neither frame nor grid; the row paints its own ground.
 void make_calm(QAbstractItemView& view);
 

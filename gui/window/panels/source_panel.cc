@@ -1,9 +1,9 @@
 #include "gui/window/panels/source_panel.h"
 
 #include <QTextBlock>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/panels/freshener.h"
 #include "host/files.h"
 #include "host/home.h"
@@ -17,11 +17,8 @@ SourcePanel::SourcePanel(Session* session, const Theme* theme, QWidget* parent)
       session_(session),
       theme_(theme),
       title_(new QLabel(this)),
-      text_(new QPlainTextEdit(this)),
-      freshener_(new Freshener(this, [this] { refresh(); })) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+      text_(new QPlainTextEdit(this)) {
+  auto* column = new_column(this);
   column->addWidget(title_);
   column->addWidget(text_);
   title_->setContentsMargins(6, 2, 6, 2);
@@ -30,7 +27,7 @@ SourcePanel::SourcePanel(Session* session, const Theme* theme, QWidget* parent)
   text_->setLineWrapMode(QPlainTextEdit::NoWrap);
   text_->setFrameShape(QFrame::NoFrame);
   text_->setAccessibleName(phrase("source of the deciding condition"));
-  connect(session_, &Session::cursor_moved, this, [this] { freshener_->mark(); });
+  new Freshener(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
 }
 
 void SourcePanel::refresh() {

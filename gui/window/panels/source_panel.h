@@ -10,8 +10,6 @@
 
 namespace orrery::gui {
 
-class Freshener;
-
 class SourcePanel : public QWidget {
   Q_OBJECT
 
@@ -30,7 +28,6 @@ class SourcePanel : public QWidget {
   QLabel* title_;
   QPlainTextEdit* text_;
   QString shown_;
-  Freshener* freshener_;
 };
 
 }  // namespace orrery::gui

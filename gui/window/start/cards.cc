@@ -5,7 +5,6 @@
 
 #include <QFileInfo>
 #include <QFontMetricsF>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QPainter>
 
@@ -16,8 +15,6 @@
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
-
-using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
@@ -45,36 +42,6 @@ void paint_disc(QPainter& painter, const Theme& theme, Icon icon, double middle,
 
 }  // namespace
 
-void paint_board(QPainter& painter, const Theme& theme, const QRect& area) {
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(theme.color(Ink::Line), 1));
-  painter.setBrush(theme.color(Ink::Card));
-  painter.drawRoundedRect(QRectF(area).adjusted(0.5, 0.5, -0.5, -0.5), 10, 10);
-}
-
-Card::Card(const Theme* theme, QWidget* parent) : QAbstractButton(parent), theme_(theme) {
-  setFocusPolicy(Qt::TabFocus);
-  setCursor(Qt::PointingHandCursor);
-}
-
-void Card::keyPressEvent(QKeyEvent* event) {
-  if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
-    click();
-  } else {
-    QAbstractButton::keyPressEvent(event);
-  }
-}
-
-void Card::enterEvent(QEnterEvent* event) {
-  update();
-  QAbstractButton::enterEvent(event);
-}
-
-void Card::leaveEvent(QEvent* event) {
-  update();
-  QAbstractButton::leaveEvent(event);
-}
-
 void Card::focusInEvent(QFocusEvent* event) {
   const Qt::FocusReason reason = event->reason();
   if (reason != Qt::ActiveWindowFocusReason) {
@@ -89,11 +56,6 @@ void Card::focusOutEvent(QFocusEvent* event) {
   QAbstractButton::focusOutEvent(event);
 }
 
-void Card::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::FontChange) updateGeometry();
-  QAbstractButton::changeEvent(event);
-}
-
 bool Card::is_marked() const {
   return (hasFocus() && by_key_) || underMouse() || isDown();
 }
@@ -101,13 +63,11 @@ bool Card::is_marked() const {
 void Card::paint_frame(QPainter& painter, Ink fill) {
   const bool marked = is_marked();
   const bool filled = fill != Ink::Card;
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(theme_->color(marked   ? (filled ? Ink::Text : Ink::Accent)
-                                    : filled ? fill
-                                             : Ink::Line),
-                      marked ? 2 : 1));
-  painter.setBrush(theme_->color(fill));
-  painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 10, 10);
+  paint_box(painter, inside_of(this, 1), 10, theme_->color(fill),
+            QPen(theme_->color(marked   ? (filled ? Ink::Text : Ink::Accent)
+                               : filled ? fill
+                                        : Ink::Line),
+                 marked ? 2 : 1));
 }
 
 // -- Invitation
@@ -127,50 +87,48 @@ void Invitation::set_words(const QString& title, const QString& more) {
 }
 
 QSizeF Invitation::words_size(double width) const {
-  const double room = width - scaled(theme(), kWordsLeft) - scaled(theme(), 14);
-  const QSizeF title = wrapped(theme(), Face::Name, text(), room);
-  const QSizeF below = wrapped(theme(), Face::Body, more_, room);
+  const double room = width - scaled(*theme_, kWordsLeft) - scaled(*theme_, 14);
+  const QSizeF title = wrapped(*theme_, Face::Name, text(), room);
+  const QSizeF below = wrapped(*theme_, Face::Body, more_, room);
   return {std::max(title.width(), below.width()), title.height() + below.height() + 4};
 }
 
 QSize Invitation::sizeHint() const {
-  return {whole(theme(), 384), minimumSizeHint().height()};
+  return {whole(*theme_, 384), minimumSizeHint().height()};
 }
 
 QSize Invitation::minimumSizeHint() const {
-  const double width = scaled(theme(), 300);
+  const double width = scaled(*theme_, 300);
   const double height =
-      std::max(words_size(width).height() + scaled(theme(), 24), scaled(theme(), 68));
+      std::max(words_size(width).height() + scaled(*theme_, 24), scaled(*theme_, 68));
   return {static_cast<int>(width), static_cast<int>(height)};
 }
 
 void Invitation::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   paint_frame(painter, first_ ? Ink::Accent : Ink::Card);
-  paint_disc(painter, theme(), icon_, height() / 2.0, first_);
-  const double left = scaled(theme(), kWordsLeft);
-  const double wide = width() - left - scaled(theme(), 14);
-  const double title = wrapped(theme(), Face::Name, text(), wide).height();
+  paint_disc(painter, *theme_, icon_, height() / 2.0, first_);
+  const double left = scaled(*theme_, kWordsLeft);
+  const double wide = width() - left - scaled(*theme_, 14);
+  const double title = wrapped(*theme_, Face::Name, text(), wide).height();
   const double top = (height() - words_size(width()).height()) / 2;
-  painter.setPen(theme().color(first_ ? Ink::OnAccent : Ink::Text));
-  painter.setFont(theme().font(Face::Name));
+  painter.setPen(theme_->color(first_ ? Ink::OnAccent : Ink::Text));
+  painter.setFont(theme_->font(Face::Name));
   painter.drawText(QRectF(left, top, wide, title + 2), Qt::TextWordWrap, text());
-  painter.setPen(theme().color(first_ ? Ink::OnAccent : Ink::Muted));
-  painter.setFont(theme().font(Face::Body));
+  painter.setPen(theme_->color(first_ ? Ink::OnAccent : Ink::Muted));
+  painter.setFont(theme_->font(Face::Body));
   painter.drawText(QRectF(left, top + title + 4, wide, height()), Qt::TextWordWrap, more_);
 }
 
 // -- RecentCard
 
 RecentCard::RecentCard(const Theme* theme, QWidget* parent)
-    : QWidget(parent),
-      theme_(theme),
+    : Surface(theme, kBoard, parent),
       column_(new QVBoxLayout(this)),
       new_cluster_(new Button(theme, Button::Kind::Link, Icon::None, phrase("New cluster"), this)) {
   column_->setSpacing(0);
   auto* head = new QHBoxLayout;
-  auto* title = new Label(theme, Face::Name, Ink::Text, this);
-  title->setText(phrase("Recent"));
+  auto* title = new Label(theme, Face::Name, Ink::Text, this, phrase("Recent"));
   title->setIndent(4);
   head->addWidget(title, 1);
   head->addWidget(new_cluster_);
@@ -198,9 +156,10 @@ void RecentCard::show_files(const QStringList& files) {
   }
 }
 
-void RecentCard::paintEvent(QPaintEvent*) {
+void RecentCard::paintEvent(QPaintEvent* event) {
+  Surface::paintEvent(event);
   QPainter painter(this);
-  paint_board(painter, *theme_, rect());
+  painter.setRenderHint(QPainter::Antialiasing);
   paint_disc(painter, *theme_, Icon::Clock, height() / 2.0, false);
 }
 
@@ -225,47 +184,47 @@ void LabCard::show_done(std::size_t parts) {
 }
 
 QSize LabCard::sizeHint() const {
-  const int width = whole(theme(), kLabWidth);
+  const int width = whole(*theme_, kLabWidth);
   return {width, heightForWidth(width)};
 }
 
 QSize LabCard::minimumSizeHint() const {
-  const int least = whole(theme(), kLabWidth);
+  const int least = whole(*theme_, kLabWidth);
   return {least, heightForWidth(std::max(least, width()))};
 }
 
 // A long name goes on in a second line.
 int LabCard::heightForWidth(int width) const {
-  const double room = width - scaled(theme(), kLabName) - kLabSide;
-  const double name = wrapped(theme(), Face::Body, words_.name, room).height();
-  return static_cast<int>(std::ceil(name + scaled(theme(), kLabFoot)));
+  const double room = width - scaled(*theme_, kLabName) - kLabSide;
+  const double name = wrapped(*theme_, Face::Body, words_.name, room).height();
+  return static_cast<int>(std::ceil(name + scaled(*theme_, kLabFoot)));
 }
 
 void LabCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   if (is_marked()) paint_frame(painter, Ink::Card);
-  const double left = scaled(theme(), kLabName);
-  const double top = scaled(theme(), 4);
+  const double left = scaled(*theme_, kLabName);
+  const double top = scaled(*theme_, 4);
   const double room = width() - left - kLabSide;
-  const double line = font_ruler(theme().scale()).height(Face::Body);
-  painter.setPen(theme().color(Ink::Accent));
-  painter.setFont(theme().font(Face::BodyStrong));
-  painter.drawText(QRectF(0, top, left - scaled(theme(), 8), line), Qt::AlignRight,
+  const double line = font_ruler(theme_->scale()).height(Face::Body);
+  painter.setPen(theme_->color(Ink::Accent));
+  painter.setFont(theme_->font(Face::BodyStrong));
+  painter.drawText(QRectF(0, top, left - scaled(*theme_, 8), line), Qt::AlignRight,
                    QString::number(words_.number));
-  painter.setPen(theme().color(Ink::Text));
-  painter.setFont(theme().font(Face::Body));
+  painter.setPen(theme_->color(Ink::Text));
+  painter.setFont(theme_->font(Face::Body));
   painter.drawText(QRectF(left, top, room, height()), Qt::TextWordWrap, words_.name);
-  paint_parts(painter, QRectF(left, height() - scaled(theme(), 9), room, scaled(theme(), 4)));
+  paint_parts(painter, QRectF(left, height() - scaled(*theme_, 9), room, scaled(*theme_, 4)));
 }
 
 void LabCard::paint_parts(QPainter& painter, const QRectF& room) const {
   const double gap = 4;
-  const double wide = scaled(theme(), 20);
+  const double wide = scaled(*theme_, 20);
   painter.setRenderHint(QPainter::Antialiasing);
   for (std::size_t i = 0; i < words_.parts; ++i) {
     const bool done = i < words_.done;
-    painter.setPen(QPen(theme().color(done ? Ink::Good : Ink::Wire), 1));
-    painter.setBrush(theme().color(done ? Ink::Good : Ink::Faint));
+    painter.setPen(QPen(theme_->color(done ? Ink::Good : Ink::Wire), 1));
+    painter.setBrush(theme_->color(done ? Ink::Good : Ink::Faint));
     const double x = room.left() + static_cast<double>(i) * (wide + gap);
     painter.drawRoundedRect(QRectF(x, room.top(), wide, room.height()), 2, 2);
   }

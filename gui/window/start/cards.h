@@ -10,31 +10,26 @@
 #include "gui/paint/icons.h"
 #include "gui/paint/theme.h"
 #include "gui/window/controls/button.h"
+#include "gui/window/controls/surface.h"
 
 namespace orrery::gui {
 
 // A button of many words: it has the keyboard's focus by Tab, and Enter presses it. That it has the focus is shown to
 // who came by key.
-class Card : public QAbstractButton {
+class Card : public Pressable {
   Q_OBJECT
 
  public:
-  Card(const Theme* theme, QWidget* parent);
+  Card(const Theme* theme, QWidget* parent) : Pressable(theme, parent) {}
 
  protected:
-  void keyPressEvent(QKeyEvent* event) override;
   void focusInEvent(QFocusEvent* event) override;
   void focusOutEvent(QFocusEvent* event) override;
-  void enterEvent(QEnterEvent* event) override;
-  void leaveEvent(QEvent* event) override;
-  void changeEvent(QEvent* event) override;
   // Pointed at, pressed, or chosen by key.
   bool is_marked() const;
   void paint_frame(QPainter& painter, Ink fill);
-  const Theme& theme() const { return *theme_; }
 
  private:
-  const Theme* theme_;
   bool by_key_ = false;
 };
 
@@ -63,10 +58,7 @@ class Invitation : public Card {
 };
 
 // What was open last, each a click away; and a new cluster.
-// A card's ground and edge for what is no button itself.
-void paint_board(QPainter& painter, const Theme& theme, const QRect& area);
-
-class RecentCard : public QWidget {
+class RecentCard : public Surface {
   Q_OBJECT
 
  public:
@@ -84,7 +76,6 @@ class RecentCard : public QWidget {
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  const Theme* theme_;
   std::vector<Button*> files_;
   QVBoxLayout* column_;
   Button* new_cluster_;

@@ -3,14 +3,13 @@
 #include <algorithm>
 #include <array>
 
-#include <QPainter>
 #include <QRegularExpression>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
 #include "gui/session/lab.h"
 #include "gui/window/controls/flow.h"
 #include "gui/window/controls/label.h"
+#include "gui/window/controls/surface.h"
 #include "host/files.h"
 
 namespace orrery::gui {
@@ -43,37 +42,17 @@ int minutes_of(const QString& text) {
   return about.match(text).captured(1).toInt();
 }
 
-QString capital(QString words) {
-  if (!words.isEmpty()) words[0] = words[0].toUpper();
-  return words;
-}
-
 ShelfLab read_shelf_lab(const lab::Lab& lab) {
   const auto text = host::read_file(lab.text());
   const QString folder = q(lab.folder).section(u'/', -1);
   const OpenLab head = lab_head(folder, text ? q(*text) : QString());
   return {.path = q(lab.folder),
           .folder = folder,
-          .name = capital(head.name),
+          .name = with_capital(head.name),
           .number = lab.number,
           .minutes = minutes_of(head.text),
           .parts = static_cast<std::size_t>(head.parts.size())};
 }
-
-// The labs of one group.
-class Board : public QWidget {
- public:
-  Board(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(theme) {}
-
- protected:
-  void paintEvent(QPaintEvent*) override {
-    QPainter painter(this);
-    paint_board(painter, *theme_, rect());
-  }
-
- private:
-  const Theme* theme_;
-};
 
 std::vector<ShelfLab> read_shelf() {
   std::vector<ShelfLab> out;
@@ -115,15 +94,10 @@ Shelf::Shelf(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(them
 // A title, and below it a board for what is added.
 QVBoxLayout* Shelf::begin_group(const QString& words) {
   auto* place = new QWidget(this);
-  auto* outer = new QVBoxLayout(place);
-  outer->setContentsMargins(0, 0, 0, 0);
-  outer->setSpacing(8);
-  auto* title = new Label(theme_, Face::BodyStrong, Ink::Text, place);
-  title->setText(words);
-  auto* board = new Board(theme_, place);
-  auto* column = new QVBoxLayout(board);
-  column->setContentsMargins(2, 4, 2, 4);
-  column->setSpacing(0);
+  auto* outer = new_column(place, 8);
+  auto* title = new Label(theme_, Face::BodyStrong, Ink::Text, place, words);
+  auto* board = new Surface(theme_, kBoard, place);
+  auto* column = new_column(board, 0, {2, 4, 2, 4});
   column->addStretch();
   outer->addWidget(title);
   outer->addWidget(board, 1);

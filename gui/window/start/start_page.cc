@@ -13,9 +13,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int kSide = 32;
 constexpr double kBeside = 900;   // less than this, and the invitations stand above the show
-constexpr double kWidest = 1440;  // of what is on the page
 constexpr double kHighest = 520;  // of the show
 constexpr int kNextDigit = 700;   // so long a second one is waited for. units: milliseconds
 
@@ -40,40 +38,31 @@ std::size_t parts_done(const Bookmarks& record, const QString& folder) {
 }
 
 // The election with its sentence below it.
-class ShowBoard : public QWidget {
+class ShowBoard : public Surface {
  public:
-  ShowBoard(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(theme) {}
+  ShowBoard(const Theme* theme, QWidget* parent) : Surface(theme, kBoard, parent) {}
 
   void set_foot(const QWidget* foot) { foot_ = foot; }
 
  protected:
-  void paintEvent(QPaintEvent*) override {
-    QPainter painter(this);
-    paint_board(painter, *theme_, rect());
-    painter.fillRect(QRect(1, foot_->y(), width() - 2, 1), theme_->color(Ink::Line));
+  void paintEvent(QPaintEvent* event) override {
+    Surface::paintEvent(event);
+    QPainter(this).fillRect(QRect(1, foot_->y(), width() - 2, 1), theme_->color(Ink::Line));
   }
 
  private:
-  const Theme* theme_;
   const QWidget* foot_ = nullptr;
 };
 
 }  // namespace
 
 StartPage::StartPage(const Theme* theme, QWidget* parent)
-    : QScrollArea(parent),
-      theme_(theme),
-      page_(new QWidget(this)),
-      column_(new QVBoxLayout(page_)),
+    : ScrollPage(theme, {.widest = 1440, .top = 24, .bottom = 20}, parent),
       row_(new QBoxLayout(QBoxLayout::LeftToRight)),
       election_(new Election(theme, page_)),
-      sentence_(new Label(theme, Face::Sentence, Ink::Text, page_)),
+      sentence_(new WrappedLabel(theme, Face::Sentence, Ink::Text, page_)),
       pause_(new Button(theme, Button::Kind::Plain, Icon::Pause, phrase("Pause"), page_)),
       shelf_(new Shelf(theme, page_)) {
-  setFrameShape(QFrame::NoFrame);
-  setWidgetResizable(true);
-  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  setWidget(page_);
   setFocusPolicy(Qt::NoFocus);
   number_ends_.setSingleShot(true);
   number_ends_.setInterval(kNextDigit);
@@ -81,19 +70,17 @@ StartPage::StartPage(const Theme* theme, QWidget* parent)
   shelf_->setObjectName(u"labs"_s);
   build();
   show_record({});
-  restyle();
+  fit();
 }
 
 void StartPage::build() {
   column_->setSpacing(4);
-  auto* title = new Label(theme_, Face::Headline, Ink::Text, page_);
-  title->setText(phrase("See how etcd keeps its word"));
-  title->setWordWrap(true);
-  auto* below = new Label(theme_, Face::Lead, Ink::Muted, page_);
-  below->setText(phrase(
-      "A database on three computers, one step at a time, forwards and backwards. You decide what "
-      "happens next."));
-  below->setWordWrap(true);
+  auto* title = new WrappedLabel(theme_, Face::Headline, Ink::Text, page_,
+                                 phrase("See how etcd keeps its word"));
+  auto* below = new WrappedLabel(theme_, Face::Lead, Ink::Muted, page_,
+                                 phrase("A database on three computers, one step at a time, "
+                                        "forwards and backwards. You decide what "
+                                        "happens next."));
   column_->addWidget(title);
   column_->addWidget(below);
   column_->addSpacing(18);
@@ -112,9 +99,7 @@ void StartPage::build() {
 QWidget* StartPage::make_show() {
   election_->setObjectName(u"election"_s);
   auto* board = new ShowBoard(theme_, page_);
-  auto* column = new QVBoxLayout(board);
-  column->setContentsMargins(1, 1, 1, 1);
-  column->setSpacing(0);
+  auto* column = new_column(board, 0, {1, 1, 1, 1});
   column->addWidget(election_, 1);
   auto* foot = new QWidget(board);
   auto* words = new QHBoxLayout(foot);
@@ -124,7 +109,6 @@ QWidget* StartPage::make_show() {
   column->addWidget(foot);
   board->set_foot(foot);
   sentence_->setText(q(election_->show_of_votes().sentence()));
-  sentence_->setWordWrap(true);
   connect(election_, &Election::told, sentence_, &QLabel::setText);
   connect(pause_, &QAbstractButton::clicked, this, [this] {
     election_->set_playing(!election_->is_playing());
@@ -137,9 +121,7 @@ QWidget* StartPage::make_show() {
 QWidget* StartPage::make_invitations() {
   auto* place = new QWidget(page_);
   place->setObjectName(u"invitations"_s);
-  auto* column = new QVBoxLayout(place);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(16);
+  auto* column = new_column(place, 16);
   const std::array icons{Icon::Play, Icon::Hand, Icon::Folder};
   for (std::size_t i = 0; i < icons.size(); ++i) {
     invitations_.push_back(new Invitation(theme_, icons[i], i == 0, place));
@@ -163,8 +145,7 @@ QWidget* StartPage::make_ways() {
   auto* place = new QWidget(page_);
   place->setObjectName(u"ways"_s);
   auto* row = new Flow(place, 14, 4);
-  auto* words = new Label(theme_, Face::BodyMedium, Ink::Muted, place);
-  words->setText(phrase("For engineers"));
+  auto* words = new Label(theme_, Face::BodyMedium, Ink::Muted, place, phrase("For engineers"));
   row->addWidget(words);
   for (const Way& way : kWays) {
     auto* link = new Button(theme_, Button::Kind::Link, Icon::None, phrase(way.words), place);
@@ -246,31 +227,12 @@ void StartPage::open_numbered() {
 
 // -- sizes
 
-void StartPage::restyle() {
-  QPalette colors = palette();
-  colors.setColor(QPalette::Window, theme_->color(Ink::Page));
-  viewport()->setPalette(colors);
-  fit();
-}
-
 void StartPage::fit() {
-  const int wide = viewport()->width();
-  const int side = std::max(kSide, (wide - whole(*theme_, kWidest)) / 2);
-  column_->setContentsMargins(side, 24, side, 20);
-  const bool beside = wide - 2 * side >= scaled(*theme_, kBeside);
-  row_->setDirection(beside ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
+  if (recent_ == nullptr) return;  // it is still being made
+  ScrollPage::fit();
+  row_->setDirection(has_room(kBeside) ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
   election_->parentWidget()->setMaximumHeight(whole(*theme_, kHighest));
   invitations_[0]->parentWidget()->setMaximumHeight(whole(*theme_, kHighest));
-}
-
-void StartPage::resizeEvent(QResizeEvent* event) {
-  fit();
-  QScrollArea::resizeEvent(event);
-}
-
-void StartPage::changeEvent(QEvent* event) {
-  QScrollArea::changeEvent(event);
-  if (event->type() == QEvent::PaletteChange && recent_ != nullptr) restyle();
 }
 
 }  // namespace orrery::gui

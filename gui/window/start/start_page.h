@@ -7,12 +7,12 @@
 
 #include <vector>
 
-#include <QScrollArea>
 #include <QTimer>
 #include <QVBoxLayout>
 
 #include "gui/window/controls/button.h"
 #include "gui/window/controls/label.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/start/cards.h"
 #include "gui/window/start/election.h"
 #include "gui/window/start/shelf.h"
@@ -27,7 +27,7 @@ struct Bookmarks {
   QStringList files;                                  // the newest first
 };
 
-class StartPage : public QScrollArea {
+class StartPage : public ScrollPage {
   Q_OBJECT
 
  public:
@@ -55,10 +55,6 @@ class StartPage : public QScrollArea {
   // "script", "defect", "symptoms", "door", "console", "terminal"
   void way_chosen(const QString& way);
 
- protected:
-  void changeEvent(QEvent* event) override;
-  void resizeEvent(QResizeEvent* event) override;
-
  private:
   // What the first card leads to.
   struct Goal {
@@ -73,12 +69,8 @@ class StartPage : public QScrollArea {
   void invite(const Bookmarks& record);
   void show_own_labs();
   void open_numbered();
-  void restyle();
-  void fit();
+  void fit() override;
 
-  const Theme* theme_;
-  QWidget* page_;
-  QVBoxLayout* column_;
   QBoxLayout* row_;  // the show and the invitations
   Election* election_;
   Label* sentence_;

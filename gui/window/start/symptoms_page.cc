@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include <QFontMetricsF>
-#include <QHBoxLayout>
 #include <QPainter>
 
 #include "gui/paint/icons.h"
@@ -16,11 +15,9 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int kPageSide = 32;
 constexpr double kTwoColumns = 900;  // less than this, and the defects stand below the questions
-constexpr double kWidestPage = 1240;
-constexpr double kAnswerLeft = 32;  // from an answer's edge to its words
-constexpr double kAnswerPad = 5;    // above and below them
+constexpr double kAnswerLeft = 32;   // from an answer's edge to its words
+constexpr double kAnswerPad = 5;     // above and below them
 
 // Nothing where nobody knows: the last part of the switch.
 std::optional<bool> answer_of(const Switch& one) {
@@ -43,22 +40,22 @@ AnswerCard::AnswerCard(const Theme* theme, const QString& words, QWidget* parent
 }
 
 QRectF AnswerCard::words_area(int width) const {
-  const double left = scaled(theme(), kAnswerLeft);
-  const QRectF room(left, scaled(theme(), kAnswerPad), std::max(40.0, width - left - 8), 10'000);
-  return QFontMetricsF(theme().font(Face::Body)).boundingRect(room, Qt::TextWordWrap, text());
+  const double left = scaled(*theme_, kAnswerLeft);
+  const QRectF room(left, scaled(*theme_, kAnswerPad), std::max(40.0, width - left - 8), 10'000);
+  return QFontMetricsF(theme_->font(Face::Body)).boundingRect(room, Qt::TextWordWrap, text());
 }
 
 int AnswerCard::heightForWidth(int width) const {
-  return static_cast<int>(std::ceil(words_area(width).height() + 2 * scaled(theme(), kAnswerPad)));
+  return static_cast<int>(std::ceil(words_area(width).height() + 2 * scaled(*theme_, kAnswerPad)));
 }
 
 QSize AnswerCard::sizeHint() const {
-  const int width = whole(theme(), 400);
+  const int width = whole(*theme_, 400);
   return {width, heightForWidth(width)};
 }
 
 QSize AnswerCard::minimumSizeHint() const {
-  const int least = whole(theme(), 200);
+  const int least = whole(*theme_, 200);
   return {least, heightForWidth(std::max(least, width()))};
 }
 
@@ -68,38 +65,32 @@ void AnswerCard::paintEvent(QPaintEvent*) {
     paint_frame(painter, isChecked() ? Ink::SelectedTint : Ink::Card);
   }
   painter.setRenderHint(QPainter::Antialiasing);
-  const QPointF centre(scaled(theme(), 17), height() / 2.0);
-  const double radius = scaled(theme(), 7);
-  painter.setPen(QPen(theme().color(isChecked() ? Ink::Accent : Ink::Muted), 1.5));
-  painter.setBrush(isChecked() ? QBrush(theme().color(Ink::Accent)) : QBrush(Qt::NoBrush));
+  const QPointF centre(scaled(*theme_, 17), height() / 2.0);
+  const double radius = scaled(*theme_, 7);
+  painter.setPen(QPen(theme_->color(isChecked() ? Ink::Accent : Ink::Muted), 1.5));
+  painter.setBrush(isChecked() ? QBrush(theme_->color(Ink::Accent)) : QBrush(Qt::NoBrush));
   painter.drawEllipse(centre, radius, radius);
   if (isChecked()) {
-    paint_icon(painter, Icon::Check, square_at(centre, radius * 1.2), theme().color(Ink::OnAccent),
+    paint_icon(painter, Icon::Check, square_at(centre, radius * 1.2), theme_->color(Ink::OnAccent),
                2);
   }
-  painter.setPen(theme().color(Ink::Text));
-  painter.setFont(theme().font(Face::Body));
+  painter.setPen(theme_->color(Ink::Text));
+  painter.setFont(theme_->font(Face::Body));
   painter.drawText(words_area(width()), Qt::TextWordWrap, text());
 }
 
 // -- DefectCard
 
 DefectCard::DefectCard(const Theme* theme, const lab::SuspectedQuirk& defect, QWidget* parent)
-    : QWidget(parent),
-      theme_(theme),
+    : Surface(theme, kBoard, parent),
       quirk_(defect.row->quirk),
       play_(new Button(theme, Button::Kind::Link, Icon::Play, phrase("Play it"), this)) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(16, 12, 16, 10);
-  column->setSpacing(4);
-  auto* what = new Label(theme, Face::BodyMedium, Ink::Text, this);
-  what->setText(q(defect.row->sentence));
-  what->setWordWrap(true);
-  auto* where = new Label(theme, Face::Label, Ink::Muted, this);
-  where->setText(phrase("%1: etcd %2, issue %3, mended by %4")
-                     .arg(q(defect.row->card), q(defect.row->affected), q(defect.row->issue),
-                          q(defect.row->fix)));
-  where->setWordWrap(true);
+  auto* column = new_column(this, 4, {16, 12, 16, 10});
+  auto* what = new WrappedLabel(theme, Face::BodyMedium, Ink::Text, this, q(defect.row->sentence));
+  auto* where = new WrappedLabel(theme, Face::Label, Ink::Muted, this,
+                                 phrase("%1: etcd %2, issue %3, mended by %4")
+                                     .arg(q(defect.row->card), q(defect.row->affected),
+                                          q(defect.row->issue), q(defect.row->fix)));
   column->addWidget(what);
   column->addWidget(where);
   column->addWidget(play_, 0, Qt::AlignLeft);
@@ -107,37 +98,18 @@ DefectCard::DefectCard(const Theme* theme, const lab::SuspectedQuirk& defect, QW
   play_->setVisible(!defect.script.empty());
 }
 
-void DefectCard::paintEvent(QPaintEvent*) {
-  QPainter painter(this);
-  paint_board(painter, *theme_, rect());
-}
-
 // -- SymptomsPage
 
 SymptomsPage::SymptomsPage(const Theme* theme, QWidget* parent)
-    : QScrollArea(parent),
-      theme_(theme),
-      page_(new QWidget(this)),
-      column_(new QVBoxLayout(page_)),
+    : ScrollPage(theme, {.widest = 1240, .top = 16, .bottom = 20}, parent),
       row_(new QBoxLayout(QBoxLayout::LeftToRight)),
       release_(new QLineEdit(page_)),
-      trouble_(new Label(theme, Face::Label, Ink::Bad, page_)),
-      headline_(new Label(theme, Face::Name, Ink::Text, page_)) {
-  setFrameShape(QFrame::NoFrame);
-  setWidgetResizable(true);
-  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  setWidget(page_);
+      trouble_(new WrappedLabel(theme, Face::Label, Ink::Bad, page_)),
+      headline_(new WrappedLabel(theme, Face::Name, Ink::Text, page_)) {
   setFocusPolicy(Qt::NoFocus);
   lay_out();
   look();
   fit();
-}
-
-Label* SymptomsPage::make_words(Face face, Ink ink, const QString& words, QWidget* parent) const {
-  auto* out = new Label(theme_, face, ink, parent);
-  out->setText(words);
-  out->setWordWrap(true);
-  return out;
 }
 
 void SymptomsPage::lay_out() {
@@ -145,12 +117,11 @@ void SymptomsPage::lay_out() {
   auto* back = new Button(theme_, Button::Kind::Link, Icon::Back, phrase("Start page"), page_);
   connect(back, &QAbstractButton::clicked, this, &SymptomsPage::left);
   column_->addWidget(back, 0, Qt::AlignLeft);
-  column_->addWidget(
-      make_words(Face::Headline, Ink::Text, phrase("What does your cluster suffer from?"), page_));
-  column_->addWidget(make_words(
-      Face::Lead, Ink::Muted,
-      phrase("Say what you know and leave the rest open. Each answer leaves fewer defects."),
-      page_));
+  column_->addWidget(new WrappedLabel(theme_, Face::Headline, Ink::Text, page_,
+                                      phrase("What does your cluster suffer from?")));
+  column_->addWidget(new WrappedLabel(
+      theme_, Face::Lead, Ink::Muted, page_,
+      phrase("Say what you know and leave the rest open. Each answer leaves fewer defects.")));
   column_->addSpacing(12);
   row_->setSpacing(32);
   row_->addWidget(make_questions(), 1);
@@ -161,11 +132,9 @@ void SymptomsPage::lay_out() {
 
 QWidget* SymptomsPage::make_questions() {
   auto* place = new QWidget(page_);
-  auto* column = new QVBoxLayout(place);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(2);
-  column->addWidget(
-      make_words(Face::BodyStrong, Ink::Text, phrase(lab::kComplaintQuestions[0]), place));
+  auto* column = new_column(place, 2);
+  column->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Ink::Text, place,
+                                     phrase(lab::kComplaintQuestions[0])));
   for (const lab::SymptomRow& row : lab::symptom_table()) {
     auto* one = new AnswerCard(theme_, q(row.words), place);
     connect(one, &QAbstractButton::clicked, this, [this, one] {
@@ -177,13 +146,13 @@ QWidget* SymptomsPage::make_questions() {
   }
   column->addSpacing(8);
   auto* line = new QHBoxLayout;
-  line->addWidget(
-      make_words(Face::BodyStrong, Ink::Text, phrase(lab::kComplaintQuestions[1]), place), 1);
+  line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Ink::Text, place,
+                                   phrase(lab::kComplaintQuestions[1])),
+                  1);
   release_->setPlaceholderText(u"v3.5.9"_s);
   release_->setAccessibleName(phrase(lab::kComplaintQuestions[1]));
   line->addWidget(release_);
   column->addLayout(line);
-  trouble_->setWordWrap(true);
   column->addWidget(trouble_);
   connect(release_, &QLineEdit::textChanged, this, &SymptomsPage::look);
   const QStringList yes_no{phrase("Yes"), phrase("No"), phrase("Unknown")};
@@ -203,7 +172,7 @@ void SymptomsPage::add_fact(QVBoxLayout* column, std::size_t question, const QSt
   fact->setAccessibleName(asked);
   fact->choose(fact->count() - 1);
   connect(fact, &Switch::changed, this, &SymptomsPage::look);
-  line->addWidget(make_words(Face::BodyStrong, Ink::Text, asked, place), 1);
+  line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Ink::Text, place, asked), 1);
   line->addWidget(fact);
   column->addSpacing(6);
   column->addLayout(line);
@@ -212,10 +181,7 @@ void SymptomsPage::add_fact(QVBoxLayout* column, std::size_t question, const QSt
 
 QWidget* SymptomsPage::make_defects() {
   auto* place = new QWidget(page_);
-  auto* column = new QVBoxLayout(place);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(10);
-  headline_->setWordWrap(true);
+  auto* column = new_column(place, 10);
   column->addWidget(headline_);
   const auto all = lab::suspects_of({});
   for (const lab::SuspectedQuirk& one : all.value_or(std::vector<lab::SuspectedQuirk>())) {
@@ -272,26 +238,10 @@ std::vector<DefectCard*> SymptomsPage::defects() const {
 // -- sizes
 
 void SymptomsPage::fit() {
-  const int wide = viewport()->width();
-  const int side = std::max(kPageSide, (wide - whole(*theme_, kWidestPage)) / 2);
-  column_->setContentsMargins(side, 16, side, 20);
-  const bool beside = wide - 2 * side >= scaled(*theme_, kTwoColumns);
-  row_->setDirection(beside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+  ScrollPage::fit();
+  row_->setDirection(has_room(kTwoColumns) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
   release_->setFont(theme_->font(Face::Body));
   release_->setFixedWidth(whole(*theme_, 120));
-  QPalette colors = palette();
-  colors.setColor(QPalette::Window, theme_->color(Ink::Page));
-  viewport()->setPalette(colors);
-}
-
-void SymptomsPage::resizeEvent(QResizeEvent* event) {
-  fit();
-  QScrollArea::resizeEvent(event);
-}
-
-void SymptomsPage::changeEvent(QEvent* event) {
-  QScrollArea::changeEvent(event);
-  if (event->type() == QEvent::PaletteChange && !defects_.empty()) fit();
 }
 
 }  // namespace orrery::gui

@@ -7,11 +7,11 @@
 #include <vector>
 
 #include <QLineEdit>
-#include <QScrollArea>
 #include <QVBoxLayout>
 
 #include "gui/window/controls/button.h"
 #include "gui/window/controls/label.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/start/cards.h"
 #include "lab/museum/symptoms.h"
 
@@ -37,7 +37,7 @@ class AnswerCard : public Card {
 };
 
 // A defect: what it does, which releases had it, and its script.
-class DefectCard : public QWidget {
+class DefectCard : public Surface {
   Q_OBJECT
 
  public:
@@ -46,16 +46,12 @@ class DefectCard : public QWidget {
   server::Quirk quirk() const { return quirk_; }
   Button* play() { return play_; }
 
- protected:
-  void paintEvent(QPaintEvent* event) override;
-
  private:
-  const Theme* theme_;
   server::Quirk quirk_;
   Button* play_;
 };
 
-class SymptomsPage : public QScrollArea {
+class SymptomsPage : public ScrollPage {
   Q_OBJECT
 
  public:
@@ -76,23 +72,15 @@ class SymptomsPage : public QScrollArea {
   void script_chosen(const QString& path);
   void left();
 
- protected:
-  void changeEvent(QEvent* event) override;
-  void resizeEvent(QResizeEvent* event) override;
-
  private:
   void lay_out();
   QWidget* make_questions();
   QWidget* make_defects();
-  Label* make_words(Face face, Ink ink, const QString& words, QWidget* parent) const;
   void add_fact(QVBoxLayout* column, std::size_t question, const QStringList& answers);
   lab::Complaint complaint() const;
   void look();
-  void fit();
+  void fit() override;
 
-  const Theme* theme_;
-  QWidget* page_;
-  QVBoxLayout* column_;
   QBoxLayout* row_;  // the questions and the defects
   std::vector<AnswerCard*> seen_;
   QLineEdit* release_;

@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <QPainter>
 #include <QStringList>
-#include <QVBoxLayout>
 
 #include "gui/paint/words.h"
 #include "gui/window/controls/flow.h"
@@ -17,30 +15,10 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-// An area with a ground of its own: a side, a line of it, a change in a store.
-class Tinted : public QWidget {
- public:
-  Tinted(const Theme* theme, Ink fill, Ink edge, QWidget* parent)
-      : QWidget(parent), theme_(theme), fill_(fill), edge_(edge) {}
-
-  void set_dashed() { dashed_ = true; }
-
- protected:
-  void paintEvent(QPaintEvent*) override {
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    const Qt::PenStyle style = dashed_ ? Qt::DashLine : Qt::SolidLine;
-    painter.setPen(edge_ == Ink::None ? QPen(Qt::NoPen) : QPen(theme_->color(edge_), 1, style));
-    painter.setBrush(theme_->color(fill_));
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
-  }
-
- private:
-  const Theme* theme_;
-  Ink fill_;
-  Ink edge_;
-  bool dashed_ = false;
-};
+constexpr double kTintCorner = 8;
+// Of a change in a store.
+constexpr Ground kThere{Ink::Card, Ink::Frame, kTintCorner};
+constexpr Ground kMissing{Ink::Card, Ink::Bad, kTintCorner, Qt::DashLine};
 
 Ink ground_of_line(const ForkLine& line, bool is_first) {
   if (is_first) return Ink::ChangedTint;
@@ -51,31 +29,25 @@ Ink ground_of_line(const ForkLine& line, bool is_first) {
 }  // namespace
 
 ForkView::ForkView(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent),
+    : Surface(theme, {Ink::Page}, parent),
       session_(session),
-      theme_(theme),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Cluster"), this)),
       title_(new Label(theme, Face::Name, Ink::Text, this)),
       go_(new Button(theme, Button::Kind::Plain, Icon::None, {}, this)),
-      sides_(new QHBoxLayout),
-      freshener_(new Freshener(this, [this] { refresh(); })) {
+      sides_(new_row(nullptr, 16)),
+      freshener_(new Freshener(this, session, {&Session::history_changed}, [this] { refresh(); })) {
   setFocusPolicy(Qt::StrongFocus);
   setAccessibleName(phrase("two branches"));
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(32, 12, 32, 12);
-  column->setSpacing(12);
-  auto* head = new QHBoxLayout;
-  head->setSpacing(16);
+  auto* column = new_column(this, 12, {32, 12, 32, 12});
+  auto* head = new_row(nullptr, 16);
   head->addWidget(back_);
   head->addWidget(title_, 1);
   head->addWidget(go_);
   column->addLayout(head);
-  sides_->setSpacing(16);
   column->addLayout(sides_, 1);
   connect(back_, &QAbstractButton::clicked, this, &ForkView::left);
   connect(go_, &QAbstractButton::clicked, this,
           [this] { session_->execute(u"switch "_s + other_); });
-  connect(session_, &Session::history_changed, this, [this] { freshener_->mark(); });
 }
 
 void ForkView::show_branch(const QString& other) {
@@ -92,10 +64,7 @@ void ForkView::refresh() {
   own_ = own;
   const auto is_other = [&](const sim::Branch& one) { return q(one.name) == other_; };
   if (own_ == other_ || std::ranges::none_of(timeline.branches(), is_other)) return Q_EMIT left();
-  for (QWidget* old : cards_) {
-    old->hide();
-    old->deleteLater();
-  }
+  discard_all(cards_);
   const Fork fork = fork_between(timeline, other_.toStdString());
   title_->setText(phrase("After step %1 they part").arg(fork.shared));
   go_->set_words(Icon::None, phrase("Go to %1").arg(other_));
@@ -112,21 +81,17 @@ void ForkView::refresh() {
 }
 
 QWidget* ForkView::make_side(const QString& title, const std::vector<ForkLine>& lines) {
-  auto* side = new Tinted(theme_, Ink::Card, Ink::Line, this);
-  auto* column = new QVBoxLayout(side);
-  column->setContentsMargins(8, 16, 8, 8);
-  column->setSpacing(4);
-  auto* head = new Label(theme_, Face::BodyStrong, Ink::Text, side);
-  head->setText(title);
+  auto* side = new Surface(theme_, {Ink::Card, Ink::Line, kTintCorner}, this);
+  auto* column = new_column(side, 4, {8, 16, 8, 8});
+  auto* head = new Label(theme_, Face::BodyStrong, Ink::Text, side, title);
   head->setContentsMargins(16, 0, 16, 4);
   column->addWidget(head);
   for (const ForkLine& line : lines) {
     column->addWidget(make_line(line, &line == &lines.front(), side));
   }
   if (lines.empty()) {
-    auto* nothing = new Label(theme_, Face::Body, Ink::Muted, side);
-    nothing->setText(phrase("Nothing that would be told has happened here yet."));
-    nothing->setWordWrap(true);
+    auto* nothing = new WrappedLabel(theme_, Face::Body, Ink::Muted, side,
+                                     phrase("Nothing that would be told has happened here yet."));
     nothing->setContentsMargins(16, 0, 16, 0);
     column->addWidget(nothing);
   }
@@ -135,20 +100,15 @@ QWidget* ForkView::make_side(const QString& title, const std::vector<ForkLine>& 
 }
 
 QWidget* ForkView::make_line(const ForkLine& line, bool is_first, QWidget* side) {
-  auto* row = new Tinted(theme_, ground_of_line(line, is_first), Ink::None, side);
-  auto* parts = new QHBoxLayout(row);
-  parts->setContentsMargins(16, 8, 12, 8);
-  parts->setSpacing(12);
-  auto* place = new Label(theme_, Face::Label, Ink::Muted, row);
-  place->setText(q(line.position));
-  auto* words = new Label(theme_, is_first ? Face::BodyStrong : Face::Body, Ink::Text, row);
-  words->setText(q(line.words));
-  words->setWordWrap(true);
+  auto* row = new Surface(theme_, {ground_of_line(line, is_first), Ink::None, kTintCorner}, side);
+  auto* parts = new_row(row, 12, {16, 8, 12, 8});
+  auto* place = new Label(theme_, Face::Label, Ink::Muted, row, q(line.position));
+  auto* words = new WrappedLabel(theme_, is_first ? Face::BodyStrong : Face::Body, Ink::Text, row,
+                                 q(line.words));
   parts->addWidget(place, 0, Qt::AlignTop);
   parts->addWidget(words, 1);
   if (is_first) {
-    auto* sign = new Label(theme_, Face::LabelStrong, Ink::Muted, row);
-    sign->setText(phrase("here they part"));
+    auto* sign = new Label(theme_, Face::LabelStrong, Ink::Muted, row, phrase("here they part"));
     parts->addWidget(sign, 0, Qt::AlignTop);
   }
   return row;
@@ -158,25 +118,19 @@ QWidget* ForkView::make_line(const ForkLine& line, bool is_first, QWidget* side)
 QWidget* ForkView::make_store(std::uint32_t member, const std::vector<ForkChange>& changes,
                               QWidget* side) {
   auto* place = new QWidget(side);
-  auto* column = new QVBoxLayout(place);
-  column->setContentsMargins(16, 8, 16, 8);
-  column->setSpacing(6);
-  auto* head = new Label(theme_, Face::Label, Ink::Muted, place);
-  head->setText(phrase("At the end, the newest revisions in the store of n%1").arg(member));
-  head->setWordWrap(true);
+  auto* column = new_column(place, 6, {16, 8, 16, 8});
+  auto* head =
+      new WrappedLabel(theme_, Face::Label, Ink::Muted, place,
+                       phrase("At the end, the newest revisions in the store of n%1").arg(member));
   column->addWidget(head);
   auto* row = new Flow(nullptr, 8, 8);
   for (const ForkChange& change : changes) {
     const Ink ink = change.is_there ? Ink::Text : Ink::Bad;
-    auto* cell = new Tinted(theme_, Ink::Card, change.is_there ? Ink::Frame : Ink::Bad, place);
-    if (!change.is_there) cell->set_dashed();
-    auto* words = new QVBoxLayout(cell);
-    words->setContentsMargins(12, 4, 12, 4);
-    words->setSpacing(0);
-    auto* number = new Label(theme_, Face::LabelStrong, ink, cell);
-    number->setText(q(change.revision));
-    auto* what = new Label(theme_, Face::Label, change.is_there ? Ink::Muted : Ink::Bad, cell);
-    what->setText(change.is_there ? q(change.words) : phrase("not there"));
+    auto* cell = new Surface(theme_, change.is_there ? kThere : kMissing, place);
+    auto* words = new_column(cell, 0, {12, 4, 12, 4});
+    auto* number = new Label(theme_, Face::LabelStrong, ink, cell, q(change.revision));
+    auto* what = new Label(theme_, Face::Label, change.is_there ? Ink::Muted : Ink::Bad, cell,
+                           change.is_there ? q(change.words) : phrase("not there"));
     words->addWidget(number, 0, Qt::AlignHCenter);
     words->addWidget(what, 0, Qt::AlignHCenter);
     row->addWidget(cell);
@@ -191,10 +145,6 @@ QString ForkView::text() const {
     for (const QLabel* one : side->findChildren<QLabel*>()) out << one->text();
   }
   return out.join(u'\n');
-}
-
-void ForkView::paintEvent(QPaintEvent*) {
-  QPainter(this).fillRect(rect(), theme_->color(Ink::Page));
 }
 
 }  // namespace orrery::gui

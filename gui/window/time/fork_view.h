@@ -11,12 +11,13 @@
 #include "gui/session/session.h"
 #include "gui/window/controls/button.h"
 #include "gui/window/controls/label.h"
+#include "gui/window/controls/surface.h"
 
 namespace orrery::gui {
 
 class Freshener;
 
-class ForkView : public QWidget {
+class ForkView : public Surface {
   Q_OBJECT
 
  public:
@@ -32,9 +33,6 @@ class ForkView : public QWidget {
  Q_SIGNALS:
   void left();
 
- protected:
-  void paintEvent(QPaintEvent* event) override;
-
  private:
   void refresh();
   QWidget* make_side(const QString& title, const std::vector<ForkLine>& lines);
@@ -42,7 +40,6 @@ class ForkView : public QWidget {
   QWidget* make_store(std::uint32_t member, const std::vector<ForkChange>& changes, QWidget* side);
 
   Session* session_;
-  const Theme* theme_;
   QString own_;
   QString other_;
   Button* back_;

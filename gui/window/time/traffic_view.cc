@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <QHBoxLayout>
-#include <QVBoxLayout>
 #include <QWheelEvent>
 
 #include "gui/paint/words.h"
@@ -17,9 +15,8 @@ constexpr std::size_t kMostTold = 128;
 }  // namespace
 
 TrafficView::TrafficView(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent),
+    : Surface(theme, {Ink::Card}, parent),
       session_(session),
-      theme_(theme),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Cluster"), this)),
       span_(new Label(theme, Face::Body, Ink::Muted, this)),
       farther_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("More steps"), this)),
@@ -28,20 +25,13 @@ TrafficView::TrafficView(Session* session, const Theme* theme, QWidget* parent)
       panel_(new PicturePanel(
           session, theme, [this](const Session&, const Scene& scene) { return draw(scene); },
           PicturePanel::Follow::Nothing, this)) {
-  auto* title = new Label(theme, Face::Name, Ink::Text, this);
-  title->setText(phrase("Messages over time"));
+  auto* title = new Label(theme, Face::Name, Ink::Text, this, phrase("Messages over time"));
   panel_->setAccessibleName(title->text());
-  panel_->set_ground(Ink::Card);
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(32, 12, 32, 12);
-  column->setSpacing(12);
-  auto* head = new QHBoxLayout;
-  head->setSpacing(12);
-  for (QWidget* one : std::initializer_list<QWidget*>{back_, title}) head->addWidget(one);
+  auto* column = new_column(this, 12, {32, 12, 32, 12});
+  auto* head = new_row(nullptr, 12);
+  add_all(head, {back_, title});
   head->addStretch();
-  for (QWidget* one : std::initializer_list<QWidget*>{span_, farther_, nearer_}) {
-    head->addWidget(one);
-  }
+  add_all(head, {span_, farther_, nearer_});
   column->addLayout(head);
   column->addWidget(overview_);
   column->addWidget(panel_, 1);
@@ -70,9 +60,7 @@ void TrafficView::zoom(std::size_t told) {
   told_ = std::clamp(told, kLeastTold, kMostTold);
   farther_->setEnabled(told_ < kMostTold);
   nearer_->setEnabled(told_ > kLeastTold);
-  // Any change of its room makes it draw anew.
-  QEvent stale(QEvent::FontChange);
-  QCoreApplication::sendEvent(panel_, &stale);
+  panel_->stale();
 }
 
 Picture TrafficView::draw(const Scene& scene) {
@@ -85,10 +73,6 @@ Picture TrafficView::draw(const Scene& scene) {
   const bool is_told = told.position == timeline.position();
   return draw_traffic(traffic_between(timeline, span.from, span.to), timeline.position(), scene,
                       is_told ? told.telling.said.tone : story::Tone::Neutral);
-}
-
-void TrafficView::paintEvent(QPaintEvent*) {
-  QPainter(this).fillRect(rect(), theme_->color(Ink::Card));
 }
 
 }  // namespace orrery::gui

@@ -8,12 +8,13 @@
 #include "gui/pictures/time/traffic_picture.h"
 #include "gui/window/controls/button.h"
 #include "gui/window/controls/label.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/panels/picture_panel.h"
 #include "gui/window/time/overview.h"
 
 namespace orrery::gui {
 
-class TrafficView : public QWidget {
+class TrafficView : public Surface {
   Q_OBJECT
 
  public:
@@ -29,7 +30,6 @@ class TrafficView : public QWidget {
   void left();
 
  protected:
-  void paintEvent(QPaintEvent* event) override;
   // Nearer and farther; from farthest back to the cluster and its landmarks.
   bool eventFilter(QObject* watched, QEvent* event) override;
 
@@ -38,7 +38,6 @@ class TrafficView : public QWidget {
   void zoom(std::size_t told);
 
   Session* session_;
-  const Theme* theme_;
   std::size_t told_ = 16;
   Button* back_;
   Label* span_;

@@ -4,10 +4,14 @@
 
 #include <cstdint>
 #include <functional>
+#include <vector>
 
-#include <QMenu>
 #include <QString>
 #include <QStringList>
+
+#include "gui/paint/words.h"
+
+class QMenu;
 
 namespace orrery::gui {
 
@@ -19,6 +23,19 @@ struct WindowCommand {
   QStringList keys = {};  // "N", "Ctrl+O"; the first stands in the menu, the others do the same
   std::function<void()> act = {};
   QMenu* more = nullptr;  // stands there as a menu of its own, which `act` opens
+};
+
+// A menu, or a group within it, that commands are added to.
+struct MenuPart {
+  std::vector<WindowCommand>& all;
+  WindowCommand::Menu menu;
+  QString group = {};
+
+  void add(const char* words, const QStringList& keys, std::function<void()> act) const {
+    all.push_back({menu, group, phrase(words), keys, std::move(act)});
+  }
+
+  void add_line() const { all.push_back({.menu = menu}); }
 };
 
 }  // namespace orrery::gui

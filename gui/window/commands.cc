@@ -125,26 +125,24 @@ void MainWindow::fill_faults(QMenu* menu) {
 }
 
 void MainWindow::add_view_commands() {
-  const auto act = [this](const char* words, const QStringList& keys, std::function<void()> what) {
-    commands_.push_back(
-        {.menu = Menu::View, .words = phrase(words), .keys = keys, .act = std::move(what)});
-  };
-  act("Story", {u"F5"_s}, [this] { show_view(WindowView::Story); });
-  act("Storage", {u"F6"_s}, [this] { show_view(WindowView::Storage); });
-  act("Engine", {u"F7"_s}, [this] { show_view(WindowView::Engine); });
-  act("Lecture", {u"F11"_s},
-      [this] { show_view(view_ == WindowView::Lecture ? before_lecture_ : WindowView::Lecture); });
-  commands_.push_back({.menu = Menu::View});
-  act("Find\u2026", {u"Ctrl+F"_s, u"/"_s}, [this] {
+  const MenuPart view{commands_, Menu::View};
+  view.add("Story", {u"F5"_s}, [this] { show_view(WindowView::Story); });
+  view.add("Storage", {u"F6"_s}, [this] { show_view(WindowView::Storage); });
+  view.add("Engine", {u"F7"_s}, [this] { show_view(WindowView::Engine); });
+  view.add("Lecture", {u"F11"_s}, [this] {
+    show_view(view_ == WindowView::Lecture ? before_lecture_ : WindowView::Lecture);
+  });
+  view.add_line();
+  view.add("Find\u2026", {u"Ctrl+F"_s, u"/"_s}, [this] {
     if (!tools_->isVisibleTo(this)) show_view(WindowView::Story);
     tools_->search()->begin();
   });
   const auto look_again = [this](int by) {
     if (!session_->look_again(by)) notices_->tell({.words = phrase("Nothing else was looked at.")});
   };
-  act("What was looked at before", {u"Alt+Left"_s}, [look_again] { look_again(-1); });
-  act("What was looked at after that", {u"Alt+Right"_s}, [look_again] { look_again(1); });
-  act("Why?", {u"Y"_s}, [this] {
+  view.add("What was looked at before", {u"Alt+Left"_s}, [look_again] { look_again(-1); });
+  view.add("What was looked at after that", {u"Alt+Right"_s}, [look_again] { look_again(1); });
+  view.add("Why?", {u"Y"_s}, [this] {
     if (view_ != WindowView::Engine) {
       if (view_ != WindowView::Story) show_view(WindowView::Story);
       return story().show_why();
@@ -152,73 +150,58 @@ void MainWindow::add_view_commands() {
     look_at(u"inspector"_s);
     engine().inspector()->show_why();
   });
-  act("Two branches side by side", {u"Shift+F"_s}, [this] { show_branches(); });
-  commands_.push_back({.menu = Menu::View});
-  act("Light", {}, [this] { set_theme(Theme(Theme::Mode::Light, theme_.scale())); });
-  act("Dark", {}, [this] { set_theme(Theme(Theme::Mode::Dark, theme_.scale())); });
-  act("Larger text", {u"Ctrl++"_s, u"Ctrl+="_s},
-      [this] { set_theme(Theme(theme_.mode(), theme_.scale() + 10)); });
-  act("Smaller text", {u"Ctrl+-"_s},
-      [this] { set_theme(Theme(theme_.mode(), theme_.scale() - 10)); });
-  act("Nothing moves: changes are ringed", {}, [this] { set_motion(Motion::Rings); });
-  act("Messages travel", {}, [this] { set_motion(Motion::Moves); });
-  commands_.push_back({.menu = Menu::View});
+  view.add("Two branches side by side", {u"Shift+F"_s}, [this] { show_branches(); });
+  view.add_line();
+  view.add("Light", {}, [this] { set_theme(Theme(Theme::Mode::Light, theme_.scale())); });
+  view.add("Dark", {}, [this] { set_theme(Theme(Theme::Mode::Dark, theme_.scale())); });
+  view.add("Larger text", {u"Ctrl++"_s, u"Ctrl+="_s},
+           [this] { set_theme(Theme(theme_.mode(), theme_.scale() + 10)); });
+  view.add("Smaller text", {u"Ctrl+-"_s},
+           [this] { set_theme(Theme(theme_.mode(), theme_.scale() - 10)); });
+  view.add("Nothing moves: changes are ringed", {}, [this] { set_motion(Motion::Rings); });
+  view.add("Messages travel", {}, [this] { set_motion(Motion::Moves); });
+  view.add_line();
 }
 
 void MainWindow::add_panel_commands() {
+  const MenuPart layouts{commands_, Menu::View, phrase("Layouts of Engine")};
   for (const LayoutWords& row : kLayouts) {
-    commands_.push_back({.menu = Menu::View,
-                         .group = phrase("Layouts of Engine"),
-                         .words = phrase(row.words),
-                         .keys = {q(row.key)},
-                         .act = [this, layout = row.layout] {
-                           if (view_ != WindowView::Engine) show_view(WindowView::Engine);
-                           engine().set_layout(layout);
-                           follow_question();
-                         }});
+    layouts.add(row.words, {q(row.key)}, [this, layout = row.layout] {
+      if (view_ != WindowView::Engine) show_view(WindowView::Engine);
+      engine().set_layout(layout);
+      follow_question();
+    });
   }
-  const auto panel = [this](const QString& name, const char* title) {
-    commands_.push_back({.menu = Menu::View,
-                         .group = phrase("Panels"),
-                         .words = phrase(title),
-                         .act = [this, name] {
-                           show_view(WindowView::Engine);
-                           engine().raise_panel(name);
-                         }});
+  const MenuPart panels{commands_, Menu::View, phrase("Panels")};
+  const auto panel = [&](const QString& name, const char* title) {
+    panels.add(title, {}, [this, name] {
+      show_view(WindowView::Engine);
+      engine().raise_panel(name);
+    });
   };
   for (const PictureRow& row : picture_rows()) panel(q(row.name), row.title);
   for (const auto& [name, title] : kOtherPanels) panel(q(name), title);
-  const auto act = [this](const char* words, const QStringList& keys, std::function<void()> what) {
-    commands_.push_back({.menu = Menu::View,
-                         .group = phrase("Panels"),
-                         .words = phrase(words),
-                         .keys = keys,
-                         .act = std::move(what)});
-  };
-  act("The next panel gets the keyboard", {u"Ctrl+F6"_s}, [this] {
+  panels.add("The next panel gets the keyboard", {u"Ctrl+F6"_s}, [this] {
     if (view_ == WindowView::Engine) engine().focus_next_panel();
   });
 }
 
 void MainWindow::add_help_commands() {
-  const auto act = [this](const char* words, const QStringList& keys, std::function<void()> what) {
-    commands_.push_back(
-        {.menu = Menu::Help, .words = phrase(words), .keys = keys, .act = std::move(what)});
-  };
-  act("First lab", {}, [this] { open_lab(u"1"_s, 0); });
-  act("Keys", {u"?"_s}, [this] { show_keys(); });
-  act("What has the keyboard", {u"F1"_s}, [this] { explain_focus(); });
-  act("What am I looking at", {u"Shift+F1"_s}, [this] { tour_->begin(parts_on_screen()); });
-  act("Type a command", {u"Ctrl+G"_s}, [this] {
+  const MenuPart help{commands_, Menu::Help};
+  help.add("First lab", {}, [this] { open_lab(u"1"_s, 0); });
+  help.add("Keys", {u"?"_s}, [this] { show_keys(); });
+  help.add("What has the keyboard", {u"F1"_s}, [this] { explain_focus(); });
+  help.add("What am I looking at", {u"Shift+F1"_s}, [this] { tour_->begin(parts_on_screen()); });
+  help.add("Type a command", {u"Ctrl+G"_s}, [this] {
     show_view(WindowView::Engine);
     engine().type_in_console({});
   });
-  act("Commands of the console", {}, [this] {
+  help.add("Commands of the console", {}, [this] {
     show_view(WindowView::Engine);
     engine().raise_panel(u"console"_s);
     session_->execute(u"help"_s);
   });
-  act("About Orrery", {}, [this] {
+  help.add("About Orrery", {}, [this] {
     notices_->tell(
         {.words = phrase("Orrery is a working model of an etcd cluster that you crank by "
                          "hand. Apache License 2.0.")});

@@ -64,41 +64,31 @@ Print print_of(const Picture& picture, const Theme& theme) {
 }  // namespace
 
 void MainWindow::add_file_commands() {
-  const auto act = [this](const char* words, const QStringList& keys, std::function<void()> what) {
-    commands_.push_back({.menu = WindowCommand::Menu::File,
-                         .words = phrase(words),
-                         .keys = keys,
-                         .act = std::move(what)});
-  };
-  act("Start page", {u"Ctrl+Home"_s}, [this] { show_view(WindowView::Start); });
-  act("New cluster", {u"Ctrl+N"_s}, [this] { new_cluster(); });
-  act("Open a run, a script, a snapshot, a history\u2026", {u"Ctrl+O"_s},
-      [this] { ask_what_to_open(); });
-  act("Open a lab or members' data directories\u2026", {u"Ctrl+Shift+O"_s},
-      [this] { ask_what_to_open(q(host::share_folder()) + u"/labs"_s); });
-  act("Labs", {u"Shift+L"_s}, [this] {
+  const MenuPart file{commands_, WindowCommand::Menu::File};
+  file.add("Start page", {u"Ctrl+Home"_s}, [this] { show_view(WindowView::Start); });
+  file.add("New cluster", {u"Ctrl+N"_s}, [this] { new_cluster(); });
+  file.add("Open a run, a script, a snapshot, a history\u2026", {u"Ctrl+O"_s},
+           [this] { ask_what_to_open(); });
+  file.add("Open a lab or members' data directories\u2026", {u"Ctrl+Shift+O"_s},
+           [this] { ask_what_to_open(q(host::share_folder()) + u"/labs"_s); });
+  file.add("Labs", {u"Shift+L"_s}, [this] {
     if (view_ != WindowView::Engine) return show_view(WindowView::Start);
     engine().raise_panel(u"lab"_s);
     engine().lab()->show_labs();
   });
-  commands_.push_back({.menu = WindowCommand::Menu::File});
-  act("Save run\u2026", {u"Ctrl+S"_s}, [this] { save_run(); });
-  act("Save as script\u2026", {}, [this] { save_script(); });
-  act("Save picture\u2026", {}, [this] { save_picture(); });
+  file.add_line();
+  file.add("Save run\u2026", {u"Ctrl+S"_s}, [this] { save_run(); });
+  file.add("Save as script\u2026", {}, [this] { save_script(); });
+  file.add("Save picture\u2026", {}, [this] { save_picture(); });
   add_export_commands();
-  act("Share: copy the run", {}, [this] { copy_run(); });
-  commands_.push_back({.menu = WindowCommand::Menu::File});
-  const auto door = [this](const char* words, const QString& line) {
-    commands_.push_back({.menu = WindowCommand::Menu::File,
-                         .group = phrase("Real clients"),
-                         .words = phrase(words),
-                         .act = [this, line] { session_->execute(line); }});
-  };
-  door("Open front door", u"door open"_s);
-  door("Move it here", u"door here"_s);
-  door("Close it", u"door close"_s);
-  commands_.push_back({.menu = WindowCommand::Menu::File});
-  act("Quit", {u"Ctrl+Q"_s}, [this] { close(); });
+  file.add("Share: copy the run", {}, [this] { copy_run(); });
+  file.add_line();
+  const MenuPart door{commands_, WindowCommand::Menu::File, phrase("Real clients")};
+  door.add("Open front door", {}, [this] { session_->execute(u"door open"_s); });
+  door.add("Move it here", {}, [this] { session_->execute(u"door here"_s); });
+  door.add("Close it", {}, [this] { session_->execute(u"door close"_s); });
+  file.add_line();
+  file.add("Quit", {u"Ctrl+Q"_s}, [this] { close(); });
 }
 
 // Above the first line of the menu.
@@ -142,8 +132,7 @@ void MainWindow::note_opened(const QStringList& paths) {
 bool MainWindow::open_history(const QString& file) {
   if (session_->is_busy()) return false;
   if (const auto read = history().open(file); !read) {
-    notices_->tell({.topic = Notice::Topic::Trouble,
-                    .words = phrase("This can't be opened. ") + q(read.error().detail)});
+    notices_->complain(read.error(), phrase("This can't be opened. "));
     return false;
   }
   notices_->dismiss(Notice::Topic::Trouble);
@@ -162,8 +151,7 @@ bool MainWindow::open(const QStringList& paths) {
     const bool is_there =
         std::ranges::all_of(paths, [](const QString& path) { return QFileInfo::exists(path); });
     if (!is_there && recent_.removeAll(named) > 0) show_record();
-    notices_->tell({.topic = Notice::Topic::Trouble,
-                    .words = phrase("This can't be opened. ") + q(opened.error().detail)});
+    notices_->complain(opened.error(), phrase("This can't be opened. "));
     return false;
   }
   notices_->dismiss(Notice::Topic::Trouble);
@@ -227,7 +215,7 @@ void MainWindow::save_script() {
       done = lab::write_script(session_->timeline(), file.toStdString(), patience);
     });
     if (done || done.error().code == Errc::Budget) return;
-    notices_->tell({.topic = Notice::Topic::Trouble, .words = q(done.error().detail)});
+    notices_->complain(done.error());
   };
   ask_where_to_save(this, {phrase("Save as script"), u"my.crank"_s, phrase("Scripts (*.crank)")},
                     save);
@@ -261,6 +249,7 @@ void MainWindow::export_to(const QString& file, const story::Format& format) {
 }
 
 void MainWindow::add_export_commands() {
+  const MenuPart exports{commands_, WindowCommand::Menu::File, phrase("Export")};
   for (const story::Format& format : story::formats()) {
     const auto act = [this, &format] {
       const auto save = [this, &format](const QString& file) { export_to(file, format); };
@@ -270,10 +259,7 @@ void MainWindow::add_export_commands() {
                          u"%1 (*.%2)"_s.arg(q(format.name), ending)},
                         save);
     };
-    commands_.push_back({.menu = WindowCommand::Menu::File,
-                         .group = phrase("Export"),
-                         .words = phrase(std::string(format.words).c_str()),
-                         .act = act});
+    exports.add(std::string(format.words).c_str(), {}, act);
   }
 }
 
@@ -322,11 +308,7 @@ void MainWindow::offer_left_run(const QString& file) {
        .act = phrase("Open it"),
        .on_act = [this, file] {
          const auto opened = session_->open(file);
-         if (!opened) {
-           notices_->tell({.topic = Notice::Topic::Trouble,
-                           .words = phrase("This can't be opened. ") + q(opened.error().detail)});
-           return;
-         }
+         if (!opened) return notices_->complain(opened.error(), phrase("This can't be opened. "));
          kept_->write_now();
          KeptRun::discard(file);
          if (!has_cluster()) show_view(WindowView::Story);
@@ -344,19 +326,16 @@ void MainWindow::play_script(const QString& path) {
 
 // Up to there both functions say the same, so that the stage shows what the student's has made.
 void MainWindow::watch_function(const QString& run, const QString& why) {
-  const auto trouble = [this](const Error& error) {
-    notices_->tell({.topic = Notice::Topic::Trouble, .words = q(error.detail)});
-  };
   const auto bytes = host::read_file(run.toStdString());
-  if (!bytes) return trouble(bytes.error());
+  if (!bytes) return notices_->complain(bytes.error());
   const auto agreed = lab::code::agreed_part(run.toStdString(), *bytes);
-  if (!agreed) return trouble(agreed.error());
+  if (!agreed) return notices_->complain(agreed.error());
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"watched.orrery"_s);
   const QString lab = q(session_->lab().source);
   const auto written = host::write_file(file.toStdString(), lang::to_text(*agreed));
   const auto opened = written ? session_->open(file) : fail(written.error());
-  if (!opened) return trouble(opened.error());
+  if (!opened) return notices_->complain(opened.error());
   show_view(WindowView::Story);
   const auto& lines = session_->branch().commands;
   const auto begin = std::ranges::find(lines, lab::code::kBegin, &sim::CommandMark::line);

@@ -53,7 +53,7 @@ bool MainWindow::do_elsewhere(const QString& words, const std::function<Result<v
       std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
   });
-  if (!done) notices_->tell({.topic = Notice::Topic::Trouble, .words = q(done.error().detail)});
+  if (!done) notices_->complain(done.error());
   return done.has_value();
 }
 

@@ -220,6 +220,14 @@ PartedPage& MainWindow::parted() {
   return *parted_;
 }
 
+QWidget* MainWindow::page_in_view() {
+  if (view_ == WindowView::Start) return &start();
+  if (view_ == WindowView::Symptoms) return &symptoms();
+  if (view_ == WindowView::History) return &history();
+  if (view_ == WindowView::Parted) return &parted();
+  return view_ == WindowView::Lecture ? &lecture() : desk_;
+}
+
 QWidget* MainWindow::main_part() {
   switch (view_) {
     case WindowView::Start: return start().invitations().front();
@@ -239,29 +247,13 @@ void MainWindow::show_view(WindowView view) {
   if (view == WindowView::Lecture && view_ != WindowView::Lecture) before_lecture_ = view_;
   if (view == WindowView::History && view_ != WindowView::History) before_history_ = view_;
   view_ = view;
-  const bool lectures = view == WindowView::Lecture;
-  menuBar()->setVisible(!lectures);
-  if (view == WindowView::Start) {
-    player_->stop();
-    pages_->setCurrentWidget(&start());
-    show_record();
-  } else if (view == WindowView::Symptoms) {
-    player_->stop();
-    pages_->setCurrentWidget(&symptoms());
-  } else if (view == WindowView::History) {
-    player_->stop();
-    pages_->setCurrentWidget(&history());
-  } else if (view == WindowView::Parted) {
-    player_->stop();
-    pages_->setCurrentWidget(&parted());
-  } else if (lectures) {
-    pages_->setCurrentWidget(&lecture());
-  } else {
-    pages_->setCurrentWidget(desk_);
-  }
+  menuBar()->setVisible(view != WindowView::Lecture);
+  if (!has_cluster()) player_->stop();
+  pages_->setCurrentWidget(page_in_view());
+  if (view == WindowView::Start) show_record();
   if (view == WindowView::Story) story().show_cluster();
   if (view == WindowView::Storage) story().show_storage();
-  if (view == WindowView::Story || view == WindowView::Storage) views_->setCurrentWidget(&story());
+  if (tells_story()) views_->setCurrentWidget(&story());
   if (view == WindowView::Engine) {
     engine();
     views_->setCurrentWidget(engine_page_);

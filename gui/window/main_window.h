@@ -111,6 +111,7 @@ class MainWindow : public QMainWindow {
   void look_at(const QString& panel);
   void follow_question();
   void refresh_title();
+  QWidget* page_in_view();
   QWidget* main_part();
   bool tells_story() const { return view_ == WindowView::Story || view_ == WindowView::Storage; }
   // A page on which no cluster is seen.

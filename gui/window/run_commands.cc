@@ -95,55 +95,47 @@ void MainWindow::add_every_command(QMenu* menu) {
 }
 
 void MainWindow::add_run_commands() {
-  const auto line = [this](const char* words, const QStringList& keys, const QString& text) {
-    commands_.push_back(
-        {.menu = Menu::Run, .words = phrase(words), .keys = keys, .act = [this, text] {
-           session_->execute(text);
-         }});
+  const MenuPart run{commands_, Menu::Run};
+  const auto line = [&](const char* words, const QStringList& keys, const QString& text) {
+    run.add(words, keys, [this, text] { session_->execute(text); });
   };
-  const auto act = [this](const char* words, const QStringList& keys, std::function<void()> what) {
-    commands_.push_back(
-        {.menu = Menu::Run, .words = phrase(words), .keys = keys, .act = std::move(what)});
-  };
-  act("Step", {u"N"_s, u"Right"_s}, [this] { session_->step(); });
-  act("Back", {u"P"_s, u"Left"_s}, [this] { session_->back(); });
-  act("Play and pause", {u"Space"_s}, [this] { player_->toggle(); });
-  act("Run to", {u"G"_s}, [this] {
+  run.add("Step", {u"N"_s, u"Right"_s}, [this] { session_->step(); });
+  run.add("Back", {u"P"_s, u"Left"_s}, [this] { session_->back(); });
+  run.add("Play and pause", {u"Space"_s}, [this] { player_->toggle(); });
+  run.add("Run to", {u"G"_s}, [this] {
     show_goals();
     goals_->setActiveAction(goals_->actions().value(0));
   });
   commands_.back().more = goals_;
-  act("Slower", {u"Ctrl+["_s}, [this] { player_->set_pace(player_->pace() - 1); });
-  act("Faster", {u"Ctrl+]"_s}, [this] { player_->set_pace(player_->pace() + 1); });
-  commands_.push_back({.menu = Menu::Run});
+  run.add("Slower", {u"Ctrl+["_s}, [this] { player_->set_pace(player_->pace() - 1); });
+  run.add("Faster", {u"Ctrl+]"_s}, [this] { player_->set_pace(player_->pace() + 1); });
+  run.add_line();
   line("Until everything is answered and applied", {u"S"_s}, u"settle"_s);
   line("One phase", {}, u"step phase"_s);
   line("All that one cause makes a member do", {}, u"step event"_s);
   line("All that needs no time", {}, u"step round"_s);
-  commands_.push_back({.menu = Menu::Run});
-  act("A client asks\u2026", {u"C"_s},
-      [this] { draft_or_console(phrase("A client asks"), u"put hello world1 &"_s); });
-  act("A new watch\u2026", {u"W"_s, u"Shift+W"_s},
-      [this] { draft_or_console(phrase("A client watches"), u"watch hello --rev=1 &"_s); });
-  act("A compaction\u2026", {u"Shift+C"_s}, [this] {
+  run.add_line();
+  run.add("A client asks\u2026", {u"C"_s},
+          [this] { draft_or_console(phrase("A client asks"), u"put hello world1 &"_s); });
+  run.add("A new watch\u2026", {u"W"_s, u"Shift+W"_s},
+          [this] { draft_or_console(phrase("A client watches"), u"watch hello --rev=1 &"_s); });
+  run.add("A compaction\u2026", {u"Shift+C"_s}, [this] {
     draft_or_console(phrase("Forget old versions before"),
                      u"compact "_s + q(newest_revision(session_->world())));
   });
-  act("A breakpoint\u2026", {u"B"_s},
-      [this] { draft_or_console(phrase("Stop when"), u"break leader != none"_s); });
+  run.add("A breakpoint\u2026", {u"B"_s},
+          [this] { draft_or_console(phrase("Stop when"), u"break leader != none"_s); });
   add_lab_commands();
   add_past_commands();
 }
 
 void MainWindow::add_lab_commands() {
-  const auto act = [this](const char* words, const char* key, const std::function<void()>& what) {
-    commands_.push_back({.menu = Menu::Run,
-                         .words = phrase(words),
-                         .keys = {QString::fromLatin1(key)},
-                         .act = [this, what] {
-                           if (session_->lab().is_open()) return what();
-                           notices_->tell({.words = phrase("No lab is open. Shift+L lists them.")});
-                         }});
+  const MenuPart run{commands_, Menu::Run};
+  const auto act = [&](const char* words, const char* key, const std::function<void()>& what) {
+    run.add(words, {q(key)}, [this, what] {
+      if (session_->lab().is_open()) return what();
+      notices_->tell({.words = phrase("No lab is open. Shift+L lists them.")});
+    });
   };
   act("Continue the lab", "L", [this] {
     if (story_ != nullptr) story_->why()->hide();  // it stands in the lab's place
@@ -155,42 +147,34 @@ void MainWindow::add_lab_commands() {
 }
 
 void MainWindow::add_past_commands() {
-  const auto act = [this](const char* words, const QStringList& keys, std::function<void()> what) {
-    commands_.push_back({.menu = Menu::Run,
-                         .group = phrase("Time and branches"),
-                         .words = phrase(words),
-                         .keys = keys,
-                         .act = std::move(what)});
-  };
-  act("Undo the last act", {u"Ctrl+Z"_s}, [this] { session_->undo(); });
-  act("To the beginning", {u"Home"_s}, [this] { session_->jump(0); });
-  act("To the end", {u"End"_s}, [this] { session_->jump(session_->steps().marks().size()); });
-  act("Branch here", {u"F"_s}, [this] { session_->execute(u"branch"_s); });
-  act("Compare with this step from now on", {}, [this] { session_->pin_base(); });
-  act("Compare with the step before again", {}, [this] { session_->unpin_base(); });
-  act("Coarser steps in Engine", {u"["_s}, [this] { change_detail(-1); });
-  act("Finer steps in Engine", {u"]"_s}, [this] { change_detail(1); });
+  const MenuPart past{commands_, Menu::Run, phrase("Time and branches")};
+  past.add("Undo the last act", {u"Ctrl+Z"_s}, [this] { session_->undo(); });
+  past.add("To the beginning", {u"Home"_s}, [this] { session_->jump(0); });
+  past.add("To the end", {u"End"_s}, [this] { session_->jump(session_->steps().marks().size()); });
+  past.add("Branch here", {u"F"_s}, [this] { session_->execute(u"branch"_s); });
+  past.add("Compare with this step from now on", {}, [this] { session_->pin_base(); });
+  past.add("Compare with the step before again", {}, [this] { session_->unpin_base(); });
+  past.add("Coarser steps in Engine", {u"["_s}, [this] { change_detail(-1); });
+  past.add("Finer steps in Engine", {u"]"_s}, [this] { change_detail(1); });
 }
 
 // Crash, restart, cut and clock come from the table of choices, when the menu opens.
 void MainWindow::add_fault_commands() {
-  const auto act = [this](const char* words, const QStringList& keys, std::function<void()> what) {
-    commands_.push_back(
-        {.menu = Menu::Faults, .words = phrase(words), .keys = keys, .act = std::move(what)});
-  };
-  act("Cut the shown member off from the others", {u"I"_s},
-      [this] { session_->execute(u"partition n"_s + q(session_->shown_member())); });
-  act("Mend every link", {u"M"_s}, [this] { session_->execute(u"heal"_s); });
-  act("Who can reach whom\u2026", {u"Shift+I"_s}, [this] {
+  const MenuPart faults{commands_, Menu::Faults};
+  faults.add("Cut the shown member off from the others", {u"I"_s},
+             [this] { session_->execute(u"partition n"_s + q(session_->shown_member())); });
+  faults.add("Mend every link", {u"M"_s}, [this] { session_->execute(u"heal"_s); });
+  faults.add("Who can reach whom\u2026", {u"Shift+I"_s}, [this] {
     look_at(u"partition"_s);
     if (view_ == WindowView::Engine) engine().panel(u"partition"_s)->setFocus();
   });
-  act("Crash just before the chosen step", {u"Shift+X"_s}, [this] { crash_before_selected(); });
-  act("Make a message take longer\u2026", {}, [this] {
+  faults.add("Crash just before the chosen step", {u"Shift+X"_s},
+             [this] { crash_before_selected(); });
+  faults.add("Make a message take longer\u2026", {}, [this] {
     draft_or_console(phrase("Make a message take longer"), u"delay n1->n2 MsgApp 200ms"_s);
   });
   // How much a store may hold is settled when its cluster begins.
-  act("A full disk, in a new cluster\u2026", {}, [this] {
+  faults.add("A full disk, in a new cluster\u2026", {}, [this] {
     draft_or_console(phrase("Begin a cluster whose disks are soon full"),
                      u"cluster 3 --quota-backend-bytes=200000"_s);
   });

@@ -173,8 +173,7 @@ void Seat::do_line(const QString& line) {
 void Seat::save(const QString& file) {
   const std::string run = lang::to_text(lang::record(session_->timeline()));
   const auto saved = host::write_file(file.toStdString(), run);
-  if (saved) return;
-  window_->notices().tell({.topic = Notice::Topic::Trouble, .words = q(saved.error().detail)});
+  if (!saved) window_->notices().complain(saved.error());
 }
 
 void Seat::visit(const QString& file) {
@@ -236,8 +235,7 @@ void Seat::open_kept() {
   const int view = place[u"view"_s].toInt();
   const bool is_view = view >= 0 && view < static_cast<int>(kViewNames.size());
   if (is_view) window_->show_view(static_cast<WindowView>(view));
-  if (opened) return;
-  window_->notices().tell({.topic = Notice::Topic::Trouble, .words = q(opened.error().detail)});
+  if (!opened) window_->notices().complain(opened.error());
 }
 
 }  // namespace orrery::gui

@@ -50,6 +50,10 @@ void NoticeBar::tell(Notice notice) {
   show_first();
 }
 
+void NoticeBar::complain(const Error& error, const QString& before) {
+  tell({.topic = Notice::Topic::Trouble, .words = before + q(error.detail)});
+}
+
 void NoticeBar::dismiss(Notice::Topic topic) {
   if (std::erase_if(notices_, [&](const Notice& one) { return one.topic == topic; }) > 0) {
     show_first();

@@ -9,6 +9,7 @@
 
 #include <QWidget>
 
+#include "base/result.h"
 #include "gui/window/controls/button.h"
 #include "gui/window/controls/label.h"
 
@@ -30,6 +31,8 @@ class NoticeBar : public QWidget {
   NoticeBar(const Theme* theme, QWidget* parent);
 
   void tell(Notice notice);
+  // What went wrong, behind a sentence on what was tried.
+  void complain(const Error& error, const QString& before = {});
   void dismiss(Notice::Topic topic);
   QString words() const { return notices_.empty() ? QString() : notices_.back().words; }
   Button* act_button() { return act_; }

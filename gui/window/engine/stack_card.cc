@@ -50,9 +50,7 @@ void CardSign::paintEvent(QPaintEvent*) {
   const bool is_sign = icon_ != Icon::None && text().isEmpty();
   const bool is_front = isChecked() || is_alone_;
   const QColor ink = theme_->color(is_front || is_lit ? Ink::Text : Ink::Muted);
-  if (is_sign && is_lit) {
-    paint_box(painter, rect(), 6, theme_->color(Ink::Faint));
-  }
+  if (is_sign && is_lit) paint_box(painter, rect(), 6, theme_->color(Ink::Faint));
   if (is_sign) {
     paint_icon(painter, icon_, square_at(QRectF(rect()).center(), scaled(*theme_, 12)), ink, 1.5);
   } else {

@@ -19,19 +19,16 @@ constexpr int kSign = 40;
 constexpr int kLectureSide = 72;
 constexpr int kMostSmaller = 20;  // lines of a menu
 
-Ink sign_ink(story::Tone tone) {
-  if (tone == story::Tone::Safe) return Ink::Good;
-  return tone == story::Tone::Lost ? Ink::Bad : Ink::Muted;
-}
+struct ToneSign {
+  Icon icon;
+  Ink ink;
+  Ink ground;
+};
 
-Ink sign_ground(story::Tone tone) {
-  if (tone == story::Tone::Safe) return Ink::AddedTint;
-  return tone == story::Tone::Lost ? Ink::RemovedTint : Ink::Faint;
-}
-
-Icon sign_icon(story::Tone tone) {
-  if (tone == story::Tone::Safe) return Icon::Check;
-  return tone == story::Tone::Lost ? Icon::Warn : Icon::Flag;
+ToneSign sign_of(story::Tone tone) {
+  if (tone == story::Tone::Safe) return {Icon::Check, Ink::Good, Ink::AddedTint};
+  if (tone == story::Tone::Lost) return {Icon::Warn, Ink::Bad, Ink::RemovedTint};
+  return {Icon::Flag, Ink::Muted, Ink::Faint};
 }
 
 // "MsgAppResp from n1, maybe_commit, raft.cc"
@@ -75,16 +72,15 @@ StoryLine::StoryLine(Session* session, const Theme* theme, Form form, QWidget* p
 void StoryLine::lay_out() {
   auto* row = new QHBoxLayout(this);
   row->setSpacing(16);
-  QBoxLayout* words = form_ == Form::Slim ? static_cast<QBoxLayout*>(new QHBoxLayout)
-                                          : static_cast<QBoxLayout*>(new QVBoxLayout);
+  const auto direction = form_ == Form::Slim ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom;
+  auto* words = new QBoxLayout(direction);
   words->setSpacing(form_ == Form::Slim ? 24 : 4);
   if (form_ != Form::Slim) words->addStretch();
   words->addWidget(sentence_);
   words->addWidget(reason_, form_ == Form::Slim ? 1 : 0);
   if (form_ != Form::Slim) words->addStretch();
   row->addLayout(words, 1);
-  QBoxLayout* more = form_ == Form::Slim ? static_cast<QBoxLayout*>(new QHBoxLayout)
-                                         : static_cast<QBoxLayout*>(new QVBoxLayout);
+  auto* more = new QBoxLayout(direction);
   more->setSpacing(4);
   if (form_ != Form::Slim) more->addStretch();
   more->addWidget(why_, 0, Qt::AlignRight);
@@ -164,10 +160,10 @@ void StoryLine::paint_sign(QPainter& painter) const {
   const QPointF centre(kSide + size / 2, height() / 2.0);
   painter.setRenderHint(QPainter::Antialiasing);
   painter.setPen(Qt::NoPen);
-  painter.setBrush(theme_->color(sign_ground(tone_)));
+  painter.setBrush(theme_->color(sign_of(tone_).ground));
   painter.drawEllipse(centre, size / 2, size / 2);
-  paint_icon(painter, sign_icon(tone_), square_at(centre, size / 2), theme_->color(sign_ink(tone_)),
-             2.2);
+  paint_icon(painter, sign_of(tone_).icon, square_at(centre, size / 2),
+             theme_->color(sign_of(tone_).ink), 2.2);
 }
 
 void StoryLine::paintEvent(QPaintEvent*) {
@@ -177,7 +173,7 @@ void StoryLine::paintEvent(QPaintEvent*) {
                    theme_->color(Ink::Line));
   if (form_ == Form::Full) return paint_sign(painter);
   const int bar = form_ == Form::Slim ? 8 : 16;
-  painter.fillRect(QRect(0, 0, bar, height()), theme_->color(sign_ink(tone_)));
+  painter.fillRect(QRect(0, 0, bar, height()), theme_->color(sign_of(tone_).ink));
 }
 
 void StoryLine::changeEvent(QEvent* event) {

@@ -11,24 +11,19 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 // Told by a sign and a word too, never by colour alone.
-QString sign(CheckLight::State state) {
-  switch (state) {
-    case CheckLight::State::Holds: return u"\u2713"_s;
-    case CheckLight::State::Broken: return u"\u2717"_s;
-    case CheckLight::State::Mended: return u"!"_s;
-    case CheckLight::State::Unknown: return u"?"_s;
-  }
-  return {};
-}
+struct LightSign {
+  const char* sign;
+  Ink ink;
+};
 
-Ink ink(CheckLight::State state) {
+LightSign sign_of(CheckLight::State state) {
   switch (state) {
-    case CheckLight::State::Holds: return Ink::Good;
-    case CheckLight::State::Broken: return Ink::Bad;
-    case CheckLight::State::Mended: return Ink::Warn;
-    case CheckLight::State::Unknown: return Ink::Muted;
+    case CheckLight::State::Holds: return {"\u2713", Ink::Good};
+    case CheckLight::State::Broken: return {"\u2717", Ink::Bad};
+    case CheckLight::State::Mended: return {"!", Ink::Warn};
+    case CheckLight::State::Unknown: break;
   }
-  return Ink::Muted;
+  return {"?", Ink::Muted};
 }
 
 // What is broken stands first, then what was.
@@ -92,11 +87,11 @@ QVariant ChecksModel::data(const QModelIndex& index, int role) const {
   }
   if (role == Qt::ForegroundRole) {
     return index.column() == Light || light.state == CheckLight::State::Broken
-               ? QVariant(theme_->color(ink(light.state)))
+               ? QVariant(theme_->color(sign_of(light.state).ink))
                : QVariant();
   }
   if (role != Qt::DisplayRole) return {};
-  if (index.column() == Light) return sign(light.state);
+  if (index.column() == Light) return q(sign_of(light.state).sign);
   return words_of(light);
 }
 

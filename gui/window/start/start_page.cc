@@ -79,8 +79,7 @@ void StartPage::build() {
                                  phrase("See how etcd keeps its word"));
   auto* below = new WrappedLabel(theme_, Face::Lead, Ink::Muted, page_,
                                  phrase("A database on three computers, one step at a time, "
-                                        "forwards and backwards. You decide what "
-                                        "happens next."));
+                                        "forwards and backwards. You decide what happens next."));
   column_->addWidget(title);
   column_->addWidget(below);
   column_->addSpacing(18);

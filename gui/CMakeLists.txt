@@ -9,14 +9,14 @@ add_library(orrery_gui STATIC
   session/world_server.cc
   window/panels/accessible_picture.cc window/panels/checks_model.cc window/panels/checks_panel.cc
   window/panels/choice_menu.cc window/panels/console_panel.cc window/panels/freshener.cc
-  window/panels/inspector_model.cc window/panels/inspector_panel.cc window/panels/lab_list.cc
-  window/panels/lab_panel.cc window/panels/next_steps_model.cc window/panels/next_steps_panel.cc
+  window/panels/inspector_model.cc window/panels/inspector_panel.cc
+  window/panels/next_steps_model.cc window/panels/next_steps_panel.cc
   window/panels/picture_panel.cc window/panels/rows.cc window/panels/source_panel.cc
   window/controls/button.cc window/controls/flow.cc window/controls/notice_bar.cc window/controls/parts.cc
   window/controls/save_dialog.cc window/controls/surface.cc
   window/guide/deeds.cc window/guide/free_play.cc window/guide/guide.cc window/guide/hand_panel.cc
-  window/guide/lab_text.cc window/guide/parts_bar.cc window/guide/proof.cc window/guide/question.cc
-  window/guide/task_card.cc
+  window/guide/lab_list.cc window/guide/lab_panel.cc window/guide/lab_text.cc window/guide/parts_bar.cc
+  window/guide/proof.cc window/guide/question.cc window/guide/task_card.cc
   window/histories/history_page.cc window/histories/parted_page.cc
   window/time/fork_view.cc window/time/overview.cc window/time/traffic_view.cc
   window/inside/inside_panels.cc window/inside/inside_view.cc window/inside/member_head.cc window/inside/panel_list.cc

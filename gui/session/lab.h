@@ -75,6 +75,7 @@ struct OpenLab {
   bool is_open() const { return !title.isEmpty(); }
   // A script that has been played to its end, and has said nothing: what follows is its reader's.
   bool is_silent() const { return number == 0 && is_over() && said.isEmpty() && !task; }
+  bool has_guide() const { return is_open() && !is_silent(); }
   // It tells or asks something: what comes next is its Continue, not a step.
   bool speaks() const { return is_open() && !task && !is_over(); }
   bool is_over() const { return over; }

@@ -11,7 +11,6 @@
 #include "gui/window/engine/engine_view.h"
 #include "gui/window/main_window.h"
 #include "gui/window/panels/choice_menu.h"
-#include "gui/window/panels/lab_panel.h"
 #include "gui/window/panels/next_steps_panel.h"
 
 namespace orrery::gui {

@@ -8,7 +8,7 @@
 #include "gui/pictures/facts/describe.h"
 #include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
-#include "gui/window/panels/lab_panel.h"
+#include "gui/window/guide/lab_panel.h"
 #include "gui/window/panels/next_steps_panel.h"
 
 namespace orrery::gui {
@@ -122,10 +122,7 @@ void MainWindow::connect_session() {
     note_lab();
     follow_question();
   });
-  connect(&guide_->proof(), &Proof::changed, this, [this] {
-    if (!guide_->proof().is_playing()) follow_question();
-  });
-  connect(guide_, &Guide::result_wanted, this, [this] { show_view(WindowView::Result); });
+  connect_guide(*guide_);
   connect(session_, &Session::run_saved, this, [this](const QString& file) {
     note_opened({file});
     show_record();
@@ -136,7 +133,18 @@ void MainWindow::connect_session() {
   connect(player_, &Player::changed, this, &MainWindow::follow_callers);
 }
 
+void MainWindow::connect_guide(Guide& guide) {
+  connect(&guide.proof(), &Proof::changed, this, [this, &guide] {
+    if (!guide.proof().is_playing()) follow_question();
+  });
+  connect(&guide, &Guide::result_wanted, this, [this] { show_view(WindowView::Result); });
+}
+
 // -- pages
+
+Guide& MainWindow::guide() {
+  return view_ == WindowView::Engine ? engine().lab()->guide() : *guide_;
+}
 
 StartPage& MainWindow::start() {
   if (start_ != nullptr) return *start_;
@@ -182,6 +190,7 @@ EngineView& MainWindow::engine() {
   column->addWidget(engine_, 1);
   views_->addWidget(engine_page_);
   engine_->restore(engine_left_as_);
+  connect_guide(engine_->lab()->guide());
   return *engine_;
 }
 
@@ -283,7 +292,7 @@ void MainWindow::place_guide() {
     one->setMaximumSize(fits ? QSize(wide, QWIDGETSIZE_MAX) : QSize(QWIDGETSIZE_MAX, high));
   };
   // Below the stage who explores needs it least.
-  const bool speaks = session_->lab().is_open() && !session_->lab().is_silent();
+  const bool speaks = session_->lab().has_guide();
   give_room(guide_, speaks ? height() * 2 / 5 : height() / 4);
   if (story_ != nullptr) give_room(story_->why(), height() * 2 / 5);
   guide_->set_wanted(tells_story() && (story_ == nullptr || story_->why()->isHidden()));
@@ -339,13 +348,9 @@ void MainWindow::look_at(const QString& panel) {
 // What is asked has the keyboard until it is answered or the reader goes elsewhere.
 void MainWindow::follow_question() {
   if (is_typing()) return;
-  const bool waits = session_->lab().waits_for_answer();
-  const bool in_engine = view_ == WindowView::Engine;
-  if (waits && in_engine && !engine().lab()->choices().empty()) {
-    engine().lab()->choices().front()->setFocus(Qt::OtherFocusReason);
-  } else if (waits && !in_engine) {
-    guide_->question()->setFocus(Qt::OtherFocusReason);
-  } else if (guide_->isAncestorOf(QApplication::focusWidget())) {
+  if (session_->lab().waits_for_answer()) {
+    guide().question()->setFocus(Qt::OtherFocusReason);
+  } else if (guide().isAncestorOf(QApplication::focusWidget())) {
     main_part()->setFocus();
   }
 }

@@ -79,7 +79,8 @@ class MainWindow : public QMainWindow {
   SymptomsPage& symptoms();
   HistoryPage& history();
   PartedPage& parted();
-  Guide& guide() { return *guide_; }
+  // The one beside the stage; in Engine that of its panel.
+  Guide& guide();
   ToolBar& tools() { return *tools_; }
   NoticeBar& notices() { return *notices_; }
   DraftDialog& draft() { return *draft_; }
@@ -107,6 +108,7 @@ class MainWindow : public QMainWindow {
   void dress_menu();
   void connect_tools();
   void connect_session();
+  void connect_guide(Guide& guide);
   void place_guide();
   void look_at(const QString& panel);
   void follow_question();

@@ -139,7 +139,7 @@ void MainWindow::add_lab_commands() {
   };
   act("Continue the lab", "L", [this] {
     if (story_ != nullptr) story_->why()->hide();  // it stands in the lab's place
-    guide_->go_on();
+    guide().go_on();
   });
   act("Start the lab's part again", "Ctrl+L", [this] { session_->begin_task_again(); });
   act("Show me: one way, for the part's points", "Ctrl+Shift+L", [this] { session_->show_way(); });

@@ -13,7 +13,7 @@
 #include "gui/pictures/time/fork.h"
 #include "gui/pictures/time/landmarks.h"
 #include "gui/pictures/time/traffic.h"
-#include "gui/window/panels/lab_panel.h"
+#include "gui/window/guide/lab_panel.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/small_lab.h"
 #include "tests/gui/words.h"

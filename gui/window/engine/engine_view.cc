@@ -9,12 +9,12 @@
 #include "gui/paint/words.h"
 #include "gui/pictures/facts/describe.h"
 #include "gui/pictures/views/picture_rows.h"
+#include "gui/window/guide/lab_panel.h"
 #include "gui/window/pages/landmarks_panel.h"
 #include "gui/window/panels/checks_panel.h"
 #include "gui/window/panels/console_panel.h"
 #include "gui/window/panels/freshener.h"
 #include "gui/window/panels/inspector_panel.h"
-#include "gui/window/panels/lab_panel.h"
 #include "gui/window/panels/next_steps_panel.h"
 #include "gui/window/panels/source_panel.h"
 

@@ -19,11 +19,11 @@ constexpr double kWideGuide = 400;   // wider than it ever is beside the stage
 constexpr double kWideFoot = 212;    // the button's place, where it stands beside
 constexpr double kTwoColumns = 460;  // what is told, and what there is to do beside it
 
-// It is seen whole, from its first line on; what comes before it as far as there is room.
-void scroll_to(QScrollArea& area, const QWidget& part) {
-  const int top = part.mapTo(area.widget(), QPoint()).y() - 8;
-  area.verticalScrollBar()->setValue(
-      std::min(top, top + part.height() + 16 - area.viewport()->height()));
+// All of them are seen whole, from the first line on; what comes before as far as there is room.
+void scroll_to(QScrollArea& area, const QWidget& first, const QWidget& last) {
+  const int top = first.mapTo(area.widget(), QPoint()).y() - 8;
+  const int bottom = last.mapTo(area.widget(), QPoint(0, last.height())).y() + 8;
+  area.verticalScrollBar()->setValue(std::min(top, bottom - area.viewport()->height()));
 }
 
 }  // namespace
@@ -72,14 +72,14 @@ void Guide::lay_out() {
   auto* told = new_column(nullptr, 8, {8, 0, 8, 0});
   add_all(told, {place_, parts_, title_, text_, way_back_});
   told->addStretch();
-  auto* to_do = new_column(nullptr, 12);
-  add_all(to_do, {verdict_, question_, task_, hand_, free_play_});
-  to_do->addStretch(1);
+  to_do_ = new_column(nullptr, 12);
+  add_all(to_do_, {verdict_, question_, task_, hand_, free_play_});
+  to_do_->addStretch(1);
   parts_of_column_ = new QBoxLayout(QBoxLayout::TopToBottom, column_);
   parts_of_column_->setContentsMargins(kGuideMargin - 8, 20, kGuideMargin - 8, 12);
   parts_of_column_->setSpacing(14);
   parts_of_column_->addLayout(told);
-  parts_of_column_->addLayout(to_do, 1);
+  parts_of_column_->addLayout(to_do_, 1);
   auto* foot = new QVBoxLayout(foot_);
   foot->setContentsMargins(kGuideMargin, 18, kGuideMargin, 18);
   foot->addStretch();
@@ -90,7 +90,7 @@ void Guide::lay_out() {
 
 // Below the stage it is wide and low.
 void Guide::fit() {
-  const bool is_wide = width() > whole(*theme_, kWideGuide);
+  const bool is_wide = !is_in_panel_ && width() > whole(*theme_, kWideGuide);
   const auto direction = [](bool is_row) {
     return is_row ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom;
   };
@@ -122,6 +122,18 @@ void Guide::set_below(bool is_below) {
   if (is_below == is_below_) return;
   is_below_ = is_below;
   refresh();
+}
+
+void Guide::stand_in_panel(QLayout* more) {
+  is_in_panel_ = true;
+  session_->disconnect(hand_);
+  whole_->removeWidget(foot_);
+  foot_->layout()->setContentsMargins({});
+  to_do_->insertWidget(to_do_->indexOf(hand_), foot_);
+  to_do_->insertLayout(to_do_->indexOf(hand_), more);
+  parts_of_column_->setContentsMargins({});
+  scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
+  on_events(this, {QEvent::Show}, [this] { show_what_to_do(); });
 }
 
 // The second press of a double click is for what stood there before: it goes on from nothing that wasn't read.
@@ -162,7 +174,7 @@ void Guide::follow_lab() {
 
 void Guide::refresh() {
   const OpenLab& lab = session_->lab();
-  const bool speaks = lab.is_open() && !lab.is_silent();
+  const bool speaks = lab.has_guide();
   for (QWidget* one : std::initializer_list<QWidget*>{place_, parts_, title_, text_, foot_}) {
     one->setVisible(speaks);
   }
@@ -243,20 +255,23 @@ void Guide::show_words(const OpenLab& lab) {
 void Guide::show_hand() {
   refresh();
   if (hand_->is_empty()) return;
-  QMetaObject::invokeMethod(this, [this] { scroll_to(*scroll_, *hand_); }, Qt::QueuedConnection);
+  QMetaObject::invokeMethod(
+      this, [this] { scroll_to(*scroll_, *hand_, *hand_); }, Qt::QueuedConnection);
 }
 
-// The question or the task.
+// The question or the task; in a panel else the words, and the button below them.
 void Guide::show_what_to_do() {
   // When all is laid out.
   QTimer::singleShot(0, this, [this] {
     const QWidget* next = task_->isVisible() ? static_cast<QWidget*>(task_) : question_;
-    if (!next->isVisible()) return scroll_->verticalScrollBar()->setValue(0);
-    scroll_to(*scroll_, *next);
+    if (next->isVisible()) return scroll_to(*scroll_, *next, *next);
+    if (is_in_panel_ && text_->isVisible()) return scroll_to(*scroll_, *text_, *foot_);
+    scroll_->verticalScrollBar()->setValue(0);
   });
 }
 
 void Guide::paintEvent(QPaintEvent*) {
+  if (is_in_panel_) return;
   QPainter painter(this);
   painter.fillRect(rect(), theme_->color(Ink::Card));
   const bool is_wide = whole_->direction() == QBoxLayout::LeftToRight;

@@ -1,6 +1,7 @@
 // Guide: what stands at the reader's side: a lab's current part alone, its one question, and a button that never moves;
 // below it what is in the reader's hand. Without either it is not there, and the stage has its room.
-//   used by: MainWindow    uses: Session (lab), question.h, proof.h, task_card.h, parts_bar.h, now.h, hand_panel.h
+//   used by: MainWindow, LabPanel
+//   uses:    Session (lab), question.h, proof.h, task_card.h, parts_bar.h, now.h, hand_panel.h
 //   ideas:   what it says holds: a lab's words are about the moment at which they were said, so elsewhere it says how
 //            the cluster stands there. Beside an open task they stay, for they say what it is about. What doesn't fit
 //            is scrolled, to where there is something to do. Where it is wide, as below the stage, its parts stand side
@@ -42,10 +43,13 @@ class Guide : public QWidget {
   QString text() const { return text_->words(); }
   HandPanel* hand() { return hand_; }
   FreePlay* free_play() { return free_play_; }
-  // Where every panel is open it has no place.
+  // Something else may have its place.
   void set_wanted(bool wanted);
   // Below the stage it takes room from it, and has none while nothing is open or chosen.
   void set_below(bool is_below);
+  // A panel has little room and a frame of its own: all of it scrolls, `more` at its end, and nothing is taken into
+  // the hand.
+  void stand_in_panel(QLayout* more);
 
  Q_SIGNALS:
   // The lab is over, and its reader wants to know his points.
@@ -82,12 +86,14 @@ class Guide : public QWidget {
   FreePlay* free_play_;  // where no lab is open
   QWidget* column_;
   QBoxLayout* parts_of_column_ = nullptr;  // what is told, and what there is to do
+  QVBoxLayout* to_do_ = nullptr;
   QScrollArea* scroll_;
   QWidget* foot_;
   QBoxLayout* whole_ = nullptr;
   Button* continue_;
   bool wanted_ = true;
   bool is_below_ = false;
+  bool is_in_panel_ = false;
   Stand spoke_at_;          // where the lab spoke last
   std::size_t spoken_ = 0;  // how often it had, then
   bool was_done_ = false;   // the task

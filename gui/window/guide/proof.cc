@@ -160,10 +160,13 @@ void Proof::finish() {
 // The press ends the show, and nothing else.
 bool Proof::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() != QEvent::KeyPress && event->type() != QEvent::MouseButtonPress) return false;
-  const QWidget* window = guide_->window();
-  const bool is_ours = watched->isWidgetType() ? static_cast<QWidget*>(watched)->window() == window
-                                               : watched == window->windowHandle();
-  if (!is_ours) return false;
+  const auto is_in = [watched](const QWidget* window) {
+    return watched->isWidgetType() ? static_cast<QWidget*>(watched)->window() == window
+                                   : watched == window->windowHandle();
+  };
+  // A panel may have a window of its own, beside the main one.
+  const QWidget* beside = guide_->window()->parentWidget();
+  if (!is_in(guide_->window()) && (beside == nullptr || !is_in(beside->window()))) return false;
   finish();
   return true;
 }

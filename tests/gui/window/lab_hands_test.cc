@@ -10,9 +10,9 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
+#include "gui/window/guide/lab_panel.h"
 #include "gui/window/main_window.h"
 #include "gui/window/panels/console_panel.h"
-#include "gui/window/panels/lab_panel.h"
 #include "gui/window/panels/next_steps_panel.h"
 #include "gui/window/panels/picture_panel.h"
 #include "tests/gui/application.h"
@@ -188,6 +188,8 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByKeys) {
 
   bool diagnosed = false;
   for (int presses = 0; presses < 200 && !session().lab().is_over(); ++presses) {
+    // The cluster shows an answer: any key goes to the end.
+    if (window().guide().proof().is_playing()) press(Qt::Key_Space);
     if (!diagnosed && is_broken()) {
       press(Qt::Key_6, Qt::ControlModifier);
       expect_the_violation();
@@ -221,6 +223,8 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
 
   bool diagnosed = false;
   for (int clicks = 0; clicks < 200 && !session().lab().is_over(); ++clicks) {
+    // The cluster shows an answer: any click goes to the end.
+    if (panel.guide().proof().is_playing()) click(&panel);
     if (!diagnosed && is_broken()) {
       click_menu(u"View"_s, {u"Layouts"_s, u"Layout Bug hunt"_s});
       expect_the_violation();
@@ -228,12 +232,13 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
       diagnosed = true;
     }
     if (session().lab().task) {
-      click(panel.show_me_button());
+      click(panel.guide().task()->show_me());
       continue;
     }
     const bool asks = session().lab().waits_for_answer();
     const std::uint32_t right = asks ? session().lab().question->right : 0;
-    click(asks ? panel.choices()[right - 1] : panel.continue_button());
+    if (asks) click(panel.guide().question()->choices()[right - 1]);
+    if (!asks) click(panel.guide().continue_button());
     if (HasFatalFailure()) return;
     ASSERT_NE(said(), "The scenario stopped: the console says why.");
   }

@@ -1,14 +1,15 @@
 // The labs played in the window from their first words to their last, by keyboard alone.
 #include <algorithm>
 
+#include <QTextBrowser>
 #include <QtTest>
 #include <gtest/gtest.h>
 
+#include "gui/window/guide/lab_panel.h"
 #include "gui/window/main_window.h"
 #include "gui/window/panels/console_panel.h"
-#include "gui/window/panels/lab_panel.h"
 #include "gui/window/panels/next_steps_panel.h"
-#include "tests/gui/application.h"
+#include "tests/gui/hands.h"
 
 namespace orrery::gui {
 namespace {
@@ -50,7 +51,8 @@ TEST_P(LabTest, IsPlayedToItsEndByKeys) {
   EXPECT_TRUE(session.lab().is_over());
   EXPECT_EQ(session.lab().asked, session.lab().right);
   EXPECT_GE(session.lab().asked, 1U);
-  EXPECT_FALSE(window.engine().lab()->words()->text().isEmpty());
+  window.guide().proof().finish();  // the cluster may still show the last answer
+  EXPECT_FALSE(window.guide().text().isEmpty());
   for (const CheckLight& light : session.checks()) {
     EXPECT_NE(light.state, CheckLight::State::Broken) << light.name;
   }
@@ -70,10 +72,9 @@ TEST_P(AnyLabTest, AQuestionStopsTheScenarioUntilItIsAnswered) {
 }
 
 std::ptrdiff_t choices_shown(const LabPanel& panel) {
-  const auto buttons = panel.findChildren<QPushButton*>();
-  return std::ranges::count_if(buttons, [&](const QPushButton* button) {
-    return button->isVisibleTo(&panel) && button->accessibleName().contains(u")  "_s);
-  });
+  const auto buttons = panel.findChildren<Choosable*>();
+  return std::ranges::count_if(
+      buttons, [&](const Choosable* button) { return button->isVisibleTo(&panel); });
 }
 
 // Also where nothing that is to be deleted later is deleted yet, as between two pictures of a lab.
@@ -93,11 +94,40 @@ TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
     QCoreApplication::processEvents();
     EXPECT_EQ(choices_shown(*window.engine().lab()), choices);
     session.answer_lab(1);
-    QCoreApplication::processEvents();
     EXPECT_EQ(choices_shown(*window.engine().lab()), choices);
+    QCoreApplication::processEvents();
+    // They stay while the cluster shows the answer.
+    if (window.guide().proof().is_playing()) {
+      EXPECT_EQ(choices_shown(*window.engine().lab()), choices);
+    }
+    window.guide().proof().finish();
     ++asked;
   }
   EXPECT_GE(asked, 1);
+}
+
+TEST(LabInEngine, ItsWholeTextAndTheListAreOneClickAwayAndSoIsTheWayBack) {
+  testing::Hands hands;
+  ASSERT_TRUE(hands.window().open(testing::lab_path("01-first-watch")));
+  hands.window().show_view(WindowView::Engine);
+  testing::Hands::settle();
+  LabPanel& panel = *hands.window().engine().lab();
+  EXPECT_EQ(&hands.window().guide(), &panel.guide());
+  EXPECT_TRUE(panel.guide().isVisible());
+
+  panel.text_button()->click();
+  EXPECT_TRUE(panel.text()->isVisible() && !panel.guide().isVisible());
+  EXPECT_TRUE(panel.text()->toPlainText().contains(hands.session().lab().parts.back()));
+  panel.back_button()->click();
+  EXPECT_TRUE(panel.guide().isVisible() && !panel.text()->isVisible());
+  panel.labs_button()->click();
+  EXPECT_TRUE(panel.labs()->isVisible() && !panel.guide().isVisible());
+  panel.back_button()->click();
+  EXPECT_TRUE(panel.guide().isVisible() && !panel.labs()->isVisible());
+
+  panel.text_button()->click();
+  hands.press(Qt::Key_L);
+  EXPECT_TRUE(panel.guide().isVisible()) << "what the lab says next is seen";
 }
 
 // Somebody at a window who has a keyboard and nothing else.

@@ -5,10 +5,10 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
+#include "gui/window/guide/lab_panel.h"
 #include "gui/window/main_window.h"
 #include "gui/window/panels/console_panel.h"
 #include "gui/window/panels/inspector_panel.h"
-#include "gui/window/panels/lab_panel.h"
 #include "gui/window/panels/next_steps_panel.h"
 #include "gui/window/panels/picture_panel.h"
 #include "gui/window/render.h"

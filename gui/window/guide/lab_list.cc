@@ -1,4 +1,4 @@
-#include "gui/window/panels/lab_list.h"
+#include "gui/window/guide/lab_list.h"
 
 #include <QVBoxLayout>
 

@@ -14,8 +14,6 @@
 namespace orrery::gui {
 
 class KeptRun : public QObject {
-  Q_OBJECT
-
  public:
   // `folder`: made when something is written there.
   KeptRun(const Session* session, QString folder, QObject* parent);

@@ -50,8 +50,6 @@ inline constexpr std::array kViewNames{"start",   "story",  "storage", "engine",
                                        "lecture", "result", "symptoms"};
 
 class MainWindow : public QMainWindow {
-  Q_OBJECT
-
  public:
   MainWindow(Session* session, const Theme& theme);
   ~MainWindow() override;

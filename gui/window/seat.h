@@ -23,8 +23,6 @@ std::string seat_in(int argc, char** argv);
 Result<void> enclose(const std::string& folder);
 
 class Seat : public QObject {
-  Q_OBJECT
-
  public:
   // `folder`: the reader's own. `input`: where the class speaks.
   Seat(MainWindow* window, Session* session, QString folder, int input);

@@ -28,8 +28,6 @@ class Pressable : public QAbstractButton {
 };
 
 class Button : public Pressable {
-  Q_OBJECT
-
  public:
   // Primary: the one to press next. Dim: it can be pressed, but something else comes first. Chip: small, one of a row.
   // Link: words alone. Part: of a switch.

@@ -25,8 +25,6 @@ struct Notice {
 };
 
 class NoticeBar : public QWidget {
-  Q_OBJECT
-
  public:
   NoticeBar(const Theme* theme, QWidget* parent);
 

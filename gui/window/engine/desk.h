@@ -11,8 +11,6 @@
 namespace orrery::gui {
 
 class Desk : public QWidget {
-  Q_OBJECT
-
  public:
   Desk(const Theme* theme, QWidget* parent);
 

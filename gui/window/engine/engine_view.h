@@ -31,8 +31,6 @@ struct Arrangement {
 Arrangement arrangement_for(Layout layout, bool reads);
 
 class EngineView : public QWidget {
-  Q_OBJECT
-
  public:
   EngineView(Session* session, const Theme* theme, QWidget* parent);
 

@@ -16,8 +16,6 @@
 namespace orrery::gui {
 
 class LabList : public QWidget {
-  Q_OBJECT
-
  public:
   LabList(Session* session, QWidget* parent);
 

@@ -9,8 +9,6 @@
 namespace orrery::gui {
 
 class LabText : public MarkedLabel {
-  Q_OBJECT
-
  public:
   LabText(Session* session, const Theme* theme, Face face, QWidget* parent);
 

@@ -44,8 +44,6 @@ class Choosable : public Pressable {
 };
 
 class QuestionCard : public QWidget {
-  Q_OBJECT
-
  public:
   QuestionCard(Session* session, const Theme* theme, QWidget* parent);
 

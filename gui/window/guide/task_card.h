@@ -14,8 +14,6 @@
 namespace orrery::gui {
 
 class TaskCard : public QWidget {
-  Q_OBJECT
-
  public:
   TaskCard(Session* session, const Theme* theme, QWidget* parent);
 

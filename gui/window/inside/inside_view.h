@@ -12,8 +12,6 @@
 namespace orrery::gui {
 
 class InsideView : public Surface {
-  Q_OBJECT
-
  public:
   InsideView(Session* session, const Theme* theme, QWidget* parent);
 

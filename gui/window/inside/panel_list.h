@@ -12,8 +12,6 @@
 namespace orrery::gui {
 
 class PanelCard : public Card {
-  Q_OBJECT
-
  public:
   PanelCard(const Theme* theme, const QString& title, const QString& shows, QWidget* parent);
 

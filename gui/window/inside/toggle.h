@@ -7,8 +7,6 @@
 namespace orrery::gui {
 
 class Toggle : public Pressable {
-  Q_OBJECT
-
  public:
   Toggle(const Theme* theme, QWidget* parent);
 

@@ -14,8 +14,6 @@
 namespace orrery::gui {
 
 class DraftDialog : public QDialog {
-  Q_OBJECT
-
  public:
   DraftDialog(Session* session, const Theme* theme, QWidget* parent);
 

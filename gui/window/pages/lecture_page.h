@@ -11,8 +11,6 @@
 namespace orrery::gui {
 
 class LecturePage : public QWidget {
-  Q_OBJECT
-
  public:
   LecturePage(Session* session, const Theme& theme, QWidget* parent);
 

@@ -18,8 +18,6 @@ struct ScreenPart {
 };
 
 class PartsTour : public QWidget {
-  Q_OBJECT
-
  public:
   PartsTour(const Theme* theme, QWidget* window);
 

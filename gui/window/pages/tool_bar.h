@@ -14,8 +14,6 @@
 namespace orrery::gui {
 
 class ToolBar : public QWidget {
-  Q_OBJECT
-
  public:
   ToolBar(Session* session, const Theme* theme, QWidget* parent);
 

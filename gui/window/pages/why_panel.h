@@ -19,8 +19,6 @@ namespace orrery::gui {
 
 // A cause in the list: its number, its step, its sentence.
 class CauseRow : public Pressable {
-  Q_OBJECT
-
  public:
   CauseRow(const Theme* theme, std::size_t number, const story::Cause& cause, bool is_now,
            QWidget* parent);

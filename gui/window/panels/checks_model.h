@@ -9,8 +9,6 @@
 namespace orrery::gui {
 
 class ChecksModel : public QAbstractTableModel {
-  Q_OBJECT
-
  public:
   enum Column : std::uint8_t { Light, Claim, ColumnEnd };
   // Beyond Qt's: a CheckLight::State as a number; invalid in the last row.

@@ -9,8 +9,6 @@
 namespace orrery::gui {
 
 class ChecksPanel : public QTableView {
-  Q_OBJECT
-
  public:
   ChecksPanel(Session* session, const Theme* theme, QWidget* parent);
 

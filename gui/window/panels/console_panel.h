@@ -35,8 +35,6 @@ class CommandLine : public QLineEdit {
 
 // Shows the last line whole, whatever the panel's size becomes; who has scrolled back stays there.
 class ConsoleLog : public QPlainTextEdit {
-  Q_OBJECT
-
  public:
   using QPlainTextEdit::QPlainTextEdit;
 
@@ -47,8 +45,6 @@ class ConsoleLog : public QPlainTextEdit {
 };
 
 class ConsolePanel : public QWidget {
-  Q_OBJECT
-
  public:
   ConsolePanel(Session* session, const Theme* theme, QWidget* parent);
 

@@ -12,8 +12,6 @@
 namespace orrery::gui {
 
 class InspectorModel : public QAbstractItemModel {
-  Q_OBJECT
-
  public:
   enum Column : std::uint8_t { Name, Value, ColumnEnd };
 

@@ -37,8 +37,6 @@ std::vector<NextGroup> next_groups(const sim::World& world, const sim::World& be
                                    Detail detail);
 
 class NextStepsModel : public QAbstractItemModel {
-  Q_OBJECT
-
  public:
   enum Column : std::uint8_t { Key, Who, What, Due, ColumnEnd };
   // Roles beyond Qt's: the command that performs the row (QString, empty = it cannot be performed).

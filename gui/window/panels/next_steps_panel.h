@@ -11,8 +11,6 @@
 namespace orrery::gui {
 
 class NextStepsPanel : public QWidget {
-  Q_OBJECT
-
  public:
   NextStepsPanel(Session* session, const Theme* theme, QWidget* parent);
 

@@ -117,8 +117,6 @@ class PicturePanel : public QAbstractScrollArea {
 
 // The timeline is dragged: everything between the lanes is a handle.
 class TimelinePanel : public PicturePanel {
-  Q_OBJECT
-
  public:
   TimelinePanel(Session* session, const Theme* theme, QWidget* parent);
 

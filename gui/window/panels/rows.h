@@ -12,8 +12,6 @@
 namespace orrery::gui {
 
 class RowDelegate : public QStyledItemDelegate {
-  Q_OBJECT
-
  public:
   // `height` at a text size of 100 %; a row whose words wrap is higher.
   RowDelegate(const Theme* theme, double height, QObject* parent)
@@ -33,8 +31,6 @@ class RowDelegate : public QStyledItemDelegate {
 };
 
 class RowTree : public QTreeView {
-  Q_OBJECT
-
  public:
   RowTree(const Theme* theme, QWidget* parent);
 

@@ -11,8 +11,6 @@
 namespace orrery::gui {
 
 class SourcePanel : public QWidget {
-  Q_OBJECT
-
  public:
   SourcePanel(Session* session, const Theme* theme, QWidget* parent);
 

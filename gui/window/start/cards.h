@@ -17,8 +17,6 @@ namespace orrery::gui {
 // A button of many words: it has the keyboard's focus by Tab, and Enter presses it. That it has the focus is shown to
 // who came by key.
 class Card : public Pressable {
-  Q_OBJECT
-
  public:
   Card(const Theme* theme, QWidget* parent) : Pressable(theme, parent) {}
 
@@ -34,8 +32,6 @@ class Card : public Pressable {
 };
 
 class Invitation : public Card {
-  Q_OBJECT
-
  public:
   // First: the one that a newcomer shall take.
   Invitation(const Theme* theme, Icon icon, bool first, QWidget* parent);
@@ -91,8 +87,6 @@ struct LabCardWords {
 
 // Its number, its name, and a segment for each part: one of several on a board.
 class LabCard : public Card {
-  Q_OBJECT
-
  public:
   LabCard(const Theme* theme, LabCardWords words, QWidget* parent);
 

@@ -19,8 +19,6 @@ namespace orrery::gui {
 
 // One of several answers, as many lines high as it needs. A second click takes it back.
 class AnswerCard : public Card {
-  Q_OBJECT
-
  public:
   AnswerCard(const Theme* theme, const QString& words, QWidget* parent);
 
@@ -38,8 +36,6 @@ class AnswerCard : public Card {
 
 // A defect: what it does, which releases had it, and its script.
 class DefectCard : public Surface {
-  Q_OBJECT
-
  public:
   DefectCard(const Theme* theme, const lab::SuspectedQuirk& defect, QWidget* parent);
 

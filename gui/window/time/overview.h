@@ -11,8 +11,6 @@
 namespace orrery::gui {
 
 class Overview : public QWidget {
-  Q_OBJECT
-
  public:
   Overview(Session* session, const Theme* theme, QWidget* parent);
 

@@ -41,6 +41,7 @@ NoticeBar::NoticeBar(const Theme* theme, QWidget* parent)
     if (!notices_.empty()) dismiss(notices_.back().topic);
   });
   hide();
+  on_events(this, {QEvent::Resize, QEvent::PaletteChange}, [this] { fit(); });
 }
 
 void NoticeBar::tell(Notice notice) {
@@ -79,16 +80,6 @@ void NoticeBar::fit() {
   }
   words_->setText(shown());
   words_->setToolTip(words_->text() == all ? QString() : words());
-}
-
-void NoticeBar::resizeEvent(QResizeEvent* event) {
-  QWidget::resizeEvent(event);
-  fit();
-}
-
-void NoticeBar::changeEvent(QEvent* event) {
-  QWidget::changeEvent(event);
-  if (event->type() == QEvent::PaletteChange) fit();
 }
 
 void NoticeBar::show_first() {

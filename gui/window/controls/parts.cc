@@ -1,12 +1,32 @@
 #include "gui/window/controls/parts.h"
 
+#include <algorithm>
+#include <utility>
+
 #include <QAccessible>
-#include <QEvent>
 #include <QMenu>
 #include <QScrollArea>
 #include <QScrollBar>
 
 namespace orrery::gui {
+namespace {
+
+class EventHook : public QObject {
+ public:
+  EventHook(QWidget* widget, std::vector<QEvent::Type> types, std::function<void()> act)
+      : QObject(widget), types_(std::move(types)), act_(std::move(act)) {}
+
+  bool eventFilter(QObject* /*watched*/, QEvent* event) override {
+    if (std::ranges::find(types_, event->type()) != types_.end()) act_();
+    return false;
+  }
+
+ private:
+  std::vector<QEvent::Type> types_;
+  std::function<void()> act_;
+};
+
+}  // namespace
 
 QVBoxLayout* new_column(QWidget* on, int spacing, QMargins margins) {
   auto* column = new QVBoxLayout(on);
@@ -66,6 +86,10 @@ void announce(QWidget* widget) {
 
 bool is_new_look(const QEvent* event) {
   return event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange;
+}
+
+void on_events(QWidget* widget, std::vector<QEvent::Type> types, std::function<void()> act) {
+  widget->installEventFilter(new EventHook(widget, std::move(types), std::move(act)));
 }
 
 }  // namespace orrery::gui

@@ -1,11 +1,14 @@
-// Parts: what most widgets of the window are put together with: rows and columns, what scrolls, menus for a moment.
+// Parts: what most widgets of the window are put together with: rows and columns, what scrolls, what is done anew
+// when size or theme change.
 //   used by: pages, panels, the guide    uses: Qt Widgets
 #pragma once
 
+#include <functional>
 #include <initializer_list>
 #include <vector>
 
 #include <QBoxLayout>
+#include <QEvent>
 #include <QWidget>
 
 class QMenu;
@@ -41,5 +44,7 @@ QMenu* new_popup(QWidget* parent);
 void announce(QWidget* widget);
 // Colours or the size of the text are other ones.
 bool is_new_look(const QEvent* event);
+// `act` is called whenever the widget gets one of these, before it handles it. A new theme is a PaletteChange.
+void on_events(QWidget* widget, std::vector<QEvent::Type> types, std::function<void()> act);
 
 }  // namespace orrery::gui

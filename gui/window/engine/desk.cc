@@ -60,6 +60,7 @@ QRect on_a_screen(QRect place) {
 Desk::Desk(const Theme* theme, QWidget* parent)
     : QWidget(parent), theme_(theme), mark_(new DropMark(theme, this)) {
   setMouseTracking(true);
+  on_events(this, {QEvent::Resize}, [this] { show_cards(); });
 }
 
 void Desk::add(const QString& name, const PanelFace& face) {
@@ -351,11 +352,6 @@ void Desk::paintEvent(QPaintEvent*) {
   painter.drawText(room(), static_cast<int>(Qt::AlignCenter) | Qt::TextWordWrap,
                    phrase("All panels are closed. The menu View opens them: Panels, or Layouts of "
                           "Engine for all at once."));
-}
-
-void Desk::resizeEvent(QResizeEvent* event) {
-  show_cards();
-  QWidget::resizeEvent(event);
 }
 
 void Desk::showEvent(QShowEvent* event) {

@@ -120,6 +120,7 @@ StackCard::StackCard(const Theme* theme, QWidget* parent)
   connect(more_, &QAbstractButton::clicked, this, &StackCard::show_hidden_tabs);
   connect(pin_, &QAbstractButton::clicked, this, [this] { Q_EMIT pinned(front_); });
   connect(cross_, &QAbstractButton::clicked, this, [this] { Q_EMIT closed(front_); });
+  on_events(this, {QEvent::Resize}, [this] { lay_out(); });
 }
 
 CardSign* StackCard::make_tab() {
@@ -283,11 +284,6 @@ void StackCard::paintEvent(QPaintEvent*) {
   painter.setFont(theme_->font(Face::Label));
   const Qt::Alignment align = has_no_head_ ? Qt::AlignRight | Qt::AlignTop : Qt::AlignVCenter;
   painter.drawText(note_at_, static_cast<int>(align), note_);
-}
-
-void StackCard::resizeEvent(QResizeEvent* event) {
-  lay_out();
-  QWidget::resizeEvent(event);
 }
 
 void StackCard::contextMenuEvent(QContextMenuEvent* event) {

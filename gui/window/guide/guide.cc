@@ -59,6 +59,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
   spoke_at_ = session_->stand();
   spoken_ = session_->lab().told;
   refresh();
+  on_events(this, {QEvent::Resize}, [this] { fit(); });
 }
 
 void Guide::lay_out() {
@@ -106,11 +107,6 @@ void Guide::fit() {
                         is_there(hand_) || is_there(free_play_);
   parts_of_column_->setStretch(0, has_columns && is_there(text_) ? 1 : 0);
   parts_of_column_->setStretch(1, has_columns && !has_more ? 0 : 1);
-}
-
-void Guide::resizeEvent(QResizeEvent* event) {
-  fit();
-  QWidget::resizeEvent(event);
 }
 
 void Guide::set_wanted(bool wanted) {

@@ -36,6 +36,7 @@ MemberHead::MemberHead(Session* session, const Theme* theme, QWidget* parent)
   new Freshener(this, session_, {&Session::cursor_moved, &Session::selection_changed},
                 [this] { refresh(); });
   refresh();
+  on_events(this, {QEvent::Resize}, [this] { fit(); });
 }
 
 void MemberHead::show_title(const QString& title, bool of_one) {
@@ -89,11 +90,6 @@ void MemberHead::fit() {
   const int room = std::max(0, title_->sizeHint().width() - over);
   title_->setText(title_->fontMetrics().elidedText(words_, Qt::ElideRight, room));
   title_->setToolTip(words_);
-}
-
-void MemberHead::resizeEvent(QResizeEvent* event) {
-  fit();
-  QWidget::resizeEvent(event);
 }
 
 }  // namespace orrery::gui

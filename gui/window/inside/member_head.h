@@ -30,9 +30,6 @@ class MemberHead : public QWidget {
  Q_SIGNALS:
   void left();
 
- protected:
-  void resizeEvent(QResizeEvent* event) override;
-
  private:
   void refresh();
   void fit();

@@ -21,6 +21,7 @@ InsideBar::InsideBar(const Theme* theme, QWidget* parent)
   }
   row->addStretch();
   offer();
+  on_events(this, {QEvent::Resize, QEvent::PaletteChange, QEvent::FontChange}, [this] { fit(); });
 }
 
 void InsideBar::show_for(bool is_program) {
@@ -50,16 +51,6 @@ void InsideBar::fit() {
     if (!one->isHidden()) needs += 7 + one->sizeHint().width();
   }
   for (Button* one : buttons_) one->set_bare(needs > width());
-}
-
-void InsideBar::resizeEvent(QResizeEvent* event) {
-  fit();
-  QWidget::resizeEvent(event);
-}
-
-void InsideBar::changeEvent(QEvent* event) {
-  if (is_new_look(event)) fit();
-  QWidget::changeEvent(event);
 }
 
 }  // namespace orrery::gui

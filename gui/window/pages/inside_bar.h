@@ -32,8 +32,6 @@ class InsideBar : public Surface {
   void asked(const QString& panel);
 
  protected:
-  void resizeEvent(QResizeEvent* event) override;
-  void changeEvent(QEvent* event) override;
   QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 
  private:

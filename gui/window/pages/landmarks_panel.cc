@@ -5,6 +5,7 @@
 
 #include "gui/paint/words.h"
 #include "gui/pictures/time/landmarks.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -27,6 +28,7 @@ LandmarksPanel::LandmarksPanel(Session* session, const Theme* theme, QWidget* pa
   set_ground(Ink::Page);
   hide_bars();
   fit();
+  on_events(this, {QEvent::PaletteChange}, [this] { fit(); });
 }
 
 void LandmarksPanel::fit() {
@@ -81,11 +83,6 @@ void LandmarksPanel::mouseReleaseEvent(QMouseEvent* event) {
 void LandmarksPanel::wheelEvent(QWheelEvent* event) {
   event->accept();
   if (event->angleDelta().y() > 0) Q_EMIT drawn_up();
-}
-
-void LandmarksPanel::changeEvent(QEvent* event) {
-  PicturePanel::changeEvent(event);
-  if (event->type() == QEvent::PaletteChange) fit();
 }
 
 }  // namespace orrery::gui

@@ -26,7 +26,6 @@ class LandmarksPanel : public PicturePanel {
   void mouseMoveEvent(QMouseEvent* event) override;
   void mouseReleaseEvent(QMouseEvent* event) override;
   void wheelEvent(QWheelEvent* event) override;
-  void changeEvent(QEvent* event) override;
 
  private:
   std::size_t position_under(QMouseEvent* event);

@@ -38,6 +38,7 @@ SearchBox::SearchBox(Session* session, const Theme* theme, QWidget* parent)
   connect(line_, &QLineEdit::textEdited, this, &SearchBox::look);
   connect(list_, &QListWidget::itemClicked, this, [this] { take(list_->currentRow()); });
   restyle();
+  on_events(this, {QEvent::PaletteChange, QEvent::FontChange}, [this] { restyle(); });
 }
 
 void SearchBox::restyle() {
@@ -47,11 +48,6 @@ void SearchBox::restyle() {
   line_->setFont(theme_->font(Face::Body));
   list_->setFont(theme_->font(Face::Body));
   updateGeometry();
-}
-
-void SearchBox::changeEvent(QEvent* event) {
-  QWidget::changeEvent(event);
-  if (is_new_look(event)) restyle();
 }
 
 QSize SearchBox::sizeHint() const {

@@ -40,7 +40,6 @@ class SearchBox : public QWidget {
   void paintEvent(QPaintEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
   void mousePressEvent(QMouseEvent* event) override;
-  void changeEvent(QEvent* event) override;
   QSize sizeHint() const override;
 
  private:

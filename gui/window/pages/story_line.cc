@@ -67,6 +67,7 @@ StoryLine::StoryLine(Session* session, const Theme* theme, Form form, QWidget* p
   });
   new Freshener(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
   refresh();
+  on_events(this, {QEvent::PaletteChange}, [this] { fit(); });
 }
 
 void StoryLine::lay_out() {
@@ -174,12 +175,6 @@ void StoryLine::paintEvent(QPaintEvent*) {
   if (form_ == Form::Full) return paint_sign(painter);
   const int bar = form_ == Form::Slim ? 8 : 16;
   painter.fillRect(QRect(0, 0, bar, height()), theme_->color(sign_of(tone_).ink));
-}
-
-void StoryLine::changeEvent(QEvent* event) {
-  QWidget::changeEvent(event);
-  if (event->type() != QEvent::PaletteChange || layout() == nullptr) return;
-  fit();
 }
 
 }  // namespace orrery::gui

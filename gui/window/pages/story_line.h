@@ -34,7 +34,6 @@ class StoryLine : public QWidget {
 
  protected:
   void paintEvent(QPaintEvent* event) override;
-  void changeEvent(QEvent* event) override;
 
  private:
   void lay_out();

@@ -41,6 +41,7 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
       one->setVisible(!wants);
     }
   });
+  on_events(this, {QEvent::Resize, QEvent::PaletteChange, QEvent::FontChange}, [this] { fit(); });
 }
 
 void ToolBar::show_playing(bool playing) {
@@ -73,16 +74,6 @@ void ToolBar::fit() {
   if (needed_width() <= width()) return;
   run_to_->set_words(Icon::Goal, run_to_->text());
   run_to_->set_bare(true);
-}
-
-void ToolBar::resizeEvent(QResizeEvent* event) {
-  fit();
-  QWidget::resizeEvent(event);
-}
-
-void ToolBar::changeEvent(QEvent* event) {
-  if (is_new_look(event)) fit();
-  QWidget::changeEvent(event);
 }
 
 void ToolBar::paintEvent(QPaintEvent*) {

@@ -27,9 +27,7 @@ class ToolBar : public QWidget {
   void show_playing(bool playing);
 
  protected:
-  void resizeEvent(QResizeEvent* event) override;
   void paintEvent(QPaintEvent* event) override;
-  void changeEvent(QEvent* event) override;
   QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 
  private:

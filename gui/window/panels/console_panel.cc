@@ -140,6 +140,7 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
   connect(line_, &CommandLine::candidates, this,
           [this](const QString& words) { log_->appendPlainText(words); });
   restyle();
+  on_events(this, {QEvent::PaletteChange}, [this] { restyle(); });
 }
 
 // Lines carry their colours, so another theme writes them anew.
@@ -150,11 +151,6 @@ void ConsolePanel::restyle() {
   log_->clear();
   shown_ = 0;
   append_new();
-}
-
-void ConsolePanel::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::PaletteChange) restyle();
-  QWidget::changeEvent(event);
 }
 
 void ConsolePanel::append_new() {

@@ -51,9 +51,6 @@ class ConsolePanel : public QWidget {
   CommandLine* line() { return line_; }
   QPlainTextEdit* log() { return log_; }
 
- protected:
-  void changeEvent(QEvent* event) override;
-
  private:
   void append_new();
   void restyle();

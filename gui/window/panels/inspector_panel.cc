@@ -49,6 +49,7 @@ InspectorPanel::InspectorPanel(Session* session, const Theme* theme, QWidget* pa
   addTab(make_why_page(), phrase("Why?"));
   restyle();
   connect(this, &QTabWidget::currentChanged, this, [this] { freshener_->mark(); });
+  on_events(this, {QEvent::PaletteChange}, [this] { restyle(); });
 }
 
 QWidget* InspectorPanel::make_thing_page() {
@@ -96,11 +97,6 @@ void InspectorPanel::restyle() {
   bytes_->setFont(theme_->font(Face::MonoSmall));
   bytes_title_->setContentsMargins(whole(*theme_, 12), 4, 0, 0);
   bytes_->document()->setDocumentMargin(scaled(*theme_, 10));
-}
-
-void InspectorPanel::changeEvent(QEvent* event) {
-  QTabWidget::changeEvent(event);
-  if (event->type() == QEvent::PaletteChange && bytes_ != nullptr) restyle();
 }
 
 void InspectorPanel::resizeEvent(QResizeEvent* event) {

@@ -34,7 +34,6 @@ class InspectorPanel : public QTabWidget {
 
  protected:
   void resizeEvent(QResizeEvent* event) override;
-  void changeEvent(QEvent* event) override;
 
  private:
   QWidget* make_thing_page();

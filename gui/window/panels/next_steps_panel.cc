@@ -49,6 +49,7 @@ NextStepsPanel::NextStepsPanel(Session* session, const Theme* theme, QWidget* pa
   view_->header()->setMinimumSectionSize(8);
   view_->header()->setSectionResizeMode(NextStepsModel::What, QHeaderView::Stretch);
   connect_all();
+  on_events(this, {QEvent::Resize}, [this] { fit_columns(); });
 }
 
 void NextStepsPanel::connect_all() {
@@ -115,11 +116,6 @@ void NextStepsPanel::fit_columns() {
   view_->header()->resizeSection(NextStepsModel::Key, key);
   view_->header()->resizeSection(NextStepsModel::Who, who);
   view_->header()->resizeSection(NextStepsModel::Due, due);
-}
-
-void NextStepsPanel::resizeEvent(QResizeEvent* event) {
-  QWidget::resizeEvent(event);
-  fit_columns();
 }
 
 void NextStepsPanel::apply_filter() {

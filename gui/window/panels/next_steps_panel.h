@@ -23,9 +23,6 @@ class NextStepsPanel : public QWidget {
   NextStepsModel* model() { return model_; }
   QLineEdit* filter() { return filter_; }
 
- protected:
-  void resizeEvent(QResizeEvent* event) override;
-
  private:
   void connect_all();
   void refresh();

@@ -67,6 +67,7 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, Foll
     fresh_ = false;
     viewport()->update();
   });
+  on_events(this, {QEvent::PaletteChange, QEvent::FontChange}, [this] { stale(); });
 }
 
 void PicturePanel::stale() {
@@ -317,11 +318,6 @@ void PicturePanel::contextMenuEvent(QContextMenuEvent* event) {
   menu->addAction(phrase("Copy as text"), this,
                   [this] { QApplication::clipboard()->setText(q(picture().text_twin())); });
   menu->popup(by_key && item >= 0 ? area_on_screen(item).center() : event->globalPos());
-}
-
-void PicturePanel::changeEvent(QEvent* event) {
-  if (is_new_look(event)) stale();
-  QAbstractScrollArea::changeEvent(event);
 }
 
 bool PicturePanel::viewportEvent(QEvent* event) {

@@ -70,7 +70,6 @@ class PicturePanel : public QAbstractScrollArea {
   void mouseDoubleClickEvent(QMouseEvent* event) override;
   void keyPressEvent(QKeyEvent* event) override;
   void contextMenuEvent(QContextMenuEvent* event) override;
-  void changeEvent(QEvent* event) override;
   bool viewportEvent(QEvent* event) override;
   QSize sizeHint() const override { return {320, 200}; }
 

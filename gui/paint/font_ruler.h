@@ -1,5 +1,5 @@
 // FontRuler: how wide words are in the window's own fonts.
-//   used by: Theme (metrics), widgets that paint words    uses: theme.h, shaped_words.h
+//   used by: Theme (metrics), painter.h, widgets that paint words    uses: theme.h, shaped_words.h
 //   ideas:   measures with the fonts that the picture will be painted with; each face's is made when it is first asked
 //            for.
 #pragma once
@@ -22,10 +22,9 @@ class FontRuler : public pictures::Ruler {
   double width(std::string_view words, Face face) const override;
   double width(const QString& words, Face face) const;
   double height(Face face) const override;
-
- private:
   const QFont& font(Face face) const;
 
+ private:
   Theme theme_;
   mutable std::array<std::optional<QFont>, pictures::kFaces> fonts_;
 };

@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "gui/paint/font_ruler.h"
 #include "gui/paint/icons.h"
 #include "gui/paint/shaped_words.h"
 #include "gui/paint/words.h"
@@ -12,19 +13,6 @@ namespace orrery::gui {
 namespace {
 
 constexpr double kThick = 2.5;  // lines of this width have round ends
-
-// Fonts and their metrics are made once for all words of one painting.
-class Faces {
- public:
-  explicit Faces(const Theme& theme) {
-    for (std::size_t i = 0; i < kFaces; ++i) fonts_[i] = theme.font(static_cast<Face>(i));
-  }
-
-  const QFont& font(Face face) const { return fonts_[static_cast<std::size_t>(face)]; }
-
- private:
-  std::array<QFont, kFaces> fonts_;
-};
 
 Rect reach(const Shape& shape) {
   const double margin = shape.width + 10;
@@ -57,7 +45,8 @@ void paint_arrow(QPainter& painter, const Shape& shape) {
   painter.drawPolygon(tip.data(), 3);
 }
 
-void paint_words(QPainter& painter, const Shape& shape, const Theme& theme, const Faces& faces) {
+void paint_words(QPainter& painter, const Shape& shape, const Theme& theme,
+                 const FontRuler& faces) {
   painter.setPen(theme.color(shape.pen));
   painter.setFont(faces.font(shape.face));
   ShapedWords::shared().draw(painter, q(shape.at), flags(shape.align),
@@ -111,7 +100,8 @@ void paint_turned_icon(QPainter& painter, const Shape& shape, const Theme& theme
   painter.restore();
 }
 
-void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme, const Faces& faces) {
+void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme,
+                 const FontRuler& faces) {
   set_tools(painter, shape, theme);
   painter.setRenderHint(QPainter::Antialiasing, shape.kind != Shape::Kind::Box);
   switch (shape.kind) {
@@ -136,7 +126,8 @@ void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme, cons
 }
 
 // In the middle of a motion: pale, or emptied down to some height.
-void paint_passing(QPainter& painter, const Shape& shape, const Theme& theme, const Faces& faces) {
+void paint_passing(QPainter& painter, const Shape& shape, const Theme& theme,
+                   const FontRuler& faces) {
   if (shape.alpha <= 0 || shape.drained >= 1) return;
   painter.save();
   painter.setOpacity(shape.alpha);
@@ -151,7 +142,7 @@ void paint_passing(QPainter& painter, const Shape& shape, const Theme& theme, co
 }  // namespace
 
 void paint(QPainter& painter, const Picture& picture, const Theme& theme, const QRectF& visible) {
-  const Faces faces(theme);
+  const FontRuler& faces = font_ruler(theme.scale());
   const Rect seen = plain(visible);
   for (const Shape& shape : picture.shapes) {
     if (!reach(shape).intersects(seen)) continue;

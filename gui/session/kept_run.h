@@ -4,7 +4,6 @@
 //            after its process; who ends as he should takes it away. A file whose process is gone was left by a crash.
 #pragma once
 
-#include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
 

@@ -6,7 +6,6 @@
 
 #include <map>
 
-#include <QAbstractButton>
 #include <QPointer>
 #include <QStringList>
 #include <QWidget>

@@ -6,7 +6,6 @@
 
 #include <vector>
 
-#include <QAbstractButton>
 #include <QLineEdit>
 #include <QVBoxLayout>
 #include <QWidget>

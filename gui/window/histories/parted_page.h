@@ -3,7 +3,6 @@
 //   ideas:   it says what `orrery open` says, word for word; commands can be selected and copied.
 #pragma once
 
-#include <QGridLayout>
 #include <QScrollArea>
 #include <QVBoxLayout>
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <QPainter>
+#include <QScrollArea>
 
 #include "gui/paint/words.h"
 #include "gui/window/controls/surface.h"

@@ -6,8 +6,6 @@
 
 #include <vector>
 
-#include <QScrollArea>
-
 #include "gui/pictures/stage/stage.h"
 #include "gui/session/session.h"
 #include "gui/window/controls/button.h"

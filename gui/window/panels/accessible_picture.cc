@@ -99,11 +99,7 @@ QAccessibleInterface* make_interface(const QString& /*name*/, QObject* object) {
 }  // namespace
 
 void make_pictures_accessible() {
-  static const bool made = [] {
-    QAccessible::installFactory(make_interface);
-    return true;
-  }();
-  static_cast<void>(made);
+  QAccessible::installFactory(make_interface);  // Qt keeps it once
 }
 
 }  // namespace orrery::gui

@@ -4,7 +4,6 @@
 
 #include <vector>
 
-#include <QAbstractButton>
 #include <QVBoxLayout>
 
 #include "gui/paint/icons.h"

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include "gui/window/controls/button.h"
 #include "gui/window/controls/label.h"

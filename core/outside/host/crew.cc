@@ -1,40 +1,13 @@
 #include "host/crew.h"
 
-#include <array>
-#include <cerrno>
 #include <csignal>
 #include <poll.h>
 #include <sys/wait.h>
 
 #include "base/text.h"
+#include "host/system_calls.h"
 
 namespace orrery::host {
-namespace {
-
-void write_whole(int to, std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t written = ::write(to, bytes.data(), bytes.size());
-    if (written < 0 && errno != EINTR) return;
-    if (written > 0) bytes.remove_prefix(static_cast<std::size_t>(written));
-  }
-}
-
-// False = there is no more.
-bool read_some(int from, std::string& bytes) {
-  std::array<char, 65'536> buffer{};
-  const ssize_t count = ::read(from, buffer.data(), buffer.size());
-  if (count > 0) bytes.append(buffer.data(), static_cast<std::size_t>(count));
-  return count > 0 || (count < 0 && errno == EINTR);
-}
-
-int status_of(pid_t process) {
-  int status = 0;
-  while (::waitpid(process, &status, 0) < 0 && errno == EINTR) {
-  }
-  return status;
-}
-
-}  // namespace
 
 Crew::~Crew() {
   for (const Worker& one : workers_) {
@@ -45,25 +18,17 @@ Crew::~Crew() {
 }
 
 std::optional<int> Crew::start(std::size_t job) {
-  std::array<int, 2> pipe{};
-  if (::pipe(pipe.data()) != 0) return std::nullopt;
-  const pid_t process = ::fork();
-  if (process == 0) {
-    ::close(pipe[0]);
-    return pipe[1];
-  }
-  ::close(pipe[1]);
-  if (process > 0) {
-    workers_.push_back({.job = job, .process = process, .from = pipe[0]});
-    return -1;
-  }
-  ::close(pipe[0]);
-  return std::nullopt;
+  Pipe pipe(0);
+  const pid_t process = pipe.from.is_open() ? ::fork() : -1;
+  if (process < 0) return std::nullopt;
+  if (process == 0) return pipe.to.release();
+  workers_.push_back({.job = job, .process = process, .from = pipe.from.release()});
+  return -1;
 }
 
 // Without what ends a program otherwise: the streams' buffers and the destructors are the old process's.
 void Crew::end_with(int to, std::string_view bytes) {
-  write_whole(to, bytes);
+  (void)write_all(to, bytes);
   ::_exit(0);
 }
 

@@ -1,36 +1,21 @@
 #include "host/data_dir.h"
 
-#include <cerrno>
-#include <cstring>
 #include <fcntl.h>
 #include <filesystem>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/text.h"
-#include "host/descriptor.h"
 #include "host/files.h"
 #include "host/room.h"
+#include "host/system_calls.h"
 
 namespace orrery::host {
 namespace {
 
-Descriptor opened(const std::string& path, int flags) {
-  return Descriptor(::open(path.c_str(), flags | O_CLOEXEC, 0600));
-}
-
-Result<void> make_folders(const std::string& path) {
-  for (std::size_t slash = path.find('/', 1); slash != std::string::npos;
-       slash = path.find('/', slash + 1)) {
-    const std::string folder = path.substr(0, slash);
-    if (::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST) return failed("make", folder);
-  }
-  return {};
-}
-
 Result<void> write_one(const disk::Disk& disk, const std::string& path, const std::string& to) {
-  if (const auto made = make_folders(to); !made) return made;
-  const Descriptor file = opened(to, O_WRONLY | O_CREAT | O_EXCL);
+  if (const auto made = make_parents(to); !made) return made;
+  const Descriptor file(::open(to.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   if (!file.is_open()) return failed("write", to);
   const std::uint64_t size = disk.size(path).value_or(0);
   const std::uint64_t stored = disk.stored_size(path).value_or(0);

@@ -1,5 +1,5 @@
 // An open file of the host.
-//   used by: files.cc, data_dir.cc
+//   used by: whoever opens a file, a pipe or a socket
 #pragma once
 
 #include <cerrno>
@@ -22,9 +22,13 @@ inline tl::unexpected<Error> failed(std::string_view what, const std::string& pa
 // Closes on every way out.
 class Descriptor {
  public:
+  Descriptor() = default;
   explicit Descriptor(int number) : number_(number) {}
-  Descriptor(const Descriptor&) = delete;
-  Descriptor& operator=(const Descriptor&) = delete;
+  Descriptor(Descriptor&& other) noexcept : number_(other.release()) {}
+  Descriptor& operator=(Descriptor&& other) noexcept {
+    std::swap(number_, other.number_);
+    return *this;
+  }
 
   ~Descriptor() {
     if (number_ >= 0) ::close(number_);
@@ -35,10 +39,13 @@ class Descriptor {
   bool is_open() const { return number_ >= 0; }
 
   // False when the system could not keep what was written.
-  bool close() { return ::close(std::exchange(number_, -1)) == 0; }
+  bool close() { return ::close(release()) == 0; }
+
+  // Whoever takes the number closes it.
+  int release() { return std::exchange(number_, -1); }
 
  private:
-  int number_;
+  int number_ = -1;
 };
 
 }  // namespace orrery::host

@@ -4,30 +4,19 @@
 #include <array>
 #include <cerrno>
 #include <cstdio>
-#include <cstring>
 #include <dirent.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
-#include <utility>
 
 #include "base/text.h"
 #include "host/descriptor.h"
 #include "host/room.h"
+#include "host/system_calls.h"
 
 namespace orrery::host {
 
 namespace {
-
-bool write_all(int number, std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t written = ::write(number, bytes.data(), bytes.size());
-    if (written < 0 && errno == EINTR) continue;
-    if (written < 0) return false;
-    bytes.remove_prefix(static_cast<std::size_t>(written));
-  }
-  return true;
-}
 
 // So that the rename itself lasts. A folder that cannot be synced is no reason to fail.
 void sync_folder(const std::string& path) {

@@ -1,22 +1,12 @@
 #include "host/home.h"
 
-#include <cstdlib>
 #include <filesystem>
-#include <string_view>
 
 #include "base/text.h"
+#include "host/system_calls.h"
 #include "source_dir.h"
 
 namespace orrery::host {
-
-namespace {
-
-std::string variable(const char* name) {
-  const char* value = std::getenv(name);
-  return value == nullptr ? std::string() : std::string(value);
-}
-
-}  // namespace
 
 std::string data_home() {
   const std::string data = variable("XDG_DATA_HOME");

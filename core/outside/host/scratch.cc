@@ -3,6 +3,8 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "host/system_calls.h"
+
 namespace orrery::host {
 
 namespace {
@@ -28,8 +30,7 @@ Scratch::~Scratch() {
 }
 
 std::string build_folder() {
-  const char* named = std::getenv("ORRERY_BUILD");
-  if (named != nullptr && *named != '\0') return named;
+  if (std::string named = variable("ORRERY_BUILD"); !named.empty()) return named;
   std::error_code error;
   const auto program = std::filesystem::read_symlink("/proc/self/exe", error);
   const auto build = program.parent_path().parent_path();

@@ -1,6 +1,5 @@
 #include "host/surroundings.h"
 
-#include <array>
 #include <cstdlib>
 #include <fcntl.h>
 #include <string>
@@ -9,7 +8,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "host/descriptor.h"
+#include "host/files.h"
+#include "host/system_calls.h"
 
 namespace orrery::host {
 
@@ -17,12 +17,8 @@ namespace {
 
 // The first process of a container, or one beside the marks that Docker and Podman leave.
 bool is_in_container() {
-  constexpr std::array kMarks{"/.dockerenv", "/run/.containerenv"};
-  if (::getpid() == 1 || std::getenv("KUBERNETES_SERVICE_HOST") != nullptr) return true;
-  for (const char* mark : kMarks) {
-    if (::access(mark, F_OK) == 0) return true;
-  }
-  return false;
+  return ::getpid() == 1 || std::getenv("KUBERNETES_SERVICE_HOST") != nullptr ||
+         file_exists("/.dockerenv") || file_exists("/run/.containerenv");
 }
 
 }  // namespace
@@ -34,10 +30,9 @@ bool is_typed_by_somebody() {
 }
 
 bool tell_service_manager(std::string_view words) {
-  const char* socket_name = std::getenv("NOTIFY_SOCKET");
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
-  const std::string name = socket_name == nullptr ? "" : socket_name;
+  const std::string name = variable("NOTIFY_SOCKET");
   if (name.empty() || name.size() >= sizeof address.sun_path) return false;
   name.copy(address.sun_path, name.size());
   if (name.front() == '@') address.sun_path[0] = '\0';  // a name that is no file's

@@ -1,10 +1,10 @@
 #include "host/terminal.h"
 
-#include <cstdlib>
-#include <string_view>
 #include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
+
+#include "host/system_calls.h"
 
 namespace orrery::host {
 
@@ -19,11 +19,6 @@ int number_of(StandardStream stream) {
   return STDOUT_FILENO;
 }
 
-std::string_view environment(const char* name) {
-  const char* value = std::getenv(name);
-  return value == nullptr ? std::string_view{} : value;
-}
-
 }  // namespace
 
 bool is_terminal(StandardStream stream) {
@@ -31,8 +26,8 @@ bool is_terminal(StandardStream stream) {
 }
 
 bool wants_colour(StandardStream stream) {
-  return is_terminal(stream) && environment("NO_COLOR").empty() && environment("TERM") != "dumb" &&
-         !environment("TERM").empty();
+  return is_terminal(stream) && variable("NO_COLOR").empty() && variable("TERM") != "dumb" &&
+         !variable("TERM").empty();
 }
 
 std::uint32_t terminal_width(StandardStream stream) {

@@ -6,27 +6,17 @@
 
 namespace orrery::host {
 
-WakePipe::WakePipe() {
-  std::array<int, 2> ends{-1, -1};
-  if (::pipe2(ends.data(), O_NONBLOCK | O_CLOEXEC) != 0) return;
-  out_ = ends[0];
-  in_ = ends[1];
-}
-
-WakePipe::~WakePipe() {
-  if (out_ >= 0) ::close(out_);
-  if (in_ >= 0) ::close(in_);
-}
+WakePipe::WakePipe() : pipe_(O_NONBLOCK | O_CLOEXEC) {}
 
 // A full pipe wakes already.
 void WakePipe::wake() const {
   const char byte = 0;
-  (void)!::write(in_, &byte, 1);
+  (void)!::write(pipe_.to.number(), &byte, 1);
 }
 
 void WakePipe::clear() const {
   std::array<char, 256> bytes{};
-  while (::read(out_, bytes.data(), bytes.size()) > 0) {
+  while (::read(descriptor(), bytes.data(), bytes.size()) > 0) {
   }
 }
 

@@ -1,25 +1,23 @@
 // WakePipe: any thread wakes whoever polls its descriptor.
-//   used by: door (stepped_server.h, tls_terminator.cc)    uses: a pipe
+//   used by: door (each thread that waits for sockets)    uses: system_calls.h
 #pragma once
+
+#include "host/system_calls.h"
 
 namespace orrery::host {
 
 class WakePipe {
  public:
   WakePipe();
-  ~WakePipe();
-  WakePipe(const WakePipe&) = delete;
-  WakePipe& operator=(const WakePipe&) = delete;
 
   // To be polled; below 0 when the system had none.
-  int descriptor() const { return out_; }
+  int descriptor() const { return pipe_.from.number(); }
   void wake() const;
   // Silent until the next wake().
   void clear() const;
 
  private:
-  int out_ = -1;
-  int in_ = -1;
+  Pipe pipe_;
 };
 
 }  // namespace orrery::host

@@ -146,7 +146,7 @@ Result<sim::Reply> Company::Players::answer(const sim::World& world, std::uint32
     player.process.reset();
     // Whoever can't even be started is no member that goes wrong.
     if (!was_there && answers.lines.empty() && answers.how == ProcessEnd::Exited &&
-        answers.status == 127) {
+        answers.status == host::Child::kNoProgram) {
       return fail(Errc::WrongUse,
                   text("{}: there is no such program", words_of(player.program).front()));
     }

@@ -2,37 +2,34 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
+#include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
 
 namespace orrery::programs {
 namespace {
 
-using nlohmann::json;
-
-bool is_send(const json& effect) {
+bool is_send(const Json& effect) {
   return effect.is_object() && effect.contains("send") && effect.contains("to");
 }
 
 // One letter for each reader; neighbours in the order of the readers.
-json in_order(const json& effects) {
-  json out = json::array();
+Json in_order(const Json& effects) {
+  Json out = Json::array();
   std::size_t begin = 0;
   const auto sort = [&] {
     std::stable_sort(out.begin() + static_cast<std::ptrdiff_t>(begin), out.end(),
-                     [](const json& a, const json& b) { return a["to"] < b["to"]; });
+                     [](const Json& a, const Json& b) { return a["to"] < b["to"]; });
   };
-  for (const json& effect : effects) {
+  for (const Json& effect : effects) {
     if (!is_send(effect)) {
       sort();
       out.push_back(effect);
       begin = out.size();
       continue;
     }
-    const json& to = effect["to"];
-    for (const json& one : to.is_array() ? to : json::array({to})) {
+    const Json& to = effect["to"];
+    for (const Json& one : to.is_array() ? to : Json::array({to})) {
       out.push_back({{"send", effect["send"]}, {"to", one}});
     }
   }
@@ -41,16 +38,16 @@ json in_order(const json& effects) {
 }
 
 // Whatever stood in a list is in one order.
-json sorted(const json& value) {
+Json sorted(const Json& value) {
   if (!value.is_structured()) return value;
-  json out = value;
-  for (json& one : out) one = sorted(one);
+  Json out = value;
+  for (Json& one : out) one = sorted(one);
   if (out.is_array()) std::sort(out.begin(), out.end());
   return out;
 }
 
 // Also in words: "n3 waits 170 ms" and "n3 waits 181 ms" say the same.
-json without_numbers(const json& value) {
+Json without_numbers(const Json& value) {
   if (value.is_number()) return 0;
   if (value.is_string()) {
     std::string words;
@@ -60,15 +57,15 @@ json without_numbers(const json& value) {
     }
     return words;
   }
-  json out = value;
+  Json out = value;
   if (value.is_structured()) {
-    for (json& one : out) one = without_numbers(one);
+    for (Json& one : out) one = without_numbers(one);
   }
   return out;
 }
 
 // What people usually have done when answers differ in this way.
-std::string usual_cause(const json& before, const json& now) {
+std::string usual_cause(const Json& before, const Json& now) {
   if (sorted(before) == sorted(now)) {
     return "It's the same in another order: a set or a map was gone through. Sort what comes out "
            "of it";
@@ -81,10 +78,10 @@ std::string usual_cause(const json& before, const json& now) {
          "from before `start`";
 }
 
-std::string shown(const json& effects, std::size_t at) {
+std::string shown(const Json& effects, std::size_t at) {
   constexpr std::size_t kShown = 200;
   if (at >= effects.size()) return "nothing more";
-  const std::string whole = effects[at].dump(-1, ' ', false, json::error_handler_t::replace);
+  const std::string whole = json_text(effects[at]);
   return whole.size() <= kShown ? whole : valid_utf8(whole.substr(0, kShown)) + "...";
 }
 
@@ -92,13 +89,13 @@ std::string shown(const json& effects, std::size_t at) {
 
 std::string difference(const std::string& before, const std::string& now) {
   if (before == now) return {};
-  const json a = json::parse(before, nullptr, false);
-  const json b = json::parse(now, nullptr, false);
+  const Json a = parse_json(before);
+  const Json b = parse_json(now);
   if (!a.is_array() || !b.is_array()) {
     return text("first it said {}, now {}. {}", before, now, usual_cause(a, b));
   }
-  const json first = in_order(a);
-  const json second = in_order(b);
+  const Json first = in_order(a);
+  const Json second = in_order(b);
   for (std::size_t i = 0; i < std::max(first.size(), second.size()); ++i) {
     const bool is_same = i < first.size() && i < second.size() && first[i] == second[i];
     if (!is_same) {

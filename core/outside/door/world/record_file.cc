@@ -2,9 +2,9 @@
 
 #include <cerrno>
 #include <fcntl.h>
-#include <unistd.h>
 
 #include "base/text.h"
+#include "host/system_calls.h"
 
 namespace orrery::door {
 
@@ -40,12 +40,7 @@ Result<std::unique_ptr<RecordFile>> RecordFile::open(const std::string& path) {
 }
 
 Result<void> RecordFile::write(std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t written = ::write(descriptor_.number(), bytes.data(), bytes.size());
-    if (written < 0 && errno == EINTR) continue;
-    if (written <= 0) return host::failed("write the record", path_);
-    bytes.remove_prefix(static_cast<std::size_t>(written));
-  }
+  if (!host::write_all(descriptor_.number(), bytes)) return host::failed("write the record", path_);
   return {};
 }
 

@@ -10,12 +10,13 @@
 
 #include "disk/content.h"
 #include "host/room.h"
+#include "host/system_calls.h"
 
 namespace orrery::host {
 
 std::string place_for_copies() {
-  const char* const named = std::getenv("TMPDIR");
-  return named == nullptr || *named == '\0' ? "/var/tmp" : named;
+  const std::string named = variable("TMPDIR");
+  return named.empty() ? "/var/tmp" : named;
 }
 
 bool has_room_for_copies(std::uint64_t bytes) {

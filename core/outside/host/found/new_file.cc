@@ -5,8 +5,10 @@
 #include <filesystem>
 #include <unistd.h>
 
+#include "base/json_string.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "base/words/pieces.h"
 #include "host/found/file_copy.h"
 
 namespace orrery::host {
@@ -15,15 +17,6 @@ namespace {
 constexpr std::size_t kHole = 4096;
 // Room is looked for once for so many bytes.
 constexpr std::uint64_t kRoomAtOnce = 64'000'000;
-
-bool is_utf8(std::string_view bytes) {
-  while (!bytes.empty()) {
-    const std::size_t length = first_rune(bytes).length;
-    if (length == 0) return false;
-    bytes.remove_prefix(length);
-  }
-  return true;
-}
 
 // The system takes no longer ones: the beginning says whose it is, and the ending what.
 std::string short_part(std::string_view part) {
@@ -45,11 +38,8 @@ std::string short_part(std::string_view part) {
 // Each part of the name below the last, and none that leads up.
 std::string path_in(const std::string& folder, std::string_view name) {
   std::string out = folder;
-  while (!name.empty()) {
-    const std::size_t end = std::min(name.find_first_of("/\\"), name.size());
-    const std::string_view part = name.substr(0, end);
-    if (!part.empty() && part != "." && part != "..") out += "/" + short_part(part);
-    name.remove_prefix(std::min(end + 1, name.size()));
+  for (const std::string_view part : words_in(name, "/\\")) {
+    if (part != "." && part != "..") out += "/" + short_part(part);
   }
   return out;
 }
@@ -68,7 +58,7 @@ std::string name_in_utf8(std::string_view name) {
       "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█"
       "▄▌▐▀"
       "αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0";
-  if (is_utf8(name)) return std::string(name);
+  if (valid_utf8(name) == name) return std::string(name);
   std::string out;
   for (const char c : name) {
     const auto byte = static_cast<std::uint8_t>(c);

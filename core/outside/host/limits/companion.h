@@ -1,17 +1,17 @@
 // Companion: somebody else's program that runs on and answers line by line.
-//   used by: programs (members of a cluster that are programs)    uses: walls.h
+//   used by: programs (members of a cluster that are programs)    uses: child.h, walls.h
 //   ideas:   it may compute, have threads and read files; it neither writes any, nor talks to others, nor starts
 //            anything. What it does wrong ends it, and the last answer says how.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <sys/types.h>
 #include <vector>
 
 #include "base/result.h"
+#include "host/descriptor.h"
+#include "host/limits/child.h"
 #include "host/limits/confined.h"
 
 namespace orrery::host {
@@ -36,27 +36,20 @@ class Companion {
 
   // words[0] is found as a shell finds it.
   static Result<Companion> start(const std::vector<std::string>& words, const Limits& limits);
-  Companion(Companion&& other) noexcept;
-  Companion& operator=(Companion&& other) noexcept;
-  ~Companion();
 
   // `lines`: whole ones, `count` of them. requires: it has not ended
   Answers ask(std::string_view lines, std::size_t count);
-  // What it printed that nobody had asked for.
-  std::string left_over();
 
  private:
-  Companion() = default;
-  void end();
-  void listen(Answers& out, int patience);
+  Companion(Child process, const Limits& limits) : process_(std::move(process)), limits_(limits) {}
+
   bool take_lines(Answers& out, std::size_t count);
-  std::uint64_t computed() const;
   Answers ended(Answers out, ProcessEnd how);
 
-  pid_t process_ = -1;
-  int to_ = -1;
-  int from_ = -1;
-  int beside_ = -1;
+  Child process_;
+  Descriptor to_;
+  Descriptor from_;
+  Descriptor beside_;
   Limits limits_;
   std::string unread_;  // of its output
   bool has_answered_ = false;

@@ -1,13 +1,14 @@
 #include "host/limits/shims.h"
 
-#include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <string_view>
 #include <unistd.h>
 #include <vector>
 
+#include "base/text.h"
+#include "base/words/pieces.h"
 #include "host/limits/confined.h"
+#include "host/system_calls.h"
 
 namespace orrery::host {
 namespace {
@@ -37,13 +38,10 @@ constexpr Limits kPatient{.cpu_ms = 20'000, .idle_ms = 60'000};
 
 std::string in_path(const std::string& word) {
   if (word.find('/') != std::string::npos) return word;
-  const char* path = std::getenv("PATH");
-  std::string_view rest = path == nullptr ? std::string_view() : path;
-  while (!rest.empty()) {
-    const std::size_t end = std::min(rest.find(':'), rest.size());
-    const std::string file = std::string(rest.substr(0, end)) + "/" + word;
+  const std::string path = variable("PATH");
+  for (const std::string_view folder : words_in(path, ":")) {
+    const std::string file = text("{}/{}", folder, word);
     if (::access(file.c_str(), X_OK) == 0) return file;
-    rest.remove_prefix(std::min(end + 1, rest.size()));
   }
   return word;
 }

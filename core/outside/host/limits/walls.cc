@@ -202,12 +202,18 @@ void of_files(Filter& out, std::uint32_t then, std::uint32_t refusal) {
   });
 }
 
-Filter begun() {
+// With the call's number loaded; a call of another kind of machine ends the process.
+Filter of_this_machine() {
   Filter out;
   load(out, offsetof(seccomp_data, arch));
   out.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, kMachine, 1, 0));
   answer(out, SECCOMP_RET_KILL_PROCESS);
   load(out, offsetof(seccomp_data, nr));
+  return out;
+}
+
+Filter begun() {
+  Filter out = of_this_machine();
   for (const long number : kWithin) answer_if(out, number);
   return out;
 }
@@ -255,7 +261,7 @@ Filter second_wall() {
   return out;
 }
 
-bool stand_behind(Filter& filter) {
+bool stand_behind(Filter filter) {
   const sock_fprog program{static_cast<std::uint16_t>(filter.size()), filter.data()};
   return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
          prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;
@@ -267,11 +273,7 @@ Filter lonely(bool may_start) {
       __NR_socket, __NR_io_uring_setup,   __NR_pidfd_getfd,
       __NR_ptrace, __NR_process_vm_readv, __NR_process_vm_writev,
   };
-  Filter out;
-  load(out, offsetof(seccomp_data, arch));
-  out.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, kMachine, 1, 0));
-  answer(out, SECCOMP_RET_KILL_PROCESS);
-  load(out, offsetof(seccomp_data, nr));
+  Filter out = of_this_machine();
   for (const long number : kRefused) answer_if(out, number, kNo);
   for (const long number : {__NR_execve, __NR_execveat}) {
     if (!may_start) answer_if(out, number, kNo);
@@ -330,13 +332,11 @@ std::string why_not_confined() {
 }
 
 bool stand_behind_first_wall() {
-  Filter first = first_wall(false);
-  return stand_behind(first);
+  return stand_behind(first_wall(false));
 }
 
 bool stand_behind_first_wall_with_threads() {
-  Filter first = first_wall(true);
-  return stand_behind(first);
+  return stand_behind(first_wall(true));
 }
 
 void shut_in() {
@@ -344,8 +344,7 @@ void shut_in() {
   action.sa_sigaction = on_refusal;
   action.sa_flags = SA_SIGINFO;
   ::sigaction(SIGSYS, &action, nullptr);
-  Filter second = second_wall();
-  if (!stand_behind(second)) ::_exit(1);
+  if (!stand_behind(second_wall())) ::_exit(1);
 }
 
 bool stand_alone(bool may_start) {

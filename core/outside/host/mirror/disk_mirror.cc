@@ -9,6 +9,8 @@
 #include <utility>
 
 #include "host/files.h"
+#include "host/found/read_dir.h"
+#include "host/system_calls.h"
 
 namespace orrery::host {
 
@@ -19,21 +21,6 @@ constexpr std::string_view kStoreName = "member/snap/db";
 constexpr std::string_view kLogName = "member/wal";
 constexpr std::size_t kMostOpenFiles = 16;
 constexpr useconds_t kLockRetry = 50'000;  // units: microseconds; bbolt: flockRetryTimeout
-
-std::string parent_of(const std::string& path) {
-  const std::size_t slash = path.rfind('/');
-  return slash == std::string::npos ? std::string(".") : path.substr(0, slash);
-}
-
-// Every folder above the path; each new one is durable in its own parent.
-Result<void> make_parents(const std::string& path) {
-  for (std::size_t slash = path.find('/', 1); slash != std::string::npos;
-       slash = path.find('/', slash + 1)) {
-    const std::string folder = path.substr(0, slash);
-    if (::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST) return failed("make", folder);
-  }
-  return {};
-}
 
 Result<void> make_folder_durable(const std::string& folder) {
   const Descriptor open(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
@@ -85,8 +72,8 @@ Result<std::unique_ptr<DiskMirror>> DiskMirror::open(const std::string& folder,
 
 bool DiskMirror::lock_store() {
   const std::string path = text("{}/{}", folder_, kStoreName);
-  auto file = std::make_unique<const Descriptor>(::open(path.c_str(), O_RDWR | O_CLOEXEC));
-  if (file->is_open() && ::flock(file->number(), LOCK_EX | LOCK_NB) != 0) return false;
+  Descriptor file(::open(path.c_str(), O_RDWR | O_CLOEXEC));
+  if (file.is_open() && ::flock(file.number(), LOCK_EX | LOCK_NB) != 0) return false;
   store_lock_ = std::move(file);
   return true;
 }
@@ -111,13 +98,12 @@ bool DiskMirror::has_member() const {
   const std::string log = folder_ + "/" + std::string(kLogName);
   const bool is_led = ::lstat(log.c_str(), &facts) == 0 && S_ISLNK(facts.st_mode);
   if (is_led && names_in(log).empty()) return false;
-  return ::stat((folder_ + "/member").c_str(), &facts) == 0 && S_ISDIR(facts.st_mode);
+  return folder_exists(folder_ + "/member");
 }
 
 bool DiskMirror::lacks_log() const {
-  const auto is_segment = [](const std::string& name) { return name.ends_with(".wal"); };
   return file_exists(text("{}/{}", folder_, kStoreName)) &&
-         std::ranges::none_of(names_in(text("{}/{}", folder_, kLogName)), is_segment);
+         !is_log_folder(text("{}/{}", folder_, kLogName));
 }
 
 void DiskMirror::adopt(const disk::Disk& disk) {
@@ -184,7 +170,8 @@ Result<void> DiskMirror::follow_names(const disk::Disk& disk, SyncPool& pool) {
   for (const std::string& path : moves.paths) {
     files_.erase(path);
     log_pages_.forget(path);
-    folders.insert(parent_of(folder_ + "/" + path));
+    const std::string full = folder_ + "/" + path;
+    folders.insert(full.substr(0, full.rfind('/')));
   }
   auto done = rename_all(moves.renamed, moves.made);
   if (done) done = make_all(moves.made, disk, pool);
@@ -192,8 +179,7 @@ Result<void> DiskMirror::follow_names(const disk::Disk& disk, SyncPool& pool) {
   if (done) done = remove_all(moves.gone, disk);
   if (done && moves.paths.contains(std::string(kStoreName))) (void)lock_store();
   for (const std::string& folder : folders) {
-    struct stat facts = {};
-    if (!done || ::stat(folder.c_str(), &facts) != 0) continue;  // its last file is gone
+    if (!done || !folder_exists(folder)) continue;  // its last file is gone
     done = make_folder_durable(folder);
   }
   return done;

@@ -77,8 +77,8 @@ class DiskMirror {
 
   std::string folder_;
   Descriptor lock_;
-  std::unique_ptr<const Descriptor> store_lock_;  // of the file that has its name now
-  disk::Disk known_;                              // as of the last time
+  Descriptor store_lock_;  // of the file that has its name now
+  disk::Disk known_;       // as of the last time
   std::map<std::string, std::shared_ptr<const Descriptor>> files_;  // open ones, by path
   LogPages log_pages_;
 };

@@ -20,7 +20,7 @@ add_custom_command(OUTPUT ${descriptors}.cc
 orrery_library(door
   SOURCES
     messages/operation_count.cc messages/debug_vars.cc messages/http_access.cc messages/http_pages.cc messages/extra_services.cc
-    messages/peer_metrics.cc messages/range_parts.cc messages/rpc_events.cc messages/unmeasured_names.cc
+    messages/go_words.cc messages/peer_metrics.cc messages/range_parts.cc messages/rpc_events.cc messages/unmeasured_names.cc
     wire/grpc_call.cc wire/grpc_connection.cc wire/reflection.cc
     world/live_world.cc world/call_table.cc world/probes.cc world/recipes.cc ${descriptors}.cc
   USES base proto client server sim console
@@ -35,12 +35,11 @@ orrery_library(door_json
 
 orrery_library(door_net
   SOURCES
-    peer/clock_page.cc peer/cluster_view.cc peer/dial.cc peer/http_body.cc peer/incoming_line.cc peer/message_stream.cc
+    peer/clock_page.cc peer/cluster_view.cc peer/dial.cc peer/incoming_line.cc peer/message_stream.cc
     peer/outgoing_line.cc peer/peer_calls.cc peer/peer_identity.cc peer/peer_line.cc peer/peer_transport.cc peer/trouble.cc
-    tls/address_check.cc tls/other_side.cc tls/peer_tls.cc tls/self_signed.cc tls/tls_context.cc tls/tls_stream.cc
-    tls/tls_terminator.cc
-    tls/token_key.cc
-    wire/acceptor.cc wire/grpc_server.cc wire/http_server.cc wire/websocket_connection.cc
+    tls/address_check.cc tls/peer_tls.cc tls/self_signed.cc tls/tls_context.cc tls/tls_stream.cc
+    tls/tls_terminator.cc tls/token_key.cc
+    wire/acceptor.cc wire/grpc_server.cc wire/http_server.cc wire/sockets.cc wire/websocket_connection.cc
     world/stepped_server.cc world/dispatcher.cc world/endpoints.cc world/live_others.cc world/live_server.cc world/lost_log.cc
     world/outside.cc world/process_facts.cc world/record_file.cc world/token_exchange.cc
   USES base proto auth datadir disk server client sim story host console door door_json

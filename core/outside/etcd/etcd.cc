@@ -275,7 +275,9 @@ int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version
   }
   tell_slow_calls(log, options, version, wanted->grpc);
   wanted->grpc.on_full = [&log] { say_full(log); };
-  wanted->tls.on_refusal = [&log](const auto& refusal) { say_refusal(log, refusal); };
+  wanted->tls.on_refusal = [&log](const auto& refusal) {
+    say_trouble(log, door::kept_out("client", refusal.address, refusal.reason));
+  };
   wanted->on_snapshot = [&log, version](Index newest) { say_snapshot(log, version, newest); };
   wanted->record = options.record;
   wanted->on_record_lost = [&log](const Error& error) {

@@ -13,15 +13,6 @@ void say_snapshot(const EtcdLog& log, server::Version version, Index newest) {
           text(R"(,"snapshot-index":{})", newest.value()));
 }
 
-void say_refusal(const EtcdLog& log, const door::TlsRefusal& refusal) {
-  log.say(ZapLevel::Warn, "embed",
-          text(R"(rejected connection from {} (error {}, ServerName ""))", quoted(refusal.address),
-               quoted(refusal.reason)),
-          "rejected connection on client endpoint",
-          text(R"(,"remote-addr":{},"server-name":"","error":{})", quoted(refusal.address),
-               quoted(refusal.reason)));
-}
-
 void say_full(const EtcdLog& log) {
   const door::ProcessFacts facts = door::facts_of_process();
   log.say(ZapLevel::Warn, "etcdserver",

@@ -6,8 +6,8 @@
 
 #include <gtest/gtest.h>
 
-#include "door/peer/http_body.h"
 #include "door/peer/outgoing_line.h"
+#include "door/wire/http_text.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "tests/door/wire/socket_end.h"

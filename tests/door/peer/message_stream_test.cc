@@ -4,9 +4,9 @@
 #include <gtest/gtest.h>
 
 #include "base/big_endian.h"
-#include "door/peer/http_body.h"
 #include "door/peer/peer_calls.h"
 #include "door/peer/peer_identity.h"
+#include "door/wire/http_text.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 

@@ -67,19 +67,8 @@ std::shared_ptr<grpc::Channel> channel_to(std::string endpoint, std::optional<Cl
 
 }  // namespace
 
-struct GrpcClient::Impl {
-  Impl(const std::string& endpoint, const std::optional<ClientTls>& tls)
-      : stub(channel_to(endpoint, tls)) {}
-
-  grpc::GenericStub stub;
-};
-
 GrpcClient::GrpcClient(const std::string& endpoint, const std::optional<ClientTls>& tls)
-    : impl_(std::make_unique<Impl>(endpoint, tls)) {}
-
-GrpcClient::~GrpcClient() = default;
-GrpcClient::GrpcClient(GrpcClient&&) noexcept = default;
-GrpcClient& GrpcClient::operator=(GrpcClient&&) noexcept = default;
+    : channel_(channel_to(endpoint, tls)) {}
 
 GrpcClient::Reply GrpcClient::ask(std::string_view method, BytesView request, Nanos timeout,
                                   const std::string& token) {
@@ -87,7 +76,8 @@ GrpcClient::Reply GrpcClient::ask(std::string_view method, BytesView request, Na
   prepare(context, timeout, token);
   const grpc::ByteBuffer out = buffer_of(request);
   grpc::CompletionQueue queue;
-  const auto call = impl_->stub.PrepareUnaryCall(&context, std::string(method), out, &queue);
+  const auto call =
+      grpc::GenericStub(channel_).PrepareUnaryCall(&context, std::string(method), out, &queue);
   call->StartCall();
   grpc::ByteBuffer in;
   grpc::Status status;
@@ -101,7 +91,7 @@ GrpcClient::Reply GrpcClient::ask_stream(std::string_view method, BytesView requ
   grpc::ClientContext context;
   prepare(context, timeout, token);
   grpc::CompletionQueue queue;
-  const auto call = impl_->stub.PrepareCall(&context, std::string(method), &queue);
+  const auto call = grpc::GenericStub(channel_).PrepareCall(&context, std::string(method), &queue);
   call->StartCall(nullptr);
   bool going = went_well(queue);
   if (going) {
@@ -113,17 +103,11 @@ GrpcClient::Reply GrpcClient::ask_stream(std::string_view method, BytesView requ
     call->Read(&in, nullptr);
     going = went_well(queue);
   }
-  if (going) {
-    context.TryCancel();
-    grpc::Status status;
-    call->Finish(&status, nullptr);
-    (void)went_well(queue);
-    return reply_of(grpc::Status::OK, in);
-  }
+  if (going) context.TryCancel();
   grpc::Status status;
   call->Finish(&status, nullptr);
   (void)went_well(queue);
-  return reply_of(status, in);
+  return reply_of(going ? grpc::Status::OK : status, in);
 }
 
 Result<Bytes> GrpcClient::call(std::string_view method, BytesView request, Nanos timeout,

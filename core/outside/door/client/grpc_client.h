@@ -12,6 +12,10 @@
 #include "base/result.h"
 #include "base/strong.h"
 
+namespace grpc {
+class Channel;
+}
+
 namespace orrery::door {
 
 // How a client trusts and shows itself: PEM, empty = the system's authorities, no certificate of its own.
@@ -26,11 +30,6 @@ class GrpcClient {
  public:
   // "127.0.0.1:2379", "http://127.0.0.1:2379"; https:// or `tls` for TLS. Connects with the first call.
   explicit GrpcClient(const std::string& endpoint, const std::optional<ClientTls>& tls = {});
-  ~GrpcClient();
-  GrpcClient(GrpcClient&&) noexcept;
-  GrpcClient& operator=(GrpcClient&&) noexcept;
-  GrpcClient(const GrpcClient&) = delete;
-  GrpcClient& operator=(const GrpcClient&) = delete;
 
   struct Reply {
     int code = 0;       // gRPC's; 0 = it is answered
@@ -50,8 +49,7 @@ class GrpcClient {
                      const std::string& token = {});
 
  private:
-  struct Impl;
-  std::unique_ptr<Impl> impl_;
+  std::shared_ptr<grpc::Channel> channel_;
 };
 
 }  // namespace orrery::door

@@ -4,7 +4,6 @@
 #include <deque>
 #include <utility>
 
-#include <grpcpp/create_channel_posix.h>
 #include <grpcpp/generic/generic_stub.h>
 #include <grpcpp/grpcpp.h>
 
@@ -78,16 +77,6 @@ GrpcClientStream::GrpcClientStream(const std::string& endpoint, std::string_view
                                    const std::string& token)
     : impl_(std::make_unique<Impl>(
           grpc::CreateChannel(endpoint, grpc::InsecureChannelCredentials()))) {
-  start(method, token);
-}
-
-GrpcClientStream::GrpcClientStream(int descriptor, std::string_view method,
-                                   const std::string& token)
-    : impl_(std::make_unique<Impl>(grpc::CreateInsecureChannelFromFd("a member", descriptor))) {
-  start(method, token);
-}
-
-void GrpcClientStream::start(std::string_view method, const std::string& token) {
   if (!token.empty()) impl_->context.AddMetadata("token", token);
   impl_->call = impl_->stub.PrepareCall(&impl_->context, std::string(method), &impl_->queue);
   impl_->call->StartCall(impl_->tag_of_start());

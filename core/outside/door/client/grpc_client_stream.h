@@ -18,8 +18,6 @@ class GrpcClientStream {
  public:
   // "127.0.0.1:2379", "/etcdserverpb.Watch/Watch". Connects at once.
   GrpcClientStream(const std::string& endpoint, std::string_view method, const std::string& token);
-  // Over a connection that is there already, and is closed in the end.
-  GrpcClientStream(int descriptor, std::string_view method, const std::string& token);
   // Whoever was read from hears that nobody listens any more.
   ~GrpcClientStream();
   GrpcClientStream(const GrpcClientStream&) = delete;
@@ -34,7 +32,6 @@ class GrpcClientStream {
 
  private:
   struct Impl;
-  void start(std::string_view method, const std::string& token);
 
   std::unique_ptr<Impl> impl_;
 };

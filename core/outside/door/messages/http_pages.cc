@@ -357,17 +357,4 @@ HttpResponse wrong_method_page(std::string_view method) {
   return {.status = 405, .body = "Method Not Allowed\n", .allowed = std::string(method)};
 }
 
-// from: grpc-gateway runtime/errors.go (DefaultRoutingErrorHandler)
-HttpResponse no_such_call_page(server::Version version) {
-  if (version < server::Version::V3_6) return {.status = 404, .body = "Not Found\n"};
-  return {.status = 404, .type = "application/json", .body = R"({"code":5,"message":"Not Found"})"};
-}
-
-HttpResponse not_posted_page(server::Version version) {
-  if (version < server::Version::V3_6) return wrong_method_page("POST");
-  return {.status = 501,
-          .type = "application/json",
-          .body = R"({"code":12,"message":"Method Not Allowed"})"};
-}
-
 }  // namespace orrery::door

@@ -87,8 +87,5 @@ HttpResponse metrics_page(const sim::World& world, std::uint32_t member,
 HttpResponse not_found_page();
 // The right one is given.
 HttpResponse wrong_method_page(std::string_view method);
-// The JSON gateway's own, since 3.6 in JSON, too.
-HttpResponse no_such_call_page(server::Version version);
-HttpResponse not_posted_page(server::Version version);
 
 }  // namespace orrery::door

@@ -1,12 +1,12 @@
 #include "door/peer/clock_page.h"
 
-#include <array>
 #include <charconv>
 #include <ctime>
 #include <string_view>
 
 #include "base/json.h"
 #include "base/text.h"
+#include "door/messages/go_words.h"
 
 namespace orrery::door {
 
@@ -62,13 +62,8 @@ std::optional<nanoseconds> time_in(const std::string& words) {
 std::string clock_page() {
   const nanoseconds now = unix_time();
   const auto whole = std::chrono::duration_cast<seconds>(now);
-  const std::time_t time = whole.count();
-  std::tm parts{};
-  ::gmtime_r(&time, &parts);
-  std::array<char, 32> out{};
-  const std::size_t size = std::strftime(out.data(), out.size(), "%Y-%m-%dT%H:%M:%S", &parts);
-  return text("{{\"OK\":true,\"Now\":\"{}.{:09}Z\"}}\n", std::string_view(out.data(), size),
-              (now - whole).count());
+  return text("{{\"OK\":true,\"Now\":\"{}.{:09}Z\"}}\n",
+              utc_text(whole.count(), "%Y-%m-%dT%H:%M:%S"), (now - whole).count());
 }
 
 std::optional<nanoseconds> ahead_of(const std::string& page) {

@@ -4,35 +4,12 @@
 #include <optional>
 #include <utility>
 
-#include "base/json.h"
 #include "base/text.h"
-#include "datadir/identity.h"
 #include "door/peer/outgoing_line.h"
 
 namespace orrery::door {
 
 namespace {
-
-PeerAnswer get_page(const Callee& callee, const std::string& path,
-                    std::chrono::milliseconds patience) {
-  const std::string& url = callee.url;
-  const std::string request = text("GET {} HTTP/1.1\r\nHost: {}\r\nContent-Length: 0\r\n\r\n", path,
-                                   url.substr(std::min(url.find("://"), url.size() - 3) + 3));
-  return wait_for_answer(callee, request, patience);
-}
-
-std::optional<ClusterView> view_in(const PeerAnswer& answer) {
-  const auto id = read_id(answer.cluster);
-  const Json page = parse_json(answer.body);
-  if (answer.status != 200 || !id || !page.is_array()) return std::nullopt;
-  ClusterView out{.cluster = *id, .members = {}};
-  for (const Json& one : page) {
-    auto member = datadir::parse_member(one.dump());
-    if (!member) return std::nullopt;
-    out.members.push_back(std::move(*member));
-  }
-  return out;
-}
 
 std::vector<std::string> sorted(std::vector<std::string> urls) {
   std::ranges::sort(urls);
@@ -44,9 +21,13 @@ std::vector<std::string> sorted(std::vector<std::string> urls) {
 Result<ClusterView> ask_for_cluster(const std::vector<std::string>& peer_urls, PeerTls* tls,
                                     std::chrono::milliseconds patience) {
   for (const std::string& url : peer_urls) {
-    auto view = view_in(get_page({.url = url, .tls = tls}, "/members", patience));
-    if (!view) continue;
-    if (!view->members.empty()) return std::move(*view);
+    const std::string request =
+        text("GET /members HTTP/1.1\r\nHost: {}\r\nContent-Length: 0\r\n\r\n", without_scheme(url));
+    const PeerAnswer answer = wait_for_answer({.url = url, .tls = tls}, request, patience);
+    const auto id = read_id(answer.cluster);
+    auto members = members_in(answer);
+    if (!id || !members) continue;
+    if (!members->empty()) return ClusterView{.cluster = *id, .members = std::move(*members)};
     return fail(Errc::Unavailable,
                 "cannot fetch cluster info from peer urls: failed to get raft cluster member(s) "
                 "from the given URLs");

@@ -1,25 +1,17 @@
 #include "door/peer/dial.h"
 
-#include <algorithm>
-#include <cerrno>
-#include <cstring>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
-#include <poll.h>
-#include <string_view>
-#include <sys/un.h>
 #include <thread>
-#include <unistd.h>
 
 #include "base/text.h"
-#include "door/wire/go_error.h"
+#include "door/messages/go_words.h"
 
 namespace orrery::door {
 
 HostAndPort host_and_port(std::string_view url) {
-  const std::size_t scheme = url.find("://");
-  if (scheme != std::string_view::npos) url.remove_prefix(scheme + 3);
+  url = without_scheme(url);
   const std::size_t colon = url.rfind(':');
   std::string_view host = url.substr(0, colon);
   if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
@@ -27,62 +19,37 @@ HostAndPort host_and_port(std::string_view url) {
   return {.host = std::string(host), .port = std::string(port)};
 }
 
-void Dial::look_up(const std::string& host, const std::string& port, int flags, Found& found) {
-  addrinfo hints{};
-  hints.ai_family = host == "localhost" ? AF_INET : AF_UNSPEC;
-  hints.ai_socktype = SOCK_STREAM;
-  hints.ai_flags = AI_NUMERICSERV | flags;
-  addrinfo* all = nullptr;
-  if (::getaddrinfo(host.c_str(), port.c_str(), &hints, &all) != 0) return;
-  std::memcpy(&found.address, all->ai_addr, all->ai_addrlen);
-  found.size = all->ai_addrlen;
-  ::freeaddrinfo(all);
-}
-
 // A name may take the system seconds: nothing else waits for that.
 Dial::Dial(const std::string& url) : found_(std::make_shared<Found>()) {
-  const auto [host, port] = host_and_port(url);
-  const std::string rest = url.substr(std::min(url.find("://"), url.size() - 3) + 3);
-  if (url.starts_with("unix")) {
-    find_file(rest);
-    return;
+  const bool is_file = url.starts_with("unix");
+  const std::string where(without_scheme(url));
+  whom_ = (is_file ? "unix " : "tcp ") + where;
+  const HostAndPort whom = host_and_port(url);
+  if (is_file) {
+    found_->name = file_socket(where);
+  } else if (const auto known = look_up(whom.host == "localhost" ? "127.0.0.1" : whom.host,
+                                        whom.port, AI_NUMERICHOST)) {
+    found_->name = *known;
   }
-  whom_ = "tcp " + rest;
-  const std::string known = host == "localhost" ? "127.0.0.1" : host;
-  look_up(known, port, AI_NUMERICHOST, *found_);
-  found_->is_over = found_->size != 0;
+  found_->is_over = is_file || found_->name.has_value();
   if (found_->is_over) return;
-  std::thread([found = found_, host = host, port = port] {
-    look_up(host, port, 0, *found);
+  std::thread([found = found_, whom] {
+    if (const auto name = look_up(whom.host, whom.port, 0)) found->name = *name;
     found->is_over = true;
   }).detach();
 }
 
-void Dial::find_file(const std::string& path) {
-  whom_ = "unix " + path;
-  sockaddr_un address{};
-  address.sun_family = AF_UNIX;
-  if (path.size() < sizeof address.sun_path) {
-    path.copy(address.sun_path, path.size());
-    std::memcpy(&found_->address, &address, sizeof address);
-    found_->size = sizeof address;
-  }
-  found_->is_over = true;
-}
-
-Dial::~Dial() {
-  if (descriptor_ >= 0) ::close(descriptor_);
-}
-
-void Dial::connect() {
-  const int family = found_->address.ss_family;
-  descriptor_ = ::socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+Dial::State Dial::connect() {
+  if (!found_->name) return fail("lookup: no such host");
+  const SocketName& name = *found_->name;
+  socket_ = host::Descriptor(
+      ::socket(name.bytes.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
   const int on = 1;
-  ::setsockopt(descriptor_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-  const auto* address = reinterpret_cast<const sockaddr*>(&found_->address);
-  const bool begins = descriptor_ >= 0 &&
-                      (::connect(descriptor_, address, found_->size) == 0 || errno == EINPROGRESS);
-  state_ = begins ? State::Connecting : fail(text("connect: {}", go_error(errno)));
+  ::setsockopt(descriptor(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+  const bool begins =
+      socket_.is_open() &&
+      (::connect(descriptor(), name.address(), name.size) == 0 || errno == EINPROGRESS);
+  return begins ? State::Connecting : fail(text("connect: {}", go_error(errno)));
 }
 
 Dial::State Dial::fail(const std::string& reason) {
@@ -91,16 +58,13 @@ Dial::State Dial::fail(const std::string& reason) {
 }
 
 Dial::State Dial::step() {
-  if (state_ == State::LookingUp && found_->is_over) {
-    state_ = found_->size == 0 ? fail("lookup: no such host") : state_;
-    if (state_ != State::Failed) connect();
-  }
+  if (state_ == State::LookingUp && found_->is_over) state_ = connect();
   if (state_ != State::Connecting) return state_;
-  pollfd ready{.fd = descriptor_, .events = POLLOUT, .revents = 0};
+  pollfd ready = waiting_for(descriptor(), POLLOUT);
   if (::poll(&ready, 1, 0) <= 0) return state_;
   int error = 0;
   socklen_t size = sizeof error;
-  ::getsockopt(descriptor_, SOL_SOCKET, SO_ERROR, &error, &size);
+  ::getsockopt(descriptor(), SOL_SOCKET, SO_ERROR, &error, &size);
   state_ = error == 0 ? State::Connected : fail(text("connect: {}", go_error(error)));
   return state_;
 }

@@ -7,7 +7,6 @@
 #include "base/big_endian.h"
 #include "base/text.h"
 #include "door/peer/clock_page.h"
-#include "door/wire/http_text.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 
@@ -15,7 +14,6 @@ namespace orrery::door {
 
 namespace {
 
-constexpr std::size_t kLongestHead = 65'536;
 constexpr std::size_t kLongestBody = 512UL * 1024 * 1024;  // of anything but a snapshot
 constexpr auto kIdleTime = std::chrono::seconds(60);
 constexpr std::string_view kPosted = "/raft";
@@ -29,30 +27,6 @@ constexpr std::string_view kHashes = "/members/hashkv";
 bool is_of_another_cluster(const PeerIdentity& self, std::string_view head) {
   const std::string_view cluster = header_in(head, "x-etcd-cluster-id");
   return !cluster.empty() && cluster != id_text(self.cluster);
-}
-
-std::string id_field(std::string_view name, NodeId id) {
-  return text(R"(,"{}":"{}")", name, id_text(id.value()));
-}
-
-Trouble meant_for_another(const PeerIdentity& self, const raftpb::Message& message) {
-  return {
-      .with = message.from,
-      .words = "rejected Raft message to mismatch member",
-      .fields = id_field("local-member-id", self.id) + id_field("mismatch-member-id", message.to),
-      .plain = text("reject message to mismatch member {}", id_text(message.to.value())),
-      .is_plain_error = false};
-}
-
-Trouble unknown_caller(const PeerIdentity& self, NodeId whom) {
-  return {.with = whom,
-          .words = "failed to find remote peer in cluster",
-          .fields = id_field("local-member-id", self.id) +
-                    id_field("remote-peer-id-stream-handler", self.id) +
-                    id_field("remote-peer-id-from", whom) +
-                    text(R"(,"cluster-id":"{}")", id_text(self.cluster)),
-          .plain = text("failed to find member {} in cluster {}", id_text(whom.value()),
-                        id_text(self.cluster))};
 }
 
 }  // namespace
@@ -121,7 +95,7 @@ void IncomingLine::open_stream() {
     desk_->tell(unknown_caller(desk_->self, NodeId(*from)));
     return refuse(404, "error sender not found");
   }
-  if (header_in(head_, "x-raft-to") != id_text(desk_->self.id.value())) {
+  if (header_in(head_, "x-raft-to") != id_text(desk_->self.id)) {
     return refuse(412, "to field mismatch");
   }
   const StreamKind carries = kind == "msgapp" ? StreamKind::Appends : StreamKind::Others;
@@ -147,7 +121,7 @@ void IncomingLine::take_message() {
     return refuse(403, "cannot process message from removed member");
   }
   if (message->to != desk_->self.id) {
-    desk_->tell(meant_for_another(desk_->self, *message));
+    desk_->tell(meant_for_another(desk_->self, message->from, message->to));
     return refuse(500, "error processing raft message");
   }
   const NodeId from = message->from;
@@ -171,7 +145,7 @@ void IncomingLine::take_snapshot() {
     return refuse(403, "cannot process message from removed member");
   }
   if (message->to != desk_->self.id) {
-    desk_->tell(meant_for_another(desk_->self, *message));
+    desk_->tell(meant_for_another(desk_->self, message->from, message->to));
     return refuse(500,
                   "failed to process raft message (cannot process message to mismatch member)");
   }
@@ -209,11 +183,9 @@ void IncomingLine::end_request() {
 }
 
 bool IncomingLine::begin_request() {
-  constexpr std::string_view kHeadEnd = "\r\n\r\n";
-  const std::size_t last = come_.find(kHeadEnd);
-  if (last == std::string::npos) return false;
-  head_ = come_.substr(0, last + kHeadEnd.size());
-  come_.erase(0, head_.size());
+  auto head = take_head(come_);
+  if (!head) return false;
+  head_ = std::move(*head);
   const auto line = read_request_line(head_);
   if (!line) {
     end();
@@ -242,21 +214,17 @@ bool IncomingLine::receive() {
   return !is_over();
 }
 
-void IncomingLine::write_chunk(const Bytes& bytes) {
-  say(text("{:x}\r\n", bytes.size()) + bytes + "\r\n");
-}
-
 std::size_t IncomingLine::write(const raftpb::Message& message) {
   Bytes bytes;
   stream_->writer.write(bytes, message);
-  write_chunk(bytes);
+  say(http_chunk(bytes));
   return bytes.size();
 }
 
 void IncomingLine::write_sign() {
   Bytes bytes;
   stream_->writer.write_sign(bytes);
-  write_chunk(bytes);
+  say(http_chunk(bytes));
 }
 
 }  // namespace orrery::door

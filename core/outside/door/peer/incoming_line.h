@@ -1,5 +1,5 @@
 // IncomingLine: a connection that another member, or anybody, has made to a member's peer address.
-//   used by: peer_transport.h    uses: http_body.h, message_stream.h, peer_identity.h
+//   used by: peer_transport.h    uses: http_text.h, message_stream.h, peer_identity.h
 //   ideas:   one request after the other, until one asks for a stream: from then on the line carries what this member
 //            has to say to that one, as an answer without an end.
 //   from: etcd server/etcdserver/api/rafthttp/http.go (pipelineHandler, streamHandler, snapshotHandler)
@@ -8,9 +8,9 @@
 #include <optional>
 #include <string>
 
-#include "door/peer/http_body.h"
 #include "door/peer/message_stream.h"
 #include "door/peer/peer_line.h"
+#include "door/wire/http_text.h"
 
 namespace orrery::door {
 
@@ -50,7 +50,7 @@ class IncomingLine : public PeerLine {
   bool refuse();
   void refuse(int status, std::string_view why);
   void meet_sender();
-  void write_chunk(const Bytes& bytes);
+
   // The sender of the snapshot at hand; 0 = there is none.
   NodeId snapshot_from_;
   PeerClock::time_point since_;  // the request at hand

@@ -1,12 +1,10 @@
 #include "door/peer/outgoing_line.h"
 
 #include <charconv>
-#include <poll.h>
 #include <string_view>
 #include <utility>
 
 #include "base/text.h"
-#include "door/wire/http_text.h"
 
 namespace orrery::door {
 
@@ -14,7 +12,6 @@ namespace {
 
 constexpr auto kDialTime = std::chrono::seconds(5);
 constexpr auto kSilence = std::chrono::seconds(5);  // etcd: ConnReadTimeout
-constexpr std::size_t kLongestAnswerHead = 65'536;
 
 // Of "HTTP/1.1 200 OK"; 0 = it is none.
 int status_of(std::string_view head) {
@@ -24,9 +21,11 @@ int status_of(std::string_view head) {
   return read.ec == std::errc() ? out : 0;
 }
 
-std::string_view host_of(std::string_view url) {
-  const std::size_t scheme = url.find("://");
-  return scheme == std::string_view::npos ? url : url.substr(scheme + 3);
+std::string stream_request(const PeerIdentity& self, const std::string& url, StreamKind kind,
+                           NodeId from) {
+  const std::string_view name = kind == StreamKind::Appends ? "msgapp" : "message";
+  return request_text(self, url, {.path = text("/raft/stream/{}/{}", name, id_text(self.id))},
+                      text("X-Raft-To: {}\r\n", id_text(from)));
 }
 
 }  // namespace
@@ -35,7 +34,8 @@ std::string request_text(const PeerIdentity& self, const std::string& url, const
                          const std::string& more) {
   const std::string type = asked.type.empty() ? "" : text("Content-Type: {}\r\n", asked.type);
   return text("{} {} HTTP/1.1\r\nHost: {}\r\n{}{}{}Content-Length: {}\r\n\r\n", asked.method,
-              asked.path, host_of(url), identity_lines(self), type, more, asked.body.size()) +
+              asked.path, without_scheme(url), identity_lines(self), type, more,
+              asked.body.size()) +
          asked.body;
 }
 
@@ -63,7 +63,7 @@ bool OutgoingLine::serve_dial(PeerClock::time_point now) {
     unreached_ = dial_->why();
     return !is_over() && state != Dial::State::Failed && now - began_ < kDialTime;
   }
-  set_descriptor(dial_->take());
+  set_socket(dial_->take());
   dial_.reset();
   if (!secure()) {
     unreached_ = "tls: the certificates cannot be read";
@@ -89,12 +89,10 @@ bool OutgoingLine::serve(short happened, PeerClock::time_point now) {
 }
 
 bool OutgoingLine::receive() {
-  constexpr std::string_view kHeadEnd = "\r\n\r\n";
   if (!body_) {
-    const std::size_t last = come_.find(kHeadEnd);
-    if (last == std::string::npos) return come_.size() <= kLongestAnswerHead;
-    head_ = come_.substr(0, last + kHeadEnd.size());
-    come_.erase(0, head_.size());
+    auto head = take_head(come_);
+    if (!head) return come_.size() <= kLongestHead;
+    head_ = std::move(*head);
     const int status = status_of(head_);
     body_ = HttpBody::of_answer(head_);
     if (status == 0 || !hear_head(status)) return false;
@@ -139,25 +137,13 @@ PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
   QuestionLine line(callee, request, patience, [&](const PeerAnswer& answer) { out = answer; });
   const auto until = PeerClock::now() + patience;
   while (!out && PeerClock::now() < until) {
-    pollfd polled{.fd = line.polled(), .events = line.events(), .revents = 0};
+    pollfd polled = waiting_for(line.polled(), line.events());
     (void)::poll(&polled, 1, kLook);
     if (!line.serve(polled.revents, PeerClock::now())) break;
   }
   if (out && out->status != 0) return std::move(*out);
   return {.status = 0, .body = line.why_unreached()};
 }
-
-namespace {
-
-std::string stream_request(const PeerIdentity& self, const std::string& url, StreamKind kind,
-                           NodeId from) {
-  const std::string_view name = kind == StreamKind::Appends ? "msgapp" : "message";
-  return request_text(self, url,
-                      {.path = text("/raft/stream/{}/{}", name, id_text(self.id.value()))},
-                      text("X-Raft-To: {}\r\n", id_text(from.value())));
-}
-
-}  // namespace
 
 StreamLine::StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerDesk& desk)
     : OutgoingLine(callee, stream_request(desk.self, callee.url, kind, from), kSilence),

@@ -1,6 +1,6 @@
 // OutgoingLine: a connection that a member makes to another: one request, and what is answered.
 //   used by: peer_transport.h, cluster_view.cc, cli (key_service.h)
-//   uses:    dial.h, http_body.h, message_stream.h, peer_tls.h
+//   uses:    dial.h, http_text.h, message_stream.h, peer_tls.h
 //   from: etcd server/etcdserver/api/rafthttp stream.go (streamReader), pipeline.go, snapshot_sender.go
 #pragma once
 
@@ -10,10 +10,10 @@
 #include <string>
 
 #include "door/peer/dial.h"
-#include "door/peer/http_body.h"
 #include "door/peer/message_stream.h"
 #include "door/peer/peer_line.h"
 #include "door/tls/peer_tls.h"
+#include "door/wire/http_text.h"
 
 namespace orrery::door {
 

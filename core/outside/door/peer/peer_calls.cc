@@ -1,14 +1,15 @@
 #include "door/peer/peer_calls.h"
 
-#include <charconv>
 #include <utility>
 #include <vector>
 
 #include "base/json.h"
 #include "base/text.h"
 #include "datadir/identity.h"
+#include "door/messages/go_words.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
+#include "proto/wire.h"
 
 namespace orrery::door {
 
@@ -33,12 +34,9 @@ PeerAnswer refused(int status, std::string_view words) {
 // -- LeaseInternalRequest and LeaseInternalResponse: a message whose one field, the first, is the message that is meant
 
 Bytes wrapped(const Bytes& inner) {
-  constexpr char kFirstField = 0x0a;
-  Bytes out(1, kFirstField);
-  std::size_t size = inner.size();
-  for (; size >= 0x80; size >>= 7U) out.push_back(static_cast<char>((size & 0x7fU) | 0x80U));
-  out.push_back(static_cast<char>(size));
-  return out + inner;
+  Bytes out;
+  wire::append_bytes_field(out, 1, inner);
+  return out;
 }
 
 BytesView unwrapped(BytesView outer) {
@@ -118,14 +116,10 @@ std::optional<rpc::Response> hash_in(const PeerAnswer& answer) {
 }
 
 std::optional<rpc::Response> promotion_in(const PeerAnswer& answer) {
-  const Json page = parse_json(answer.body);
-  if (answer.status != 200 || !page.is_array()) return std::nullopt;
+  auto members = members_in(answer);
+  if (!members) return std::nullopt;
   rpc::MemberPromoteResponse out;
-  for (const Json& one : page) {
-    auto member = datadir::parse_member(one.dump());
-    if (!member) return std::nullopt;
-    out.members.push_back(std::move(*member));
-  }
+  out.members = std::move(*members);
   return rpc::Response(rpc::ClusterResponse(std::move(out)));
 }
 
@@ -156,14 +150,6 @@ std::optional<rpc::Response> response_in(const rpc::Request& request, const Peer
   return asks_version ? version_in(answer) : hash_in(answer);
 }
 
-std::string members_json(const std::vector<rpc::Member>& members) {
-  std::string out;
-  for (const rpc::Member& one : members) {
-    out += (out.empty() ? "" : ",") + datadir::to_json(one);
-  }
-  return "[" + out + "]\n";
-}
-
 // The store says it itself, without the server's name before it.
 PeerAnswer hash_refusal(const Error& error) {
   constexpr std::string_view kServer = "etcdserver: ";
@@ -180,6 +166,24 @@ PeerAnswer refusal_of(const Error& error) {
 }
 
 }  // namespace
+
+PeerAnswer members_page(const std::vector<rpc::Member>& members) {
+  std::string out;
+  for (const rpc::Member& one : members) out += (out.empty() ? "" : ",") + datadir::to_json(one);
+  return {.status = 200, .type = kJson, .body = "[" + out + "]\n"};
+}
+
+std::optional<std::vector<rpc::Member>> members_in(const PeerAnswer& answer) {
+  const Json page = parse_json(answer.body);
+  if (answer.status != 200 || !page.is_array()) return std::nullopt;
+  std::vector<rpc::Member> out;
+  for (const Json& one : page) {
+    auto member = datadir::parse_member(one.dump());
+    if (!member) return std::nullopt;
+    out.push_back(std::move(*member));
+  }
+  return out;
+}
 
 std::optional<PeerRequest> as_http(const rpc::Request& request) {
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) return as_http(*lease);
@@ -223,11 +227,9 @@ std::optional<rpc::Request> request_in(const PeerRequest& asked) {
         rpc::MaintenanceRequest(rpc::HashKVRequest{has_one ? revision->get<std::int64_t>() : 0}));
   }
   if (!asked.path.starts_with(kPromotion)) return std::nullopt;
-  std::uint64_t id = 0;
-  const char* end = asked.path.data() + asked.path.size();
-  const auto read = std::from_chars(asked.path.data() + kPromotion.size(), end, id);
-  if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
-  return rpc::Request(rpc::ClusterRequest(rpc::MemberPromoteRequest{NodeId(id)}));
+  const auto id = whole_number<std::uint64_t>(asked.path.substr(kPromotion.size()));
+  if (!id) return std::nullopt;
+  return rpc::Request(rpc::ClusterRequest(rpc::MemberPromoteRequest{NodeId(*id)}));
 }
 
 PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer) {
@@ -246,7 +248,7 @@ PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer) {
   if (const auto* cluster = get_if<rpc::ClusterResponse>(&answer.response)) {
     const auto* promotion = get_if<rpc::MemberPromoteResponse>(cluster);
     if (promotion == nullptr) return refused(500, asked.path);
-    return {.status = 200, .type = kJson, .body = members_json(promotion->members)};
+    return members_page(promotion->members);
   }
   const auto* maintenance = get_if<rpc::MaintenanceResponse>(&answer.response);
   const auto* hash = maintenance == nullptr ? nullptr : get_if<rpc::HashKVResponse>(maintenance);

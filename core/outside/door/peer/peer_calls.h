@@ -7,6 +7,7 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "proto/rpc/rpc.h"
 #include "server/packet.h"
@@ -29,6 +30,10 @@ struct PeerAnswer {
   std::string location = {};           // where it says that one should ask instead
   std::chrono::nanoseconds time = {};  // since the question went out
 };
+
+// Members as /members and a promotion show them, and back. None = that is no such answer.
+PeerAnswer members_page(const std::vector<rpc::Member>& members);
+std::optional<std::vector<rpc::Member>> members_in(const PeerAnswer& answer);
 
 // None: nothing that members ask over HTTP.
 std::optional<PeerRequest> as_http(const rpc::Request& request);

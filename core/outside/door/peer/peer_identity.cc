@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "door/messages/go_words.h"
 #include "door/wire/http_text.h"
 
 namespace orrery::door {
@@ -31,11 +32,12 @@ std::string id_text(std::uint64_t id) {
   return text("{:x}", id);
 }
 
+std::string id_text(NodeId id) {
+  return text("{:x}", id.value());
+}
+
 std::optional<std::uint64_t> read_id(std::string_view words) {
-  std::uint64_t out = 0;
-  const auto read = std::from_chars(words.data(), words.data() + words.size(), out, 16);
-  const bool is_whole = read.ec == std::errc() && read.ptr == words.data() + words.size();
-  return is_whole ? std::optional(out) : std::nullopt;
+  return whole_number<std::uint64_t>(words, 16);
 }
 
 bool is_older(std::string_view version, std::string_view than) {
@@ -51,7 +53,7 @@ std::string identity_lines(const PeerIdentity& self) {
       "X-Min-Cluster-Version: {}\r\n"
       "X-Etcd-Cluster-ID: {}\r\n"
       "X-PeerURLs: {}\r\n",
-      id_text(self.id.value()), self.release, kOldestCluster, id_text(self.cluster),
+      id_text(self.id), self.release, kOldestCluster, id_text(self.cluster),
       joined(self.urls, ","));
 }
 

@@ -23,6 +23,7 @@ struct PeerIdentity {
 
 // "8211f1d0f64f3269", as etcd writes an id, and back.
 std::string id_text(std::uint64_t id);
+std::string id_text(NodeId id);
 std::optional<std::uint64_t> read_id(std::string_view words);
 
 // What the version of a cluster is at least that a member may belong to.

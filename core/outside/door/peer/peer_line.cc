@@ -1,10 +1,8 @@
 #include "door/peer/peer_line.h"
 
 #include <array>
-#include <cerrno>
-#include <poll.h>
-#include <sys/socket.h>
-#include <unistd.h>
+
+#include "door/wire/sockets.h"
 
 namespace orrery::door {
 
@@ -15,11 +13,6 @@ constexpr int kReads = 16;  // before the others have their turn
 
 }  // namespace
 
-PeerLine::~PeerLine() {
-  tls_.reset();  // it still has a last word
-  if (descriptor_ >= 0) ::close(descriptor_);
-}
-
 short PeerLine::events() const {
   if (tls_ != nullptr) return tls_->events(waiting() > 0);
   return static_cast<short>(POLLIN | (waiting() == 0 ? 0 : POLLOUT));
@@ -27,7 +20,7 @@ short PeerLine::events() const {
 
 ssize_t PeerLine::send_now(std::string_view words) {
   if (tls_ != nullptr) return tls_->send(words);
-  return ::send(descriptor_, words.data(), words.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+  return ::send(descriptor(), words.data(), words.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
 }
 
 void PeerLine::flush() {
@@ -47,17 +40,17 @@ void PeerLine::flush() {
 void PeerLine::say(std::string_view words) {
   const bool is_free = waiting() == 0;
   to_go_ += words;
-  if (is_free && descriptor_ >= 0) flush();
+  if (is_free && socket_.is_open()) flush();
 }
 
 bool PeerLine::read(PeerClock::time_point now) {
-  std::array<char, kRead>
-      piece;  // NOLINT(cppcoreguidelines-pro-type-member-init): filled before it is read
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): filled before it is read
+  std::array<char, kRead> piece;
   for (int i = 0; i < kReads; ++i) {
     const ssize_t got = tls_ != nullptr
                             ? tls_->receive(piece.data(), piece.size())
-                            : ::recv(descriptor_, piece.data(), piece.size(), MSG_DONTWAIT);
-    if (got < 0 && (errno == EAGAIN || errno == EINTR)) return true;
+                            : ::recv(descriptor(), piece.data(), piece.size(), MSG_DONTWAIT);
+    if (comes_later(got)) return true;
     if (got <= 0) {
       hear_end();
       return false;

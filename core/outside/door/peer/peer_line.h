@@ -1,5 +1,5 @@
 // PeerLine: one connection between members, whoever began it: bytes in, bytes out.
-//   used by: incoming_line.h, outgoing_line.h, peer_transport.h    uses: sockets, tls_stream.h
+//   used by: incoming_line.h, outgoing_line.h, peer_transport.h    uses: sockets.h, tls_stream.h
 //   ideas:   never waits: what cannot go out at once goes when the socket takes it.
 #pragma once
 
@@ -9,6 +9,7 @@
 
 #include "door/peer/peer_desk.h"
 #include "door/tls/tls_stream.h"
+#include "host/descriptor.h"
 
 namespace orrery::door {
 
@@ -16,12 +17,10 @@ class PeerLine {
  public:
   // Takes over the descriptor; below 0 = there is none yet.
   explicit PeerLine(int descriptor, std::unique_ptr<TlsStream> tls = nullptr)
-      : descriptor_(descriptor), tls_(std::move(tls)), heard_at_(PeerClock::now()) {}
-  virtual ~PeerLine();
-  PeerLine(const PeerLine&) = delete;
-  PeerLine& operator=(const PeerLine&) = delete;
+      : socket_(descriptor), tls_(std::move(tls)), heard_at_(PeerClock::now()) {}
+  virtual ~PeerLine() = default;
 
-  int descriptor() const { return descriptor_; }
+  int descriptor() const { return socket_.number(); }
   // What it waits for, as poll() has it. 0 = for nothing of the socket's: it must be served again soon.
   virtual short events() const;
   // False = it is over.
@@ -39,7 +38,7 @@ class PeerLine {
   virtual bool receive() = 0;
   // The other side has closed.
   virtual void hear_end() {}
-  void set_descriptor(int descriptor) { descriptor_ = descriptor; }
+  void set_socket(host::Descriptor socket) { socket_ = std::move(socket); }
   void set_tls(std::unique_ptr<TlsStream> tls) { tls_ = std::move(tls); }
   PeerClock::time_point heard_at() const { return heard_at_; }
 
@@ -50,8 +49,8 @@ class PeerLine {
   bool read(PeerClock::time_point now);
   void flush();
 
-  int descriptor_;
-  std::unique_ptr<TlsStream> tls_;
+  host::Descriptor socket_;
+  std::unique_ptr<TlsStream> tls_;  // ends first: it still has a last word
   std::string to_go_;
   std::size_t gone_ = 0;  // of it
   PeerClock::time_point heard_at_;

@@ -1,11 +1,11 @@
 #include "door/peer/peer_transport.h"
 
 #include <algorithm>
-#include <poll.h>
 #include <unistd.h>
 
 #include "base/text.h"
 #include "door/peer/clock_page.h"
+#include "door/wire/sockets.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 
@@ -131,10 +131,7 @@ void PeerTransport::begin_posts(NodeId to) {
     request.body = std::move(peer->posts.front());
     desk_.figures[to].sent_bytes += request.body.size();
     peer->posts.pop_front();
-    outgoing_.push_back(std::make_unique<QuestionLine>(
-        callee(*peer), request_text(desk_.self, peer->url(), request), kPostTime,
-        [this, to](const PeerAnswer& answer) { on_posted(to, answer); }));
-    wake_pipe_.wake();
+    begin_request(to, request, [this, to](const PeerAnswer& answer) { on_posted(to, answer); });
   }
 }
 
@@ -258,7 +255,7 @@ void PeerTransport::serve_incoming(const std::vector<pollfd>& polled, std::size_
       detach(line);
       if (line.tls() != nullptr && !line.stream()) {
         const std::string why = line.tls()->why();
-        if (!why.empty()) desk_.tell(kept_out(line.tls()->address(), why));
+        if (!why.empty()) desk_.tell(kept_out("peer", line.tls()->address(), why));
       }
       one = incoming_.erase(one);
     }
@@ -328,7 +325,7 @@ int PeerTransport::patience() const {
 
 void PeerTransport::run() {
   for (;;) {
-    std::vector<pollfd> polled{{.fd = wake_pipe_.descriptor(), .events = POLLIN, .revents = 0}};
+    std::vector<pollfd> polled{waiting_for(wake_pipe_.descriptor(), POLLIN)};
     int timeout = 0;
     std::size_t count = 0;
     {
@@ -336,15 +333,11 @@ void PeerTransport::run() {
       if (stopping_) return;
       dial_streams(PeerClock::now());
       compare_clocks(PeerClock::now());
-      for (const auto& line : incoming_) {
-        const short events = line->events();
-        const int descriptor = events == 0 ? -1 : line->descriptor();
-        polled.push_back({.fd = descriptor, .events = events, .revents = 0});
-      }
+      for (const auto& line : incoming_)
+        polled.push_back(waiting_for(line->descriptor(), line->events()));
       count = incoming_.size();
-      for (const auto& line : outgoing_) {
-        polled.push_back({.fd = line->polled(), .events = line->events(), .revents = 0});
-      }
+      for (const auto& line : outgoing_)
+        polled.push_back(waiting_for(line->polled(), line->events()));
       timeout = patience();
     }
     (void)::poll(polled.data(), polled.size(), timeout);

@@ -1,6 +1,7 @@
 #include "door/peer/trouble.h"
 
 #include "base/text.h"
+#include "door/messages/go_words.h"
 #include "door/wire/http_text.h"
 
 namespace orrery::door {
@@ -10,13 +11,13 @@ namespace {
 constexpr std::string_view kOtherCluster = "cluster ID mismatch";
 constexpr std::string_view kOtherVersion = "incompatible version";
 
-std::string field(std::string_view name, std::string_view value) {
-  return text(",\"{}\":{}", name, quoted(value));
+std::string local_member(NodeId self) {
+  return log_field("local-member-id", id_text(self));
 }
 
 std::string prober_of(NodeId whom) {
-  return field("round-tripper-name", "ROUND_TRIPPER_RAFT_MESSAGE") +
-         field("remote-peer-id", id_text(whom.value()));
+  return log_field("round-tripper-name", "ROUND_TRIPPER_RAFT_MESSAGE") +
+         log_field("remote-peer-id", id_text(whom));
 }
 
 // As Go writes a duration from a second on: "1h2m3.5s".
@@ -37,10 +38,11 @@ std::string version_in(std::string_view head, std::string_view name) {
 
 }  // namespace
 
-Trouble kept_out(const std::string& address, const std::string& why) {
+Trouble kept_out(std::string_view endpoint, const std::string& address, const std::string& why) {
   return {.with = NodeId(0),
-          .words = "rejected connection on peer endpoint",
-          .fields = field("remote-addr", address) + field("server-name", "") + field("error", why),
+          .words = text("rejected connection on {} endpoint", endpoint),
+          .fields = log_field("remote-addr", address) + log_field("server-name", "") +
+                    log_field("error", why),
           .plain = text(R"(rejected connection from {} (error {}, ServerName ""))", quoted(address),
                         quoted(why)),
           .about = address.substr(0, address.rfind(':')) + why,  // he calls again from another port
@@ -53,19 +55,19 @@ Trouble turned_away(const PeerIdentity& self, std::string_view head, const std::
   const std::string version = version_in(head, "x-server-version");
   const std::string least = version_in(head, "x-min-cluster-version");
   const std::string cluster = id_text(self.cluster);
-  const std::string both = field("local-member-id", id_text(self.id.value())) +
-                           field("local-member-cluster-id", cluster) +
-                           field("local-member-server-version", self.release) +
-                           field("local-member-server-minimum-cluster-version", kOldestCluster) +
-                           field("remote-peer-server-name", name) +
-                           field("remote-peer-server-version", version) +
-                           field("remote-peer-server-minimum-cluster-version", least);
+  const std::string both =
+      local_member(self.id) + log_field("local-member-cluster-id", cluster) +
+      log_field("local-member-server-version", self.release) +
+      log_field("local-member-server-minimum-cluster-version", kOldestCluster) +
+      log_field("remote-peer-server-name", name) +
+      log_field("remote-peer-server-version", version) +
+      log_field("remote-peer-server-minimum-cluster-version", least);
   const NodeId whom(read_id(name).value_or(0));
   if (why == kOtherCluster) {
     const std::string theirs(header_in(head, "x-etcd-cluster-id"));
     return {.with = whom,
             .words = "request cluster ID mismatch",
-            .fields = both + field("remote-peer-cluster-id", theirs),
+            .fields = both + log_field("remote-peer-cluster-id", theirs),
             .plain = text("request cluster ID mismatch (got {} want {})", theirs, cluster)};
   }
   const std::string error =
@@ -73,47 +75,65 @@ Trouble turned_away(const PeerIdentity& self, std::string_view head, const std::
            is_older(version, kOldestCluster) ? "remote" : "local", name, version, self.release);
   return {.with = whom,
           .words = "failed version compatibility check",
-          .fields = both + field("error", error),
+          .fields = both + log_field("error", error),
           .plain = text("request version incompatibility ({})", error)};
 }
 
 Trouble not_understood(const PeerIdentity& self, NodeId whom, const std::string& why) {
   return {.with = whom,
           .words = "failed to unmarshal Raft message",
-          .fields = field("local-member-id", id_text(self.id.value())) + field("error", why),
+          .fields = local_member(self.id) + log_field("error", why),
           .plain = text("failed to unmarshal raft message ({})", why)};
 }
 
+Trouble meant_for_another(const PeerIdentity& self, NodeId whom, NodeId other) {
+  return {.with = whom,
+          .words = "rejected Raft message to mismatch member",
+          .fields = local_member(self.id) + log_field("mismatch-member-id", id_text(other)),
+          .plain = text("reject message to mismatch member {}", id_text(other)),
+          .is_plain_error = false};
+}
+
+Trouble unknown_caller(const PeerIdentity& self, NodeId whom) {
+  const std::string cluster = id_text(self.cluster);
+  return {.with = whom,
+          .words = "failed to find remote peer in cluster",
+          .fields =
+              local_member(self.id) + log_field("remote-peer-id-stream-handler", id_text(self.id)) +
+              log_field("remote-peer-id-from", id_text(whom)) + log_field("cluster-id", cluster),
+          .plain = text("failed to find member {} in cluster {}", id_text(whom), cluster)};
+}
+
 Trouble unreached(NodeId whom, const std::string& why) {
-  return {
-      .with = whom,
-      .words = "prober detected unhealthy status",
-      .fields = prober_of(whom) + field("error", why),
-      .plain = text("health check for peer {} could not connect: {}", id_text(whom.value()), why),
-      .about = why,
-      .is_plain_error = false};
+  return {.with = whom,
+          .words = "prober detected unhealthy status",
+          .fields = prober_of(whom) + log_field("error", why),
+          .plain = text("health check for peer {} could not connect: {}", id_text(whom), why),
+          .about = why,
+          .is_plain_error = false};
 }
 
 Trouble clock_behind(NodeId whom, std::chrono::nanoseconds ahead) {
   const std::string drift = go_duration(ahead);
   return {.with = whom,
           .words = "prober found high clock drift",
-          .fields = prober_of(whom) + field("clock-drift", drift),
-          .plain = text("the clock difference against peer {} is too high [{} > 1s]",
-                        id_text(whom.value()), drift),
+          .fields = prober_of(whom) + log_field("clock-drift", drift),
+          .plain = text("the clock difference against peer {} is too high [{} > 1s]", id_text(whom),
+                        drift),
           .is_plain_error = false};
 }
 
 std::vector<Trouble> refused_dial(const PeerIdentity& self, const Refusal& refusal) {
-  const std::string whom = id_text(refusal.whom.value());
-  const std::string here = field("local-member-id", id_text(self.id.value()));
+  const std::string whom = id_text(refusal.whom);
+  const std::string here = local_member(self.id);
   const std::string cluster = id_text(self.cluster);
   if (refusal.why == kOtherCluster) {
     return {{.with = refusal.whom,
              .words = "request sent was ignored by remote peer due to cluster ID mismatch",
-             .fields = field("remote-peer-id", whom) +
-                       field("remote-peer-cluster-id", refusal.cluster) + here +
-                       field("local-member-cluster-id", cluster) + field("error", refusal.why),
+             .fields = log_field("remote-peer-id", whom) +
+                       log_field("remote-peer-cluster-id", refusal.cluster) + here +
+                       log_field("local-member-cluster-id", cluster) +
+                       log_field("error", refusal.why),
              .plain = text("request sent was ignored (cluster ID mismatch: peer[{}]={}, local={})",
                            whom, refusal.cluster, cluster)}};
   }
@@ -121,20 +141,20 @@ std::vector<Trouble> refused_dial(const PeerIdentity& self, const Refusal& refus
   return {
       {.with = refusal.whom,
        .words = "request sent was ignored by remote peer due to server version incompatibility",
-       .fields = here + field("remote-peer-id", whom) + field("error", refusal.why),
+       .fields = here + log_field("remote-peer-id", whom) + log_field("error", refusal.why),
        .plain = text("request sent was ignored by peer {} (server version incompatible)", whom)}};
 }
 
 std::vector<Trouble> refused_post(const PeerIdentity& self, const Refusal& refusal) {
-  const std::string whom = id_text(refusal.whom.value());
+  const std::string whom = id_text(refusal.whom);
   const std::string cluster = id_text(self.cluster);
   if (refusal.why == kOtherCluster) {
     return {
         {.with = refusal.whom,
          .words = "request sent was ignored due to cluster ID mismatch",
-         .fields = field("remote-peer-id", whom) +
-                   field("remote-peer-cluster-id", refusal.cluster) +
-                   field("local-member-cluster-id", cluster),
+         .fields = log_field("remote-peer-id", whom) +
+                   log_field("remote-peer-cluster-id", refusal.cluster) +
+                   log_field("local-member-cluster-id", cluster),
          .plain = text("request sent was ignored (cluster ID mismatch: remote[{}]={}, local={})",
                        whom, refusal.cluster, cluster),
          .is_error = true}};
@@ -142,7 +162,7 @@ std::vector<Trouble> refused_post(const PeerIdentity& self, const Refusal& refus
   if (refusal.why != kOtherVersion) return {};
   return {{.with = refusal.whom,
            .words = "request sent was ignored by peer",
-           .fields = field("remote-peer-id", whom),
+           .fields = log_field("remote-peer-id", whom),
            .plain = text("request sent was ignored by peer {} (server version incompatible)", whom),
            .is_error = true}};
 }
@@ -150,13 +170,12 @@ std::vector<Trouble> refused_post(const PeerIdentity& self, const Refusal& refus
 std::vector<Trouble> lost_stream(const PeerIdentity& self, NodeId whom, StreamKind kind,
                                  const std::string& why) {
   const std::string_view name = kind == StreamKind::Appends ? "stream MsgApp v2" : "stream Message";
-  const std::string id = id_text(whom.value());
+  const std::string id = id_text(whom);
   std::vector<Trouble> out{
       {.with = whom,
        .words = "lost TCP streaming connection with remote peer",
-       .fields = field("stream-reader-type", name) +
-                 field("local-member-id", id_text(self.id.value())) + field("remote-peer-id", id) +
-                 field("error", why),
+       .fields = log_field("stream-reader-type", name) + local_member(self.id) +
+                 log_field("remote-peer-id", id) + log_field("error", why),
        .plain = text("lost the TCP streaming connection with peer {} ({} reader)", id, name),
        .about = std::string(name),
        .is_plain_error = false}};
@@ -165,7 +184,7 @@ std::vector<Trouble> lost_stream(const PeerIdentity& self, NodeId whom, StreamKi
   const std::string error = text("failed to read {} on {} ({})", id, name, why);
   out.push_back({.with = whom,
                  .words = "peer became inactive (message send to peer failed)",
-                 .fields = field("peer-id", id) + field("error", error),
+                 .fields = log_field("peer-id", id) + log_field("error", error),
                  .plain = error});
   return out;
 }
@@ -174,11 +193,11 @@ Trouble unpublished(NodeId self, const std::string& name, const std::vector<std:
                     std::chrono::seconds patience) {
   return {.with = self,
           .words = "failed to publish local member to cluster through raft",
-          .fields = field("local-member-id", id_text(self.value())) +
-                    field("local-member-attributes",
-                          text("{{Name:{} ClientURLs:[{}]}}", name, joined(urls, " "))) +
-                    field("publish-timeout", text("{}s", patience.count())) +
-                    field("error", "context deadline exceeded"),
+          .fields = local_member(self) +
+                    log_field("local-member-attributes",
+                              text("{{Name:{} ClientURLs:[{}]}}", name, joined(urls, " "))) +
+                    log_field("publish-timeout", text("{}s", patience.count())) +
+                    log_field("error", "context deadline exceeded"),
           .plain = "publish error: etcdserver: request timed out",
           .package = "etcdserver"};
 }

@@ -27,12 +27,16 @@ struct Trouble {
   std::string_view package = "rafthttp";
 };
 
-// Whoever calls, and isn't let in by TLS.
-Trouble kept_out(const std::string& address, const std::string& why);
+// Whoever calls, and isn't let in by TLS. `endpoint`: "peer" or "client".
+Trouble kept_out(std::string_view endpoint, const std::string& address, const std::string& why);
 // Whoever calls for another cluster, or as another version; `head` is his request's, `why` as in why_refused().
 Trouble turned_away(const PeerIdentity& self, std::string_view head, const std::string& why);
 // Whoever calls with what cannot be read.
 Trouble not_understood(const PeerIdentity& self, NodeId whom, const std::string& why);
+// Whoever calls with a message for another member.
+Trouble meant_for_another(const PeerIdentity& self, NodeId whom, NodeId other);
+// Whoever wants a stream, and is no member.
+Trouble unknown_caller(const PeerIdentity& self, NodeId whom);
 
 Trouble unreached(NodeId whom, const std::string& why);
 // This host's clock is so far ahead of the member's.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <string>
 
 #include <openssl/bio.h>
 #include <openssl/evp.h>
@@ -23,5 +24,10 @@ using Bio = std::unique_ptr<BIO, Freer<::BIO_free>>;
 using Pkey = std::unique_ptr<EVP_PKEY, Freer<::EVP_PKEY_free>>;
 using Certificate = std::unique_ptr<X509, Freer<::X509_free>>;
 using TlsContext = std::unique_ptr<SSL_CTX, Freer<::SSL_CTX_free>>;
+
+// Reads these bytes, which outlive it.
+inline Bio bio_of(const std::string& bytes) {
+  return Bio(::BIO_new_mem_buf(bytes.data(), static_cast<int>(bytes.size())));
+}
 
 }  // namespace orrery::door

@@ -32,78 +32,54 @@ int judge_certificate(int is_good, X509_STORE_CTX* chain) {
 
 }  // namespace
 
-struct PeerTls::Impl {
-  // One of the two sides.
-  struct Kept {
-    TlsOptions options;
-    TlsContext context;  // null = there is none yet
-    std::string files;   // what it was made of
-  };
-
-  explicit Impl(PeerTlsOptions given);
-  // Errors: as open().
-  Result<void> renew(Kept& kept, Result<TlsContext> (*make)(const TlsOptions& options)) const;
-
-  PeerTlsOptions options;
-  Kept called;
-  Kept calling;
-};
-
-PeerTls::Impl::Impl(PeerTlsOptions given) : options(std::move(given)) {
-  called.options = options.own;
-  calling.options = options.own;
-  if (options.client_cert_file.empty()) return;
-  calling.options.cert_file = options.client_cert_file;
-  calling.options.key_file = options.client_key_file;
-  calling.options.flags += "client-";
+PeerTls::PeerTls(PeerTlsOptions options) : options_(std::move(options)) {
+  called_.options = options_.own;
+  calling_.options = options_.own;
+  if (options_.client_cert_file.empty()) return;
+  calling_.options.cert_file = options_.client_cert_file;
+  calling_.options.key_file = options_.client_key_file;
+  calling_.options.flags += "client-";
 }
 
 // While renewed files are no good the ones before count on.
-Result<void> PeerTls::Impl::renew(Kept& kept,
-                                  Result<TlsContext> (*make)(const TlsOptions& options)) const {
+Result<void> PeerTls::renew(Kept& kept) {
   std::string now = state_of_files(kept.options);
   if (kept.context != nullptr && now == kept.files) return {};
-  auto made = make(kept.options);
+  auto made =
+      &kept == &called_ ? tls_context_of(kept.options) : tls_calling_context_of(kept.options);
   if (!made) return fail(made.error());
   SSL_CTX* context = made->get();
   ::SSL_CTX_set_ex_data(context, 0, &kept.options);
-  const int mode = options.is_self_made ? SSL_VERIFY_NONE : ::SSL_CTX_get_verify_mode(context);
+  const int mode = options_.is_self_made ? SSL_VERIFY_NONE : ::SSL_CTX_get_verify_mode(context);
   ::SSL_CTX_set_verify(context, mode, judge_certificate);
   kept.context = std::move(*made);
   kept.files = std::move(now);
   return {};
 }
 
-PeerTls::PeerTls(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
-
-PeerTls::~PeerTls() = default;
-
 Result<std::shared_ptr<PeerTls>> PeerTls::open(const PeerTlsOptions& options) {
-  auto impl = std::make_unique<Impl>(options);
-  if (!options.own.empty()) {
-    auto made = impl->renew(impl->called, tls_context_of);
-    if (made) made = impl->renew(impl->calling, tls_calling_context_of);
-    if (!made) return fail(made.error());
-  }
-  return std::shared_ptr<PeerTls>(new PeerTls(std::move(impl)));
+  std::shared_ptr<PeerTls> out(new PeerTls(options));
+  if (options.own.empty()) return out;
+  auto made = out->renew(out->called_);
+  if (made) made = out->renew(out->calling_);
+  if (!made) return fail(made.error());
+  return out;
 }
 
 std::unique_ptr<TlsStream> PeerTls::answer(int descriptor) {
-  const PeerTlsOptions& options = impl_->options;
-  if (!options.own.empty()) (void)impl_->renew(impl_->called, tls_context_of);
-  if (impl_->called.context == nullptr) return nullptr;
-  return std::make_unique<TlsStream>(impl_->called.context.get(), descriptor,
-                                     TlsStream::Side{.is_called = true,
-                                                     .checks_address = !options.skips_address_check,
-                                                     .crl_file = options.own.client_crl_file});
+  if (!options_.own.empty()) (void)renew(called_);
+  if (called_.context == nullptr) return nullptr;
+  const TlsStream::Side side{.is_called = true,
+                             .checks_address = !options_.skips_address_check,
+                             .crl_file = options_.own.client_crl_file};
+  return std::make_unique<TlsStream>(called_.context.get(), descriptor, side);
 }
 
 std::unique_ptr<TlsStream> PeerTls::call(int descriptor, const std::string& host) {
-  (void)impl_->renew(impl_->calling, tls_calling_context_of);
-  if (impl_->calling.context == nullptr) return nullptr;
-  return std::make_unique<TlsStream>(
-      impl_->calling.context.get(), descriptor,
-      TlsStream::Side{.host = impl_->options.is_self_made ? std::string() : host});
+  (void)renew(calling_);
+  if (calling_.context == nullptr) return nullptr;
+  const TlsStream::Side side{.host = options_.is_self_made ? std::string() : host};
+  return std::make_unique<TlsStream>(calling_.context.get(), descriptor, side);
 }
 
 }  // namespace orrery::door

@@ -1,7 +1,5 @@
 #include "door/tls/self_signed.h"
 
-#include <arpa/inet.h>
-#include <array>
 #include <fcntl.h>
 #include <filesystem>
 #include <memory>
@@ -16,6 +14,7 @@
 
 #include "base/text.h"
 #include "door/tls/openssl_values.h"
+#include "door/wire/sockets.h"
 #include "host/descriptor.h"
 #include "host/files.h"
 
@@ -28,12 +27,6 @@ constexpr int kNumberBits = 128;
 
 using Extension = std::unique_ptr<X509_EXTENSION, Freer<::X509_EXTENSION_free>>;
 using Number = std::unique_ptr<BIGNUM, Freer<::BN_free>>;
-
-bool is_ip_address(const std::string& host) {
-  std::array<unsigned char, 16> address{};
-  return ::inet_pton(AF_INET, host.c_str(), address.data()) == 1 ||
-         ::inet_pton(AF_INET6, host.c_str(), address.data()) == 1;
-}
 
 bool extend(X509* certificate, int kind, const std::string& value) {
   X509V3_CTX context;

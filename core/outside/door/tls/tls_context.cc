@@ -82,7 +82,7 @@ Result<void> ask_for_certificates(SSL_CTX* context, const TlsOptions& options) {
 RevocationList read_list(const std::string& file) {
   const auto bytes = host::read_file(file);
   if (!bytes) return nullptr;
-  const Bio bio(::BIO_new_mem_buf(bytes->data(), static_cast<int>(bytes->size())));
+  const Bio bio = bio_of(*bytes);
   RevocationList out(::PEM_read_bio_X509_CRL(bio.get(), nullptr, nullptr, nullptr));
   if (out == nullptr) {
     const auto* at = reinterpret_cast<const unsigned char*>(bytes->data());

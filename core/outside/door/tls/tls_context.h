@@ -8,7 +8,7 @@
 
 #include "base/result.h"
 #include "door/tls/openssl_values.h"
-#include "door/tls/tls_terminator.h"
+#include "door/tls/peer_tls.h"
 
 namespace orrery::door {
 

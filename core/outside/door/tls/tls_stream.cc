@@ -1,21 +1,19 @@
 #include "door/tls/tls_stream.h"
 
 #include <algorithm>
-#include <cerrno>
+#include <array>
 #include <cstdint>
-#include <optional>
-#include <poll.h>
-#include <sys/socket.h>
+#include <netdb.h>
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
 #include "base/text.h"
-#include "door/tls/address_check.h"
+#include "door/messages/go_words.h"
 #include "door/tls/openssl_values.h"
-#include "door/tls/other_side.h"
 #include "door/tls/tls_context.h"
+#include "door/wire/sockets.h"
 
 namespace orrery::door {
 
@@ -29,22 +27,18 @@ int socket_of(BIO* bio) {
   return static_cast<int>(reinterpret_cast<std::intptr_t>(::BIO_get_data(bio)));
 }
 
-bool is_for_later(ssize_t done) {
-  return done < 0 && (errno == EAGAIN || errno == EINTR);
-}
-
 int write_socket(BIO* bio, const char* bytes, int size) {
   BIO_clear_retry_flags(bio);
   const ssize_t gone =
       ::send(socket_of(bio), bytes, static_cast<std::size_t>(size), MSG_NOSIGNAL | MSG_DONTWAIT);
-  if (is_for_later(gone)) BIO_set_retry_write(bio);
+  if (comes_later(gone)) BIO_set_retry_write(bio);
   return static_cast<int>(gone);
 }
 
 int read_socket(BIO* bio, char* bytes, int size) {
   BIO_clear_retry_flags(bio);
   const ssize_t got = ::recv(socket_of(bio), bytes, static_cast<std::size_t>(size), MSG_DONTWAIT);
-  if (is_for_later(got)) BIO_set_retry_read(bio);
+  if (comes_later(got)) BIO_set_retry_read(bio);
   return static_cast<int>(got);
 }
 
@@ -80,137 +74,137 @@ void expect_host(SSL* ssl, std::string host) {
   ::SSL_ctrl(ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, host.data());
 }
 
-}  // namespace
-
-struct TlsStream::Impl {
-  enum class State : std::uint8_t { Greeting, Checking, Open, Failed };
-
-  void greet();
-  void check();
-  // True = bytes may pass.
-  bool is_ready();
-  // What a call that has moved nothing comes to.
-  ssize_t outcome(int result);
-  void fail(const std::string& reason);
-
-  std::unique_ptr<SSL, Freer<::SSL_free>> ssl;
-  Side side;
-  RemoteEnd other;
-  std::string address;  // of it, in one
-  State state = State::Greeting;
-  bool wants_to_write = false;
-  std::optional<AddressCheck> address_check;
-  std::string why;
-};
-
-void TlsStream::Impl::fail(const std::string& reason) {
-  // That a caller ends without a word once it was let in is nothing to speak of.
-  if (state != State::Open || !side.is_called) why = reason;
-  state = State::Failed;
+// Why the last call has failed, in Go's words. What the other side has sent as an alert is its word.
+std::string why_failed(const SSL* ssl) {
+  const unsigned long error = ::ERR_peek_last_error();
+  const int alert = ERR_GET_REASON(error) - SSL_AD_REASON_OFFSET;
+  if (error != 0 && alert > 0) {
+    return std::string("remote error: tls: ") + ::SSL_alert_desc_string_long(alert);
+  }
+  const long verified = ::SSL_get_verify_result(ssl);
+  if (verified == X509_V_ERR_CERT_REJECTED) return "client certificate authentication failed";
+  if (verified != X509_V_OK && ::SSL_get_verify_mode(ssl) != SSL_VERIFY_NONE) {
+    return std::string("tls: failed to verify certificate: x509: ") +
+           ::X509_verify_cert_error_string(verified);
+  }
+  const char* words = ::ERR_reason_error_string(error);
+  if (words != nullptr) return std::string("tls: ") + words;
+  return errno == 0 ? "EOF" : go_error(errno);
 }
 
-ssize_t TlsStream::Impl::outcome(int result) {
-  const int error = ::SSL_get_error(ssl.get(), result);
-  wants_to_write = error == SSL_ERROR_WANT_WRITE;
-  const bool is_later = wants_to_write || error == SSL_ERROR_WANT_READ;
-  if (!is_later && error != SSL_ERROR_ZERO_RETURN) fail(why_failed(ssl.get()));
+}  // namespace
+
+void TlsStream::find_other_side(int descriptor) {
+  sockaddr_storage other{};
+  socklen_t size = sizeof other;
+  auto* any = reinterpret_cast<sockaddr*>(&other);
+  std::array<char, NI_MAXHOST> host{};
+  std::array<char, NI_MAXSERV> port{};
+  if (::getpeername(descriptor, any, &size) != 0 ||
+      ::getnameinfo(any, size, host.data(), host.size(), port.data(), port.size(),
+                    NI_NUMERICHOST | NI_NUMERICSERV) != 0) {
+    return;
+  }
+  const std::string_view words = host.data();
+  constexpr std::string_view kMapped = "::ffff:";
+  host_ = words.starts_with(kMapped) ? words.substr(kMapped.size()) : words;
+  port_ = port.data();
+}
+
+void TlsStream::fail(const std::string& reason) {
+  // That a caller ends without a word once it was let in is nothing to speak of.
+  if (state_ != State::Open || !side_.is_called) why_ = reason;
+  state_ = State::Failed;
+}
+
+ssize_t TlsStream::outcome(int result) {
+  const int error = ::SSL_get_error(ssl_, result);
+  wants_to_write_ = error == SSL_ERROR_WANT_WRITE;
+  const bool is_later = wants_to_write_ || error == SSL_ERROR_WANT_READ;
+  if (!is_later && error != SSL_ERROR_ZERO_RETURN) fail(why_failed(ssl_));
   ::ERR_clear_error();
   if (error == SSL_ERROR_ZERO_RETURN) return 0;
   errno = is_later ? EAGAIN : ECONNABORTED;
   return -1;
 }
 
-void TlsStream::Impl::greet() {
+void TlsStream::greet() {
   errno = 0;
-  const int greeted = ::SSL_do_handshake(ssl.get());
+  const int greeted = ::SSL_do_handshake(ssl_);
   if (greeted != 1) {
     if (outcome(greeted) == 0) fail("EOF");
     return;
   }
-  wants_to_write = false;
-  state = State::Checking;
-  const Certificate shown(::SSL_get1_peer_certificate(ssl.get()));
-  if (side.checks_address && shown != nullptr) {
-    address_check.emplace(shown.get(), other.host);
+  wants_to_write_ = false;
+  state_ = State::Checking;
+  const Certificate shown(::SSL_get1_peer_certificate(ssl_));
+  if (side_.checks_address && shown != nullptr) {
+    address_check_.emplace(shown.get(), host_);
   }
 }
 
-void TlsStream::Impl::check() {
-  const std::optional<bool> is_named = address_check ? address_check->verdict() : true;
+void TlsStream::check() {
+  const std::optional<bool> is_named = address_check_ ? address_check_->verdict() : true;
   if (!is_named) return;
   if (!*is_named) {
-    fail(text("tls: {} does not match any name in the certificate", quoted(other.host)));
-  } else if (is_revoked(ssl.get(), side.crl_file)) {
+    fail(text("tls: {} does not match any name in the certificate", quoted(host_)));
+  } else if (is_revoked(ssl_, side_.crl_file)) {
     fail("transport: certificate revoked");
   } else {
-    state = State::Open;
+    state_ = State::Open;
   }
 }
 
-bool TlsStream::Impl::is_ready() {
-  if (state == State::Greeting) greet();
-  if (state == State::Checking) check();
-  errno = state == State::Failed ? ECONNABORTED : EAGAIN;
-  return state == State::Open;
+bool TlsStream::is_ready() {
+  if (state_ == State::Greeting) greet();
+  if (state_ == State::Checking) check();
+  errno = state_ == State::Failed ? ECONNABORTED : EAGAIN;
+  return state_ == State::Open;
 }
 
 TlsStream::TlsStream(SSL_CTX* context, int descriptor, const Side& side)
-    : impl_(std::make_unique<Impl>()) {
-  impl_->ssl.reset(::SSL_new(context));
-  impl_->side = side;
-  impl_->other = remote_end_of(descriptor);
-  impl_->address = impl_->other.address();
-  attach_socket(impl_->ssl.get(), descriptor);
+    : ssl_(::SSL_new(context)), side_(side) {
+  find_other_side(descriptor);
+  attach_socket(ssl_, descriptor);
   if (side.is_called) {
-    ::SSL_set_accept_state(impl_->ssl.get());
+    ::SSL_set_accept_state(ssl_);
   } else {
-    ::SSL_set_connect_state(impl_->ssl.get());
-    if (!side.host.empty()) expect_host(impl_->ssl.get(), side.host);
+    ::SSL_set_connect_state(ssl_);
+    if (!side.host.empty()) expect_host(ssl_, side.host);
   }
 }
 
 // Whoever hears this knows that nothing is missing.
 TlsStream::~TlsStream() {
-  if (impl_->state == Impl::State::Open) (void)::SSL_shutdown(impl_->ssl.get());
+  if (state_ == State::Open) (void)::SSL_shutdown(ssl_);
+  ::SSL_free(ssl_);
   ::ERR_clear_error();
 }
 
 ssize_t TlsStream::receive(char* to, std::size_t size) {
-  if (!impl_->is_ready()) return -1;
+  if (!is_ready()) return -1;
   errno = 0;
-  const int got = ::SSL_read(impl_->ssl.get(), to, static_cast<int>(size));
-  return got > 0 ? got : impl_->outcome(got);
+  const int got = ::SSL_read(ssl_, to, static_cast<int>(size));
+  return got > 0 ? got : outcome(got);
 }
 
 ssize_t TlsStream::send(std::string_view words) {
-  if (!impl_->is_ready()) return -1;
+  if (!is_ready()) return -1;
   errno = 0;
   const int size = static_cast<int>(std::min(words.size(), kRecord));
-  const int gone = ::SSL_write(impl_->ssl.get(), words.data(), size);
-  return gone > 0 ? gone : impl_->outcome(gone);
+  const int gone = ::SSL_write(ssl_, words.data(), size);
+  return gone > 0 ? gone : outcome(gone);
 }
 
 short TlsStream::events(bool has_words) const {
-  if (impl_->state == Impl::State::Checking) return 0;
-  const bool writes = impl_->wants_to_write || (has_words && impl_->state == Impl::State::Open);
+  if (state_ == State::Checking) return 0;
+  const bool writes = wants_to_write_ || (has_words && state_ == State::Open);
   return static_cast<short>(POLLIN | (writes ? POLLOUT : 0));
 }
 
-bool TlsStream::is_open() const {
-  return impl_->state == Impl::State::Open;
-}
-
 std::optional<std::string> TlsStream::name() const {
-  const Certificate shown(::SSL_get1_peer_certificate(impl_->ssl.get()));
+  const Certificate shown(::SSL_get1_peer_certificate(ssl_));
   return shown == nullptr ? std::nullopt : std::optional(common_name(shown.get()));
-}
-
-const std::string& TlsStream::why() const {
-  return impl_->why;
-}
-
-const std::string& TlsStream::address() const {
-  return impl_->address;
 }
 
 }  // namespace orrery::door

@@ -5,13 +5,16 @@
 //   from: etcd client/pkg/transport/listener_tls.go (acceptLoop: handshake, then the address, then the list)
 #pragma once
 
-#include <memory>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <sys/types.h>
 
+#include "door/tls/address_check.h"
+
 struct ssl_ctx_st;  // OpenSSL's SSL_CTX
+struct ssl_st;      // and its SSL
 
 namespace orrery::door {
 
@@ -19,10 +22,10 @@ class TlsStream {
  public:
   struct Side {
     bool is_called = false;  // else it calls
-    std::string host =
-        {};  // of who calls: for whom the other's certificate must be; empty = for anybody
-    bool checks_address =
-        false;  // of who is called: the other's certificate must name where it calls from
+    // Of who calls: for whom the other's certificate must be; empty = for anybody.
+    std::string host = {};
+    // Of who is called: the other's certificate must name where it calls from.
+    bool checks_address = false;
     std::string crl_file = {};  // likewise: it must not be on this list; empty = there is none
   };
 
@@ -38,18 +41,34 @@ class TlsStream {
   // What it waits for, as poll() has it. 0 = for nothing of the socket's: it is to be looked at again soon.
   short events(bool has_words) const;
   // Do both sides know who they are?
-  bool is_open() const;
+  bool is_open() const { return state_ == State::Open; }
   // Whom the other side's certificate names; none = it has shown none.
   std::optional<std::string> name() const;
   // What has gone wrong, in Go's words; empty = nothing.
-  const std::string& why() const;
+  const std::string& why() const { return why_; }
   // Of the other side, "127.0.0.1:4001".
-  const std::string& address() const;
+  std::string address() const { return host_ + ":" + port_; }
 
  private:
-  struct Impl;
+  enum class State : std::uint8_t { Greeting, Checking, Open, Failed };
 
-  std::unique_ptr<Impl> impl_;
+  void find_other_side(int descriptor);
+  void greet();
+  void check();
+  // True = bytes may pass.
+  bool is_ready();
+  // What a call that has moved nothing comes to.
+  ssize_t outcome(int result);
+  void fail(const std::string& reason);
+
+  ssl_st* ssl_;
+  Side side_;
+  std::string host_;  // of the other side: "127.0.0.1", also where it came to an IPv6 address
+  std::string port_;
+  State state_ = State::Greeting;
+  bool wants_to_write_ = false;
+  std::optional<AddressCheck> address_check_;
+  std::string why_;
 };
 
 }  // namespace orrery::door

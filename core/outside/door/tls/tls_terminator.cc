@@ -1,59 +1,22 @@
 #include "door/tls/tls_terminator.h"
 
 #include <array>
-#include <cerrno>
 #include <chrono>
-#include <list>
-#include <mutex>
-#include <poll.h>
-#include <sys/socket.h>
-#include <thread>
-#include <unistd.h>
 #include <utility>
 #include <vector>
 
-#include "door/tls/peer_tls.h"
-#include "host/wake_pipe.h"
+#include "door/wire/sockets.h"
 
 namespace orrery::door {
 
-// What an Impl holds.
-namespace tls {
-
-struct Connection {
-  Serves address = Serves::All;
-  int outer = -1;
-  int inner = -1;  // -1 = nobody has it yet
-  std::unique_ptr<TlsStream> stream;
-  bool outer_over = false;  // it sends no more
-  bool inner_over = false;
-  bool told_inner = false;  // that the outer side is over
-  std::string to_inner;
-  std::string to_outer;
-  std::chrono::steady_clock::time_point since;
-
-  void close() {
-    stream.reset();  // says that it ends
-    ::close(outer);
-    if (inner >= 0) ::close(inner);
-  }
-};
-
-}  // namespace tls
-
 namespace {
 
-using tls::Connection;
 using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t kMostWaiting = 262'144;  // bytes, each way
 constexpr std::size_t kPiece = 16'384;
 constexpr std::size_t kMostTlsConnections = 1'024;
 constexpr auto kHandshakeTime = std::chrono::seconds(10);
-
-bool comes_later(ssize_t moved) {
-  return moved < 0 && (errno == EAGAIN || errno == EINTR);
-}
 
 // Takes what `receive` gives until there is no more for now, or enough.
 template <class Receive>
@@ -80,30 +43,29 @@ void write_all(std::string& from, bool& is_over, Send send) {
 
 }  // namespace
 
-struct TlsTerminator::Impl {
-  void run();
-  // False = it is over.
-  bool process(Connection& one);
-  bool refuse(const Connection& one, const std::string& reason) const;
-  bool connect_inner(Connection& one);
-  void take_adopted();
-  static void add_polls(const tls::Connection& one, std::vector<pollfd>& polled);
-  // Likewise; what is over is closed.
-  bool serve(tls::Connection& one, std::vector<pollfd>& polled);
+struct TlsTerminator::Connection {
+  Serves address = Serves::All;
+  host::Descriptor outer;
+  host::Descriptor inner;             // closed = nobody has it yet
+  std::unique_ptr<TlsStream> stream;  // ends first, and says so
+  bool outer_over = false;            // it sends no more
+  bool inner_over = false;
+  bool told_inner = false;  // that the outer side is over
+  std::string to_inner;
+  std::string to_outer;
+  Clock::time_point since = Clock::now();
 
-  TlsOptions options;
-  std::shared_ptr<PeerTls> certificates;
-  Handler handler;
-  host::WakePipe wake_pipe;
-  std::mutex mutex;  // guards the two below
-  std::vector<std::pair<int, Serves>> adopted;
-  bool stopping = false;
-  std::list<tls::Connection> connections;  // the thread's own
-  std::thread thread;
+  // What it waits for, of both sides.
+  void add_polls(std::vector<pollfd>& polled) const {
+    const int reads_outer = !outer_over && to_inner.size() < kMostWaiting ? POLLIN : 0;
+    const int reads_inner = !inner_over && to_outer.size() < kMostWaiting ? POLLIN : 0;
+    polled.push_back(waiting_for(outer.number(), reads_outer | (to_outer.empty() ? 0 : POLLOUT)));
+    polled.push_back(waiting_for(inner.number(), reads_inner | (to_inner.empty() ? 0 : POLLOUT)));
+  }
 };
 
 // Who has said what it speaks gets somebody to speak with.
-bool TlsTerminator::Impl::connect_inner(Connection& one) {
+bool TlsTerminator::connect_inner(Connection& one) {
   const Protocol protocol = protocol_of(one.to_inner);
   if (protocol == Protocol::Unknown) {
     return !one.outer_over && Clock::now() - one.since < kHandshakeTime;
@@ -112,20 +74,20 @@ bool TlsTerminator::Impl::connect_inner(Connection& one) {
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, ends.data()) != 0) {
     return false;
   }
-  one.inner = ends[0];
-  handler({.descriptor = ends[1],
-           .protocol = protocol,
-           .address = one.address,
-           .user = options.client_cert_auth ? one.stream->name().value_or("") : ""});
+  one.inner = host::Descriptor(ends[0]);
+  handler_({.descriptor = ends[1],
+            .protocol = protocol,
+            .address = one.address,
+            .user = options_.client_cert_auth ? one.stream->name().value_or("") : ""});
   return true;
 }
 
-bool TlsTerminator::Impl::refuse(const Connection& one, const std::string& reason) const {
-  if (options.on_refusal) options.on_refusal({one.stream->address(), reason});
+bool TlsTerminator::refuse(const Connection& one, const std::string& reason) const {
+  if (options_.on_refusal) options_.on_refusal({one.stream->address(), reason});
   return false;
 }
 
-bool TlsTerminator::Impl::process(Connection& one) {
+bool TlsTerminator::process(Connection& one) {
   TlsStream& stream = *one.stream;
   read_all(one.to_inner, one.outer_over,
            [&](char* to, std::size_t size) { return stream.receive(to, size); });
@@ -133,72 +95,49 @@ bool TlsTerminator::Impl::process(Connection& one) {
   if (!stream.is_open() && !one.outer_over) {
     return Clock::now() - one.since < kHandshakeTime || refuse(one, "i/o timeout");
   }
-  if (one.inner < 0) {
-    if (!options.allowed_hostnames.empty() && !stream.name()) {
+  if (!one.inner.is_open()) {
+    if (!options_.allowed_hostnames.empty() && !stream.name()) {
       return refuse(one, "client certificate authentication failed");
     }
     if (!connect_inner(one)) return false;
-    if (one.inner < 0) return true;
+    if (!one.inner.is_open()) return true;
   }
   write_all(one.to_inner, one.inner_over, [&](std::string_view words) {
-    return ::send(one.inner, words.data(), words.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
+    return ::send(one.inner.number(), words.data(), words.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
   });
   if (one.outer_over && one.to_inner.empty() && !std::exchange(one.told_inner, true)) {
-    ::shutdown(one.inner, SHUT_WR);
+    ::shutdown(one.inner.number(), SHUT_WR);
   }
-  read_all(one.to_outer, one.inner_over,
-           [&](char* to, std::size_t size) { return ::recv(one.inner, to, size, MSG_DONTWAIT); });
+  read_all(one.to_outer, one.inner_over, [&](char* to, std::size_t size) {
+    return ::recv(one.inner.number(), to, size, MSG_DONTWAIT);
+  });
   write_all(one.to_outer, one.outer_over,
             [&](std::string_view words) { return stream.send(words); });
   return !one.inner_over || !one.to_outer.empty();
 }
 
-void TlsTerminator::Impl::take_adopted() {
-  wake_pipe.clear();
-  const std::lock_guard lock(mutex);
-  for (const auto& [descriptor, address] : std::exchange(adopted, {})) {
-    Connection& one = connections.emplace_back();
-    one.address = address;
-    one.outer = descriptor;
-    one.since = Clock::now();
-    one.stream = certificates->answer(descriptor);
-  }
+void TlsTerminator::take_adopted() {
+  wake_pipe_.clear();
+  const std::lock_guard lock(mutex_);
+  for (Connection& one : adopted_) one.stream = certificates_->answer(one.outer.number());
+  connections_.splice(connections_.end(), adopted_);
 }
 
-// What it waits for, of both sides. An event that nobody waits for must not wake us: poll tells of an end unasked.
-void TlsTerminator::Impl::add_polls(const tls::Connection& one, std::vector<pollfd>& polled) {
-  const bool reads_outer = !one.outer_over && one.to_inner.size() < kMostWaiting;
-  const bool reads_inner = !one.inner_over && one.to_outer.size() < kMostWaiting;
-  const int outer = (reads_outer ? POLLIN : 0) | (one.to_outer.empty() ? 0 : POLLOUT);
-  const int inner = (reads_inner ? POLLIN : 0) | (one.to_inner.empty() ? 0 : POLLOUT);
-  polled.push_back(
-      {.fd = outer == 0 ? -1 : one.outer, .events = static_cast<short>(outer), .revents = 0});
-  polled.push_back(
-      {.fd = inner == 0 ? -1 : one.inner, .events = static_cast<short>(inner), .revents = 0});
-}
-
-bool TlsTerminator::Impl::serve(tls::Connection& one, std::vector<pollfd>& polled) {
-  if (process(one)) {
-    add_polls(one, polled);
-    return true;
-  }
-  one.close();
-  return false;
-}
-
-void TlsTerminator::Impl::run() {
+void TlsTerminator::run() {
   constexpr int kTimeout = 1'000;  // units: milliseconds
   for (;;) {
     take_adopted();
-    std::vector<pollfd> polled{{.fd = wake_pipe.descriptor(), .events = POLLIN, .revents = 0}};
-    std::erase_if(connections, [&](tls::Connection& one) { return !serve(one, polled); });
-    (void)::poll(polled.data(), polled.size(), connections.empty() ? -1 : kTimeout);
-    const std::lock_guard lock(mutex);
-    if (stopping) return;
+    std::erase_if(connections_, [&](Connection& one) { return !process(one); });
+    std::vector<pollfd> polled{waiting_for(wake_pipe_.descriptor(), POLLIN)};
+    for (const Connection& one : connections_) one.add_polls(polled);
+    (void)::poll(polled.data(), polled.size(), connections_.empty() ? -1 : kTimeout);
+    const std::lock_guard lock(mutex_);
+    if (stopping_) return;
   }
 }
 
-TlsTerminator::TlsTerminator(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+TlsTerminator::TlsTerminator(TlsOptions options, std::shared_ptr<PeerTls> certificates)
+    : options_(std::move(options)), certificates_(std::move(certificates)) {}
 
 TlsTerminator::~TlsTerminator() {
   stop();
@@ -207,39 +146,33 @@ TlsTerminator::~TlsTerminator() {
 Result<std::unique_ptr<TlsTerminator>> TlsTerminator::open(const TlsOptions& options) {
   auto certificates = PeerTls::open({.own = options, .skips_address_check = true});
   if (!certificates) return fail(certificates.error());
-  auto impl = std::make_unique<Impl>();
-  impl->options = options;
-  impl->certificates = std::move(*certificates);
-  return std::unique_ptr<TlsTerminator>(new TlsTerminator(std::move(impl)));
+  return std::unique_ptr<TlsTerminator>(new TlsTerminator(options, std::move(*certificates)));
 }
 
 void TlsTerminator::start(Handler handler) {
-  impl_->handler = std::move(handler);
-  impl_->thread = std::thread([impl = impl_.get()] { impl->run(); });
+  handler_ = std::move(handler);
+  thread_ = std::thread([this] { run(); });
 }
 
 void TlsTerminator::adopt(int descriptor, Serves address) {
-  {
-    const std::lock_guard lock(impl_->mutex);
-    if (impl_->stopping || impl_->adopted.size() == kMostTlsConnections) {
-      ::close(descriptor);
-      return;
-    }
-    impl_->adopted.emplace_back(descriptor, address);
-  }
-  impl_->wake_pipe.wake();
+  host::Descriptor socket(descriptor);
+  const std::lock_guard lock(mutex_);
+  if (stopping_ || adopted_.size() == kMostTlsConnections) return;
+  Connection& one = adopted_.emplace_back();
+  one.address = address;
+  one.outer = std::move(socket);
+  wake_pipe_.wake();
 }
 
 void TlsTerminator::stop() {
   {
-    const std::lock_guard lock(impl_->mutex);
-    impl_->stopping = true;
+    const std::lock_guard lock(mutex_);
+    stopping_ = true;
   }
-  impl_->wake_pipe.wake();
-  if (impl_->thread.joinable()) impl_->thread.join();
-  for (Connection& one : impl_->connections) one.close();
-  impl_->connections.clear();
-  for (const auto& [descriptor, address] : std::exchange(impl_->adopted, {})) ::close(descriptor);
+  wake_pipe_.wake();
+  if (thread_.joinable()) thread_.join();
+  connections_.clear();
+  adopted_.clear();
 }
 
 }  // namespace orrery::door

@@ -1,5 +1,5 @@
 // TlsTerminator: takes the TLS off connections: what lies inside goes on as if it had come plain.
-//   used by: endpoints.h, peer_tls.h (options)    uses: peer_tls.h (in the .cc), sockets
+//   used by: endpoints.h, outside.h    uses: peer_tls.h, sockets.h
 //   ideas:   one thread, one pair of sockets for each connection: the inner end goes to gRPC or to the HTTP server,
 //            which need not know; the first bytes inside tell for whom. ALPN gives http/1.1 to whoever knows it, else
 //            h2. Files are looked at again for each connection: a renewed certificate counts from the next one on.
@@ -11,37 +11,18 @@
 #pragma once
 
 #include <functional>
+#include <list>
 #include <memory>
+#include <mutex>
 #include <string>
+#include <thread>
 
 #include "base/result.h"
 #include "door/messages/protocol.h"
+#include "door/tls/peer_tls.h"
+#include "host/wake_pipe.h"
 
 namespace orrery::door {
-
-// A caller that was kept out.
-struct TlsRefusal {
-  std::string address;  // "127.0.0.1:4001"
-  std::string reason;   // in Go's words
-};
-
-struct TlsOptions {
-  std::string cert_file;  // empty = no TLS
-  std::string key_file;
-  std::string trusted_ca_file;  // clients must show a certificate that it has signed; empty = none
-  bool client_cert_auth = false;  // the certificate's common name is the user
-  std::string client_crl_file;    // of certificates that are no longer believed; empty = none
-  std::string cipher_suites;      // as Go names them, with commas; empty = OpenSSL's choice
-  std::string min_version =
-      "TLS1.2";                   // or "TLS1.3"; empty = the least that OpenSSL knows to be safe
-  std::string max_version;        // empty = the newest
-  std::string allowed_hostnames;  // the client's certificate is for one of them; empty = for any
-  std::string allowed_names;      // likewise its common name
-  std::string flags = "--";       // what the flags that say this begin with, for errors
-  std::function<void(const TlsRefusal& refusal)> on_refusal = {};  // from any thread
-
-  bool empty() const { return cert_file.empty(); }
-};
 
 class TlsTerminator {
  public:
@@ -52,7 +33,6 @@ class TlsTerminator {
     std::string user = {};         // whom the certificate names; empty = nobody
   };
   using Handler = std::function<void(const Come& come)>;
-  struct Impl;
 
   // Errors: WrongUse, with the file and what is wrong with it.
   static Result<std::unique_ptr<TlsTerminator>> open(const TlsOptions& options);
@@ -66,9 +46,26 @@ class TlsTerminator {
   void stop();
 
  private:
-  explicit TlsTerminator(std::unique_ptr<Impl> impl);
+  struct Connection;
 
-  std::unique_ptr<Impl> impl_;
+  TlsTerminator(TlsOptions options, std::shared_ptr<PeerTls> certificates);
+
+  void run();
+  // These three: false = it is over.
+  bool process(Connection& one);
+  bool refuse(const Connection& one, const std::string& reason) const;
+  bool connect_inner(Connection& one);
+  void take_adopted();
+
+  TlsOptions options_;
+  std::shared_ptr<PeerTls> certificates_;
+  Handler handler_;
+  host::WakePipe wake_pipe_;
+  std::mutex mutex_;  // guards the two below
+  std::list<Connection> adopted_;
+  bool stopping_ = false;
+  std::list<Connection> connections_;  // the thread's own
+  std::thread thread_;
 };
 
 }  // namespace orrery::door

@@ -18,29 +18,20 @@
 
 namespace orrery::door {
 
-// What an Impl holds.
-namespace jwk {
-
-enum class Family : std::uint8_t { Hmac, Rsa, RsaPss, Ecdsa };
-
 struct SigningMethod {
+  enum class Family : std::uint8_t { Hmac, Rsa, RsaPss, Ecdsa };
+
   std::string_view name;
   Family family = Family::Hmac;
   const char* digest = nullptr;
   int curve_bits = 0;  // of Ecdsa
 };
 
-using DigestContext = std::unique_ptr<EVP_MD_CTX, Freer<::EVP_MD_CTX_free>>;
-using EcdsaSignature = std::unique_ptr<ECDSA_SIG, Freer<::ECDSA_SIG_free>>;
-
-}  // namespace jwk
-
 namespace {
 
-using jwk::DigestContext;
-using jwk::EcdsaSignature;
-using jwk::Family;
-using jwk::SigningMethod;
+using Family = SigningMethod::Family;
+using DigestContext = std::unique_ptr<EVP_MD_CTX, Freer<::EVP_MD_CTX_free>>;
+using EcdsaSignature = std::unique_ptr<ECDSA_SIG, Freer<::ECDSA_SIG_free>>;
 
 constexpr std::array kMethods{SigningMethod{"HS256", Family::Hmac, "SHA256"},
                               SigningMethod{"HS384", Family::Hmac, "SHA384"},
@@ -70,10 +61,6 @@ std::string openssl_reason() {
 
 const unsigned char* raw(std::string_view bytes) {
   return reinterpret_cast<const unsigned char*>(bytes.data());
-}
-
-Bio bio_of(const std::string& bytes) {
-  return Bio(::BIO_new_mem_buf(bytes.data(), static_cast<int>(bytes.size())));
 }
 
 // Nobody is asked for a password: a key that wants one cannot be read.
@@ -164,37 +151,24 @@ bool set_padding(const SigningMethod& method, EVP_PKEY_CTX* context, int salt) {
 
 }  // namespace
 
-struct TokenKey::Impl {
-  Result<std::string> signature_of(std::string_view bytes) const;
-  std::string authentication_code(std::string_view bytes) const;
-  bool is_signature(std::string_view bytes, std::string_view signature) const;
-  Result<void> read_pair(const TokenKeyOptions& options);
-
-  SigningMethod method;
-  std::string secret;  // of Hmac
-  Pkey key;            // private, or public if nothing can be signed
-  bool can_sign = true;
-  std::chrono::nanoseconds ttl{};
-};
-
-std::string TokenKey::Impl::authentication_code(std::string_view bytes) const {
+std::string TokenKey::authentication_code(std::string_view bytes) const {
   std::array<unsigned char, EVP_MAX_MD_SIZE> out{};
   unsigned size = 0;
-  ::HMAC(::EVP_get_digestbyname(method.digest), secret.data(), static_cast<int>(secret.size()),
+  ::HMAC(::EVP_get_digestbyname(method_->digest), secret_.data(), static_cast<int>(secret_.size()),
          raw(bytes), bytes.size(), out.data(), &size);
   return {reinterpret_cast<const char*>(out.data()), size};
 }
 
-Result<std::string> TokenKey::Impl::signature_of(std::string_view bytes) const {
-  if (method.family == Family::Hmac) return authentication_code(bytes);
+Result<std::string> TokenKey::signature_of(std::string_view bytes) const {
+  if (method_->family == Family::Hmac) return authentication_code(bytes);
   ::ERR_clear_error();
   const DigestContext context(::EVP_MD_CTX_new());
   EVP_PKEY_CTX* inner = nullptr;
   std::size_t size = 0;
   const bool ready =
-      ::EVP_DigestSignInit(context.get(), &inner, ::EVP_get_digestbyname(method.digest), nullptr,
-                           key.get()) == 1 &&
-      set_padding(method, inner, RSA_PSS_SALTLEN_DIGEST) &&
+      ::EVP_DigestSignInit(context.get(), &inner, ::EVP_get_digestbyname(method_->digest), nullptr,
+                           key_.get()) == 1 &&
+      set_padding(*method_, inner, RSA_PSS_SALTLEN_DIGEST) &&
       ::EVP_DigestSign(context.get(), nullptr, &size, raw(bytes), bytes.size()) == 1;
   std::string out(size, '\0');
   const bool done =
@@ -202,51 +176,51 @@ Result<std::string> TokenKey::Impl::signature_of(std::string_view bytes) const {
                                 raw(bytes), bytes.size()) == 1;
   if (!done) return fail(Errc::Unmapped, openssl_reason());
   out.resize(size);
-  if (method.family != Family::Ecdsa) return out;
-  const auto numbers = two_numbers(method, out);
+  if (method_->family != Family::Ecdsa) return out;
+  const auto numbers = two_numbers(*method_, out);
   if (!numbers) return fail(Errc::Unmapped, openssl_reason());
   return *numbers;
 }
 
-bool TokenKey::Impl::is_signature(std::string_view bytes, std::string_view signature) const {
-  if (method.family == Family::Hmac) {
+bool TokenKey::is_signature(std::string_view bytes, std::string_view signature) const {
+  if (method_->family == Family::Hmac) {
     const std::string own = authentication_code(bytes);
     return own.size() == signature.size() &&
            ::CRYPTO_memcmp(own.data(), signature.data(), own.size()) == 0;
   }
   std::string shown(signature);
-  if (method.family == Family::Ecdsa) {
-    const auto asn1 = as_asn1(method, signature);
+  if (method_->family == Family::Ecdsa) {
+    const auto asn1 = as_asn1(*method_, signature);
     if (!asn1) return false;
     shown = *asn1;
   }
   const DigestContext context(::EVP_MD_CTX_new());
   EVP_PKEY_CTX* inner = nullptr;
   const bool is_good =
-      ::EVP_DigestVerifyInit(context.get(), &inner, ::EVP_get_digestbyname(method.digest), nullptr,
-                             key.get()) == 1 &&
-      set_padding(method, inner, RSA_PSS_SALTLEN_AUTO) &&
+      ::EVP_DigestVerifyInit(context.get(), &inner, ::EVP_get_digestbyname(method_->digest),
+                             nullptr, key_.get()) == 1 &&
+      set_padding(*method_, inner, RSA_PSS_SALTLEN_AUTO) &&
       ::EVP_DigestVerify(context.get(), raw(shown), shown.size(), raw(bytes), bytes.size()) == 1;
   ::ERR_clear_error();
   return is_good;
 }
 
-Result<void> TokenKey::Impl::read_pair(const TokenKeyOptions& options) {
+Result<void> TokenKey::read_pair(const TokenKeyOptions& options) {
   Pkey shown;
   if (!options.public_key.empty()) {
-    auto read = read_key(method, options.public_key, false);
+    auto read = read_key(*method_, options.public_key, false);
     if (!read) return fail(read.error());
     shown = std::move(*read);
   }
   if (options.private_key.empty()) {
-    key = std::move(shown);
-    can_sign = false;
+    key_ = std::move(shown);
+    can_sign_ = false;
     return {};
   }
-  auto read = read_key(method, options.private_key, true);
+  auto read = read_key(*method_, options.private_key, true);
   if (!read) return fail(read.error());
-  key = std::move(*read);
-  if (shown != nullptr && ::EVP_PKEY_eq(shown.get(), key.get()) != 1) {
+  key_ = std::move(*read);
+  if (shown != nullptr && ::EVP_PKEY_eq(shown.get(), key_.get()) != 1) {
     return fail(Errc::WrongUse, "auth: public and private keys don't match");
   }
   // A key that is too short for the method shows now.
@@ -262,43 +236,31 @@ bool is_signing_method(std::string_view name) {
 Result<std::shared_ptr<const TokenKey>> TokenKey::make(const TokenKeyOptions& options) {
   const SigningMethod* method = find_signing_method(options.method);
   if (method == nullptr) return fail(Errc::WrongUse, "auth: invalid auth signature method");
-  auto impl = std::make_unique<Impl>();
-  impl->method = *method;
-  impl->ttl = options.ttl;
+  std::shared_ptr<TokenKey> out(new TokenKey());
+  out->method_ = method;
+  out->ttl_ = options.ttl;
   const bool is_secret = method->family == Family::Hmac;
   if (options.private_key.empty() && (is_secret || options.public_key.empty())) {
     return fail(Errc::WrongUse, "auth: missing key data");
   }
-  impl->secret = is_secret ? options.private_key : "";
+  out->secret_ = is_secret ? options.private_key : "";
   if (!is_secret) {
-    if (const auto read = impl->read_pair(options); !read) return fail(read.error());
+    if (const auto read = out->read_pair(options); !read) return fail(read.error());
   }
-  return std::shared_ptr<const TokenKey>(new TokenKey(std::move(impl)));
-}
-
-TokenKey::TokenKey(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
-
-TokenKey::~TokenKey() = default;
-
-bool TokenKey::can_sign() const {
-  return impl_->can_sign;
-}
-
-std::chrono::nanoseconds TokenKey::ttl() const {
-  return impl_->ttl;
+  return out;
 }
 
 Result<std::string> TokenKey::sign(const auth::TokenClaims& claims) const {
-  const std::string body = auth::jwt_body(impl_->method.name, claims);
-  const auto signature = impl_->signature_of(body);
+  const std::string body = auth::jwt_body(method_->name, claims);
+  const auto signature = signature_of(body);
   if (!signature) return fail(signature.error());
   return auth::join_jwt(body, *signature);
 }
 
 std::optional<auth::TokenClaims> TokenKey::verify(std::string_view token) const {
   const auto jwt = auth::parse_jwt(token);
-  if (!jwt || jwt->algorithm != impl_->method.name) return std::nullopt;
-  if (!impl_->is_signature(jwt->signed_bytes, jwt->signature)) return std::nullopt;
+  if (!jwt || jwt->algorithm != method_->name) return std::nullopt;
+  if (!is_signature(jwt->signed_bytes, jwt->signature)) return std::nullopt;
   return jwt->claims;
 }
 

@@ -18,7 +18,11 @@
 #include "auth/jwt.h"
 #include "base/result.h"
 
+struct evp_pkey_st;  // OpenSSL's EVP_PKEY
+
 namespace orrery::door {
+
+struct SigningMethod;
 
 struct TokenKeyOptions {
   std::string method;       // "RS256"
@@ -34,22 +38,27 @@ class TokenKey {
  public:
   // Errors: WrongUse, with what is wrong, in etcd's words where it has some.
   static Result<std::shared_ptr<const TokenKey>> make(const TokenKeyOptions& options);
-  ~TokenKey();
-  TokenKey(const TokenKey&) = delete;
-  TokenKey& operator=(const TokenKey&) = delete;
 
-  bool can_sign() const;
-  std::chrono::nanoseconds ttl() const;
+  bool can_sign() const { return can_sign_; }
+  std::chrono::nanoseconds ttl() const { return ttl_; }
   // requires: can_sign(). Errors: Unmapped, what the library said.
   Result<std::string> sign(const auth::TokenClaims& claims) const;
   // What the token says. None: another method, somebody else's signature, or no token. Its times are not looked at.
   std::optional<auth::TokenClaims> verify(std::string_view token) const;
 
  private:
-  struct Impl;
-  explicit TokenKey(std::unique_ptr<Impl> impl);
+  TokenKey() = default;
 
-  std::unique_ptr<Impl> impl_;
+  Result<std::string> signature_of(std::string_view bytes) const;
+  std::string authentication_code(std::string_view bytes) const;
+  bool is_signature(std::string_view bytes, std::string_view signature) const;
+  Result<void> read_pair(const TokenKeyOptions& options);
+
+  const SigningMethod* method_ = nullptr;
+  std::string secret_;                // of HMAC
+  std::shared_ptr<evp_pkey_st> key_;  // private, or public if nothing can be signed
+  bool can_sign_ = true;
+  std::chrono::nanoseconds ttl_{};
 };
 
 }  // namespace orrery::door

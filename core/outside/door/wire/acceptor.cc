@@ -2,23 +2,19 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
-#include <cerrno>
 #include <chrono>
 #include <cstring>
 #include <fcntl.h>
 #include <netdb.h>
 #include <netinet/tcp.h>
 #include <optional>
-#include <poll.h>
 #include <sys/resource.h>
-#include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 #include <vector>
 
 #include "base/text.h"
-#include "host/descriptor.h"
+#include "door/messages/go_words.h"
+#include "door/wire/sockets.h"
 
 namespace orrery::door {
 
@@ -32,7 +28,7 @@ constexpr std::size_t kMostUndecided = 1'024;
 
 // Has not said enough yet.
 struct Undecided {
-  int descriptor = -1;
+  host::Descriptor socket;
   Clock::time_point since;
 };
 
@@ -40,55 +36,42 @@ struct Undecided {
 std::optional<Protocol> sniff_protocol(int descriptor) {
   std::array<char, kSniffBytes> first{};
   const ssize_t size = ::recv(descriptor, first.data(), first.size(), MSG_PEEK | MSG_DONTWAIT);
-  if (size == 0) return std::nullopt;
-  if (size < 0)
-    return errno == EAGAIN || errno == EINTR ? std::optional(Protocol::Unknown) : std::nullopt;
+  if (comes_later(size)) return Protocol::Unknown;
+  if (size <= 0) return std::nullopt;
   return protocol_of({first.data(), static_cast<std::size_t>(size)});
 }
 
-struct AddressDeleter {
-  void operator()(addrinfo* info) const { ::freeaddrinfo(info); }
-};
-
 // "listen tcp 127.0.0.1:2379: bind: address already in use": tests look for such words.
 tl::unexpected<Error> cannot_listen(std::string_view where, std::string reason) {
-  if (!reason.empty()) reason.front() = static_cast<char>(std::tolower(reason.front()));
-  return fail(Errc::Unavailable, text("listen {}: {}", where, reason));
+  return fail(Errc::Unavailable, text("listen {}: {}", where, uncapitalised(std::move(reason))));
 }
 
-Result<int> open_listener(const sockaddr& address, socklen_t size, const std::string& where) {
-  const host::Descriptor socket(
-      ::socket(address.sa_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+Result<host::Descriptor> open_listener(const SocketName& name, const std::string& where) {
+  host::Descriptor socket(
+      ::socket(name.bytes.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
   const int on = 1;
   const bool listening =
       socket.is_open() &&
       ::setsockopt(socket.number(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0 &&
-      ::bind(socket.number(), &address, size) == 0 && ::listen(socket.number(), SOMAXCONN) == 0;
+      ::bind(socket.number(), name.address(), name.size) == 0 &&
+      ::listen(socket.number(), SOMAXCONN) == 0;
   if (!listening) return cannot_listen(where + ": bind", std::strerror(errno));
-  return ::dup(socket.number());
+  return socket;
 }
 
 // What a process before has left behind is no hindrance, as etcd has it.
-Result<int> open_file_listener(const std::string& path) {
-  sockaddr_un address{};
-  address.sun_family = AF_UNIX;
-  if (path.size() >= sizeof address.sun_path) return cannot_listen("unix " + path, "name too long");
-  path.copy(address.sun_path, path.size());
+Result<host::Descriptor> open_file_listener(const std::string& path) {
+  const auto name = file_socket(path);
+  if (!name) return cannot_listen("unix " + path, "name too long");
   ::unlink(path.c_str());
-  return open_listener(reinterpret_cast<const sockaddr&>(address), sizeof address, "unix " + path);
+  return open_listener(*name, "unix " + path);
 }
 
-Result<int> open_tcp_listener(const std::string& host, std::uint16_t port) {
-  addrinfo hints{};
-  hints.ai_family = host == "localhost" ? AF_INET : AF_UNSPEC;
-  hints.ai_socktype = SOCK_STREAM;
-  hints.ai_flags = AI_PASSIVE | AI_NUMERICSERV;
-  addrinfo* found = nullptr;
+Result<host::Descriptor> open_tcp_listener(const std::string& host, std::uint16_t port) {
   const std::string where = text("tcp {}:{}", host, port);
-  const int error = ::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &hints, &found);
-  if (error != 0) return cannot_listen(where, ::gai_strerror(error));
-  const std::unique_ptr<addrinfo, AddressDeleter> owner(found);
-  return open_listener(*found->ai_addr, found->ai_addrlen, where);
+  const auto name = look_up(host, std::to_string(port), AI_PASSIVE);
+  if (!name) return cannot_listen(where, name.error().detail);
+  return open_listener(*name, where);
 }
 
 std::uint16_t port_of_socket(int descriptor) {
@@ -100,44 +83,6 @@ std::uint16_t port_of_socket(int descriptor) {
                 NI_NUMERICSERV);
   return static_cast<std::uint16_t>(std::strtoul(port.data(), nullptr, 10));
 }
-
-}  // namespace
-
-Result<std::unique_ptr<Acceptor>> Acceptor::listen(const std::string& host, std::uint16_t port) {
-  const bool is_file = host.starts_with(kFilePrefix);
-  const auto listener =
-      is_file ? open_file_listener(host.substr(kFilePrefix.size())) : open_tcp_listener(host, port);
-  if (!listener) return fail(listener.error());
-  std::array<int, 2> wake{};
-  if (::pipe(wake.data()) != 0) {
-    ::close(*listener);
-    return cannot_listen(host, std::strerror(errno));
-  }
-  return std::unique_ptr<Acceptor>(
-      new Acceptor(*listener, wake[1], wake[0], host, is_file ? 0 : port_of_socket(*listener)));
-}
-
-Acceptor::~Acceptor() {
-  stop();
-  ::close(listener_);
-  if (host_.starts_with(kFilePrefix)) ::unlink(host_.substr(kFilePrefix.size()).c_str());
-  ::close(wake_in_);
-  ::close(wake_out_);
-}
-
-void Acceptor::start(Handlers handlers) {
-  handlers_ = std::move(handlers);
-  thread_ = std::thread([this] { run(); });
-}
-
-void Acceptor::stop() {
-  if (!thread_.joinable()) return;
-  const char byte = 0;
-  (void)!::write(wake_in_, &byte, 1);
-  thread_.join();
-}
-
-namespace {
 
 void set_low_water(int descriptor, int bytes) {
   ::setsockopt(descriptor, SOL_SOCKET, SO_RCVLOWAT, &bytes, sizeof bytes);
@@ -167,30 +112,53 @@ bool accept_one(int listener, const Acceptor::Handlers& handlers,
   }
   // Who has said less does not wake us.
   set_low_water(descriptor, static_cast<int>(kSniffBytes));
-  if (undecided.size() == kMostUndecided) {
-    ::close(undecided.front().descriptor);
-    undecided.erase(undecided.begin());
-  }
-  undecided.push_back({.descriptor = descriptor, .since = Clock::now()});
+  if (undecided.size() == kMostUndecided) undecided.erase(undecided.begin());
+  undecided.push_back({.socket = host::Descriptor(descriptor), .since = Clock::now()});
   return true;
 }
 
 // Who has said enough goes on, who has waited too long goes away.
 void decide(std::vector<Undecided>& undecided, const Acceptor::Handlers& handlers) {
-  std::erase_if(undecided, [&](const Undecided& one) {
-    const auto protocol = sniff_protocol(one.descriptor);
-    if (protocol && *protocol != Protocol::Unknown) {
-      set_low_water(one.descriptor, 1);
-      handlers.known(one.descriptor, *protocol);
-      return true;
-    }
-    if (protocol && Clock::now() - one.since < kSniffTime) return false;
-    ::close(one.descriptor);
+  std::erase_if(undecided, [&](Undecided& one) {
+    const auto protocol = sniff_protocol(one.socket.number());
+    if (!protocol) return true;
+    if (*protocol == Protocol::Unknown) return Clock::now() - one.since >= kSniffTime;
+    set_low_water(one.socket.number(), 1);
+    handlers.known(one.socket.release(), *protocol);
     return true;
   });
 }
 
 }  // namespace
+
+Result<std::unique_ptr<Acceptor>> Acceptor::listen(const std::string& host, std::uint16_t port) {
+  const bool is_file = host.starts_with(kFilePrefix);
+  auto listener =
+      is_file ? open_file_listener(host.substr(kFilePrefix.size())) : open_tcp_listener(host, port);
+  if (!listener) return fail(listener.error());
+  std::unique_ptr<Acceptor> out(new Acceptor());
+  if (out->wake_pipe_.descriptor() < 0) return cannot_listen(host, std::strerror(errno));
+  out->host_ = host;
+  out->port_ = is_file ? 0 : port_of_socket(listener->number());
+  out->listener_ = std::move(*listener);
+  return out;
+}
+
+Acceptor::~Acceptor() {
+  stop();
+  if (host_.starts_with(kFilePrefix)) ::unlink(host_.substr(kFilePrefix.size()).c_str());
+}
+
+void Acceptor::start(Handlers handlers) {
+  handlers_ = std::move(handlers);
+  thread_ = std::thread([this] { run(); });
+}
+
+void Acceptor::stop() {
+  if (!thread_.joinable()) return;
+  wake_pipe_.wake();
+  thread_.join();
+}
 
 void Acceptor::run() {
   constexpr int kFullTime = 100;  // units: milliseconds; before the next look for a descriptor
@@ -200,23 +168,21 @@ void Acceptor::run() {
   bool has_room = true;
   for (;;) {
     // Who waits at a full house would wake us at once, again and again.
-    std::vector<pollfd> polled{{.fd = wake_out_, .events = POLLIN, .revents = 0},
-                               {.fd = has_room ? listener_ : -1, .events = POLLIN, .revents = 0}};
-    for (const Undecided& one : undecided) {
-      polled.push_back({.fd = one.descriptor, .events = POLLIN, .revents = 0});
-    }
+    std::vector<pollfd> polled{waiting_for(wake_pipe_.descriptor(), POLLIN),
+                               waiting_for(listener_.number(), has_room ? POLLIN : 0)};
+    for (const Undecided& one : undecided)
+      polled.push_back(waiting_for(one.socket.number(), POLLIN));
     const int usual = undecided.empty() ? -1 : 1'000;  // units: milliseconds
     const int timeout = has_room ? usual : kFullTime;
     if (::poll(polled.data(), polled.size(), timeout) < 0 && errno != EINTR) break;
     if (polled[0].revents != 0) break;
-    has_room = polled[1].revents == 0 || accept_one(listener_, handlers_, undecided);
+    has_room = polled[1].revents == 0 || accept_one(listener_.number(), handlers_, undecided);
     if (!has_room && handlers_.full && (!told || Clock::now() - *told > kToldAgain)) {
       told = Clock::now();
       handlers_.full();
     }
     decide(undecided, handlers_);
   }
-  for (const Undecided& one : undecided) ::close(one.descriptor);
 }
 
 }  // namespace orrery::door

@@ -1,5 +1,5 @@
 // Acceptor: listens on one address, and tells by the first bytes of a connection what it speaks.
-//   used by: endpoints.h    uses: sockets, protocol.h
+//   used by: endpoints.h    uses: sockets.h, protocol.h
 //   ideas:   one thread: it accepts, waits (not for long) until a connection has said its first bytes, and hands it on.
 //            Whoever gets a descriptor closes it.
 //   limits:  connections that say nothing are closed after a while, and at most so many are waited for at once: the
@@ -16,8 +16,15 @@
 
 #include "base/result.h"
 #include "door/messages/protocol.h"
+#include "host/wake_pipe.h"
 
 namespace orrery::door {
+
+struct SocketAddress {
+  std::string host = "127.0.0.1";  // or "unix:NAME", a file
+  std::uint16_t port = 0;          // 0 = one that is free
+  bool is_secure = false;          // with TLS
+};
 
 class Acceptor {
  public:
@@ -38,24 +45,17 @@ class Acceptor {
   // Connections that come before wait in the system's queue.
   void start(Handlers handlers);
   std::uint16_t port() const { return port_; }
-  const std::string& host() const { return host_; }
   void stop();
 
  private:
-  Acceptor(int listener, int wake_in, int wake_out, std::string host, std::uint16_t port)
-      : listener_(listener),
-        wake_in_(wake_in),
-        wake_out_(wake_out),
-        host_(std::move(host)),
-        port_(port) {}
+  Acceptor() = default;
 
   void run();
 
-  int listener_;
-  int wake_in_;  // a pipe: a byte in it ends the thread
-  int wake_out_;
+  host::Descriptor listener_;
+  host::WakePipe wake_pipe_;  // ends the thread
   std::string host_;
-  std::uint16_t port_;
+  std::uint16_t port_ = 0;
   Handlers handlers_;
   std::thread thread_;
 };

@@ -1,10 +1,10 @@
 #include "door/wire/grpc_call.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "auth/certificate_user.h"
 #include "base/text.h"
+#include "door/messages/go_words.h"
 #include "door/messages/range_parts.h"
 #include "door/wire/grpc_frame.h"
 #include "door/wire/reflection.h"
@@ -58,10 +58,9 @@ bool only_looks(const Method& method) {
 std::optional<std::chrono::nanoseconds> parse_timeout(std::string_view word) {
   constexpr std::size_t kMostDigits = 8;
   if (word.size() < 2 || word.size() > kMostDigits + 1) return std::nullopt;
-  std::int64_t number = 0;
-  const char* end = word.data() + word.size() - 1;
-  const auto read = std::from_chars(word.data(), end, number);
-  if (read.ec != std::errc() || read.ptr != end || number < 0) return std::nullopt;
+  const std::int64_t number =
+      whole_number<std::int64_t>(word.substr(0, word.size() - 1)).value_or(-1);
+  if (number < 0) return std::nullopt;
   switch (word.back()) {
     case 'H': return std::chrono::hours(number);
     case 'M': return std::chrono::minutes(number);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "door/messages/go_words.h"
 
 namespace orrery::door {
 
@@ -31,17 +32,8 @@ nghttp2_nv field(std::string_view name, std::string_view value) {
 }
 
 // gRPC's percent-encoding of words in a header.
-std::string percent_encoded(std::string_view words) {
-  std::string out;
-  for (const char one : words) {
-    const bool plain = one >= ' ' && one <= '~' && one != '%';
-    if (plain) {
-      out.push_back(one);
-    } else {
-      out += text("%{:02X}", static_cast<unsigned>(static_cast<unsigned char>(one)));
-    }
-  }
-  return out;
+std::string header_words(std::string_view words) {
+  return percent_encoded(words, [](char one) { return one >= ' ' && one <= '~' && one != '%'; });
 }
 
 std::string_view view_of(const std::uint8_t* bytes, std::size_t size) {
@@ -139,7 +131,7 @@ struct Http2Callbacks {
     }
     *flags |= NGHTTP2_DATA_FLAG_EOF | NGHTTP2_DATA_FLAG_NO_END_STREAM;
     const std::string code = std::to_string(ending->code);
-    const std::string words = percent_encoded(ending->words);
+    const std::string words = header_words(ending->words);
     const std::array<nghttp2_nv, 2> trailers{field("grpc-status", code),
                                              field("grpc-message", words)};
     const std::size_t count = words.empty() ? 1 : 2;
@@ -148,31 +140,19 @@ struct Http2Callbacks {
     }
     return static_cast<ssize_t>(size);
   }
+
+  static std::unique_ptr<nghttp2_session_callbacks, void (*)(nghttp2_session_callbacks*)> all() {
+    nghttp2_session_callbacks* out = nullptr;
+    check(nghttp2_session_callbacks_new(&out) == 0, "there is memory for nghttp2");
+    nghttp2_session_callbacks_set_on_begin_headers_callback(out, begin_headers);
+    nghttp2_session_callbacks_set_on_header_callback(out, header);
+    nghttp2_session_callbacks_set_on_frame_recv_callback(out, frame_received);
+    nghttp2_session_callbacks_set_on_data_chunk_recv_callback(out, data);
+    nghttp2_session_callbacks_set_on_stream_close_callback(out, closed);
+    nghttp2_session_callbacks_set_on_frame_send_callback(out, frame_sent);
+    return {out, nghttp2_session_callbacks_del};
+  }
 };
-
-namespace {
-
-struct CallbacksDeleter {
-  void operator()(nghttp2_session_callbacks* all) const { nghttp2_session_callbacks_del(all); }
-};
-
-struct OptionDeleter {
-  void operator()(nghttp2_option* option) const { nghttp2_option_del(option); }
-};
-
-std::unique_ptr<nghttp2_session_callbacks, CallbacksDeleter> make_callbacks() {
-  nghttp2_session_callbacks* all = nullptr;
-  check(nghttp2_session_callbacks_new(&all) == 0, "there is memory for nghttp2");
-  nghttp2_session_callbacks_set_on_begin_headers_callback(all, Http2Callbacks::begin_headers);
-  nghttp2_session_callbacks_set_on_header_callback(all, Http2Callbacks::header);
-  nghttp2_session_callbacks_set_on_frame_recv_callback(all, Http2Callbacks::frame_received);
-  nghttp2_session_callbacks_set_on_data_chunk_recv_callback(all, Http2Callbacks::data);
-  nghttp2_session_callbacks_set_on_stream_close_callback(all, Http2Callbacks::closed);
-  nghttp2_session_callbacks_set_on_frame_send_callback(all, Http2Callbacks::frame_sent);
-  return std::unique_ptr<nghttp2_session_callbacks, CallbacksDeleter>(all);
-}
-
-}  // namespace
 
 GrpcConnection::GrpcConnection(GrpcServerState& server, std::uint32_t member, std::uint64_t number,
                                std::string user)
@@ -181,7 +161,7 @@ GrpcConnection::GrpcConnection(GrpcServerState& server, std::uint32_t member, st
   now_ = last_received_;
   nghttp2_option* raw = nullptr;
   check(nghttp2_option_new(&raw) == 0, "there is memory for nghttp2");
-  const std::unique_ptr<nghttp2_option, OptionDeleter> option(raw);
+  const std::unique_ptr<nghttp2_option, void (*)(nghttp2_option*)> option(raw, nghttp2_option_del);
   nghttp2_option_set_no_auto_window_update(raw, 1);
   nghttp2_option_set_no_closed_streams(raw, 1);
   // nghttp2 would refuse what etcdctl calls a server whose endpoint has a scheme: ":authority http://127.0.0.1:2379".
@@ -189,8 +169,7 @@ GrpcConnection::GrpcConnection(GrpcServerState& server, std::uint32_t member, st
   // A caller may end as many streams as he likes, as grpc-go lets him; nghttp2 would send him away after a thousand.
   constexpr auto kAny = std::numeric_limits<std::uint32_t>::max();
   nghttp2_option_set_stream_reset_rate_limit(raw, kAny, kAny);
-  const auto callbacks = make_callbacks();
-  check(nghttp2_session_server_new2(&session_, callbacks.get(), this, raw) == 0,
+  check(nghttp2_session_server_new2(&session_, Http2Callbacks::all().get(), this, raw) == 0,
         "there is memory for nghttp2");
   const std::array<nghttp2_settings_entry, 2> settings{
       nghttp2_settings_entry{NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS,
@@ -277,7 +256,7 @@ void GrpcConnection::refuse(std::int32_t number, const std::string& http_status)
 
 void GrpcConnection::end_at_once(std::int32_t number, const GrpcStatus& status) {
   const std::string code = std::to_string(status.code);
-  const std::string words = percent_encoded(status.words);
+  const std::string words = header_words(status.words);
   const std::array<nghttp2_nv, 4> head{field(":status", "200"), field("content-type", kContentType),
                                        field("grpc-status", code), field("grpc-message", words)};
   const std::size_t count = words.empty() ? 3 : 4;

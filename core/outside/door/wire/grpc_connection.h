@@ -26,8 +26,6 @@ class GrpcConnection : public ServerConnection {
   GrpcConnection(GrpcServerState& server, std::uint32_t member, std::uint64_t number,
                  std::string user);
   ~GrpcConnection() override;
-  GrpcConnection(const GrpcConnection&) = delete;
-  GrpcConnection& operator=(const GrpcConnection&) = delete;
 
   bool receive(std::string_view bytes, HostTime now) override;
   void on_output(std::int32_t stream) override;
@@ -48,7 +46,6 @@ class GrpcConnection : public ServerConnection {
 
   void on_data(std::int32_t number, std::string_view bytes);
   void on_ping(HostTime now);
-  void credit(std::int32_t number, Stream& stream, std::size_t bytes);
   void answer(std::int32_t number, Stream& stream);
   void refuse(std::int32_t number, const std::string& http_status);
   void end_at_once(std::int32_t number, const GrpcStatus& status);

@@ -2,14 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
-#include <fcntl.h>
-#include <poll.h>
-#include <sys/socket.h>
 #include <unistd.h>
 #include <utility>
 
 #include "door/wire/http_text.h"
+#include "door/wire/sockets.h"
 
 namespace orrery::door {
 
@@ -23,35 +20,23 @@ constexpr auto kTime = std::chrono::seconds(10);
 
 HttpServer::HttpServer(std::uint32_t member, Mailbox<Incoming>& to, HttpAccess access)
     : member_(member), to_(to), access_(std::move(access)) {
-  std::array<int, 2> ends{};
-  if (::pipe2(ends.data(), O_CLOEXEC | O_NONBLOCK) == 0) {
-    wake_out_ = ends[0];
-    wake_in_ = ends[1];
-  }
   thread_ = std::thread([this] { run(); });
 }
 
 HttpServer::~HttpServer() {
   stop();
-  ::close(wake_in_);
-  ::close(wake_out_);
-}
-
-void HttpServer::wake() const {
-  const char byte = 0;
-  (void)!::write(wake_in_, &byte, 1);
 }
 
 void HttpServer::adopt(int descriptor, Scope scope) {
   const std::lock_guard lock(mutex_);
-  adopted_.push_back({.descriptor = descriptor, .scope = scope});
-  wake();
+  adopted_.push_back({.socket = host::Descriptor(descriptor), .scope = scope});
+  wake_pipe_.wake();
 }
 
 void HttpServer::deliver(Ticket ticket, const HttpResponse& response) {
   const std::lock_guard lock(mutex_);
   answers_.push_back({.ticket = ticket, .response = response});
-  wake();
+  wake_pipe_.wake();
 }
 
 void HttpServer::stop() {
@@ -59,11 +44,11 @@ void HttpServer::stop() {
   {
     const std::lock_guard lock(mutex_);
     stopping_ = true;
-    wake();
+    wake_pipe_.wake();
   }
   thread_.join();
-  for (Connection& connection : connections_) drop(connection);
-  for (const Adopted& adopted : adopted_) ::close(adopted.descriptor);
+  for (const Connection& connection : std::exchange(connections_, {})) cancel(connection);
+  adopted_.clear();
 }
 
 Acceptor::Handlers HttpServer::handlers() {
@@ -74,27 +59,16 @@ Acceptor::Handlers HttpServer::handlers() {
   return {.known = pages_alone, .any = {}};
 }
 
-void HttpServer::drop(Connection& connection) {
+void HttpServer::cancel(const Connection& connection) {
   if (connection.ticket != 0) to_.put(RpcEvent(RpcCancelled{.ticket = connection.ticket}));
-  ::close(connection.descriptor);
 }
 
 void HttpServer::take_updates() {
-  std::array<char, 64> bytes{};
-  while (::read(wake_out_, bytes.data(), bytes.size()) > 0) {
-  }
+  wake_pipe_.clear();
   const std::lock_guard lock(mutex_);
-  for (const Adopted& adopted : std::exchange(adopted_, {})) {
-    if (connections_.size() == kMostConnections) {
-      drop(connections_.front());
-      connections_.pop_front();
-    }
-    Connection connection;
-    connection.descriptor = adopted.descriptor;
-    connection.scope = adopted.scope;
-    connection.since = std::chrono::steady_clock::now();
-    connections_.push_back(std::move(connection));
-  }
+  connections_.splice(connections_.end(), adopted_);
+  for (; connections_.size() > kMostConnections; connections_.pop_front())
+    cancel(connections_.front());
   for (const Answer& answer : std::exchange(answers_, {})) {
     const auto found = std::ranges::find(connections_, answer.ticket, &Connection::ticket);
     if (found == connections_.end() || answer.ticket == 0) continue;
@@ -137,12 +111,11 @@ void HttpServer::handle_request(Connection& connection) {
 
 bool HttpServer::read(Connection& connection) {
   std::array<char, 2'048> bytes{};
-  const ssize_t size = ::recv(connection.descriptor, bytes.data(), bytes.size(), 0);
-  if (size == 0) return false;
-  if (size < 0) return errno == EAGAIN || errno == EINTR;
+  const ssize_t size = ::recv(connection.socket.number(), bytes.data(), bytes.size(), 0);
+  if (size <= 0) return comes_later(size);
   if (connection.ticket != 0 || !connection.response.empty()) return true;
   connection.request.append(bytes.data(), static_cast<std::size_t>(size));
-  if (connection.request.find("\r\n\r\n") != std::string::npos) {
+  if (connection.request.find(kHeadEnd) != std::string::npos) {
     handle_request(connection);
   } else if (connection.request.size() > kMostBytes) {
     connection.response =
@@ -153,8 +126,8 @@ bool HttpServer::read(Connection& connection) {
 
 bool HttpServer::write(Connection& connection) {
   const std::string& rest = connection.response;
-  const ssize_t size = ::send(connection.descriptor, rest.data(), rest.size(), MSG_NOSIGNAL);
-  if (size < 0) return errno == EAGAIN || errno == EINTR;
+  const ssize_t size = ::send(connection.socket.number(), rest.data(), rest.size(), MSG_NOSIGNAL);
+  if (size < 0) return comes_later(size);
   connection.response.erase(0, static_cast<std::size_t>(size));
   return !connection.response.empty();
 }
@@ -167,24 +140,18 @@ bool HttpServer::serve(Connection& connection, bool is_readable) {
 
 void HttpServer::run() {
   for (;;) {
-    std::vector<pollfd> polled{{.fd = wake_out_, .events = POLLIN, .revents = 0}};
-    for (const Connection& connection : connections_) {
-      const auto events = static_cast<short>(connection.response.empty() ? POLLIN : POLLOUT);
-      polled.push_back({.fd = connection.descriptor, .events = events, .revents = 0});
+    std::vector<pollfd> polled{waiting_for(wake_pipe_.descriptor(), POLLIN)};
+    for (const Connection& one : connections_) {
+      polled.push_back(waiting_for(one.socket.number(), one.response.empty() ? POLLIN : POLLOUT));
     }
     const int timeout = connections_.empty() ? -1 : 1'000;  // units: milliseconds
     if (::poll(polled.data(), polled.size(), timeout) < 0 && errno != EINTR) return;
-    std::deque<Connection> rest;
-    for (std::size_t i = 0; i < connections_.size(); ++i) {
-      const auto events = polled[i + 1].revents;
-      const bool is_readable = (events & (POLLIN | POLLHUP | POLLERR)) != 0;
-      if (serve(connections_[i], is_readable)) {
-        rest.push_back(std::move(connections_[i]));
-      } else {
-        drop(connections_[i]);
-      }
-    }
-    connections_ = std::move(rest);
+    std::size_t at = 0;
+    std::erase_if(connections_, [&](Connection& one) {
+      const bool is_over = !serve(one, (polled[++at].revents & (POLLIN | POLLHUP | POLLERR)) != 0);
+      if (is_over) cancel(one);
+      return is_over;
+    });
     take_updates();
     const std::lock_guard lock(mutex_);
     if (stopping_) return;

@@ -1,5 +1,5 @@
 // HttpServer: HTTP/1 for whoever asks one member for its pages.
-//   used by: endpoints.h, cli (monitor)    uses: sockets, rpc_events.h, http_access.h
+//   used by: endpoints.h, cli (monitor)    uses: sockets.h, rpc_events.h, http_access.h
 //   ideas:   one thread; a connection asks once, gets its page and is closed. What a page shows is the world's
 //            affair: a question goes into the mailbox, its page comes back through deliver().
 //   limits:  8 KiB of request, 10 seconds, 256 connections: the oldest goes.
@@ -7,7 +7,7 @@
 
 #include <chrono>
 #include <cstdint>
-#include <deque>
+#include <list>
 #include <mutex>
 #include <string>
 #include <thread>
@@ -39,18 +39,14 @@ class HttpServer {
 
  private:
   struct Connection {
-    int descriptor = -1;
-    std::chrono::steady_clock::time_point since;
+    host::Descriptor socket;
     Scope scope = Scope::Everything;
-    std::string request;
-    std::string method;    // once it has asked
-    std::string origin;    // who may read the answer
-    Ticket ticket = 0;     // 0 = it has not asked yet
-    std::string response;  // what is left to be sent
-  };
-  struct Adopted {
-    int descriptor = -1;
-    Scope scope = Scope::Everything;
+    std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
+    std::string request = {};
+    std::string method = {};    // once it has asked
+    std::string origin = {};    // who may read the answer
+    Ticket ticket = 0;          // 0 = it has not asked yet
+    std::string response = {};  // what is left to be sent
   };
   struct Answer {
     Ticket ticket = 0;
@@ -59,24 +55,22 @@ class HttpServer {
 
   void run();
   void take_updates();
-  void wake() const;
   // False = it is over.
   bool serve(Connection& connection, bool is_readable);
   bool read(Connection& connection);
   static bool write(Connection& connection);
   void handle_request(Connection& connection);
-  void drop(Connection& connection);
+  void cancel(const Connection& connection);
 
   std::uint32_t member_;
   Mailbox<Incoming>& to_;
   HttpAccess access_;
-  int wake_in_ = -1;  // a pipe: a byte in it means news
-  int wake_out_ = -1;
+  host::WakePipe wake_pipe_;
   std::mutex mutex_;  // guards the three below
-  std::vector<Adopted> adopted_;
+  std::list<Connection> adopted_;
   std::vector<Answer> answers_;
   bool stopping_ = false;
-  std::deque<Connection> connections_;  // the thread's own, the oldest first
+  std::list<Connection> connections_;  // the thread's own, the oldest first
   std::thread thread_;
 };
 

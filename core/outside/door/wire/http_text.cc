@@ -1,33 +1,14 @@
 #include "door/wire/http_text.h"
 
 #include <algorithm>
-#include <array>
 #include <ctime>
+#include <limits>
 
 #include "base/text.h"
 #include "base/words/pieces.h"
+#include "door/messages/go_words.h"
 
 namespace orrery::door {
-
-namespace {
-
-std::string date_now() {
-  const std::time_t now = std::time(nullptr);
-  std::tm parts{};
-  ::gmtime_r(&now, &parts);
-  std::array<char, 64> out{};
-  const std::size_t size =
-      std::strftime(out.data(), out.size(), "%a, %d %b %Y %H:%M:%S GMT", &parts);
-  return {out.data(), size};
-}
-
-bool is_name(std::string_view found, std::string_view wanted) {
-  return std::ranges::equal(found, wanted, [](char one, char small) {
-    return (one >= 'A' && one <= 'Z' ? static_cast<char>(one - 'A' + 'a') : one) == small;
-  });
-}
-
-}  // namespace
 
 std::string_view reason_of(int status) {
   switch (status) {
@@ -55,6 +36,14 @@ std::string_view reason_of(int status) {
   }
 }
 
+std::optional<std::string> take_head(std::string& from) {
+  const std::size_t end = from.find(kHeadEnd);
+  if (end == std::string::npos) return std::nullopt;
+  std::string out = from.substr(0, end + kHeadEnd.size());
+  from.erase(0, out.size());
+  return out;
+}
+
 std::optional<RequestLine> read_request_line(std::string_view request) {
   const std::string_view line = request.substr(0, request.find(kLineEnd));
   const std::size_t first = line.find(' ');
@@ -75,10 +64,84 @@ std::string_view header_in(std::string_view request, std::string_view name) {
     const std::string_view line = request.substr(at, end - at);
     if (line.empty()) break;
     const std::size_t colon = std::min(line.find(':'), line.size() - 1);
-    if (is_name(line.substr(0, colon), name)) return trimmed(line.substr(colon + 1));
+    if (std::ranges::equal(line.substr(0, colon), name, is_same_letter))
+      return trimmed(line.substr(colon + 1));
     at = end;
   }
   return {};
+}
+
+bool is_same_letter(char one, char small) {
+  return (one >= 'A' && one <= 'Z' ? static_cast<char>(one - 'A' + 'a') : one) == small;
+}
+
+HttpBody::HttpBody(std::string_view head, bool is_answer) {
+  const std::string_view length = header_in(head, "content-length");
+  if (header_in(head, "transfer-encoding") == "chunked") {
+    way_ = Way::Chunks;
+    state_ = State::Size;
+  } else if (!length.empty()) {
+    const auto size = whole_number<std::uint64_t>(length);
+    is_broken_ = !size;
+    left_ = size.value_or(0);
+    state_ = left_ == 0 ? State::Over : State::Data;
+  } else if (is_answer) {
+    way_ = Way::UntilTheEnd;
+    state_ = State::Data;
+    left_ = std::numeric_limits<std::uint64_t>::max();
+  }
+}
+
+// "1a3;name=value"
+bool HttpBody::take_size(std::string& from) {
+  const std::size_t end = from.find(kLineEnd);
+  if (end == std::string::npos) {
+    is_broken_ = from.size() > kLongestChunkLine;
+    return false;
+  }
+  const std::string_view line = std::string_view(from).substr(0, end);
+  const auto size = whole_number<std::uint64_t>(line.substr(0, line.find(';')), 16);
+  is_broken_ = !size;
+  left_ = size.value_or(0);
+  state_ = left_ == 0 ? State::Trailer : State::Data;
+  from.erase(0, end + kLineEnd.size());
+  return !is_broken_;
+}
+
+bool HttpBody::step(std::string& from, std::string& to) {
+  switch (state_) {
+    case State::Size: return take_size(from);
+    case State::Data: {
+      const std::size_t size = std::min<std::uint64_t>(left_, from.size());
+      to.append(from, 0, size);
+      from.erase(0, size);
+      left_ -= size;
+      if (left_ == 0) state_ = way_ == Way::Chunks ? State::DataEnd : State::Over;
+      return left_ == 0;
+    }
+    case State::DataEnd:
+      if (from.size() < kLineEnd.size()) return false;
+      is_broken_ = !from.starts_with(kLineEnd);
+      from.erase(0, kLineEnd.size());
+      state_ = State::Size;
+      return !is_broken_;
+    case State::Trailer: {
+      const std::size_t end = from.find(kLineEnd);
+      is_broken_ = end == std::string::npos && from.size() > kLongestChunkLine;
+      if (end == std::string::npos) return false;
+      if (end == 0) state_ = State::Over;
+      from.erase(0, end + kLineEnd.size());
+      return true;
+    }
+    case State::Over: return false;
+  }
+  return false;
+}
+
+bool HttpBody::take(std::string& from, std::string& to) {
+  while (!is_broken_ && step(from, to)) {
+  }
+  return !is_broken_;
 }
 
 std::string http_head(int status, std::string_view type, std::string_view more,
@@ -96,7 +159,8 @@ std::string http_head(int status, std::string_view type, std::string_view more,
       "Date: {}\r\n"
       "Connection: close\r\n"
       "{}\r\n",
-      status, reason_of(status), cors, type, date_now(), more);
+      status, reason_of(status), cors, type,
+      utc_text(std::time(nullptr), "%a, %d %b %Y %H:%M:%S GMT"), more);
 }
 
 std::string http_response(const HttpResponse& response, std::string_view method) {
@@ -109,6 +173,10 @@ std::string http_response(const HttpResponse& response, std::string_view method)
   const std::string head = http_head(response.status, response.type,
                                      text("{}{}{}", allowed, kind, length), response.origin);
   return method == "HEAD" ? head : head + response.body;
+}
+
+std::string http_chunk(std::string_view bytes) {
+  return text("{:x}\r\n{}\r\n", bytes.size(), bytes);
 }
 
 }  // namespace orrery::door

@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
+#include "door/messages/go_words.h"
 #include "door/wire/grpc_frame.h"
 #include "door/wire/http_text.h"
 
@@ -17,12 +18,9 @@ namespace orrery::door {
 
 namespace {
 
-constexpr std::size_t kMostHead = 65'536;
 constexpr std::size_t kBodyFactor = 4;  // base64 in base64 is less
-constexpr std::size_t kMostChunkLine = 4'096;
 constexpr auto kSilence = std::chrono::seconds(10);
 constexpr std::string_view kJson = "application/json";
-constexpr std::string_view kHeadEnd = "\r\n\r\n";
 
 // from: grpc-gateway runtime/errors.go (HTTPStatusFromCode) of 1.6 (Debian's etcd 3.4), 1.16 (3.5) and 2.26 (3.6)
 int http_status_of(int code, server::Version version) {
@@ -34,10 +32,6 @@ int http_status_of(int code, server::Version version) {
   if (code == kFailedPrecondition && version == server::Version::V3_4) return 412;
   const auto at = static_cast<std::size_t>(code);
   return at < kStatuses.size() ? kStatuses.at(at) : 500;
-}
-
-std::string chunk(std::string_view words) {
-  return text("{:x}\r\n{}\r\n", words.size(), words);
 }
 
 HttpResponse too_large() {
@@ -80,16 +74,15 @@ bool JsonConnection::has_timed_out(HostTime now) {
 }
 
 void JsonConnection::read_head(HostTime now) {
-  const std::size_t end = incoming_.find(kHeadEnd);
-  if (end == std::string::npos) {
-    if (incoming_.size() > kMostHead) refuse({.status = 431, .body = "Request Header Too Large\n"});
+  const auto head = take_head(incoming_);
+  if (!head) {
+    if (incoming_.size() > kLongestHead)
+      refuse({.status = 431, .body = "Request Header Too Large\n"});
     return;
   }
-  const std::string head = incoming_.substr(0, end + kHeadEnd.size());
-  incoming_.erase(0, head.size());
-  const auto line = read_request_line(head);
+  const auto line = read_request_line(*head);
   if (!line) return refuse({.status = 400, .body = "400 Bad Request"});
-  begin_call(head, line->path, now);
+  begin_call(*head, line->path, now);
 }
 
 void JsonConnection::begin_call(std::string_view head, std::string_view path, HostTime now) {
@@ -98,17 +91,14 @@ void JsonConnection::begin_call(std::string_view head, std::string_view path, Ho
   const bool is_let_in = is_secure_ || access.lets_in(host);
   origin_ = is_let_in ? access.reader_for(header_in(head, "origin")) : "";
   if (!is_let_in) return refuse(unknown_host_page(host));
-  if (!access.has_gateway) return refuse(not_found_page());
   const auto method = find_json_method(path, server_->options.version);
-  if (!method) {
-    return refuse(is_json_path(path) ? no_such_call_page(server_->options.version)
-                                     : not_found_page());
-  }
+  if (!access.has_gateway || !method)
+    return refuse(no_call_page(access, path, server_->options.version));
   is_chunked_ = header_in(head, "transfer-encoding") == "chunked";
   const std::string_view length = header_in(head, "content-length");
-  const auto read = std::from_chars(length.data(), length.data() + length.size(), body_left_);
-  const bool is_number = read.ec == std::errc() && read.ptr == length.data() + length.size();
-  if (!length.empty() && !is_number) return refuse({.status = 400, .body = "400 Bad Request"});
+  const auto size = whole_number<std::size_t>(length.empty() ? "0" : length);
+  if (!size) return refuse({.status = 400, .body = "400 Bad Request"});
+  body_left_ = *size;
   if (body_left_ > most_body()) return refuse(too_large());
   method_ = *method;
   call_.emplace(*server_, place_);
@@ -129,7 +119,7 @@ std::string_view JsonConnection::unpack_chunks() {
   while (!has_all_ && trouble.empty()) {
     const std::size_t end = incoming_.find(kLineEnd, at);
     if (end == std::string::npos) {
-      if (incoming_.size() - at > kMostChunkLine) trouble = "header line too long";
+      if (incoming_.size() - at > kLongestChunkLine) trouble = "header line too long";
       break;
     }
     std::size_t size = 0;
@@ -262,7 +252,7 @@ void JsonConnection::append_message(BytesView message) {
     return;
   }
   if (!has_begun_) begin_stream(200);
-  ready_ += chunk(text("{{\"result\":{}}}\n", json));
+  ready_ += http_chunk(text("{{\"result\":{}}}\n", json));
 }
 
 void JsonConnection::begin_stream(int status) {
@@ -306,9 +296,9 @@ void JsonConnection::end(const GrpcStatus& status) {
   if (!has_begun_) begin_stream(http_status_of(status.code, server_->options.version));
   const bool ends_lines = server_->options.version >= server::Version::V3_6;
   if (status.code != 0) {
-    ready_ += chunk(text("{{\"error\":{}}}{}", error_json(status), ends_lines ? "\n" : ""));
+    ready_ += http_chunk(text("{{\"error\":{}}}{}", error_json(status), ends_lines ? "\n" : ""));
   }
-  ready_ += chunk("");
+  ready_ += http_chunk("");
 }
 
 }  // namespace orrery::door

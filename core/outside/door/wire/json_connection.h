@@ -27,8 +27,6 @@ class JsonConnection : public ServerConnection {
         place_{.member = member, .connection = number, .stream = 1, .presence = new_presence()},
         is_secure_(is_secure) {}
   ~JsonConnection() override;
-  JsonConnection(const JsonConnection&) = delete;
-  JsonConnection& operator=(const JsonConnection&) = delete;
 
   bool receive(std::string_view bytes, HostTime now) override;
   void on_output(std::int32_t /*stream*/) override {}

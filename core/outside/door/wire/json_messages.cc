@@ -6,9 +6,9 @@
 
 #include <google/protobuf/util/json_util.h>
 #include <google/protobuf/util/type_resolver_util.h>
-#include <nlohmann/json.hpp>
 
 #include "base/check.h"
+#include "base/json.h"
 #include "base/text.h"
 #include "door/wire/schema.h"
 
@@ -122,11 +122,11 @@ Result<void> read_base64(std::string& words, const std::string& field, Version v
   return fail(Errc::WrongUse, text("illegal base64 data at input byte {}", *corrupt));
 }
 
-Result<void> read_bytes_in(nlohmann::json& value, const pb::Descriptor& type, Version version);
+Result<void> read_bytes_in(Json& value, const pb::Descriptor& type, Version version);
 
-Result<void> read_value(nlohmann::json& value, const pb::FieldDescriptor& field, Version version) {
+Result<void> read_value(Json& value, const pb::FieldDescriptor& field, Version version) {
   if (value.is_array()) {
-    for (nlohmann::json& one : value) {
+    for (Json& one : value) {
       if (const auto read = read_value(one, field, version); !read) return read;
     }
     return {};
@@ -139,7 +139,7 @@ Result<void> read_value(nlohmann::json& value, const pb::FieldDescriptor& field,
                   : Result<void>();
 }
 
-Result<void> read_bytes_in(nlohmann::json& value, const pb::Descriptor& type, Version version) {
+Result<void> read_bytes_in(Json& value, const pb::Descriptor& type, Version version) {
   if (!value.is_object()) return {};
   for (const auto& [name, inner] : value.items()) {
     const pb::FieldDescriptor* field = type.FindFieldByName(name);
@@ -158,10 +158,6 @@ const pb::MethodDescriptor& described(std::string_view method) {
 
 }  // namespace
 
-bool is_json_path(std::string_view http_path) {
-  return !behind_prefix(http_path).empty();
-}
-
 std::optional<JsonMethod> find_json_method(std::string_view http_path, Version version) {
   const std::string_view path = behind_prefix(http_path);
   const auto row = std::ranges::find(kRows, path, &Row::path);
@@ -172,17 +168,32 @@ std::optional<JsonMethod> find_json_method(std::string_view http_path, Version v
                     .gives_stream = method.server_streaming()};
 }
 
+// The gateway has pages of its own, since 3.6 in JSON.
+// from: grpc-gateway runtime/errors.go (DefaultRoutingErrorHandler)
+HttpResponse no_call_page(const HttpAccess& access, std::string_view http_path, Version version) {
+  if (!access.has_gateway || behind_prefix(http_path).empty()) return not_found_page();
+  const bool is_known = find_json_method(http_path, version).has_value();
+  if (version < Version::V3_6) {
+    return is_known ? wrong_method_page("POST")
+                    : HttpResponse{.status = 404, .body = "Not Found\n"};
+  }
+  return {.status = is_known ? 501 : 404,
+          .type = "application/json",
+          .body = is_known ? R"({"code":12,"message":"Method Not Allowed"})"
+                           : R"({"code":5,"message":"Not Found"})"};
+}
+
 Result<Bytes> request_from_json(const JsonMethod& method, std::string_view json, Version version) {
   std::string without_breaks;
   // Only the newest gateway takes the alphabet of URLs, and text without its padding.
   const bool has_breaks =
       json.find("\\n") != std::string_view::npos || json.find("\\r") != std::string_view::npos;
   if (version < Version::V3_6 || has_breaks) {
-    auto parsed = nlohmann::json::parse(json, nullptr, false);
+    auto parsed = parse_json(json);
     const auto read = read_bytes_in(parsed, *described(method.path).input_type(), version);
     if (!read) return fail(read.error());
     if (has_breaks && !parsed.is_discarded()) {
-      without_breaks = parsed.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+      without_breaks = json_text(parsed);
       json = without_breaks;
     }
   }

@@ -11,6 +11,7 @@
 
 #include "base/blob.h"
 #include "base/result.h"
+#include "door/messages/http_access.h"
 #include "server/release/version.h"
 
 namespace orrery::door {
@@ -21,10 +22,12 @@ struct JsonMethod {
   bool gives_stream = false;
 };
 
-// Does the gateway answer for the path, whether it knows it or not?
-bool is_json_path(std::string_view http_path);
 // "/v3/kv/put". None = the release has no such path.
 std::optional<JsonMethod> find_json_method(std::string_view http_path, server::Version version);
+
+// For a request that is no call: nobody knows its path, or it wasn't posted.
+HttpResponse no_call_page(const HttpAccess& access, std::string_view http_path,
+                          server::Version version);
 
 // Errors: WrongUse, with what is wrong. Fields that nobody knows are passed over.
 Result<Bytes> request_from_json(const JsonMethod& method, std::string_view json,

@@ -2,23 +2,18 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
-#include <openssl/evp.h>
 #include <openssl/sha.h>
 
 #include "base/text.h"
-#include "door/wire/http_text.h"
 
 namespace orrery::door {
 
 namespace {
 
-constexpr std::size_t kMostSocketHead = 65'536;
 constexpr std::size_t kMessageFactor = 4;  // as of a body of JSON
 constexpr auto kSocketTime = std::chrono::seconds(10);
-constexpr std::string_view kSocketHeadEnd = "\r\n\r\n";
 
 // Kinds of frames.
 constexpr std::uint8_t kContinues = 0;
@@ -29,10 +24,7 @@ constexpr std::uint8_t kPing = 9;
 constexpr std::uint8_t kPong = 10;
 
 bool has_word(std::string_view header, std::string_view word) {
-  const auto is_same = [](char one, char small) {
-    return (one >= 'A' && one <= 'Z' ? static_cast<char>(one - 'A' + 'a') : one) == small;
-  };
-  return !std::ranges::search(header, word, is_same).empty();
+  return !std::ranges::search(header, word, is_same_letter).empty();
 }
 
 // What shows the client that its request was understood.
@@ -40,9 +32,7 @@ std::string accept_word(std::string_view key) {
   const std::string asked = std::string(key) + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
   std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
   ::SHA1(reinterpret_cast<const unsigned char*>(asked.data()), asked.size(), digest.data());
-  std::array<unsigned char, 32> out{};
-  const int size = ::EVP_EncodeBlock(out.data(), digest.data(), static_cast<int>(digest.size()));
-  return {reinterpret_cast<const char*>(out.data()), static_cast<std::size_t>(size)};
+  return base64({reinterpret_cast<const char*>(digest.data()), digest.size()});
 }
 
 // A token has no header of its own in a browser: it comes as "Bearer, TOKEN" among the protocols, or in a cookie.
@@ -106,15 +96,14 @@ bool WebSocketConnection::has_timed_out(HostTime now) {
 }
 
 void WebSocketConnection::read_head(HostTime now) {
-  const std::size_t end = incoming_.find(kSocketHeadEnd);
-  if (end == std::string::npos) {
-    if (incoming_.size() <= kMostSocketHead) return;
+  const auto whole = take_head(incoming_);
+  if (!whole) {
+    if (incoming_.size() <= kLongestHead) return;
     ready_ += http_response({.status = 431, .body = "Request Header Too Large\n"});
     is_over_ = true;
     return;
   }
-  const std::string head = incoming_.substr(0, end + kSocketHeadEnd.size());
-  incoming_.erase(0, head.size());
+  const std::string& head = *whole;
   const auto line = read_request_line(head);
   const bool is_socket = line && has_word(header_in(head, "upgrade"), "websocket") &&
                          has_word(header_in(head, "connection"), "upgrade") &&
@@ -128,11 +117,8 @@ void WebSocketConnection::refuse(std::string_view head, std::string_view method,
   const HttpAccess& access = server_->options.http;
   const std::string_view host = header_in(head, "host");
   const bool is_let_in = is_secure_ || access.lets_in(host);
-  HttpResponse page = !is_let_in ? unknown_host_page(host) : not_found_page();
-  if (is_let_in && access.has_gateway && is_json_path(path)) {
-    const server::Version version = server_->options.version;
-    page = find_json_method(path, version) ? not_posted_page(version) : no_such_call_page(version);
-  }
+  HttpResponse page =
+      is_let_in ? no_call_page(access, path, server_->options.version) : unknown_host_page(host);
   page.origin = is_let_in ? access.reader_for(header_in(head, "origin")) : "";
   ready_ += http_response(page, method);
   is_over_ = true;
@@ -184,8 +170,7 @@ bool WebSocketConnection::read_frames(HostTime now) {
 }
 
 void WebSocketConnection::on_message(HostTime now) {
-  const std::string body = std::exchange(message_, {}) + "\n";
-  (void)call_.receive(text("{:x}\r\n{}\r\n", body.size(), body), now);
+  (void)call_.receive(http_chunk(std::exchange(message_, {}) + "\n"), now);
 }
 
 std::string_view WebSocketConnection::next_bytes() {
@@ -206,32 +191,16 @@ std::string_view WebSocketConnection::next_bytes() {
 }
 
 void WebSocketConnection::take_answer() {
-  if (!has_head_) {
-    const std::size_t end = answer_.find(kSocketHeadEnd);
-    if (end == std::string::npos) return;
-    const std::string head = answer_.substr(0, end + kSocketHeadEnd.size());
-    answer_.erase(0, head.size());
-    has_head_ = true;
-    is_chunked_ = header_in(head, "transfer-encoding") == "chunked";
+  if (!body_) {
+    const auto head = take_head(answer_);
+    if (!head) return;
+    body_ = HttpBody::of_answer(*head);
   }
-  if (is_chunked_) return take_chunks();
-  line_ += std::exchange(answer_, {});
-}
-
-void WebSocketConnection::take_chunks() {
-  while (true) {
-    const std::size_t end = answer_.find(kLineEnd);
-    std::size_t size = 0;
-    if (end == std::string::npos) return;
-    (void)std::from_chars(answer_.data(), answer_.data() + end, size, 16);
-    const std::size_t whole = end + kLineEnd.size() + size + kLineEnd.size();
-    if (answer_.size() < whole) return;
-    line_ += answer_.substr(end + kLineEnd.size(), size);
-    answer_.erase(0, whole);
-    for (std::size_t at = line_.find('\n'); at != std::string::npos; at = line_.find('\n')) {
-      say_line(std::string_view(line_).substr(0, at));
-      line_.erase(0, at + 1);
-    }
+  (void)body_->take(answer_, line_);
+  if (!body_->is_chunked()) return;
+  for (std::size_t at = line_.find('\n'); at != std::string::npos; at = line_.find('\n')) {
+    say_line(std::string_view(line_).substr(0, at));
+    line_.erase(0, at + 1);
   }
 }
 

@@ -1,5 +1,5 @@
 // WebSocketConnection: gRPC's methods with JSON over a WebSocket, for pages in a browser.
-//   used by: grpc_server.cc    uses: json_connection.h, OpenSSL (SHA-1, base64)
+//   used by: grpc_server.cc    uses: json_connection.h, OpenSSL (SHA-1)
 //   ideas:   a proxy before a JSON call, as etcd has it: each message that comes is a request, each line of the answer
 //            a message that goes. Inside is a JsonConnection that is given HTTP as if somebody had asked that way.
 //   limits:  a message of as many bytes as a request may have in JSON; 64 KiB of headers; ten seconds for them.
@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 
+#include "door/wire/http_text.h"
 #include "door/wire/json_connection.h"
 #include "door/wire/server_connection.h"
 
@@ -40,7 +41,6 @@ class WebSocketConnection : public ServerConnection {
   void on_message(HostTime now);
   // What the call has said, as far as it is whole: its head goes, its lines become messages.
   void take_answer();
-  void take_chunks();
   void say_line(std::string_view line);
   void say(std::uint8_t kind, std::string_view payload);
 
@@ -54,9 +54,8 @@ class WebSocketConnection : public ServerConnection {
   std::string message_;  // the parts that have come of one
   // The call's answer in HTTP.
   std::string answer_;
-  bool has_head_ = false;
-  bool is_chunked_ = false;
-  std::string line_;  // that is not whole yet
+  std::optional<HttpBody> body_;  // none = its head is not whole yet
+  std::string line_;              // that is not whole yet
   std::string ready_;
   std::string going_;  // what next_bytes() gave last
 };

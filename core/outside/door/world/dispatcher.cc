@@ -97,10 +97,9 @@ void Dispatcher::serve_page(const HttpRequest& request, const sim::World& world,
   } else if (request.path == "/debug/vars" && !request.is_about_health) {
     const ProcessFacts process = endpoints_->metrics(request.member).process;
     endpoints_->respond(request, debug_vars_page(world, request.member, process));
-  } else if (endpoints_->has_gateway() && !request.is_about_health && is_json_path(request.path)) {
-    const server::Version version = world.config().version;
-    const bool is_call = find_json_method(request.path, version).has_value();
-    endpoints_->respond(request, is_call ? not_posted_page(version) : no_such_call_page(version));
+  } else if (!request.is_about_health) {
+    endpoints_->respond(
+        request, no_call_page(endpoints_->http_access(), request.path, world.config().version));
   } else {
     endpoints_->respond(request, not_found_page());
   }

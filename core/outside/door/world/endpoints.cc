@@ -73,7 +73,6 @@ Result<void> Endpoints::listen(const sim::WorldConfig& config,
   options.max_request_bytes = config.settings.calls.max_request_bytes;
   options.version = config.version;
   http_access_ = options.http;
-  has_gateway_ = options.http.has_gateway;
   on_full_ = options.on_full ? options.on_full : [] {};
   auto server = GrpcServer::start(options, mailbox_);
   if (!server) return fail(server.error());

@@ -25,12 +25,6 @@
 
 namespace orrery::door {
 
-struct SocketAddress {
-  std::string host = "127.0.0.1";  // or "unix:NAME", a file
-  std::uint16_t port = 0;          // 0 = one that is free
-  bool is_secure = false;          // with TLS
-};
-
 // Where one member is reached.
 struct MemberAddresses {
   std::vector<SocketAddress> clients;
@@ -83,8 +77,7 @@ class Endpoints {
   std::vector<std::string> client_addresses() const;
   // All of a member's, with the ports that the system has chosen.
   const MemberAddresses& addresses_of(std::uint32_t member) const { return addresses_[member - 1]; }
-  // Are gRPC's methods there with JSON?
-  bool has_gateway() const { return has_gateway_; }
+  const HttpAccess& http_access() const { return http_access_; }
   // Of the further addresses for HTTP, likewise.
   std::vector<std::string> metrics_addresses() const;
 
@@ -123,7 +116,6 @@ class Endpoints {
   TlsOptions tls_;
   HttpAccess http_access_;
   std::function<void()> on_full_;
-  bool has_gateway_ = true;
   std::unique_ptr<GrpcServer> grpc_;
   std::vector<std::unique_ptr<Endpoint>> endpoints_;  // by member; null = it is down
   std::set<std::uint32_t> learners_;

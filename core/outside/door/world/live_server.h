@@ -56,10 +56,10 @@ struct LiveServerOptions {
 
   // The world's one member among those that live in other processes.
   struct Others {
-    std::vector<Outside::Place> listen;  // where they reach it
-    std::vector<std::string> urls;       // and under which URLs
-    NamedUrls cluster = {};              // all founders; empty = the directory knows them
-    bool joins = false;                  // a cluster that is there already
+    std::vector<SocketAddress> listen;  // where they reach it
+    std::vector<std::string> urls;      // and under which URLs
+    NamedUrls cluster = {};             // all founders; empty = the directory knows them
+    bool joins = false;                 // a cluster that is there already
     std::string name = {};
     // While there is no leader: shall we go on waiting? Empty = yes.
     std::function<bool()> keep_waiting = {};

@@ -8,8 +8,6 @@
 #include <unistd.h>
 #include <utility>
 
-#include "base/text.h"
-#include "datadir/identity.h"
 #include "disk/disk.h"
 #include "door/messages/http_pages.h"
 #include "server/release/release.h"
@@ -47,14 +45,6 @@ bool wants_http2_alone(int descriptor) {
          hello.find("\x08http/1.1") == std::string_view::npos;
 }
 
-PeerAnswer members_page(const server::Membership& members) {
-  std::string out;
-  for (const auto& [id, member] : members.members()) {
-    out += (out.empty() ? "" : ",") + datadir::to_json(member);
-  }
-  return {.status = 200, .type = "application/json", .body = "[" + out + "]\n"};
-}
-
 // What can be said at once; none = the member has to look.
 std::optional<PeerAnswer> page_of(const PeerRequest& asked, const sim::World& world) {
   const server::Member& member = world.member(1);
@@ -64,7 +54,11 @@ std::optional<PeerAnswer> page_of(const PeerRequest& asked, const sim::World& wo
     const HttpResponse page = version_page(world, 1);
     return PeerAnswer{.status = page.status, .type = page.type, .body = page.body};
   }
-  if (asked.path == "/members") return members_page(run.membership);
+  if (asked.path == "/members") {
+    std::vector<rpc::Member> members;
+    for (const auto& [id, one] : run.membership.members()) members.push_back(one);
+    return members_page(members);
+  }
   if (asked.path == "/downgrade/enabled") {
     const bool is_on = run.membership.downgrade().enabled;
     return PeerAnswer{.status = 200, .body = is_on ? "true" : "false"};
@@ -78,13 +72,13 @@ std::optional<PeerAnswer> page_of(const PeerRequest& asked, const sim::World& wo
 
 }  // namespace
 
-Result<std::unique_ptr<Outside>> Outside::listen(const std::vector<Place>& places,
+Result<std::unique_ptr<Outside>> Outside::listen(const std::vector<SocketAddress>& places,
                                                  std::shared_ptr<PeerTls> tls,
                                                  OnTrouble on_trouble) {
   std::unique_ptr<Outside> out(new Outside());
   out->tls_ = std::move(tls);
   out->on_trouble_ = std::move(on_trouble);
-  for (const Place& place : places) {
+  for (const SocketAddress& place : places) {
     auto acceptor = Acceptor::listen(place.host, place.port);
     if (!acceptor) return fail(acceptor.error());
     out->entrances_.push_back({.acceptor = std::move(*acceptor), .is_secure = place.is_secure});

@@ -23,15 +23,10 @@ namespace orrery::door {
 
 class Outside {
  public:
-  struct Place {
-    std::string host;
-    std::uint16_t port = 0;
-    bool is_secure = false;  // with TLS
-  };
   using OnTrouble = std::function<void(const Trouble& trouble)>;
 
   // Nobody is let in before open(). Errors: Unavailable (an address).
-  static Result<std::unique_ptr<Outside>> listen(const std::vector<Place>& places,
+  static Result<std::unique_ptr<Outside>> listen(const std::vector<SocketAddress>& places,
                                                  std::shared_ptr<PeerTls> tls,
                                                  OnTrouble on_trouble);
 

@@ -1,0 +1,41 @@
+// Sockets: where one is, and what it has to say to whoever never waits for it.
+//   used by: acceptor.cc, http_server.cc, peer, tls, etcd    uses: the system's sockets and its resolver
+#pragma once
+
+#include <cerrno>
+#include <optional>
+#include <poll.h>
+#include <string>
+#include <string_view>
+#include <sys/socket.h>
+
+#include "base/result.h"
+
+namespace orrery::door {
+
+struct SocketName {
+  sockaddr_storage bytes{};
+  socklen_t size = 0;
+
+  const sockaddr* address() const { return reinterpret_cast<const sockaddr*>(&bytes); }
+};
+
+// The first that getaddrinfo() finds with these flags. Errors: Unavailable, in its words.
+Result<SocketName> look_up(const std::string& host, const std::string& port, int flags);
+// None = the path is too long for one.
+std::optional<SocketName> file_socket(const std::string& path);
+bool is_ip_address(const std::string& host);
+// "127.0.0.1:2380" of "http://127.0.0.1:2380".
+std::string_view without_scheme(std::string_view url);
+
+// Of what recv() or send() gave: nothing now, but it goes on.
+inline bool comes_later(ssize_t moved) {
+  return moved < 0 && (errno == EAGAIN || errno == EINTR);
+}
+
+// Who waits for nothing is left out, for poll() tells of an end unasked.
+inline pollfd waiting_for(int descriptor, int events) {
+  return {.fd = events == 0 ? -1 : descriptor, .events = static_cast<short>(events), .revents = 0};
+}
+
+}  // namespace orrery::door

@@ -1,16 +1,11 @@
 #include "door/messages/debug_vars.h"
 
 #include "base/text.h"
+#include "door/messages/go_words.h"
 
 namespace orrery::door {
 
 namespace {
-
-std::string listed(const std::vector<std::string>& words) {
-  std::string out;
-  for (const std::string& word : words) out += (out.empty() ? "" : ",") + quoted(word);
-  return out;
-}
 
 std::string progress_text(const raft::ProgressMap* all) {
   std::string out;
@@ -38,11 +33,11 @@ HttpResponse debug_vars_page(const sim::World& world, std::uint32_t member,
                              const ProcessFacts& process) {
   const server::Member& self = world.member(member);
   const std::string raft = self.up() ? raft_status(self.running()) : "null";
-  return {
-      .type = "application/json; charset=utf-8",
-      .body = text("{{\n\"cmdline\": [{}],\n\"file_descriptor_limit\": {},\n"
-                   "\"memstats\": {{\"Sys\":{}}},\n\"raft.status\": {}\n}}\n",
-                   listed(process.command_line), process.most_files, process.resident_bytes, raft)};
+  return {.type = "application/json; charset=utf-8",
+          .body = text("{{\n\"cmdline\": {},\n\"file_descriptor_limit\": {},\n"
+                       "\"memstats\": {{\"Sys\":{}}},\n\"raft.status\": {}\n}}\n",
+                       quoted_list(process.command_line, ","), process.most_files,
+                       process.resident_bytes, raft)};
 }
 
 }  // namespace orrery::door

@@ -1,7 +1,6 @@
 #include "door/messages/http_pages.h"
 
 #include <array>
-#include <tuple>
 
 #include "base/text.h"
 #include "door/messages/metrics_text.h"
@@ -17,10 +16,6 @@ namespace {
 using server::Member;
 using server::Running;
 
-std::int64_t count(std::uint64_t value) {
-  return static_cast<std::int64_t>(value);
-}
-
 // "3.4" of "3.4.0"
 std::string without_patch(const std::string& version) {
   return version.substr(0, version.rfind('.'));
@@ -28,25 +23,25 @@ std::string without_patch(const std::string& version) {
 
 void add_server(MetricsText& out, const Member& member, std::int64_t quota) {
   const Running& run = member.running();
-  out.add_label("etcd_cluster_version", "The version all members speak.", "cluster_version",
-                without_patch(run.membership.version()));
-  out.add("etcd_server_has_leader", kGauge, "Whether a leader is known.",
-          run.seen_leader != NodeId(0) ? 1 : 0);
-  out.add("etcd_server_is_leader", kGauge, "Whether this member leads.",
-          run.seen_role == raft::RoleName::Leader ? 1 : 0);
-  out.add("etcd_server_is_learner", kGauge, "Whether this member is a learner.",
-          run.membership.is_learner(member.id()) ? 1 : 0);
-  out.add("etcd_server_proposals_committed_total", kGauge, "The newest committed entry.",
-          count(run.raft.log().committed().value()));
-  out.add("etcd_server_proposals_applied_total", kGauge, "The newest applied entry.",
-          count(run.applied.value()));
-  out.add("etcd_server_proposals_pending", kGauge, "Proposals whose answer is waited for.",
-          count(run.waiters.size()));
-  out.add("etcd_server_quota_backend_bytes", kGauge, "The quota of the backend.", quota);
-  out.add_label("etcd_server_version", "The release of this member.", "server_version",
-                server::release_of(member.plan().release()));
-  out.add_label("etcd_server_id", "The id of this member.", "server_id",
-                text("{:x}", member.id().value()));
+  out.label("etcd_cluster_version", "The version all members speak.", "cluster_version",
+            without_patch(run.membership.version()));
+  out.gauge("etcd_server_has_leader", "Whether a leader is known.",
+            run.seen_leader != NodeId(0) ? 1 : 0);
+  out.gauge("etcd_server_is_leader", "Whether this member leads.",
+            run.seen_role == raft::RoleName::Leader ? 1 : 0);
+  out.gauge("etcd_server_is_learner", "Whether this member is a learner.",
+            run.membership.is_learner(member.id()) ? 1 : 0);
+  out.gauge("etcd_server_proposals_committed_total", "The newest committed entry.",
+            run.raft.log().committed().value());
+  out.gauge("etcd_server_proposals_applied_total", "The newest applied entry.",
+            run.applied.value());
+  out.gauge("etcd_server_proposals_pending", "Proposals whose answer is waited for.",
+            run.waiters.size());
+  out.gauge("etcd_server_quota_backend_bytes", "The quota of the backend.", quota);
+  out.label("etcd_server_version", "The release of this member.", "server_version",
+            server::release_of(member.plan().release()));
+  out.label("etcd_server_id", "The id of this member.", "server_id",
+            text("{:x}", member.id().value()));
 }
 
 struct FeatureRow {
@@ -82,37 +77,37 @@ constexpr std::array kFeatures{
     FeatureRow{"TxnModeWriteWithSharedBuffer", "BETA", is_always_on}};
 
 void add_features(MetricsText& out, const server::Settings& settings, server::Version version) {
-  constexpr std::string_view kEnabled = "etcd_server_feature_enabled";
+  constexpr Metric kEnabled{"etcd_server_feature_enabled", kGauge, "1 = the feature is on."};
   if (version < server::Version::V3_6) return;
-  out.head(kEnabled, kGauge, "1 = the feature is on.");
   for (const FeatureRow& row : kFeatures) {
     if (row.since > version) continue;
-    out.line(kEnabled, text(R"(name="{}",stage="{}")", row.name, row.stage), row.is_on(settings));
+    out.line(kEnabled, text(R"(name="{}",stage="{}")", row.name, row.stage),
+             row.is_on(settings) ? 1 : 0);
   }
 }
 
 void add_store(MetricsText& out, const Running& run, server::Version version) {
   if (version == server::Version::V3_4) {
-    out.add("etcd_debugging_mvcc_db_total_size_in_bytes", kGauge, "The size of the backend's file.",
-            count(run.backend.size()));
+    out.gauge("etcd_debugging_mvcc_db_total_size_in_bytes", "The size of the backend's file.",
+              run.backend.size());
   }
-  out.add("etcd_mvcc_db_total_size_in_bytes", kGauge, "The size of the backend's file.",
-          count(run.backend.size()));
-  out.add("etcd_mvcc_db_total_size_in_use_in_bytes", kGauge, "The part of it that is in use.",
-          count(run.backend.size_in_use()));
+  out.gauge("etcd_mvcc_db_total_size_in_bytes", "The size of the backend's file.",
+            run.backend.size());
+  out.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "The part of it that is in use.",
+            run.backend.size_in_use());
   const auto all = mvcc::KeyInterval::of(BytesView(), BytesView("\0", 1));
-  out.add("etcd_debugging_mvcc_keys_total", kGauge, "Keys that exist.",
-          run.store.index().count(all, run.store.current_revision()));
-  out.add("etcd_debugging_mvcc_current_revision", kGauge, "The newest revision.",
-          run.store.current_revision());
-  out.add("etcd_debugging_mvcc_compact_revision", kGauge, "The revision of the last compaction.",
-          run.store.compact_revision());
-  out.add("etcd_debugging_auth_revision", kGauge, "The revision of users and roles.",
-          count(run.auth.revision()));
+  out.gauge("etcd_debugging_mvcc_keys_total", "Keys that exist.",
+            run.store.index().count(all, run.store.current_revision()));
+  out.gauge("etcd_debugging_mvcc_current_revision", "The newest revision.",
+            run.store.current_revision());
+  out.gauge("etcd_debugging_mvcc_compact_revision", "The revision of the last compaction.",
+            run.store.compact_revision());
+  out.gauge("etcd_debugging_auth_revision", "The revision of users and roles.",
+            run.auth.revision());
 }
 
-std::uint64_t answered_ranges(const ServerMetrics& metrics) {
-  const auto found = metrics.handled.find({.path = "/etcdserverpb.KV/Range", .code = 0});
+std::uint64_t calls_ended(const ServerMetrics& metrics, std::string_view path, int code) {
+  const auto found = metrics.handled.find({.path = std::string(path), .code = code});
   return found == metrics.handled.end() ? 0 : found->second;
 }
 
@@ -125,10 +120,7 @@ std::uint64_t failed_proposals(const ServerMetrics& metrics) {
   constexpr std::array kCodes{1, 4, 14};  // Canceled, DeadlineExceeded, Unavailable
   std::uint64_t out = 0;
   for (const std::string_view path : kWrites) {
-    for (const int code : kCodes) {
-      const auto found = metrics.handled.find({.path = std::string(path), .code = code});
-      if (found != metrics.handled.end()) out += found->second;
-    }
+    for (const int code : kCodes) out += calls_ended(metrics, path, code);
   }
   return out;
 }
@@ -136,48 +128,45 @@ std::uint64_t failed_proposals(const ServerMetrics& metrics) {
 // 3.4 has them under two names, and of ranges 3.5, too.
 void add_operations(MetricsText& out, const ServerMetrics& metrics, server::Version version) {
   const Operations& operations = metrics.operations;
+  const std::uint64_t ranges =
+      operations.ranges + calls_ended(metrics, "/etcdserverpb.KV/Range", 0);
   for (const std::string_view name : {"etcd_mvcc", "etcd_debugging_mvcc"}) {
     if (name != "etcd_mvcc" && version != server::Version::V3_4) continue;
-    out.add(text("{}_put_total", name), kCounter, "Puts applied.", count(operations.puts));
-    out.add(text("{}_delete_total", name), kCounter, "Deletes applied.", count(operations.deletes));
-    out.add(text("{}_txn_total", name), kCounter, "Transactions of several operations applied.",
-            count(operations.txns));
-    out.add(text("{}_range_total", name), kCounter, "Ranges answered, and those in transactions.",
-            count(operations.ranges + answered_ranges(metrics)));
+    out.counter(text("{}_put_total", name), "Puts applied.", operations.puts);
+    out.counter(text("{}_delete_total", name), "Deletes applied.", operations.deletes);
+    out.counter(text("{}_txn_total", name), "Transactions of several operations applied.",
+                operations.txns);
+    out.counter(text("{}_range_total", name), "Ranges answered, and those in transactions.",
+                ranges);
   }
   if (version == server::Version::V3_5) {
-    out.add("etcd_debugging_mvcc_range_total", kCounter, "Ranges answered.",
-            count(operations.ranges + answered_ranges(metrics)));
+    out.counter("etcd_debugging_mvcc_range_total", "Ranges answered.", ranges);
   }
-  out.add("etcd_server_proposals_failed_total", kCounter, "Proposals that have come to nothing.",
-          count(failed_proposals(metrics)));
-  out.add("etcd_debugging_mvcc_total_put_size_in_bytes", kGauge, "Keys and values put.",
-          count(operations.put_bytes));
-  out.add("etcd_debugging_lease_granted_total", kCounter, "Leases granted.",
-          count(operations.leases_granted));
-  out.add("etcd_debugging_lease_revoked_total", kCounter, "Leases that were revoked or ended.",
-          count(operations.leases_revoked));
+  out.counter("etcd_server_proposals_failed_total", "Proposals that have come to nothing.",
+              failed_proposals(metrics));
+  out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Keys and values put.",
+            operations.put_bytes);
+  out.counter("etcd_debugging_lease_granted_total", "Leases granted.", operations.leases_granted);
+  out.counter("etcd_debugging_lease_revoked_total", "Leases that were revoked or ended.",
+              operations.leases_revoked);
 }
 
 void add_watches(MetricsText& out, const Running& run) {
-  out.add("etcd_debugging_mvcc_watch_stream_total", kGauge, "Watch streams.",
-          count(run.streams.size()));
-  out.add("etcd_debugging_mvcc_watcher_total", kGauge, "Watchers.",
-          count(run.watches.watchers().size()));
-  out.add("etcd_debugging_mvcc_slow_watcher_total", kGauge, "Watchers that are behind.",
-          count(run.watches.unsynced().size()));
+  out.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", run.streams.size());
+  out.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", run.watches.watchers().size());
+  out.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that are behind.",
+            run.watches.unsynced().size());
 }
 
 // from: etcd server/etcdserver/api/etcdhttp/health.go (recordMetrics)
 void add_checks(MetricsText& out, const ServerMetrics& metrics) {
-  if (metrics.checks.empty()) return;
-  constexpr std::string_view kLast = "etcd_server_healthcheck";
-  constexpr std::string_view kAll = "etcd_server_healthchecks_total";
-  out.head(kLast, kGauge, "How each check of /livez and /readyz went the last time.");
+  constexpr Metric kLast{"etcd_server_healthcheck", kGauge,
+                         "How each check of /livez and /readyz went the last time."};
+  constexpr Metric kAll{"etcd_server_healthchecks_total", kCounter, "How often it went so."};
   for (const auto& [which, checked] : metrics.checks) {
-    out.line(kLast, text(R"(name="{}",type="{}")", which.second, which.first), checked.is_good);
+    out.line(kLast, text(R"(name="{}",type="{}")", which.second, which.first),
+             checked.is_good ? 1 : 0);
   }
-  out.head(kAll, kCounter, "How often it went so.");
   for (const auto& [which, checked] : metrics.checks) {
     for (const auto& [status, times] :
          {std::pair("error", checked.failures), std::pair("success", checked.successes)}) {
@@ -192,35 +181,35 @@ void add_checks(MetricsText& out, const ServerMetrics& metrics) {
 std::string labels_of(std::string_view path) {
   const std::size_t slash = path.rfind('/');
   const rpc::Method* method = rpc::find_method(path);
+  const rpc::Streaming shape = method == nullptr ? rpc::Streaming::Unary : method->shape;
   std::string_view type = "unary";
-  if (method != nullptr &&
-      (method->shape == rpc::Streaming::Snapshot || method->shape == rpc::Streaming::Parts)) {
-    type = "server_stream";
-  }
-  if (path.ends_with("/Observe")) type = "server_stream";
-  if (method != nullptr &&
-      (method->shape == rpc::Streaming::Watch || method->shape == rpc::Streaming::KeepAlive)) {
-    type = "bidi_stream";
-  }
+  if (shape != rpc::Streaming::Unary || path.ends_with("/Observe")) type = "server_stream";
+  if (shape == rpc::Streaming::Watch || shape == rpc::Streaming::KeepAlive) type = "bidi_stream";
   return text(R"(grpc_method="{}",grpc_service="{}",grpc_type="{}")", path.substr(slash + 1),
               path.substr(1, slash - 1), type);
 }
 
+// As Go's library names it: "InvalidArgument".
+std::string_view code_name(int code) {
+  constexpr std::array<std::string_view, 17> kNames{
+      "OK",       "Canceled",       "Unknown",          "InvalidArgument",   "DeadlineExceeded",
+      "NotFound", "AlreadyExists",  "PermissionDenied", "ResourceExhausted", "FailedPrecondition",
+      "Aborted",  "OutOfRange",     "Unimplemented",    "Internal",          "Unavailable",
+      "DataLoss", "Unauthenticated"};
+  const auto at = static_cast<std::size_t>(code);
+  return at < kNames.size() ? kNames.at(at) : "Unknown";
+}
+
 void add_calls(MetricsText& out, const ServerMetrics& metrics) {
-  out.add("etcd_server_leader_changes_seen_total", kCounter, "Leaders that came.",
-          count(metrics.leader_changes));
-  out.add("etcd_server_health_success", kCounter, "Good answers of /health.",
-          count(metrics.healthy_answers));
-  out.add("etcd_server_health_failures", kCounter, "Bad answers of /health.",
-          count(metrics.unhealthy_answers));
+  out.counter("etcd_server_leader_changes_seen_total", "Leaders that came.",
+              metrics.leader_changes);
+  out.counter("etcd_server_health_success", "Good answers of /health.", metrics.healthy_answers);
+  out.counter("etcd_server_health_failures", "Bad answers of /health.", metrics.unhealthy_answers);
   add_checks(out, metrics);
-  if (metrics.started.empty()) return;
-  constexpr std::string_view kStarted = "grpc_server_started_total";
-  out.head(kStarted, kCounter, "Calls that have come.");
+  constexpr Metric kStarted{"grpc_server_started_total", kCounter, "Calls that have come."};
   for (const auto& [path, calls] : metrics.started) out.line(kStarted, labels_of(path), calls);
-  if (metrics.handled.empty()) return;
-  constexpr std::string_view kHandled = "grpc_server_handled_total";
-  out.head(kHandled, kCounter, "Calls that have ended, by their code.");
+  constexpr Metric kHandled{"grpc_server_handled_total", kCounter,
+                            "Calls that have ended, by their code."};
   for (const auto& [which, calls] : metrics.handled) {
     const std::string code = text(R"(grpc_code="{}",)", code_name(which.code));
     out.line(kHandled, code + labels_of(which.path), calls);
@@ -247,60 +236,53 @@ void add_traffic(MetricsText& out, const ServerMetrics& metrics) {
     received += traffic.received_bytes;
     sent += traffic.sent_bytes;
   }
-  out.add("etcd_network_client_grpc_received_bytes_total", kCounter, "Bytes of clients' messages.",
-          count(received));
-  out.add("etcd_network_client_grpc_sent_bytes_total", kCounter, "Bytes of messages to clients.",
-          count(sent));
+  out.counter("etcd_network_client_grpc_received_bytes_total", "Bytes of clients' messages.",
+              received);
+  out.counter("etcd_network_client_grpc_sent_bytes_total", "Bytes of messages to clients.", sent);
   for (const auto& [name, field] : {std::pair("grpc_server_msg_received_total", &Traffic::received),
                                     std::pair("grpc_server_msg_sent_total", &Traffic::sent)}) {
-    out.head(name, kCounter, "Messages of the calls.");
     for (const auto& [path, traffic] : metrics.traffic) {
-      out.line(name, labels_of(path), traffic.*field);
+      out.line({name, kCounter, "Messages of the calls."}, labels_of(path), traffic.*field);
     }
   }
-  constexpr std::string_view kRequests = "etcd_server_client_requests_total";
-  out.head(kRequests, kCounter, "Calls by the client's API version.");
+  constexpr Metric kRequests{"etcd_server_client_requests_total", kCounter,
+                             "Calls by the client's API version."};
   for (const auto& [who, calls] : metrics.requests) {
-    const std::string version = text("{}", quoted(who.first));
-    out.line(kRequests, text(R"(client_api_version={},type="{}")", version, who.second), calls);
+    out.line(kRequests, text(R"(client_api_version={},type="{}")", quoted(who.first), who.second),
+             calls);
   }
-  constexpr std::string_view kTimes = "grpc_server_handling_seconds";
-  bool has_head = false;
   for (const auto& [path, traffic] : metrics.traffic) {
     if (!traffic.times) continue;
-    if (!std::exchange(has_head, true)) out.head(kTimes, "histogram", "How long calls take.");
-    out.times(kTimes, labels_of(path), *traffic.times);
+    out.times("grpc_server_handling_seconds", "How long calls take.", labels_of(path),
+              *traffic.times);
   }
 }
 
 void add_syncs(MetricsText& out, const ServerMetrics& metrics) {
-  for (const auto& [name, help, times] :
-       {std::tuple("etcd_disk_wal_fsync_duration_seconds", "How long syncs of logs take.",
-                   &metrics.log_syncs),
-        std::tuple("etcd_disk_backend_commit_duration_seconds", "How long syncs of stores take.",
-                   &metrics.store_syncs)}) {
-    if (!*times) continue;
-    out.head(name, "histogram", help);
-    out.times(name, {}, **times);
+  if (metrics.log_syncs) {
+    out.times("etcd_disk_wal_fsync_duration_seconds", "How long syncs of logs take.", {},
+              *metrics.log_syncs);
+  }
+  if (metrics.store_syncs) {
+    out.times("etcd_disk_backend_commit_duration_seconds", "How long syncs of stores take.", {},
+              *metrics.store_syncs);
   }
 }
 
 void add_process(MetricsText& out, const ProcessFacts& process) {
   // `etcdctl check datascale` reads it.
-  out.add("process_resident_memory_bytes", kGauge, "Resident memory of the whole process.",
-          count(process.resident_bytes));
-  out.add("process_virtual_memory_bytes", kGauge, "Virtual memory of the whole process.",
-          count(process.virtual_bytes));
-  out.add_decimal("process_virtual_memory_max_bytes", kGauge, "The most that it may have.",
-                  static_cast<double>(process.most_virtual_bytes));
-  out.add("process_open_fds", kGauge, "Open files.", count(process.open_files));
-  out.add("process_max_fds", kGauge, "The most files that may be open.", count(process.most_files));
-  out.add("os_fd_used", kGauge, "Open files.", count(process.open_files));
-  out.add("os_fd_limit", kGauge, "The most files that may be open.", count(process.most_files));
-  out.add_decimal("process_cpu_seconds_total", kCounter, "CPU time of the whole process.",
-                  process.cpu_seconds);
-  out.add_decimal("process_start_time_seconds", kGauge, "When the process began, in Unix time.",
-                  process.began);
+  out.gauge("process_resident_memory_bytes", "Resident memory of the whole process.",
+            process.resident_bytes);
+  out.gauge("process_virtual_memory_bytes", "Virtual memory of the whole process.",
+            process.virtual_bytes);
+  out.gauge("process_virtual_memory_max_bytes", "The most that it may have.",
+            static_cast<double>(process.most_virtual_bytes));
+  out.gauge("process_open_fds", "Open files.", process.open_files);
+  out.gauge("process_max_fds", "The most files that may be open.", process.most_files);
+  out.gauge("os_fd_used", "Open files.", process.open_files);
+  out.gauge("os_fd_limit", "The most files that may be open.", process.most_files);
+  out.counter("process_cpu_seconds_total", "CPU time of the whole process.", process.cpu_seconds);
+  out.gauge("process_start_time_seconds", "When the process began, in Unix time.", process.began);
 }
 
 }  // namespace
@@ -315,16 +297,6 @@ HttpResponse version_page(const sim::World& world, std::uint32_t no) {
   return {.type = "application/json",
           .body = text(R"({{"etcdserver":"{}","etcdcluster":"{}"{}}})",
                        server::release_of(member.plan().release()), cluster, storage)};
-}
-
-std::string_view code_name(int code) {
-  constexpr std::array<std::string_view, 17> kNames{
-      "OK",       "Canceled",       "Unknown",          "InvalidArgument",   "DeadlineExceeded",
-      "NotFound", "AlreadyExists",  "PermissionDenied", "ResourceExhausted", "FailedPrecondition",
-      "Aborted",  "OutOfRange",     "Unimplemented",    "Internal",          "Unavailable",
-      "DataLoss", "Unauthenticated"};
-  const auto at = static_cast<std::size_t>(code);
-  return at < kNames.size() ? kNames.at(at) : "Unknown";
 }
 
 HttpResponse metrics_page(const sim::World& world, std::uint32_t no, const ServerMetrics& metrics) {
@@ -343,9 +315,9 @@ HttpResponse metrics_page(const sim::World& world, std::uint32_t no, const Serve
   }
   add_process(out, metrics.process);
   if (member.up()) add_unmeasured_names(out, member);
-  out.add("orrery_world_steps_total", kCounter, "Steps of the world so far.", count(world.steps()));
-  out.add("orrery_messages_in_flight", kGauge, "Messages in flight, of all links.",
-          count(world.network().in_flight()));
+  out.counter("orrery_world_steps_total", "Steps of the world so far.", world.steps());
+  out.gauge("orrery_messages_in_flight", "Messages in flight, of all links.",
+            world.network().in_flight());
   return {.type = "text/plain; version=0.0.4; charset=utf-8", .body = out.words()};
 }
 

@@ -26,8 +26,8 @@ struct HttpResponse {
   std::string type = "text/plain; charset=utf-8";
   std::string body;
   std::string allowed = {};  // the method that would have been right
-  std::string origin =
-      "*";  // whose pages may read it in a browser; empty = nobody's (http_access.h)
+  // Whose pages may read it in a browser; empty = nobody's (http_access.h).
+  std::string origin = "*";
 };
 
 // What /metrics shows beside the member's own state: counted by its gRPC server, or by who watches the world.
@@ -76,9 +76,6 @@ struct ServerMetrics {
   };
   std::map<std::pair<std::string_view, std::string_view>, Checked> checks;  // by "readyz" and name
 };
-
-// As Go's library names it: "InvalidArgument".
-std::string_view code_name(int code);
 
 HttpResponse version_page(const sim::World& world, std::uint32_t member);
 // In Prometheus's text format.

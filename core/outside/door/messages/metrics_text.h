@@ -19,41 +19,47 @@ inline constexpr std::string_view kGauge = "gauge";
 inline constexpr std::string_view kCounter = "counter";
 inline constexpr std::string_view kHistogram = "histogram";
 
+// What is measured, under one name.
+struct Metric {
+  std::string_view name;
+  std::string_view kind;
+  std::string_view help;
+};
+
+// A name's head is written with its first value.
 class MetricsText {
  public:
-  void add(std::string_view name, std::string_view kind, std::string_view help,
-           std::int64_t value) {
-    head(name, kind, help);
-    text_ += text("{} {}\n", name, value);
+  void head(const Metric& metric) {
+    if (!names_.emplace(metric.name).second) return;
+    text_ += text("# HELP {0} {1}\n# TYPE {0} {2}\n", metric.name, metric.help, metric.kind);
   }
 
-  void add_label(std::string_view name, std::string_view help, std::string_view label,
-                 std::string_view value) {
-    head(name, kGauge, help);
-    text_ += text("{}{{{}=\"{}\"}} 1\n", name, label, value);
+  // `labels`: a="b",c="d"; or none.
+  void line(const Metric& metric, const std::string& labels, const auto& number) {
+    head(metric);
+    text_ += text("{}{} {}\n", metric.name, in_braces(labels), number);
   }
 
-  // Several values under one name follow.
-  void head(std::string_view name, std::string_view kind, std::string_view help) {
-    names_.emplace(name);
-    text_ += text("# HELP {} {}\n# TYPE {} {}\n", name, help, name, kind);
+  void gauge(std::string_view name, std::string_view help, const auto& number) {
+    line({name, kGauge, help}, {}, number);
   }
 
-  void line(std::string_view name, const std::string& labels, std::uint64_t value) {
-    text_ += text("{}{{{}}} {}\n", name, labels, value);
+  void counter(std::string_view name, std::string_view help, const auto& number) {
+    line({name, kCounter, help}, {}, number);
   }
 
-  void add_decimal(std::string_view name, std::string_view kind, std::string_view help,
-                   double value) {
-    head(name, kind, help);
-    text_ += text("{} {}\n", name, value);
+  // Words, where there is no number.
+  void label(std::string_view name, std::string_view help, std::string_view which,
+             std::string_view words) {
+    line({name, kGauge, help}, text(R"({}="{}")", which, words), 1);
   }
 
-  // `labels` as line() has them, or none.
-  void times(std::string_view name, const std::string& labels, const Histogram& histogram) {
+  void times(std::string_view name, std::string_view help, const std::string& labels,
+             const Histogram& histogram) {
+    head({name, kHistogram, help});
     constexpr double kSecond = 1e9;
     const std::string comma = labels.empty() ? "" : ",";
-    const std::string alone = labels.empty() ? "" : text("{{{}}}", labels);
+    const std::string alone = in_braces(labels);
     std::uint64_t below = 0;
     for (std::size_t i = 0; i < histogram.bounds().size(); ++i) {
       below += histogram.counts()[i];
@@ -68,11 +74,9 @@ class MetricsText {
   // What nobody measures: no number, or a histogram or summary of nothing.
   void add_unmeasured(std::string_view name, std::string_view kind,
                       const std::string& labels = {}) {
-    head(name, kind, "Not measured here.");
-    if (kind == kGauge || kind == kCounter) {
-      text_ += text("{}{} NaN\n", name, labels.empty() ? "" : text("{{{}}}", labels));
-      return;
-    }
+    const Metric metric{name, kind, "Not measured here."};
+    if (kind == kGauge || kind == kCounter) return line(metric, labels, "NaN");
+    head(metric);
     if (kind == kHistogram) text_ += text("{}_bucket{{le=\"+Inf\"}} 0\n", name);
     text_ += text("{0}_sum 0\n{0}_count 0\n", name);
   }
@@ -81,6 +85,10 @@ class MetricsText {
   const std::string& words() const { return text_; }
 
  private:
+  static std::string in_braces(const std::string& labels) {
+    return labels.empty() ? "" : text("{{{}}}", labels);
+  }
+
   std::string text_;
   std::set<std::string, std::less<>> names_;  // those whose head was said
 };

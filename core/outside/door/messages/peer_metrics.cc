@@ -16,26 +16,25 @@ std::string hex(NodeId id) {
 
 struct CountRow {
   std::string_view name;
-  std::string_view kind;
   std::string_view help;
   std::string_view label;  // "To" the other member, or "From" it
   std::uint64_t (*count)(const PeerFigures& figures);
 };
 
 constexpr std::array kCounts{
-    CountRow{"etcd_network_peer_sent_bytes_total", kCounter, "Bytes sent to the member.", "To",
+    CountRow{"etcd_network_peer_sent_bytes_total", "Bytes sent to the member.", "To",
              [](const PeerFigures& one) { return one.sent_bytes; }},
-    CountRow{"etcd_network_peer_received_bytes_total", kCounter, "Bytes that came from the member.",
-             "From", [](const PeerFigures& one) { return one.received_bytes; }},
-    CountRow{"etcd_network_peer_sent_failures_total", kCounter, "Messages that did not arrive.",
-             "To", [](const PeerFigures& one) { return one.failed_sends; }},
-    CountRow{"etcd_network_snapshot_send_success", kCounter, "Snapshots that have arrived.", "To",
+    CountRow{"etcd_network_peer_received_bytes_total", "Bytes that came from the member.", "From",
+             [](const PeerFigures& one) { return one.received_bytes; }},
+    CountRow{"etcd_network_peer_sent_failures_total", "Messages that did not arrive.", "To",
+             [](const PeerFigures& one) { return one.failed_sends; }},
+    CountRow{"etcd_network_snapshot_send_success", "Snapshots that have arrived.", "To",
              [](const PeerFigures& one) { return one.sent.successes; }},
-    CountRow{"etcd_network_snapshot_send_failures", kCounter, "Snapshots that have not.", "To",
+    CountRow{"etcd_network_snapshot_send_failures", "Snapshots that have not.", "To",
              [](const PeerFigures& one) { return one.sent.failures; }},
-    CountRow{"etcd_network_snapshot_receive_success", kCounter, "Snapshots that were taken.",
-             "From", [](const PeerFigures& one) { return one.received.successes; }},
-    CountRow{"etcd_network_snapshot_receive_failures", kCounter, "Snapshots that were not.", "From",
+    CountRow{"etcd_network_snapshot_receive_success", "Snapshots that were taken.", "From",
+             [](const PeerFigures& one) { return one.received.successes; }},
+    CountRow{"etcd_network_snapshot_receive_failures", "Snapshots that were not.", "From",
              [](const PeerFigures& one) { return one.received.failures; }}};
 
 struct TimeRow {
@@ -53,24 +52,14 @@ constexpr std::array kTimes{
     TimeRow{"etcd_network_snapshot_receive_total_duration_seconds", "How long snapshots take.",
             "From", [](const PeerFigures& one) -> const Histogram& { return one.received.times; }}};
 
-// The head only with the first line.
-void add_line(MetricsText& out, std::string_view name, std::string_view kind, std::string_view help,
-              const std::string& labels, std::uint64_t value) {
-  if (!out.has(name)) out.head(name, kind, help);
-  out.line(name, labels, value);
-}
-
 void add_links(MetricsText& out, const std::string& self, const FiguresByPeer& others) {
+  constexpr Metric kActive{"etcd_network_active_peers", kGauge, "Members that are connected."};
+  constexpr Metric kBreaks{"etcd_network_disconnected_peers_total", kCounter,
+                           "Connections that broke off."};
+  const auto labels = [&](NodeId id) { return text(R"(Local="{}",Remote="{}")", self, hex(id)); };
+  for (const auto& [id, one] : others) out.line(kActive, labels(id), one.is_active ? 1 : 0);
   for (const auto& [id, one] : others) {
-    const std::string labels = text(R"(Local="{}",Remote="{}")", self, hex(id));
-    add_line(out, "etcd_network_active_peers", kGauge, "Members that are connected.", labels,
-             one.is_active ? 1 : 0);
-  }
-  for (const auto& [id, one] : others) {
-    if (one.breaks == 0) continue;
-    const std::string labels = text(R"(Local="{}",Remote="{}")", self, hex(id));
-    add_line(out, "etcd_network_disconnected_peers_total", kCounter, "Connections that broke off.",
-             labels, one.breaks);
+    if (one.breaks > 0) out.line(kBreaks, labels(id), one.breaks);
   }
 }
 
@@ -95,15 +84,14 @@ void add_peer_metrics(MetricsText& out, const server::Member& member, const Figu
   for (const CountRow& row : kCounts) {
     for (const auto& [id, one] : others) {
       if (row.count(one) == 0) continue;
-      add_line(out, row.name, row.kind, row.help, text(R"({}="{}")", row.label, hex(id)),
+      out.line({row.name, kCounter, row.help}, text(R"({}="{}")", row.label, hex(id)),
                row.count(one));
     }
   }
   for (const TimeRow& row : kTimes) {
     for (const auto& [id, one] : others) {
       if (row.times(one).total() == 0) continue;
-      if (!out.has(row.name)) out.head(row.name, kHistogram, row.help);
-      out.times(row.name, text(R"({}="{}")", row.label, hex(id)), row.times(one));
+      out.times(row.name, row.help, text(R"({}="{}")", row.label, hex(id)), row.times(one));
     }
   }
 }

@@ -105,8 +105,8 @@ constexpr std::array<std::string_view, 4> kProxyLevels{
 
 // From 3.6 on.
 void add_known_peers(MetricsText& out, const server::Member& member) {
-  constexpr std::string_view kKnown = "etcd_network_known_peers";
-  out.head(kKnown, kGauge, "The members of the cluster.");
+  constexpr Metric kKnown{"etcd_network_known_peers", kGauge, "The members of the cluster."};
+  out.head(kKnown);  // a newcomer knows none yet
   const std::string self = text("{:x}", member.id().value());
   for (const auto& [id, one] : member.running().membership.members()) {
     out.line(kKnown, text(R"(Local="{}",Remote="{:x}")", self, id.value()), 1);
@@ -123,15 +123,15 @@ void add_unmeasured_names(MetricsText& out, const server::Member& member) {
     const bool is_known = row.lines.find(line) != std::string_view::npos;
     if (is_known && !out.has(row.name)) out.add_unmeasured(row.name, row.kind);
   }
-  out.add("promhttp_metric_handler_requests_in_flight", kGauge, "This page.", 1);
+  out.gauge("promhttp_metric_handler_requests_in_flight", "This page.", 1);
   out.add_unmeasured("promhttp_metric_handler_requests_total", kCounter, R"(code="200")");
   out.add_unmeasured("go_gc_duration_seconds", "summary");
-  out.add_label("go_info", "No Go: C++20.", "version", "none");
-  out.add_label("etcd_server_go_version", "No Go: C++20.", "server_go_version", "none");
+  out.label("go_info", "No Go: C++20.", "version", "none");
+  out.label("etcd_server_go_version", "No Go: C++20.", "server_go_version", "none");
   for (const std::string_view name : kProxyLevels) {
-    out.add(name, kGauge, "Of a proxy, which this is not.", 0);
+    out.gauge(name, "Of a proxy, which this is not.", 0);
   }
-  out.add("etcd_grpc_proxy_events_coalescing_total", kCounter, "Of a proxy, which this is not.", 0);
+  out.counter("etcd_grpc_proxy_events_coalescing_total", "Of a proxy, which this is not.", 0);
 }
 
 }  // namespace orrery::door

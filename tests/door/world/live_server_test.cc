@@ -132,7 +132,7 @@ TEST(Endpoints, StreamsThatWantALeaderEndWithoutOne) {
   }
   ASSERT_EQ(asked, 2U);
 
-  endpoints.end_leaderless(1);
+  endpoints.grpc().end_leaderless(1);
 
   while (!client.heard(strict).headers.contains("grpc-message") &&
          client.read(std::chrono::seconds(5))) {

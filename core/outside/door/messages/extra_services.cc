@@ -14,25 +14,24 @@ namespace orrery::door {
 
 namespace {
 
-constexpr std::array kExtraMethods{
-    std::pair<std::string_view, ExtraMethod>{"/v3lockpb.Lock/Lock", ExtraMethod::Lock},
-    std::pair<std::string_view, ExtraMethod>{"/v3lockpb.Lock/Unlock", ExtraMethod::Unlock},
-    std::pair<std::string_view, ExtraMethod>{"/v3electionpb.Election/Campaign",
-                                             ExtraMethod::Campaign},
-    std::pair<std::string_view, ExtraMethod>{"/v3electionpb.Election/Proclaim",
-                                             ExtraMethod::Proclaim},
-    std::pair<std::string_view, ExtraMethod>{"/v3electionpb.Election/Leader", ExtraMethod::Leader},
-    std::pair<std::string_view, ExtraMethod>{"/v3electionpb.Election/Observe",
-                                             ExtraMethod::Observe},
-    std::pair<std::string_view, ExtraMethod>{"/v3electionpb.Election/Resign", ExtraMethod::Resign},
-    std::pair<std::string_view, ExtraMethod>{"/grpc.health.v1.Health/Check",
-                                             ExtraMethod::HealthCheck},
-    std::pair<std::string_view, ExtraMethod>{"/grpc.health.v1.Health/Watch",
-                                             ExtraMethod::HealthWatch},
-    std::pair<std::string_view, ExtraMethod>{
-        "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", ExtraMethod::Reflect},
-    std::pair<std::string_view, ExtraMethod>{
-        "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", ExtraMethod::Reflect}};
+struct ExtraRow {
+  std::string_view path;
+  ExtraMethod method;
+};
+
+constexpr auto kExtraMethods = std::to_array<ExtraRow>({
+    {"/v3lockpb.Lock/Lock", ExtraMethod::Lock},
+    {"/v3lockpb.Lock/Unlock", ExtraMethod::Unlock},
+    {"/v3electionpb.Election/Campaign", ExtraMethod::Campaign},
+    {"/v3electionpb.Election/Proclaim", ExtraMethod::Proclaim},
+    {"/v3electionpb.Election/Leader", ExtraMethod::Leader},
+    {"/v3electionpb.Election/Observe", ExtraMethod::Observe},
+    {"/v3electionpb.Election/Resign", ExtraMethod::Resign},
+    {"/grpc.health.v1.Health/Check", ExtraMethod::HealthCheck},
+    {"/grpc.health.v1.Health/Watch", ExtraMethod::HealthWatch},
+    {"/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", ExtraMethod::Reflect},
+    {"/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", ExtraMethod::Reflect},
+});
 
 LeaseId lease_of(const Field& field) {
   return LeaseId(static_cast<std::int64_t>(field.value));
@@ -45,39 +44,28 @@ void take_leader_field(ExtraRequest::LeaderKey& leader, const Field& field) {
   if (field.number == 4) leader.lease = lease_of(field);
 }
 
-bool names_a_leader(ExtraMethod method) {
-  return method == ExtraMethod::Proclaim || method == ExtraMethod::Resign;
-}
-
 Result<ExtraRequest> malformed() {
   return fail(Errc::Corrupt, "proto: the message's bytes cannot be read");
-}
-
-Bytes with_header(const rpc::ResponseHeader& header) {
-  Bytes out;
-  wire::append_bytes_field(out, 1, rpc::encode(header));
-  return out;
 }
 
 }  // namespace
 
 std::optional<ExtraMethod> find_extra_method(std::string_view path) {
-  const auto* found =
-      std::ranges::find(kExtraMethods, path, &decltype(kExtraMethods)::value_type::first);
+  const auto* found = std::ranges::find(kExtraMethods, path, &ExtraRow::path);
   if (found == kExtraMethods.end()) return std::nullopt;
-  return found->second;
+  return found->method;
 }
 
 bool is_extra_service(std::string_view service) {
   return std::ranges::any_of(kExtraMethods, [&](const auto& row) {
-    return row.first.substr(1, row.first.rfind('/') - 1) == service;
+    return row.path.substr(1, row.path.rfind('/') - 1) == service;
   });
 }
 
 Result<ExtraRequest> decode_extra_request(ExtraMethod method, BytesView bytes) {
   ExtraRequest out;
   FieldReader reader(bytes);
-  const bool of_leader = names_a_leader(method);
+  const bool of_leader = method == ExtraMethod::Proclaim || method == ExtraMethod::Resign;
   const std::uint64_t value_field = of_leader ? 2 : 3;
   while (!reader.at_end()) {
     const Field field = reader.next();
@@ -96,17 +84,19 @@ Result<ExtraRequest> decode_extra_request(ExtraMethod method, BytesView bytes) {
 }
 
 Bytes encode_header_only(const rpc::ResponseHeader& header) {
-  return with_header(header);
+  Bytes out;
+  wire::append_bytes_field(out, 1, rpc::encode(header));
+  return out;
 }
 
 Bytes encode_lock_response(const rpc::ResponseHeader& header, const Blob& key) {
-  Bytes out = with_header(header);
+  Bytes out = encode_header_only(header);
   wire::append_bytes_field(out, 2, key.view());
   return out;
 }
 
 Bytes encode_leader_response(const rpc::ResponseHeader& header, const rpc::KeyValue& kv) {
-  Bytes out = with_header(header);
+  Bytes out = encode_header_only(header);
   wire::append_bytes_field(out, 2, mvccpb::encode(kv));
   return out;
 }
@@ -118,7 +108,7 @@ Bytes encode_campaign_response(const rpc::ResponseHeader& header,
   wire::append_bytes_field(inner, 2, leader.key.view());
   wire::append_varint_field(inner, 3, static_cast<std::uint64_t>(leader.revision));
   wire::append_varint_field(inner, 4, static_cast<std::uint64_t>(leader.lease.value()));
-  Bytes out = with_header(header);
+  Bytes out = encode_header_only(header);
   wire::append_bytes_field(out, 2, inner);
   return out;
 }

@@ -128,18 +128,19 @@ void Dispatcher::end_leaderless_streams(const sim::World& world) {
     }
     const std::int64_t first = (world.now().value() / every + 1) * every;
     const Nanos end = ends_.try_emplace(no, Nanos(first + (kLooks - 1) * every)).first->second;
-    if (world.now() >= end) endpoints_->end_leaderless(no);
+    if (world.now() >= end) endpoints_->grpc().end_leaderless(no);
   }
 }
 
 void Dispatcher::send() {
   send_answers();
-  endpoints_->flush();
+  endpoints_->grpc().flush();
 }
 
 void Dispatcher::send_answers() {
-  for (const RpcResponse& response : std::exchange(responses_, {})) endpoints_->deliver(response);
-  endpoints_->flush_answers();
+  for (const RpcResponse& response : std::exchange(responses_, {}))
+    (void)endpoints_->grpc().deliver(response);
+  endpoints_->grpc().flush_answers();
 }
 
 }  // namespace orrery::door

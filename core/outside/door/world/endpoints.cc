@@ -66,10 +66,10 @@ Result<void> Endpoints::make(std::size_t at) {
 
 Result<void> Endpoints::listen(const sim::WorldConfig& config,
                                const std::vector<MemberAddresses>& addresses, const TlsOptions& tls,
-                               const GrpcOptions& grpc) {
+                               const GrpcOptions& calls) {
   addresses_ = addresses;
   tls_ = tls;
-  GrpcOptions options = grpc;
+  GrpcOptions options = calls;
   options.max_request_bytes = config.settings.calls.max_request_bytes;
   options.version = config.version;
   http_access_ = options.http;
@@ -86,9 +86,8 @@ Result<void> Endpoints::listen(const sim::WorldConfig& config,
 }
 
 // Whom a certificate names is said to gRPC alone: etcd's gateway asks in nobody's name.
-void Endpoints::hand_over(  // NOLINT(readability-function-size)
-    GrpcServer& grpc, HttpServer& http, std::uint32_t member, const TlsTerminator::Come& come,
-    bool is_secure) {
+void Endpoints::hand_over(HttpServer& http, std::uint32_t member, const TlsTerminator::Come& come,
+                          bool is_secure) {
   const bool is_grpc = come.protocol == Protocol::Grpc;
   const bool is_wanted = come.address == Serves::All || is_grpc == (come.address == Serves::Grpc);
   if (!is_wanted) {
@@ -99,9 +98,9 @@ void Endpoints::hand_over(  // NOLINT(readability-function-size)
     return http.adopt(come.descriptor, HttpServer::Scope::Health);
   }
   switch (come.protocol) {
-    case Protocol::Grpc: return grpc.adopt(come.descriptor, member, come.user);
-    case Protocol::Json: return grpc.adopt_json(come.descriptor, member, is_secure);
-    case Protocol::Socket: return grpc.adopt_socket(come.descriptor, member, is_secure);
+    case Protocol::Grpc: return grpc_->adopt(come.descriptor, member, come.user);
+    case Protocol::Json: return grpc_->adopt_json(come.descriptor, member, is_secure);
+    case Protocol::Socket: return grpc_->adopt_socket(come.descriptor, member, is_secure);
     case Protocol::Unknown:
     case Protocol::Tls:
     case Protocol::Pages:
@@ -111,24 +110,15 @@ void Endpoints::hand_over(  // NOLINT(readability-function-size)
 }
 
 void Endpoints::start(Entrance& entrance, std::size_t at) {
-  const Endpoint& endpoint = *endpoints_[at];
-  const std::uint32_t member = member_at(at);
-  GrpcServer* grpc = grpc_.get();
-  HttpServer* http = endpoint.http.get();
-  TlsTerminator* tls = endpoint.tls.get();
+  HttpServer* http = endpoints_[at]->http.get();
+  TlsTerminator* tls = entrance.is_secure ? endpoints_[at]->tls.get() : nullptr;
   const Serves serves = entrance.serves;
-  TlsTerminator* const secured = entrance.is_secure ? tls : nullptr;
-  Acceptor::Handlers handlers{
-      .known =
-          [grpc, http, member, serves, secured](int descriptor, Protocol protocol) {
-            if (secured != nullptr && protocol == Protocol::Tls) {
-              return secured->adopt(descriptor, serves);
-            }
-            hand_over(*grpc, *http, member,
-                      {.descriptor = descriptor, .protocol = protocol, .address = serves}, false);
-          },
-      .any = {},
-      .full = on_full_};
+  const auto known = [this, http, tls, serves, at](int descriptor, Protocol protocol) {
+    if (tls != nullptr && protocol == Protocol::Tls) return tls->adopt(descriptor, serves);
+    hand_over(*http, member_at(at),
+              {.descriptor = descriptor, .protocol = protocol, .address = serves}, false);
+  };
+  Acceptor::Handlers handlers{.known = known, .any = {}, .full = on_full_};
   if (!entrance.is_plain) {
     handlers.any = [tls, serves](int descriptor) { tls->adopt(descriptor, serves); };
   }
@@ -138,9 +128,8 @@ void Endpoints::start(Entrance& entrance, std::size_t at) {
 void Endpoints::open(std::size_t at, bool is_for_health) {
   Endpoint& endpoint = *endpoints_[at];
   if (endpoint.tls != nullptr && !std::exchange(endpoint.is_terminating, true)) {
-    endpoint.tls->start([grpc = grpc_.get(), http = endpoint.http.get(),
-                         member = member_at(at)](const TlsTerminator::Come& come) {
-      hand_over(*grpc, *http, member, come, true);
+    endpoint.tls->start([this, http = endpoint.http.get(), at](const TlsTerminator::Come& come) {
+      hand_over(*http, member_at(at), come, true);
     });
   }
   for (Entrance& entrance : endpoint.entrances) {
@@ -209,35 +198,15 @@ void Endpoints::close() {
   endpoints_.clear();
 }
 
-void Endpoints::deliver(const RpcResponse& response) {
-  (void)grpc_->deliver(response);
-}
-
-void Endpoints::flush() {
-  grpc_->flush();
-}
-
-void Endpoints::flush_answers() {
-  grpc_->flush_answers();
-}
-
 void Endpoints::respond(const HttpRequest& request, const HttpResponse& response) {
   const auto& endpoint = endpoints_[request.member - 1];
   if (endpoint != nullptr) endpoint->http->deliver(request.ticket, response);
-}
-
-void Endpoints::end_leaderless(std::uint32_t member) {
-  grpc_->end_leaderless(member);
 }
 
 ServerMetrics Endpoints::metrics(std::uint32_t member) const {
   ServerMetrics out = grpc_->metrics(member);
   out.process = facts_of_process();
   return out;
-}
-
-void Endpoints::fail_calls(const Error& error) {
-  grpc_->fail_calls(error);
 }
 
 std::vector<std::string> Endpoints::client_addresses() const {

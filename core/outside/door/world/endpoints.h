@@ -29,8 +29,8 @@ namespace orrery::door {
 struct MemberAddresses {
   std::vector<SocketAddress> clients;
   std::vector<SocketAddress> metrics;  // for metrics and health alone
-  std::vector<SocketAddress> http =
-      {};  // if there are any, HTTP is served there and not to `clients`
+  // If there are any, HTTP is served there and not to `clients`.
+  std::vector<SocketAddress> http = {};
 };
 
 class Endpoints {
@@ -43,7 +43,7 @@ class Endpoints {
   // Listens at the addresses of each member, n1's first; nobody is let in before open(). Errors: Unavailable (an
   // address). Errors besides: WrongUse (a certificate).
   Result<void> listen(const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
-                      const TlsOptions& tls = {}, const GrpcOptions& grpc = {});
+                      const TlsOptions& tls = {}, const GrpcOptions& calls = {});
   void open();
   // Whoever watches over the members is: how they are can be asked at any time.
   void open_for_health();
@@ -59,19 +59,13 @@ class Endpoints {
   void close();
 
   Mailbox<Incoming>& mailbox() { return mailbox_; }
-  // Somebody has come to another of the member's addresses, and speaks gRPC. From any thread.
-  void adopt_caller(int descriptor, std::uint32_t member) { grpc_->adopt(descriptor, member); }
+  // requires: listen()
+  GrpcServer& grpc() { return *grpc_; }
 
-  // It goes out with the next flush() or take().
-  void deliver(const RpcResponse& response);
-  void flush();
-  void flush_answers();
   void respond(const HttpRequest& request, const HttpResponse& response);
-  // A member has been without a leader for long: streams that want one end.
-  void end_leaderless(std::uint32_t member);
   ServerMetrics metrics(std::uint32_t member) const;
   // Every call that waits is told this; connections stay.
-  void fail_calls(const Error& error);
+  void fail_calls(const Error& error) { grpc_->fail_calls(error); }
 
   // "127.0.0.1:2379", the first of each member, n1's first.
   std::vector<std::string> client_addresses() const;
@@ -104,8 +98,9 @@ class Endpoints {
   // Ports that the system has chosen stay the member's from then on.
   static Result<void> listen_at(std::vector<SocketAddress>& addresses, Serves serves,
                                 std::vector<Entrance>& out);
-  static void hand_over(GrpcServer& grpc, HttpServer& http, std::uint32_t member,
-                        const TlsTerminator::Come& come, bool is_secure);
+  // From any thread.
+  void hand_over(HttpServer& http, std::uint32_t member, const TlsTerminator::Come& come,
+                 bool is_secure);
   Result<void> make(std::size_t at);
   void open(std::size_t at, bool is_for_health = false);
   void start(Entrance& entrance, std::size_t at);

@@ -38,7 +38,7 @@ Result<void> LiveServer::listen_to_others(const LiveServerOptions::Others& other
     dispatcher_.show_others([this] { return outside_->figures(); });
     if (version >= server::Version::V3_6) return {};
     return outside_->let_in_callers(
-        [this](int descriptor) { endpoints_.adopt_caller(descriptor, 1); }, others.tls.own);
+        [this](int descriptor) { endpoints_.grpc().adopt(descriptor, 1); }, others.tls.own);
   } else if (others.cluster.size() > 1) {
     return fail(outside.error());
   } else {

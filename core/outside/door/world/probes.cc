@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "server/release/rules.h"
 
 namespace orrery::door {
@@ -28,9 +29,7 @@ constexpr std::array kReadyChecks{kCorruption, kSerializable, kLinearizable, kNo
 // Of "a=1&b=2&a=3": those of one name.
 std::vector<std::string> values_in(std::string_view query, std::string_view name) {
   std::vector<std::string> out;
-  while (!query.empty()) {
-    const std::string_view one = query.substr(0, query.find('&'));
-    query.remove_prefix(std::min(one.size() + 1, query.size()));
+  for (const std::string_view one : words_in(query, "&")) {
     const std::size_t equals = std::min(one.find('='), one.size());
     if (one.substr(0, equals) != name) continue;
     out.emplace_back(one.substr(std::min(equals + 1, one.size())));

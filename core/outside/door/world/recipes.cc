@@ -11,16 +11,15 @@ namespace {
 
 constexpr std::int64_t kSessionTtl = 60;  // units: seconds
 
-template <class R>
-rpc::RequestOp to_op(R request) {
-  return {.request = std::move(request)};
-}
-
-rpc::Compare created_at(const Blob& key, std::int64_t revision) {
-  rpc::Compare out;
-  out.target = rpc::CompareTarget::Create;
-  out.key = key;
-  out.number = revision;
+// Done only as long as the key is the one that was created then.
+rpc::TxnRequest while_owned(const Blob& key, std::int64_t revision, rpc::RequestOp op) {
+  rpc::Compare created;
+  created.target = rpc::CompareTarget::Create;
+  created.key = key;
+  created.number = revision;
+  rpc::TxnRequest out;
+  out.compare = {created};
+  out.success = {std::move(op)};
   return out;
 }
 
@@ -46,15 +45,29 @@ const rpc::RangeResponse& range_in(const rpc::ResponseOp& op) {
   return get<rpc::RangeResponse>(op.response);
 }
 
-Error plain_error(std::string words) {
-  return {Errc::Unmapped, std::move(words)};
+tl::unexpected<Error> plain_error(std::string words) {
+  return fail(Errc::Unmapped, std::move(words));
 }
 
 // etcd's recipes get errors from its own client: words without a code. Observe ends without any.
-std::optional<Error> error_of(ExtraMethod method, const Error& told) {
-  if (told.code == Errc::NoLeader) return told;
+Result<std::optional<Bytes>> ending_of(ExtraMethod method, const Error& told) {
+  if (told.code == Errc::NoLeader) return fail(told);
   if (method == ExtraMethod::Observe) return std::nullopt;
   return plain_error(told.detail);
+}
+
+// One of Observe's.
+RpcResponse leader_news(Ticket ticket, const rpc::ResponseHeader& header, const rpc::KeyValue& kv) {
+  return {.ticket = ticket,
+          .message = encode_leader_response(header, kv),
+          .error = {},
+          .is_last = false};
+}
+
+// Nobody waits for its answer.
+void ask_beside(Recipes::Output output, const Caller& caller, rpc::Request request) {
+  output.events.emplace_back(
+      RpcRequest{.ticket = new_ticket(), .caller = caller, .request = std::move(request)});
 }
 
 bool deletes(const rpc::Event& event) {
@@ -83,12 +96,11 @@ void Recipes::unwatch(Output output, Recipe& recipe) {
   output.events.emplace_back(RpcCancelled{.ticket = std::exchange(recipe.awaited, 0)});
 }
 
-void Recipes::end(Output output, Recipe& recipe, std::optional<Bytes> message,
-                  std::optional<Error> error) {
+void Recipes::end(Output output, Recipe& recipe, Result<std::optional<Bytes>> answer) {
   unwatch(output, recipe);
   output.responses.push_back({.ticket = recipe.ticket,
-                              .message = std::move(message),
-                              .error = std::move(error),
+                              .message = answer.value_or(std::nullopt),
+                              .error = answer ? std::nullopt : std::optional(answer.error()),
                               .is_last = true});
   recipes_.erase(recipe.ticket);
 }
@@ -118,15 +130,13 @@ void Recipes::start(Output output, Recipe& recipe) {
     case ExtraMethod::Proclaim:
     case ExtraMethod::Resign: {
       if (!leader) {
-        return end(output, recipe, std::nullopt, plain_error("\"leader\" field must be provided"));
+        return end(output, recipe, plain_error("\"leader\" field must be provided"));
       }
-      rpc::TxnRequest txn;
-      txn.compare = {created_at(leader->key, leader->revision)};
-      if (recipe.method == ExtraMethod::Resign) txn.success = {to_op(delete_of(leader->key))};
-      if (recipe.method == ExtraMethod::Proclaim) {
-        txn.success = {to_op(put_of(leader->key, request.value, leader->lease))};
-      }
-      return call(output, recipe, std::move(txn));
+      const rpc::RequestOp op =
+          recipe.method == ExtraMethod::Resign
+              ? rpc::RequestOp{delete_of(leader->key)}
+              : rpc::RequestOp{put_of(leader->key, request.value, leader->lease)};
+      return call(output, recipe, while_owned(leader->key, leader->revision, op));
     }
     case ExtraMethod::HealthCheck:
     case ExtraMethod::Reflect:
@@ -157,7 +167,7 @@ bool Recipes::on_response(Output output, const client::GuestNews& told) {
     recipe.awaited = 0;
   }
   if (told.error) {
-    end(output, recipe, std::nullopt, error_of(recipe.method, *told.error));
+    end(output, recipe, ending_of(recipe.method, *told.error));
   } else if (const auto* response = get_if<rpc::WatchResponse>(&told.what)) {
     if (told.bytes > 0) {
       output.events.emplace_back(RpcBytesRead{.ticket = told.ticket, .bytes = told.bytes});
@@ -197,12 +207,8 @@ void Recipes::on_txn(Output output, Recipe& recipe, const rpc::TxnResponse& txn)
     recipe.revision = own.create_revision;
     if (is_election(recipe.method) && own.value != recipe.request.value) {
       // A candidate that stands already proclaims its new value, beside its wait.
-      const Ticket beside = new_ticket();
-      rpc::TxnRequest again;
-      again.compare = {created_at(recipe.key, recipe.revision)};
-      again.success = {to_op(put_of(recipe.key, recipe.request.value, recipe.request.lease))};
-      output.events.emplace_back(
-          RpcRequest{.ticket = beside, .caller = recipe.caller, .request = std::move(again)});
+      const rpc::PutRequest put = put_of(recipe.key, recipe.request.value, recipe.request.lease);
+      ask_beside(output, recipe.caller, while_owned(recipe.key, recipe.revision, {put}));
     }
   }
   if (owners.empty() || owners.front().create_revision == recipe.revision) {
@@ -214,7 +220,7 @@ void Recipes::on_txn(Output output, Recipe& recipe, const rpc::TxnResponse& txn)
 void Recipes::on_range(Output output, Recipe& recipe, const rpc::RangeResponse& range) {
   if (recipe.phase == Phase::Confirm) {
     if (range.kvs.empty()) {
-      return end(output, recipe, std::nullopt, plain_error("mutex: session is expired"));
+      return end(output, recipe, plain_error("mutex: session is expired"));
     }
     recipe.header = range.header;
     return acquired(output, recipe);
@@ -238,10 +244,7 @@ void Recipes::on_range(Output output, Recipe& recipe, const rpc::RangeResponse& 
     const rpc::KeyValue& leader = range.kvs.front();
     recipe.phase = Phase::FollowLeader;
     recipe.key = leader.key;
-    output.responses.push_back({.ticket = recipe.ticket,
-                                .message = encode_leader_response(range.header, leader),
-                                .error = {},
-                                .is_last = false});
+    output.responses.push_back(leader_news(recipe.ticket, range.header, leader));
     request.key = leader.key;
     request.start_revision = range.header.revision + 1;
   }
@@ -250,32 +253,28 @@ void Recipes::on_range(Output output, Recipe& recipe, const rpc::RangeResponse& 
 
 void Recipes::acquired(Output output, Recipe& recipe) {
   if (!is_election(recipe.method)) {
-    return end(output, recipe, encode_lock_response(recipe.header, recipe.key), std::nullopt);
+    return end(output, recipe, encode_lock_response(recipe.header, recipe.key));
   }
   const ExtraRequest::LeaderKey leader{.name = recipe.request.name,
                                        .key = recipe.key,
                                        .revision = recipe.revision,
                                        .lease = recipe.request.lease};
-  end(output, recipe, encode_campaign_response(recipe.header, leader), std::nullopt);
+  end(output, recipe, encode_campaign_response(recipe.header, leader));
 }
 
 void Recipes::on_simple(Output output, Recipe& recipe, const rpc::Response& response) {
   if (const auto* txn = get_if<rpc::TxnResponse>(&response)) {
     if (recipe.method == ExtraMethod::Proclaim && !txn->succeeded) {
-      return end(output, recipe, std::nullopt, plain_error("election: not leader"));
+      return end(output, recipe, plain_error("election: not leader"));
     }
-    return end(output, recipe, encode_header_only(txn->header), std::nullopt);
+    return end(output, recipe, encode_header_only(txn->header));
   }
   if (const auto* range = get_if<rpc::RangeResponse>(&response)) {
-    if (range->kvs.empty()) {
-      return end(output, recipe, std::nullopt, plain_error("election: no leader"));
-    }
-    return end(output, recipe, encode_leader_response(range->header, range->kvs.front()),
-               std::nullopt);
+    if (range->kvs.empty()) return end(output, recipe, plain_error("election: no leader"));
+    return end(output, recipe, encode_leader_response(range->header, range->kvs.front()));
   }
   const rpc::ResponseHeader* header = rpc::header_of(response);
-  end(output, recipe, encode_header_only(header == nullptr ? rpc::ResponseHeader{} : *header),
-      std::nullopt);
+  end(output, recipe, encode_header_only(header == nullptr ? rpc::ResponseHeader{} : *header));
 }
 
 void Recipes::observe(Output output, Recipe& recipe) {
@@ -284,9 +283,7 @@ void Recipes::observe(Output output, Recipe& recipe) {
 }
 
 void Recipes::on_watch(Output output, Recipe& recipe, const rpc::WatchResponse& response) {
-  if (response.canceled) {
-    return end(output, recipe, std::nullopt, plain_error(response.cancel_reason));
-  }
+  if (response.canceled) return end(output, recipe, plain_error(response.cancel_reason));
   for (const rpc::Event& event : response.events) {
     if (recipe.phase == Phase::AwaitOwner && deletes(event)) {
       unwatch(output, recipe);
@@ -299,10 +296,7 @@ void Recipes::on_watch(Output output, Recipe& recipe, const rpc::WatchResponse& 
       return observe(output, recipe);
     }
     if (recipe.phase != Phase::FollowLeader) continue;
-    output.responses.push_back({.ticket = recipe.ticket,
-                                .message = encode_leader_response(response.header, event.kv),
-                                .error = {},
-                                .is_last = false});
+    output.responses.push_back(leader_news(recipe.ticket, response.header, event.kv));
   }
 }
 
@@ -313,14 +307,10 @@ bool Recipes::cancel(Output output, Ticket ticket) {
   unwatch(output, recipe);
   // Whoever waits for a lock no longer does not want it either.
   if (!recipe.key.empty() && recipe.method == ExtraMethod::Lock) {
-    output.events.emplace_back(RpcRequest{
-        .ticket = new_ticket(), .caller = recipe.caller, .request = delete_of(recipe.key)});
+    ask_beside(output, recipe.caller, delete_of(recipe.key));
   } else if (!recipe.key.empty() && is_election(recipe.method)) {
-    rpc::TxnRequest txn;
-    txn.compare = {created_at(recipe.key, recipe.revision)};
-    txn.success = {to_op(delete_of(recipe.key))};
-    output.events.emplace_back(
-        RpcRequest{.ticket = new_ticket(), .caller = recipe.caller, .request = std::move(txn)});
+    ask_beside(output, recipe.caller,
+               while_owned(recipe.key, recipe.revision, {delete_of(recipe.key)}));
   }
   recipes_.erase(found);
   return true;

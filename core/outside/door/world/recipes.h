@@ -61,7 +61,8 @@ class Recipes {
   void call(Output output, Recipe& recipe, rpc::Request request);
   void watch(Output output, Recipe& recipe, rpc::WatchCreateRequest request);
   void unwatch(Output output, Recipe& recipe);
-  void end(Output output, Recipe& recipe, std::optional<Bytes> message, std::optional<Error> error);
+  // None = it ends without a word.
+  void end(Output output, Recipe& recipe, Result<std::optional<Bytes>> answer);
   void start(Output output, Recipe& recipe);
   void try_to_acquire(Output output, Recipe& recipe);
   void find_owner(Output output, Recipe& recipe);

@@ -2,9 +2,9 @@ find_library(YAML_LIBRARY yaml REQUIRED)
 orrery_library(etcd
   SOURCES
     etcd.cc etcd_checks.cc etcd_discovery.cc etcd_flags.cc etcd_log.cc etcd_peers.cc etcd_server_options.cc etcd_settings.cc
-    etcd_urls.cc feature_gates.cc live_log.cc log_checks.cc start_log.cc told_flags.cc
+    live_log.cc log_checks.cc start_log.cc
     discovery/key_service.cc discovery/url_discovery.cc
-    input/flag_rows.cc input/go_flags.cc input/settings_file.cc
+    input/etcd_urls.cc input/feature_gates.cc input/flag_rows.cc input/go_flags.cc input/settings_file.cc
     serving/auth_token.cc serving/grpc_flags.cc serving/live_console.cc serving/release_flag.cc serving/server_process.cc
   USES base server sim datadir console host door door_net door_client
   LINKS ${YAML_LIBRARY})

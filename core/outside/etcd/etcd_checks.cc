@@ -8,8 +8,8 @@
 
 #include "base/text.h"
 #include "etcd/etcd_flags.h"
-#include "etcd/etcd_urls.h"
-#include "etcd/feature_gates.h"
+#include "etcd/input/etcd_urls.h"
+#include "etcd/input/feature_gates.h"
 #include "etcd/input/flag_rows.h"
 
 namespace orrery::etcd {

@@ -12,7 +12,7 @@
 #include "datadir/identity.h"
 #include "door/client/grpc_client.h"
 #include "etcd/discovery/retries.h"
-#include "etcd/etcd_urls.h"
+#include "etcd/input/etcd_urls.h"
 #include "host/files.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"

@@ -12,7 +12,7 @@
 
 #include "base/result.h"
 #include "etcd/discovery/url_discovery.h"
-#include "etcd/etcd_options.h"
+#include "etcd/input/etcd_options.h"
 
 namespace orrery::etcd {
 

@@ -1,17 +1,17 @@
 // EtcdFlags: etcd's flags, its ETCD_ variables and its file of settings, read into EtcdOptions.
-//   used by: etcd.cc    uses: go_flags.h, flag_rows.h, etcd_settings.h, feature_gates.h    also in: told_flags.cc
+//   used by: etcd.cc    uses: go_flags.h, flag_rows.h, etcd_settings.h, feature_gates.h
 //   ideas:   one table for all three (flag_rows.h). A release that was asked for knows its own flags alone, and refuses
 //            the others as it does; what has no meaning here is read as etcd reads it, and said to have none.
 //   from: etcd server/etcdmain/config.go (parse, configFromCmdLine, configFromFile), help.go
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "etcd/etcd_options.h"
+#include "etcd/input/etcd_options.h"
+#include "etcd/input/flag_rows.h"
 #include "etcd/input/go_flags.h"
 #include "server/release/version.h"
 
@@ -70,18 +70,7 @@ class EtcdFlags {
   std::string help() const;
 
  private:
-  void add(const std::string& name, GoFlags::Read read, const std::string& help);
-  void add_switch(const std::string& name, bool& field, const std::string& help);
-  void add_own();
-  void add_addresses();
-  void add_discovery();
-  void add_limits();
-  void add_safety();
-  void add_peer_tls();
-  void add_checks();
-  void add_log();
-  // Those that have no effect here, as far as they have none of the above.
-  void add_idle();
+  GoFlags::Read reader_of(const EtcdFlag& row);
   bool knows(const std::string& name) const;
   // "--experimental-compact-hash-check-enabled" and its gate. Errors: WrongUse, in etcd's words.
   Result<void> check_gates() const;
@@ -94,7 +83,6 @@ class EtcdFlags {
   std::string config_file_;
   std::string file_read_;
   bool wants_version_ = false;
-  std::map<std::string, std::string> idle_;  // what flags without an effect were given
 };
 
 }  // namespace orrery::etcd

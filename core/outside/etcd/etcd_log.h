@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-#include "etcd/etcd_options.h"
+#include "etcd/input/etcd_options.h"
 #include "server/release/version.h"
 
 namespace orrery::etcd {

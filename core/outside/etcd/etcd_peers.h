@@ -6,8 +6,8 @@
 
 #include "base/result.h"
 #include "door/world/live_server.h"
-#include "etcd/etcd_options.h"
-#include "etcd/etcd_urls.h"
+#include "etcd/input/etcd_options.h"
+#include "etcd/input/etcd_urls.h"
 
 namespace orrery::etcd {
 

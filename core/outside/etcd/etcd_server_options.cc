@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "door/tls/self_signed.h"
 #include "etcd/etcd_peers.h"
-#include "etcd/etcd_urls.h"
+#include "etcd/input/etcd_urls.h"
 #include "etcd/input/go_flags.h"
 #include "etcd/serving/auth_token.h"
 #include "etcd/serving/release_flag.h"

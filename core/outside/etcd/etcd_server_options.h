@@ -6,7 +6,7 @@
 
 #include "base/result.h"
 #include "door/world/live_server.h"
-#include "etcd/etcd_options.h"
+#include "etcd/input/etcd_options.h"
 
 namespace orrery::etcd {
 

@@ -2,9 +2,7 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
-#include <limits>
 #include <utility>
 
 #include "base/text.h"
@@ -51,8 +49,8 @@ const SettingGroup* group_of(std::string_view name) {
 struct ClientSetting {
   std::string_view folder;  // "client.secure."
   std::string_view go_type;
-  std::array<std::pair<std::string_view, std::string_view>, 5>
-      flags;  // by name; behind "discovery-"
+  // By name; behind "discovery-".
+  std::array<std::pair<std::string_view, std::string_view>, 5> flags;
 };
 
 // from: etcd client/v3/config.go (ConfigSpec), server/etcdserver/api/v3discovery (DiscoveryConfig)
@@ -126,22 +124,14 @@ std::string_view json_kind(SettingKind kind) {
   return "";
 }
 
-template <class T>
-bool holds(std::string_view number) {
-  T out{};
-  const char* end = number.data() + number.size();
-  const auto read = std::from_chars(number.data(), end, out);
-  return read.ec == std::errc() && read.ptr == end;
-}
-
 bool fits(GoType type, std::string_view number) {
   switch (type) {
     case GoType::Uint:
-    case GoType::Uint64: return holds<std::uint64_t>(number);
-    case GoType::Uint32: return holds<std::uint32_t>(number);
+    case GoType::Uint64: return door::whole_number<std::uint64_t>(number).has_value();
+    case GoType::Uint32: return door::whole_number<std::uint32_t>(number).has_value();
     case GoType::Int:
     case GoType::Int64:
-    case GoType::Time: return holds<std::int64_t>(number);
+    case GoType::Time: return door::whole_number<std::int64_t>(number).has_value();
     case GoType::Text:
     case GoType::Switch:
     case GoType::List: return false;

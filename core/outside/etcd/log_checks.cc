@@ -97,7 +97,7 @@ Result<void> check_rotation(const EtcdOptions& options, const std::vector<std::s
     return log_setup_fails(
         "--log-outputs requires a single file path when --log-rotate-config-json is defined");
   }
-  const std::string& words = options.log_rotation;
+  const std::string words = given_to("log-rotation-config-json", options);
   if (words.empty()) return {};
   if (const std::string fault = fault_of_json(words); !fault.empty()) {
     return log_setup_fails("improperly formatted log rotation config: " + fault);
@@ -141,7 +141,7 @@ Result<void> check_log(const EtcdOptions& options, Version version) {
   if (outputs.size() > 1 && std::ranges::find(outputs, "default") != outputs.end()) {
     return log_setup_fails(R"(multi logoutput for "default" is not supported yet)");
   }
-  if (options.rotates_log == "true") {
+  if (given_to("enable-log-rotation", options) == "true") {
     if (const auto rotation = check_rotation(options, outputs); !rotation) return rotation;
   }
   if (options.log_format != "json" && options.log_format != "console") {

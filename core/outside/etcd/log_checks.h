@@ -6,7 +6,7 @@
 #pragma once
 
 #include "base/result.h"
-#include "etcd/etcd_options.h"
+#include "etcd/input/etcd_options.h"
 #include "server/release/version.h"
 
 namespace orrery::etcd {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "etcd/etcd_urls.h"
+#include "etcd/input/etcd_urls.h"
 #include "etcd/serving/release_flag.h"
 #include "host/files.h"
 #include "server/release/release.h"

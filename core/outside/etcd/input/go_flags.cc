@@ -115,7 +115,7 @@ std::optional<bool> parse_go_bool(std::string_view words) {
   return std::nullopt;
 }
 
-GoFlags::Read text_into(std::string& field) {
+GoFlags::Read into(std::string& field) {
   return [&field](const std::string& value) -> Result<void> {
     field = value;
     return {};
@@ -135,7 +135,7 @@ GoFlags::Read uint32_into(std::uint32_t& field) {
   };
 }
 
-GoFlags::Read bool_into(bool& field) {
+GoFlags::Read into(bool& field) {
   return [&field](const std::string& value) -> Result<void> {
     const auto is_on = parse_go_bool(value);
     if (!is_on) return parse_error();
@@ -144,7 +144,23 @@ GoFlags::Read bool_into(bool& field) {
   };
 }
 
-GoFlags::Read time_into(Nanos& field) {
+GoFlags::Read into(std::optional<bool>& field) {
+  return [&field](const std::string& value) -> Result<void> {
+    field = parse_go_bool(value);
+    return field ? Result<void>() : parse_error();
+  };
+}
+
+GoFlags::Read count_into(std::uint64_t& field) {
+  return [&field](const std::string& value) -> Result<void> {
+    const auto number = parse_go_number<std::int64_t>(value);
+    if (!number) return parse_error();
+    field = static_cast<std::uint64_t>(std::max<std::int64_t>(*number, 0));
+    return {};
+  };
+}
+
+GoFlags::Read into(Nanos& field) {
   return [&field](const std::string& value) -> Result<void> {
     const auto time = parse_go_duration(value);
     if (!time) return parse_error();

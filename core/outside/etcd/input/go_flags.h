@@ -6,7 +6,6 @@
 #pragma once
 
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <functional>
 #include <initializer_list>
@@ -20,6 +19,7 @@
 
 #include "base/result.h"
 #include "base/strong.h"
+#include "door/messages/go_words.h"
 
 namespace orrery::etcd {
 
@@ -36,8 +36,6 @@ class GoFlags {
   };
 
   void add(Flag flag);
-  // The flag is unknown from then on.
-  void remove(const std::string& name) { flags_.erase(name); }
 
   struct Words {
     std::vector<std::string> rest;  // behind the flags
@@ -86,27 +84,20 @@ std::optional<T> parse_go_number(std::string_view words) {
   const std::string_view digits = words.substr(is_negative || words.starts_with('+') ? 1 : 0);
   const bool is_hex = digits.starts_with("0x") || digits.starts_with("0X");
   const std::string plain = (is_negative ? "-" : "") + std::string(digits.substr(is_hex ? 2 : 0));
-  T out{};
-  const char* end = plain.data() + plain.size();
-  const auto read = std::from_chars(plain.data(), end, out, is_hex ? 16 : 10);
-  const bool is_number = read.ec == std::errc() && read.ptr == end;
-  return is_number ? std::optional(out) : std::nullopt;
+  return door::whole_number<T>(plain, is_hex ? 16 : 10);
 }
 
 // "1", "true", "F": as strconv.ParseBool.
 std::optional<bool> parse_go_bool(std::string_view words);
 
-GoFlags::Read text_into(std::string& field);
-GoFlags::Read bool_into(bool& field);
-// As etcd's own kind of flag reads it, whose reasons are strconv's.
-GoFlags::Read uint32_into(std::uint32_t& field);
-GoFlags::Read time_into(Nanos& field);
-// The word itself, once it is known to be a time.
-GoFlags::Read go_time_into(std::string& field);
-GoFlags::Read one_of(std::initializer_list<std::string_view> words, std::string& field);
+// As Go reads a value of the field's type.
+GoFlags::Read into(std::string& field);
+GoFlags::Read into(bool& field);
+GoFlags::Read into(std::optional<bool>& field);
+GoFlags::Read into(Nanos& field);
 
 template <class T>
-GoFlags::Read number_into(T& field) {
+GoFlags::Read into(T& field) {
   return [&field](const std::string& value) -> Result<void> {
     const auto number = parse_go_number<T>(value);
     if (!number) return parse_error();
@@ -114,5 +105,13 @@ GoFlags::Read number_into(T& field) {
     return {};
   };
 }
+
+// As etcd's own kind of flag reads it, whose reasons are strconv's.
+GoFlags::Read uint32_into(std::uint32_t& field);
+// Of a signed number; below nothing there is nothing.
+GoFlags::Read count_into(std::uint64_t& field);
+// The word itself, once it is known to be a time.
+GoFlags::Read go_time_into(std::string& field);
+GoFlags::Read one_of(std::initializer_list<std::string_view> words, std::string& field);
 
 }  // namespace orrery::etcd

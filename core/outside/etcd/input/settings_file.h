@@ -16,8 +16,8 @@ enum class SettingKind : std::uint8_t { Text, Bool, Number, List, Map };
 
 struct FileSetting {
   std::string name;  // of one inside another: "client-transport-security.cert-file"
-  std::string
-      value;  // of a list: its parts with commas between; of a map: empty, and its own settings follow
+  // Of a list: its parts with commas between; of a map: empty, and its own settings follow.
+  std::string value;
   SettingKind kind = SettingKind::Text;
 };
 

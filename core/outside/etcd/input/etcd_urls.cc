@@ -1,4 +1,4 @@
-#include "etcd/etcd_urls.h"
+#include "etcd/input/etcd_urls.h"
 
 #include <algorithm>
 #include <cctype>
@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 #include "base/words/pieces.h"
-#include "etcd/etcd_options.h"
+#include "etcd/input/etcd_options.h"
 
 namespace orrery::etcd {
 
@@ -106,6 +106,16 @@ GoFlags::Read urls_into(std::string& field) {
     if (value.empty()) return {};
     const auto urls = parse_urls(value);
     if (!urls) return fail(urls.error());
+    field = value;
+    return {};
+  };
+}
+
+GoFlags::Read origins_into(std::string& field) {
+  return [&field](const std::string& value) -> Result<void> {
+    if (value != "*") {
+      if (const auto urls = parse_urls(value); !urls) return fail(urls.error());
+    }
     field = value;
     return {};
   };

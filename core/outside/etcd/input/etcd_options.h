@@ -1,5 +1,5 @@
 // EtcdOptions: what etcd's flags say.
-//   used by: etcd_flags.h (writes them), etcd_server_options.h, etcd_log.h, etcd.cc
+//   used by: flag_rows.h (writes them), etcd_server_options.h, etcd_log.h, etcd.cc
 //   from: etcd server/embed/config.go (Config)    in: etcd_flags.cc
 #pragma once
 
@@ -7,11 +7,11 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <vector>
+#include <utility>
 
+#include "base/result.h"
 #include "base/strong.h"
 #include "door/tls/peer_tls.h"
-#include "door/tls/tls_terminator.h"
 #include "etcd/serving/grpc_flags.h"
 
 namespace orrery::etcd {
@@ -102,17 +102,23 @@ struct EtcdOptions {
   std::string logger;  // "capnslog" or "zap"; empty = the release's
   std::string log_level = "info";
   std::string log_outputs = "default";
-  std::string log_output;           // 3.4's older word for it
-  std::string log_format = "json";  // or "console"
-  std::string rotates_log;          // "true": a full log file is followed by another
-  std::string log_rotation;         // and when, as JSON
-  bool debug = false;               // 3.4's older word for a log level
+  std::string log_output;                   // 3.4's older word for it
+  std::string log_format = "json";          // or "console"
+  bool debug = false;                       // 3.4's older word for a log level
+  std::map<std::string, std::string> idle;  // what flags without an effect were given
   // -- not done, and refused where they ask for something
   std::string proxy = "off";
   std::string discovery_srv;
   std::string discovery_fallback;
 };
 
+// What etcd refuses itself, in these words.
+inline tl::unexpected<Error> etcd_says(std::string words) {
+  return fail(Errc::Unmapped, std::move(words));
+}
+
+// Of a flag without an effect; empty = nothing.
+std::string given_to(const std::string& flag, const EtcdOptions& options);
 std::string data_dir_of(const EtcdOptions& options);
 // As --initial-cluster names this member.
 std::string cluster_of_one(const EtcdOptions& options);

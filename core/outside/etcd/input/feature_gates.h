@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "etcd/etcd_options.h"
+#include "etcd/input/etcd_options.h"
 #include "server/release/version.h"
 
 namespace orrery::etcd {

@@ -28,6 +28,8 @@ struct EtcdUrl {
 Result<std::vector<EtcdUrl>> parse_urls(std::string_view list);
 // An empty list changes nothing.
 GoFlags::Read urls_into(std::string& field);
+// A list of URLs, or "*".
+GoFlags::Read origins_into(std::string& field);
 
 // Said of an address that others can reach.
 inline constexpr std::string_view kReachable =

@@ -1,4 +1,4 @@
-#include "etcd/feature_gates.h"
+#include "etcd/input/feature_gates.h"
 
 #include <algorithm>
 #include <array>

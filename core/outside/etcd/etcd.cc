@@ -1,6 +1,5 @@
 #include "etcd/etcd.h"
 
-#include <cctype>
 #include <chrono>
 #include <csignal>
 #include <memory>
@@ -59,14 +58,14 @@ int print_version(const server::Release& release) {
 int refuse_flags(const EtcdLog& log, const std::string& why) {
   log.say(log.is_plain() ? ZapLevel::Error : ZapLevel::Warn, "etcdmain",
           text("error verifying flags, {}. See 'etcd --help'.", why), "failed to verify flags",
-          text(R"(,"error":{})", quoted(why)));
+          log_field("error", why));
   return host::kDoesNotHold;
 }
 
 // Who was removed has nothing more to do, and that is no failure.
 int end_removed(const EtcdLog& log, const Error& error) {
   log.say(ZapLevel::Warn, "etcdserver", text("server error: {}", error.detail), "server error",
-          text(R"(,"error":{})", quoted(error.detail)));
+          log_field("error", error.detail));
   log.say(ZapLevel::Warn, "etcdserver", "the data-dir used by this member must be removed.",
           "data-dir used by this member must be removed", "");
   return host::kHolds;
@@ -79,8 +78,7 @@ std::string unwritten(const Error& error) {
     const std::string cannot = text(": cannot {}: ", what);
     const std::size_t at = error.detail.find(cannot);
     if (error.code != Errc::Io || at == std::string::npos) continue;
-    std::string why = error.detail.substr(at + cannot.size());
-    if (!why.empty()) why.front() = static_cast<char>(std::tolower(why.front()));
+    const std::string why = door::uncapitalised(error.detail.substr(at + cannot.size()));
     return text("{} {}: {}", what, error.detail.substr(0, at), why);
   }
   return {};
@@ -88,7 +86,7 @@ std::string unwritten(const Error& error) {
 
 // Nobody was told of what could not be written.
 int end_unwritten(const EtcdLog& log, const std::string& why) {
-  const std::string field = text(R"(,"error":{})", quoted(why));
+  const std::string field = log_field("error", why);
   if (why.find(".wal: ") != std::string::npos) {
     log.say(ZapLevel::Fatal, "etcdserver", "failed to save state and entries error: " + why,
             "failed to save Raft hard state and entries", field);
@@ -109,7 +107,7 @@ int end_fatally(const EtcdLog& log, const Error& error) {
     return end_removed(log, error);
   }
   log.say(ZapLevel::Fatal, "etcdmain", error.detail, "discovery failed",
-          text(R"(,"error":{})", quoted(error.detail)));
+          log_field("error", error.detail));
   return host::kDoesNotHold;
 }
 
@@ -153,8 +151,7 @@ host::DiskMirror::KeepWaiting wait_for_folder(const EtcdLog& log, const std::str
               text("another etcd process is using {} and holds the file lock, or loading backend "
                    "file is taking >10 seconds",
                    quoted(db)),
-              "db file is flocked by another process, or taking too long",
-              text(R"(,"path":{})", quoted(db)));
+              "db file is flocked by another process, or taking too long", log_field("path", db));
     }
     return !pending_signal();
   };
@@ -170,7 +167,7 @@ Result<int> serve_etcd(const EtcdLog& log, const door::LiveServerOptions& option
   }
   if (!(*door)->why_alone().empty()) {
     log.say(ZapLevel::Info, "embed", "no other member can join: " + (*door)->why_alone(),
-            "no other member can join", text(R"(,"error":{})", quoted((*door)->why_alone())));
+            "no other member can join", log_field("error", (*door)->why_alone()));
   }
   if (options.defrag_bytes > 0 && !(*door)->has_defragmented()) {
     log.say(ZapLevel::Info, "etcdserver", "Skipping defragmentation", "Skipping defragmentation",
@@ -178,7 +175,7 @@ Result<int> serve_etcd(const EtcdLog& log, const door::LiveServerOptions& option
   }
   if (const std::string record = (*door)->record(); !record.empty()) {
     log.say(ZapLevel::Info, "embed", "the run is recorded in " + record, "the run is recorded",
-            text(R"(,"path":{})", quoted(record)));
+            log_field("path", record));
   }
   say_ready(log, **door);
   if (host::tell_service_manager("READY=1")) {
@@ -191,7 +188,7 @@ Result<int> serve_etcd(const EtcdLog& log, const door::LiveServerOptions& option
   if (*signal == 0) return 0;
   const std::string_view name = *signal == SIGINT ? "interrupt" : "terminated";
   log.say(ZapLevel::Info, "pkg/osutil", text("received {} signal, shutting down...", name),
-          "received signal; shutting down", text(R"(,"signal":"{}")", name));
+          "received signal; shutting down", log_field("signal", name));
   return signal;
 }
 
@@ -282,7 +279,7 @@ int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version
   wanted->record = options.record;
   wanted->on_record_lost = [&log](const Error& error) {
     log.say(ZapLevel::Warn, "embed", "the record ends here: " + error.detail,
-            "the record ends here", text(R"(,"error":{})", quoted(error.detail)));
+            "the record ends here", log_field("error", error.detail));
   };
   hold_back_signals();
   wanted->keep_waiting = wait_for_folder(log, data_dir_of(options));
@@ -303,8 +300,7 @@ bool read_surroundings(EtcdFlags& flags, const GoFlags::Variables& variables, co
   }
   for (const std::string& variable : around->unknown) {
     log.say(ZapLevel::Warn, "pkg/flags", "unrecognized environment variable " + variable,
-            "unrecognized environment variable",
-            text(R"(,"environment-variable":{})", quoted(variable)));
+            "unrecognized environment variable", log_field("environment-variable", variable));
   }
   if (around->conflicting.empty()) return true;
   constexpr std::string_view kCure =
@@ -313,7 +309,7 @@ bool read_surroundings(EtcdFlags& flags, const GoFlags::Variables& variables, co
   log.say(ZapLevel::Fatal, "pkg/flags",
           text("conflicting environment variable {} {}", quoted(around->conflicting), kCure),
           text("conflicting environment variable {}", kCure),
-          text(R"(,"environment-variable":{})", quoted(around->conflicting)));
+          log_field("environment-variable", around->conflicting));
   return false;
 }
 
@@ -330,7 +326,7 @@ void say_loaded(const EtcdLog& log, const std::string& file) {
       "ther configuration command line flags and environment variables will be ignored if provided";
   log.say(ZapLevel::Info, "etcdmain",
           text("Loading server configuration from {}. O{}.", quoted(file), kIgnored),
-          text("loaded server configuration, o{}", kIgnored), text(R"(,"path":{})", quoted(file)));
+          text("loaded server configuration, o{}", kIgnored), log_field("path", file));
 }
 
 }  // namespace
@@ -344,32 +340,32 @@ int run(const std::vector<std::string>& words) {
   const auto asked = release_asked(all.options().as);
   if (!asked) return host::stopped(asked.error());
   say_instead(all.options().as);
-  const std::optional version = asked->release.line;
+  const server::Version version = asked->release.line;
   // Who has named none may have the flags of another.
   const auto known =
       all.options().as.empty() ? EtcdFlags::Known::ToAny : EtcdFlags::Known::ToRelease;
-  EtcdFlags flags(*version, known, asked->release.patch);
+  EtcdFlags flags(version, known, asked->release.patch);
   const auto parsed = flags.parse(words);
   if (!parsed) {
     host::err(text("{}\n{}", parsed.error().detail, kUsage));
     return host::kWrongUse;
   }
   if (parsed->wants_help) {
-    host::out(EtcdFlags(*version, EtcdFlags::Known::ToRelease, asked->release.patch).help());
+    host::out(EtcdFlags(version, EtcdFlags::Known::ToRelease, asked->release.patch).help());
     return host::kHolds;
   }
   (void)flags.read_own_variables(variables);
-  const EtcdLog early(flags.options(), *version);
+  const EtcdLog early(flags.options(), version);
   if (!parsed->rest.empty()) {
     const std::string& word = parsed->rest.front();
-    const std::string shown = *version >= server::Version::V3_6 ? quoted(word) : "'" + word + "'";
+    const std::string shown = version >= server::Version::V3_6 ? quoted(word) : "'" + word + "'";
     return refuse_flags(early, shown + " is not a valid flag");
   }
   if (flags.wants_version()) return print_version(asked->release);
   const std::string file = config_file_of(flags, variables);
   if (file.empty()) {
     if (!read_surroundings(flags, variables, early)) return host::kDoesNotHold;
-    return run_etcd(flags, EtcdLog(flags.options(), *version), *version);
+    return run_etcd(flags, EtcdLog(flags.options(), version), version);
   }
   if (const auto read = flags.read_file(file); !read) {
     if (read.error().code == Errc::Unmapped) {
@@ -379,9 +375,9 @@ int run(const std::vector<std::string>& words) {
     if (early.is_plain()) say_loaded(early, file);
     return refuse_flags(early, read.error().detail);
   }
-  const EtcdLog log(flags.options(), *version);
+  const EtcdLog log(flags.options(), version);
   say_loaded(log, file);
-  return run_etcd(flags, log, *version);
+  return run_etcd(flags, log, version);
 }
 
 }  // namespace orrery::etcd

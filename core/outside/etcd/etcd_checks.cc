@@ -1,12 +1,10 @@
 #include "etcd/etcd_checks.h"
 
-#include <algorithm>
-#include <arpa/inet.h>
-#include <array>
 #include <utility>
 #include <vector>
 
 #include "base/text.h"
+#include "door/wire/sockets.h"
 #include "etcd/etcd_flags.h"
 #include "etcd/input/etcd_urls.h"
 #include "etcd/input/feature_gates.h"
@@ -20,23 +18,13 @@ using server::Version;
 
 constexpr std::uint32_t kLongestElection = 50'000;  // units: milliseconds
 
-tl::unexpected<Error> etcd_objects(std::string words) {
-  return fail(Errc::Unmapped, std::move(words));
-}
-
-bool is_ip(const std::string& host) {
-  std::array<unsigned char, 16> address{};
-  return ::inet_pton(AF_INET, host.c_str(), address.data()) == 1 ||
-         ::inet_pton(AF_INET6, host.c_str(), address.data()) == 1;
-}
-
 Result<void> check_binding(const std::string& urls) {
   if (urls.empty()) return {};
   const auto parsed = parse_urls(urls);
-  if (!parsed) return etcd_objects(parsed.error().detail);
+  if (!parsed) return etcd_says(parsed.error().detail);
   for (const EtcdUrl& url : *parsed) {
-    const bool may_bind = url.is_file() || url.host == "localhost" || is_ip(url.host);
-    if (!may_bind) return etcd_objects(text("expected IP in URL for binding ({})", url.words));
+    const bool may_bind = url.is_file() || url.host == "localhost" || door::is_ip_address(url.host);
+    if (!may_bind) return etcd_says(text("expected IP in URL for binding ({})", url.words));
   }
   return {};
 }
@@ -52,7 +40,7 @@ std::string fault_of_file(const EtcdUrl& url, Version version) {
 // What others are told must name a host.
 Result<void> check_hosts(std::string_view flag, const std::string& urls, Version version) {
   const auto parsed = parse_urls(urls);
-  if (!parsed) return etcd_objects(parsed.error().detail);
+  if (!parsed) return etcd_says(parsed.error().detail);
   const bool may_be_file = version >= Version::V3_7 && flag == "advertise-client-urls";
   const std::string_view form =
       may_be_file
@@ -63,7 +51,7 @@ Result<void> check_hosts(std::string_view flag, const std::string& urls, Version
                         : url.host.empty() ? text("unexpected empty host ({})", url.words)
                                            : std::string();
     if (fault.empty()) continue;
-    return etcd_objects(text("--{} {} must be {} ({})", flag, quoted(urls), form, fault));
+    return etcd_says(text("--{} {} must be {} ({})", flag, quoted(urls), form, fault));
   }
   return {};
 }
@@ -71,18 +59,17 @@ Result<void> check_hosts(std::string_view flag, const std::string& urls, Version
 Result<void> check_times(const EtcdOptions& options) {
   const std::uint32_t beat = options.heartbeat_interval;
   const std::uint32_t election = options.election_timeout;
-  if (beat == 0) return etcd_objects("--heartbeat-interval must be >0 (set to 0ms)");
-  if (election == 0) return etcd_objects("--election-timeout must be >0 (set to 0ms)");
+  if (beat == 0) return etcd_says("--heartbeat-interval must be >0 (set to 0ms)");
+  if (election == 0) return etcd_says("--election-timeout must be >0 (set to 0ms)");
   if (election < 5ULL * beat) {
-    return etcd_objects(
+    return etcd_says(
         text("--election-timeout[{}ms] should be at least as 5 times as "
              "--heartbeat-interval[{}ms]",
              election, beat));
   }
   if (election > kLongestElection) {
-    return etcd_objects(
-        text("--election-timeout[{}ms] is too long, and should be set less than {}ms", election,
-             kLongestElection));
+    return etcd_says(text("--election-timeout[{}ms] is too long, and should be set less than {}ms",
+                          election, kLongestElection));
   }
   return {};
 }
@@ -92,21 +79,21 @@ Result<void> check_compaction(const EtcdOptions& options, Version version) {
   if (mode == "periodic" || mode == "revision" || (mode.empty() && version < Version::V3_6)) {
     return {};
   }
-  if (mode.empty()) return etcd_objects("undefined auto-compaction-mode");
-  return etcd_objects(text("unknown auto-compaction-mode {}", quoted(mode)));
+  if (mode.empty()) return etcd_says("undefined auto-compaction-mode");
+  return etcd_says(text("unknown auto-compaction-mode {}", quoted(mode)));
 }
 
 Result<void> check_features(const EtcdOptions& options, Version version) {
   if (options.lease_checkpoint_persist && !options.lease_checkpoint) {
-    return etcd_objects(version >= Version::V3_6
-                            ? "enabling feature gate LeaseCheckpointPersist requires enabling "
-                              "feature gate LeaseCheckpoint"
-                            : "setting experimental-enable-lease-checkpoint-persist requires "
-                              "experimental-enable-lease-checkpoint");
+    return etcd_says(version >= Version::V3_6
+                         ? "enabling feature gate LeaseCheckpointPersist requires enabling "
+                           "feature gate LeaseCheckpoint"
+                         : "setting experimental-enable-lease-checkpoint-persist requires "
+                           "experimental-enable-lease-checkpoint");
   }
   if (options.compact_hash_check_time <= Nanos(0)) {
-    return etcd_objects(text("--{}compact-hash-check-time must be >0 (set to 0s)",
-                             version >= Version::V3_6 ? "" : "experimental-"));
+    return etcd_says(text("--{}compact-hash-check-time must be >0 (set to 0s)",
+                          version >= Version::V3_6 ? "" : "experimental-"));
   }
   return {};
 }
@@ -120,7 +107,7 @@ Result<void> check_discovery(const EtcdOptions& options, Version version) {
     const std::string_view by_url = version < Version::V3_7 ? R"("discovery")" : "";
     const std::string_view by_etcd = version >= Version::V3_6 ? R"("discovery-endpoints")" : "";
     const std::string_view comma = by_url.empty() || by_etcd.empty() ? "" : ", ";
-    return etcd_objects(text(
+    return etcd_says(text(
         R"(multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", {}{}{} )"
         R"(or "discovery-srv")",
         by_url, comma, by_etcd));
@@ -130,40 +117,29 @@ Result<void> check_discovery(const EtcdOptions& options, Version version) {
                          !service.trusted_ca_file.empty() || !service.user.empty() ||
                          !service.password.empty();
   if (has_newer && !options.discovery_proxy.empty()) {
-    return etcd_objects(
+    return etcd_says(
         "both v2 discovery settings (discovery, discovery-proxy) and v3 discovery settings "
         "(discovery-token, discovery-endpoints, discovery-cert, discovery-key, discovery-cacert, "
         "discovery-user, discovery-password) are set");
   }
   if (service.endpoints.empty() != service.token.empty()) {
-    return etcd_objects("both --discovery-token and --discovery-endpoints must be set");
+    return etcd_says("both --discovery-token and --discovery-endpoints must be set");
   }
   return {};
 }
 
-// "TLS1.2" is 2, nothing is 0. None = there is no such version.
-std::optional<int> tls_number(std::string_view version) {
-  constexpr std::array<std::string_view, 2> kVersions{"TLS1.2", "TLS1.3"};
-  if (version.empty()) return 0;
-  const auto* found = std::ranges::find(kVersions, version);
-  if (found == kVersions.end()) return std::nullopt;
-  return 2 + static_cast<int>(found - kVersions.begin());
-}
-
 Result<void> check_tls_versions(const door::TlsOptions& tls) {
   for (const std::string& version : {tls.min_version, tls.max_version}) {
-    if (tls_number(version)) continue;
-    return etcd_objects(
+    if (version.empty() || version == "TLS1.2" || version == "TLS1.3") continue;
+    return etcd_says(
         text("unexpected TLS version {} (must be one of: TLS1.2, TLS1.3)", quoted(version)));
   }
-  const int least = *tls_number(tls.min_version);
-  const int most = *tls_number(tls.max_version);
-  if (most != 0 && least > most) {
-    return etcd_objects(text("min version ({}) is greater than max version ({})", tls.min_version,
-                             tls.max_version));
+  if (tls.min_version == "TLS1.3" && tls.max_version == "TLS1.2") {
+    return etcd_says(text("min version ({}) is greater than max version ({})", tls.min_version,
+                          tls.max_version));
   }
   if (tls.min_version == "TLS1.3" && !tls.cipher_suites.empty()) {
-    return etcd_objects("cipher suites cannot be configured when only TLS1.3 is enabled");
+    return etcd_says("cipher suites cannot be configured when only TLS1.3 is enabled");
   }
   return {};
 }
@@ -181,18 +157,18 @@ Result<void> verify_flags(const EtcdOptions& options, Version version, bool must
     if (const auto named = check_hosts(flag, urls, version); !named) return named;
   }
   if (options.initial_cluster_state != "new" && options.initial_cluster_state != "existing") {
-    return etcd_objects(text("unexpected clusterState {}", quoted(options.initial_cluster_state)));
+    return etcd_says(text("unexpected clusterState {}", quoted(options.initial_cluster_state)));
   }
   if (const auto found = check_discovery(options, version); !found) return found;
   if (const auto times = check_times(options); !times) return times;
   if (must_advertise) {
-    return etcd_objects(
+    return etcd_says(
         "--advertise-client-urls is required when --listen-client-urls is set explicitly");
   }
   if (const auto mode = check_compaction(options, version); !mode) return mode;
   if (const auto features = check_features(options, version); !features) return features;
   if (version >= Version::V3_6 && options.discovery_fallback == "proxy") {
-    return etcd_objects(
+    return etcd_says(
         R"(v2 proxy is deprecated, and --discovery-fallback can't be configured as "proxy")");
   }
   return check_tls_versions(options.tls);

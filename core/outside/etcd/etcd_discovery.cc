@@ -1,7 +1,6 @@
 #include "etcd/etcd_discovery.h"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <optional>
 #include <thread>
@@ -11,6 +10,7 @@
 #include "base/text.h"
 #include "datadir/identity.h"
 #include "door/client/grpc_client.h"
+#include "door/messages/go_words.h"
 #include "etcd/discovery/retries.h"
 #include "etcd/input/etcd_urls.h"
 #include "host/files.h"
@@ -65,12 +65,9 @@ class Registry {
     const auto found = get({.key = Blob(folder_ + "/_config/size"), .range_end = {}});
     if (!found) return fail(found.error());
     if (found->kvs.empty()) return no_place("discovery: size key not found");
-    const std::string_view words = found->kvs.front().value.view();
-    std::int64_t out = 0;
-    const auto read = std::from_chars(words.data(), words.data() + words.size(), out);
-    const bool is_number = read.ec == std::errc() && read.ptr == words.data() + words.size();
-    if (!is_number || out <= 0) return no_place("discovery: size key is bad");
-    return static_cast<std::size_t>(out);
+    const auto size = door::whole_number<std::int64_t>(found->kvs.front().value.view());
+    if (!size || *size <= 0) return no_place("discovery: size key is bad");
+    return static_cast<std::size_t>(*size);
   }
 
   // Who came first stands first.

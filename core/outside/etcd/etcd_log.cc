@@ -71,11 +71,8 @@ EtcdLog::EtcdLog(const EtcdOptions& options, server::Version version)
 std::string EtcdLog::stamp() const {
   std::timespec now{};
   std::timespec_get(&now, TIME_UTC);
-  std::tm parts{};
-  ::gmtime_r(&now.tv_sec, &parts);
-  std::array<char, 64> out{};
-  const char* form = zap_ ? "%Y-%m-%dT%H:%M:%S" : "%Y-%m-%d %H:%M:%S";
-  const std::string_view second(out.data(), std::strftime(out.data(), out.size(), form, &parts));
+  const std::string second =
+      door::utc_text(now.tv_sec, zap_ ? "%Y-%m-%dT%H:%M:%S" : "%Y-%m-%d %H:%M:%S");
   if (!zap_) return text("{}.{:06}", second, now.tv_nsec / 1'000);
   if (version_ >= server::Version::V3_6) return text("{}.{:06}Z", second, now.tv_nsec / 1'000);
   return text("{}.{:03}Z", second, now.tv_nsec / 1'000'000);
@@ -84,7 +81,7 @@ std::string EtcdLog::stamp() const {
 void EtcdLog::say(ZapLevel level, std::string_view package,  // NOLINT(readability-function-size)
                   const std::string& plain, std::string_view words, const std::string& fields,
                   const std::source_location& caller) const {
-  if (!is_heard(level)) return;
+  if (level < least_) return;
   std::string line;
   if (!zap_) {
     line = text("{} {} | {}: {}\n", stamp(), row_of(level).letter, package, plain);

@@ -1,5 +1,5 @@
 // EtcdLog: what an etcd says while it runs, in the words and the form of its release.
-//   used by: etcd.cc    uses: print.h
+//   used by: etcd.cc    uses: print.h, door (go_words.h)
 //   ideas:   up to 3.4 lines of capnslog, from 3.5 on zap's JSON, unless `--logger` says otherwise: test suites wait
 //            for words in them. `--log-level`, `--log-outputs` and `--log-format` hold as there. "caller" is the place
 //            in our own source.
@@ -11,10 +11,13 @@
 #include <string>
 #include <string_view>
 
+#include "door/messages/go_words.h"
 #include "etcd/input/etcd_options.h"
 #include "server/release/version.h"
 
 namespace orrery::etcd {
+
+using door::log_field;
 
 enum class ZapLevel : std::uint8_t { Debug, Info, Warn, Error, Panic, Fatal };
 
@@ -27,7 +30,6 @@ class EtcdLog {
   void say(ZapLevel level, std::string_view package, const std::string& plain,
            std::string_view words, const std::string& fields,
            const std::source_location& caller = std::source_location::current()) const;
-  bool is_heard(ZapLevel level) const { return level >= least_; }
   // Of the same form, for who looks at the program.
   EtcdLog at_terminal() const {
     EtcdLog out = *this;

@@ -5,36 +5,23 @@
 #include <vector>
 
 #include "base/text.h"
+#include "door/messages/go_words.h"
 #include "door/tls/self_signed.h"
-#include "etcd/serving/server_process.h"
 #include "host/files.h"
 
 namespace orrery::etcd {
 
 namespace {
 
-tl::unexpected<Error> as_etcd_says(std::string words) {
-  return fail(Errc::Unmapped, std::move(words));
-}
-
-// As Go prints a list with %q.
-std::string quoted_words(const std::string& list) {
-  std::string out;
-  for (const std::string& word : split_list(list)) {
-    out += (out.empty() ? "" : " ") + quoted(word);
-  }
-  return "[" + out + "]";
-}
-
 // A certificate and its key come together, and are there.
 Result<void> check_pair(const std::string& certificate, const std::string& key,
                         std::string_view complaint) {
   if (certificate.empty() != key.empty()) {
-    return as_etcd_says(text("{}key: {}, cert: {}]", complaint, key, certificate));
+    return etcd_says(text("{}key: {}, cert: {}]", complaint, key, certificate));
   }
   for (const std::string& file : {certificate, key}) {
     if (file.empty() || host::file_exists(file)) continue;
-    return as_etcd_says(text("open {}: no such file or directory", file));
+    return etcd_says(text("open {}: no such file or directory", file));
   }
   return {};
 }
@@ -68,9 +55,8 @@ Result<void> check_peer_tls(const EtcdOptions& options) {
   if (has_none && !options.peer_auto_tls && urls) {
     const auto secure = std::ranges::find_if(*urls, &EtcdUrl::is_secure);
     if (secure == urls->end()) return {};
-    return as_etcd_says(
-        text("cannot listen on TLS for {}:{}: KeyFile and CertFile are not presented", secure->host,
-             secure->port));
+    return etcd_says(text("cannot listen on TLS for {}:{}: KeyFile and CertFile are not presented",
+                          secure->host, secure->port));
   }
   if (has_none) return {};
   const auto own =
@@ -81,9 +67,10 @@ Result<void> check_peer_tls(const EtcdOptions& options) {
                                 "absent: ");
   if (!shown) return shown;
   if (tls.own.allowed_names.empty() || tls.own.allowed_hostnames.empty()) return {};
-  return as_etcd_says(
+  return etcd_says(
       text("AllowedCNs and AllowedHostnames are mutually exclusive (cns={}, hostnames={})",
-           quoted_words(tls.own.allowed_names), quoted_words(tls.own.allowed_hostnames)));
+           door::quoted_list(split_list(tls.own.allowed_names), " "),
+           door::quoted_list(split_list(tls.own.allowed_hostnames), " ")));
 }
 
 // Where it may not listen for others it does without, as long as it is the whole cluster.
@@ -100,10 +87,8 @@ Result<door::LiveServerOptions::Others> others_of(const EtcdOptions& options,
                                       .name = options.name,
                                       .tls = std::move(*tls)};
   for (const EtcdUrl& url : *urls) {
-    if (url.is_file()) {
-      out.listen.push_back({.host = "unix:" + url.host, .port = 0, .is_secure = url.is_secure()});
-    } else if (options.listen_any || is_loopback(url.host)) {
-      out.listen.push_back({.host = url.host, .port = url.port, .is_secure = url.is_secure()});
+    if (options.listen_any || url.is_local()) {
+      out.listen.push_back(url.address());
     } else if (cluster.size() > 1) {
       return fail(Errc::WrongUse, text("--listen-peer-urls {}: {}", url.words, kReachable));
     }

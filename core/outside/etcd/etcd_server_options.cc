@@ -23,10 +23,6 @@ namespace {
 
 constexpr std::uint32_t kMostEtcdMembers = 9;
 
-tl::unexpected<Error> etcd_says(std::string words) {
-  return fail(Errc::Unmapped, std::move(words));
-}
-
 tl::unexpected<Error> not_here(std::string words) {
   return fail(Errc::WrongUse, std::move(words));
 }
@@ -39,14 +35,10 @@ Result<std::vector<door::SocketAddress>> addresses_of(const EtcdOptions& options
   const auto parsed = parse_urls(urls);
   if (!parsed) return fail(parsed.error());
   for (const EtcdUrl& url : *parsed) {
-    if (url.is_file()) {
-      out.push_back({.host = "unix:" + url.host, .port = 0, .is_secure = url.is_secure()});
-      continue;
-    }
-    if (!is_loopback(url.host) && !options.listen_any) {
+    if (!url.is_local() && !options.listen_any) {
       return not_here(text("--{} {}: {}", flag, url.words, kReachable));
     }
-    out.push_back({.host = url.host, .port = url.port, .is_secure = url.is_secure()});
+    out.push_back(url.address());
   }
   return out;
 }
@@ -277,20 +269,6 @@ Result<void> add_others(door::LiveServerOptions& out, const EtcdOptions& options
   return {};
 }
 
-}  // namespace
-
-Result<void> check_reach_of(const EtcdOptions& options) {
-  for (const auto& [flag, urls] :
-       {std::pair("listen-client-urls", options.listen_client_urls),
-        std::pair("listen-client-http-urls", options.listen_client_http_urls),
-        std::pair("listen-metrics-urls", options.listen_metrics_urls)}) {
-    if (const auto known = addresses_of(options, flag, urls); !known) return fail(known.error());
-  }
-  return {};
-}
-
-namespace {
-
 Result<door::MemberAddresses> member_addresses(const EtcdOptions& options) {
   door::MemberAddresses out;
   for (const auto& [flag, urls, list] :
@@ -327,6 +305,11 @@ door::HttpAccess http_access_of(const EtcdOptions& options) {
 
 }  // namespace
 
+Result<void> check_reach_of(const EtcdOptions& options) {
+  const auto addresses = member_addresses(options);
+  return addresses ? Result<void>() : fail(addresses.error());
+}
+
 Result<door::LiveServerOptions> etcd_server_options(const EtcdOptions& options) {
   if (const auto checked = check_here(options); !checked) return fail(checked.error());
   const auto settings = world_settings(options);
@@ -341,13 +324,11 @@ Result<door::LiveServerOptions> etcd_server_options(const EtcdOptions& options) 
   out.grpc = *grpc;
   out.grpc.http = http_access_of(options);
   out.grpc.counts_times = options.metrics == "extensive";
-  const bool wants_tls = [&] {
-    for (const auto* list : {&addresses->clients, &addresses->http, &addresses->metrics}) {
-      if (std::ranges::any_of(*list, &door::SocketAddress::is_secure)) return true;
-    }
-    return false;
-  }();
-  if (wants_tls) {
+  const auto has_secure = [](const auto& list) {
+    return std::ranges::any_of(list, &door::SocketAddress::is_secure);
+  };
+  if (has_secure(addresses->clients) || has_secure(addresses->http) ||
+      has_secure(addresses->metrics)) {
     const auto tls = tls_of(options, addresses->clients);
     if (!tls) return fail(tls.error());
     out.tls = *tls;

@@ -28,7 +28,7 @@ void say_panic(const EtcdLog& log, const std::string& text) {
   std::string why = text.substr(std::min(colon + 2, text.size()));
   if (why == kNoFile) why = orrery::text("failed to find database snapshot file ({})", kNoFile);
   log.say(ZapLevel::Panic, "etcdserver", text, text.substr(0, colon),
-          why.empty() ? "" : orrery::text(R"(,"error":{})", quoted(why)));
+          why.empty() ? "" : log_field("error", why));
 }
 
 }  // namespace orrery::etcd

@@ -1,16 +1,14 @@
 #include "etcd/log_checks.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cerrno>
-#include <cstring>
 #include <fcntl.h>
-#include <utility>
 #include <vector>
 
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
+#include "door/messages/go_words.h"
 #include "etcd/etcd_log.h"
 #include "host/descriptor.h"
 
@@ -20,33 +18,21 @@ namespace {
 
 using server::Version;
 
-tl::unexpected<Error> log_setup_fails(std::string words) {
-  return fail(Errc::Unmapped, std::move(words));
-}
-
 bool is_file(std::string_view output) {
   return output != "default" && output != "stderr" && output != "stdout" &&
          output != "systemd/journal";
 }
 
-// As Go prints a list with %q.
-std::string quoted_list(const std::vector<std::string>& words) {
-  std::string out;
-  for (const std::string& word : words) out += (out.empty() ? "" : " ") + text("{}", quoted(word));
-  return "[" + out + "]";
-}
-
 Result<void> check_plain_log(const EtcdOptions& options) {
   const std::vector<std::string> outputs = split_list(options.log_outputs);
   if (outputs.size() != 1) {
-    return log_setup_fails(
-        text("--logger=capnslog supports only 1 value in '--log-outputs', got {}",
-             quoted_list(outputs)));
+    return etcd_says(text("--logger=capnslog supports only 1 value in '--log-outputs', got {}",
+                          door::quoted_list(outputs, " ")));
   }
   const std::string& output = outputs.front();
   if (output == "default" || output == "stderr" || output == "stdout") return {};
-  return log_setup_fails(text(
-      R"(unknown log-output {} (only supports "default", "stderr", "stdout"))", quoted(output)));
+  return etcd_says(text(R"(unknown log-output {} (only supports "default", "stderr", "stdout"))",
+                        quoted(output)));
 }
 
 // Why Go's reader does not take it, in its words as far as they are known; empty = it is JSON.
@@ -94,16 +80,16 @@ std::string wrong_type_in(const nlohmann::json& config) {
 Result<void> check_rotation(const EtcdOptions& options, const std::vector<std::string>& outputs) {
   const auto files = std::ranges::count_if(outputs, is_file);
   if (files > 1 || (files == 0 && outputs.size() == 1)) {
-    return log_setup_fails(
+    return etcd_says(
         "--log-outputs requires a single file path when --log-rotate-config-json is defined");
   }
   const std::string words = given_to("log-rotation-config-json", options);
   if (words.empty()) return {};
   if (const std::string fault = fault_of_json(words); !fault.empty()) {
-    return log_setup_fails("improperly formatted log rotation config: " + fault);
+    return etcd_says("improperly formatted log rotation config: " + fault);
   }
   const std::string wrong = wrong_type_in(nlohmann::json::parse(words));
-  return wrong.empty() ? Result<void>() : log_setup_fails("invalid log rotation config: " + wrong);
+  return wrong.empty() ? Result<void>() : etcd_says("invalid log rotation config: " + wrong);
 }
 
 // What cannot be written would be lost without a word.
@@ -114,10 +100,9 @@ Result<void> check_files(const std::vector<std::string>& outputs, Version versio
     const host::Descriptor file(
         ::open(output.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, kMode));
     if (file.is_open()) continue;
-    std::string why = std::strerror(errno);
-    if (!why.empty()) why.front() = static_cast<char>(std::tolower(why.front()));
+    const std::string why = door::go_error(errno);
     const std::string_view cannot = version == Version::V3_5 ? "couldn't open" : "open";
-    return log_setup_fails(text("{} sink {}: open {}: {}", cannot, quoted(output), output, why));
+    return etcd_says(text("{} sink {}: open {}: {}", cannot, quoted(output), output, why));
   }
   return {};
 }
@@ -128,24 +113,24 @@ Result<void> check_log(const EtcdOptions& options, Version version) {
   const bool is_plain =
       options.logger == "capnslog" || (options.logger.empty() && version == Version::V3_4);
   if (!is_plain && !options.logger.empty() && options.logger != "zap") {
-    return log_setup_fails(text("unknown logger option {}", quoted(options.logger)));
+    return etcd_says(text("unknown logger option {}", quoted(options.logger)));
   }
   if (is_plain && version != Version::V3_4) {
-    return log_setup_fails("--logger=capnslog is removed in v3.5");
+    return etcd_says("--logger=capnslog is removed in v3.5");
   }
   if (!is_log_level(options.log_level)) {
-    return log_setup_fails(text("unrecognized level: {}", quoted(options.log_level)));
+    return etcd_says(text("unrecognized level: {}", quoted(options.log_level)));
   }
   if (is_plain) return check_plain_log(options);
   const std::vector<std::string> outputs = split_list(options.log_outputs);
   if (outputs.size() > 1 && std::ranges::find(outputs, "default") != outputs.end()) {
-    return log_setup_fails(R"(multi logoutput for "default" is not supported yet)");
+    return etcd_says(R"(multi logoutput for "default" is not supported yet)");
   }
   if (given_to("enable-log-rotation", options) == "true") {
     if (const auto rotation = check_rotation(options, outputs); !rotation) return rotation;
   }
   if (options.log_format != "json" && options.log_format != "console") {
-    return log_setup_fails(
+    return etcd_says(
         text("unknown log format: {}, supported values json, console", options.log_format));
   }
   return check_files(outputs, version);

@@ -1,6 +1,5 @@
 #include "etcd/start_log.h"
 
-#include <initializer_list>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,35 +22,14 @@ std::string go_time(std::uint32_t millis) {
   return text("{}s", static_cast<double>(millis) / 1'000);
 }
 
-std::string json_list(const std::string& words) {
-  std::string out;
-  for (const std::string& one : split_list(words)) {
-    out += text("{}{}", out.empty() ? "" : ",", quoted(one));
-  }
-  return "[" + out + "]";
+// Of a number, or of true or false.
+std::string bare_field(std::string_view name, const auto& value) {
+  return text(R"(,"{}":{})", name, value);
 }
 
-class Fields {
- public:
-  Fields& text_of(std::string_view name, std::string_view value) {
-    return add(name, quoted(value));
-  }
-  Fields& list(std::string_view name, const std::string& value) {
-    return add(name, json_list(value));
-  }
-  Fields& flag(std::string_view name, bool value) { return add(name, value ? "true" : "false"); }
-  Fields& number(std::string_view name, std::int64_t value) { return add(name, text("{}", value)); }
-
-  const std::string& words() const { return words_; }
-
- private:
-  Fields& add(std::string_view name, const std::string& value) {
-    words_ += text(R"(,"{}":{})", name, value);
-    return *this;
-  }
-
-  std::string words_;
-};
+std::string list_field(std::string_view name, const std::string& list) {
+  return bare_field(name, door::quoted_list(split_list(list), ","));
+}
 
 std::string gates_of(const EtcdOptions& options) {
   std::string out;
@@ -71,42 +49,42 @@ std::string settings_of(const EtcdOptions& options, Version version) {
   const std::uint64_t usual_count = version >= Version::V3_6 ? 10'000 : 100'000;
   const std::uint64_t count = options.snapshot_count;
   const std::int64_t quota = options.quota_backend_bytes;
-  Fields out;
-  out.text_of("etcd-version", number_of(options))
-      .flag("member-initialized", host::folder_exists(folder + "/member"))
-      .text_of("name", options.name)
-      .text_of("data-dir", folder)
-      .text_of("wal-dir", options.wal_dir)
-      .text_of("member-dir", folder + "/member")
-      .flag("force-new-cluster", options.force_new_cluster)
-      .text_of("heartbeat-interval", go_time(options.heartbeat_interval))
-      .text_of("election-timeout", go_time(options.election_timeout))
-      .number("snapshot-count", static_cast<std::int64_t>(count == 0 ? usual_count : count))
-      .number("max-wals", static_cast<std::int64_t>(options.max_wals))
-      .number("max-snapshots", static_cast<std::int64_t>(options.max_snapshots))
-      .number("snapshot-catchup-entries", static_cast<std::int64_t>(options.catch_up_entries))
-      .list("initial-advertise-peer-urls", options.initial_advertise_peer_urls)
-      .list("listen-peer-urls", options.listen_peer_urls)
-      .list("advertise-client-urls", options.advertise_client_urls)
-      .list("listen-client-urls", options.listen_client_urls)
-      .list("listen-metrics-urls", options.listen_metrics_urls)
-      .list("cors", options.cors)
-      .list("host-whitelist", options.host_whitelist)
-      .text_of("initial-cluster", options.initial_cluster)
-      .text_of("initial-cluster-state", options.initial_cluster_state)
-      .text_of("initial-cluster-token", options.initial_cluster_token)
-      .number("quota-backend-bytes", quota == 0 ? server::Settings().store.quota_bytes : quota)
-      .number("max-request-bytes", static_cast<std::int64_t>(options.max_request_bytes))
-      .number("max-concurrent-streams", options.grpc.max_concurrent_streams)
-      .flag("pre-vote", options.pre_vote.value_or(version != Version::V3_4))
-      .flag("initial-corrupt-check", options.initial_corrupt_check)
-      .text_of("auto-compaction-mode", options.auto_compaction_mode)
-      .text_of("auto-compaction-retention", options.auto_compaction_retention);
-  if (version < Version::V3_6) return out.words();
-  out.text_of("feature-gates", gates_of(options))
-      .number("max-learners", static_cast<std::int64_t>(options.max_learners))
-      .text_of("v2-deprecation", "write-only");
-  return out.words();
+  std::string out = log_field("etcd-version", number_of(options));
+  out += bare_field("member-initialized", host::folder_exists(folder + "/member"));
+  out += log_field("name", options.name);
+  out += log_field("data-dir", folder);
+  out += log_field("wal-dir", options.wal_dir);
+  out += log_field("member-dir", folder + "/member");
+  out += bare_field("force-new-cluster", options.force_new_cluster);
+  out += log_field("heartbeat-interval", go_time(options.heartbeat_interval));
+  out += log_field("election-timeout", go_time(options.election_timeout));
+  out += bare_field("snapshot-count", count == 0 ? usual_count : count);
+  out += bare_field("max-wals", options.max_wals);
+  out += bare_field("max-snapshots", options.max_snapshots);
+  out += bare_field("snapshot-catchup-entries", options.catch_up_entries);
+  out += list_field("initial-advertise-peer-urls", options.initial_advertise_peer_urls);
+  out += list_field("listen-peer-urls", options.listen_peer_urls);
+  out += list_field("advertise-client-urls", options.advertise_client_urls);
+  out += list_field("listen-client-urls", options.listen_client_urls);
+  out += list_field("listen-metrics-urls", options.listen_metrics_urls);
+  out += list_field("cors", options.cors);
+  out += list_field("host-whitelist", options.host_whitelist);
+  out += log_field("initial-cluster", options.initial_cluster);
+  out += log_field("initial-cluster-state", options.initial_cluster_state);
+  out += log_field("initial-cluster-token", options.initial_cluster_token);
+  out +=
+      bare_field("quota-backend-bytes", quota == 0 ? server::Settings().store.quota_bytes : quota);
+  out += bare_field("max-request-bytes", options.max_request_bytes);
+  out += bare_field("max-concurrent-streams", options.grpc.max_concurrent_streams);
+  out += bare_field("pre-vote", options.pre_vote.value_or(version != Version::V3_4));
+  out += bare_field("initial-corrupt-check", options.initial_corrupt_check);
+  out += log_field("auto-compaction-mode", options.auto_compaction_mode);
+  out += log_field("auto-compaction-retention", options.auto_compaction_retention);
+  if (version < Version::V3_6) return out;
+  out += log_field("feature-gates", gates_of(options));
+  out += bare_field("max-learners", options.max_learners);
+  out += log_field("v2-deprecation", "write-only");
+  return out;
 }
 
 // A certificate does nothing for these. `whose`: "client" or "peer".
@@ -118,7 +96,7 @@ void say_ignored_certificates(const EtcdLog& log, const std::string& whose,
   const std::string_view scheme = is_peers ? "HTTP" : "http or unix";
   for (const EtcdUrl& url : *urls) {
     if (url.is_secure()) continue;
-    const std::string field = text(R"(,"{}-url":{})", whose, quoted(url.words));
+    const std::string field = log_field(whose + "-url", url.words);
     if (!tls.empty()) {
       log.say(ZapLevel::Warn, "embed",
               text("The scheme of {} url {} is HTTP while peer key/cert files are presented. "
@@ -237,7 +215,7 @@ void say_undiscovered(const EtcdLog& log, const EtcdOptions& options, const std:
   // The service's own words stand between the brackets.
   const std::size_t inner = why.find('(') + 1;
   const auto fields = [&](const std::string& error) {
-    return text(R"(,"discovery-token":{},"error":{})", quoted(token), quoted(error));
+    return log_field("discovery-token", token) + log_field("error", error);
   };
   const std::string cause = why.substr(inner, why.size() - 1 - inner);
   const auto advise = [&log](const std::string& plain, std::string_view words) {
@@ -249,12 +227,12 @@ void say_undiscovered(const EtcdLog& log, const EtcdOptions& options, const std:
             text("member {} has previously registered with discovery service token ({}).",
                  quoted(options.name), token),
             "member has been registered with discovery service",
-            text(R"(,"name":{})", quoted(options.name)) + fields(cause));
+            log_field("name", options.name) + fields(cause));
     log.say(level, "etcdmain",
             text("But etcd could not find valid cluster configuration in the given data dir ({}).",
                  data_dir_of(options)),
             "but could not find valid cluster configuration",
-            text(R"(,"data-dir":{})", quoted(data_dir_of(options))));
+            log_field("data-dir", data_dir_of(options)));
     advise("Please check the given data dir path if the previous bootstrap succeeded",
            "check data dir if previous bootstrap succeeded");
     return advise("or use a new discovery token if the previous bootstrap failed.",

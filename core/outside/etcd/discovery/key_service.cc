@@ -6,6 +6,7 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "door/messages/go_words.h"
 #include "door/peer/outgoing_line.h"
 #include "door/wire/http_text.h"
 
@@ -24,26 +25,13 @@ struct HttpPlace {
 };
 
 // As Go writes what may not stand in a path; what is written so already stays.
-std::string escaped_path(std::string_view path) {
-  std::string out;
-  for (const char one : path) {
-    const auto code = static_cast<unsigned char>(one);
-    const bool stays = code > ' ' && code < 0x7f && one != '"' && one != '<' && one != '>';
-    out += stays ? std::string(1, one) : text("%{:02X}", code);
-  }
-  return out;
+bool stays_in_path(char one) {
+  return one > ' ' && one < '\x7f' && one != '"' && one != '<' && one != '>';
 }
 
-std::string escaped_value(std::string_view value) {
-  constexpr std::string_view kPlain = "-_.~";
-  std::string out;
-  for (const char one : value) {
-    const bool is_letter = (one >= 'a' && one <= 'z') || (one >= 'A' && one <= 'Z');
-    const bool stays =
-        is_letter || (one >= '0' && one <= '9') || kPlain.find(one) != std::string_view::npos;
-    out += stays ? std::string(1, one) : text("%{:02X}", static_cast<unsigned char>(one));
-  }
-  return out;
+bool stays_in_value(char one) {
+  const bool is_letter = (one >= 'a' && one <= 'z') || (one >= 'A' && one <= 'Z');
+  return is_letter || std::string_view("0123456789-_.~").find(one) != std::string_view::npos;
 }
 
 bool has_control(std::string_view words) {
@@ -66,11 +54,7 @@ std::optional<HttpPlace> place_in(std::string_view url) {
   const std::string_view port = has_port ? "" : is_secure ? ":443" : ":80";
   const std::string_view path = url.substr(end, std::min(url.find('#'), url.size()) - end);
   return HttpPlace{.server = std::string(url.substr(0, end)) + std::string(port),
-                   .path = escaped_path(path)};
-}
-
-std::string_view host_in(std::string_view server) {
-  return server.substr(server.find("://") + 3);
+                   .path = door::percent_encoded(path, stays_in_path)};
 }
 
 KeyService::Key key_in(const Json& node) {
@@ -92,7 +76,7 @@ std::string request_for(std::string_view method, std::string_view target, const 
   const std::string type =
       body.empty() ? "" : "Content-Type: application/x-www-form-urlencoded\r\n";
   return text("{} {} HTTP/1.1\r\nHost: {}\r\nConnection: close\r\n{}Content-Length: {}\r\n\r\n{}",
-              method, target, host_in(place.server), type, body.size(), body);
+              method, target, door::without_scheme(place.server), type, body.size(), body);
 }
 
 // Of a server that can't answer now.
@@ -183,8 +167,8 @@ Result<std::vector<KeyService::Key>> KeyService::list() {
 }
 
 Result<void> KeyService::create(const std::string& name, std::string_view value) {
-  const auto answer =
-      ask("PUT", "/" + name + "?prevExist=false", "value=" + escaped_value(value), kAnswerTime);
+  const auto answer = ask("PUT", "/" + name + "?prevExist=false",
+                          "value=" + door::percent_encoded(value, stays_in_value), kAnswerTime);
   return answer ? Result<void>() : fail(answer.error());
 }
 

@@ -1,7 +1,6 @@
 #include "etcd/discovery/url_discovery.h"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <cstdint>
 #include <set>
@@ -10,6 +9,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "door/messages/go_words.h"
 #include "etcd/discovery/key_service.h"
 #include "etcd/discovery/retries.h"
 
@@ -32,15 +32,6 @@ struct Roll {
   }
 };
 
-Result<std::size_t> size_in(const KeyService::Key& key) {
-  const std::string& words = key.value;
-  std::size_t out = 0;
-  const auto read = std::from_chars(words.data(), words.data() + words.size(), out);
-  const bool is_number = read.ec == std::errc() && read.ptr == words.data() + words.size();
-  return is_number && out > 0 ? Result<std::size_t>(out)
-                              : fail(Errc::Unmapped, "discovery: size key is bad");
-}
-
 Result<Roll> look_at(KeyService& service) {
   const auto found = service.get(text("{}/size", kConfiguration));
   if (!found) {
@@ -48,8 +39,8 @@ Result<Roll> look_at(KeyService& service) {
     return is_other ? fail(Errc::Unmapped, "discovery: bad discovery endpoint")
                     : fail(found.error());
   }
-  const auto size = size_in(*found);
-  if (!size) return fail(size.error());
+  const auto size = door::whole_number<std::size_t>(found->value);
+  if (!size || *size == 0) return fail(Errc::Unmapped, "discovery: size key is bad");
   auto keys = service.list();
   if (!keys) return fail(keys.error());
   std::erase_if(*keys, [](const auto& one) { return one.name == kConfiguration; });
@@ -100,7 +91,7 @@ class Meeting {
   }
 
   void pause(const std::string& words, const Error& error) {
-    tell(true, words, text(R"(,"error":{})", quoted(error.detail)), error.detail);
+    tell(true, words, door::log_field("error", error.detail), error.detail);
     retries_.wait();
   }
 

@@ -2,13 +2,12 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <map>
 #include <optional>
 
 #include "base/text.h"
 #include "base/words/pieces.h"
-#include "etcd/input/etcd_options.h"
+#include "etcd/serving/server_process.h"
 
 namespace orrery::etcd {
 
@@ -76,11 +75,12 @@ Result<EtcdUrl> parse_url(std::string_view words) {
     return fail(Errc::WrongUse,
                 text("URL address does not have the form \"host:port\": {}", words));
   }
-  const auto read = std::from_chars(port.data(), port.data() + port.size(), out.port);
-  if (!port.empty() && (read.ec != std::errc() || read.ptr != port.data() + port.size())) {
+  const auto number = door::whole_number<std::uint16_t>(port.empty() ? "0" : port);
+  if (!number) {
     return fail(Errc::WrongUse, text("parse {}: invalid port {} after host", quoted(words),
                                      quoted(text(":{}", port))));
   }
+  out.port = *number;
   if (!parts->path.empty()) {
     return fail(Errc::WrongUse, text("URL must not contain a path: {}", words));
   }
@@ -88,6 +88,10 @@ Result<EtcdUrl> parse_url(std::string_view words) {
 }
 
 }  // namespace
+
+bool EtcdUrl::is_local() const {
+  return is_file() || is_loopback(host);
+}
 
 Result<std::vector<EtcdUrl>> parse_urls(std::string_view list) {
   std::vector<EtcdUrl> out;

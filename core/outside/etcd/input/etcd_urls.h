@@ -1,5 +1,5 @@
 // EtcdUrls: the URLs in etcd's flags.
-//   used by: etcd_flags.cc, etcd_peers.h, etcd_server_options.cc    uses: nothing of the world
+//   used by: etcd_flags.cc, etcd_peers.h, etcd_server_options.cc    uses: go_flags.h, door (acceptor.h)
 //   from: etcd pkg/types/urls.go, urlsmap.go; Go's net/url
 #pragma once
 
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "door/wire/acceptor.h"
 #include "etcd/input/go_flags.h"
 
 namespace orrery::etcd {
@@ -22,6 +23,11 @@ struct EtcdUrl {
 
   bool is_secure() const { return scheme == "https" || scheme == "unixs"; }
   bool is_file() const { return scheme == "unix" || scheme == "unixs"; }
+  // May one listen there without being told that others can reach it?
+  bool is_local() const;
+  door::SocketAddress address() const {
+    return {.host = is_file() ? "unix:" + host : host, .port = port, .is_secure = is_secure()};
+  }
 };
 
 // Of "a,b". Errors: WrongUse, in etcd's words.

@@ -132,8 +132,7 @@ Result<void> set_auth_token(const std::string& flag, door::LiveServerOptions& op
   auto key = parse_auth_token(flag);
   if (!key) return fail(key.error());
   options.token_key = std::move(*key);
-  if (options.token_key == nullptr) return {};
-  options.config.settings.users.jwt_tokens = true;
+  if (options.token_key != nullptr) options.config.settings.users.jwt_tokens = true;
   return {};
 }
 

@@ -10,15 +10,17 @@ namespace orrery::etcd {
 
 namespace {
 
-constexpr std::array kUnits{std::pair<std::string_view, std::int64_t>{"ns", 1},
-                            std::pair<std::string_view, std::int64_t>{"us", 1'000},
-                            // The micro sign, and the letter mu.
-                            std::pair<std::string_view, std::int64_t>{"\u00b5s", 1'000},
-                            std::pair<std::string_view, std::int64_t>{"\u03bcs", 1'000},
-                            std::pair<std::string_view, std::int64_t>{"ms", 1'000'000},
-                            std::pair<std::string_view, std::int64_t>{"s", 1'000'000'000},
-                            std::pair<std::string_view, std::int64_t>{"m", 60'000'000'000},
-                            std::pair<std::string_view, std::int64_t>{"h", 3'600'000'000'000}};
+constexpr auto kUnits = std::to_array<std::pair<std::string_view, std::int64_t>>({
+    {"ns", 1},
+    {"us", 1'000},
+    // The micro sign, and the letter mu.
+    {"\u00b5s", 1'000},
+    {"\u03bcs", 1'000},
+    {"ms", 1'000'000},
+    {"s", 1'000'000'000},
+    {"m", 60'000'000'000},
+    {"h", 3'600'000'000'000},
+});
 
 // Takes "1.5" and the unit behind it from the front.
 std::optional<double> take_part(std::string_view& words) {

@@ -17,39 +17,6 @@ sigset_t ending_signals() {
   return out;
 }
 
-// Stops the door when the process is asked to end.
-class SignalWatch {
- public:
-  explicit SignalWatch(door::LiveServer& door)
-      : thread_([this, &door] {
-          const sigset_t signals = ending_signals();
-          const timespec look = {.tv_sec = 0, .tv_nsec = 200'000'000};
-          while (!over_) {
-            const int signal = ::sigtimedwait(&signals, nullptr, &look);
-            if (signal <= 0) continue;
-            seen_ = signal;
-            door.stop();
-            return;
-          }
-        }) {}
-
-  SignalWatch(const SignalWatch&) = delete;
-  SignalWatch& operator=(const SignalWatch&) = delete;
-
-  // 0 = none has come.
-  int seen() const { return seen_; }
-
-  ~SignalWatch() {
-    over_ = true;
-    thread_.join();
-  }
-
- private:
-  std::atomic<bool> over_ = false;
-  std::atomic<int> seen_ = 0;
-  std::thread thread_;
-};
-
 }  // namespace
 
 bool is_loopback(const std::string& host) {
@@ -68,9 +35,19 @@ void hold_back_signals() {
 }
 
 Result<int> run_until_signal(door::LiveServer& door) {
-  const SignalWatch watch(door);
+  std::atomic<int> seen = 0;
+  const std::jthread watch([&](const std::stop_token& over) {
+    const sigset_t signals = ending_signals();
+    const timespec look = {.tv_sec = 0, .tv_nsec = 200'000'000};
+    while (!over.stop_requested()) {
+      const int signal = ::sigtimedwait(&signals, nullptr, &look);
+      if (signal <= 0) continue;
+      seen = signal;
+      return door.stop();
+    }
+  });
   if (const auto served = door.run(); !served) return fail(served.error());
-  return watch.seen();
+  return seen.load();
 }
 
 }  // namespace orrery::etcd

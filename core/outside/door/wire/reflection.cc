@@ -16,11 +16,10 @@ namespace orrery::door {
 namespace {
 
 constexpr std::size_t kMostRequest = 4'096;
-constexpr int kDeepest = 32;  // messages in one another
 
 // The numbers of fields, as descriptor.proto and reflection.proto have them.
 namespace file_field {
-constexpr std::uint64_t kName = 1, kPackage = 2, kNeeds = 3, kMessage = 4, kEnum = 5, kService = 6;
+constexpr std::uint64_t kPackage = 2, kNeeds = 3, kMessage = 4, kEnum = 5, kService = 6;
 }
 namespace message_field {
 constexpr std::uint64_t kField = 2, kMessage = 3, kEnum = 4, kOneof = 8;
@@ -35,18 +34,20 @@ constexpr unsigned kHost = 1, kRequest = 2, kFiles = 4, kExtensions = 5, kServic
 constexpr std::uint64_t kValues = 2;   // of an enum
 constexpr std::uint64_t kMethods = 2;  // of a service
 
-std::string joined(const std::string& scope, std::string_view name) {
-  return scope.empty() ? std::string(name) : text("{}.{}", scope, name);
+// The values of one field of a message.
+std::vector<BytesView> all_in(BytesView message, std::uint64_t number) {
+  std::vector<BytesView> out;
+  for (FieldReader reader(message); !reader.at_end();) {
+    const Field field = reader.next();
+    if (field.number == number) out.push_back(field.bytes);
+  }
+  return out;
 }
 
-// What every descriptor but a file's says first.
-std::string_view name_in(BytesView descriptor) {
-  FieldReader reader(descriptor);
-  while (!reader.at_end()) {
-    const Field field = reader.next();
-    if (field.number == 1) return field.bytes;
-  }
-  return {};
+// Every descriptor says its name first.
+std::string name_in(BytesView descriptor, std::uint64_t number = 1) {
+  const std::vector<BytesView> all = all_in(descriptor, number);
+  return all.empty() ? "" : std::string(all.front());
 }
 
 Bytes with_bytes(unsigned number, BytesView bytes) {
@@ -65,12 +66,8 @@ Bytes error_response(GrpcCode code, const std::string& words) {
 }  // namespace
 
 Reflection::Reflection(BytesView descriptor_set) {
-  FieldReader reader(descriptor_set);
-  while (!reader.at_end()) {
-    const Field field = reader.next();
-    if (field.number == 1) read_file(field.bytes);
-  }
-  check(!reader.broken(), "a set of descriptors can be read");
+  for (const BytesView file : all_in(descriptor_set, 1)) read_file(file);
+  check(!services_.empty(), "a set of descriptors can be read");
   std::ranges::sort(services_);
 }
 
@@ -80,61 +77,42 @@ const Reflection& Reflection::of_the_door() {
 }
 
 void Reflection::read_file(BytesView descriptor) {
-  std::string name;
-  std::string package;
-  File file{.descriptor = Bytes(descriptor), .needs = {}};
-  FieldReader heads(descriptor);
-  while (!heads.at_end()) {
-    const Field field = heads.next();
-    if (field.number == file_field::kName) name = field.bytes;
-    if (field.number == file_field::kPackage) package = field.bytes;
-    if (field.number == file_field::kNeeds) file.needs.emplace_back(field.bytes);
-  }
-  files_.insert_or_assign(name, std::move(file));
-  FieldReader parts(descriptor);
-  while (!parts.at_end()) {
-    const Field field = parts.next();
-    if (field.number == file_field::kMessage) read_message(package, field.bytes, name, 0);
-    if (field.number == file_field::kEnum) read_enum(package, field.bytes, name);
-    if (field.number != file_field::kService) continue;
-    const std::string service = joined(package, name_in(field.bytes));
-    symbols_[service] = name;
-    read_names(service, field.bytes, kMethods, name);
-    services_.push_back(service);
+  const std::string file = name_in(descriptor);
+  const std::string package = name_in(descriptor, file_field::kPackage);
+  const std::vector<BytesView> needs = all_in(descriptor, file_field::kNeeds);
+  files_[file] = {.descriptor = Bytes(descriptor), .needs = {needs.begin(), needs.end()}};
+  for (const BytesView one : all_in(descriptor, file_field::kMessage))
+    read_message(package, one, file);
+  for (const BytesView one : all_in(descriptor, file_field::kEnum)) read_enum(package, one, file);
+  for (const BytesView service : all_in(descriptor, file_field::kService)) {
+    services_.push_back(add_symbol(package, service, file));
+    for (const BytesView one : all_in(service, kMethods)) add_symbol(services_.back(), one, file);
   }
 }
 
-void Reflection::read_message(const std::string& scope, BytesView message, const std::string& file,
-                              int depth) {
-  check(depth < kDeepest, "messages do not nest for ever");
-  const std::string name = joined(scope, name_in(message));
-  messages_.insert(name);
+std::string Reflection::add_symbol(const std::string& scope, BytesView descriptor,
+                                   const std::string& file) {
+  std::string name = (scope.empty() ? "" : scope + ".") + name_in(descriptor);
   symbols_[name] = file;
-  read_names(name, message, message_field::kField, file);
-  read_names(name, message, message_field::kOneof, file);
-  FieldReader reader(message);
-  while (!reader.at_end()) {
-    const Field field = reader.next();
-    if (field.number == message_field::kMessage) read_message(name, field.bytes, file, depth + 1);
-    if (field.number == message_field::kEnum) read_enum(name, field.bytes, file);
-  }
+  return name;
 }
 
-// The names in a list of a descriptor's.
-void Reflection::read_names(const std::string& scope, BytesView descriptor, std::uint64_t list,
-                            const std::string& file) {
-  FieldReader reader(descriptor);
-  while (!reader.at_end()) {
-    const Field field = reader.next();
-    if (field.number == list) symbols_[joined(scope, name_in(field.bytes))] = file;
-  }
+void Reflection::read_message(const std::string& scope, BytesView message,
+                              const std::string& file) {
+  const std::string name = add_symbol(scope, message, file);
+  messages_.insert(name);
+  for (const BytesView one : all_in(message, message_field::kField)) add_symbol(name, one, file);
+  for (const BytesView one : all_in(message, message_field::kOneof)) add_symbol(name, one, file);
+  for (const BytesView one : all_in(message, message_field::kMessage))
+    read_message(name, one, file);
+  for (const BytesView one : all_in(message, message_field::kEnum)) read_enum(name, one, file);
 }
 
 // An enum's values stand beside it, as in C.
 void Reflection::read_enum(const std::string& scope, BytesView descriptor,
                            const std::string& file) {
-  symbols_[joined(scope, name_in(descriptor))] = file;
-  read_names(scope, descriptor, kValues, file);
+  add_symbol(scope, descriptor, file);
+  for (const BytesView one : all_in(descriptor, kValues)) add_symbol(scope, one, file);
 }
 
 std::string Reflection::file_of(std::string_view symbol) const {

@@ -42,10 +42,9 @@ class Reflection {
   };
 
   void read_file(BytesView descriptor);
-  void read_message(const std::string& scope, BytesView message, const std::string& file,
-                    int depth);
-  void read_names(const std::string& scope, BytesView descriptor, std::uint64_t list,
-                  const std::string& file);
+  // Gives its full name.
+  std::string add_symbol(const std::string& scope, BytesView descriptor, const std::string& file);
+  void read_message(const std::string& scope, BytesView message, const std::string& file);
   void read_enum(const std::string& scope, BytesView descriptor, const std::string& file);
   Bytes files_response(const std::string& name) const;
   Bytes response_to(std::uint64_t asked, BytesView about) const;

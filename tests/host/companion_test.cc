@@ -65,6 +65,25 @@ TEST_F(Companions, AreEndedWhenTheyComputeWaitOrTalkTooLong) {
             ProcessEnd::Talked);
 }
 
+TEST_F(Companions, HaveTheirLimitsWhateverTheyDoWithTheirStreams) {
+  const Companion::Limits little_time{.cpu_ms = 40, .idle_ms = 20'000};
+
+  for (const char* script : {"while :; do echo here >&2; done", "exec 2>&-; while :; do :; done",
+                             "exec >&-; while :; do :; done"}) {
+    EXPECT_EQ(shell(script, little_time).ask("a\n", 1).how, ProcessEnd::OutOfTime) << script;
+  }
+}
+
+TEST_F(Companions, MayEndBetweenTwoQuestions) {
+  Companion one = shell("read -r line; exec <&-; echo once; exit 3");
+  ASSERT_EQ(one.ask("a\n", 1).lines.size(), 1U);
+
+  const Companion::Answers end = one.ask("b\n", 1);
+
+  EXPECT_TRUE(end.has_ended);
+  EXPECT_EQ(end.status, 3);
+}
+
 TEST_F(Companions, WriteNoFileAndStartNobody) {
   const std::string file = ::testing::TempDir() + "/companion";
   std::filesystem::remove(file);

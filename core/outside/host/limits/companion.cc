@@ -55,6 +55,7 @@ Result<Companion> Companion::start(const std::vector<std::string>& words, const 
   if (!process) return fail(process.error());
   Companion out(std::move(*process), limits);
   out.to_ = std::move(asked.to);
+  out.its_input_ = std::move(asked.from);
   out.from_ = std::move(said.from);
   out.beside_ = std::move(beside.from);
   for (const Descriptor* end : {&out.to_, &out.from_, &out.beside_})
@@ -74,11 +75,10 @@ bool Companion::take_lines(Answers& out, std::size_t count) {
   return out.lines.size() == count;
 }
 
-Companion::Answers Companion::ended(Answers out, ProcessEnd how) {
+Companion::Answers Companion::ended(Answers out, ProcessEnd how, int status) {
   out.has_ended = true;
   out.how = how;
   if (how == ProcessEnd::Exited) {
-    const int status = process_.wait();
     out.how = WIFSIGNALED(status) ? ProcessEnd::Crashed : ProcessEnd::Exited;
     out.status = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status);
   }
@@ -93,7 +93,8 @@ Companion::Answers Companion::ask(std::string_view lines, std::size_t count) {
   constexpr int kPatience = 20;  // units: ms
   Answers out;
   std::uint64_t alive = milliseconds_of(CLOCK_MONOTONIC);
-  std::uint64_t before = 0;  // what it had computed when the last answer came
+  std::uint64_t looked = alive;  // at its limits
+  std::uint64_t before = 0;      // what it had computed when the last answer came
   std::uint64_t known = 0;
   bool has_waited = false;
   std::size_t had = 0;
@@ -107,18 +108,22 @@ Companion::Answers Companion::ask(std::string_view lines, std::size_t count) {
     std::array<pollfd, 3> streams{pollfd{from_.number(), POLLIN, 0},
                                   pollfd{beside_.number(), POLLIN, 0},
                                   pollfd{to_.number(), POLLOUT, 0}};
-    const int ready = ::poll(streams.data(), lines.empty() ? 2 : 3, kPatience);
+    const int ready =
+        ::poll(streams.data(), lines.empty() ? 2 : 3, from_.is_open() ? kPatience : 1);
     if (streams[1].revents != 0) {
-      (void)read_more(beside_, out.beside);
+      if (!read_more(beside_, out.beside)) beside_.close();
       if (out.beside.size() > 2 * kBeside) out.beside.erase(0, out.beside.size() - kBeside);
     }
-    if (streams[0].revents != 0 && !read_more(from_, unread_)) {
+    if (streams[0].revents != 0 && !read_more(from_, unread_)) from_.close();
+    // Who has closed its output may run on.
+    if (const auto status = from_.is_open() ? std::nullopt : process_.status()) {
       (void)take_lines(out, count);
-      return ended(std::move(out), ProcessEnd::Exited);
+      return ended(std::move(out), ProcessEnd::Exited, *status);
     }
-    if (ready > 0 && out.lines.size() == had) continue;
-    // Only what it computes counts: on a busy machine it may have had to stand in line.
     const std::uint64_t now = milliseconds_of(CLOCK_MONOTONIC);
+    if (ready > 0 && out.lines.size() == had && now - looked < kPatience) continue;
+    looked = now;
+    // Only what it computes counts: on a busy machine it may have had to stand in line.
     const std::uint64_t spent = process_.computed();
     if (!has_waited || out.lines.size() != had) before = spent;
     if (spent != known || out.lines.size() != had) alive = now;

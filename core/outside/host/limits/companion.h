@@ -44,10 +44,11 @@ class Companion {
   Companion(Child process, const Limits& limits) : process_(std::move(process)), limits_(limits) {}
 
   bool take_lines(Answers& out, std::size_t count);
-  Answers ended(Answers out, ProcessEnd how);
+  Answers ended(Answers out, ProcessEnd how, int status = 0);
 
   Child process_;
   Descriptor to_;
+  Descriptor its_input_;  // the other end of that: a pipe that nobody holds raises SIGPIPE
   Descriptor from_;
   Descriptor beside_;
   Limits limits_;

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "datadir/identity.h"
 #include "door/client/grpc_client.h"
-#include "door/messages/go_words.h"
 #include "etcd/discovery/retries.h"
 #include "etcd/input/etcd_urls.h"
 #include "host/files.h"
@@ -65,7 +65,7 @@ class Registry {
     const auto found = get({.key = Blob(folder_ + "/_config/size"), .range_end = {}});
     if (!found) return fail(found.error());
     if (found->kvs.empty()) return no_place("discovery: size key not found");
-    const auto size = door::whole_number<std::int64_t>(found->kvs.front().value.view());
+    const auto size = whole_number<std::int64_t>(found->kvs.front().value.view());
     if (!size || *size <= 0) return no_place("discovery: size key is bad");
     return static_cast<std::size_t>(*size);
   }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "etcd/input/flag_rows.h"
 #include "etcd/input/settings_file.h"
 
@@ -127,11 +128,11 @@ std::string_view json_kind(SettingKind kind) {
 bool fits(GoType type, std::string_view number) {
   switch (type) {
     case GoType::Uint:
-    case GoType::Uint64: return door::whole_number<std::uint64_t>(number).has_value();
-    case GoType::Uint32: return door::whole_number<std::uint32_t>(number).has_value();
+    case GoType::Uint64: return whole_number(number).has_value();
+    case GoType::Uint32: return whole_number<std::uint32_t>(number).has_value();
     case GoType::Int:
     case GoType::Int64:
-    case GoType::Time: return door::whole_number<std::int64_t>(number).has_value();
+    case GoType::Time: return whole_number<std::int64_t>(number).has_value();
     case GoType::Text:
     case GoType::Switch:
     case GoType::List: return false;

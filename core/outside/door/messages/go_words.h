@@ -1,10 +1,8 @@
-// GoWords: errors, lists, times, numbers and the fields of a log's line, as a program in Go writes and reads them.
+// GoWords: errors, lists, times and the fields of a log's line, as a program in Go writes them.
 //   used by: door, etcd    uses: base/text.h
 #pragma once
 
-#include <charconv>
 #include <ctime>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,14 +21,5 @@ std::string utc_text(std::time_t time, const char* form);
 std::string percent_encoded(std::string_view words, bool (*stays)(char one));
 // ,"name":"value" of zap's JSON.
 std::string log_field(std::string_view name, std::string_view value);
-
-// None = it is none of this type, or something else stands behind it.
-template <class Number>
-std::optional<Number> whole_number(std::string_view words, int base = 10) {
-  Number out{};
-  const char* end = words.data() + words.size();
-  const auto read = std::from_chars(words.data(), end, out, base);
-  return read.ec == std::errc() && read.ptr == end ? std::optional(out) : std::nullopt;
-}
 
 }  // namespace orrery::door

@@ -1,11 +1,11 @@
 #include "door/peer/clock_page.h"
 
-#include <charconv>
 #include <ctime>
 #include <string_view>
 
 #include "base/json.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "door/messages/go_words.h"
 
 namespace orrery::door {
@@ -37,10 +37,8 @@ nanoseconds take_fraction(std::string_view& words) {
 std::optional<seconds> zone_of(std::string_view words) {
   if (words == "Z") return seconds(0);
   if (words.size() != 6 || (words[0] != '+' && words[0] != '-') || words[3] != ':') return {};
-  int hours = 0;
-  int minutes = 0;
-  (void)std::from_chars(words.data() + 1, words.data() + 3, hours);
-  (void)std::from_chars(words.data() + 4, words.data() + 6, minutes);
+  const int hours = leading_number<int>(words.substr(1, 2));
+  const int minutes = leading_number<int>(words.substr(4, 2));
   const seconds out(3'600 * hours + 60 * minutes);
   return words[0] == '+' ? out : -out;
 }

@@ -1,10 +1,10 @@
 #include "door/peer/outgoing_line.h"
 
-#include <charconv>
 #include <string_view>
 #include <utility>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 
 namespace orrery::door {
 
@@ -15,10 +15,8 @@ constexpr auto kSilence = std::chrono::seconds(5);  // etcd: ConnReadTimeout
 
 // Of "HTTP/1.1 200 OK"; 0 = it is none.
 int status_of(std::string_view head) {
-  int out = 0;
   if (!head.starts_with("HTTP/1.") || head.size() < 12) return 0;
-  const auto read = std::from_chars(head.data() + 9, head.data() + 12, out);
-  return read.ec == std::errc() ? out : 0;
+  return leading_number<int>(head.substr(9, 3));
 }
 
 std::string stream_request(const PeerIdentity& self, const std::string& url, StreamKind kind,

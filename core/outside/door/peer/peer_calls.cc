@@ -5,8 +5,8 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "datadir/identity.h"
-#include "door/messages/go_words.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 #include "proto/wire.h"
@@ -227,7 +227,7 @@ std::optional<rpc::Request> request_in(const PeerRequest& asked) {
         rpc::MaintenanceRequest(rpc::HashKVRequest{has_one ? revision->get<std::int64_t>() : 0}));
   }
   if (!asked.path.starts_with(kPromotion)) return std::nullopt;
-  const auto id = whole_number<std::uint64_t>(asked.path.substr(kPromotion.size()));
+  const auto id = whole_number(asked.path.substr(kPromotion.size()));
   if (!id) return std::nullopt;
   return rpc::Request(rpc::ClusterRequest(rpc::MemberPromoteRequest{NodeId(*id)}));
 }

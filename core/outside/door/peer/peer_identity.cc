@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "door/messages/go_words.h"
+#include "base/words/pieces.h"
 #include "door/wire/http_text.h"
 
 namespace orrery::door {
@@ -37,7 +37,7 @@ std::string id_text(NodeId id) {
 }
 
 std::optional<std::uint64_t> read_id(std::string_view words) {
-  return whole_number<std::uint64_t>(words, 16);
+  return whole_number(words, 16);
 }
 
 bool is_older(std::string_view version, std::string_view than) {

@@ -4,7 +4,7 @@
 
 #include "auth/certificate_user.h"
 #include "base/text.h"
-#include "door/messages/go_words.h"
+#include "base/words/pieces.h"
 #include "door/messages/range_parts.h"
 #include "door/wire/grpc_frame.h"
 #include "door/wire/reflection.h"

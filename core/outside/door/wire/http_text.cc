@@ -81,7 +81,7 @@ HttpBody::HttpBody(std::string_view head, bool is_answer) {
     way_ = Way::Chunks;
     state_ = State::Size;
   } else if (!length.empty()) {
-    const auto size = whole_number<std::uint64_t>(length);
+    const auto size = whole_number(length);
     is_broken_ = !size;
     left_ = size.value_or(0);
     state_ = left_ == 0 ? State::Over : State::Data;
@@ -100,7 +100,7 @@ bool HttpBody::take_size(std::string& from) {
     return false;
   }
   const std::string_view line = std::string_view(from).substr(0, end);
-  const auto size = whole_number<std::uint64_t>(line.substr(0, line.find(';')), 16);
+  const auto size = whole_number(line.substr(0, line.find(';')), 16);
   is_broken_ = !size;
   left_ = size.value_or(0);
   state_ = left_ == 0 ? State::Trailer : State::Data;

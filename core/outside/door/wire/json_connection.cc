@@ -10,7 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
-#include "door/messages/go_words.h"
+#include "base/words/pieces.h"
 #include "door/wire/grpc_frame.h"
 #include "door/wire/http_text.h"
 

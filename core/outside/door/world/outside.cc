@@ -8,6 +8,7 @@
 #include <unistd.h>
 #include <utility>
 
+#include "datadir/dump.h"
 #include "disk/disk.h"
 #include "door/messages/http_pages.h"
 #include "server/release/release.h"
@@ -237,7 +238,7 @@ std::vector<sim::Arrive> Outside::take(const sim::World& world) {
     out.push_back(arrival(from, Channel::Snapshot,
                           Shared<server::SnapshotPost>({.transfer = one.ticket,
                                                         .message = std::move(one.message),
-                                                        .db = server::in_blocks(one.db)})));
+                                                        .db = datadir::blocks_of(one.db)})));
   }
   for (const PeerNews::Page& page : news.pages) {
     if (auto one = arrival_of(page, world)) out.push_back(std::move(*one));

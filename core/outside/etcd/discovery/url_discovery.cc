@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "door/messages/go_words.h"
 #include "etcd/discovery/key_service.h"
 #include "etcd/discovery/retries.h"
@@ -39,7 +40,7 @@ Result<Roll> look_at(KeyService& service) {
     return is_other ? fail(Errc::Unmapped, "discovery: bad discovery endpoint")
                     : fail(found.error());
   }
-  const auto size = door::whole_number<std::size_t>(found->value);
+  const auto size = whole_number<std::size_t>(found->value);
   if (!size || *size == 0) return fail(Errc::Unmapped, "discovery: size key is bad");
   auto keys = service.list();
   if (!keys) return fail(keys.error());

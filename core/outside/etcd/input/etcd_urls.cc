@@ -75,7 +75,7 @@ Result<EtcdUrl> parse_url(std::string_view words) {
     return fail(Errc::WrongUse,
                 text("URL address does not have the form \"host:port\": {}", words));
   }
-  const auto number = door::whole_number<std::uint16_t>(port.empty() ? "0" : port);
+  const auto number = whole_number<std::uint16_t>(port.empty() ? "0" : port);
   if (!number) {
     return fail(Errc::WrongUse, text("parse {}: invalid port {} after host", quoted(words),
                                      quoted(text(":{}", port))));

@@ -19,6 +19,7 @@
 
 #include "base/result.h"
 #include "base/strong.h"
+#include "base/words/pieces.h"
 #include "door/messages/go_words.h"
 
 namespace orrery::etcd {
@@ -84,7 +85,7 @@ std::optional<T> parse_go_number(std::string_view words) {
   const std::string_view digits = words.substr(is_negative || words.starts_with('+') ? 1 : 0);
   const bool is_hex = digits.starts_with("0x") || digits.starts_with("0X");
   const std::string plain = (is_negative ? "-" : "") + std::string(digits.substr(is_hex ? 2 : 0));
-  return door::whole_number<T>(plain, is_hex ? 16 : 10);
+  return whole_number<T>(plain, is_hex ? 16 : 10);
 }
 
 // "1", "true", "F": as strconv.ParseBool.

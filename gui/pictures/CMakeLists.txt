@@ -1,6 +1,6 @@
 # Pictures of a world, as plain values. Whoever shows them paints them: the window, or a browser. No Qt here.
 add_library(orrery_pictures STATIC
-  base/icon.cc base/ink.cc base/motion.cc base/part_words.cc base/picture.cc base/ruler.cc base/sheet.cc
+  base/brush.cc base/icon.cc base/ink.cc base/motion.cc base/part_words.cc base/picture.cc base/ruler.cc base/sheet.cc
   base/words.cc base/wrap.cc
   facts/checks.cc facts/claim_lights.cc facts/describe.cc facts/disk_rows.cc facts/disk_words.cc facts/find.cc
   facts/inspect.cc facts/inspect_disk.cc facts/origin.cc facts/page_rows.cc facts/samples.cc facts/step_index.cc
@@ -15,7 +15,7 @@ add_library(orrery_pictures STATIC
   views/key_index_view.cc views/leases_view.cc views/member_card.cc views/members_table_view.cc
   views/old_watch_view.cc views/pages_view.cc views/partition_view.cc views/picture_rows.cc views/programs_view.cc views/raft_logs_view.cc
   views/revisions_view.cc views/series_view.cc views/timeline_view.cc views/watchers_view.cc
-  inside/after_crash.cc inside/flow_words.cc inside/holdings.cc inside/makers.cc inside/storage_brush.cc
+  inside/after_crash.cc inside/flow_words.cc inside/holdings.cc inside/makers.cc
   inside/storage_picture.cc inside/storage_plan.cc
   time/fork.cc time/history_picture.cc time/history_plan.cc time/landmarks.cc time/opened.cc time/overview_picture.cc time/parted_picture.cc time/traffic.cc
   time/traffic_picture.cc)

@@ -18,7 +18,6 @@ class Point {
   constexpr double x() const { return x_; }
   constexpr double y() const { return y_; }
   constexpr void set_x(double x) { x_ = x; }
-  constexpr void set_y(double y) { y_ = y; }
   constexpr bool is_null() const { return x_ == 0 && y_ == 0; }
 
   constexpr Point& operator+=(Point by) { return *this = *this + by; }
@@ -69,6 +68,10 @@ class Rect {
       : Rect(corner.x(), corner.y(), size.width(), size.height()) {}
   constexpr Rect(Point from, Point to)
       : Rect(from.x(), from.y(), to.x() - from.x(), to.y() - from.y()) {}
+  // The square that holds a circle.
+  static constexpr Rect around(Point centre, double radius) {
+    return {centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius};
+  }
 
   constexpr double x() const { return x_; }
   constexpr double y() const { return y_; }
@@ -89,7 +92,6 @@ class Rect {
   constexpr bool empty() const { return width_ <= 0 || height_ <= 0; }
 
   // One side goes there, the others stay.
-  constexpr void set_left(double x) { *this = {Point(x, top()), bottom_right()}; }
   constexpr void set_right(double x) { width_ = x - x_; }
   constexpr void set_bottom(double y) { height_ = y - y_; }
   constexpr void set_width(double width) { width_ = width; }

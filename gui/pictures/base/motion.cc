@@ -171,12 +171,11 @@ Picture ringed(const Picture& before, const Picture& now) {
     if (part.quiet || found == shown.end()) continue;
     const auto known = old.find(part.name);
     if (known != old.end() && same(known->second, found->second)) continue;
-    Shape ring{.kind = Shape::Kind::Round,
-               .at = around(found->second).adjusted(-4, -4, 4, 4),
-               .pen = Ink::Accent,
-               .width = 2};
-    ring.radius = 8;
-    out.shapes.push_back(std::move(ring));
+    out.shapes.push_back({.kind = Shape::Kind::Round,
+                          .at = around(found->second).adjusted(-4, -4, 4, 4),
+                          .pen = Ink::Accent,
+                          .width = 2,
+                          .radius = 8});
   }
   return out;
 }

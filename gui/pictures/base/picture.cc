@@ -28,8 +28,21 @@ void Picture::box(const Rect& at, Ink fill, Ink pen) {
   add({.kind = Shape::Kind::Box, .at = at, .fill = fill, .pen = pen});
 }
 
-void Picture::round(const Rect& at, Ink fill, Ink pen, double width) {
-  add({.kind = Shape::Kind::Round, .at = at, .fill = fill, .pen = pen, .width = width});
+void Picture::round(const Rect& at, Ink fill, Ink pen, double width, double radius) {
+  add({.kind = Shape::Kind::Round,
+       .at = at,
+       .fill = fill,
+       .pen = pen,
+       .width = width,
+       .radius = radius});
+}
+
+void Picture::circle(Point centre, double radius, Ink fill, Ink pen, double width) {
+  add({.kind = Shape::Kind::Ellipse,
+       .at = Rect::around(centre, radius),
+       .fill = fill,
+       .pen = pen,
+       .width = width});
 }
 
 void Picture::line(Point from, Point to, Ink pen, double width, bool dashed) {
@@ -50,9 +63,14 @@ void Picture::words(const Rect& at, const std::string& words, Ink pen, Face face
        .align = align});
 }
 
+void Picture::say(const Rect& at, const std::string& said, Ink pen, Face face) {
+  words(at, said, pen, face);
+  item({.area = at, .name = said});
+}
+
 void Picture::icon(Icon icon, Point centre, double side, Ink pen, double width) {
   add({.kind = Shape::Kind::Icon,
-       .at = Rect(centre - Point(side, side) / 2, Size(side, side)),
+       .at = Rect::around(centre, side / 2),
        .pen = pen,
        .width = width,
        .icon = icon});
@@ -85,6 +103,10 @@ std::string glyph(Change change) {
     case Change::Removed: return "-";
   }
   return {};
+}
+
+std::string with_glyph(Change change, const std::string& words) {
+  return change == Change::Same ? words : glyph(change) + " " + words;
 }
 
 Ink tint(Change change) {

@@ -104,10 +104,13 @@ struct Picture {
   std::vector<ShapeGroup> parts = {};
 
   void box(const Rect& at, Ink fill, Ink pen = Ink::None);
-  void round(const Rect& at, Ink fill, Ink pen = Ink::None, double width = 1);
+  void round(const Rect& at, Ink fill, Ink pen = Ink::None, double width = 1, double radius = 4);
+  void circle(Point centre, double radius, Ink fill, Ink pen = Ink::None, double width = 1);
   void line(Point from, Point to, Ink pen, double width = 1, bool dashed = false);
   void words(const Rect& at, const std::string& words, Ink pen = Ink::Text,
              Face face = Face::Normal, Align align = Align::Left);
+  // Words that are a thing to point at, too.
+  void say(const Rect& at, const std::string& said, Ink pen, Face face = Face::Normal);
   void icon(Icon icon, Point centre, double side, Ink pen, double width = 1.6);
   void add(Shape shape);
   void item(Item item) { items.push_back(std::move(item)); }
@@ -123,6 +126,8 @@ struct Picture {
 // What changed between two worlds: a glyph and a tint, the same in every view.
 enum class Change : std::uint8_t { Same, Added, Changed, Removed };
 std::string glyph(Change change);
+// "+ hello"; what is the same has none.
+std::string with_glyph(Change change, const std::string& words);
 Ink tint(Change change);
 
 template <class T>

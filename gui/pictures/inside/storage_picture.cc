@@ -2,15 +2,15 @@
 
 #include <algorithm>
 
+#include "gui/pictures/base/brush.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/inside/flow_words.h"
-#include "gui/pictures/inside/storage_brush.h"
 #include "gui/pictures/inside/storage_plan.h"
 
 namespace orrery::pictures {
 namespace {
 
-using Look = StorageBrush::Look;
+using Look = Brush::Look;
 
 class StorageArtist {
  public:
@@ -85,8 +85,8 @@ class StorageArtist {
   // -- what is around
 
   void draw_bands() {
-    brush_.band(plan_.memory, Ink::Page);
-    brush_.band(plan_.disk, Ink::Faint);
+    brush_.picture().round(plan_.memory, Ink::Page, Ink::None, 1, 12);
+    brush_.picture().round(plan_.disk, Ink::Faint, Ink::None, 1, 12);
     const std::string title = run_ == nullptr ? text("{} is down: its memory is gone", name_)
                               : is_ghost()    ? "Memory: all of it would be gone"
                                               : "Memory";
@@ -176,7 +176,9 @@ class StorageArtist {
     const std::uint64_t end = std::min(held_.log.committed, held_.log.last);
     const double right = end >= first_ ? cell_at(end, 0).right() : plan_.log + fold_;
     brush_.begin(name_ + " committed");
-    brush_.committed(plan_.log, right, plan_.log_top + plan_.px(36));
+    const Rect line(plan_.log, plan_.log_top + plan_.px(36), std::max(right - plan_.log, 0.0),
+                    plan_.px(4));
+    brush_.picture().round(line, Ink::Good, Ink::None, 1, 2);
   }
 
   void draw_log_file() {
@@ -340,7 +342,7 @@ class StorageArtist {
   const server::Running* run_;  // null = it is down
   std::string name_;
   StoragePlan plan_;
-  StorageBrush brush_;
+  Brush brush_;
   Holdings held_;
   std::uint64_t first_ = 1;  // entry that has a cell; those before it are folded into one
   double fold_ = 0;          // width of that

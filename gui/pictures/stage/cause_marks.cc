@@ -33,14 +33,10 @@ void draw_cause_marks(Easel& easel) {
   for (const StageMark& mark : easel.view.marks) {
     const auto centre = place_of_mark(easel, mark.at, taken[mark.at]++, side);
     if (!centre) continue;
-    const Rect area(centre->x() - side / 2, centre->y() - side / 2, side, side);
     easel.picture.begin({.name = text("cause {}", mark.number)});
-    easel.picture.add({.kind = Shape::Kind::Ellipse,
-                       .at = area,
-                       .fill = mark.is_chosen ? Ink::Accent : Ink::Card,
-                       .pen = Ink::Accent,
-                       .width = 2});
-    easel.picture.words(area, std::to_string(mark.number),
+    easel.picture.circle(*centre, side / 2, mark.is_chosen ? Ink::Accent : Ink::Card, Ink::Accent,
+                         2);
+    easel.picture.words(Rect::around(*centre, side / 2), std::to_string(mark.number),
                         mark.is_chosen ? Ink::OnAccent : Ink::Accent, easel.small_strong(),
                         Align::Centre);
   }

@@ -15,13 +15,7 @@ class ClientArtist {
     const Ref ref{.kind = Ref::Kind::Client, .number = no_};
     const bool chosen = easel_.is_selected(ref);
     easel_.picture.begin({.name = card_.name + " card"});
-    Shape frame{.kind = Shape::Kind::Round,
-                .at = at_,
-                .fill = Ink::Card,
-                .pen = chosen ? Ink::Accent : Ink::Line,
-                .width = chosen ? 2.0 : 1.0};
-    frame.radius = 10;
-    easel_.picture.add(std::move(frame));
+    easel_.picture.round(at_, Ink::Card, chosen ? Ink::Accent : Ink::Line, chosen ? 2 : 1, 10);
     easel_.picture.item({.area = at_, .name = card_.full, .ref = ref});
     easel_.taken.push_back(at_);
     if (easel_.plan.is_slim) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "gui/pictures/base/brush.h"
 #include "gui/pictures/base/ruler.h"
 #include "gui/pictures/stage/cast.h"
 #include "gui/pictures/stage/plan.h"
@@ -59,6 +60,7 @@ struct Easel {
   std::optional<Point> place_of(const server::Address& address) const;
   bool is_selected(const Ref& ref) const { return scene.selected == ref; }
 
+  Brush brush() { return {picture, scene.metrics}; }
   // Words from x on, around the height y; gives where they end.
   double write(Point from, const std::string& words, Face face, Ink ink = Ink::Text);
 };

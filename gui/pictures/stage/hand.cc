@@ -4,6 +4,7 @@
 
 #include "gui/pictures/base/ruler.h"
 #include "gui/pictures/base/words.h"
+#include "gui/pictures/base/wrap.h"
 #include "gui/pictures/things/choices.h"
 
 namespace orrery::pictures {
@@ -33,22 +34,8 @@ class HandArtist {
  private:
   double pad() const { return 16 * scale_; }
 
-  // Lines that fit, broken between words.
-  std::vector<std::string> broken(const std::string& words, Face face, double width) const {
-    std::vector<std::string> out;
-    for (const std::string& word : single_words(words)) {
-      const std::string longer = out.empty() ? word : out.back() + ' ' + word;
-      if (!out.empty() && ruler_.width(longer, face) <= width) {
-        out.back() = longer;
-      } else {
-        out.push_back(word);
-      }
-    }
-    return out;
-  }
-
   void paragraph(const std::string& words, Face face, Ink ink, double width) {
-    for (const std::string& line : broken(words, face, width)) {
+    for (const std::string& line : wrapped(ruler_, words, face, width)) {
       const double high = ruler_.height(face);
       picture_.words(Rect(pad(), y_, width, high), line, ink, face);
       y_ += high;

@@ -94,24 +94,19 @@ class LinkArtist {
     const Point middle = line.centre();
     easel_.picture.line(line.p1(), line.point_at(0.5 - hole), Ink::Bad, 2.5, true);
     easel_.picture.line(line.p2(), line.point_at(0.5 + hole), Ink::Bad, 2.5, true);
-    const Rect sign(middle - Point(radius, radius), Size(2 * radius, 2 * radius));
+    const Rect sign = Rect::around(middle, radius);
     const bool chosen = easel_.is_selected(ref_of(link));
-    easel_.picture.add({.kind = Shape::Kind::Ellipse,
-                        .at = sign,
-                        .fill = chosen ? Ink::SelectedTint : Ink::Card,
-                        .pen = chosen ? Ink::Accent : Ink::Bad,
-                        .width = chosen ? 2.4 : 1.8});
+    easel_.picture.circle(middle, radius, chosen ? Ink::SelectedTint : Ink::Card,
+                          chosen ? Ink::Accent : Ink::Bad, chosen ? 2.4 : 1.8);
     if (link.cut_there && link.cut_back) {
       easel_.picture.icon(Icon::Scissors, middle, radius, Ink::Bad);
     } else {
-      const double inset = radius * 0.2;
-      Shape way{.kind = Shape::Kind::Icon,
-                .at = sign.adjusted(inset, inset, -inset, -inset),
-                .pen = Ink::Text,
-                .width = 2.4};
-      way.icon = Icon::Hand;
-      way.angle = (link.cut_there ? 180 : 0) + line.turn();
-      easel_.picture.add(std::move(way));
+      easel_.picture.add({.kind = Shape::Kind::Icon,
+                          .at = Rect::around(middle, radius * 0.8),
+                          .pen = Ink::Text,
+                          .width = 2.4,
+                          .icon = Icon::Hand,
+                          .angle = (link.cut_there ? 180 : 0) + line.turn()});
     }
     easel_.taken.push_back(sign);
     easel_.links.push_back({link, line, sign});

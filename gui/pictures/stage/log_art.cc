@@ -8,10 +8,6 @@
 namespace orrery::pictures {
 namespace {
 
-constexpr double kCorner = 6;
-constexpr double kPale = 0.35;     // an entry that only memory has
-constexpr double kOutline = 0.55;  // of one that is on disk
-
 class LogArtist {
  public:
   LogArtist(Easel& easel, const StageMember& member, const StageSeat& seat)
@@ -82,44 +78,20 @@ class LogArtist {
 
   void draw_fold(const Rect& at) {
     begin("fold");
-    Shape box{.kind = Shape::Kind::Round, .at = at, .fill = Ink::Faint, .pen = Ink::Line};
-    box.radius = kCorner;
-    easel_.picture.add(std::move(box));
+    easel_.picture.round(at, Ink::Faint, Ink::Line, 1, 6);
     easel_.picture.words(at, fold_words(), Ink::Muted, easel_.small_strong(), Align::Centre);
     easel_.picture.item({.area = at,
                          .name = text("entries {} of {}", fold_words(), name_),
                          .ref = {.kind = Ref::Kind::Member, .member = member_.no}});
   }
 
-  // Four shapes whatever its state, so that one turns into the other.
   void draw_cell(const LogCell& cell, const Rect& at) {
     begin("entry " + std::to_string(cell.index));
-    const auto layer = [&](Ink fill, Ink pen, double alpha) {
-      Shape shape{.kind = Shape::Kind::Round, .at = at, .fill = fill, .pen = pen};
-      shape.radius = kCorner;
-      shape.alpha = alpha;
-      return shape;
-    };
-    easel_.picture.add(layer(Ink::Card, Ink::None, 1));
-    easel_.picture.add(layer(term_ink(cell.term), Ink::None, cell.on_disk ? 1 : kPale));
-    Shape edge = layer(Ink::None, Ink::Text, cell.on_disk ? kOutline : 1);
-    edge.width = cell.on_disk ? 1.2 : 1.6;
-    edge.dashed = !cell.on_disk;
-    easel_.picture.add(std::move(edge));
-    easel_.picture.words(at, std::to_string(cell.index), cell.on_disk ? Ink::OnTerm : Ink::Text,
-                         easel_.small_strong(), Align::Centre);
+    const Brush::Look look = cell.on_disk ? Brush::Look::Solid : Brush::Look::Pale;
+    easel_.brush().cell(at, std::to_string(cell.index), cell.term, look, easel_.small_strong());
     const Ref ref{.kind = Ref::Kind::Entry, .member = member_.no, .number = cell.index};
-    if (easel_.is_selected(ref)) draw_choice(at);
+    if (easel_.is_selected(ref)) easel_.brush().ring(at);
     easel_.picture.item({.area = at, .name = cell_name(cell), .ref = ref});
-  }
-
-  void draw_choice(const Rect& at) {
-    Shape ring{.kind = Shape::Kind::Round,
-               .at = at.adjusted(-3, -3, 3, 3),
-               .pen = Ink::Accent,
-               .width = 2};
-    ring.radius = kCorner + 3;
-    easel_.picture.add(std::move(ring));
   }
 
   std::string cell_name(const LogCell& cell) const {
@@ -158,11 +130,8 @@ class LogArtist {
   void draw_committed(double right) {
     const double left = seat_.log.left();
     begin("committed");
-    Shape line{.kind = Shape::Kind::Round,
-               .at = Rect(left, seat_.log.bottom() + 4, std::max(right - left, 0.0), 4),
-               .fill = Ink::Good};
-    line.radius = 2;
-    easel_.picture.add(std::move(line));
+    const Rect line(left, seat_.log.bottom() + 4, std::max(right - left, 0.0), 4);
+    easel_.picture.round(line, Ink::Good, Ink::None, 1, 2);
   }
 
   Easel& easel_;

@@ -14,10 +14,6 @@ constexpr double kLineGap = 4;  // between votes in a line of words
 // An arc is never closed, so that nobody takes it for a leader's ring.
 constexpr double kWholeArc = 0.94;
 
-Rect square(Point centre, double radius) {
-  return {centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius};
-}
-
 std::string entries_words(std::uint64_t count) {
   return count == 1 ? "1 entry" : text("{} entries", count);
 }
@@ -58,8 +54,8 @@ class MemberArtist {
     if (member_.role != Role::Down) draw_ring();
     draw_body();
     easel_.picture.item(
-        {.area = square(seat_.centre, seat_.ring()), .name = full_name(member_), .ref = ref});
-    easel_.taken.push_back(square(seat_.centre, seat_.ring() * 0.94));
+        {.area = Rect::around(seat_.centre, seat_.ring()), .name = full_name(member_), .ref = ref});
+    easel_.taken.push_back(Rect::around(seat_.centre, seat_.ring() * 0.94));
     // Without logs a line of words stands beside the circle's middle.
     const bool beside = !is_stacked() && !easel_.has_logs;
     const double down = beside ? seat_.centre.y() - seat_.words.centre().y() : 0;
@@ -76,28 +72,21 @@ class MemberArtist {
     easel_.picture.begin({.name = name_ + " " + what, .quiet = quiet});
   }
 
-  void circle(double radius, Ink fill, Ink pen, double width) {
-    easel_.picture.add({.kind = Shape::Kind::Ellipse,
-                        .at = square(seat_.centre, radius),
-                        .fill = fill,
-                        .pen = pen,
-                        .width = width});
-  }
-
   void draw_halo() {
     begin("chosen", true);
-    circle(seat_.halo(), Ink::SelectedTint, Ink::Accent, 2);
+    easel_.picture.circle(seat_.centre, seat_.halo(), Ink::SelectedTint, Ink::Accent, 2);
   }
 
   // A leader has a second ring, the others the time that is left until they ask for votes.
   void draw_ring() {
     begin("ring", true);
-    if (member_.role == Role::Leader) return circle(seat_.ring(), Ink::Card, Ink::Text, 2.6);
+    if (member_.role == Role::Leader)
+      return easel_.picture.circle(seat_.centre, seat_.ring(), Ink::Card, Ink::Text, 2.6);
     if (member_.patience < 0) return;
     const double width = std::min(4 * seat_.radius / 32, 7.0);
-    circle(seat_.ring(), Ink::None, Ink::Line, width);
+    easel_.picture.circle(seat_.centre, seat_.ring(), Ink::None, Ink::Line, width);
     easel_.picture.add({.kind = Shape::Kind::Arc,
-                        .at = square(seat_.centre, seat_.ring()),
+                        .at = Rect::around(seat_.centre, seat_.ring()),
                         .pen = Ink::Muted,
                         .width = width,
                         .share = member_.patience * kWholeArc});
@@ -107,18 +96,18 @@ class MemberArtist {
     begin("body");
     const bool down = member_.role == Role::Down;
     const bool learner = member_.is_learner;
-    Shape shape{.kind = learner ? Shape::Kind::Round : Shape::Kind::Ellipse,
-                .at = square(seat_.centre, learner ? seat_.radius * 0.9 : seat_.radius),
-                .fill = down ? Ink::Faint : term_ink(member_.term),
-                .pen = down ? Ink::Muted : Ink::Text,
-                .width = 2,
-                .dashed = down};
-    shape.radius = 10;
-    shape.drains = down;
-    easel_.picture.add(std::move(shape));
+    easel_.picture.add(
+        {.kind = learner ? Shape::Kind::Round : Shape::Kind::Ellipse,
+         .at = Rect::around(seat_.centre, learner ? seat_.radius * 0.9 : seat_.radius),
+         .fill = down ? Ink::Faint : term_ink(member_.term),
+         .pen = down ? Ink::Muted : Ink::Text,
+         .width = 2,
+         .dashed = down,
+         .radius = 10,
+         .drains = down});
     begin("name");
-    easel_.picture.words(square(seat_.centre, seat_.ring()), name_, down ? Ink::Muted : Ink::OnTerm,
-                         Face::Name, Align::Centre);
+    easel_.picture.words(Rect::around(seat_.centre, seat_.ring()), name_,
+                         down ? Ink::Muted : Ink::OnTerm, Face::Name, Align::Centre);
   }
 
   Face role_face() const {
@@ -236,7 +225,7 @@ class MemberArtist {
     const bool yes = vote.mark == Mark::Yes;
     const bool waits = vote.mark == Mark::Waiting;
     easel_.picture.add({.kind = Shape::Kind::Ellipse,
-                        .at = square(centre, radius),
+                        .at = Rect::around(centre, radius),
                         .fill = yes ? Ink::Good : Ink::Card,
                         .pen = yes     ? Ink::Good
                                : waits ? Ink::Muted
@@ -248,7 +237,7 @@ class MemberArtist {
                           yes ? Ink::Card : Ink::Bad, std::max(1.6, radius / 6));
     }
     easel_.marks.push_back({.candidate = member_.no, .voter = vote.member, .place = centre});
-    easel_.picture.item({.area = square(centre, std::max(radius, 10.0)),
+    easel_.picture.item({.area = Rect::around(centre, std::max(radius, 10.0)),
                          .name = vote_words(member_, vote),
                          .ref = {.kind = Ref::Kind::Member, .member = vote.member}});
   }

@@ -142,12 +142,8 @@ class MessageArtist {
     const Point centre = place ? place->centre() : way->point_at(share);
     const bool chosen = is_chosen(message);
     begin(message);
-    easel_.picture.add({.kind = Shape::Kind::Ellipse,
-                        .at = Rect(centre - Point(radius, radius), Size(2 * radius, 2 * radius)),
-                        .fill = chosen ? Ink::Accent : Ink::Muted,
-                        .pen = Ink::Card,
-                        .width = 2});
-    add_item(message, Rect(centre - Point(12, 12), Size(24, 24)));
+    easel_.picture.circle(centre, radius, chosen ? Ink::Accent : Ink::Muted, Ink::Card, 2);
+    add_item(message, Rect::around(centre, 12));
   }
 
   // The first two, or the first and how many more; what is chosen is always seen.
@@ -211,7 +207,7 @@ class MessageArtist {
     const double y = (pill.height() / 2 + beyond) / std::max(std::abs(way.y()) / length, 1e-6);
     Shape head{.kind = Shape::Kind::Icon, .pen = Ink::Text};
     const Point centre = pill.centre() + way / length * std::min(x, y) * ahead;
-    head.at = Rect(centre - Point(size, size) / 2, Size(size, size));
+    head.at = Rect::around(centre, size / 2);
     const Rect seen = head.at.adjusted(size / 5, size / 5, -size / 5, -size / 5);
     const auto covers = [&](const Rect& other) { return other != pill && other.intersects(seen); };
     if (std::ranges::any_of(easel_.taken, covers)) return false;
@@ -235,18 +231,11 @@ class MessageArtist {
   }
 
   void add_round(const Rect& at, Ink fill, Ink pen, double width) {
-    Shape shape{.kind = Shape::Kind::Round, .at = at, .fill = fill, .pen = pen, .width = width};
-    shape.radius = at.height() / 2;
-    easel_.picture.add(std::move(shape));
+    easel_.picture.round(at, fill, pen, width, at.height() / 2);
   }
 
   void draw_entry(const StageMessage& message, const Rect& at) {
-    Shape cell{.kind = Shape::Kind::Round,
-               .at = at,
-               .fill = term_ink(message.carries.term),
-               .pen = Ink::OnTerm};
-    cell.radius = 5;
-    easel_.picture.add(std::move(cell));
+    easel_.picture.round(at, term_ink(message.carries.term), Ink::OnTerm, 1, 5);
     easel_.picture.words(at, std::to_string(message.carries.entry), Ink::OnTerm,
                          easel_.small_strong(), Align::Centre);
   }

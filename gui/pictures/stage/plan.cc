@@ -218,10 +218,6 @@ StageSizes tightened(const StageSizes& sizes, double by) {
 
 }  // namespace
 
-double ring_of(double radius) {
-  return radius * 39 / 32;
-}
-
 double halo_of(double radius) {
   return radius * 47 / 32;
 }
@@ -231,7 +227,7 @@ double log_width(std::size_t cells, const StageSizes& sizes) {
 }
 
 Rect StageSeat::circle() const {
-  return {centre.x() - halo(), centre.y() - halo(), 2 * halo(), 2 * halo()};
+  return Rect::around(centre, halo());
 }
 
 std::vector<Rect> StageSeat::boxes(const StageSizes& sizes) const {

@@ -83,7 +83,6 @@ inline constexpr std::size_t kMostCells = 8;
 
 StagePlan plan_stage(const Headcount& company, Size room, const StageSizes& sizes);
 
-double ring_of(double radius);
 double halo_of(double radius);
 // The width of so many cells.
 double log_width(std::size_t cells, const StageSizes& sizes);

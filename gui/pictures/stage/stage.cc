@@ -24,7 +24,7 @@ double grown(double size, double scale, double by) {
 std::size_t digits_of_longest(const std::vector<StageMember>& members) {
   std::uint64_t last = 0;
   for (const StageMember& member : members) last = std::max(last, member.log.last);
-  return static_cast<std::size_t>(std::to_string(last).size());
+  return std::to_string(last).size();
 }
 
 // Words keep their size; circles and cells grow less than they do.
@@ -36,7 +36,7 @@ StageSizes measure(const Easel& easel) {
   const double share = std::clamp(easel.scene.room.width() / (760 * scale), 1.0, 1.25);
   out.radius = easel.view.is_lecture ? 32 * scale * share : grown(32, scale, 0.3);
   out.least_radius = std::max(20.0, ruler.width("n8", Face::Name) / 2 + 4 * scale);
-  const std::string longest(static_cast<std::size_t>(digits_of_longest(easel.members)), '8');
+  const std::string longest(digits_of_longest(easel.members), '8');
   out.cell = std::max(grown(32, scale, 0.5), ruler.width(longest, easel.small_strong()) + 6);
   out.least_cell_height = ruler.height(easel.small_strong()) + 2;
   out.cell_height = std::max(grown(32, scale, 0.3), out.least_cell_height + 2);
@@ -94,9 +94,7 @@ void draw_panels(Easel& easel, const Sides& sides) {
   for (std::size_t i = 0; i < easel.plan.panels.size(); ++i) {
     const Rect& at = easel.plan.panels[i];
     easel.picture.begin({.name = "side " + std::to_string(i)});
-    Shape panel{.kind = Shape::Kind::Round, .at = at, .fill = Ink::Page};
-    panel.radius = 16;
-    easel.picture.add(std::move(panel));
+    easel.picture.round(at, Ink::Page, Ink::None, 1, 16);
     const double y = at.top() + 8 + easel.sizes.title / 2;
     const std::string words = side_words(easel, i == 0 ? sides.one : sides.other, at.width() - 32);
     // Between panels above each other the links go down at the left.
@@ -135,19 +133,18 @@ Ink newest_ink(const Easel& easel) {
 }
 
 void draw_sample(Easel& easel, std::size_t row, const Rect& at) {
-  const bool line = row == 2;
-  Shape sample{.kind = Shape::Kind::Round,
-               .at = line ? Rect(at.left(), at.centre().y() - 2, at.width(), 4) : at,
-               .fill = line       ? Ink::Good
-                       : row == 0 ? newest_ink(easel)
-                                  : Ink::ChangedTint,
-               .pen = line       ? Ink::None
-                      : row == 0 ? Ink::OnTerm
-                                 : Ink::Text,
-               .width = row == 1 ? 1.5 : 1.0,
-               .dashed = row == 1};
-  sample.radius = line ? 2 : 5;
-  easel.picture.add(std::move(sample));
+  if (row == 0) return easel.picture.round(at, newest_ink(easel), Ink::OnTerm, 1, 5);
+  if (row == 2) {
+    const Rect line(at.left(), at.centre().y() - 2, at.width(), 4);
+    return easel.picture.round(line, Ink::Good, Ink::None, 1, 2);
+  }
+  easel.picture.add({.kind = Shape::Kind::Round,
+                     .at = at,
+                     .fill = Ink::ChangedTint,
+                     .pen = Ink::Text,
+                     .width = 1.5,
+                     .dashed = true,
+                     .radius = 5});
 }
 
 void draw_legend(Easel& easel) {
@@ -258,10 +255,8 @@ std::optional<Point> Easel::place_of(const server::Address& address) const {
 }
 
 double Easel::write(Point from, const std::string& words, Face face, Ink ink) {
-  const double wide = ruler.width(words, face);
-  const double high = ruler.height(face);
-  picture.words(Rect(from.x(), from.y() - high / 2, wide + 1, high), words, ink, face);
-  return from.x() + wide;
+  brush().write(from, words, face, ink);
+  return from.x() + ruler.width(words, face);
 }
 
 Picture draw_stage(const Scene& scene, const StageView& view) {

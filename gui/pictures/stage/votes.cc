@@ -34,16 +34,14 @@ class VotesArtist {
  private:
   void write(Point corner, const std::string& words, Ink ink, Face face) {
     const Size room(picture_.size.width() - corner.x(), ruler_.height(face) + 2);
-    picture_.words(Rect(corner, room), words, ink, face);
-    picture_.item({.area = Rect(corner, room), .name = words});
+    picture_.say(Rect(corner, room), words, ink, face);
   }
 
   void draw_vote(const Vote& vote, Point centre) {
     const bool yes = vote.mark == Vote::Mark::Yes;
     const bool waits = vote.mark == Vote::Mark::Waiting;
-    const double side = 2 * radius_ - 2;
     picture_.add({.kind = Shape::Kind::Ellipse,
-                  .at = Rect(centre - Point(side, side) / 2, Size(side, side)),
+                  .at = Rect::around(centre, radius_ - 1),
                   .fill = yes ? Ink::Good : Ink::Card,
                   .pen = yes     ? Ink::Good
                          : waits ? Ink::Muted

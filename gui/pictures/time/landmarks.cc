@@ -73,14 +73,6 @@ class LandmarkPainter {
                   .dotted = true});
   }
 
-  void circle(Point centre, double radius, Ink fill, Ink pen = Ink::None, double width = 1) {
-    picture_.add({.kind = Shape::Kind::Ellipse,
-                  .at = Rect(centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius),
-                  .fill = fill,
-                  .pen = pen,
-                  .width = width});
-  }
-
   // Above the line, the newest first: what doesn't fit beside those after it goes without.
   void draw_labels() {
     std::ranges::stable_sort(labels_, std::ranges::greater(), &LandmarkLabel::x);
@@ -112,7 +104,7 @@ class LandmarkPainter {
     labels_.push_back({from - 4, bar.label});
     if (bar.to != 0) {
       const bool lost = bar.tone == story::Tone::Lost;
-      circle({to, middle_}, 9, lost ? Ink::Bad : Ink::Good);
+      picture_.circle({to, middle_}, 9, lost ? Ink::Bad : Ink::Good);
       picture_.icon(lost ? Icon::Cross : Icon::Check, {to, middle_}, 11, Ink::Card, 2.2);
     }
     item(Rect(from, middle_ - 10, to - from + 10, 20), text("c{}: {}", bar.client, bar.label), end);
@@ -121,7 +113,8 @@ class LandmarkPainter {
   void draw_mark(const story::Landmark& mark) {
     if (lies_in_a_call(chronicle_, mark)) return;
     const Point centre(scale_.x_of(mark.position), middle_);
-    circle(centre, 7, Ink::Card, mark.tone == story::Tone::Lost ? Ink::Bad : Ink::Muted, 2.6);
+    picture_.circle(centre, 7, Ink::Card, mark.tone == story::Tone::Lost ? Ink::Bad : Ink::Muted,
+                    2.6);
     labels_.push_back({centre.x() - 7, mark.label});
     item(Rect(centre.x() - 10, middle_ - 10, 20, 20), mark.text, mark.position);
   }
@@ -204,8 +197,8 @@ class LandmarkPainter {
 
   void draw_cursor() {
     const Point now(scale_.x_of(timeline_.position()), middle_);
-    circle(now, 10, Ink::Accent);
-    circle(now, 3.6, Ink::OnAccent);
+    picture_.circle(now, 10, Ink::Accent);
+    picture_.circle(now, 3.6, Ink::OnAccent);
     const std::string words = "now";
     const double width = ruler_.width(words, Face::LabelStrong) + 2;
     const double height = ruler_.height(Face::LabelStrong);

@@ -59,11 +59,7 @@ std::size_t OverviewScale::position_at(double x) const {
 Picture draw_overview(const story::Chronicle& chronicle, std::size_t length, Stretch seen,
                       Size room) {
   Picture picture{.size = room};
-  picture.add({.kind = Shape::Kind::Round,
-               .at = Rect(0, 0, room.width() - 1, room.height() - 1),
-               .fill = Ink::Page,
-               .pen = Ink::Line,
-               .radius = 6});
+  picture.round(Rect(0, 0, room.width() - 1, room.height() - 1), Ink::Page, Ink::Line, 1, 6);
   const double track = room.width() - 2 * kOverviewEdge;
   const auto bars = static_cast<std::size_t>(std::max(1.0, track / kOverviewBar));
   draw_bars(picture, told_in(chronicle, length, bars));

@@ -74,10 +74,7 @@ class TrafficArtist {
     return {Point(from, y_of(letter.from)), Point(x_of(letter.came), y_of(letter.to))};
   }
 
-  void dot(Point at, Ink ink) {
-    picture_.add(
-        {.kind = Shape::Kind::Ellipse, .at = Rect(at - Point(4, 4), Size(8, 8)), .fill = ink});
-  }
+  void dot(Point at, Ink ink) { picture_.circle(at, 4, ink); }
 
   void draw_letter(const Letter& letter) {
     const Line way = way_of(letter);
@@ -123,15 +120,11 @@ class TrafficArtist {
     if (deed.words.empty() || !is_free(area)) {
       dot(at, ink);
     } else {
-      picture_.add({.kind = Shape::Kind::Round,
-                    .at = area,
-                    .fill = Ink::Card,
-                    .pen = ink,
-                    .width = deed.tie == Tie::None ? 1.0 : 2.0});
+      picture_.round(area, Ink::Card, ink, deed.tie == Tie::None ? 1 : 2);
       picture_.words(area, deed.words, ink, Face::Label, Align::Centre);
       taken_.push_back(area);
     }
-    picture_.item({.area = Rect(at - Point(12, 12), Size(24, 24)).united(area),
+    picture_.item({.area = Rect::around(at, 12).united(area),
                    .name = deed.full,
                    .command = "jump " + std::to_string(deed.position)});
   }
@@ -148,23 +141,14 @@ class TrafficArtist {
     if (!party) return;
     const Point at(x_of(now_), y_of(*party));
     const double side = 30 * factor_;
-    const Rect area(at.x() - side / 2, at.y() - side / 2, side, side);
     const bool is_safe = tone_ == story::Tone::Safe;
     const bool is_lost = tone_ == story::Tone::Lost;
-    picture_.add({.kind = Shape::Kind::Ellipse,
-                  .at = area,
-                  .fill = Ink::SelectedTint,
-                  .pen = Ink::Accent,
-                  .width = 2});
-    picture_.add({.kind = Shape::Kind::Ellipse,
-                  .at = area.adjusted(6, 6, -6, -6),
-                  .fill = is_safe   ? Ink::Good
-                          : is_lost ? Ink::Bad
-                                    : Ink::Accent});
+    picture_.circle(at, side / 2, Ink::SelectedTint, Ink::Accent, 2);
+    picture_.circle(at, side / 2 - 6, is_safe ? Ink::Good : is_lost ? Ink::Bad : Ink::Accent);
     if (is_safe || is_lost) {
       picture_.icon(is_safe ? Icon::Check : Icon::Cross, at, side * 0.4, Ink::Card, 2);
     }
-    taken_.push_back(area);
+    taken_.push_back(Rect::around(at, side / 2));
   }
 
   void draw_legend() {

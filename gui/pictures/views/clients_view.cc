@@ -185,12 +185,8 @@ class ClientsPainter {
       picture_.line(Point(left_, y_ + row_ / 2), Point(left_ + track_, y_ + row_ / 2), Ink::Bad, 2);
       return "; no moment between call and return fits the revisions: not linearizable";
     }
-    const double size = m.line / 3;
-    picture_.add(
-        {.kind = Shape::Kind::Ellipse,
-         .at = Rect(x_of(*found->second) - size / 2, y_ + 1 + (m.line - size) / 2, size, size),
-         .fill = Ink::Accent,
-         .pen = Ink::Card});
+    picture_.circle({x_of(*found->second), y_ + 1 + m.line / 2}, m.line / 6, Ink::Accent,
+                    Ink::Card);
     return "; took effect at " + time_words(*found->second);
   }
 

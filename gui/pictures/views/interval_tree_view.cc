@@ -242,19 +242,13 @@ class TreePainter {
                                 end_words(place.largest_end), count, colour, stab)});
   }
 
-  // Where there is nothing to point at, the words are.
-  void say(const Rect& at, const std::string& words, Ink ink) {
-    picture_.words(at, words, ink);
-    picture_.item({.area = at, .name = words});
-  }
-
   void draw_head() {
     const Metrics& m = scene_.metrics;
     const Rect band(scene_.visible.left(), scene_.visible.top(), scene_.room.width(), head_);
     picture_.box(band, Ink::Card);
     const Rect first(band.left() + m.gap, band.top(), band.width() - m.gap, m.line);
     if (run_ == nullptr) {
-      say(first, text("n{} is down", scene_.member), Ink::Bad);
+      picture_.say(first, text("n{} is down", scene_.member), Ink::Bad);
       return;
     }
     const watch::MatchCost& cost = run_->watches.match_cost();
@@ -272,9 +266,9 @@ class TreePainter {
                    Ink::Muted, Face::Small);
     if (tree_->empty()) {
       const Rect hint(band.left() + m.gap, band.bottom(), band.width() - m.gap, m.line);
-      say(hint, "No synced watcher has a range.", Ink::Muted);
-      say(hint.translated(0, m.line), "Single keys stand in a map. Try: watch a --prefix",
-          Ink::Muted);
+      picture_.say(hint, "No synced watcher has a range.", Ink::Muted);
+      picture_.say(hint.translated(0, m.line), "Single keys stand in a map. Try: watch a --prefix",
+                   Ink::Muted);
     }
   }
 

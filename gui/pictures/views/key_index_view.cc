@@ -93,8 +93,7 @@ class KeyIndexPainter {
     const Change change = change_of(old, &index);
     const Rect name(m.gap, y + 2, left_ - 2 * m.gap, m.line);
     if (change != Change::Same) picture_.box(name, tint(change));
-    const std::string mark = change == Change::Same ? std::string() : glyph(change) + " ";
-    picture_.words(name, mark + bytes_words(key, 16), Ink::Text, Face::Mono);
+    picture_.words(name, with_glyph(change, bytes_words(key, 16)), Ink::Text, Face::Mono);
     picture_.words(Rect(m.gap, y + 2 + m.line, left_ - 2 * m.gap, m.small),
                    text("changed at {}", revision_words(index.modified())), Ink::Muted,
                    Face::Small);

@@ -125,9 +125,8 @@ class PagePainter {
     picture_.words(Rect(map_left_, y, wide - map_left_, m.small),
                    "every page; bar: how full, hatched: not synced", Ink::Muted, Face::Small);
     if (!says_.empty()) {
-      const Rect at(m.gap, y - m.small - 2, wide - m.gap, m.small);
-      picture_.words(at, says_, Ink::Text, Face::Small);
-      picture_.item({.area = at, .name = says_});
+      picture_.say(Rect(m.gap, y - m.small - 2, wide - m.gap, m.small), says_, Ink::Text,
+                   Face::Small);
     }
     picture_.line({0, top + head_ - 1}, {wide, top + head_ - 1}, Ink::Faint, 1);
   }
@@ -232,8 +231,7 @@ class PagePainter {
     if (page && scene_.selected == ref) picture_.box(at, Ink::None, Ink::Accent);
     const double indent = m.ch * (bucket ? 0.6 : 0.6 + 1.6 * row.depth);
     const std::string words = tree_row_words(pages_, row);
-    const std::string lead = change == Change::Same ? std::string() : glyph(change) + " ";
-    picture_.words(at.adjusted(indent, 0, 0, 0), lead + words,
+    picture_.words(at.adjusted(indent, 0, 0, 0), with_glyph(change, words),
                    bucket || page ? Ink::Text : Ink::Muted, bucket ? Face::Bold : Face::Small);
     if (bucket) {
       picture_.words(at.adjusted(0, 0, -4, 0), bucket_words(row), Ink::Muted, Face::Small,
@@ -319,9 +317,8 @@ class PagePainter {
     const Metrics& m = scene_.metrics;
     const bool free = info.kind == PageKind::Free;
     const Rect top(at.left() + 3, at.top() + 1, at.width() - 6, m.small);
-    const std::string lead = change == Change::Same ? std::string() : glyph(change) + " ";
-    picture_.words(top, lead + std::to_string(info.id.value()), free ? Ink::Muted : Ink::Text,
-                   Face::Small);
+    picture_.words(top, with_glyph(change, std::to_string(info.id.value())),
+                   free ? Ink::Muted : Ink::Text, Face::Small);
     picture_.words(Rect(top.left(), top.bottom(), top.width(), m.small), word_of(info.kind),
                    free ? Ink::Muted : Ink::Text, Face::Small);
   }

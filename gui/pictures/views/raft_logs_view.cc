@@ -99,7 +99,7 @@ class LogPainter {
 
   void draw() {
     draw_rows();
-    draw_what_the_leader_knows();
+    for (const Known& one : known_) picture_.say(one.at, one.words, Ink::Muted, one.face);
     draw_heads();
   }
 
@@ -163,10 +163,8 @@ class LogPainter {
     const bool unsynced = !is_on_disk(*run, Index(index));
     draw_bar(at, entry->term.value(), unsynced);
     if (committed) {
-      picture_.add({.kind = Shape::Kind::Round,
-                    .at = Rect(at.left() - px(8), at.top(), px(kLogEdge), at.height()),
-                    .fill = Ink::Good,
-                    .radius = px(2)});
+      const Rect edge(at.left() - px(8), at.top(), px(kLogEdge), at.height());
+      picture_.round(edge, Ink::Good, Ink::None, 1, px(2));
     }
     const Change change = change_of(old, entry);
     const Rect words = at.adjusted(px(10), 0, -px(change == Change::Same ? 6 : 20), 0);
@@ -248,13 +246,6 @@ class LogPainter {
       say(flying == 0 ? words : words + text(", in flight {}", flying), Face::Label);
     }
     picture_.size.set_height(y + px(28));
-  }
-
-  void draw_what_the_leader_knows() {
-    for (const Known& one : known_) {
-      picture_.words(one.at, one.words, Ink::Muted, one.face);
-      picture_.item({.area = one.at, .name = one.words});
-    }
   }
 
   struct Known {

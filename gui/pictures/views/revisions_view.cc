@@ -266,9 +266,7 @@ class RevisionPainter {
     const double beside = scene_.metrics.gap * 2.4;
     const Rect name(beside, y, left_ - beside - scene_.metrics.gap, row_ - 4);
     if (change != Change::Same) picture_.box(name, tint(change));
-    picture_.words(
-        name, (change == Change::Same ? std::string() : glyph(change) + " ") + bytes_words(key),
-        Ink::Text, Face::BodyMedium);
+    picture_.words(name, with_glyph(change, bytes_words(key)), Ink::Text, Face::BodyMedium);
     const std::set<mvcc::Revision> known = revisions_of(old);
     const auto& generations = index.generations();
     for (std::size_t g = 0; g < generations.size(); ++g) {

@@ -1,5 +1,5 @@
-// StorageBrush: how the things of the Storage view look: cells, cards, ghosts, arrows, words that wrap.
-//   used by: storage_picture.cc    uses: picture.h, ruler.h
+// Brush: how things look that the stage, the watchers and the Storage view have in common: cells, cards, arrows, words.
+//   used by: stage/, storage_picture.cc    uses: picture.h, ruler.h
 #pragma once
 
 #include <string>
@@ -22,7 +22,7 @@ struct Paragraph {
   double bottom() const { return pieces.empty() ? 0 : pieces.back().at.bottom(); }
 };
 
-class StorageBrush {
+class Brush {
  public:
   enum class Look : std::uint8_t {
     Solid,  // safe
@@ -31,7 +31,7 @@ class StorageBrush {
     Place,  // where something will come
   };
 
-  StorageBrush(Picture& picture, const Metrics& metrics)
+  Brush(Picture& picture, const Metrics& metrics)
       : picture_(picture), ruler_(*metrics.ruler), scale_(metrics.percent / 100.0) {}
 
   Picture& picture() { return picture_; }
@@ -50,17 +50,15 @@ class StorageBrush {
   Paragraph wrap(Point top_left, double width, const std::string& strong,
                  const std::string& rest) const;
 
-  void band(const Rect& at, Ink fill);
   void card(const Rect& at, bool is_ghost, bool is_chosen);
-  void cell(const Rect& at, const std::string& words, std::uint64_t term, Look look);
+  void cell(const Rect& at, const std::string& words, std::uint64_t term, Look look,
+            Face face = Face::LabelStrong);
   void fold(const Rect& at, const std::string& words, bool is_ghost);
   void ring(const Rect& at);
-  void committed(double left, double right, double top);
+
   void arrow(Point from, Point to);
 
  private:
-  void frame(const Rect& at, Ink fill, Ink pen, double width, double radius);
-
   Picture& picture_;
   const Ruler& ruler_;
   double scale_;

@@ -3,8 +3,8 @@ add_library(orrery_pictures STATIC
   base/brush.cc base/icon.cc base/ink.cc base/motion.cc base/part_words.cc base/picture.cc base/ruler.cc base/sheet.cc
   base/words.cc base/wrap.cc
   facts/checks.cc facts/claim_lights.cc facts/describe.cc facts/disk_rows.cc facts/disk_words.cc facts/find.cc
-  facts/inspect.cc facts/inspect_disk.cc facts/origin.cc facts/page_rows.cc facts/samples.cc facts/step_index.cc
-  facts/writes.cc
+  facts/inspect.cc facts/inspect_disk.cc facts/look_up.cc facts/origin.cc facts/page_rows.cc facts/samples.cc
+  facts/step_index.cc facts/writes.cc
   things/arrival.cc things/carried.cc things/choices.cc things/chosen.cc things/clients.cc things/goals.cc
   things/logs.cc
   stage/cast.cc stage/cause_marks.cc stage/client_art.cc stage/client_card.cc stage/columns.cc stage/hand.cc

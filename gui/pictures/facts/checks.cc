@@ -3,10 +3,11 @@
 #include "base/claims.h"
 #include "base/digest.h"
 #include "base/text.h"
+#include "check/member_claims.h"
 #include "check/order.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/claim_lights.h"
-#include "gui/pictures/facts/describe.h"
+#include "gui/pictures/facts/look_up.h"
 #include "raft/claims/cluster_claims.h"
 #include "raft/claims/raft_invariants.h"
 
@@ -24,9 +25,8 @@ struct Gathered {
 
 Gathered gather(const sim::World& world) {
   Gathered out;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const raft::Raft& raft = world.member(no).running().raft;
+  for (const server::Running* run : all_running(world)) {
+    const raft::Raft& raft = run->raft;
     out.rafts.push_back(&raft);
     out.longest = std::max(out.longest, raft.log().last_index() + 1 - raft.log().first_index());
   }
@@ -84,7 +84,7 @@ CheckLight panic_light(const sim::World& world) {
   Violations found;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const auto& member = world.member(no);
-    if (member.status() != server::Status::Panicked || was_removed(member)) continue;
+    if (member.status() != server::Status::Panicked || checks::was_removed(member)) continue;
     found.push_back({"NobodyPanics"_claim, text("{}: {}", member.name(), member.panic_text())});
   }
   return light("NobodyPanics"_claim, found);

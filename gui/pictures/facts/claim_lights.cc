@@ -6,6 +6,7 @@
 
 #include "base/claims.h"
 #include "gui/pictures/base/words.h"
+#include "gui/pictures/facts/look_up.h"
 #include "gui/pictures/facts/writes.h"
 
 namespace orrery::pictures {
@@ -19,9 +20,8 @@ constexpr std::int64_t kSmallHistory = 1'000;   // revisions
 constexpr std::size_t kSmallCalls = 1'000;
 
 bool is_small(const sim::World& world) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    if (world.member(no).running().store.current_revision() > kSmallHistory) return false;
+  for (const server::Running* run : all_running(world)) {
+    if (run->store.current_revision() > kSmallHistory) return false;
   }
   return std::ranges::all_of(world.clients(), [](const auto& client) {
     return client.second->calls().size() <= kSmallCalls;
@@ -74,23 +74,15 @@ FoundOf gather_claim(const lang::Report& report, std::string_view claim) {
   return out;
 }
 
-std::string sentences(const std::vector<const Violation*>& all) {
-  constexpr std::size_t kShown = 1;
-  std::vector<std::string> out;
-  for (std::size_t i = 0; i < std::min(kShown, all.size()); ++i) out.push_back((all[i]->sentence));
-  std::string words = joined(out, "; ");
-  if (all.size() > kShown) words = words + text("; and {} more", all.size() - kShown);
-  return words;
-}
-
 void judge(CheckLight& light, const FoundOf& found, bool mendable) {
   if (!found.steps.empty()) light.since = found.steps.front()->position;
   if (!found.now.empty()) {
     light.state = State::Broken;
-    light.sentence = sentences(found.now);
+    light.sentence = found.now.front()->sentence;
+    if (found.now.size() > 1) light.sentence += text("; and {} more", found.now.size() - 1);
   } else if (!found.steps.empty()) {
     light.state = mendable ? State::Mended : State::Broken;
-    light.sentence = (found.steps.front()->what.sentence);
+    light.sentence = found.steps.front()->what.sentence;
   }
 }
 

@@ -10,6 +10,7 @@
 #include "check/member_claims.h"
 #include "datadir/payload.h"
 #include "gui/pictures/base/words.h"
+#include "gui/pictures/facts/look_up.h"
 #include "story/words.h"
 
 namespace orrery::pictures {
@@ -95,9 +96,7 @@ std::string message_words(const sim::World& world, const sim::MessageId& id) {
 std::string lane_words(const sim::World& world, const sim::RunLane& run) {
   if (run.lane.kind == server::LaneKind::Node) return "tick";
   std::string lane = server::to_text(run.lane);
-  if (run.member < 1 || run.member > world.member_count() || !world.member(run.member).up()) {
-    return lane;
-  }
+  if (running_at(world, run.member) == nullptr) return lane;
   const std::string at = position_words(world.member(run.member), run.lane);
   return at.empty() ? lane : lane + ": " + at;
 }
@@ -120,10 +119,6 @@ std::string bytes_words(BytesView bytes, int limit) {
   return "0x" + hex(shown) + more;
 }
 
-std::string request_words(const rpc::Request& request) {
-  return story::request_words(request);
-}
-
 std::string entry_words(const raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal) return "conf change";
   if (entry.data.view().empty()) return text("term {} begins", entry.term.value());
@@ -136,23 +131,11 @@ std::string entry_words(const sim::World& world, const raftpb::Entry& entry) {
   return is_plain ? entry_words(entry) : story::entry_words(world, entry);
 }
 
-std::string short_entry_words(const raftpb::Entry& entry, std::size_t characters) {
-  const std::string words = entry_words(entry);
-  if (letters(words) <= characters || entry.type != raftpb::EntryType::Normal) return words;
-  const auto request = datadir::decode_payload(entry.data);
-  const auto* put = request ? get_if<rpc::PutRequest>(&request->request) : nullptr;
-  if (put == nullptr) return words;
-  const std::string key = bytes_words(put->key, 20);
-  const std::string value = bytes_words(put->value, 20);
-  const std::size_t room = std::max(characters, letters(value) + 4) - letters(value) - 1;
-  return cut_words(key, room) + "=" + value;
-}
-
 std::string chip_words(const server::Payload& payload) {
   return visit(
       Overloaded{
           [](const Message& m) { return raft_chip(m); },
-          [](const server::CallRequest& m) { return request_words(m.request); },
+          [](const server::CallRequest& m) { return story::request_words(m.request); },
           [](const server::CallAnswer& m) { return answer_words(m); },
           [](const server::WatchCall& m) { return server::describe(server::Payload(m)); },
           [](const server::WatchAnswer& m) { return watch_words(m.response); },
@@ -175,7 +158,7 @@ std::string chip_words(const server::Payload& payload) {
 std::string payload_words(const server::Payload& payload) {
   if (const auto* message = get_if<Message>(&payload)) return raft_words(*message);
   if (const auto* call = get_if<server::CallRequest>(&payload)) {
-    return request_words(call->request);
+    return story::request_words(call->request);
   }
   if (const auto* answer = get_if<server::CallAnswer>(&payload)) {
     return "answer: " + answer_words(*answer);
@@ -195,16 +178,6 @@ std::string action_words(const sim::World& world, const sim::Action& action) {
            std::to_string(timeout->call);
   }
   return sim::to_text(action);
-}
-
-std::string short_action_words(const sim::World& world, const sim::Action& action) {
-  if (const auto* run = get_if<sim::RunLane>(&action)) return lane_words(world, *run);
-  if (const auto* deliver = get_if<sim::Deliver>(&action)) {
-    const sim::InFlight* flying = world.network().find(deliver->message);
-    const std::string from = "from " + server::to_text(deliver->message.from) + ": ";
-    return flying == nullptr ? from : from + payload_words(flying->payload);
-  }
-  return action_words(world, action);
 }
 
 std::string exact_words(const sim::World& world, const sim::Action& action) {
@@ -295,12 +268,8 @@ std::string command_words(std::string_view line) {
   return std::regex_replace(std::string(line), hash, "\u2022\u2022\u2022");
 }
 
-bool was_removed(const server::Member& member) {
-  return checks::was_removed(member);
-}
-
 std::string role_words(const server::Member& member) {
-  if (was_removed(member)) return "removed";
+  if (checks::was_removed(member)) return "removed";
   if (member.status() == server::Status::Panicked) return "panicked";
   if (!member.up()) return "down";
   switch (member.running().raft.role()) {

@@ -14,18 +14,12 @@ namespace orrery::pictures {
 std::string entry_words(const raftpb::Entry& entry);
 // The same, and whom a change of the members concerns: "add n3"
 std::string entry_words(const sim::World& world, const raftpb::Entry& entry);
-// The same in about so many characters: the verb goes first, then the end of the key; a value stays.
-std::string short_entry_words(const raftpb::Entry& entry, std::size_t characters);
-// "put hello world1", "get hello"
-std::string request_words(const rpc::Request& request);
 // At most about nine characters: "App 7-9", "ok 9", "beat", "Vote?"
 std::string chip_words(const server::Payload& payload);
 // "append 7 to 9, term 3"
 std::string payload_words(const server::Payload& payload);
 // "n1: apply, take-tx", "MsgApp n1 to n2: append 7 to 9, term 3"
 std::string action_words(const sim::World& world, const sim::Action& action);
-// The same without its actor, for a list under the actor's name: "apply: take-tx", "from n1: MsgApp, append 7-9".
-std::string short_action_words(const sim::World& world, const sim::Action& action);
 // By its exact name, for who reads the code: "MsgAppResp from n1", "n1 apply: take-tx".
 std::string exact_words(const sim::World& world, const sim::Action& action);
 // Of a member without watchers: "None here. n1 has 2."; where nobody has any: how to start one.
@@ -46,8 +40,6 @@ std::string due_words(Nanos now, Nanos due);
 std::string guard_words(const GuardRecord& guard);
 // A command as it was typed, with dots where a saved run keeps the hash of a password.
 std::string command_words(std::string_view line);
-// It ended because the others removed it: nothing is wrong with it.
-bool was_removed(const server::Member& member);
 // "leader", "candidate", "panicked", "down"
 std::string role_words(const server::Member& member);
 // Bytes as text when they are printable, else as hex.

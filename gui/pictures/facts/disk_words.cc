@@ -63,7 +63,7 @@ std::string entry_payload_words(const raftpb::Entry& entry, const server::Cluste
 
 RecordWords entry_record(const walpb::Record& record, const server::ClusterPlan& plan) {
   const auto entry = raftpb::decode<raftpb::Entry>(record.data.view());
-  if (!entry) return {.type = "entry", .index = {}, .term = {}, .says = entry.error().detail};
+  if (!entry) return {.type = "entry", .says = entry.error().detail};
   return {.type = "entry",
           .index = std::to_string(entry->index.value()),
           .term = entry->term.value(),
@@ -71,29 +71,22 @@ RecordWords entry_record(const walpb::Record& record, const server::ClusterPlan&
 }
 
 RecordWords state_record(const walpb::Record& record, const server::ClusterPlan& plan) {
-  RecordWords out{.type = "state", .index = {}, .term = {}, .says = {}};
   const auto state = raftpb::decode<raftpb::HardState>(record.data.view());
-  if (!state) {
-    out.says = state.error().detail;
-    return out;
-  }
-  out.term = state->term.value();
-  out.says = text("commit {}, vote {}", state->commit.value(), member_name(plan, state->vote));
-  return out;
+  if (!state) return {.type = "state", .says = state.error().detail};
+  return {
+      .type = "state",
+      .term = state->term.value(),
+      .says = text("commit {}, vote {}", state->commit.value(), member_name(plan, state->vote))};
 }
 
 RecordWords snapshot_record(const walpb::Record& record) {
-  RecordWords out{.type = "snapshot", .index = {}, .term = {}, .says = {}};
   const auto snapshot = walpb::decode<walpb::Snapshot>(record.data.view());
-  if (!snapshot) {
-    out.says = snapshot.error().detail;
-    return out;
-  }
-  out.term = snapshot->term.value();
-  out.index = std::to_string(snapshot->index.value());
-  out.says =
-      snapshot->index == Index(0) ? "the beginning" : "the .snap file of this index is complete";
-  return out;
+  if (!snapshot) return {.type = "snapshot", .says = snapshot.error().detail};
+  const bool is_first = snapshot->index == Index(0);
+  return {.type = "snapshot",
+          .index = std::to_string(snapshot->index.value()),
+          .term = snapshot->term.value(),
+          .says = is_first ? "the beginning" : "the .snap file of this index is complete"};
 }
 
 // From which key to which.
@@ -137,13 +130,9 @@ RecordWords record_words(const walpb::Record& record, const server::ClusterPlan&
     case walpb::RecordType::Snapshot: return snapshot_record(record);
     case walpb::RecordType::Crc:
       return {.type = "crc",
-              .index = {},
-              .term = {},
               .says = "the chain of the segment before ends in this"};
     case walpb::RecordType::Metadata:
       return {.type = "metadata",
-              .index = {},
-              .term = {},
               .says = members_of(datadir::describe(record))};
   }
   return {};

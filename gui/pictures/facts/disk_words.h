@@ -26,9 +26,9 @@ std::string bytes_short(std::uint64_t bytes);
 
 struct RecordWords {
   std::string type;
-  std::string index;  // empty = it has none
-  std::optional<std::uint64_t> term;
-  std::string says;
+  std::string index = {};  // empty = it has none
+  std::optional<std::uint64_t> term = {};
+  std::string says = {};
 };
 
 // Members are called by their numbers where the plan knows them.

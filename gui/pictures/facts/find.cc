@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/pictures/facts/look_up.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
@@ -18,10 +19,11 @@ constexpr std::size_t kLookedThrough = 5'000;
 class Finder {
  public:
   Finder(const sim::World& world, std::uint32_t member, const std::string& wanted, std::size_t most)
-      : world_(world), member_(member), wanted_(wanted), most_(most) {
-    const bool runs = member >= 1 && member <= world.member_count() && world.member(member).up();
-    if (runs) running_ = &world.member(member).running();
-  }
+      : world_(world),
+        member_(member),
+        wanted_(wanted),
+        most_(most),
+        running_(running_at(world, member)) {}
 
   std::vector<Found> find() {
     for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
@@ -48,27 +50,18 @@ class Finder {
   }
 
   void find_messages() {
-    for (const auto& [channel, state] : world_.network().channels()) {
-      for (const sim::InFlight& message : state.queue) {
-        if (full()) return;
-        const sim::MessageId id{channel.from, channel.to, channel.channel, message.number};
-        const auto& to = channel.to;
-        const std::string way = server::to_text(channel.from) + " \u2192 " + server::to_text(to);
-        offer(way + ": " + payload_words(message.payload),
-              {.kind = Ref::Kind::Message,
-               .member = to.kind == server::Address::Kind::Member ? to.no : 0,
-               .text = sim::to_text(id)});
-      }
+    for (const Flying& one : all_flying(world_)) {
+      if (full()) return;
+      offer(text("{} \u2192 {}: {}", to_text(one.id.from), to_text(one.id.to),
+                 payload_words(one.message->payload)),
+            message_ref(one.id));
     }
   }
 
   template <class Row>
   void offer_key(const Row& row) {
     const std::string name = bytes_words(row.first.blob());
-    offer("key " + name, {.kind = Ref::Kind::Revision,
-                          .member = member_,
-                          .number = static_cast<std::uint64_t>(row.second.modified().main),
-                          .text = name});
+    offer("key " + name, revision_ref(member_, row.second.modified().main, name));
   }
 
   // "revision 12", or the number alone: what changed there.
@@ -89,10 +82,7 @@ class Finder {
           found_.push_back(
               {name + ": " + bytes_words(pair->key) +
                    (pair->version == 0 ? " deleted" : " = " + bytes_words(pair->value)),
-               {.kind = Ref::Kind::Revision,
-                .member = member_,
-                .number = static_cast<std::uint64_t>(revision),
-                .text = bytes_words(pair->key)}});
+               revision_ref(member_, revision, bytes_words(pair->key))});
         });
   }
 
@@ -143,7 +133,7 @@ class Finder {
   std::uint32_t member_;
   const std::string& wanted_;
   std::size_t most_;
-  const server::Running* running_ = nullptr;
+  const server::Running* running_;  // null = it is down
   std::vector<Found> found_;
 };
 

@@ -5,19 +5,10 @@
 #include "base/text.h"
 #include "datadir/payload.h"
 #include "gui/pictures/facts/inspect_disk.h"
+#include "gui/pictures/facts/look_up.h"
 
 namespace orrery::pictures {
 namespace {
-
-const server::Running* running(const sim::World& world, const Ref& ref) {
-  if (ref.member < 1 || ref.member > world.member_count()) return nullptr;
-  const server::Member& member = world.member(ref.member);
-  return member.up() ? &member.running() : nullptr;
-}
-
-InspectorNode leaf(const char* name, const std::string& value) {
-  return {.name = name, .value = value};
-}
 
 std::string member_words(const sim::World& world, NodeId id) {
   if (id == NodeId()) return "nobody";
@@ -26,41 +17,40 @@ std::string member_words(const sim::World& world, NodeId id) {
 }
 
 InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
-  InspectorNode out{.name = "n" + std::to_string(ref.member), .value = {}};
+  InspectorNode out{.name = "n" + std::to_string(ref.member)};
   if (ref.member < 1 || ref.member > world.member_count()) return out;
   const server::Member& member = world.member(ref.member);
   out.value = std::string(server::to_text(member.status()));
-  out.children.push_back(leaf("id", text("{:x}", member.id().value())));
-  out.children.push_back(leaf("restarts", std::to_string(member.restarts())));
+  out.children.push_back({"id", text("{:x}", member.id().value())});
+  out.children.push_back({"restarts", std::to_string(member.restarts())});
   if (!member.panic_text().empty())
-    out.children.push_back(leaf("panic", std::string(member.panic_text())));
-  const server::Running* run = running(world, ref);
+    out.children.push_back({"panic", std::string(member.panic_text())});
+  const server::Running* run = running_at(world, ref.member);
   if (run == nullptr) return out;
   const raft::Raft& raft = run->raft;
   InspectorNode one{.name = "raft", .value = std::string(raft::to_text(raft.role()))};
-  one.children = {
-      leaf("term", std::to_string(raft.term().value())),
-      leaf("vote", member_words(world, raft.vote())),
-      leaf("leader", member_words(world, raft.leader())),
-      leaf("first index", std::to_string(raft.log().first_index().value())),
-      leaf("last index", std::to_string(raft.log().last_index().value())),
-      leaf("committed", std::to_string(raft.log().committed().value())),
-      leaf("applied", std::to_string(raft.log().applied().value())),
-      leaf("election ticks", std::to_string(raft.state().election_elapsed)),
-      leaf("election timeout", std::to_string(raft.state().randomized_election_timeout)),
-      reflect("role", raft.state().role)};
+  one.children = {{"term", std::to_string(raft.term().value())},
+                  {"vote", member_words(world, raft.vote())},
+                  {"leader", member_words(world, raft.leader())},
+                  {"first index", std::to_string(raft.log().first_index().value())},
+                  {"last index", std::to_string(raft.log().last_index().value())},
+                  {"committed", std::to_string(raft.log().committed().value())},
+                  {"applied", std::to_string(raft.log().applied().value())},
+                  {"election ticks", std::to_string(raft.state().election_elapsed)},
+                  {"election timeout", std::to_string(raft.state().randomized_election_timeout)},
+                  reflect("role", raft.state().role)};
   out.children.push_back(std::move(one));
-  InspectorNode store{.name = "store", .value = {}};
-  store.children = {leaf("revision", std::to_string(run->store.current_revision())),
-                    leaf("compacted", std::to_string(run->store.compact_revision())),
-                    leaf("keys", std::to_string(run->store.index().size())),
-                    leaf("watchers", std::to_string(run->watches.watchers().size()))};
+  InspectorNode store{.name = "store"};
+  store.children = {{"revision", std::to_string(run->store.current_revision())},
+                    {"compacted", std::to_string(run->store.compact_revision())},
+                    {"keys", std::to_string(run->store.index().size())},
+                    {"watchers", std::to_string(run->watches.watchers().size())}};
   out.children.push_back(std::move(store));
-  InspectorNode index{.name = "indexes", .value = {}};
-  index.children = {leaf("applied", std::to_string(run->applied.value())),
-                    leaf("applying", std::to_string(run->applying.value())),
-                    leaf("consistent in memory", std::to_string(run->consistent.value())),
-                    leaf("consistent on disk", std::to_string(run->consistent_on_disk.value()))};
+  InspectorNode index{.name = "indexes"};
+  index.children = {{"applied", std::to_string(run->applied.value())},
+                    {"applying", std::to_string(run->applying.value())},
+                    {"consistent in memory", std::to_string(run->consistent.value())},
+                    {"consistent on disk", std::to_string(run->consistent_on_disk.value())}};
   out.children.push_back(std::move(index));
   out.children.push_back(reflect("batch tx lock", run->batch_tx));
   out.children.push_back(reflect("watch store lock", run->watch_mutex));
@@ -68,8 +58,8 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
 }
 
 InspectorNode inspect_lane(const sim::World& world, const Ref& ref) {
-  const server::Running* run = running(world, ref);
-  InspectorNode out{.name = ref.text, .value = {}};
+  const server::Running* run = running_at(world, ref.member);
+  InspectorNode out{.name = ref.text};
   if (run == nullptr) return out;
   for (const server::LaneId& lane : server::lanes(world.member(ref.member))) {
     if (server::to_text(lane) != ref.text) continue;
@@ -114,26 +104,18 @@ InspectorNode inspect_lane(const sim::World& world, const Ref& ref) {
 }
 
 const sim::InFlight* flying(const sim::World& world, const std::string& id) {
-  for (const auto& [channel, state] : world.network().channels()) {
-    for (const sim::InFlight& message : state.queue) {
-      const sim::MessageId one{channel.from, channel.to, channel.channel, message.number};
-      if (sim::to_text(one) == id) return &message;
-    }
+  for (const Flying& one : all_flying(world)) {
+    if (sim::to_text(one.id) == id) return one.message;
   }
   return nullptr;
 }
 
 const raftpb::Entry* entry_of(const sim::World& world, const Ref& ref) {
-  const server::Running* run = running(world, ref);
-  if (run == nullptr) return nullptr;
-  const raft::Log& log = run->raft.log();
-  const Index index(ref.number);
-  if (index < log.first_index() || index > log.last_index()) return nullptr;
-  return &log.at(index);
+  return entry_at(running_at(world, ref.member), ref.number);
 }
 
 InspectorNode inspect_entry(const sim::World& world, const Ref& ref) {
-  InspectorNode out{.name = text("n{} entry {}", ref.member, ref.number), .value = {}};
+  InspectorNode out{.name = text("n{} entry {}", ref.member, ref.number)};
   const raftpb::Entry* entry = entry_of(world, ref);
   if (entry == nullptr) return out;
   const InspectorNode all = reflect(out.name, *entry);
@@ -146,8 +128,8 @@ InspectorNode inspect_entry(const sim::World& world, const Ref& ref) {
 }
 
 InspectorNode inspect_revision(const sim::World& world, const Ref& ref) {
-  InspectorNode out{.name = ref.text, .value = {}};
-  const server::Running* run = running(world, ref);
+  InspectorNode out{.name = ref.text};
+  const server::Running* run = running_at(world, ref.member);
   if (run == nullptr) return out;
   const std::string key = ref.text;
   if (const auto* index = run->store.index().find_key(key)) {
@@ -165,8 +147,8 @@ InspectorNode inspect_revision(const sim::World& world, const Ref& ref) {
 }
 
 InspectorNode inspect_watcher(const sim::World& world, const Ref& ref) {
-  const server::Running* run = running(world, ref);
-  InspectorNode out{.name = ref.text, .value = {}};
+  const server::Running* run = running_at(world, ref.member);
+  InspectorNode out{.name = ref.text};
   if (run == nullptr) return out;
   for (const auto& [who, watcher] : run->watches.watchers()) {
     if (watch::to_text(who) == ref.text) out = reflect(ref.text, watcher);
@@ -175,8 +157,8 @@ InspectorNode inspect_watcher(const sim::World& world, const Ref& ref) {
 }
 
 InspectorNode inspect_lease(const sim::World& world, const Ref& ref) {
-  InspectorNode out{.name = "lease " + text("{:x}", ref.number), .value = {}};
-  const server::Running* run = running(world, ref);
+  InspectorNode out{.name = "lease " + text("{:x}", ref.number)};
+  const server::Running* run = running_at(world, ref.member);
   if (run == nullptr) return out;
   const auto* lease = run->lessor.find(LeaseId(static_cast<std::int64_t>(ref.number)));
   return lease == nullptr ? out : reflect(out.name, *lease);
@@ -255,12 +237,11 @@ InspectorNode inspect(const sim::World& world, const Ref& ref) {
     case Ref::Kind::File:
     case Ref::Kind::Record:
     case Ref::Kind::Page: return inspect_disk(world, ref);
-    case Ref::Kind::Nothing: return {.name = "nothing is selected", .value = {}};
+    case Ref::Kind::Nothing: return {.name = "nothing is selected"};
     case Ref::Kind::Link:
     case Ref::Kind::Step:
     case Ref::Kind::Action:
-      return {.name = ref.text.empty() ? "step " + std::to_string(ref.number) : ref.text,
-              .value = {}};
+      return {.name = ref.text.empty() ? "step " + std::to_string(ref.number) : ref.text};
   }
   return {};
 }

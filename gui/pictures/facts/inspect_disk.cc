@@ -25,18 +25,11 @@ const disk::File* file_of(const sim::World& world, const Ref& ref) {
   return disk->find_file(ref.kind == Ref::Kind::Page ? std::string(server::kDbPath) : ref.text);
 }
 
-InspectorNode named(const char* name, const std::string& value) {
-  return {.name = name, .value = value};
-}
-
 std::string value_words(const datadir::Tree& tree) {
+  if (tree.kind == datadir::Tree::Kind::Object || tree.kind == datadir::Tree::Kind::List) return {};
   datadir::Tree bare = tree;
-  bare.name.clear();
-  datadir::Tree outer = datadir::object("");
-  const bool parent =
-      tree.kind == datadir::Tree::Kind::Object || tree.kind == datadir::Tree::Kind::List;
-  if (parent) return {};
   bare.name = "v";
+  datadir::Tree outer = datadir::object("");
   outer.add(bare);
   const std::string words(trimmed(datadir::to_text(outer)));
   return words.substr(words.find('=') + 1);
@@ -55,10 +48,10 @@ InspectorNode node_of(const datadir::Tree& tree, const std::string& name) {
 
 InspectorNode inspect_file(const disk::File& file, const Ref& ref) {
   InspectorNode out{.name = ref.text, .value = bytes_grouped(file.size())};
-  out.children = {named("cached", bytes_grouped(file.size())),
-                  named("durable", bytes_grouped(file.durable().size())),
-                  named("writes not synced", std::to_string(file.pending().size())),
-                  named("pieces a crash may lose", std::to_string(file.pieces()))};
+  out.children = {{"cached", bytes_grouped(file.size())},
+                  {"durable", bytes_grouped(file.durable().size())},
+                  {"writes not synced", std::to_string(file.pending().size())},
+                  {"pieces a crash may lose", std::to_string(file.pieces())}};
   std::size_t i = 0;
   for (const disk::FileChange& change : file.pending()) {
     if (i >= kReflectedItems) break;
@@ -98,19 +91,17 @@ BytesView frame_of(const FoundRecord& found) {
 }
 
 InspectorNode inspect_record(const sim::World& world, const Ref& ref) {
-  InspectorNode out{.name = "record at " + grouped(ref.number), .value = {}};
+  InspectorNode out{.name = "record at " + grouped(ref.number)};
   const auto found = find_record(world, ref);
-  if (!found) {
-    out.value = "not there";
-    return out;
-  }
+  if (!found) return {.name = out.name, .value = "not there"};
   const walpb::Record& record = found->record.record;
   const bool durable = is_durable(*file_of(world, ref), found->record.offset, frame_of(*found));
   out.value = record_words(record, world.member(ref.member).plan()).type;
-  out.children = {named("file", ref.text), named("offset", grouped(found->record.offset)),
-                  named("bytes with length and padding", grouped(found->record.size)),
-                  named("chain CRC", text("{:08x}", record.crc)),
-                  named("after a crash", durable ? "stays" : "may be lost")};
+  out.children = {{"file", ref.text},
+                  {"offset", grouped(found->record.offset)},
+                  {"bytes with length and padding", grouped(found->record.size)},
+                  {"chain CRC", text("{:08x}", record.crc)},
+                  {"after a crash", durable ? "stays" : "may be lost"}};
   out.children.push_back(node_of(datadir::describe(record), "decoded"));
   return out;
 }
@@ -141,7 +132,7 @@ void add_elements(InspectorNode& out, const backend::PageView& page, const std::
 // A bucket's row: where its tree begins, or the rows that lie in it.
 InspectorNode bucket_node(const std::string& name, BytesView value) {
   const backend::BucketRoot root = backend::decode_bucket_root(value);
-  InspectorNode out{.name = name, .value = {}};
+  InspectorNode out{.name = name};
   if (root.root != backend::PageId()) {
     out.value = "bucket, root page " + std::to_string(root.root.value());
     return out;
@@ -153,12 +144,9 @@ InspectorNode bucket_node(const std::string& name, BytesView value) {
 }
 
 InspectorNode inspect_page(const disk::File& file, const Ref& ref) {
-  InspectorNode out{.name = "page " + std::to_string(ref.number), .value = {}};
+  InspectorNode out{.name = "page " + std::to_string(ref.number)};
   const PageFileRows pages = read_pages(file);
-  if (ref.number >= pages.found.pages.size()) {
-    out.value = "not there";
-    return out;
-  }
+  if (ref.number >= pages.found.pages.size()) return {.name = out.name, .value = "not there"};
   const backend::PageInfo& info = pages.found.pages[ref.number];
   out.value = to_text(info.kind);
   if (info.kind == backend::PageKind::Meta) {
@@ -168,12 +156,12 @@ InspectorNode inspect_page(const disk::File& file, const Ref& ref) {
     all.value = pages.meta_in_force() == ref.number ? "meta, in force" : out.value;
     return all;
   }
-  out.children = {named("bucket", info.bucket.empty() ? "the root bucket" : info.bucket),
-                  named("pages that follow", std::to_string(info.overflow)),
-                  named("elements", std::to_string(info.count))};
+  out.children = {{"bucket", info.bucket.empty() ? "the root bucket" : info.bucket},
+                  {"pages that follow", std::to_string(info.overflow)},
+                  {"elements", std::to_string(info.count)}};
   const bool tree = info.kind == backend::PageKind::Branch || info.kind == backend::PageKind::Leaf;
   if (!tree || !pages.readable()) return out;
-  out.children.push_back(named("full", std::to_string(fill_percent(pages, info.id)) + " %"));
+  out.children.push_back({"full", std::to_string(fill_percent(pages, info.id)) + " %"});
   InspectorNode rows{.name = "rows", .value = counted(info.count, "element")};
   add_elements(rows, pages.found.file.page(info.id), info.bucket);
   out.children.push_back(std::move(rows));

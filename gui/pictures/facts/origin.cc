@@ -1,5 +1,9 @@
 #include "gui/pictures/facts/origin.h"
 
+#include <algorithm>
+
+#include "gui/pictures/facts/look_up.h"
+
 namespace orrery::pictures {
 namespace {
 
@@ -19,10 +23,8 @@ bool has(const server::Running& run, const Wanted& wanted) {
 }
 
 bool somebody_has(const sim::World& world, const Wanted& wanted) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (world.member(no).up() && has(world.member(no).running(), wanted)) return true;
-  }
-  return false;
+  return std::ranges::any_of(all_running(world),
+                             [&](const server::Running* run) { return has(*run, wanted); });
 }
 
 }  // namespace
@@ -31,11 +33,11 @@ std::optional<std::size_t> origin_of(const sim::Timeline& timeline, const Ref& r
   const bool is_made = ref.kind == Ref::Kind::Entry || ref.kind == Ref::Kind::Revision ||
                        ref.kind == Ref::Kind::Lease;
   const sim::World& world = timeline.world();
-  if (!is_made || ref.member == 0 || ref.member > world.member_count()) return std::nullopt;
-  if (!world.member(ref.member).up()) return std::nullopt;
+  const server::Running* run = running_at(world, ref.member);
+  if (!is_made || run == nullptr) return std::nullopt;
   Wanted wanted{.ref = ref, .term = {}};
   if (ref.kind == Ref::Kind::Entry) {
-    wanted.term = world.member(ref.member).running().raft.log().term_or_zero(Index(ref.number));
+    wanted.term = run->raft.log().term_or_zero(Index(ref.number));
     if (wanted.term == Term(0)) return std::nullopt;
   }
   if (!somebody_has(world, wanted)) return std::nullopt;

@@ -112,9 +112,4 @@ std::uint32_t rows_of(const PageFileRows& rows, const std::string& bucket) {
   return at == rows.tree.end() ? 0 : at->rows;
 }
 
-std::string bucket_of(const PageFileRows& rows, PageId page) {
-  if (page.value() >= rows.found.pages.size()) return {};
-  return rows.found.pages[page.value()].bucket;
-}
-
 }  // namespace orrery::pictures

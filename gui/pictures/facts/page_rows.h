@@ -47,7 +47,5 @@ PageFileRows read_pages(const disk::File& file);
 std::uint32_t fill_percent(const PageFileRows& rows, backend::PageId page);
 // The rows of a bucket's whole tree; 0 also where there is no such bucket.
 std::uint32_t rows_of(const PageFileRows& rows, const std::string& bucket);
-// The bucket that a page belongs to, as the tree names it; "" = the root bucket.
-std::string bucket_of(const PageFileRows& rows, backend::PageId page);
 
 }  // namespace orrery::pictures

@@ -21,7 +21,7 @@ namespace orrery::pictures {
 
 struct InspectorNode {
   std::string name;
-  std::string value;
+  std::string value = {};
   std::vector<InspectorNode> children = {};
   Change change = Change::Same;
 };
@@ -120,7 +120,7 @@ void add_range(InspectorNode& node, const T& range, int depth) {
   std::size_t i = 0;
   for (const auto& item : range) {
     if (i >= kReflectedItems) {
-      node.children.push_back({.name = "\u2026", .value = {}});
+      node.children.push_back({.name = "\u2026"});
       return;
     }
     add_item(node, item, i++, depth);
@@ -132,7 +132,7 @@ void add_range(InspectorNode& node, const T& range, int depth) {
 template <class T>
 InspectorNode reflect(const std::string& name, const T& value, int depth) {
   using namespace reflect_detail;
-  InspectorNode node{.name = name, .value = {}};
+  InspectorNode node{.name = name};
   if constexpr (kScalar<T>) {
     node.value = scalar(value);
   } else if constexpr (IsOptional<T>::value) {

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "check/acknowledged.h"
+#include "gui/pictures/facts/look_up.h"
 
 namespace orrery::pictures {
 namespace {
@@ -23,8 +24,8 @@ std::vector<mvccpb::Event> events_between(const Running& run, std::int64_t from,
 
 // Somebody who has applied no more has it.
 bool is_refused(const sim::World& world, const Running& run, std::uint32_t via) {
-  return via >= 1 && via <= world.member_count() && world.member(via).up() &&
-         run.applied >= world.member(via).running().applied;
+  const Running* answered = running_at(world, via);
+  return answered != nullptr && run.applied >= answered->applied;
 }
 
 std::optional<std::int64_t> elsewhere(const Running& run, const mvccpb::Event& event) {

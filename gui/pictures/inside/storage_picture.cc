@@ -4,6 +4,7 @@
 
 #include "gui/pictures/base/brush.h"
 #include "gui/pictures/base/words.h"
+#include "gui/pictures/facts/look_up.h"
 #include "gui/pictures/inside/flow_words.h"
 #include "gui/pictures/inside/storage_plan.h"
 
@@ -268,10 +269,7 @@ class StorageArtist {
 
   void draw_change(const HeldChange& change, const Rect& at, bool is_gone,
                    const std::string& place) {
-    const Ref ref{.kind = Ref::Kind::Revision,
-                  .member = scene_.member,
-                  .number = static_cast<std::uint64_t>(change.revision),
-                  .text = std::string(change.key.view())};
+    const Ref ref = revision_ref(scene_.member, change.revision, std::string(change.key.view()));
     const bool is_of_entry = change.entry != 0 && scene_.selected.kind == Ref::Kind::Entry &&
                              scene_.selected.number == change.entry;
     const std::string entry = change.entry == 0 ? std::string() : text("entry {}", change.entry);

@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <tuple>
 
+#include "check/member_claims.h"
+#include "console/show/world_terms.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/pictures/facts/look_up.h"
 #include "gui/pictures/things/chosen.h"
 
 namespace orrery::pictures {
@@ -14,25 +17,9 @@ using Role = StageMember::Role;
 
 constexpr std::size_t kCellsRead = 8;
 
-struct Lead {
-  std::uint32_t no = 0;
-  Term term;
-};
-
-// Of the highest term that has one.
-Lead newest_lead(const sim::World& world) {
-  Lead out;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const raft::Raft& raft = world.member(no).running().raft;
-    if (raft.is_leader() && raft.term() > out.term) out = {no, raft.term()};
-  }
-  return out;
-}
-
 // As the newest leader has it: who has just joined doesn't know yet what it is.
 std::vector<std::uint32_t> learners_in(const sim::World& world) {
-  std::uint32_t speaker = newest_lead(world).no;
+  std::uint32_t speaker = lang::leader_number(world);
   for (std::uint32_t no = 1; speaker == 0 && no <= world.member_count(); ++no) {
     if (world.member(no).up()) speaker = no;
   }
@@ -61,7 +48,8 @@ std::string role_says(const sim::World& world, const raft::Raft& raft, Role role
     return asks_first ? "could it win?" : "asks for votes";
   }
   if (role == Role::Leader) {
-    return newest_lead(world).term > raft.term() ? "still leads" : "leader";
+    const Term newest = world.member(lang::leader_number(world)).running().raft.term();
+    return newest > raft.term() ? "still leads" : "leader";
   }
   const std::uint32_t leader = world.number_of(raft.leader());
   const std::uint32_t voted_for = world.number_of(raft.vote());
@@ -88,14 +76,10 @@ bool is_vote_under_way(const sim::World& world, std::uint32_t from, const raft::
   const auto votes = [&](const raftpb::Message& one) { return brings_vote(one, stands.id()); };
   if (std::ranges::any_of(run.raft.state().after_append, votes)) return true;
   if (std::ranges::any_of(run.raft_lane.ready->messages, votes)) return true;
-  const auto flies = [&](const sim::InFlight& one) {
-    const auto* said = get_if<raftpb::Message>(&one.payload);
-    return said != nullptr && votes(*said);
-  };
-  return std::ranges::any_of(world.network().channels(), [&](const auto& row) {
-    const auto& [channel, state] = row;
-    return channel.from == server::member_address(from) &&
-           channel.to == server::member_address(to) && std::ranges::any_of(state.queue, flies);
+  return std::ranges::any_of(all_flying(world), [&](const Flying& one) {
+    const auto* said = get_if<raftpb::Message>(&one.message->payload);
+    return one.id.from == server::member_address(from) && one.id.to == server::member_address(to) &&
+           said != nullptr && votes(*said);
   });
 }
 
@@ -117,8 +101,8 @@ bool has_just_won(const raft::Raft& raft) {
 // Somebody has gone on to a later term, and forgotten whom it voted for.
 bool is_overtaken(const sim::World& world, const raft::Raft& raft) {
   return std::ranges::any_of(raft.cluster().voters.ids(), [&](NodeId id) {
-    const std::uint32_t no = world.number_of(id);
-    return no != 0 && world.member(no).up() && world.member(no).running().raft.term() > raft.term();
+    const server::Running* run = running_at(world, world.number_of(id));
+    return run != nullptr && run->raft.term() > raft.term();
   });
 }
 
@@ -196,7 +180,7 @@ std::vector<StageMember> members_on_stage(const sim::World& world) {
   const std::vector<std::uint32_t> learners = learners_in(world);
   std::vector<StageMember> out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (was_removed(world.member(no))) continue;
+    if (checks::was_removed(world.member(no))) continue;
     const bool is_learner = std::ranges::find(learners, no) != learners.end();
     out.push_back(member_on_stage(world, no, is_learner));
   }
@@ -219,19 +203,13 @@ std::vector<StageLink> links_between(const sim::World& world,
 
 std::vector<StageMessage> messages_on_stage(const sim::World& world) {
   std::vector<StageMessage> out;
-  for (const auto& [channel, state] : world.network().channels()) {
-    bool is_first = true;
-    const bool is_held = is_channel_held(world, channel);
-    for (const sim::InFlight& message : state.queue) {
-      const sim::MessageId id{channel.from, channel.to, channel.channel, message.number};
-      out.push_back({.id = id,
-                     .carries = carried_by(world, message.payload),
-                     .share = share_of_way(world, id, message.due),
-                     .due = message.due,
-                     .is_next = is_first && !world.network().is_cut(channel.from, channel.to),
-                     .is_held = is_held});
-      is_first = false;
-    }
+  for (const auto& [id, message, is_first] : all_flying(world)) {
+    out.push_back({.id = id,
+                   .carries = carried_by(world, message->payload),
+                   .share = share_of_way(world, id, message->due),
+                   .due = message->due,
+                   .is_next = is_first && !world.network().is_cut(id.from, id.to),
+                   .is_held = is_channel_held(world, {id.from, id.to, id.channel})});
   }
   std::ranges::sort(out, [](const StageMessage& a, const StageMessage& b) {
     return std::tie(a.due, a.id) < std::tie(b.due, b.id);

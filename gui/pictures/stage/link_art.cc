@@ -11,17 +11,13 @@ namespace {
 
 using server::Address;
 
-std::string end_name(const Address& address) {
-  return server::to_text(address);
-}
-
 Ref ref_of(const StageLink& link) {
-  return {.kind = Ref::Kind::Link, .text = end_name(link.a) + "->" + end_name(link.b)};
+  return {.kind = Ref::Kind::Link, .text = to_text(link.a) + "->" + to_text(link.b)};
 }
 
 std::string name_of_link(const StageLink& link) {
-  const std::string a = end_name(link.a);
-  const std::string b = end_name(link.b);
+  const std::string a = to_text(link.a);
+  const std::string b = to_text(link.b);
   if (link.cut_there && link.cut_back) return text("{} and {} can't reach each other", a, b);
   if (link.cut_there) return text("{} can't send to {}", a, b);
   if (link.cut_back) return text("{} can't send to {}", b, a);
@@ -69,7 +65,7 @@ class LinkArtist {
 
  private:
   void begin(const StageLink& link) {
-    easel_.picture.begin({.name = "link " + end_name(link.a) + " " + end_name(link.b)});
+    easel_.picture.begin({.name = "link " + to_text(link.a) + " " + to_text(link.b)});
   }
 
   // What a line between these two must not cross.
@@ -125,7 +121,7 @@ void draw_links(Easel& easel) {
 
 void add_link_items(Easel& easel) {
   for (const DrawnLink& one : easel.links) {
-    const std::string both_ways = end_name(one.link.a) + "<->" + end_name(one.link.b);
+    const std::string both_ways = to_text(one.link.a) + "<->" + to_text(one.link.b);
     easel.picture.item({.area = one.sign,
                         .name = name_of_link(one.link),
                         .ref = ref_of(one.link),

@@ -3,6 +3,7 @@
 
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/pictures/facts/look_up.h"
 #include "gui/pictures/stage/easel.h"
 
 namespace orrery::pictures {
@@ -102,12 +103,8 @@ class LogArtist {
   }
 
   std::string says(const LogCell& cell) const {
-    const server::Member& member = easel_.scene.now.member(member_.no);
-    if (!member.up()) return {};
-    const raft::Log& log = member.running().raft.log();
-    const Index index(cell.index);
-    if (index < log.first_index() || index > log.last_index()) return {};
-    return ": " + entry_words(easel_.scene.now, log.at(index));
+    const raftpb::Entry* entry = entry_at(easel_.scene.running(member_.no), cell.index);
+    return entry == nullptr ? std::string() : ": " + entry_words(easel_.scene.now, *entry);
   }
 
   // Above the first cell of each; where two would meet, the earlier one says its number only, or nothing.

@@ -6,6 +6,7 @@
 
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/pictures/facts/look_up.h"
 #include "gui/pictures/stage/easel.h"
 #include "gui/pictures/stage/places.h"
 
@@ -19,16 +20,6 @@ constexpr std::size_t kShownOnALink = 2;
 // Messages stay clear of both ends: so much of the way is before the first place, and behind the last.
 constexpr double kFirstPlace = 0.36;
 constexpr double kLastPlace = 0.68;
-
-std::string party_name(const Address& address) {
-  return server::to_text(address);
-}
-
-Ref ref_of(const StageMessage& message) {
-  return {.kind = Ref::Kind::Message,
-          .member = message.id.to.kind == Address::Kind::Member ? message.id.to.no : 0,
-          .text = sim::to_text(message.id)};
-}
 
 std::string part_name(const sim::MessageId& id) {
   return "message " + sim::to_text(id);
@@ -53,7 +44,9 @@ class MessageArtist {
   }
 
  private:
-  bool is_chosen(const StageMessage& message) const { return easel_.is_selected(ref_of(message)); }
+  bool is_chosen(const StageMessage& message) const {
+    return easel_.is_selected(message_ref(message.id));
+  }
 
   // From edge to edge; a client's messages take the way that is drawn for it.
   std::optional<Line> way_of(const StageMessage& message) const {
@@ -83,7 +76,7 @@ class MessageArtist {
     const sim::World& now = easel_.scene.now;
     if (now.network().is_cut(id.from, id.to)) return false;
     if (id.to.kind == Address::Kind::Client) return true;
-    return id.to.no <= now.member_count() && now.member(id.to.no).up() &&
+    return running_at(now, id.to.no) != nullptr &&
            !now.shares_member(easel_.scene.before, id.to.no);
   }
 
@@ -98,12 +91,9 @@ class MessageArtist {
   }
 
   void say_who_arrived() {
-    for (const auto& [channel, state] : easel_.scene.before.network().channels()) {
-      for (const sim::InFlight& message : state.queue) {
-        const sim::MessageId id{channel.from, channel.to, channel.channel, message.number};
-        if (easel_.scene.now.network().find(id) != nullptr || !has_arrived(id)) continue;
-        easel_.picture.begin({.name = part_name(id), .elsewhere = destination(id)});
-      }
+    for (const Flying& was : all_flying(easel_.scene.before)) {
+      if (easel_.scene.now.network().find(was.id) != nullptr || !has_arrived(was.id)) continue;
+      easel_.picture.begin({.name = part_name(was.id), .elsewhere = destination(was.id)});
     }
   }
 
@@ -124,9 +114,9 @@ class MessageArtist {
     easel_.picture.item(
         {.area = area,
          .name = text("{}: {}{}, {}",
-                      text("{} to {}", party_name(message.id.from), party_name(message.id.to)),
+                      text("{} to {}", to_text(message.id.from), to_text(message.id.to)),
                       message.carries.words, entry, when),
-         .ref = ref_of(message),
+         .ref = message_ref(message.id),
          .command = message.is_next
                         ? "perform " + sim::to_text(sim::Action(sim::Deliver{message.id}))
                         : std::string()});
@@ -252,11 +242,11 @@ class MessageArtist {
     easel_.taken.push_back(*place);
     const Address& a = messages.front()->id.from;
     const Address& b = messages.front()->id.to;
-    const std::string link = party_name(a) + "->" + party_name(b);
+    const std::string link = to_text(a) + "->" + to_text(b);
     easel_.picture.begin({.name = "more " + link});
     draw_pill(*place, Tone::Plain, false);
     easel_.picture.words(*place, words, Ink::Text, easel_.small_strong(), Align::Centre);
-    std::string name = text("{} more between {} and {}", count, party_name(a), party_name(b));
+    std::string name = text("{} more between {} and {}", count, to_text(a), to_text(b));
     for (std::size_t i = 1; i < messages.size(); ++i) {
       name += (i == 1 ? ": " : ", ") + messages[i]->carries.words;
     }

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "console/show/world_terms.h"
 #include "gui/pictures/base/words.h"
+#include "gui/pictures/facts/look_up.h"
 #include "story/story.h"
 
 namespace orrery::pictures {
@@ -83,28 +85,19 @@ void Show::count_votes() {
                   });
 }
 
-std::uint32_t Show::leader() const {
-  for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
-    if (world_.member(no).up() && world_.member(no).running().raft.is_leader()) return no;
-  }
-  return 0;
-}
-
 bool Show::somebody_votes() const {
-  return std::ranges::any_of(world_.network().channels(), [](const auto& channel) {
-    return std::ranges::any_of(channel.second.queue, [](const sim::InFlight& message) {
-      return is_vote(message.payload);
-    });
-  });
+  return std::ranges::any_of(all_flying(world_),
+                             [](const Flying& one) { return is_vote(one.message->payload); });
 }
 
 void Show::go_on(int millis) {
   lasted_ += millis;
   if (lasted_ >= kShowLasts) return begin();
-  led_ = leader() == 0 ? 0 : led_ + millis;
+  const std::uint32_t leader = lang::leader_number(world_);
+  led_ = leader == 0 ? 0 : led_ + millis;
   if (led_ >= kLeads && !has_crashed_) {
     has_crashed_ = true;
-    perform(sim::Crash{.member = leader(), .survivors = {}});
+    perform(sim::Crash{.member = leader, .survivors = {}});
   }
   shown_ = shown_ + (somebody_votes() ? kVoting : kWaiting) * millis / 1000;
   while (world_.next_due() && *world_.next_due() <= shown_) {

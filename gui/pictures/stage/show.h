@@ -40,7 +40,6 @@ class Show {
   bool perform_next();
   void perform(const sim::Action& action);
   void count_votes();
-  std::uint32_t leader() const;
   bool somebody_votes() const;
 
   sim::World world_;

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "check/member_claims.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/pictures/facts/look_up.h"
 #include "gui/pictures/things/arrival.h"
 #include "gui/pictures/things/carried.h"
 #include "gui/pictures/things/clients.h"
@@ -17,14 +19,10 @@ namespace {
 
 using server::Address;
 
-std::string party(const Address& address) {
-  return server::to_text(address);
-}
-
 void set_member(Chosen& out, std::uint32_t no) {
   if (no < 1 || no > out.world.member_count()) return;
   out.member = &out.world.member(no);
-  out.names.emplace_back("{n}", party(server::member_address(no)));
+  out.names.emplace_back("{n}", to_text(server::member_address(no)));
   const sim::Clock* clock = out.world.clocks().find(no);
   if (clock != nullptr) out.pace = clock->pace();
 }
@@ -32,15 +30,15 @@ void set_member(Chosen& out, std::uint32_t no) {
 void set_ends(Chosen& out, const Address& a, const Address& b) {
   out.a = a;
   out.b = b;
-  out.names.emplace_back("{a}", party(a));
-  out.names.emplace_back("{b}", party(b));
-  out.names.emplace_back("{link}", party(a) + "<->" + party(b));
+  out.names.emplace_back("{a}", to_text(a));
+  out.names.emplace_back("{b}", to_text(b));
+  out.names.emplace_back("{link}", to_text(a) + "<->" + to_text(b));
 }
 
 bool choose_member(Chosen& out, const Ref& ref) {
   set_member(out, ref.member);
-  if (out.member == nullptr || was_removed(*out.member)) return false;
-  out.title = party(server::member_address(ref.member));
+  if (out.member == nullptr || checks::was_removed(*out.member)) return false;
+  out.title = to_text(server::member_address(ref.member));
   if (!out.member->up()) return true;
   const raft::State& state = out.member->running().raft.state();
   out.names.emplace_back("{ticks}", std::to_string(std::max(1, state.randomized_election_timeout -
@@ -65,7 +63,7 @@ bool choose_message(Chosen& out, const Ref& ref) {
   const std::uint64_t head = out.world.network().front(channel)->number;
   set_ends(out, out.id.from, out.id.to);
   if (out.id.to.kind == Address::Kind::Member) set_member(out, out.id.to.no);
-  out.title = text("{} to {}: {}", party(out.id.from), party(out.id.to),
+  out.title = text("{} to {}: {}", to_text(out.id.from), to_text(out.id.to),
                    carried_by(out.world, out.message->payload).words);
   out.names.emplace_back("{message}", ref.text);
   out.names.emplace_back("{channel}", sim::to_text(channel));
@@ -80,7 +78,7 @@ bool choose_link(Chosen& out, const Ref& ref) {
   const auto* cut = action ? get_if<sim::Cut>(&*action) : nullptr;
   if (cut == nullptr) return false;
   set_ends(out, cut->from, cut->to);
-  out.title = text("{} and {}", party(cut->from), party(cut->to));
+  out.title = text("{} and {}", to_text(cut->from), to_text(cut->to));
   return true;
 }
 
@@ -88,9 +86,9 @@ bool choose_client(Chosen& out, std::uint32_t no) {
   const auto* client = out.world.clients().find(no);
   if (client == nullptr) return false;
   const Address address = server::client_address(no);
-  out.title = party(address);
+  out.title = to_text(address);
   out.a = address;
-  out.names.emplace_back("{c}", party(address));
+  out.names.emplace_back("{c}", to_text(address));
   const std::uint32_t via = talks_to(**client);
   if (via != 0) set_ends(out, address, server::member_address(via));
   out.waits = !(*client)->open_calls().empty();
@@ -101,26 +99,24 @@ bool choose_client(Chosen& out, std::uint32_t no) {
 }
 
 bool choose_watch(Chosen& out, const Ref& ref) {
-  const FoundWatch found = find_watch(out.world, ref);
+  const lang::FoundWatch found = find_watch(out.world, ref);
   if (found.watch == nullptr || found.watch->name.empty()) return false;
   out.watch = found.watch;
   set_member(out, ref.member);
-  out.names.emplace_back("{c}", party(server::client_address(found.client)));
+  out.names.emplace_back("{c}", to_text(server::client_address(found.client)));
   out.names.emplace_back("{w}", found.watch->name);
-  out.title = text("{} of {}", found.watch->name, party(server::client_address(found.client)));
+  out.title = text("{} of {}", found.watch->name, to_text(server::client_address(found.client)));
   return true;
 }
 
 bool choose_entry(Chosen& out, const Ref& ref) {
   set_member(out, ref.member);
-  if (out.member == nullptr || ref.number == 0) return false;
-  if (!out.member->up()) return false;
-  const raft::Log& log = out.member->running().raft.log();
-  if (Index(ref.number) < log.first_index() || Index(ref.number) > log.last_index()) return false;
+  const raftpb::Entry* entry = entry_at(running_at(out.world, ref.member), ref.number);
+  if (entry == nullptr) return false;
   out.entry = ref.number;
   out.names.emplace_back("{e}", std::to_string(ref.number));
-  out.title = text("Entry {} of {}: {}", ref.number, party(server::member_address(ref.member)),
-                   entry_words(out.world, log.at(Index(ref.number))));
+  out.title = text("Entry {} of {}: {}", ref.number, to_text(server::member_address(ref.member)),
+                   entry_words(out.world, *entry));
   return true;
 }
 

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "gui/pictures/base/words.h"
+#include "gui/pictures/facts/look_up.h"
 
 namespace orrery::pictures {
 namespace {
@@ -11,13 +12,13 @@ constexpr std::size_t kSearchedWatches = 200;  // of a client with more, none is
 
 std::optional<watch::WatcherKey> key_of(const sim::World& world, std::uint32_t client,
                                         const client::Watch& watch) {
-  if (watch.via < 1 || watch.via > world.member_count() || !world.member(watch.via).up()) return {};
-  const server::Running& run = world.member(watch.via).running();
+  const server::Running* run = running_at(world, watch.via);
+  if (run == nullptr) return {};
   const auto* stream =
-      run.stream_numbers.find(std::pair(server::client_address(client), watch.stream));
+      run->stream_numbers.find(std::pair(server::client_address(client), watch.stream));
   if (stream == nullptr) return {};
   const watch::WatcherKey key{.stream = watch::StreamId(*stream), .id = watch.watch_id};
-  return run.watches.find(key) == nullptr ? std::nullopt : std::optional(key);
+  return run->watches.find(key) == nullptr ? std::nullopt : std::optional(key);
 }
 
 std::uint64_t events_in(const Sequence<rpc::WatchResponse>& responses, watch::WatchId id) {
@@ -95,7 +96,7 @@ Ref watcher_ref(const sim::World& world, std::uint32_t client, const client::Wat
   return {.kind = Ref::Kind::Watcher, .member = watch.via, .text = watch::to_text(*key)};
 }
 
-FoundWatch find_watch(const sim::World& world, const Ref& ref) {
+lang::FoundWatch find_watch(const sim::World& world, const Ref& ref) {
   for (const auto& [no, client] : world.clients()) {
     if (client->watches().size() > kSearchedWatches) continue;
     for (const auto& [number, watch] : client->watches()) {

@@ -1,9 +1,10 @@
 // Clients: whom a client talks to, and which of its watches a watcher of a member is.
-//   used by: chosen.cc, gui/stage    uses: client, server, picture.h
+//   used by: chosen.cc, gui/stage    uses: client, server, console (world_terms.h), picture.h
 #pragma once
 
 #include <cstdint>
 
+#include "console/show/world_terms.h"
 #include "gui/pictures/base/picture.h"
 #include "sim/world.h"
 
@@ -12,13 +13,8 @@ namespace orrery::pictures {
 // The member that it last asked, or hears from; 0 = none yet.
 std::uint32_t talks_to(const client::Client& client);
 
-struct FoundWatch {
-  std::uint32_t client = 0;
-  const client::Watch* watch = nullptr;  // null = nobody's
-};
-
 // The watch behind a Ref::Kind::Watcher.
-FoundWatch find_watch(const sim::World& world, const Ref& ref);
+lang::FoundWatch find_watch(const sim::World& world, const Ref& ref);
 // Changes that have come and that its program hasn't read.
 std::uint64_t unread_events(const client::Watch& watch);
 // Changes that its member has ready for it, or has sent, and that have yet to come.

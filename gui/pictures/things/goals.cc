@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/text.h"
+#include "gui/pictures/facts/look_up.h"
 
 namespace orrery::pictures {
 namespace {
@@ -11,9 +12,8 @@ namespace {
 template <class Of>
 std::uint64_t most_of(const sim::World& world, Of&& of) {
   std::uint64_t most = 0;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    most = std::max(most, static_cast<std::uint64_t>(of(world.member(no).running())));
+  for (const server::Running* run : all_running(world)) {
+    most = std::max(most, static_cast<std::uint64_t>(of(*run)));
   }
   return most;
 }

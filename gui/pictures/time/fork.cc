@@ -34,15 +34,8 @@ std::vector<ForkLine> told_after(sim::Timeline& timeline, std::size_t from) {
   return out;
 }
 
-std::int64_t newest_in(const sim::World& world, std::uint32_t member) {
-  return world.member(member).up() ? world.member(member).running().store.current_revision() : 0;
-}
-
-std::vector<ForkChange> changes_in(const sim::World& world, std::uint32_t member,
-                                   std::int64_t from) {
+std::vector<ForkChange> changes_in(const server::Running& run, std::int64_t from) {
   std::vector<ForkChange> out;
-  if (!world.member(member).up()) return out;
-  const server::Running& run = world.member(member).running();
   const auto events = run.store.events_in(run.backend, from, run.store.current_revision() + 1);
   if (!events) return out;
   for (const mvccpb::Event& one : *events) {
@@ -70,10 +63,13 @@ std::vector<ForkChange> with_gaps(const std::vector<ForkChange>& own,
 void compare_stores(const sim::World& own, const sim::World& other, Fork& out) {
   for (std::uint32_t no = 1; no <= std::min(own.member_count(), other.member_count()); ++no) {
     if (!own.member(no).up() || !other.member(no).up()) continue;
-    const std::int64_t newest = std::max(newest_in(own, no), newest_in(other, no));
+    const server::Running& ours = own.member(no).running();
+    const server::Running& theirs = other.member(no).running();
+    const std::int64_t newest =
+        std::max(ours.store.current_revision(), theirs.store.current_revision());
     const std::int64_t from = std::max<std::int64_t>(1, newest - kForkRevisions + 1);
-    const std::vector<ForkChange> here = changes_in(own, no, from);
-    const std::vector<ForkChange> there = changes_in(other, no, from);
+    const std::vector<ForkChange> here = changes_in(ours, from);
+    const std::vector<ForkChange> there = changes_in(theirs, from);
     if (here == there) continue;
     out.member = no;
     out.own_store = with_gaps(here, there);
@@ -89,9 +85,8 @@ sim::World last_world(sim::Timeline& timeline) {
 }  // namespace
 
 Fork fork_between(const sim::Timeline& timeline, const std::string& other) {
-  const std::string name = other;
   const auto& branches = timeline.branches();
-  const auto found = std::ranges::find(branches, name, &sim::Branch::name);
+  const auto found = std::ranges::find(branches, other, &sim::Branch::name);
   check(found != branches.end(), "a branch of this name");
   const auto no = static_cast<sim::BranchNo>(found - branches.begin());
   sim::Timeline own = timeline;  // its cursor may move
@@ -99,7 +94,7 @@ Fork fork_between(const sim::Timeline& timeline, const std::string& other) {
   out.shared = sim::common_past(timeline, timeline.branch(), no);
   out.own = told_after(own, out.shared);
   const sim::World end = last_world(own);
-  const auto gone = own.switch_to(name);
+  const auto gone = own.switch_to(other);
   check(gone.has_value(), "a branch that is there can be gone to");
   out.other = told_after(own, out.shared);
   compare_stores(end, last_world(own), out);

@@ -16,14 +16,14 @@ namespace {
 
 using Link = std::pair<server::Address, server::Address>;
 
-struct Flying {
+struct Queued {
   sim::MessageId id;
   const sim::InFlight* message = nullptr;
   bool head = false;  // the next of its channel
 };
 
-std::map<Link, std::vector<Flying>> flying_of(const sim::World& world) {
-  std::map<Link, std::vector<Flying>> out;
+std::map<Link, std::vector<Queued>> flying_of(const sim::World& world) {
+  std::map<Link, std::vector<Queued>> out;
   for (const auto& [channel, state] : world.network().channels()) {
     std::size_t i = 0;
     for (const sim::InFlight& message : state.queue) {
@@ -32,7 +32,7 @@ std::map<Link, std::vector<Flying>> flying_of(const sim::World& world) {
     }
   }
   for (auto& [link, messages] : out) {
-    std::ranges::sort(messages, [](const Flying& a, const Flying& b) {
+    std::ranges::sort(messages, [](const Queued& a, const Queued& b) {
       return std::tuple(a.message->due, a.id.channel, a.id.number) <
              std::tuple(b.message->due, b.id.channel, b.id.number);
     });
@@ -176,7 +176,7 @@ class ClusterPainter {
     return scene_.before.network().find(id) != nullptr;
   }
 
-  void draw_chips(const Link& link, const std::vector<Flying>& messages) {
+  void draw_chips(const Link& link, const std::vector<Queued>& messages) {
     const Rect* from = box_of(link.first);
     const Rect* to = box_of(link.second);
     if (from == nullptr || to == nullptr) return;
@@ -191,7 +191,7 @@ class ClusterPainter {
     }
   }
 
-  void draw_chip(const Rect& box, const Flying& flying, std::size_t folded) {
+  void draw_chip(const Rect& box, const Queued& flying, std::size_t folded) {
     const bool cut = scene_.now.network().is_cut(flying.id.from, flying.id.to);
     const bool fresh = !was_flying(flying.id);
     const auto* raft = get_if<raftpb::Message>(&flying.message->payload);
@@ -232,7 +232,7 @@ class ClusterPainter {
 
   const Scene& scene_;
   Picture& picture_;
-  std::map<Link, std::vector<Flying>> flying_;
+  std::map<Link, std::vector<Queued>> flying_;
   std::vector<std::uint32_t> clients_;
   ClusterGeometry geometry_;
 };

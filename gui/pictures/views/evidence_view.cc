@@ -10,6 +10,7 @@
 #include "gui/pictures/base/sheet.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/pictures/facts/look_up.h"
 #include "gui/pictures/facts/writes.h"
 #include "gui/pictures/views/views.h"
 
@@ -60,10 +61,7 @@ void draw_matrix(const Scene& scene, Sheet& sheet) {
       cells.push_back(seen_on(scene.now, no, *at));
     }
     sheet.row(cells, {.area = {},
-                      .ref = {.kind = Ref::Kind::Revision,
-                              .member = at->via,
-                              .number = static_cast<std::uint64_t>(kv.mod_revision),
-                              .text = bytes_words(kv.key.view())}});
+                      .ref = revision_ref(at->via, kv.mod_revision, bytes_words(kv.key.view()))});
   }
 }
 
@@ -111,14 +109,6 @@ void draw_reader(const Scene& scene, Sheet& sheet) {
 }
 
 // -- hypotheses: each with the artefact that settles it
-
-std::vector<const Running*> up(const Scene& scene) {
-  std::vector<const Running*> out;
-  for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-    if (const Running* run = scene.running(no)) out.push_back(run);
-  }
-  return out;
-}
 
 // The first committed index at which two logs differ; 0 = none that both still hold.
 std::uint64_t first_log_difference(const Running& a, const Running& b) {
@@ -175,7 +165,7 @@ Cell replay_verdict(const std::vector<const Running*>& members) {
 }
 
 void draw_hypotheses(const Scene& scene, Sheet& sheet) {
-  const std::vector<const Running*> members = up(scene);
+  const std::vector<const Running*> members = all_running(scene.now);
   if (members.empty()) return;
   sheet.gap();
   sheet.line("Hypotheses, and the artefact that settles each", Ink::Text, Face::Bold);
@@ -193,10 +183,7 @@ void draw_hypotheses(const Scene& scene, Sheet& sheet) {
       state_verdict(members, "auth revision",
                     [](const Running& run) { return run.auth.revision(); }));
   row("The rows differ at one revision", "bucket diff: orrery diff-db, endpoint hashkv",
-      state_verdict(members, "keys", [](const Running& run) {
-        const auto all = mvcc::KeyInterval::of({}, BytesView("\0", 1));
-        return run.store.index().count(all, run.store.current_revision());
-      }));
+      state_verdict(members, "keys", key_count));
   row("Entries were skipped after a restart", "the consistent index: orrery dump-db",
       replay_verdict(members));
 }

@@ -4,6 +4,7 @@
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/base/wrap.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/pictures/facts/look_up.h"
 #include "gui/pictures/views/views.h"
 
 namespace orrery::pictures {
@@ -148,10 +149,7 @@ class KeyIndexPainter {
     picture_.item({.area = at,
                    .name = text("{} at revision {}, {}", bytes_words(key), revision_words(revision),
                                 tombstone ? "deleted" : "put"),
-                   .ref = {.kind = Ref::Kind::Revision,
-                           .member = scene_.member,
-                           .number = static_cast<std::uint64_t>(revision.main),
-                           .text = bytes_words(key)}});
+                   .ref = revision_ref(scene_.member, revision.main, bytes_words(key))});
   }
 
   const Scene& scene_;

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/text.h"
+#include "check/member_claims.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
 
@@ -229,7 +230,7 @@ void draw_head(Picture& picture, const Scene& scene, std::uint32_t no, const Rec
   picture.words(name, member.name(), Ink::Text, Face::Bold);
   const Rect role(name.right(), head.top(), m.ch * 13, head.height());
   if (!member.up()) {
-    picture.words(role, role_words(member), was_removed(member) ? Ink::Muted : Ink::Bad,
+    picture.words(role, role_words(member), checks::was_removed(member) ? Ink::Muted : Ink::Bad,
                   Face::Bold);
     return;
   }

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "base/text.h"
+#include "check/member_claims.h"
 #include "gui/pictures/base/sheet.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
@@ -97,7 +98,7 @@ std::vector<Cell> cells_of(const Scene& scene, std::uint32_t no, const Running& 
 }
 
 std::string down_words(const server::Member& member) {
-  if (was_removed(member)) return "removed";
+  if (checks::was_removed(member)) return "removed";
   return member.status() == server::Status::Panicked ? "panicked: " + member.panic_text() : "down";
 }
 
@@ -121,7 +122,7 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
     }
     sheet.row({{.words = text("n{}", no), .face = Face::Bold},
                {.words = down_words(scene.now.member(no)),
-                .ink = was_removed(scene.now.member(no)) ? Ink::Muted : Ink::Bad}},
+                .ink = checks::was_removed(scene.now.member(no)) ? Ink::Muted : Ink::Bad}},
               {.area = {}, .ref = ref});
   }
   sheet.gap();

@@ -152,7 +152,7 @@ class PagePainter {
     const auto& meta = pages_.metas[id];
     const bool in_force = meta && pages_.meta_in_force() == id;
     const Rect at(m.gap, y + 1, std::max(scene_.room.width(), m.ch * 70) - 2 * m.gap, row_ - 2);
-    const Ref ref{.kind = Ref::Kind::Page, .member = scene_.member, .number = id};
+    const Ref ref = page_ref(id);
     const Change change = change_at(PageId(id), PageKind::Meta);
     picture_.add({.kind = Shape::Kind::Box,
                   .at = at,
@@ -160,7 +160,7 @@ class PagePainter {
                   .pen = scene_.selected == ref ? Ink::Accent : Ink::Frame,
                   .width = in_force ? 2.0 : 1.0,
                   .dashed = !in_force});
-    const bool lost = !is_synced(id, 1);
+    const bool lost = !is_synced(id);
     const std::string words = meta_line(id, in_force, lost);
     if (lost) hatch(Rect(at.right() - m.ch * 3, at.top() + 1, m.ch * 3, at.height() - 1));
     picture_.words(at.adjusted(m.gap, 0, -m.ch * 3, 0), words, meta ? Ink::Text : Ink::Bad,
@@ -277,7 +277,7 @@ class PagePainter {
   void draw_cell(const PageInfo& info, const Rect& at) {
     const std::uint64_t id = info.id.value();
     const bool free = info.kind == PageKind::Free;
-    const bool synced = is_synced(id, 1);
+    const bool synced = is_synced(id);
     const Change change = change_at(info.id, info.kind);
     const Ref ref = page_ref(id);
     Ink fill = free ? Ink::Page : Ink::Card;
@@ -345,12 +345,7 @@ class PagePainter {
     picture_.add({.kind = Shape::Kind::Box, .at = at, .hatched = true});
   }
 
-  bool is_synced(std::uint64_t id, std::uint64_t count) const {
-    for (std::uint64_t i = 0; i < count; ++i) {
-      if (!(file_->durable().block(id + i) == file_->block(id + i))) return false;
-    }
-    return true;
-  }
+  bool is_synced(std::uint64_t id) const { return file_->durable().block(id) == file_->block(id); }
 
   // A page taken into use, given up, or written anew.
   Change change_at(PageId id, PageKind kind) const {
@@ -359,7 +354,7 @@ class PagePainter {
     const bool was_used = was && before_->found.pages[id.value()].kind != PageKind::Free;
     const bool used = kind != PageKind::Free;
     if (used != was_used) return used ? Change::Added : Change::Removed;
-    if (!used && is_synced(id.value(), 1)) return Change::Same;  // nobody reads what is left in it
+    if (!used && is_synced(id.value())) return Change::Same;  // nobody reads what is left in it
     const bool same = before_file_->block(id.value()) == file_->block(id.value());
     return same ? Change::Same : Change::Changed;
   }

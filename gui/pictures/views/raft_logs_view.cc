@@ -1,10 +1,11 @@
 // Raft logs side by side: rows are indexes, columns are members; below, what the leader knows of the others.
 #include <algorithm>
 
-#include "datadir/payload.h"
+#include "console/show/world_terms.h"
 #include "gui/pictures/base/ruler.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/pictures/facts/look_up.h"
 #include "gui/pictures/things/logs.h"
 #include "gui/pictures/views/views.h"
 #include "story/words.h"
@@ -26,21 +27,13 @@ struct Extent {
 
 Extent extent_of(const sim::World& world) {
   Extent out{.first = ~std::uint64_t{0}, .last = 0};
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const raft::Log& log = world.member(no).running().raft.log();
+  for (const server::Running* run : all_running(world)) {
+    const raft::Log& log = run->raft.log();
     out.first = std::min(out.first, log.first_index().value());
     out.last = std::max(out.last, log.last_index().value());
   }
   if (out.first > out.last) out = {1, 0};
   return out;
-}
-
-const raftpb::Entry* entry_at(const server::Running* run, std::uint64_t index) {
-  if (run == nullptr) return nullptr;
-  const raft::Log& log = run->raft.log();
-  if (Index(index) < log.first_index() || Index(index) > log.last_index()) return nullptr;
-  return &log.at(Index(index));
 }
 
 // By its exact name: "put hello world1", "ConfChange: add n1".
@@ -49,22 +42,7 @@ std::string bar_words(const sim::World& world, const raftpb::Entry& entry) {
     return "ConfChange: " + story::entry_words(world, entry);
   }
   if (entry.data.view().empty()) return "empty: a new leader";
-  const auto asks = datadir::decode_payload(entry.data);
-  return asks ? story::request_words(asks->request) : entry_words(entry);
-}
-
-// Of the leader with the highest term; 0 = nobody leads.
-std::uint32_t leader_in(const sim::World& world) {
-  std::uint32_t found = 0;
-  Term term;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const raft::Raft& raft = world.member(no).running().raft;
-    if (!raft.is_leader() || raft.term() < term) continue;
-    found = no;
-    term = raft.term();
-  }
-  return found;
+  return entry_words(entry);
 }
 
 std::string counts_words(const server::Running& run) {
@@ -81,15 +59,12 @@ class LogPainter {
         ruler_(*scene.metrics.ruler),
         scale_(scene.metrics.percent / 100.0),
         extent_(extent_of(scene.now)),
-        leader_(leader_in(scene.now)) {
+        leader_(lang::leader_number(scene.now)) {
     left_ = ruler_.width(std::to_string(extent_.last), Face::LabelStrong) + px(36);
     const auto members = static_cast<double>(scene.now.member_count());
     column_ = std::max(px(kLogColumn), (scene.room.width() - left_ - px(8)) / members);
-    for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-      const auto* run = scene.running(no);
-      if (run != nullptr) {
-        column_ = std::max(column_, ruler_.width(counts_words(*run), Face::Label) + px(18));
-      }
+    for (const server::Running* run : all_running(scene.now)) {
+      column_ = std::max(column_, ruler_.width(counts_words(*run), Face::Label) + px(18));
     }
     rows_ = extent_.last + 1 > extent_.first ? extent_.last + 1 - extent_.first : 0;
     const double below = px(kLogHead) + static_cast<double>(rows_) * px(kLogRow);

@@ -4,6 +4,7 @@
 
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
+#include "gui/pictures/facts/look_up.h"
 #include "gui/pictures/facts/writes.h"
 #include "gui/pictures/views/key_facts.h"
 #include "gui/pictures/views/views.h"
@@ -148,30 +149,18 @@ class RevisionPainter {
                    "revision", Ink::Muted, Face::Label);
   }
 
-  // What is under way, and who is elsewhere.
+  // What is under way, and members whose index is another one.
   std::string notes() const {
     std::vector<std::string> out;
-    if (job() != nullptr) {
-      out.push_back(text("deleting rows: {} so far", job()->rows_deleted));
-    }
-    out.push_back(others());
-    std::erase(out, "");
-    return joined(out, "   ");
-  }
-
-  // Members whose index is another one.
-  std::string others() const {
-    std::string out;
+    if (job() != nullptr) out.push_back(text("deleting rows: {} so far", job()->rows_deleted));
     for (std::uint32_t no = 1; no <= scene_.now.member_count(); ++no) {
       const auto* run = scene_.running(no);
-      if (no == scene_.member || run == nullptr ||
-          run->store.index().keys() == store_->index().keys()) {
+      if (run == nullptr || no == scene_.member ||
+          run->store.index().keys() == store_->index().keys())
         continue;
-      }
-      if (!out.empty()) out = out + "   ";
-      out = out + text("n{} is at {}", no, run->store.current_revision());
+      out.push_back(text("n{} is at {}", no, run->store.current_revision()));
     }
-    return out;
+    return joined(out, "   ");
   }
 
   std::pair<std::int64_t, std::int64_t> seen_columns() const {
@@ -195,17 +184,12 @@ class RevisionPainter {
 
   void draw_keys() {
     const Keys& keys = store_->index().keys();
-    const auto first =
-        static_cast<std::size_t>(std::max(0.0, (scene_.visible.top() + head_ - head_) / row_ - 1));
+    const auto first = static_cast<std::size_t>(std::max(0.0, scene_.visible.top() / row_ - 1));
     if (first >= keys.size()) return;
     double y = head_ + static_cast<double>(first) * row_;
     for (auto at = keys.nth(first); at != keys.end() && y <= scene_.visible.bottom(); ++at) {
       draw_key(at->first.blob(), at->second, y);
       y += row_;
-    }
-    if (keys.empty()) {
-      picture_.words(Rect(scene_.metrics.gap, head_, 500, row_), "no key has been written yet",
-                     Ink::Muted);
     }
   }
 
@@ -319,10 +303,7 @@ class RevisionPainter {
         {.area = at,
          .name = text("{} at revision {}, {}", bytes_words(key),
                       std::to_string(cell.revision.main) + sub, cell.tombstone ? "deleted" : "put"),
-         .ref = {.kind = Ref::Kind::Revision,
-                 .member = scene_.member,
-                 .number = static_cast<std::uint64_t>(cell.revision.main),
-                 .text = bytes_words(key)}});
+         .ref = revision_ref(scene_.member, cell.revision.main, bytes_words(key))});
   }
 
   const Scene& scene_;

@@ -15,6 +15,11 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
+// Without lights.
+Picture evidence(const Scene& scene) {
+  return draw_evidence(scene, {});
+}
+
 class ServiceViews : public ::testing::Test {
  protected:
   static void SetUpTestSuite() { gui::testing::application(); }
@@ -182,7 +187,7 @@ TEST_F(ServiceViews, EvidenceTellsWhoHasAWrite) {
   type({u"hold n%1 apply"_s.arg(behind), u"put hello world1 --via=n%1"_s.arg(leader()),
         u"run 500ms"_s});
 
-  const Picture picture = drawn(draw_evidence);
+  const Picture picture = drawn(evidence);
 
   const QString row = row_of(picture, u"revision 2"_s);
   EXPECT_TRUE(row.contains(u"n%1 not yet"_s.arg(behind))) << picture.text_twin();
@@ -195,12 +200,12 @@ TEST_F(ServiceViews, EvidenceTellsWhoHasAWrite) {
 TEST_F(ServiceViews, EvidenceOfACompactedWriteSaysSo) {
   elect();
   type({u"put hello world1"_s, u"put hello world2"_s, u"settle"_s});
-  EXPECT_EQ(row_of(drawn(draw_evidence), u"revision 2"_s).count(u'\u2713'), 3);
+  EXPECT_EQ(row_of(drawn(evidence), u"revision 2"_s).count(u'\u2713'), 3);
 
   type({u"compact 3"_s, u"settle"_s});
 
-  EXPECT_EQ(row_of(drawn(draw_evidence), u"revision 2"_s).count(u"compacted"_s), 3);
-  EXPECT_EQ(row_of(drawn(draw_evidence), u"revision 3"_s).count(u'\u2713'), 3);
+  EXPECT_EQ(row_of(drawn(evidence), u"revision 2"_s).count(u"compacted"_s), 3);
+  EXPECT_EQ(row_of(drawn(evidence), u"revision 3"_s).count(u'\u2713'), 3);
 }
 
 }  // namespace

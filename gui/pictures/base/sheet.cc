@@ -6,22 +6,25 @@
 
 namespace orrery::pictures {
 
+Sheet::Sheet(const Scene& scene, double least_chars)
+    : scene_(scene),
+      room_(std::max(scene.room.width() - 2 * scene.metrics.gap, scene.metrics.ch * least_chars)),
+      y_(scene.metrics.gap) {}
+
 bool Sheet::seen(double height) const {
   return y_ <= scene_.visible.bottom() && y_ + height >= scene_.visible.top();
 }
 
 void Sheet::line(const std::string& words, Ink ink, Face face) {
-  const double gap = scene_.metrics.gap;
-  const double room = std::max(scene_.room.width() - 2 * gap, scene_.metrics.ch * 24);
-  y_ += writer_.write({gap, y_}, room, words, ink, face) + 2;
-  width_ = std::max(width_, std::min(room, writer_.ruler().width(words, face)));
+  y_ += writer().write({scene_.metrics.gap, y_}, room_, words, ink, face) + 2;
+  width_ = std::max(width_, std::min(room_, scene_.metrics.ruler->width(words, face)));
 }
 
 void Sheet::paragraph(const std::string& words, Ink ink, double indent) {
   const Metrics& m = scene_.metrics;
   const double left = m.gap + indent * m.ch;
   const double room = std::max(scene_.room.width() - left - m.gap, m.ch * 24);
-  y_ += writer_.write({left, y_}, room, words, ink) + 2;
+  y_ += writer().write({left, y_}, room, words, ink) + 2;
 }
 
 void Sheet::head(std::vector<Column> columns) {
@@ -34,7 +37,7 @@ void Sheet::head(std::vector<Column> columns) {
     cells.push_back({.words = column.title, .ink = Ink::Muted, .face = Face::Small});
     titles.push_back(column.title);
     widths_.push_back(std::max(column.chars * scene_.metrics.ch,
-                               writer_.ruler().width(column.title, Face::Small) + 2));
+                               scene_.metrics.ruler->width(column.title, Face::Small) + 2));
     wide += widths_.back() + 2 * scene_.metrics.gap;
   }
   // What is left over belongs to the last one, which holds lists.
@@ -73,14 +76,28 @@ void Sheet::row(const std::vector<Cell>& cells, Item item) {
   y_ += high;
 }
 
-void Sheet::finish() {
+Picture Sheet::finish(double least_width) {
   const double gap = scene_.metrics.gap;
-  picture_.size = Size(width_ + 2 * gap, y_ + gap);
+  picture_.size = Size(std::max(width_, least_width) + 2 * gap, y_ + gap);
+  return std::move(picture_);
 }
 
-Cell gauge_cell(std::uint64_t now, std::uint64_t before) {
-  if (now == before) return {.words = std::to_string(now)};
-  return {.words = glyph(Change::Changed) + std::to_string(now), .fill = Ink::ChangedTint};
+Cell figure_cell(const Scene& scene, std::uint32_t member,
+                 std::uint64_t (*of)(const server::Running& run)) {
+  const std::uint64_t now = of(scene.now.member(member).running());
+  const server::Running* before = scene.running_before(member);
+  const Change change = before == nullptr || of(*before) == now ? Change::Same : Change::Changed;
+  Cell out{.words = glyph(change) + std::to_string(now), .fill = tint(change)};
+  for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
+    const server::Running* other = scene.running(no);
+    if (other == nullptr || of(*other) == now) continue;
+    return {.words = "\u2260 " + out.words, .ink = Ink::Bad, .fill = out.fill};
+  }
+  return out;
+}
+
+Cell name_cell(const std::string& name, Change change) {
+  return {.words = with_glyph(change, name), .fill = tint(change), .face = Face::Mono};
 }
 
 }  // namespace orrery::pictures

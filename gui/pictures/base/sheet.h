@@ -1,5 +1,5 @@
-// Sheet: rows of words in columns, for views that are tables.
-//   used by: members table, leases, auth, clients, evidence    uses: picture.h, scene.h
+// Sheet: sentences and rows of words in columns, from the top down, for views that are tables.
+//   used by: members table, leases, auth, evidence, programs, frames, old watch    uses: picture.h, scene.h
 //   ideas:   a row is an item, so that it can be pointed at and read aloud; rows out of sight are not made.
 #pragma once
 
@@ -26,9 +26,8 @@ struct Cell {
 
 class Sheet {
  public:
-  // Stands at the picture's left, from `top` down.
-  Sheet(const Scene& scene, Picture& picture, double top)
-      : scene_(scene), picture_(picture), writer_(picture, scene.metrics), y_(top) {}
+  // Sentences are broken where the room ends, but have room for so many characters at least.
+  explicit Sheet(const Scene& scene, double least_chars = 24);
 
   // Words over the whole width, in as many lines as they need.
   void line(const std::string& words, Ink ink = Ink::Text, Face face = Face::Normal);
@@ -41,24 +40,33 @@ class Sheet {
   // requires: as many cells as columns, or fewer. `item.area` is set here; without a name the cells are it.
   void row(const std::vector<Cell>& cells, Item item = {});
 
+  // For what is drawn by hand: from y() down, over room() from the left margin on; then skip() it.
+  Picture& picture() { return picture_; }
+  Writer writer() { return {picture_, scene_.metrics}; }
   double y() const { return y_; }
-  double width() const { return width_; }
-  // The picture is as large as what was written.
-  void finish();
+  double room() const { return room_; }
+  void skip(double height) { y_ += height; }
+
+  // As large as what was written, or as wide as that.
+  Picture finish(double least_width = 0);
 
  private:
   bool seen(double height) const;
 
   const Scene& scene_;
-  Picture& picture_;
-  Writer writer_;
+  double room_;
+  Picture picture_;
   std::vector<Column> columns_;
   std::vector<double> widths_;  // of the columns
   double y_ = 0;
   double width_ = 0;
 };
 
-// A number and what it was before: a change is marked as in every view.
-Cell gauge_cell(std::uint64_t now, std::uint64_t before);
+// A member's number: it is marked where it has changed, as in every view, and where members don't have the same.
+// requires: the member is up
+Cell figure_cell(const Scene& scene, std::uint32_t member,
+                 std::uint64_t (*of)(const server::Running& run));
+// The name of a row that may be new, or have changed.
+Cell name_cell(const std::string& name, Change change);
 
 }  // namespace orrery::pictures

@@ -1,7 +1,6 @@
 // Users, roles and what they may do: the rows of one member, the ranges that a user's roles come to, and each
 // member's revision.
 #include <algorithm>
-#include <optional>
 
 #include "auth/auth_store.h"
 #include "gui/pictures/base/sheet.h"
@@ -41,16 +40,6 @@ std::string permission_words(const rpc::Permission& permission) {
   return what + " " + range_words(permission.key.view(), open ? BytesView() : end);
 }
 
-std::string change_mark(Change change) {
-  return change == Change::Same ? std::string() : glyph(change) + " ";
-}
-
-Cell name_cell(const std::string& name, Change change) {
-  return {.words = change_mark(change) + name,
-          .fill = change == Change::Same ? Ink::None : tint(change),
-          .face = Face::Mono};
-}
-
 std::size_t tokens_of(const AuthStore& store, const std::string& user) {
   std::size_t out = 0;
   for (const auto& [token, row] : store.tokens().rows()) out += row.username == user ? 1U : 0U;
@@ -58,14 +47,6 @@ std::size_t tokens_of(const AuthStore& store, const std::string& user) {
 }
 
 void draw_members(const Scene& scene, Sheet& sheet) {
-  std::optional<std::uint64_t> first;
-  bool differ = false;
-  for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-    const auto* run = scene.running(no);
-    if (run == nullptr) continue;
-    differ = differ || (first && *first != run->auth.revision());
-    first = run->auth.revision();
-  }
   sheet.head({{"member", 9},
               {"auth", 9},
               {"auth revision", 14, true},
@@ -78,20 +59,14 @@ void draw_members(const Scene& scene, Sheet& sheet) {
       sheet.row({{.words = text("n{}", no)}, {.words = "down", .ink = Ink::Bad}});
       continue;
     }
-    const auto* before = scene.running_before(no);
-    const std::uint64_t now = run->auth.revision();
-    Cell revision = gauge_cell(now, before == nullptr ? now : before->auth.revision());
-    if (differ) {
-      revision.words = "\u2260 " + revision.words;
-      revision.ink = Ink::Bad;
-    }
+    const auto revision = [](const server::Running& one) { return one.auth.revision(); };
     sheet.row({{.words = text("n{}", no), .face = Face::Bold},
                {.words = run->auth.enabled() ? "enabled" : "disabled"},
-               revision,
+               figure_cell(scene, no, revision),
                {.words = std::to_string(run->auth.users().size())},
                {.words = std::to_string(run->auth.roles().size())},
                {.words = std::to_string(run->auth.tokens().size())}},
-              {.area = {}, .ref = {.kind = Ref::Kind::Member, .member = no}});
+              {.ref = {.kind = Ref::Kind::Member, .member = no}});
   }
 }
 
@@ -137,8 +112,7 @@ void draw_roles(const Scene& scene, const AuthStore& store, Sheet& sheet) {
 }  // namespace
 
 Picture draw_auth(const Scene& scene) {
-  Picture picture;
-  Sheet sheet(scene, picture, scene.metrics.gap);
+  Sheet sheet(scene);
   draw_members(scene, sheet);
   sheet.gap();
   const auto* run = scene.running(scene.member);
@@ -159,8 +133,7 @@ Picture draw_auth(const Scene& scene) {
         "or overlap are one. Every change here moves the auth revision by one.",
         Ink::Muted, 0);
   }
-  sheet.finish();
-  return picture;
+  return sheet.finish();
 }
 
 }  // namespace orrery::pictures

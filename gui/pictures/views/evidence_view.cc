@@ -60,8 +60,7 @@ void draw_matrix(const Scene& scene, Sheet& sheet) {
     for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
       cells.push_back(seen_on(scene.now, no, *at));
     }
-    sheet.row(cells, {.area = {},
-                      .ref = revision_ref(at->via, kv.mod_revision, bytes_words(kv.key.view()))});
+    sheet.row(cells, {.ref = revision_ref(at->via, kv.mod_revision, bytes_words(kv.key.view()))});
   }
 }
 
@@ -207,8 +206,7 @@ void draw_claims(Sheet& sheet, std::vector<CheckLight> lights) {
                {.words = broken ? "\u2717 broken" : "! holds again",
                 .ink = broken ? Ink::Bad : Ink::Warn},
                {.words = light.name, .face = Face::Bold}},
-              {.area = {},
-               .command = light.since ? "jump " + std::to_string(*light.since) : std::string()});
+              {.command = light.since ? "jump " + std::to_string(*light.since) : std::string()});
     sheet.paragraph(light.sentence, Ink::Muted, 3);
   }
   sheet.gap();
@@ -216,19 +214,13 @@ void draw_claims(Sheet& sheet, std::vector<CheckLight> lights) {
 
 }  // namespace
 
-Picture draw_evidence(const Scene& scene) {
-  return draw_evidence(scene, {});
-}
-
 Picture draw_evidence(const Scene& scene, const std::vector<CheckLight>& lights) {
-  Picture picture;
-  Sheet sheet(scene, picture, scene.metrics.gap);
+  Sheet sheet(scene);
   draw_claims(sheet, lights);
   draw_matrix(scene, sheet);
   draw_reader(scene, sheet);
   draw_hypotheses(scene, sheet);
-  sheet.finish();
-  return picture;
+  return sheet.finish();
 }
 
 }  // namespace orrery::pictures

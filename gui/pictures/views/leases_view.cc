@@ -66,13 +66,9 @@ void draw_rows(const Scene& scene, const server::Running& run, Sheet& sheet) {
   const auto* before = scene.running_before(scene.member);
   for (const auto& [id, lease] : by_expiry(run.lessor)) {
     const Lease* old = before == nullptr ? lease : before->lessor.find(id);
-    const Change change = change_of(old, lease);
-    const std::string mark = change == Change::Same ? std::string() : glyph(change) + " ";
     const Nanos now = scene.now.clock_of(scene.member);
     const bool over = lease->expiry && *lease->expiry <= now;
-    sheet.row({{.words = mark + text("{:x}", id.value()),
-                .fill = change == Change::Same ? Ink::None : tint(change),
-                .face = Face::Mono},
+    sheet.row({name_cell(text("{:x}", id.value()), change_of(old, lease)),
                {.words = text("{} s", lease->ttl)},
                {.words = left_words(*lease, now), .ink = over ? Ink::Bad : Ink::Text},
                {.words = bar_words(share_left(*lease, now)),
@@ -86,8 +82,7 @@ void draw_rows(const Scene& scene, const server::Running& run, Sheet& sheet) {
 }  // namespace
 
 Picture draw_leases(const Scene& scene) {
-  Picture picture;
-  Sheet sheet(scene, picture, scene.metrics.gap);
+  Sheet sheet(scene);
   const auto* run = scene.running(scene.member);
   if (run == nullptr) {
     sheet.line(text("n{} is down: its leases stand in its file", scene.member), Ink::Bad,
@@ -104,8 +99,7 @@ Picture draw_leases(const Scene& scene) {
       draw_rows(scene, *run, sheet);
     }
   }
-  sheet.finish();
-  return picture;
+  return sheet.finish();
 }
 
 }  // namespace orrery::pictures

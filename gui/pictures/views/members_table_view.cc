@@ -2,7 +2,6 @@
 // marked.
 #include <algorithm>
 #include <array>
-#include <optional>
 
 #include "base/text.h"
 #include "check/member_claims.h"
@@ -32,19 +31,6 @@ constexpr std::array<Figure, 7> kFigures{{
     {"db bytes", [](const Running& run) { return std::uint64_t{run.backend.size()}; }},
 }};
 
-// Do the members that are up have different ones?
-bool differs(const Scene& scene, const Figure& figure) {
-  std::optional<std::uint64_t> first;
-  for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-    const Running* run = scene.running(no);
-    if (run == nullptr) continue;
-    const std::uint64_t value = figure.of(*run);
-    if (first && *first != value) return true;
-    first = value;
-  }
-  return false;
-}
-
 bool hashes_differ(const Scene& scene) {
   std::string first;
   for (const std::string& badge : scene.badges) {
@@ -61,10 +47,6 @@ std::string role_of(const server::Member& member) {
   return follows && run.membership.is_learner(member.id()) ? "learner" : role_words(member);
 }
 
-std::string marked(bool marked, const std::string& words) {
-  return marked ? "\u2260 " + words : words;
-}
-
 std::string alarm_words(const Running& run) {
   std::vector<std::string> out;
   for (const auto& alarm : run.alarms.list(rpc::AlarmType::None))
@@ -78,20 +60,12 @@ std::vector<Cell> cells_of(const Scene& scene, std::uint32_t no, const Running& 
   std::vector<Cell> out{{.words = text("n{}", no), .face = Face::Bold},
                         {.words = role_of(scene.now.member(no))},
                         {.words = leader == 0 ? "-" : text("n{}", leader)}};
-  const Running* before = scene.running_before(no);
-  for (const Figure& figure : kFigures) {
-    const std::uint64_t value = figure.of(run);
-    Cell cell = gauge_cell(value, before == nullptr ? value : figure.of(*before));
-    if (differs(scene, figure)) {
-      cell.words = marked(true, cell.words);
-      cell.ink = Ink::Bad;
-    }
-    out.push_back(cell);
-  }
+  for (const Figure& figure : kFigures) out.push_back(figure_cell(scene, no, figure.of));
   const std::string badge = no <= scene.badges.size() ? scene.badges[no - 1] : std::string();
   const bool odd = hashes_differ(scene);
-  out.push_back(
-      {.words = marked(odd, badge), .ink = odd ? Ink::Bad : Ink::Text, .face = Face::Mono});
+  out.push_back({.words = odd ? "\u2260 " + badge : badge,
+                 .ink = odd ? Ink::Bad : Ink::Text,
+                 .face = Face::Mono});
   out.push_back({.words = text("{:x}", id.value()), .face = Face::Mono});
   out.push_back({.words = alarm_words(run), .ink = Ink::Warn});
   return out;
@@ -105,8 +79,7 @@ std::string down_words(const server::Member& member) {
 }  // namespace
 
 Picture draw_members_table(const Scene& scene, const Series& series) {
-  Picture picture;
-  Sheet sheet(scene, picture, scene.metrics.gap);
+  Sheet sheet(scene);
   std::vector<Column> columns{{"n", 4}, {"role", 9}, {"leader", 6}};
   for (const Figure& figure : kFigures) columns.push_back({figure.title, 8, true});
   columns.push_back({"hash", 8});
@@ -117,13 +90,13 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
     const Running* run = scene.running(no);
     const Ref ref{.kind = Ref::Kind::Member, .member = no};
     if (run != nullptr) {
-      sheet.row(cells_of(scene, no, *run), {.area = {}, .ref = ref});
+      sheet.row(cells_of(scene, no, *run), {.ref = ref});
       continue;
     }
     sheet.row({{.words = text("n{}", no), .face = Face::Bold},
                {.words = down_words(scene.now.member(no)),
                 .ink = checks::was_removed(scene.now.member(no)) ? Ink::Muted : Ink::Bad}},
-              {.area = {}, .ref = ref});
+              {.ref = ref});
   }
   sheet.gap();
   sheet.hint(
@@ -135,7 +108,7 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
              std::to_string(kAlertAfter) +
              " samples in a row it is an alert. A double click goes there.");
   const double top = sheet.y();
-  sheet.finish();
+  Picture picture = sheet.finish();
   draw_series(scene, series, picture, top);
   return picture;
 }

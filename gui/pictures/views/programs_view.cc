@@ -53,19 +53,16 @@ void draw_program(const Scene& scene, std::uint32_t no, Sheet& sheet) {
 }  // namespace
 
 Picture draw_programs(const Scene& scene) {
-  Picture picture;
-  Sheet sheet(scene, picture, scene.metrics.gap);
+  Sheet sheet(scene);
   if (scene.now.config().program.empty()) {
     sheet.hint(
         "These members are etcd's. With `cluster 3 --program \"python3 node.py\"` a program of "
-        "yours "
-        "plays them.");
+        "yours plays them.");
   } else {
     sheet.hint("What your program heard, and what it answered: " + scene.now.config().program);
     for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) draw_program(scene, no, sheet);
   }
-  sheet.finish();
-  return picture;
+  return sheet.finish();
 }
 
 }  // namespace orrery::pictures

@@ -142,10 +142,8 @@ class SeriesPainter {
 
 }  // namespace
 
-double draw_series(const Scene& scene, const Series& series, Picture& picture, double top) {
-  if (series.samples.empty()) return top;
-  SeriesPainter(scene, series, picture, top).draw();
-  return picture.size.height();
+void draw_series(const Scene& scene, const Series& series, Picture& picture, double top) {
+  if (!series.samples.empty()) SeriesPainter(scene, series, picture, top).draw();
 }
 
 }  // namespace orrery::pictures

@@ -31,8 +31,8 @@ Picture draw_frames(const Scene& scene);
 Picture draw_old_watch(const Scene& scene);
 // The members' figures side by side, what differs marked; below, their counts over time.
 Picture draw_members_table(const Scene& scene, const Series& series);
-// Its lower part, from `top` down; returns where it ends.
-double draw_series(const Scene& scene, const Series& series, Picture& picture, double top);
+// Its lower part, from `top` down.
+void draw_series(const Scene& scene, const Series& series, Picture& picture, double top);
 // One member's leases by the time they have left.
 Picture draw_leases(const Scene& scene);
 // Each member's auth revision; one member's users and roles, and the ranges they come to.
@@ -41,7 +41,6 @@ Picture draw_auth(const Scene& scene);
 Picture draw_clients(const Scene& scene);
 // Who has which acknowledged write, what a moving reader is told, and hypotheses with what settles them; above, if
 // lights are given, the claims that broke.
-Picture draw_evidence(const Scene& scene);
 Picture draw_evidence(const Scene& scene, const std::vector<CheckLight>& lights);
 // The files of one member's disk with the log's records in them, cached and durable.
 Picture draw_disk(const Scene& scene);

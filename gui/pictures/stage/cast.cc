@@ -153,6 +153,15 @@ StageMember member_on_stage(const sim::World& world, std::uint32_t no, bool is_l
   return out;
 }
 
+std::vector<StageMember> every_member(const sim::World& world) {
+  const std::vector<std::uint32_t> learners = learners_in(world);
+  std::vector<StageMember> out;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    out.push_back(member_on_stage(world, no, std::ranges::find(learners, no) != learners.end()));
+  }
+  return out;
+}
+
 // How much of its way a message has behind it, by the time that it has left; one that was delayed is as if just sent.
 double share_of_way(const sim::World& world, const sim::MessageId& id, Nanos due) {
   const server::Settings& settings = world.config().settings;
@@ -177,12 +186,16 @@ std::size_t StageMember::yes() const {
 }
 
 std::vector<StageMember> members_on_stage(const sim::World& world) {
-  const std::vector<std::uint32_t> learners = learners_in(world);
-  std::vector<StageMember> out;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (checks::was_removed(world.member(no))) continue;
-    const bool is_learner = std::ranges::find(learners, no) != learners.end();
-    out.push_back(member_on_stage(world, no, is_learner));
+  std::vector<StageMember> out = every_member(world);
+  std::erase_if(out,
+                [&](const StageMember& one) { return checks::was_removed(world.member(one.no)); });
+  return out;
+}
+
+std::vector<StageMember> members_in_detail(const sim::World& world) {
+  std::vector<StageMember> out = every_member(world);
+  for (StageMember& one : out) {
+    if (one.role != Role::Learner) one.words = role_words(world.member(one.no));
   }
   return out;
 }

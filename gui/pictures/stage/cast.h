@@ -38,6 +38,8 @@ struct StageMember {
 
 // Those that were removed have left the stage.
 std::vector<StageMember> members_on_stage(const sim::World& world);
+// All of them, and what they are by Raft's names.
+std::vector<StageMember> members_in_detail(const sim::World& world);
 
 struct StageLink {
   server::Address a;

@@ -9,7 +9,11 @@ namespace {
 class ClientArtist {
  public:
   ClientArtist(Easel& easel, std::uint32_t no, const Rect& at)
-      : easel_(easel), no_(no), at_(at), card_(card_of_client(easel.scene.now, no)) {}
+      : easel_(easel),
+        no_(no),
+        at_(at),
+        card_(easel.view.is_detailed ? client_in_detail(easel.scene.now, no)
+                                     : card_of_client(easel.scene.now, no)) {}
 
   void draw() {
     const Ref ref{.kind = Ref::Kind::Client, .number = no_};
@@ -18,7 +22,9 @@ class ClientArtist {
     easel_.picture.round(at_, Ink::Card, chosen ? Ink::Accent : Ink::Line, chosen ? 2 : 1, 10);
     easel_.picture.item({.area = at_, .name = card_.full, .ref = ref});
     easel_.taken.push_back(at_);
-    if (easel_.plan.is_slim) {
+    if (easel_.view.is_detailed) {
+      draw_in_detail();
+    } else if (easel_.plan.is_slim) {
       draw_slim();
     } else {
       draw_whole();
@@ -26,7 +32,7 @@ class ClientArtist {
   }
 
  private:
-  double pad() const { return 12 * easel_.scale; }
+  double pad() const { return (easel_.view.is_detailed ? 6 : 12) * easel_.scale; }
 
   // The first line: who it is.
   double draw_head(double y) {
@@ -56,6 +62,22 @@ class ClientArtist {
       draw_line(line, x, y, line.is_strong ? Face::BodyMedium : easel_.small());
       x = at_.left() + pad();
       y += high * 0.88;
+    }
+  }
+
+  // As many small lines as have room, on a low card the first one beside its name: its item has them all.
+  void draw_in_detail() {
+    const double high = easel_.scene.metrics.small;
+    const double head = at_.top() + 4 + easel_.sizes.body / 2;
+    const double beside = draw_head(head);
+    const bool is_low = at_.height() < easel_.sizes.body + 2 * high + 4 && card_.lines.size() > 1;
+    if (!is_low) fitting(beside, head, card_.of, Face::Small, Ink::Muted);
+    const double below = head + (easel_.sizes.body + high) / 2;
+    Point at = is_low ? Point(beside, head) : Point(at_.left() + pad(), below);
+    for (const CardLine& line : card_.lines) {
+      if (at.y() + high / 2 > at_.bottom()) break;
+      draw_line(line, at.x(), at.y(), Face::Small);
+      at = Point(at_.left() + pad(), std::max(below, at.y() + high));
     }
   }
 

@@ -17,6 +17,10 @@ bool has_ended(const client::Watch& watch) {
   return watch.state == client::Watch::State::Canceled;
 }
 
+Icon icon_of_watch(const client::Watch& watch) {
+  return has_ended(watch) ? Icon::Cross : watch.paused ? Icon::Pause : Icon::Eye;
+}
+
 // As typed, without what says who asks and how.
 std::string asked_line(const std::string& line) {
   return std::string(until(until(line, " --"), " &"));
@@ -63,7 +67,7 @@ const client::Call* last_call(const client::Client& client) {
 void add_watch(const sim::World& world, std::uint32_t no, const client::Watch& watch,
                ClientCard& out) {
   const Ref ref = watcher_ref(world, no, watch);
-  const Icon icon = has_ended(watch) ? Icon::Cross : watch.paused ? Icon::Pause : Icon::Eye;
+  const Icon icon = icon_of_watch(watch);
   if (!out.lines.empty()) {
     out.lines.resize(1);
     out.lines.push_back(
@@ -199,6 +203,12 @@ std::string words_of_heard(const client::Watch& watch, std::vector<std::string> 
   return heard.empty() ? awaited : text("heard {}; {}", joined(heard, ", "), awaited);
 }
 
+std::string full_words(const ClientCard& card) {
+  std::string out = card.of.empty() ? card.name : card.name + ", " + card.of;
+  for (const CardLine& line : card.lines) out += ", " + line.words;
+  return out;
+}
+
 }  // namespace
 
 std::string heard_words(const sim::World& world, std::uint32_t client, const client::Watch& watch) {
@@ -254,9 +264,31 @@ ClientCard card_of_client(const sim::World& world, std::uint32_t no) {
   if (out.lines.empty()) add_program(client, out);
   if (out.lines.empty()) add_poll(client, out);
   if (out.lines.empty()) add_guest(client, out);
-  out.full = out.name;
-  if (!out.of.empty()) out.full += ", " + out.of;
-  for (const CardLine& line : out.lines) out.full += ", " + line.words;
+  out.full = full_words(out);
+  return out;
+}
+
+ClientCard client_in_detail(const sim::World& world, std::uint32_t no) {
+  const client::Client& client = **world.clients().find(no);
+  std::vector<CardLine> lines;
+  if (const auto* last = client.calls().last()) {
+    const client::Call& call = last->second;
+    lines.push_back(outcome(call));
+    lines.back().words = asked_line(call.line);
+    if (call.answer && call.answer->error) lines.back().words += ": " + call.answer->error->detail;
+  }
+  for (const auto& [ticket, call] : client.guests().calls()) {
+    lines.push_back({.icon = Icon::Clock,
+                     .words = text("guest {}: {}", ticket, story::request_words(call.request))});
+  }
+  for (const auto& [number, watch] : client.watches()) {
+    lines.push_back({.icon = icon_of_watch(watch),
+                     .words = text("{}: {}, {} events", watch.name, client::to_text(watch.state),
+                                   watch.events)});
+  }
+  ClientCard out = card_of_client(world, no);
+  if (!lines.empty()) out.lines = std::move(lines);
+  out.full = full_words(out);
   return out;
 }
 

@@ -25,11 +25,13 @@ struct CardLine {
 struct ClientCard {
   std::string name;                  // "c1"
   std::string of = {};               // "client of n1"
-  std::vector<CardLine> lines = {};  // two at most
+  std::vector<CardLine> lines = {};  // two at most, but in detail
   std::string full = {};             // a sentence with all of it
 };
 
 ClientCard card_of_client(const sim::World& world, std::uint32_t no);
+// A line for its last call, for each open call of a program outside, and for each of its watches.
+ClientCard client_in_detail(const sim::World& world, std::uint32_t no);
 
 // "heard 5, 3; next 6": the newest events first, and what it waits for. Its member knows whether there is a next one.
 std::string heard_words(const sim::World& world, std::uint32_t client, const client::Watch& watch);

@@ -74,8 +74,11 @@ class ColumnsPlanner {
     return std::ranges::find(company_.other_side, member) != company_.other_side.end();
   }
 
-  // One client stands at the left of the member on top.
-  bool is_client_on_top() const { return top_ && company_.clients.size() == 1; }
+  // One client stands at the left of the member on top; beside a high card, two above each other.
+  bool is_client_on_top() const {
+    const std::size_t most = company_.below == Below::Card ? 2 : 1;
+    return top_ && !company_.clients.empty() && company_.clients.size() <= most;
+  }
 
   double strip_height(Size card) const {
     if (company_.clients.empty() || is_client_on_top()) return 0;
@@ -94,7 +97,8 @@ class ColumnsPlanner {
                    (is_client_on_top() && free < levels_ * (sizes_.card.height() + kCardGap));
     if (out_.is_slim) strip = strip_height(sizes_.slim);
     const double line = sizes_.label + 6;
-    const bool has_legend = !has_panels_ && free - strip - line >= levels_ * least;
+    const bool has_legend =
+        !has_panels_ && company_.below != Below::Card && free - strip - line >= levels_ * least;
     if (has_legend) strip += line;
     pitch_ = std::max(least, (free - strip) / levels_);
     const double height = top_edge_ + pitch_ * levels_ + strip + kMargin;
@@ -132,17 +136,21 @@ class ColumnsPlanner {
   }
 
   void seat_all() {
+    seat_column(left_, 1);
+    seat_column(right_, -1);
     if (top_) {
       StageSeat& seat = out_.seats[*top_];
       seat.radius = radius_;
       seat.centre = Point(out_.size.width() / 2, top_edge_ + pitch_ / 2);
-      const double left = seat.centre.x() + seat.halo() + kBesideGap;
+      double left = seat.centre.x() + seat.halo() + kBesideGap;
+      // A high card would hide the link to the first at the right: it stands above that one.
+      if (company_.below == Below::Card && !right_.empty()) {
+        left = std::max(left, out_.seats[right_.front()].centre.x());
+      }
       seat_beside(seat, left, Size(beside(), pitch_), sizes_, false);
       // Nobody stands further to the right.
       seat.words.set_right(out_.size.width() - kEdge);
     }
-    seat_column(left_, 1);
-    seat_column(right_, -1);
   }
 
   // `inwards`: 1 = the logs are at the left edge, -1 = at the right one.
@@ -176,8 +184,12 @@ class ColumnsPlanner {
   void place_clients() {
     const Size card = out_.is_slim ? sizes_.slim : sizes_.card;
     if (is_client_on_top()) {
-      const double y = out_.seats[*top_].centre.y() - card.height() / 2;
-      out_.clients = {Rect(Point(kEdge, y), card)};
+      const auto count = static_cast<double>(company_.clients.size());
+      const double high =
+          count > 1 ? std::min(card.height(), (pitch_ - kCardGap) / 2) : card.height();
+      const double y = out_.seats[*top_].centre.y() - (count * (high + kCardGap) - kCardGap) / 2;
+      out_.clients =
+          cards_in_rows(Rect(kEdge, y, 0, 0), Size(card.width(), high), company_.clients.size());
       return;
     }
     if (!has_panels_) {

@@ -69,6 +69,9 @@ struct Easel {
 
 void draw_member(Easel& easel, std::size_t member);
 void draw_log(Easel& easel, const StageMember& member, const StageSeat& seat);
+// In detail, where the log stands: the member's card, and its log above it where both have room.
+void make_room_for_figures(const Easel& easel, StageSizes& sizes);
+void draw_figures(Easel& easel, const StageMember& member, StageSeat seat);
 void draw_client(Easel& easel, std::size_t client);
 void draw_messages(Easel& easel);
 void draw_links(Easel& easel);

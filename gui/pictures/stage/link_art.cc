@@ -39,9 +39,8 @@ class LinkArtist {
     easel_.links.push_back({link, line});
   }
 
-  // Where there is no way past everything, the card alone says whom it talks to.
-  void draw_client(std::uint32_t no) {
-    const std::uint32_t via = talks_to(**easel_.scene.now.clients().find(no));
+  // Where there is no way past everything, the card alone says whom it talks to; in detail there may be several.
+  void draw_client(std::uint32_t no, std::uint32_t via) {
     const StageSeat* seat = easel_.seat_of(via);
     const Rect* card = easel_.card_of(no);
     if (seat == nullptr || card == nullptr) return;
@@ -52,7 +51,7 @@ class LinkArtist {
     const ClientReach reach = reach_for(*card, seat->centre, seat->ring(), others(*seat, *card));
     begin(link);
     if (link.is_cut()) return draw_cut(link, reach.line);
-    if (reach.is_free) {
+    if (reach.is_free || easel_.view.is_detailed) {
       const bool chosen = easel_.is_selected(ref_of(link));
       easel_.picture.add({.kind = Shape::Kind::Line,
                           .at = Rect(reach.line.p1(), reach.line.p2()),
@@ -85,7 +84,7 @@ class LinkArtist {
   // Broken in its middle, with scissors; or with an arrow that shows which way it still carries.
   void draw_cut(const StageLink& link, const Line& line) {
     const double length = std::max(line.length(), 1.0);
-    const double radius = 16 * std::min(easel_.scale, 1.5);
+    const double radius = (easel_.view.is_detailed ? 11 : 16) * std::min(easel_.scale, 1.5);
     const double hole = std::min((radius + 8) / length, 0.5);
     const Point middle = line.centre();
     easel_.picture.line(line.p1(), line.point_at(0.5 - hole), Ink::Bad, 2.5, true);
@@ -115,8 +114,15 @@ class LinkArtist {
 
 void draw_links(Easel& easel) {
   LinkArtist artist(easel);
-  for (const StageLink& link : links_between(easel.scene.now, easel.members)) artist.draw(link);
-  for (const std::uint32_t no : easel.clients) artist.draw_client(no);
+  std::vector<StageLink> links = links_between(easel.scene.now, easel.members);
+  // Where a cut moves nobody, whole links cross its sign: they lie below it.
+  if (easel.view.is_detailed) std::ranges::stable_sort(links, {}, &StageLink::is_cut);
+  for (const StageLink& link : links) artist.draw(link);
+  for (const std::uint32_t no : easel.clients) {
+    const client::Client& client = **easel.scene.now.clients().find(no);
+    const auto peers = easel.view.is_detailed ? peers_of(client) : std::vector{talks_to(client)};
+    for (const std::uint32_t via : peers) artist.draw_client(no, via);
+  }
 }
 
 void add_link_items(Easel& easel) {

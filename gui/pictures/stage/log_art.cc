@@ -21,13 +21,13 @@ class LogArtist {
     if (member_.log.cells.empty()) return draw_words();
     double x = begin_x;
     if (folded_ > 0) {
-      draw_fold(Rect(x, seat_.log.top(), fold_width(), easel_.sizes.cell_height));
+      draw_fold(Rect(x, seat_.log.top(), fold_width(), seat_.log.height()));
       x += fold_width() + easel_.sizes.gap;
     }
     double committed =
         member_.log.committed >= folded_ && folded_ > 0 ? x - easel_.sizes.gap : begin_x;
     for (const LogCell& cell : shown_) {
-      const Rect at(x, seat_.log.top(), easel_.sizes.cell, easel_.sizes.cell_height);
+      const Rect at(x, seat_.log.top(), easel_.sizes.cell, seat_.log.height());
       places_.push_back(at);
       draw_cell(cell, at);
       x = at.right() + easel_.sizes.gap;

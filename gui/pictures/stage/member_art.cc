@@ -111,6 +111,7 @@ class MemberArtist {
   }
 
   Face role_face() const {
+    if (easel_.view.is_detailed) return member_.role == Role::Leader ? Face::Bold : Face::Normal;
     return member_.role == Role::Leader ? Face::BodyStrong : Face::BodyMedium;
   }
 
@@ -118,7 +119,10 @@ class MemberArtist {
     return member_.role == Role::Down ? std::string() : text("term {}", member_.term);
   }
 
-  std::string count_words() const { return text("{} of {}", member_.yes(), member_.votes.size()); }
+  std::string count_words() const {
+    return text("{}{}{}", member_.yes(), easel_.view.is_detailed ? "/" : " of ",
+                member_.votes.size());
+  }
 
   double votes_width(double radius, double gap) const {
     return static_cast<double>(member_.votes.size()) * (2 * radius + gap) - gap;
@@ -175,17 +179,18 @@ class MemberArtist {
 
   double line_radius() const { return std::min(8 * easel_.scale, seat_.words.height() / 2); }
 
-  // What it is comes first, then its votes, then its term, as far as there is room.
+  // What it is comes first, then its votes, then its term, as far as there is room; in detail the term always.
   void draw_words_in_a_line() {
     const double y = easel_.has_logs ? seat_.words.centre().y() : seat_.centre.y();
     const double right = seat_.words.right();
+    const double gap = easel_.view.is_detailed ? 6 : 10;
     begin("role");
-    Point at(easel_.write(Point(seat_.words.left(), y), member_.words, role_face()) + 10, y);
+    Point at(easel_.write(Point(seat_.words.left(), y), member_.words, role_face()) + gap, y);
     const bool votes_below = easel_.has_logs && !seat_.votes.empty();
     const double votes = member_.votes.empty() || votes_below ? 0 : width_in_line() + 10;
     const double term = easel_.ruler.width(term_words(), easel_.small());
-    if (at.x() + term + votes <= right) {
-      at.set_x(easel_.write(at, term_words(), easel_.small(), Ink::Muted) + 10);
+    if (easel_.view.is_detailed || at.x() + term + votes <= right) {
+      at.set_x(easel_.write(at, term_words(), easel_.small(), Ink::Muted) + gap);
     }
     if (member_.votes.empty()) return;
     if (votes_below) return draw_votes_below();
@@ -261,6 +266,7 @@ void draw_member(Easel& easel, std::size_t member) {
   const StageMember& who = easel.members[member];
   const StageSeat& seat = easel.plan.seats[member];
   MemberArtist(easel, who, seat).draw();
+  if (easel.view.is_detailed) return draw_figures(easel, who, seat);
   if (easel.has_logs) draw_log(easel, who, seat);
 }
 

@@ -1,4 +1,5 @@
-// What is on its way: a pill for each message, with what it carries; heartbeats are dots.
+// What is on its way: a pill for each message, with what it carries; heartbeats are dots. In detail each is
+// a small chip in its term's colour, and each direction of a link has its own queue.
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -17,6 +18,7 @@ using server::Address;
 using Tone = Carried::Tone;
 
 constexpr std::size_t kShownOnALink = 2;
+constexpr std::size_t kShownInAQueue = 6;
 // Messages stay clear of both ends: so much of the way is before the first place, and behind the last.
 constexpr double kFirstPlace = 0.36;
 constexpr double kLastPlace = 0.68;
@@ -32,6 +34,7 @@ class MessageArtist {
 
   void draw() {
     say_who_arrived();
+    if (easel_.view.is_detailed) return draw_queues();
     std::map<std::pair<Address, Address>, std::vector<const StageMessage*>> links;
     for (const StageMessage& message : messages_) {
       if (message.carries.tone == Tone::Beat) continue;
@@ -46,6 +49,14 @@ class MessageArtist {
  private:
   bool is_chosen(const StageMessage& message) const {
     return easel_.is_selected(message_ref(message.id));
+  }
+
+  bool is_cut(const StageMessage& message) const {
+    return easel_.scene.now.network().is_cut(message.id.from, message.id.to);
+  }
+
+  const server::Payload& payload_of(const StageMessage& message) const {
+    return easel_.scene.now.network().find(message.id)->payload;
   }
 
   // From edge to edge; a client's messages take the way that is drawn for it.
@@ -104,22 +115,33 @@ class MessageArtist {
         {.name = part_name(message.id), .elsewhere = easel_.place_of(message.id.from)});
   }
 
-  void add_item(const StageMessage& message, const Rect& area) {
-    const sim::World& now = easel_.scene.now;
+  std::string name_of(const StageMessage& message) const {
     const std::string entry =
         message.carries.entry == 0 ? std::string() : text(", entry {}", message.carries.entry);
-    const std::string when = message.is_held   ? "held until you let it go"
-                             : message.is_next ? "arrives " + due_words(now.now(), message.due)
-                                               : "waits";
+    const std::string when = message.is_held ? "held until you let it go"
+                             : message.is_next
+                                 ? "arrives " + due_words(easel_.scene.now.now(), message.due)
+                                 : "waits";
+    return text("{} to {}: {}{}, {}", to_text(message.id.from), to_text(message.id.to),
+                message.carries.words, entry, when);
+  }
+
+  std::string exact_name_of(const StageMessage& message) const {
+    const std::string state = is_cut(message)   ? "the link is cut"
+                              : message.is_next ? "next of its channel, due " +
+                                                      due_words(easel_.scene.now.now(), message.due)
+                                                : "waits behind others of its channel";
+    return text("{}: {}; {}{}", sim::to_text(message.id), payload_words(payload_of(message)), state,
+                message.is_held ? ", held" : "");
+  }
+
+  void add_item(const StageMessage& message, const Rect& area) {
+    const std::string deliver = "perform " + sim::to_text(sim::Action(sim::Deliver{message.id}));
     easel_.picture.item(
         {.area = area,
-         .name = text("{}: {}{}, {}",
-                      text("{} to {}", to_text(message.id.from), to_text(message.id.to)),
-                      message.carries.words, entry, when),
+         .name = easel_.view.is_detailed ? exact_name_of(message) : name_of(message),
          .ref = message_ref(message.id),
-         .command = message.is_next
-                        ? "perform " + sim::to_text(sim::Action(sim::Deliver{message.id}))
-                        : std::string()});
+         .command = message.is_next ? deliver : std::string()});
   }
 
   void draw_dot(const StageMessage& message) {
@@ -144,10 +166,70 @@ class MessageArtist {
     const bool folds = messages.size() > kShownOnALink;
     const std::size_t shown = folds ? 1 : messages.size();
     for (std::size_t i = 0; i < shown; ++i) draw_message(*messages[i]);
-    if (folds) draw_rest(messages);
+    if (folds) draw_rest(messages, shown);
   }
 
-  double height() const { return easel_.sizes.body + 16 * easel_.scale; }
+  // -- in detail
+
+  void draw_queues() {
+    std::map<std::pair<Address, Address>, std::vector<const StageMessage*>> queues;
+    for (const StageMessage& one : messages_) queues[{one.id.from, one.id.to}].push_back(&one);
+    for (const auto& [link, messages] : queues) draw_queue(messages);
+  }
+
+  // On the right of its way, so that it meets none that comes back; the next to arrive is nearest to its addressee.
+  void draw_queue(const std::vector<const StageMessage*>& messages) {
+    const auto way = way_of(*messages.front());
+    if (!way) return;
+    const Point across = Point(-way->dy(), way->dx()) / std::max(way->length(), 1.0);
+    const double aside = (std::abs(across.x()) * 28 + std::abs(across.y()) * 12) * easel_.scale;
+    Line lane = way->translated(across * aside);
+    std::size_t shown = 0;
+    for (; shown < std::min(messages.size(), kShownInAQueue); ++shown) {
+      const auto place = draw_chip(*messages[shown], lane, shown == 0 ? kLastPlace : 1);
+      if (!place) break;
+      if (shown == 0)
+        draw_arrow(*place, place->centre() + way->p2() - way->p1(), messages[0]->is_held);
+      const Point along = way->p2() - way->p1();
+      const double behind =
+          dot_product(place->centre() - lane.p1(), along) / dot_product(along, along);
+      lane = Line(lane.p1(), lane.p1() + along * behind);
+    }
+    if (shown == 0) draw_dot(*messages[shown++]);
+    if (shown < messages.size()) draw_rest(messages, shown);
+  }
+
+  // Nothing: there is no room for it.
+  std::optional<Rect> draw_chip(const StageMessage& message, const Line& lane, double share) {
+    const bool is_new = easel_.scene.before.network().find(message.id) == nullptr;
+    const std::string words = (is_new ? "+" : "") + cut_words(chip_words(payload_of(message)), 14);
+    const Size size(easel_.ruler.width(words, Face::Small) + 12 * easel_.scale, height());
+    const auto place = find_place(lane, share, size, easel_.taken, easel_.picture.size);
+    if (!place) return std::nullopt;
+    easel_.taken.push_back(*place);
+    const auto* raft = get_if<raftpb::Message>(&payload_of(message));
+    begin(message);
+    if (is_chosen(message))
+      add_round(place->adjusted(-3, -3, 3, 3), Ink::SelectedTint, Ink::Accent, 2);
+    easel_.picture.add({.kind = Shape::Kind::Round,
+                        .at = *place,
+                        .fill = raft == nullptr ? Ink::Card : term_ink(raft->term.value()),
+                        .pen = message.is_next ? Ink::Text : Ink::Frame,
+                        .width = message.is_next ? 1.6 : 1.0,
+                        .dashed = is_cut(message),
+                        .radius = size.height() / 2});
+    easel_.picture.words(*place, words, raft == nullptr ? Ink::Text : Ink::OnTerm, Face::Small,
+                         Align::Centre);
+    add_item(message, *place);
+    return place;
+  }
+
+  // -- pills
+
+  double height() const {
+    return easel_.view.is_detailed ? easel_.scene.metrics.small + 4
+                                   : easel_.sizes.body + 16 * easel_.scale;
+  }
 
   // Of the cell inside; 0 = it brings no entry, or several.
   double cell_width(const StageMessage& message) const {
@@ -189,7 +271,7 @@ class MessageArtist {
   }
 
   bool draw_arrow(const Rect& pill, Point way, double ahead, bool is_held) {
-    const double size = 18 * std::min(easel_.scale, 1.5);
+    const double size = (easel_.view.is_detailed ? 12 : 18) * std::min(easel_.scale, 1.5);
     const double length = std::hypot(way.x(), way.y());
     if (length < 1) return true;
     const double beyond = size * 0.8;
@@ -230,14 +312,17 @@ class MessageArtist {
                          easel_.small_strong(), Align::Centre);
   }
 
-  void draw_rest(const std::vector<const StageMessage*>& messages) {
+  // Those behind the first so many.
+  void draw_rest(const std::vector<const StageMessage*>& messages, std::size_t shown) {
     const auto way = way_of(*messages.front());
     if (!way) return;
-    const std::size_t count = messages.size() - 1;
+    const std::size_t count = messages.size() - shown;
     const std::string words = "+" + std::to_string(count);
     const double wide = easel_.ruler.width(words, easel_.small_strong()) + 20 * easel_.scale;
-    const auto place = find_place(*way, place_on_way(*messages.front()), Size(wide, height() * 0.8),
-                                  easel_.taken, easel_.picture.size);
+    const bool is_detailed = easel_.view.is_detailed;
+    const double share = is_detailed ? 0.2 : place_on_way(*messages.front());
+    const Size size(wide, is_detailed ? height() : height() * 0.8);
+    const auto place = find_place(*way, share, size, easel_.taken, easel_.picture.size);
     if (!place) return;
     easel_.taken.push_back(*place);
     const Address& a = messages.front()->id.from;
@@ -247,8 +332,8 @@ class MessageArtist {
     draw_pill(*place, Tone::Plain, false);
     easel_.picture.words(*place, words, Ink::Text, easel_.small_strong(), Align::Centre);
     std::string name = text("{} more between {} and {}", count, to_text(a), to_text(b));
-    for (std::size_t i = 1; i < messages.size(); ++i) {
-      name += (i == 1 ? ": " : ", ") + messages[i]->carries.words;
+    for (std::size_t i = shown; i < messages.size(); ++i) {
+      name += (i == shown ? ": " : ", ") + messages[i]->carries.words;
     }
     easel_.picture.item(
         {.area = *place, .name = name, .ref = {.kind = Ref::Kind::Link, .text = link}});

@@ -32,8 +32,9 @@ class FewPlanner {
       descent_ = std::max(2 * halo_, beside_top_ + halo_) + kLeastApart;
     }
     const double least = kAbove + above() + descent_ + under_ + kBelow;
-    out_.size =
-        Size(std::max(room.width(), 2 * (aside_ + halo_) + kApart), std::max(room.height(), least));
+    const double half =
+        std::max(aside_ + halo_ + kApart / 2, kEdge + sizes.least_log + kBesideGap + halo_);
+    out_.size = room.expanded_to(Size(2 * half, least));
     spare_ = out_.size.height() - least;
   }
 
@@ -71,6 +72,7 @@ class FewPlanner {
     const double steep = descent_ * (halo_ + kBesideGap) / bottom;
     const double aside = std::max(usual, width() / 2 - std::max(steep, halo_ + sizes_.pill));
     beside_ = std::max(halo_ + kBesideGap, (width() / 2 - aside) * bottom / descent_);
+    beside_ = std::min(beside_, width() / 2 - kEdge - sizes_.least_log);
     return aside;
   }
 
@@ -162,7 +164,8 @@ class FewPlanner {
   // Down the left edge, then down the right one: one or two from n1's height on, more from the top.
   bool place_card(Size size) {
     const double beside = out_.seats.front().centre.y() - size.height() / 2;
-    const double first = company_.clients.size() > 2 ? kAbove : std::max(kAbove, beside);
+    const bool from_top = company_.clients.size() > (company_.below == Below::Card ? 1U : 2U);
+    const double first = from_top ? kAbove : std::max(kAbove, beside);
     const double last = out_.size.height() - size.height() - kBelow;
     for (const double x : {kEdge, width() - kEdge - size.width()}) {
       for (const double from : {first, kAbove}) {
@@ -223,7 +226,8 @@ double halo_of(double radius) {
 }
 
 double log_width(std::size_t cells, const StageSizes& sizes) {
-  return static_cast<double>(cells) * (sizes.cell + sizes.gap) - sizes.gap;
+  return std::max(static_cast<double>(cells) * (sizes.cell + sizes.gap) - sizes.gap,
+                  sizes.least_log);
 }
 
 Rect StageSeat::circle() const {
@@ -270,6 +274,8 @@ StagePlan plan_stage(const Headcount& company, Size room, const StageSizes& size
   }
   if (!are_few || company.below == Below::Words) return least;
   StagePlan columns = plan_columns(company, room, tightened(sizes, 1));
+  // A card that is cut at its side can't be read at all.
+  if (company.below == Below::Card && columns.size.width() > room.width()) return least;
   return columns.size.height() < least.size.height() ? columns : least;
 }
 

@@ -23,6 +23,7 @@ struct StageSizes {
   double cell = 32;          // of an entry: wide enough for its number
   double cell_height = 32;
   double least_cell_height = 24;
+  double least_log = 0;        // width, however few cells it has room for
   double gap = 4;              // between cells
   double label = 16;           // height of small words
   double body = 18;            // height of usual words
@@ -39,6 +40,7 @@ struct StageSizes {
 // What stands below a member that has nobody below it.
 enum class Below : std::uint8_t {
   Log,    // or its votes, where logs aren't shown; what it is stands at its outer side
+  Card,   // in detail: its figures, in a place like a log's but much higher
   Words,  // what it is
 };
 
@@ -84,7 +86,7 @@ inline constexpr std::size_t kMostCells = 8;
 StagePlan plan_stage(const Headcount& company, Size room, const StageSizes& sizes);
 
 double halo_of(double radius);
-// The width of so many cells.
+// The width of a log with room for so many cells.
 double log_width(std::size_t cells, const StageSizes& sizes);
 // From one member's outer ring to the other's.
 Line link_between(const StageSeat& a, const StageSeat& b);

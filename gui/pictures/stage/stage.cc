@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 #include "gui/pictures/base/words.h"
+#include "gui/pictures/facts/describe.h"
 #include "gui/pictures/stage/columns.h"
 #include "gui/pictures/stage/easel.h"
 #include "gui/pictures/things/clients.h"
@@ -60,6 +62,20 @@ StageSizes measure(const Easel& easel) {
   const double legend = std::max(ruler.width("in memory only", easel.small()),
                                  ruler.width("known as committed", easel.small()));
   out.legend = Size(legend + 30 * scale, 3 * out.label + 24 * scale);
+  return out;
+}
+
+// Figures need the room: all else is small.
+StageSizes measure_in_detail(const Easel& easel) {
+  StageSizes out = measure(easel);
+  const double line = easel.scene.metrics.small;
+  out.least_radius = easel.ruler.width("n8", Face::Name) / 2 + 7 * easel.scale;
+  out.radius = out.least_radius + 4;
+  out.role = easel.ruler.width("pre-candidate", Face::Bold);
+  out.pill = 80 * easel.scale;
+  out.card = Size(196 * easel.scale, out.body + 3 * line + 10);
+  out.slim = Size(140 * easel.scale, out.body + line + 7);
+  make_room_for_figures(easel, out);
   return out;
 }
 
@@ -168,10 +184,10 @@ void draw_legend(Easel& easel) {
 
 // -- all together
 
-std::vector<std::uint32_t> clients_on_stage(const sim::World& world) {
+std::vector<std::uint32_t> clients_on_stage(const sim::World& world, bool all) {
   std::vector<std::uint32_t> out;
   for (const auto& [no, client] : world.clients()) {
-    if (out.size() < kMostClients) out.push_back(no);
+    if (all || out.size() < kMostClients) out.push_back(no);
   }
   return out;
 }
@@ -184,6 +200,7 @@ std::size_t index_of(const std::vector<StageMember>& members, std::uint32_t no) 
 Headcount company_of(const Easel& easel, const std::optional<Sides>& sides) {
   Headcount out{.members = easel.members.size(),
                 .below = easel.view.has_votes ? Below::Log : Below::Words};
+  if (easel.view.is_detailed) out.below = Below::Card;
   if (sides) {
     for (const std::uint32_t no : sides->other)
       out.other_side.push_back(index_of(easel.members, no));
@@ -205,20 +222,37 @@ void draw_spotlight(Easel& easel) {
        .fill = Ink::ChangedTint});
 }
 
+// Below everything else, half in the plan's margin.
+void draw_clock(Easel& easel) {
+  const double high = easel.scene.metrics.small;
+  const Rect at(0, easel.plan.size.height() - high / 2 - 1, easel.plan.size.width(), high);
+  easel.picture.begin({.name = "clock", .quiet = true});
+  easel.picture.words(at, "virtual time " + time_words(easel.scene.now.now()), Ink::Muted,
+                      Face::Small, Align::Centre);
+  easel.picture.size.set_height(easel.plan.size.height() + std::ceil(high / 2));
+}
+
 void draw_all(Easel& easel) {
-  const std::optional<Sides> sides = sides_of(easel.scene.now, easel.members);
-  easel.plan = plan_stage(company_of(easel, sides), easel.scene.room, measure(easel));
+  const bool is_detailed = easel.view.is_detailed;
+  const std::optional<Sides> sides =
+      is_detailed ? std::nullopt : sides_of(easel.scene.now, easel.members);
+  Size room = easel.scene.room;
+  // The clock needs a little.
+  if (is_detailed) room.set_height(room.height() - std::ceil(easel.scene.metrics.small / 2));
+  easel.plan = plan_stage(company_of(easel, sides), room,
+                          is_detailed ? measure_in_detail(easel) : measure(easel));
   easel.sizes = easel.plan.sizes;
   easel.picture.size = easel.plan.size;
   if (sides) draw_panels(easel, *sides);
   draw_spotlight(easel);
   draw_links(easel);
-  draw_legend(easel);
+  if (!is_detailed) draw_legend(easel);
   for (std::size_t i = 0; i < easel.members.size(); ++i) draw_member(easel, i);
   for (std::size_t i = 0; i < easel.clients.size(); ++i) draw_client(easel, i);
   draw_messages(easel);
   draw_cause_marks(easel);
   add_link_items(easel);
+  if (is_detailed) draw_clock(easel);
 }
 
 }  // namespace
@@ -261,13 +295,14 @@ double Easel::write(Point from, const std::string& words, Face face, Ink ink) {
 
 Picture draw_stage(const Scene& scene, const StageView& view) {
   Picture picture{.size = scene.room};
-  Easel easel{.scene = scene,
-              .view = view,
-              .picture = picture,
-              .ruler = *scene.metrics.ruler,
-              .scale = scene.metrics.percent / 100.0,
-              .members = members_on_stage(scene.now),
-              .clients = clients_on_stage(scene.now)};
+  Easel easel{
+      .scene = scene,
+      .view = view,
+      .picture = picture,
+      .ruler = *scene.metrics.ruler,
+      .scale = scene.metrics.percent / 100.0,
+      .members = view.is_detailed ? members_in_detail(scene.now) : members_on_stage(scene.now),
+      .clients = clients_on_stage(scene.now, view.is_detailed)};
   // In a lecture logs come on with the first who asks something.
   easel.has_logs = !view.is_lecture || !easel.clients.empty();
   if (!view.has_votes) {

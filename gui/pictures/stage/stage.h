@@ -1,8 +1,11 @@
-// Stage: the cluster as the story tells it: members as circles, their logs, what is on its way, who asked.
-//   used by: window (the story view, the start page, Lecture), tests    uses: cast.h, plan.h, Scene
+// Stage: the cluster: members as circles, their logs, what is on its way, who asked.
+//   used by: window (the story view, the start page, Lecture), Engine's Cluster, tests
+//   uses:    cast.h, plan.h, Scene
 //   ideas:   one picture of one world; what is chosen, and the world before, come with the scene. Everything is an item
 //            with a full name, in the order in which one would tell it: members with their logs, clients, messages,
 //            links. What an item can do stands in choices.h.
+//            In detail it is the same picture for who reads etcd's code: a member has a card with its figures and
+//            lanes, things have their exact names, nobody is left out, and a cut moves nobody.
 #pragma once
 
 #include <cstddef>
@@ -27,6 +30,7 @@ struct StageView {
   bool has_votes = true;    // false: they are counted elsewhere
   Ref spotlight = {};       // a member that the sentence is about; only in a lecture
   std::vector<StageMark> marks = {};
+  bool is_detailed = false;
 };
 
 Picture draw_stage(const Scene& scene, const StageView& view = {});

@@ -1,6 +1,7 @@
 #include "gui/pictures/things/clients.h"
 
 #include <optional>
+#include <set>
 
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/look_up.h"
@@ -88,6 +89,16 @@ std::uint32_t talks_to(const client::Client& client) {
   if (const auto* watch = client.watches().last()) return watch->second.via;
   if (const auto* poll = client.polls().last()) return poll->second.via;
   return 0;
+}
+
+std::vector<std::uint32_t> peers_of(const client::Client& client) {
+  std::set<std::uint32_t> out{talks_to(client)};
+  for (const auto& [no, watch] : client.watches()) {
+    if (watch.state == client::Watch::State::Open) out.insert(watch.via);
+  }
+  for (const auto& [ticket, call] : client.guests().calls()) out.insert(call.via);
+  for (const auto& [ticket, stream] : client.guests().streams()) out.insert(stream.via);
+  return {out.begin(), out.end()};
 }
 
 Ref watcher_ref(const sim::World& world, std::uint32_t client, const client::Watch& watch) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "console/show/world_terms.h"
 #include "gui/pictures/base/picture.h"
@@ -12,6 +13,8 @@ namespace orrery::pictures {
 
 // The member that it last asked, or hears from; 0 = none yet.
 std::uint32_t talks_to(const client::Client& client);
+// That one, and all at which it has a call or a watch open; ascending.
+std::vector<std::uint32_t> peers_of(const client::Client& client);
 
 // The watch behind a Ref::Kind::Watcher.
 lang::FoundWatch find_watch(const sim::World& world, const Ref& ref);

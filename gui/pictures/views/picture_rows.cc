@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/check.h"
+#include "gui/pictures/stage/stage.h"
 #include "gui/pictures/stage/watch_groups.h"
 
 namespace orrery::pictures {
@@ -44,6 +45,10 @@ constexpr std::array kRows{
 };
 
 }  // namespace
+
+Picture draw_cluster(const Scene& scene) {
+  return draw_stage(scene, {.is_detailed = true});
+}
 
 std::span<const PictureRow> picture_rows() {
   return kRows;

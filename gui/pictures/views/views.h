@@ -1,5 +1,5 @@
 // Views: one function each, from a scene to a picture.
-//   used by: main window, --render, tests    uses: scene.h    in: the file of each view
+//   used by: main window, --render, tests    uses: scene.h    in: the file of each view, picture_rows.cc
 //   ideas:   no state and no widget: what a view shows depends on its arguments alone.
 #pragma once
 
@@ -13,7 +13,7 @@
 
 namespace orrery::pictures {
 
-// Members as cards, links with their messages, cuts, clients.
+// The stage in detail.
 Picture draw_cluster(const Scene& scene);
 // A column per member, aligned by index.
 Picture draw_raft_logs(const Scene& scene);

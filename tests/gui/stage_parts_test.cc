@@ -13,7 +13,7 @@
 #include "gui/paint/font_ruler.h"
 #include "gui/paint/painter.h"
 #include "gui/pictures/stage/stage.h"
-#include "gui/pictures/stage/watch_groups.h"
+#include "gui/pictures/views/watch_groups.h"
 #include "lang/parser.h"
 #include "tests/gui/application.h"
 #include "tests/gui/readable.h"

@@ -4,8 +4,8 @@
 
 #include "console/show/describe.h"
 #include "gui/pictures/stage/stage.h"
-#include "gui/pictures/stage/watch_groups.h"
 #include "gui/pictures/views/views.h"
+#include "gui/pictures/views/watch_groups.h"
 #include "tests/pictures/glance.h"
 
 namespace orrery::pictures {

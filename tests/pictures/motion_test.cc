@@ -8,7 +8,7 @@
 
 #include "gui/pictures/stage/cast.h"
 #include "gui/pictures/stage/stage.h"
-#include "gui/pictures/stage/watch_groups.h"
+#include "gui/pictures/views/watch_groups.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::pictures {

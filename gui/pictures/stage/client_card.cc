@@ -246,10 +246,6 @@ std::string watched_range(const Blob& key, const Blob& range_end) {
   return all ? "every key" : text("{} and all after it", from);
 }
 
-std::string watched_words(const Blob& key, const Blob& range_end) {
-  return text("watches {}", watched_range(key, range_end));
-}
-
 ClientCard card_of_client(const sim::World& world, std::uint32_t no) {
   const client::Client& client = **world.clients().find(no);
   ClientCard out{.name = "c" + std::to_string(no)};

@@ -43,6 +43,5 @@ std::string fitting_words(const std::string& words, const std::vector<std::strin
                           double room, Face face, const Ruler& ruler);
 // "hello", "all below /task/", "every key"
 std::string watched_range(const Blob& key, const Blob& range_end);
-std::string watched_words(const Blob& key, const Blob& range_end);
 
 }  // namespace orrery::pictures

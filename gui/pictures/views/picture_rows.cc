@@ -5,7 +5,7 @@
 
 #include "base/check.h"
 #include "gui/pictures/stage/stage.h"
-#include "gui/pictures/stage/watch_groups.h"
+#include "gui/pictures/views/watch_groups.h"
 
 namespace orrery::pictures {
 namespace {
@@ -13,6 +13,10 @@ namespace {
 template <Picture (*kDraw)(const Scene&)>
 Picture of_scene(const RunFacts&, const Scene& scene) {
   return kDraw(scene);
+}
+
+Picture watchers_of_one(const RunFacts&, const Scene& scene) {
+  return draw_watch_groups(scene);
 }
 
 Picture members_of(const RunFacts& run, const Scene& scene) {
@@ -27,7 +31,7 @@ constexpr std::array kRows{
     PictureRow{"raft-logs", "Raft logs", of_scene<draw_raft_logs>, Follow::Bottom},
     PictureRow{"revisions", "Revisions", of_scene<draw_revisions>, Follow::Right, true},
     PictureRow{"watchers", "Watchers", of_scene<draw_watchers>, Follow::Nothing, false,
-               of_scene<draw_watch_groups>},
+               watchers_of_one},
     PictureRow{"interval-tree", "Interval tree", of_scene<draw_interval_tree>, Follow::Nothing,
                true},
     PictureRow{"key-index", "Key index", of_scene<draw_key_index>, Follow::Nothing, true},
@@ -48,6 +52,10 @@ constexpr std::array kRows{
 
 Picture draw_cluster(const Scene& scene) {
   return draw_stage(scene, {.is_detailed = true});
+}
+
+Picture draw_watchers(const Scene& scene) {
+  return draw_watch_groups(scene, {.is_detailed = true});
 }
 
 std::span<const PictureRow> picture_rows() {

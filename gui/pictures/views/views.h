@@ -19,7 +19,7 @@ Picture draw_cluster(const Scene& scene);
 Picture draw_raft_logs(const Scene& scene);
 // Keys down, revisions across, of one member.
 Picture draw_revisions(const Scene& scene);
-// Watchers of each member by pool.
+// The watchers' groups in detail.
 Picture draw_watchers(const Scene& scene);
 // The ranges that watchers of one member want, as the red-black tree they stand in.
 Picture draw_interval_tree(const Scene& scene);

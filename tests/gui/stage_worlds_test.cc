@@ -9,7 +9,6 @@
 #include <gtest/gtest.h>
 
 #include "console/interpreter.h"
-#include "gui/paint/font_ruler.h"
 #include "gui/paint/painter.h"
 #include "gui/pictures/stage/hand.h"
 #include "gui/pictures/stage/stage.h"
@@ -145,8 +144,7 @@ TEST_P(StageWorlds, CanBeReadAtAnySize) {
                 .before = world,
                 .room = plain(room),
                 .visible = plain(QRectF(QPointF(), room))};
-    scene.metrics.percent = percent;
-    scene.metrics.ruler = &font_ruler(percent);
+    scene.metrics = Theme(Theme::Mode::Light, percent).metrics();
     const Picture unchosen = draw_stage(scene);
     ASSERT_FALSE(unchosen.items.empty());
     scene.selected = unchosen.items[chance.below(unchosen.items.size())].ref;
@@ -154,6 +152,7 @@ TEST_P(StageWorlds, CanBeReadAtAnySize) {
     testing::expect_whole(stage, percent);
     expect_uncovered(stage, percent);
     expect_named(stage, world);
+    testing::expect_readable(draw_stage(scene, {.is_detailed = true}), percent);
     scene.room = Size(2.96 * percent, 600);
     testing::expect_whole(draw_hand(scene), percent);
     if (HasFailure() || i % 10 == 9) {

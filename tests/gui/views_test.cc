@@ -55,7 +55,7 @@ TEST(Views, ACutLinkAndADownMemberAreSaid) {
   ASSERT_TRUE(world.perform(sim::Cut{server::member_address(1), server::member_address(2)}));
   ASSERT_TRUE(world.perform(sim::Crash{.member = 3, .survivors = {}}));
   const Picture picture = draw_cluster(scene_of(world, world));
-  EXPECT_TRUE(names(picture, u"cut"_s));
+  EXPECT_TRUE(names(picture, u"n1 can't send to n2"_s));
   EXPECT_TRUE(names(picture, u"n3, down"_s));
 }
 

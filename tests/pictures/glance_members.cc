@@ -101,6 +101,8 @@ void hear_table(const Item& item, Statements& said) {
 void hear_card(const Item& item, Statements& said) {
   const std::vector<std::string> parts = split(item.name, ", ");
   if (item.ref.kind != Ref::Kind::Member || parts.size() < 2) return;
+  if (parts.size() > 3 && parts[3].ends_with(" committed"))
+    return hear_stage(item, said);  // its circle
   said.say("card", parts[0] + " up", !stands_still(parts[1]));
   if (stands_still(parts[1])) return;
   said.say("card", parts[0] + " leads", parts[1] == "leader");

@@ -60,7 +60,6 @@ void StepIndex::update(const sim::Timeline& timeline) {
   const std::size_t kept = std::min(marks_.size(), shared_steps(timeline, branch_, branch));
   marks_.resize(kept);
   std::erase_if(turns_, [&](const Turn& turn) { return turn.at >= kept; });
-  std::erase_if(faults_, [&](std::size_t at) { return at >= kept; });
   branch_ = branch;
   for (std::size_t at = kept; at < length; ++at) {
     const sim::Action& action = timeline.action_before(at + 1);
@@ -71,8 +70,6 @@ void StepIndex::update(const sim::Timeline& timeline) {
       turns_.push_back({at, install->member, true});
     } else if (const auto* restart = get_if<sim::Restart>(&action)) {
       turns_.push_back({at, restart->member, false});
-    } else if (holds_alternative<sim::Cut>(action) || holds_alternative<sim::Mend>(action)) {
-      faults_.push_back(at);
     }
   }
 }

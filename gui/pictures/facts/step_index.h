@@ -39,8 +39,6 @@ class StepIndex {
   // marks()[i] is the step from position i to i + 1.
   const std::vector<StepMark>& marks() const { return marks_; }
   std::vector<DownSpan> down_spans() const;
-  // Positions at which a link was cut or mended.
-  const std::vector<std::size_t>& faults() const { return faults_; }
 
  private:
   struct Turn {
@@ -51,7 +49,6 @@ class StepIndex {
 
   std::vector<StepMark> marks_;
   std::vector<Turn> turns_;
-  std::vector<std::size_t> faults_;
   sim::BranchNo branch_ = 0;
 };
 

@@ -1,8 +1,9 @@
 // Look-ups: what is often asked of a world or an action, where it may not be there.
-//   used by: check, story    uses: world.h
+//   used by: check, story, and the floors above    uses: world.h
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "sim/world.h"
 
@@ -12,6 +13,15 @@ namespace orrery::sim {
 inline const server::Running* find_running(const World& world, std::uint32_t no) {
   const bool is_up = no >= 1 && no <= world.member_count() && world.member(no).up();
   return is_up ? &world.member(no).running() : nullptr;
+}
+
+// Of those that are up, n1 first.
+inline std::vector<const server::Running*> all_running(const World& world) {
+  std::vector<const server::Running*> out;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (const server::Running* run = find_running(world, no)) out.push_back(run);
+  }
+  return out;
 }
 
 // The first of those that run and have applied most; null = none runs.

@@ -25,7 +25,7 @@ struct Gathered {
 
 Gathered gather(const sim::World& world) {
   Gathered out;
-  for (const server::Running* run : all_running(world)) {
+  for (const server::Running* run : sim::all_running(world)) {
     const raft::Raft& raft = run->raft;
     out.rafts.push_back(&raft);
     out.longest = std::max(out.longest, raft.log().last_index() + 1 - raft.log().first_index());

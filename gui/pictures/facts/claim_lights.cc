@@ -20,7 +20,7 @@ constexpr std::int64_t kSmallHistory = 1'000;   // revisions
 constexpr std::size_t kSmallCalls = 1'000;
 
 bool is_small(const sim::World& world) {
-  for (const server::Running* run : all_running(world)) {
+  for (const server::Running* run : sim::all_running(world)) {
     if (run->store.current_revision() > kSmallHistory) return false;
   }
   return std::ranges::all_of(world.clients(), [](const auto& client) {

@@ -96,7 +96,7 @@ std::string message_words(const sim::World& world, const sim::MessageId& id) {
 std::string lane_words(const sim::World& world, const sim::RunLane& run) {
   if (run.lane.kind == server::LaneKind::Node) return "tick";
   std::string lane = server::to_text(run.lane);
-  if (running_at(world, run.member) == nullptr) return lane;
+  if (sim::find_running(world, run.member) == nullptr) return lane;
   const std::string at = position_words(world.member(run.member), run.lane);
   return at.empty() ? lane : lane + ": " + at;
 }

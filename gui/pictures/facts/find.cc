@@ -23,7 +23,7 @@ class Finder {
         member_(member),
         wanted_(wanted),
         most_(most),
-        running_(running_at(world, member)) {}
+        running_(sim::find_running(world, member)) {}
 
   std::vector<Found> find() {
     for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {

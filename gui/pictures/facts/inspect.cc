@@ -25,7 +25,7 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   out.children.push_back({"restarts", std::to_string(member.restarts())});
   if (!member.panic_text().empty())
     out.children.push_back({"panic", std::string(member.panic_text())});
-  const server::Running* run = running_at(world, ref.member);
+  const server::Running* run = sim::find_running(world, ref.member);
   if (run == nullptr) return out;
   const raft::Raft& raft = run->raft;
   InspectorNode one{.name = "raft", .value = std::string(raft::to_text(raft.role()))};
@@ -58,7 +58,7 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
 }
 
 InspectorNode inspect_lane(const sim::World& world, const Ref& ref) {
-  const server::Running* run = running_at(world, ref.member);
+  const server::Running* run = sim::find_running(world, ref.member);
   InspectorNode out{.name = ref.text};
   if (run == nullptr) return out;
   for (const server::LaneId& lane : server::lanes(world.member(ref.member))) {
@@ -111,7 +111,7 @@ const sim::InFlight* flying(const sim::World& world, const std::string& id) {
 }
 
 const raftpb::Entry* entry_of(const sim::World& world, const Ref& ref) {
-  return entry_at(running_at(world, ref.member), ref.number);
+  return entry_at(sim::find_running(world, ref.member), ref.number);
 }
 
 InspectorNode inspect_entry(const sim::World& world, const Ref& ref) {
@@ -129,7 +129,7 @@ InspectorNode inspect_entry(const sim::World& world, const Ref& ref) {
 
 InspectorNode inspect_revision(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = ref.text};
-  const server::Running* run = running_at(world, ref.member);
+  const server::Running* run = sim::find_running(world, ref.member);
   if (run == nullptr) return out;
   const std::string key = ref.text;
   if (const auto* index = run->store.index().find_key(key)) {
@@ -147,7 +147,7 @@ InspectorNode inspect_revision(const sim::World& world, const Ref& ref) {
 }
 
 InspectorNode inspect_watcher(const sim::World& world, const Ref& ref) {
-  const server::Running* run = running_at(world, ref.member);
+  const server::Running* run = sim::find_running(world, ref.member);
   InspectorNode out{.name = ref.text};
   if (run == nullptr) return out;
   for (const auto& [who, watcher] : run->watches.watchers()) {
@@ -158,7 +158,7 @@ InspectorNode inspect_watcher(const sim::World& world, const Ref& ref) {
 
 InspectorNode inspect_lease(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = "lease " + text("{:x}", ref.number)};
-  const server::Running* run = running_at(world, ref.member);
+  const server::Running* run = sim::find_running(world, ref.member);
   if (run == nullptr) return out;
   const auto* lease = run->lessor.find(LeaseId(static_cast<std::int64_t>(ref.number)));
   return lease == nullptr ? out : reflect(out.name, *lease);

@@ -2,19 +2,6 @@
 
 namespace orrery::pictures {
 
-const server::Running* running_at(const sim::World& world, std::uint32_t member) {
-  const bool runs = member >= 1 && member <= world.member_count() && world.member(member).up();
-  return runs ? &world.member(member).running() : nullptr;
-}
-
-std::vector<const server::Running*> all_running(const sim::World& world) {
-  std::vector<const server::Running*> out;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (const server::Running* run = running_at(world, no)) out.push_back(run);
-  }
-  return out;
-}
-
 const raftpb::Entry* entry_at(const server::Running* run, std::uint64_t index) {
   if (run == nullptr) return nullptr;
   const raft::Log& log = run->raft.log();

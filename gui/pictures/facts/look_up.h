@@ -1,4 +1,4 @@
-// Look-up: members, entries and messages of a world as pictures ask for them, and the Refs that stand for them.
+// Look-up: entries and messages of a world as pictures ask for them, and the Refs that stand for them.
 //   used by: whatever reads a world for a picture    uses: sim, picture.h
 #pragma once
 
@@ -7,14 +7,10 @@
 #include <vector>
 
 #include "gui/pictures/base/picture.h"
-#include "sim/world.h"
+#include "sim/look_up.h"
 
 namespace orrery::pictures {
 
-// Null = it is down, or there is no such member.
-const server::Running* running_at(const sim::World& world, std::uint32_t member);
-// Of those that are up, n1 first.
-std::vector<const server::Running*> all_running(const sim::World& world);
 // Null = the member is down (`run` is null), or its log doesn't reach there.
 const raftpb::Entry* entry_at(const server::Running* run, std::uint64_t index);
 

@@ -23,7 +23,7 @@ bool has(const server::Running& run, const Wanted& wanted) {
 }
 
 bool somebody_has(const sim::World& world, const Wanted& wanted) {
-  return std::ranges::any_of(all_running(world),
+  return std::ranges::any_of(sim::all_running(world),
                              [&](const server::Running* run) { return has(*run, wanted); });
 }
 
@@ -33,7 +33,7 @@ std::optional<std::size_t> origin_of(const sim::Timeline& timeline, const Ref& r
   const bool is_made = ref.kind == Ref::Kind::Entry || ref.kind == Ref::Kind::Revision ||
                        ref.kind == Ref::Kind::Lease;
   const sim::World& world = timeline.world();
-  const server::Running* run = running_at(world, ref.member);
+  const server::Running* run = sim::find_running(world, ref.member);
   if (!is_made || run == nullptr) return std::nullopt;
   Wanted wanted{.ref = ref, .term = {}};
   if (ref.kind == Ref::Kind::Entry) {

@@ -24,7 +24,7 @@ std::vector<mvccpb::Event> events_between(const Running& run, std::int64_t from,
 
 // Somebody who has applied no more has it.
 bool is_refused(const sim::World& world, const Running& run, std::uint32_t via) {
-  const Running* answered = running_at(world, via);
+  const Running* answered = sim::find_running(world, via);
   return answered != nullptr && run.applied >= answered->applied;
 }
 

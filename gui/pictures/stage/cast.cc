@@ -101,7 +101,7 @@ bool has_just_won(const raft::Raft& raft) {
 // Somebody has gone on to a later term, and forgotten whom it voted for.
 bool is_overtaken(const sim::World& world, const raft::Raft& raft) {
   return std::ranges::any_of(raft.cluster().voters.ids(), [&](NodeId id) {
-    const server::Running* run = running_at(world, world.number_of(id));
+    const server::Running* run = sim::find_running(world, world.number_of(id));
     return run != nullptr && run->raft.term() > raft.term();
   });
 }

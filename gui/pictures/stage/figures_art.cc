@@ -41,7 +41,7 @@ constexpr std::array<Gauge, 5> kGauges{{
 double gauge_share(const sim::World& world, std::uint64_t value) {
   constexpr std::uint64_t kSpan = 8;
   std::uint64_t top = kSpan;
-  for (const Running* run : all_running(world)) {
+  for (const Running* run : sim::all_running(world)) {
     top = std::max(top, run->raft.log().last_index().value());
   }
   return 1 - static_cast<double>(std::min(top - std::min(value, top), kSpan)) / kSpan;

@@ -87,7 +87,7 @@ class MessageArtist {
     const sim::World& now = easel_.scene.now;
     if (now.network().is_cut(id.from, id.to)) return false;
     if (id.to.kind == Address::Kind::Client) return true;
-    return running_at(now, id.to.no) != nullptr &&
+    return sim::find_running(now, id.to.no) != nullptr &&
            !now.shares_member(easel_.scene.before, id.to.no);
   }
 

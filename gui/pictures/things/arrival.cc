@@ -24,7 +24,7 @@ std::string loss_words(const sim::World& world, const sim::MessageId& id) {
   const auto* message = flying == nullptr ? nullptr : get_if<raftpb::Message>(&flying->payload);
   const raftpb::MessageType type = message == nullptr ? raftpb::MessageType::Hup : message->type;
   if (type == raftpb::MessageType::App) {
-    const server::Running* run = running_at(world, id.from.no);
+    const server::Running* run = sim::find_running(world, id.from.no);
     if (run == nullptr) return text("{} is down: it can't send it again.", sender);
     return run->raft.is_leader() && run->raft.term() == message->term
                ? text("{} will notice and send it again.", sender)

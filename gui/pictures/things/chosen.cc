@@ -111,7 +111,7 @@ bool choose_watch(Chosen& out, const Ref& ref) {
 
 bool choose_entry(Chosen& out, const Ref& ref) {
   set_member(out, ref.member);
-  const raftpb::Entry* entry = entry_at(running_at(out.world, ref.member), ref.number);
+  const raftpb::Entry* entry = entry_at(sim::find_running(out.world, ref.member), ref.number);
   if (entry == nullptr) return false;
   out.entry = ref.number;
   out.names.emplace_back("{e}", std::to_string(ref.number));

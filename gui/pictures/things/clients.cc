@@ -13,7 +13,7 @@ constexpr std::size_t kSearchedWatches = 200;  // of a client with more, none is
 
 std::optional<watch::WatcherKey> key_of(const sim::World& world, std::uint32_t client,
                                         const client::Watch& watch) {
-  const server::Running* run = running_at(world, watch.via);
+  const server::Running* run = sim::find_running(world, watch.via);
   if (run == nullptr) return {};
   const auto* stream =
       run->stream_numbers.find(std::pair(server::client_address(client), watch.stream));

@@ -12,7 +12,7 @@ namespace {
 template <class Of>
 std::uint64_t most_of(const sim::World& world, Of&& of) {
   std::uint64_t most = 0;
-  for (const server::Running* run : all_running(world)) {
+  for (const server::Running* run : sim::all_running(world)) {
     most = std::max(most, static_cast<std::uint64_t>(of(*run)));
   }
   return most;

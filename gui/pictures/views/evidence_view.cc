@@ -164,7 +164,7 @@ Cell replay_verdict(const std::vector<const Running*>& members) {
 }
 
 void draw_hypotheses(const Scene& scene, Sheet& sheet) {
-  const std::vector<const Running*> members = all_running(scene.now);
+  const std::vector<const Running*> members = sim::all_running(scene.now);
   if (members.empty()) return;
   sheet.gap();
   sheet.line("Hypotheses, and the artefact that settles each", Ink::Text, Face::Bold);

@@ -27,7 +27,7 @@ struct Extent {
 
 Extent extent_of(const sim::World& world) {
   Extent out{.first = ~std::uint64_t{0}, .last = 0};
-  for (const server::Running* run : all_running(world)) {
+  for (const server::Running* run : sim::all_running(world)) {
     const raft::Log& log = run->raft.log();
     out.first = std::min(out.first, log.first_index().value());
     out.last = std::max(out.last, log.last_index().value());
@@ -63,7 +63,7 @@ class LogPainter {
     left_ = ruler_.width(std::to_string(extent_.last), Face::LabelStrong) + px(36);
     const auto members = static_cast<double>(scene.now.member_count());
     column_ = std::max(px(kLogColumn), (scene.room.width() - left_ - px(8)) / members);
-    for (const server::Running* run : all_running(scene.now)) {
+    for (const server::Running* run : sim::all_running(scene.now)) {
       column_ = std::max(column_, ruler_.width(counts_words(*run), Face::Label) + px(18));
     }
     rows_ = extent_.last + 1 > extent_.first ? extent_.last + 1 - extent_.first : 0;

@@ -66,8 +66,6 @@ class EdnReader {
   std::size_t counted_ = 0;
 };
 
-// Nothing = it is none, or too large.
-std::optional<std::int64_t> integer_in(std::string_view digits);
 // The same words for equal values: sets and maps in order.
 std::string to_text(const Edn& value);
 

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "base/words/excerpt.h"
+#include "base/words/pieces.h"
 
 namespace orrery::checks {
 namespace {
@@ -53,7 +54,7 @@ Result<std::optional<ClientEvent>> event_of_line(std::string_view line) {
   for (std::size_t at = line.find(':'); at != std::string_view::npos; at = line.find(':', at + 1)) {
     const std::size_t end = std::min(line.find_first_of(kBlanks, at), line.size());
     const auto type = type_of(line.substr(at, end - at));
-    const auto process = integer_in(last_word(line.substr(0, at)));
+    const auto process = whole_number<std::int64_t>(last_word(line.substr(0, at)));
     if (!type || !process || at == 0 || kBlanks.find(line[at - 1]) == std::string_view::npos) {
       continue;
     }
@@ -85,7 +86,7 @@ Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
   if (process != nullptr && process->kind != Edn::Kind::Nil) {
     // What the nemesis does is no client's.
     if (process->text.find("nemesis") != std::string::npos) return std::nullopt;
-    const auto number = integer_in(process->text);
+    const auto number = whole_number<std::int64_t>(process->text);
     if (!number) {
       return fail(Errc::Corrupt,
                   text("expected the number of a process, found {}", excerpt(to_text(*process))));
@@ -119,7 +120,7 @@ Edn map_of_list(Edn list) {
 // What porcupine's own model of keys and values numbers: 0 get, 1 put, 2 append.
 std::string name_of_op(const Edn& op) {
   constexpr std::array kNames{"get", "put", "append"};
-  const auto number = op.text.starts_with('-') ? std::nullopt : integer_in(op.text);
+  const auto number = op.text.starts_with('-') ? std::nullopt : whole_number<std::int64_t>(op.text);
   const bool is_known = number && *number < std::ssize(kNames);
   return is_known ? kNames[static_cast<std::size_t>(*number)] : in_small_letters(op.text);
 }
@@ -131,7 +132,7 @@ struct TimedEvent {
 
 std::int64_t number_at(const Edn& map, std::string_view key, std::int64_t otherwise) {
   const Edn* const found = map.find(key);
-  return found == nullptr ? otherwise : integer_in(found->text).value_or(otherwise);
+  return found == nullptr ? otherwise : whole_number<std::int64_t>(found->text).value_or(otherwise);
 }
 
 // An operation's call and its return.

@@ -2,13 +2,15 @@
 
 #include <utility>
 
+#include "base/words/pieces.h"
+
 namespace orrery::checks {
 namespace {
 
 using Form = Edn::Kind;
 
 std::optional<std::int64_t> number_of(const Edn& value) {
-  return value.kind == Form::Word ? integer_in(value.text) : std::nullopt;
+  return value.kind == Form::Word ? whole_number<std::int64_t>(value.text) : std::nullopt;
 }
 
 bool is_read(const ClientEvent& event) {

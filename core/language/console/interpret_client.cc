@@ -5,6 +5,7 @@
 #include "console/show/world_terms.h"
 #include "console/submission.h"
 #include "etcdctl/etcdctl.h"
+#include "sim/look_up.h"
 
 namespace orrery::lang {
 
@@ -32,8 +33,8 @@ Result<void> Interpreter::begin(const PlainCommand& command) {
 
 // For last_output(), and `await`.
 void Interpreter::remember(const sim::Submit& submit) {
-  const auto* client = world().clients().find(submit.client);
-  const std::uint64_t next = client == nullptr ? 1 : (*client)->next_call();
+  const auto* client = sim::find_client(world(), submit.client);
+  const std::uint64_t next = client == nullptr ? 1 : client->next_call();
   visit(Overloaded{[&](const client::BeginCall&) { last_ = Answered{submit.client, next}; },
                    [&](const client::BeginWatch& one) { last_ = one.name; },
                    [&](const client::BeginProgram& one) { last_ = one.name; },
@@ -78,8 +79,8 @@ Result<void> Interpreter::await(const client::ClientCommand& command) {
 
 const client::Call* Interpreter::last_call() const {
   const auto* last = get_if<Answered>(&last_);
-  const auto* client = last == nullptr ? nullptr : world().clients().find(last->client);
-  return client == nullptr ? nullptr : (*client)->calls().find(last->call);
+  const auto* client = last == nullptr ? nullptr : sim::find_client(world(), last->client);
+  return client == nullptr ? nullptr : client->calls().find(last->call);
 }
 
 // What the world's clients have been told, printed anew: right at any place of the timeline.

@@ -16,6 +16,7 @@
 #include "lang/expression/evaluate.h"
 #include "lang/parser.h"
 #include "lang/text/duration.h"
+#include "sim/look_up.h"
 
 namespace orrery::lang {
 
@@ -124,8 +125,8 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   // The client that it may tell something. So may its own command: reading again hands over what had arrived.
   const server::Address party = place_of_action(action);
   const std::uint32_t told = party.kind == server::Address::Kind::Client ? party.no : 0;
-  const auto* found = told == 0 ? nullptr : world().clients().find(told);
-  const client::Client before = found == nullptr ? client::Client() : **found;
+  const auto* found = told == 0 ? nullptr : sim::find_client(world(), told);
+  const client::Client before = found == nullptr ? client::Client() : *found;
   const std::vector<server::Status> statuses_before = statuses();
   const sim::BranchNo branch = timeline_.branch();
   const auto done = timeline_.perform(action, notes);
@@ -135,8 +136,8 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
     const auto& told_now = world().told();
     told_.insert(told_.end(), told_now.begin(), told_now.end());
   }
-  const auto* now = told == 0 ? nullptr : world().clients().find(told);
-  if (now != nullptr) print_arrivals(before, **now);
+  const auto* now = told == 0 ? nullptr : sim::find_client(world(), told);
+  if (now != nullptr) print_arrivals(before, *now);
   print_panics(statuses_before);
   if (const auto watched = watch_claims(); !watched) return watched;
   return carry_out_conditions(hear_programs(notes));
@@ -224,7 +225,7 @@ bool Interpreter::reached_point(const AtPoint& goal) {
 bool Interpreter::reached(const Goal& goal) {
   if (holds_alternative<Settled>(goal)) return !why_unsettled(world());
   if (const auto* call = get_if<Answered>(&goal)) {
-    return !(*world().clients().find(call->client))->open_calls().contains(call->call);
+    return !sim::find_client(world(), call->client)->open_calls().contains(call->call);
   }
   if (const auto* decided = get_if<WatchDecided>(&goal)) {
     const client::Watch* watch = find_watch(world(), decided->name).watch;
@@ -235,7 +236,7 @@ bool Interpreter::reached(const Goal& goal) {
   if (const auto* program = get_if<ProgramRests>(&goal)) {
     const FoundProgram found = find_program(world(), program->name);
     if (found.program == nullptr || found.program->over) return true;
-    return !program->ended && rests(**world().clients().find(found.client), *found.program);
+    return !program->ended && rests(*sim::find_client(world(), found.client), *found.program);
   }
   if (const auto* wanted = get_if<Holds>(&goal)) {
     return holds(wanted->goal, terms(wanted->goal)).value_or(false);

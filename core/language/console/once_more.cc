@@ -15,7 +15,7 @@ constexpr int kGrpcUnavailable = 14;
 bool lacked_leader(const client::CallPart& part) {
   if (part.answer.error) return grpc_code(part.answer.error->code) == kGrpcUnavailable;
   const auto* answer = get_if<rpc::MaintenanceResponse>(&part.answer.response);
-  const auto* status = answer == nullptr ? nullptr : get_if<rpc::StatusResponse>(answer);
+  const auto* status = get_if<rpc::StatusResponse>(answer);
   return status != nullptr && status->leader == NodeId(0);
 }
 

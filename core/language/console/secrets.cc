@@ -7,6 +7,7 @@
 #include "base/draws.h"
 #include "base/text.h"
 #include "lang/table.h"
+#include "sim/look_up.h"
 
 namespace orrery::lang {
 
@@ -15,9 +16,8 @@ namespace {
 // The hash that some member holds for this user, if the password is the one behind it.
 std::string stored_hash(const sim::World& world, const std::string& user,
                         const std::string& password) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const rpc::UserRow* row = world.member(no).running().auth.users().find(user);
+  for (const server::Running* run : sim::all_running(world)) {
+    const rpc::UserRow* row = run->auth.users().find(user);
     if (row == nullptr || !auth::password_matches(row->password.view(), password)) continue;
     return std::string(row->password.view());
   }
@@ -87,16 +87,11 @@ Result<rpc::Request> without_passwords(const rpc::Request& request, const sim::W
 namespace {
 
 // "name:password": the name, and what stands behind the colon.
-struct Login {
-  std::string name;
-  std::string password;
-};
-
-std::optional<Login> login_in(const Arguments& arguments, std::string_view place) {
+std::optional<client::Login> login_in(const Arguments& arguments, std::string_view place) {
   const std::string word = arguments.text(place);
   const std::size_t colon = word.find(':');
   if (colon == std::string::npos) return std::nullopt;
-  return Login{.name = word.substr(0, colon), .password = word.substr(colon + 1)};
+  return client::Login{.name = word.substr(0, colon), .password = word.substr(colon + 1)};
 }
 
 // The place of the password that `user add` and `user passwd` are told, and whose it is.

@@ -60,9 +60,8 @@ Result<Actions> crash_now(const sim::World& world, const Arguments& arguments) {
 }
 
 Result<Actions> crash(const sim::World& world, const Arguments& arguments) {
-  const auto member = member_of(world, arguments.text("MEMBER"));
-  if (!member) return fail(member.error());
-  if (!arguments.has("POINT")) return crash_now(world, arguments);
+  auto now = crash_now(world, arguments);
+  if (!now || !arguments.has("POINT")) return now;
   return fail(Errc::WrongUse, text("at {}: whoever does not turn the crank cannot wait for that",
                                    arguments.text("POINT")));
 }

@@ -119,24 +119,17 @@ Result<Actions> delay(const sim::World& world, const Arguments& arguments) {
   return Actions{{sim::Delay{*id, arguments.duration("DURATION").value_or(Nanos(0))}}};
 }
 
-Result<Actions> hold(const sim::World& world, const Arguments& arguments) {
+// Holds what runs, or lets go what is held.
+template <class Action>
+Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
+  constexpr bool kHolds = std::is_same_v<Action, sim::Hold>;
   const auto wanted = named_or_all(world, arguments);
   if (!wanted) return fail(wanted.error());
   const HeldParts held = all_held(world);
-  Actions out{.all = {}, .already = "that is held already"};
+  Actions out{.all = {}, .already = kHolds ? "that is held already" : "nothing of that is held"};
   for (const auto& what : *wanted) {
-    if (std::ranges::count(held, what) == 0) out.all.emplace_back(sim::Hold{what});
-  }
-  return out;
-}
-
-Result<Actions> release_held(const sim::World& world, const Arguments& arguments) {
-  const auto wanted = named_or_all(world, arguments);
-  if (!wanted) return fail(wanted.error());
-  const HeldParts held = all_held(world);
-  Actions out{.all = {}, .already = "nothing of that is held"};
-  for (const auto& what : *wanted) {
-    if (std::ranges::count(held, what) > 0) out.all.emplace_back(sim::LetGo{what});
+    const bool is_held = std::ranges::count(held, what) > 0;
+    if (is_held != kHolds) out.all.emplace_back(Action{what});
   }
   return out;
 }
@@ -175,13 +168,13 @@ constexpr std::array kMessageCommands{
                .usage = "(LINK [TYPE] | MEMBER LANE)",
                .help = "keeps the messages of a link or a lane of a member where they are",
                .example = "hold n2 apply",
-               .actions = hold,
+               .actions = on_parts<sim::Hold>,
                .check = is_one_message},
     CommandRow{.name = "release",
                .usage = "[LINK [TYPE] | MEMBER LANE]",
                .help = "lets go what is held; without arguments everything",
                .example = "release n2 apply",
-               .actions = release_held,
+               .actions = on_parts<sim::LetGo>,
                .check = is_one_message},
 };
 

@@ -35,11 +35,7 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
   on.note(text("found after {} steps, among {} states", found.actions.size(), found.states));
   const auto begun = found.actions.empty() ? Result<void>() : on.start_branch({});
   if (!begun) return begun;
-  for (const sim::Action& action : found.actions) {
-    const auto done = on.perform_aloud(action);
-    if (!done) return done;
-  }
-  return {};
+  return on.perform_aloud(Actions{.all = found.actions});
 }
 
 constexpr std::uint64_t kFutures = 20;

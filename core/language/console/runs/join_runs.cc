@@ -97,9 +97,8 @@ class Joiner {
     out.settings.raft.election_ticks = first.settings.raft.election_ticks;
     for (std::size_t i = 0; i < records_.size(); ++i) {
       const RecordedMember& one = records_[i];
-      const auto known = std::ranges::find(ids_, one.member());
-      const auto no = static_cast<std::uint32_t>(known - ids_.begin()) + 1;
-      if (known == ids_.end()) {
+      const std::uint32_t no = number_of(one.member());
+      if (no > ids_.size()) {
         ids_.push_back(one.member());
         current_.push_back(i);
       }

@@ -42,32 +42,29 @@ class Reader {
   }
 
  private:
-  tl::unexpected<Error> departs(const RecordedAction& line, const std::string& why) const {
-    return fail_at({.file = record_.file, .line = line.line, .column = 3}, why, Errc::Expectation);
-  }
-
   Result<void> perform(const RecordedAction& line) {
     const std::size_t good = record_.actions.size();
     const sim::World before = record_.end;
     for (std::uint64_t i = 0; i < line.times; ++i) {
       auto action = recorded_action(line, record_.end);
       const auto done = action ? record_.end.perform(*action) : fail(action.error());
-      if (!done) return go_back(good, before, departs(line, done.error().detail));
+      if (!done) return go_back(good, before, line, done.error().detail);
       keep(std::move(*action));
     }
     if (low_digest(record_.end.digest()) == line.digest) return {};
-    return go_back(good, before, departs(line, "the member's world is another than the recorded"));
+    return go_back(good, before, line, "the member's world is another than the recorded");
   }
 
   // Of a line that is not good nothing counts.
-  Result<void> go_back(std::size_t good, const sim::World& before, tl::unexpected<Error> why) {
+  Result<void> go_back(std::size_t good, const sim::World& before, const RecordedAction& line,
+                       const std::string& why) {
     record_.actions.resize(good);
     record_.times.resize(good);
     for (auto* passages : {&record_.sent, &record_.arrived}) {
       while (!passages->empty() && passages->back().step >= good) passages->pop_back();
     }
     record_.end = before;
-    return why;
+    return fail_at({.file = record_.file, .line = line.line, .column = 3}, why, Errc::Expectation);
   }
 
   void keep(sim::Action action) {

@@ -8,6 +8,7 @@
 #include "console/runs/run_follower.h"
 #include "console/submission.h"
 #include "lang/command.h"
+#include "sim/look_up.h"
 
 namespace orrery::lang {
 
@@ -26,10 +27,7 @@ tl::unexpected<Error> departs(std::string_view file, const RecordedAction& line,
 constexpr std::uint32_t kProgramsVersion = 2;
 
 bool all_run(const sim::World& world) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) return false;
-  }
-  return true;
+  return sim::all_running(world).size() == world.member_count();
 }
 
 Result<void> perform_line(sim::Timeline& timeline, std::string_view file,

@@ -174,17 +174,15 @@ Result<void> take_setting(sim::WorldConfig& config, const Setting& setting) {
 Result<void> take_world(sim::WorldConfig& config, const std::string& value) {
   const std::size_t blank = std::min(value.find(' '), value.size());
   sim::WorldConfig world;
-  std::int64_t ahead = 0;
   const bool is_read = value.starts_with('n') &&
                        read_number(value.substr(1, blank - 1), world.joins_as) &&
-                       blank < value.size() && read_number(value.substr(blank + 1), ahead);
+                       blank < value.size() && read_number(value.substr(blank + 1), world.ahead);
   // The first of each stand in their order, and later starts of a member behind them.
   const auto known = static_cast<std::uint32_t>(config.worlds.size());
   const bool is_next = world.joins_as == known + 1 || known >= config.members;
   if (!is_read || !is_next || world.joins_as < 1 || world.joins_as > config.members) {
     return fail(Errc::Syntax, text("cannot read the setting world {}", value));
   }
-  world.ahead = Nanos(ahead);
   config.worlds.push_back(std::move(world));
   return {};
 }

@@ -8,6 +8,7 @@
 #include "console/show/show_rows.h"
 #include "console/show/world_terms.h"
 #include "lang/text/duration.h"
+#include "sim/look_up.h"
 #include "story/words.h"
 #include "watch/explain.h"
 
@@ -336,7 +337,7 @@ std::string show_member(const sim::World& world, std::uint32_t no, std::string_v
 
 std::string show_client(const sim::World& world, std::uint32_t client) {
   std::vector<StateLine> lines;
-  add_client(client, **world.clients().find(client), lines);
+  add_client(client, *sim::find_client(world, client), lines);
   return lines_of_state(lines);
 }
 

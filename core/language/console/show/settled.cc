@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "console/show/world_terms.h"
+#include "sim/look_up.h"
 
 namespace orrery::lang {
 
@@ -179,11 +180,8 @@ Index judged_from(const sim::World& world) {
     const Running& run = world.member(leader).running();
     if (run.applied == run.raft.log().last_index()) return run.applied;
   }
-  Index most;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (world.member(no).up()) most = std::max(most, world.member(no).running().applied);
-  }
-  return most;
+  const Running* furthest = sim::find_furthest(world);
+  return furthest == nullptr ? Index() : furthest->applied;
 }
 
 bool may_elect(const sim::World& world) {

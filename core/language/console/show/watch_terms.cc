@@ -9,6 +9,7 @@
 
 #include "base/text.h"
 #include "console/show/world_terms.h"
+#include "sim/look_up.h"
 
 namespace orrery::lang {
 
@@ -139,9 +140,9 @@ Result<Value> client_term(const sim::World& world, std::string_view name,
   const auto& who = get<std::string>(arguments.front().held);
   const std::uint32_t no = client_number(who);
   if (no == 0) return fail(Errc::WrongUse, text("there is no client {}", who));
-  const auto* found = world.clients().find(no);
+  const auto* found = sim::find_client(world, no);
   if (found == nullptr) return name == "calls" || name == "answers" ? counted(0) : Value("");
-  const client::Client& client = **found;
+  const client::Client& client = *found;
   if (name == "calls") return counted(client.open_calls().size());
   if (name == "answers") return counted(client.calls().size() - client.open_calls().size());
   if (name == "told") return Value(told_to(client, get<std::string>(arguments.back().held)));

@@ -184,10 +184,10 @@ std::vector<Landmark> Chronicle::faults() const {
 
 void Chronicle::follow_calls(const sim::World& before, std::uint32_t client) {
   const client::Client nobody;
-  const auto* known = before.clients().find(client);
-  const client::Client& was = known == nullptr ? nobody : **known;
-  const auto* stayed = world_->clients().find(client);
-  const client::Client& is = stayed == nullptr ? nobody : **stayed;
+  const auto* known = sim::find_client(before, client);
+  const client::Client& was = known == nullptr ? nobody : *known;
+  const auto* stayed = sim::find_client(*world_, client);
+  const client::Client& is = stayed == nullptr ? nobody : *stayed;
   const auto open = [&](std::uint64_t call, const rpc::Request& request) {
     open_.emplace(std::pair(client, call), calls_.size());
     calls_.push_back({.client = client,

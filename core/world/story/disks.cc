@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/look_up.h"
 #include "story/words.h"
 
 namespace orrery::story {
@@ -81,7 +82,7 @@ std::optional<Span> lost_by_member(const StepScene& scene) {
 }  // namespace
 
 bool has_synced(const StepScene& scene) {
-  if (!scene.runs() || !scene.on_lane(server::LaneKind::Raft)) return false;
+  if (!scene.runs_on(server::LaneKind::Raft)) return false;
   const server::RaftLane& lane = scene.was->raft_lane;
   return lane.phase == RaftPhase::WalSync ||
          (lane.phase == RaftPhase::WalCut && lane.cut == wal::CutPhase::SyncTail);
@@ -108,11 +109,10 @@ std::size_t disks_with(const sim::World& world, const Running& leader, raft::Ent
   const raft::ProgressMap& progress = *leader.raft.progress();
   std::size_t out = 0;
   for (const NodeId id : leader.raft.cluster().voters.ids()) {
-    const std::uint32_t no = world.number_of(id);
+    const Running* run = sim::find_running(world, world.number_of(id));
     const raft::Progress* known = progress.find(id);
-    const bool is_up = no != 0 && world.member(no).up();
-    const bool has = is_up ? is_on_disk(world.member(no).running(), entry)
-                           : known != nullptr && known->match >= entry.index;
+    const bool has =
+        run != nullptr ? is_on_disk(*run, entry) : known != nullptr && known->match >= entry.index;
     out += has ? 1U : 0U;
   }
   return out;

@@ -9,6 +9,7 @@
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "server/membership.h"
+#include "sim/look_up.h"
 
 namespace orrery::story {
 namespace {
@@ -354,9 +355,8 @@ bool is_wanted(const raftpb::Entry& entry) {
 std::uint32_t number_of(const sim::World& world, NodeId id) {
   const std::uint32_t no = world.number_of(id);
   if (no != 0) return no;
-  for (std::uint32_t other = 1; other <= world.member_count(); ++other) {
-    if (!world.member(other).up()) continue;
-    const rpc::Member* known = world.member(other).running().membership.find(id);
+  for (const server::Running* run : sim::all_running(world)) {
+    const rpc::Member* known = run->membership.find(id);
     if (known != nullptr && !known->peer_urls.empty()) {
       return server::number_of_url(known->peer_urls.front());
     }

@@ -81,9 +81,9 @@ bool nobody_can_win(const StepScene& s) {
 
 // Did somebody else stand for the same term, and has given up before? Then it has been told.
 bool was_given_up(const StepScene& s) {
-  for (std::uint32_t no = 1; no <= s.before.member_count(); ++no) {
-    if (no == s.member || !s.before.member(no).up()) continue;
-    const raft::Raft& other = s.before.member(no).running().raft;
+  for (const server::Running* run : sim::all_running(s.before)) {
+    if (run == s.was) continue;
+    const raft::Raft& other = run->raft;
     const bool stood = other.term() == s.was->raft.term() && other.vote() == other.id();
     if (stood && other.role() != RoleName::Candidate && !other.is_leader()) return true;
   }

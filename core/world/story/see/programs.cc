@@ -139,7 +139,7 @@ std::string words_on_disk(const ProgramState& program) {
     numbered += is_number ? 1U : 0U;
   }
   if (numbered > 0) {
-    out += text("{}{} numbered key{}", out.empty() ? "" : ", ", numbered, numbered == 1 ? "" : "s");
+    out += (out.empty() ? "" : ", ") + count_words(numbered, "numbered key");
   }
   return out.empty() ? "Nothing is on its disk." : text("On its disk: {}.", out);
 }

@@ -232,9 +232,8 @@ bool snapshot_on_disk(const StepScene& s, Values& v) {
 bool is_first_to_apply(const StepScene& s) {
   const raftpb::Entry* entry = applied_entry(s);
   if (entry == nullptr) return false;
-  for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
-    const server::Running* other = sim::find_running(s.after, no);
-    if (no == s.member || other == nullptr) continue;
+  for (const server::Running* other : sim::all_running(s.after)) {
+    if (other == s.is) continue;
     // Its applied index only follows when its file is written.
     const bool is_further =
         other->applying == entry->index && other->apply.phase > s.was->apply.phase;

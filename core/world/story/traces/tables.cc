@@ -84,7 +84,7 @@ std::string keys_table(const sim::Timeline& timeline, const Patience& patience) 
   if (run == nullptr) return out;
   rpc::RangeRequest all;
   all.key = Blob(BytesView("\0", 1));
-  all.range_end = Blob(BytesView("\0", 1));
+  all.range_end = all.key;
   all.limit = kKeysAtOnce;
   for (std::int64_t done = 0; true; done += kKeysAtOnce) {
     const auto found = run->store.range(run->backend, all);

@@ -32,9 +32,8 @@ bool lease_ran_out(const StepScene& s, Values& /*v*/) {
     return row.second.client.no == 0 && row.second.request == request;
   };
   if (of_leases<rpc::LeaseRevokeRequest>(request) == nullptr) return false;
-  for (std::uint32_t no = 1; no <= s.before.member_count(); ++no) {
-    const server::Running* run = sim::find_running(s.before, no);
-    if (run != nullptr && std::ranges::any_of(run->handlers, ends)) return true;
+  for (const server::Running* run : sim::all_running(s.before)) {
+    if (std::ranges::any_of(run->handlers, ends)) return true;
   }
   return false;
 }
@@ -125,9 +124,8 @@ bool has_read_old_state(const StepScene& s, Values& v) {
   const auto* found = get_if<rpc::RangeResponse>(&s.arrived<server::CallAnswer>()->response);
   if (range == nullptr || found == nullptr || !range->serializable) return false;
   std::int64_t newest = 0;
-  for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
-    if (!s.after.member(no).up()) continue;
-    newest = std::max(newest, s.after.member(no).running().store.current_revision());
+  for (const server::Running* run : sim::all_running(s.after)) {
+    newest = std::max(newest, run->store.current_revision());
   }
   v.set_member("m", s.message->from.no);
   v.set("newer", newest);

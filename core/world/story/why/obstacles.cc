@@ -120,7 +120,7 @@ const server::HandlerLane* waiting_for(const sim::World& world, std::uint32_t cl
 
 // Why no answer has come to a client that waits no longer.
 std::string trouble_of_call(const sim::World& world, std::uint32_t client, std::uint64_t number) {
-  const client::Call* call = (*world.clients().find(client))->calls().find(number);
+  const client::Call* call = sim::find_client(world, client)->calls().find(number);
   if (call == nullptr || call->via == 0 || call->via > world.member_count()) return {};
   const Address here = server::client_address(client);
   const Address there = server::member_address(call->via);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/look_up.h"
 #include "story/why/reasons.h"
 #include "story/words.h"
 
@@ -125,9 +126,8 @@ std::optional<Error> refusal_in(const StepScene& s) {
 
 // Whose alarm stands; 0 = nobody's, or nobody who runs knows.
 std::uint32_t who_is_alarmed(const sim::World& world) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const auto alarms = world.member(no).running().alarms.list(rpc::AlarmType::None);
+  for (const server::Running* run : sim::all_running(world)) {
+    const auto alarms = run->alarms.list(rpc::AlarmType::None);
     if (!alarms.empty()) return number_of(world, alarms.front().member_id);
   }
   return 0;

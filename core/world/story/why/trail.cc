@@ -128,11 +128,9 @@ std::size_t Trail::of_act(std::size_t position) {
   if (s.act<sim::Join>() != nullptr) {
     const NodeId id = s.after.member(s.member).id();
     return since(before, [&](const sim::World& world) {
-      for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-        const Running* run = sim::find_running(world, no);
-        if (run != nullptr && run->membership.find(id) != nullptr) return true;
-      }
-      return false;
+      return std::ranges::any_of(sim::all_running(world), [&](const Running* run) {
+        return run->membership.find(id) != nullptr;
+      });
     });
   }
   if (s.act<sim::Restart>() != nullptr) {

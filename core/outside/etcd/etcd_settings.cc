@@ -125,19 +125,11 @@ std::string_view json_kind(SettingKind kind) {
   return "";
 }
 
+// requires: it is a type of numbers
 bool fits(GoType type, std::string_view number) {
-  switch (type) {
-    case GoType::Uint:
-    case GoType::Uint64: return whole_number(number).has_value();
-    case GoType::Uint32: return whole_number<std::uint32_t>(number).has_value();
-    case GoType::Int:
-    case GoType::Int64:
-    case GoType::Time: return whole_number<std::int64_t>(number).has_value();
-    case GoType::Text:
-    case GoType::Switch:
-    case GoType::List: return false;
-  }
-  return false;
+  if (type == GoType::Uint32) return whole_number<std::uint32_t>(number).has_value();
+  if (type == GoType::Uint || type == GoType::Uint64) return whole_number(number).has_value();
+  return whole_number<std::int64_t>(number).has_value();
 }
 
 SettingKind kind_for(GoType type) {

@@ -182,8 +182,8 @@ void say_start(const EtcdLog& log, const EtcdFlags& flags, Version version) {
   const EtcdOptions& options = flags.options();
   say_ignored_certificates(log, "peer", options.listen_peer_urls, options.peer_tls.own);
   say_ignored_certificates(log, "client", options.listen_client_urls, options.tls);
-  log.say(ZapLevel::Info, "etcdmain", "etcd Version: " + number_of(options),
-          "starting an etcd server", settings_of(options, version));
+  log.say(ZapLevel::Info, "etcdmain", "etcd Version: " + number, "starting an etcd server",
+          settings_of(options, version));
 }
 
 void say_ready(const EtcdLog& log, const door::LiveServer& door) {

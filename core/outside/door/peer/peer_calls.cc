@@ -178,7 +178,7 @@ std::optional<std::vector<rpc::Member>> members_in(const PeerAnswer& answer) {
   if (answer.status != 200 || !page.is_array()) return std::nullopt;
   std::vector<rpc::Member> out;
   for (const Json& one : page) {
-    auto member = datadir::parse_member(one.dump());
+    auto member = datadir::parse_member(json_text(one));
     if (!member) return std::nullopt;
     out.push_back(std::move(*member));
   }
@@ -191,7 +191,7 @@ std::optional<PeerRequest> as_http(const rpc::Request& request) {
     return as_http(*maintenance);
   }
   const auto* cluster = get_if<rpc::ClusterRequest>(&request);
-  const auto* promotion = cluster == nullptr ? nullptr : get_if<rpc::MemberPromoteRequest>(cluster);
+  const auto* promotion = get_if<rpc::MemberPromoteRequest>(cluster);
   if (promotion == nullptr) return std::nullopt;
   return PeerRequest{.method = "POST", .path = text("{}{}", kPromotion, promotion->id.value())};
 }
@@ -251,7 +251,7 @@ PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer) {
     return members_page(promotion->members);
   }
   const auto* maintenance = get_if<rpc::MaintenanceResponse>(&answer.response);
-  const auto* hash = maintenance == nullptr ? nullptr : get_if<rpc::HashKVResponse>(maintenance);
+  const auto* hash = get_if<rpc::HashKVResponse>(maintenance);
   if (hash == nullptr) return refused(500, asked.path);
   const std::string revision =
       hash->hash_revision == 0 ? "" : text(R"(,"hash_revision":{})", hash->hash_revision);

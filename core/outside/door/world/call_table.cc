@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "console/secrets.h"
+#include "sim/look_up.h"
 
 namespace orrery::door {
 
@@ -11,15 +12,14 @@ namespace {
 
 bool lacks_leader(const Caller& caller, const sim::World& world) {
   if (!caller.needs_leader || caller.member > world.member_count()) return false;
-  const server::Member& member = world.member(caller.member);
-  return !member.up() || member.running().raft.leader() == NodeId(0);
+  const server::Running* run = sim::find_running(world, caller.member);
+  return run == nullptr || run->raft.leader() == NodeId(0);
 }
 
 // A learner has no streams but for snapshots.
 bool is_learner(const Caller& caller, const sim::World& world) {
-  if (caller.member > world.member_count() || !world.member(caller.member).up()) return false;
-  const server::Member& member = world.member(caller.member);
-  return member.running().membership.is_learner(member.id());
+  const server::Running* run = sim::find_running(world, caller.member);
+  return run != nullptr && run->membership.is_learner(world.member(caller.member).id());
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "base/check.h"
 #include "base/text.h"
 #include "console/runs/run_file.h"
+#include "sim/look_up.h"
 
 namespace orrery::door {
 
@@ -20,12 +21,9 @@ constexpr const char* kCommand = "front door";
 constexpr Nanos kSettleTime = seconds(60);
 
 bool all_know_a_leader(const sim::World& world) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::Member& member = world.member(no);
-    if (!member.up()) continue;
-    const server::Running& run = member.running();
-    if (run.seen_leader == NodeId(0) || run.applied < run.raft.log().committed()) return false;
-    if (run.raft.is_leader() && !run.lessor.is_primary()) return false;
+  for (const server::Running* run : sim::all_running(world)) {
+    if (run->seen_leader == NodeId(0) || run->applied < run->raft.log().committed()) return false;
+    if (run->raft.is_leader() && !run->lessor.is_primary()) return false;
   }
   return true;
 }

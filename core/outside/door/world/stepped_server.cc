@@ -4,6 +4,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "sim/look_up.h"
 #include "story/words.h"
 
 namespace orrery::door {
@@ -12,8 +13,7 @@ namespace {
 
 // Credit is no event for a reader.
 bool is_worth_a_line(const sim::Action& action) {
-  const auto* submit = get_if<sim::Submit>(&action);
-  const auto* guest = submit == nullptr ? nullptr : get_if<client::GuestCommand>(&submit->command);
+  const auto* guest = sim::submitted<client::GuestCommand>(action);
   return guest != nullptr && !holds_alternative<client::GuestRead>(*guest);
 }
 
@@ -176,9 +176,7 @@ Result<std::string> open_at(const lang::Door& command, std::unique_ptr<SteppedSe
 }  // namespace
 
 std::string environment_of(const std::vector<std::string>& endpoints) {
-  std::string all;
-  for (const std::string& endpoint : endpoints) all += (all.empty() ? "" : ",") + endpoint;
-  return "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=" + all;
+  return "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=" + joined(endpoints, ",");
 }
 
 Result<std::string> run_door_command(const lang::Door& command,

@@ -44,9 +44,8 @@ std::int64_t world_end(const auth::TokenClaims& claims, nanoseconds now, Nanos w
 }
 
 const rpc::AuthenticateResponse* authenticated(const client::GuestNews& told) {
-  const auto* response = get_if<rpc::Response>(&told.what);
-  const auto* auth = response == nullptr ? nullptr : get_if<rpc::AuthResponse>(response);
-  return auth == nullptr ? nullptr : get_if<rpc::AuthenticateResponse>(auth);
+  const auto* auth = get_if<rpc::AuthResponse>(get_if<rpc::Response>(&told.what));
+  return get_if<rpc::AuthenticateResponse>(auth);
 }
 
 client::GuestNews instead_of(const client::GuestNews& told, const Error& error) {

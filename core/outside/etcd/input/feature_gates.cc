@@ -65,8 +65,7 @@ using Gates = std::map<std::string, bool>;
 
 Result<Gates> parse_gates(std::string_view words) {
   Gates out;
-  for (const std::string& one : split_list(std::string(words))) {
-    if (one.empty()) continue;
+  for (const std::string& one : split_list(words)) {
     const std::size_t equals = one.find('=');
     const std::string name(trimmed(std::string_view(one).substr(0, equals)));
     if (equals == std::string::npos) {

@@ -9,6 +9,7 @@
 #include <yaml.h>
 
 #include "base/text.h"
+#include "base/words/pieces.h"
 
 namespace orrery::etcd {
 
@@ -73,12 +74,10 @@ std::optional<std::string> number_of(std::string word) {
              digits.find_first_not_of("01234567") == std::string::npos) {
     base = 8, skipped = 1;
   }
-  const char* end = digits.data() + digits.size();
-  std::uint64_t whole = 0;
-  const auto read = std::from_chars(digits.data() + skipped, end, whole, base);
-  if (read.ec == std::errc() && read.ptr == end) {
-    return text("{}{}", is_negative ? "-" : "", whole);
+  if (const auto whole = whole_number(digits.substr(skipped), base)) {
+    return text("{}{}", is_negative ? "-" : "", *whole);
   }
+  const char* end = digits.data() + digits.size();
   double broken = 0;
   const auto other = std::from_chars(digits.data(), end, broken);
   if (other.ec != std::errc() || other.ptr != end) return std::nullopt;

@@ -208,27 +208,18 @@ Result<void> HostSession::include(const lang::Script& script, lang::Outcome& out
     return fail(Errc::WrongUse, text("{}: {} scripts deep; does one of them include itself?",
                                      script.file, kDeepest));
   }
+  const auto perform = [&](const lang::Command& command) -> Result<std::string> {
+    const lang::Outcome one = execute(command, lang::to_text(command.body));
+    for (const lang::Piece& piece : one.pieces) outcome.add(piece.kind, piece.text);
+    outcome.exit_status = one.exit_status;
+    if (one.error) return fail(*one.error);
+    if (holds_alternative<std::monostate>(one.demand)) return lang::output_of(one);
+    return lang::fail_at(command.place, "this line cannot stand in an included script");
+  };
   ++depth_;
-  Result<void> done;
-  for (const lang::ScriptBlock& block : script.blocks) {
-    std::string printed;
-    for (const lang::Command& command : block.commands) {
-      const lang::Outcome one = execute(command, lang::to_text(command.body));
-      for (const lang::Piece& piece : one.pieces) outcome.add(piece.kind, piece.text);
-      printed += lang::output_of(one);
-      outcome.exit_status = one.exit_status;
-      if (one.error) {
-        done = fail(*one.error);
-      } else if (!holds_alternative<std::monostate>(one.demand)) {
-        done = lang::fail_at(command.place, "this line cannot stand in an included script");
-      }
-      if (!done) break;
-    }
-    if (done) done = lang::compare_output(script.file, block, printed);
-    if (!done) break;
-  }
+  const auto played = lang::play_script(script, lang::PlayMode::Compare, perform);
   --depth_;
-  return done;
+  return played ? Result<void>() : fail(played.error());
 }
 
 }  // namespace orrery::lab

@@ -1,6 +1,5 @@
 #include "cli/conversation.h"
 
-#include <cstdlib>
 #include <string_view>
 #include <utility>
 
@@ -10,6 +9,7 @@
 #include "console/password_prompt.h"
 #include "console/secrets.h"
 #include "host/interrupt.h"
+#include "host/system_calls.h"
 #include "host/terminal.h"
 #include "lang/completion.h"
 #include "lang/lookalikes.h"
@@ -90,8 +90,8 @@ lang::Outcome noted(const std::string& words) {
 }
 
 std::string history_file() {
-  const char* home = std::getenv("HOME");
-  return home == nullptr || *home == '\0' ? "" : std::string(home) + "/.orrery_history";
+  const std::string home = host::variable("HOME");
+  return home.empty() ? "" : home + "/.orrery_history";
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "host/limits/confined.h"
 #include "host/limits/shims.h"
 #include "host/scratch.h"
+#include "host/system_calls.h"
 #include "programs/company.h"
 
 namespace orrery::cli {
@@ -47,9 +48,8 @@ class Languages {
     const std::string found = host::behind_shim(words.front());
     if (!found.starts_with('/')) return;
     runnable_.push_back(home_of(found));
-    const char* path = std::getenv("PATH");
     const std::string first = fs::path(found).parent_path();
-    ::setenv("PATH", text("{}:{}", first, path == nullptr ? "" : path).c_str(), 1);
+    ::setenv("PATH", text("{}:{}", first, host::variable("PATH")).c_str(), 1);
   }
 
   std::vector<std::string> runnable() const { return runnable_; }

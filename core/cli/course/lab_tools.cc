@@ -7,6 +7,7 @@
 #include "lab/author/check_lab.h"
 #include "lab/author/hand_out.h"
 #include "lab/author/new_lab.h"
+#include "story/words.h"
 
 namespace orrery::cli {
 
@@ -44,7 +45,7 @@ int check_labs(const CheckLabOptions& options) {
     points += report.points;
     bad += report.mistakes.empty() ? 0U : 1U;
   }
-  out(text("{} lab{}, {} points, {}: {}\n", labs.size(), labs.size() == 1 ? "" : "s", points,
+  out(text("{}, {} points, {}: {}\n", story::count_words(labs.size(), "lab"), points,
            seconds_since(begin), bad == 0 ? "all are good" : text("{} to mend", bad)));
   return bad == 0 ? kHolds : kDoesNotHold;
 }

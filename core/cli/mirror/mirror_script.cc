@@ -25,6 +25,7 @@
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"
 #include "proto/rpc/rpc.h"
+#include "sim/look_up.h"
 
 namespace orrery::cli {
 
@@ -233,11 +234,11 @@ class Mirror {
     if (asked == nullptr || rpc::method_of(asked->request) == nullptr) {
       return leave_out(command, "no call");
     }
-    const auto* known = world().clients().find(submit->client);
-    const std::uint64_t number = known == nullptr ? 1 : (*known)->next_call();
+    const client::Client* known = sim::find_client(world(), submit->client);
+    const std::uint64_t number = known == nullptr ? 1 : known->next_call();
     const lang::Outcome outcome = model_.execute(foreground);
-    const auto* client = world().clients().find(submit->client);
-    const client::Call* done = client == nullptr ? nullptr : (*client)->calls().find(number);
+    const client::Client* client = sim::find_client(world(), submit->client);
+    const client::Call* done = client == nullptr ? nullptr : client->calls().find(number);
     if (done == nullptr) {
       return leave_out(command, outcome.error ? outcome.error->detail : "the model made no call");
     }

@@ -14,13 +14,13 @@
 #include "base/text.h"
 #include "console/conditions.h"
 #include "door/world/live_server.h"
-#include "host/descriptor.h"
 #include "host/interrupt.h"
-#include "hunt/hunt.h"
+#include "host/system_calls.h"
 #include "lang/parser.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "sim/look_up.h"
 
 namespace orrery::cli {
 namespace {
@@ -34,22 +34,18 @@ bool read_to_end(const host::Descriptor& from, std::string& out) {
   while (Clock::now() < until && !host::Interrupt::came()) {
     pollfd input{.fd = from.number(), .events = POLLIN, .revents = 0};
     if (::poll(&input, 1, kBetweenLooks) <= 0) continue;
-    std::array<char, 65'536> buffer{};
-    const ssize_t got = ::read(from.number(), buffer.data(), buffer.size());
-    if (got <= 0) return true;
-    out.append(buffer.data(), static_cast<std::size_t>(got));
+    if (!host::read_some(from.number(), out)) return true;
   }
   return false;
 }
 
 // A shell's command in a process group of its own, whose output is read to the end.
 Result<void> run_shell(const std::string& command, const std::string& endpoints, TriedClient& out) {
-  std::array<int, 2> ends{};
-  if (::pipe2(ends.data(), O_CLOEXEC) != 0) return fail(Errc::Io, std::strerror(errno));
-  host::Descriptor output(ends[0]);
+  host::Pipe output(O_CLOEXEC);
+  if (!output.from.is_open()) return fail(Errc::Io, std::strerror(errno));
   posix_spawn_file_actions_t files;
   ::posix_spawn_file_actions_init(&files);
-  ::posix_spawn_file_actions_adddup2(&files, ends[1], STDOUT_FILENO);
+  ::posix_spawn_file_actions_adddup2(&files, output.to.number(), STDOUT_FILENO);
   posix_spawnattr_t how;
   ::posix_spawnattr_init(&how);
   ::posix_spawnattr_setflags(&how, POSIX_SPAWN_SETPGROUP);
@@ -61,10 +57,10 @@ Result<void> run_shell(const std::string& command, const std::string& endpoints,
   const int failed = ::posix_spawn(&process, "/bin/sh", &files, &how, words.data(), environ);
   ::posix_spawn_file_actions_destroy(&files);
   ::posix_spawnattr_destroy(&how);
-  ::close(ends[1]);
+  output.to.close();
   if (failed != 0) return fail(Errc::Io, text("{}: {}", command, std::strerror(failed)));
-  out.has_ended = read_to_end(output, out.printed);
-  output.close();
+  out.has_ended = read_to_end(output.from, out.printed);
+  output.from.close();
   if (!out.has_ended) ::kill(-process, SIGKILL);
   ::waitpid(process, nullptr, 0);
   return {};
@@ -82,7 +78,7 @@ Result<lang::Condition> condition_in(const std::string& line) {
 
 std::vector<std::pair<std::string, std::string>> puts_in(const sim::World& world) {
   std::vector<std::pair<std::string, std::string>> out;
-  const server::Running* const run = hunt::best_informed(world);
+  const server::Running* const run = sim::find_furthest(world);
   if (run == nullptr) return out;
   run->backend.range(backend::View::Batch, backend::Bucket::Key, "", "", 0,
                      [&](BytesView key, BytesView value) {

@@ -5,6 +5,7 @@
 #include "check/member_claims.h"
 #include "console/show/settled.h"
 #include "hunt/hunt.h"
+#include "sim/look_up.h"
 
 namespace orrery::hunt {
 namespace {
@@ -144,8 +145,8 @@ bool Hunter::stops_a_call() {
 bool Hunter::stops_an_election() {
   if (!habits_.has(Habit::Cuts) || !world().network().cuts().empty()) return false;
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-    const Member& member = world().member(no);
-    const bool asks = member.up() && member.running().raft.role() == raft::RoleName::Candidate;
+    const server::Running* run = sim::find_running(world(), no);
+    const bool asks = run != nullptr && run->raft.role() == raft::RoleName::Candidate;
     if (!asks || pick(12) != 0) continue;
     cut_off(no);
     return true;
@@ -171,11 +172,9 @@ bool Hunter::needs_snapshot() const {
   const std::uint32_t leader = lang::leader_number(world());
   if (leader == 0) return false;
   const raft::Log& known = world().member(leader).running().raft.log();
-  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-    const Member& member = world().member(no);
-    if (member.up() && member.running().raft.log().last_index() < known.first_index()) return true;
-  }
-  return false;
+  return std::ranges::any_of(sim::all_running(world()), [&](const server::Running* run) {
+    return run->raft.log().last_index() < known.first_index();
+  });
 }
 
 void Hunter::crash_somebody() {
@@ -204,11 +203,9 @@ bool Hunter::is_missing(std::uint32_t member) const {
 // In worlds without an aim whoever was removed is started all the same.
 bool Hunter::is_replaced(const Member& member) const {
   if (!adds_members_ || !is_aimed_) return false;
-  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-    const Member& other = world().member(no);
-    if (other.up() && other.running().membership.removed().contains(member.id())) return true;
-  }
-  return false;
+  return std::ranges::any_of(sim::all_running(world()), [&](const server::Running* other) {
+    return other->membership.removed().contains(member.id());
+  });
 }
 
 void Hunter::restart_one() {
@@ -327,7 +324,7 @@ void Hunter::let_go() {
 
 // Somebody was added to the cluster and has not started yet.
 bool Hunter::is_somebody_awaited() const {
-  const server::Running* run = is_aimed_ ? best_informed(world()) : somebody();
+  const server::Running* run = is_aimed_ ? sim::find_furthest(world()) : somebody();
   if (run == nullptr) return false;
   return std::ranges::any_of(run->membership.list(),
                              [](const rpc::Member& one) { return one.name.empty(); });

@@ -105,16 +105,6 @@ std::string cluster_line(const HuntOptions& options, const sim::WorldConfig& con
   return out + text(" --compaction-batch-limit {}", settings.compaction.batch);
 }
 
-const server::Running* best_informed(const sim::World& world) {
-  const server::Running* out = nullptr;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::Member& member = world.member(no);
-    if (!member.up() || (out != nullptr && member.running().applied <= out->applied)) continue;
-    out = &member.running();
-  }
-  return out;
-}
-
 Hunter::Hunter(const sim::WorldConfig& config, std::uint64_t seed, const HuntOptions& options)
     : seed_(seed), only_(options.only), calm_(options.calm), trial_(config, options.claims) {
   const Aim* const aim = aim_for(options, seed);

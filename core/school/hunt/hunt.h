@@ -49,9 +49,6 @@ Result<sim::WorldConfig> config_of(const HuntOptions& options, std::uint64_t see
 // The script line that begins such a world.
 std::string cluster_line(const HuntOptions& options, const sim::WorldConfig& config);
 
-// The member that has applied most; null = nobody is up.
-const server::Running* best_informed(const sim::World& world);
-
 // So often clients act and fate strikes. units: of 1000 steps
 struct Tempo {
   std::uint64_t acts = 0;

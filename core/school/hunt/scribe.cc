@@ -11,6 +11,7 @@
 #include "console/interpreter.h"
 #include "console/show/world_terms.h"
 #include "lang/script.h"
+#include "lang/text/signs.h"
 
 namespace orrery::hunt {
 namespace {
@@ -128,11 +129,11 @@ Lines plainer(const std::string& line) {
 // k0, w17, r2: a letter and a number.
 bool is_made_up(std::string_view word, char letter) {
   return word.size() > 1 && word[0] == letter &&
-         std::ranges::all_of(word.substr(1), [](char c) { return c >= '0' && c <= '9'; });
+         std::ranges::all_of(word.substr(1), lang::is_digit);
 }
 
 bool is_part_of_word(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
+  return lang::is_letter(c) || lang::is_digit(c) || c == '_';
 }
 
 // The names of a letter, in the order in which they come.

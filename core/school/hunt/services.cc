@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "hunt/hunt.h"
+#include "sim/look_up.h"
 
 namespace orrery::hunt {
 namespace {
@@ -38,14 +39,10 @@ std::string_view next_to_lock(const auth::AuthStore& auth) {
 // by what the slowest member knows.
 // from: etcd raft doc.go (Implementation notes)
 bool may_remove(const sim::World& world, const rpc::Member& one) {
-  const auto* operator_client = world.clients().find(8);
-  if (operator_client != nullptr && !(*operator_client)->open_calls().empty()) return false;
-  if (one.is_learner) return true;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::Member& member = world.member(no);
-    if (member.up() && member.running().membership.voters() <= 2) return false;
-  }
-  return true;
+  const client::Client* operator_client = sim::find_client(world, 8);
+  if (operator_client != nullptr && !operator_client->open_calls().empty()) return false;
+  const auto knows_few = [](const Running* run) { return run->membership.voters() <= 2; };
+  return one.is_learner || std::ranges::none_of(sim::all_running(world), knows_few);
 }
 
 bool is_down(const sim::World& world, NodeId id) {
@@ -96,8 +93,8 @@ void Hunter::use_leases() {
 
 // As programs do: again and again.
 void Hunter::keep_alive(const std::string& lease) {
-  const auto* keeper = world().clients().find(kKeeper);
-  const auto* program = keeper == nullptr ? nullptr : (*keeper)->find_program("keeper");
+  const client::Client* keeper = sim::find_client(world(), kKeeper);
+  const auto* program = keeper == nullptr ? nullptr : keeper->find_program("keeper");
   if (program != nullptr && !program->over) return;
   ask(text("c{} lease keep-alive {} --name=keeper {}", kKeeper, lease, some_flags()));
 }
@@ -120,7 +117,7 @@ void Hunter::change_users() {
 
 // One more, one less, another address, or a learner that gets its vote.
 void Hunter::change_members() {
-  const Running* run = is_aimed_ ? best_informed(world()) : somebody();
+  const Running* run = is_aimed_ ? sim::find_furthest(world()) : somebody();
   if (run == nullptr) return;
   const std::vector<rpc::Member> known = run->membership.list();
   const auto learner = std::ranges::find_if(known, &rpc::Member::is_learner);

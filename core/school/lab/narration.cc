@@ -51,8 +51,9 @@ bool is_silent(const lang::CommandBody& body) {
          is_command(body, {"task", "goal", "reveal", "blame", "sweep", "limit", "vary", "quietly"});
 }
 
-std::string joined_json(const std::vector<std::string>& items) {
-  return "[" + joined(items, ",") + "]";
+// An empty list is left out.
+std::string list_field(std::string_view name, const std::vector<std::string>& items) {
+  return items.empty() ? "" : text(R"(,"{}":[{}])", name, joined(items, ","));
 }
 
 // What clients print may be any bytes.
@@ -186,10 +187,8 @@ std::string json_line(const LabScene& scene, const sim::World& world) {
   }
   std::string out =
       text(R"({{"line":{},"command":{})", scene.command.place.line, json_of(scene.line));
-  if (!output.empty()) out += ",\"output\":" + joined_json(output);
-  if (!json.empty()) out += ",\"responses\":" + joined_json(json);
-  if (!errors.empty()) out += ",\"errors\":" + joined_json(errors);
-  if (!notes.empty()) out += ",\"notes\":" + joined_json(notes);
+  out += list_field("output", output) + list_field("responses", json) +
+         list_field("errors", errors) + list_field("notes", notes);
   if (scene.outcome.error) out += ",\"error\":" + json_of(scene.outcome.error->detail);
   return out + text(",\"step\":{},\"clock_ns\":{}}}\n", world.steps(), world.now().value());
 }

@@ -10,6 +10,7 @@
 #include "lab/labs.h"
 #include "lang/script.h"
 #include "lang/text/encoding.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lab {
 
@@ -38,11 +39,8 @@ std::optional<Question> question_in(const std::string& folder, std::string_view 
 std::vector<std::string> plain_words(std::string_view text) {
   std::vector<std::string> out(1);
   for (const char c : text) {
-    const bool is_upper = c >= 'A' && c <= 'Z';
-    const char lower = is_upper ? static_cast<char>(c - 'A' + 'a') : c;
-    const bool is_word = (lower >= 'a' && lower <= 'z') || (c >= '0' && c <= '9') || c == '\'';
-    if (is_word) {
-      out.back() += lower;
+    if (lang::is_letter(c) || lang::is_digit(c) || c == '\'') {
+      out.back() += lang::lower_case(c);
     } else if (!out.back().empty()) {
       out.emplace_back();
     }

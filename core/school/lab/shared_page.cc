@@ -13,7 +13,9 @@
 #include "console/runs/saved_run.h"
 #include "lab/line_words.h"
 #include "lang/text/duration.h"
+#include "sim/look_up.h"
 #include "story/chronicle.h"
+#include "story/words.h"
 
 namespace orrery::lab {
 namespace {
@@ -212,18 +214,15 @@ std::string told(const lang::SavedRun& run, const sim::Timeline& timeline, int l
 // "12 keys with their values, /a/b among them, and 2 users"
 std::string in_store(const sim::World& world) {
   const rpc::RangeRequest all{.key = Blob("\0"sv), .range_end = Blob("\0"sv), .limit = 1};
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const server::Running& run = world.member(no).running();
-    const auto found = run.store.range(run.backend, all);
+  for (const server::Running* run : sim::all_running(world)) {
+    const auto found = run->store.range(run->backend, all);
     if (!found || found->kvs.empty()) continue;
     const std::string example = excerpt(found->kvs[0].key.view());
     const std::string keys =
         found->count == 1 ? text("the key {} with its value", example)
                           : text("{} keys with their values, {} among them", found->count, example);
-    const std::size_t users = run.auth.users().size();
-    if (users == 0) return keys;
-    return text("{}, and {} user{}", keys, users, users == 1 ? "" : "s");
+    const std::size_t users = run->auth.users().size();
+    return users == 0 ? keys : text("{}, and {}", keys, story::count_words(users, "user"));
   }
   return "keys and values";
 }
@@ -289,8 +288,7 @@ std::string data_within(const sim::Timeline& timeline) {
   for (std::size_t at = 1; at <= timeline.position(); ++at) {
     const sim::Action& action = timeline.action_before(at);
     has_disk = has_disk || holds_alternative<sim::Install>(action);
-    const auto* said = get_if<sim::Submit>(&action);
-    const bool is_guest = said != nullptr && holds_alternative<client::GuestCommand>(said->command);
+    const bool is_guest = sim::submitted<client::GuestCommand>(action) != nullptr;
     has_guests = has_guests || is_guest || holds_alternative<sim::Arrive>(action);
   }
   if (!has_disk && !has_guests) return {};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <span>
 
 #include "base/digest.h"
 #include "base/draws.h"
@@ -9,6 +10,7 @@
 #include "base/words/pieces.h"
 #include "host/files.h"
 #include "lab/play.h"
+#include "lang/text/signs.h"
 #include "lang/text/source.h"
 
 namespace orrery::lab {
@@ -22,7 +24,7 @@ constexpr std::string_view kHandedTo = "# Handed out to: ";
 constexpr std::string_view kOfLab = "# Lab: ";
 
 bool is_word_letter(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
+  return lang::is_letter(c) || lang::is_digit(c) || c == '_';
 }
 
 // What the line tells to begin a cluster with; none = it begins no cluster.
@@ -69,6 +71,10 @@ class Dice {
     return orrery::below(draw(seed_, Purpose::TestData, 0, ++count_), bound);
   }
 
+  void shuffle(std::span<std::string> all) {
+    for (std::size_t i = all.size(); i > 1; --i) std::swap(all[i - 1], all[below(i)]);
+  }
+
  private:
   std::uint64_t seed_;
   std::uint64_t count_ = 0;
@@ -82,9 +88,7 @@ void shuffle_choices(std::vector<std::string>& lines, std::size_t question, std:
   std::size_t end = question + 1;
   while (end < lines.size() && is_choice(lines[end])) ++end;
   Dice dice(combine(seed, digest_bytes(lines[question])));
-  for (std::size_t count = end - question - 1; count > 1; --count) {
-    std::swap(lines[question + count], lines[question + 1 + dice.below(count)]);
-  }
+  dice.shuffle(std::span(lines).first(end).subspan(question + 1));
 }
 
 // As many members as every cluster of the script has.
@@ -97,7 +101,7 @@ void exchange_members(const std::vector<lang::SourceLine>& lines, Dice& dice, Va
   std::vector<std::string> names;
   for (std::uint64_t i = 1; i <= members && members < 9; ++i) names.push_back(text("n{}", i));
   std::vector<std::string> others = names;
-  for (std::size_t i = others.size(); i > 1; --i) std::swap(others[i - 1], others[dice.below(i)]);
+  dice.shuffle(others);
   for (std::size_t i = 0; i < names.size(); ++i) out.words.emplace_back(names[i], others[i]);
 }
 

@@ -1,5 +1,6 @@
 #include "lab/code/judge.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/check.h"
@@ -13,6 +14,7 @@
 #include "lab/points/missed.h"
 #include "lab/session.h"
 #include "lang/script.h"
+#include "sim/look_up.h"
 
 namespace orrery::lab::code {
 
@@ -26,9 +28,9 @@ constexpr std::uint64_t kShrinkBudget = 100'000;  // units: steps
 // Claims know members by their ids; people by their names.
 std::string with_names(std::string sentence, const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::Member& member = world.member(no);
-    if (!member.up()) continue;
-    const std::string id = text("{:x}", member.running().raft.id().value());
+    const server::Running* run = sim::find_running(world, no);
+    if (run == nullptr) continue;
+    const std::string id = text("{:x}", run->raft.id().value());
     for (std::size_t at = sentence.find(id); at != std::string::npos; at = sentence.find(id, at)) {
       sentence.replace(at, id.size(), text("n{}", no));
     }
@@ -125,13 +127,9 @@ Verdict play(const GradedPoint& point) {
 
 // Has anything become certain since the members were made?
 bool has_committed(const sim::World& world) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::Member& member = world.member(no);
-    if (member.up() && member.running().raft.log().committed() > Index(world.member_count())) {
-      return true;
-    }
-  }
-  return false;
+  return std::ranges::any_of(sim::all_running(world), [&](const server::Running* run) {
+    return run->raft.log().committed() > Index(world.member_count());
+  });
 }
 
 Verdict roam(const GradedPoint& point) {

@@ -9,6 +9,7 @@
 #include "host/console.h"
 #include "host/interrupt.h"
 #include "host/limits/walls.h"
+#include "host/system_calls.h"
 #include "host/terminal.h"
 #include "lab/code/judge.h"
 #include "lab/code/shown.h"
@@ -21,13 +22,7 @@ namespace orrery::lab::code {
 
 namespace {
 
-void write_all(int descriptor, std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t count = ::write(descriptor, bytes.data(), bytes.size());
-    if (count <= 0) return;
-    bytes.remove_prefix(static_cast<std::size_t>(count));
-  }
-}
+using host::write_all;
 
 int tell_point(std::string_view task_name, std::size_t number) {
   const Task* task = find_task(task_name);

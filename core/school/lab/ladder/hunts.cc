@@ -8,6 +8,7 @@
 #include "base/draws.h"
 #include "base/text.h"
 #include "lab/ladder/shorter.h"
+#include "sim/look_up.h"
 
 namespace orrery::lab::ladder {
 
@@ -133,8 +134,8 @@ class Schedule {
 
   void ask() {
     for (std::uint32_t no = 1; no <= aim_.clients; ++no) {
-      const auto* client = world().clients().find(no);
-      const bool waits = client != nullptr && !(*client)->open_calls().empty();
+      const client::Client* client = sim::find_client(world(), no);
+      const bool waits = client != nullptr && !client->open_calls().empty();
       if (waits || !chance(10)) continue;
       drill_.ask(text("c{} {}", no, request()));
       if (aim_.asks_twice && chance(50)) ask_again(no);

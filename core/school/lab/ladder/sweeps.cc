@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "lab/ladder/shorter.h"
+#include "sim/look_up.h"
 
 namespace orrery::lab::ladder {
 
@@ -11,13 +12,8 @@ namespace {
 
 constexpr std::uint32_t kReader = 9;  // a client that asks for nothing else
 
-const client::Client* client_of(const Drill& drill, std::uint32_t no) {
-  const auto* found = drill.world().clients().find(no);
-  return found == nullptr ? nullptr : &**found;
-}
-
 bool has_answer(const Drill& drill, std::uint32_t no) {
-  const client::Client* client = client_of(drill, no);
+  const client::Client* client = sim::find_client(drill.world(), no);
   if (client == nullptr || client->calls().empty() || !client->open_calls().empty()) return false;
   const client::Call* last = client->calls().find(client->next_call() - 1);
   return last != nullptr && last->answer && !last->answer->error;
@@ -32,7 +28,7 @@ std::string everybody(const sim::World& world) {
 
 // For its answer or an error, and nothing was found.
 bool waits(const Drill& drill, std::uint32_t no) {
-  const client::Client* client = client_of(drill, no);
+  const client::Client* client = sim::find_client(drill.world(), no);
   return !drill.found() && client != nullptr && !client->open_calls().empty();
 }
 

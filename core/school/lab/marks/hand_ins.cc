@@ -16,6 +16,7 @@
 #include "lab/line_words.h"
 #include "lab/record_text.h"
 #include "lang/text/encoding.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lab {
 
@@ -24,12 +25,6 @@ namespace {
 constexpr std::uint64_t kMostOfOne = 1'000'000'000;  // of one person's archive, with those in it
 constexpr std::uint64_t kLargest = 16'000'000;       // that is looked into
 constexpr int kMostNested = 6;                       // archives in each other
-
-std::string lower(std::string_view words) {
-  std::string out(words);
-  for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return out;
-}
 
 // What systems leave in folders and archives.
 bool is_litter(std::string_view path) {
@@ -130,7 +125,9 @@ class Finder {
 
 std::string ending_of(std::string_view name) {
   const std::size_t dot = name.rfind('.');
-  return dot == std::string_view::npos ? "" : lower(name.substr(dot + 1));
+  std::string out(dot == std::string_view::npos ? "" : name.substr(dot + 1));
+  for (char& c : out) c = lang::lower_case(c);
+  return out;
 }
 
 // "anna" of "anna.json" and of "anna.record.txt".

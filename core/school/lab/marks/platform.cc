@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lab {
 
@@ -21,7 +22,7 @@ std::vector<std::string_view> parts_of(std::string_view words, char between) {
 }
 
 bool is_number(std::string_view word) {
-  return !word.empty() && std::ranges::all_of(word, [](char c) { return c >= '0' && c <= '9'; });
+  return !word.empty() && std::ranges::all_of(word, lang::is_digit);
 }
 
 bool is_archive(std::string_view name) {

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "host/files.h"
 #include "lab/labs.h"
+#include "lang/text/signs.h"
 
 namespace orrery::lab {
 namespace {
@@ -111,7 +112,7 @@ std::string script_for(const QuirkRow& row, const std::string& folder) {
   std::string first;
   for (const std::string& name : host::names_in(folder)) {
     const bool is_of_card = name.starts_with(row.card) && name.size() > row.card.size() &&
-                            (name[row.card.size()] < '0' || name[row.card.size()] > '9');
+                            !lang::is_digit(name[row.card.size()]);
     if (!is_of_card || !name.ends_with(".crank") || name.ends_with("-fixed.crank")) continue;
     const std::string file = text("{}/{}", folder, name);
     const auto bytes = host::read_file(file);

@@ -1,7 +1,6 @@
 #include "gui/paint/painter.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 #include "gui/paint/font_ruler.h"
@@ -19,10 +18,6 @@ Rect reach(const Shape& shape) {
   return shape.at.normalized().adjusted(-margin, -margin, margin, margin);
 }
 
-QLineF line_of(const Shape& shape) {
-  return {q(shape.at.top_left()), q(shape.at.bottom_right())};
-}
-
 Qt::Alignment flags(Align align) {
   switch (align) {
     case Align::Left: break;
@@ -30,19 +25,6 @@ Qt::Alignment flags(Align align) {
     case Align::Right: return Qt::AlignRight | Qt::AlignVCenter;
   }
   return Qt::AlignLeft | Qt::AlignVCenter;
-}
-
-void paint_arrow(QPainter& painter, const Shape& shape) {
-  const QLineF line = line_of(shape);
-  painter.drawLine(line);
-  if (line.length() < 1) return;
-  const QPointF along = QPointF(line.dx(), line.dy()) / line.length();
-  const QPointF across(-along.y(), along.x());
-  const QPointF head = line.p2();
-  const std::array<QPointF, 3> tip{head, head - along * 8 + across * 4,
-                                   head - along * 8 - across * 4};
-  painter.setBrush(painter.pen().color());
-  painter.drawPolygon(tip.data(), 3);
 }
 
 void paint_words(QPainter& painter, const Shape& shape, const Theme& theme,
@@ -114,8 +96,9 @@ void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme,
       break;
     case Shape::Kind::Round: paint_round(painter, shape); break;
     case Shape::Kind::Ellipse: painter.drawEllipse(q(shape.at)); break;
-    case Shape::Kind::Line: painter.drawLine(line_of(shape)); break;
-    case Shape::Kind::Arrow: paint_arrow(painter, shape); break;
+    case Shape::Kind::Line:
+      painter.drawLine(q(shape.at.top_left()), q(shape.at.bottom_right()));
+      break;
     case Shape::Kind::Arc:
       painter.drawArc(q(shape.at), 90 * 16, -static_cast<int>(shape.share * 360 * 16));
       break;

@@ -64,7 +64,7 @@ class Painter {
     context.fillStyle = inks[fill];
     context.strokeStyle = inks[pen];
     context.lineWidth = line;
-    const isRound = (line >= 2.5 && kind === 3) || kind === 6 || marks & 2;
+    const isRound = (line >= 2.5 && kind === 3) || kind === 5 || marks & 2;
     context.lineCap = isRound ? 'round' : 'butt';
     if (marks & 1) context.setLineDash([3 * line, 3 * line]);
     if (marks & 2) context.setLineDash([0.01, 2.4 * line]);
@@ -107,22 +107,6 @@ class Painter {
     this.context.moveTo(x, y);
     this.context.lineTo(x + width, y + height);
     this.context.stroke();
-  }
-
-  paintArrow(shape) {
-    this.paintLine(shape);
-    const length = Math.hypot(shape.width, shape.height);
-    if (length < 1) return;
-    const [a, b] = [shape.width / length, shape.height / length];
-    const [x, y] = [shape.x + shape.width, shape.y + shape.height];
-    const { context } = this;
-    context.fillStyle = context.strokeStyle;
-    context.beginPath();
-    context.moveTo(x, y);
-    context.lineTo(x - a * 8 - b * 4, y - b * 8 + a * 4);
-    context.lineTo(x - a * 8 + b * 4, y - b * 8 - a * 4);
-    context.closePath();
-    context.fill();
   }
 
   paintArc(shape) {
@@ -214,5 +198,4 @@ class Painter {
 
 // In the order of Shape::Kind.
 Painter.kinds = [Painter.prototype.paintBox, Painter.prototype.paintRound, Painter.prototype.paintEllipse,
-  Painter.prototype.paintLine, Painter.prototype.paintArrow, Painter.prototype.paintWords,
-  Painter.prototype.paintArc, Painter.prototype.paintIcon];
+  Painter.prototype.paintLine, Painter.prototype.paintWords, Painter.prototype.paintArc, Painter.prototype.paintIcon];

@@ -52,9 +52,9 @@ enum class Elision : std::uint8_t { Right, Middle };
 
 // What is painted; shapes lie over those before them.
 struct Shape {
-  enum class Kind : std::uint8_t { Box, Round, Ellipse, Line, Arrow, Words, Arc, Icon };
+  enum class Kind : std::uint8_t { Box, Round, Ellipse, Line, Words, Arc, Icon };
   Kind kind = Kind::Box;
-  Rect at = {};          // Line and Arrow: from its top left to its bottom right, signs kept
+  Rect at = {};          // Line: from its top left to its bottom right, signs kept
   Ink fill = Ink::None;  // Words: unused
   Ink pen = Ink::None;   // Words and Icon: their colour
   double width = 1;      // of the pen

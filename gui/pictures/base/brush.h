@@ -34,7 +34,6 @@ class Brush {
   Brush(Picture& picture, const Metrics& metrics)
       : picture_(picture), ruler_(*metrics.ruler), scale_(metrics.percent / 100.0) {}
 
-  Picture& picture() { return picture_; }
   double width(const std::string& words, Face face) const { return ruler_.width(words, face); }
 
   void begin(const std::string& part) { picture_.begin({.name = part}); }

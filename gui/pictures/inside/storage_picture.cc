@@ -15,13 +15,13 @@ using Look = Brush::Look;
 
 class StorageArtist {
  public:
-  StorageArtist(const Scene& scene, const AfterCrash* after, Picture& picture)
+  StorageArtist(const Scene& scene, const AfterCrash* after)
       : scene_(scene),
         after_(after),
         run_(scene.running(scene.member)),
         name_('n' + std::to_string(scene.member)),
         plan_(plan_storage(scene.room, scene.metrics.percent)),
-        brush_(picture, scene.metrics) {
+        brush_(picture_, scene.metrics) {
     if (run_ != nullptr) held_ = read_holdings(scene.now, scene.member, kMostShown);
     if (starts_again()) {
       held_.log_file = after->log;
@@ -32,7 +32,7 @@ class StorageArtist {
     choose_cells();
   }
 
-  void draw() {
+  Picture draw() {
     if (after_ != nullptr) write_outlooks();
     draw_bands();
     if (run_ != nullptr) {
@@ -44,7 +44,8 @@ class StorageArtist {
     draw_log_file();
     draw_store_file();
     for (const Paragraph& words : outlooks_) brush_.write(words);
-    brush_.picture().size = plan_.size;
+    picture_.size = plan_.size;
+    return std::move(picture_);
   }
 
  private:
@@ -86,8 +87,8 @@ class StorageArtist {
   // -- what is around
 
   void draw_bands() {
-    brush_.picture().round(plan_.memory, Ink::Page, Ink::None, 1, 12);
-    brush_.picture().round(plan_.disk, Ink::Faint, Ink::None, 1, 12);
+    picture_.round(plan_.memory, Ink::Page, Ink::None, 1, 12);
+    picture_.round(plan_.disk, Ink::Faint, Ink::None, 1, 12);
     const std::string title = run_ == nullptr ? text("{} is down: its memory is gone", name_)
                               : is_ghost()    ? "Memory: all of it would be gone"
                                               : "Memory";
@@ -149,7 +150,7 @@ class StorageArtist {
     brush_.card(at, is_ghost(), scene_.selected == ref);
     const double icon = plan_.px(16);
     const double y = at.top() + plan_.px(21);
-    brush_.picture().icon(Icon::Client, {at.left() + plan_.px(14) + icon / 2, y}, icon, Ink::Muted);
+    picture_.icon(Icon::Client, {at.left() + plan_.px(14) + icon / 2, y}, icon, Ink::Muted);
     const double x = at.left() + plan_.px(38);
     const Ink ink = is_ghost() ? Ink::Muted : Ink::Text;
     const double end = brush_.write({x, y}, who, Face::BodyStrong, ink);
@@ -179,7 +180,7 @@ class StorageArtist {
     brush_.begin(name_ + " committed");
     const Rect line(plan_.log, plan_.log_top + plan_.px(36), std::max(right - plan_.log, 0.0),
                     plan_.px(4));
-    brush_.picture().round(line, Ink::Good, Ink::None, 1, 2);
+    picture_.round(line, Ink::Good, Ink::None, 1, 2);
   }
 
   void draw_log_file() {
@@ -340,6 +341,7 @@ class StorageArtist {
   const server::Running* run_;  // null = it is down
   std::string name_;
   StoragePlan plan_;
+  Picture picture_;
   Brush brush_;
   Holdings held_;
   std::uint64_t first_ = 1;  // entry that has a cell; those before it are folded into one
@@ -350,9 +352,7 @@ class StorageArtist {
 }  // namespace
 
 Picture draw_storage(const Scene& scene, const AfterCrash* after) {
-  Picture picture;
-  StorageArtist(scene, after, picture).draw();
-  return picture;
+  return StorageArtist(scene, after).draw();
 }
 
 }  // namespace orrery::pictures

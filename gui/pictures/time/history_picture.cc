@@ -41,9 +41,8 @@ Words words_on(const Operation& one) {
 
 class HistoryArtist {
  public:
-  HistoryArtist(const HistoryPlan& plan, const HistoryFrame& frame, Picture& picture)
+  HistoryArtist(const HistoryPlan& plan, const HistoryFrame& frame)
       : plan_(plan),
-        picture_(picture),
         ruler_(*frame.metrics.ruler),
         factor_(frame.metrics.percent / 100.0),
         seen_(frame.visible),
@@ -57,14 +56,14 @@ class HistoryArtist {
     right_ = names_ + moments * moment_ + 8 * factor_;
     place_reasons();
     place_lanes(frame.room.height());
-    picture.size = Size(right_ + 8 * factor_, lanes_.back() + 8 * factor_);
+    picture_.size = Size(right_ + 8 * factor_, lanes_.back() + 8 * factor_);
     if (frame.title.empty()) return;
     const double title = std::max(ruler_.width(title_words(frame.title), Face::BodyStrong),
                                   ruler_.width(history_legend(), Face::Label));
-    picture.size.set_width(std::max(picture.size.width(), title + 24 * factor_));
+    picture_.size.set_width(std::max(picture_.size.width(), title + 24 * factor_));
   }
 
-  void draw(const HistoryFrame& frame) {
+  Picture draw(const HistoryFrame& frame) {
     for (std::size_t lane = 1; lane < plan_.clients.size(); ++lane) {
       picture_.line({seen_.left(), lanes_[lane]}, {seen_.right(), lanes_[lane]}, Ink::Line);
     }
@@ -73,6 +72,7 @@ class HistoryArtist {
     draw_names();
     draw_lines();
     if (!frame.title.empty()) draw_title(frame.title);
+    return std::move(picture_);
   }
 
  private:
@@ -215,7 +215,7 @@ class HistoryArtist {
   }
 
   const HistoryPlan& plan_;
-  Picture& picture_;
+  Picture picture_;
   const Ruler& ruler_;
   double factor_;
   Rect seen_;
@@ -232,9 +232,7 @@ class HistoryArtist {
 }  // namespace
 
 Picture draw_history(const HistoryPlan& plan, const HistoryFrame& frame) {
-  Picture picture;
-  HistoryArtist(plan, frame, picture).draw(frame);
-  return picture;
+  return HistoryArtist(plan, frame).draw(frame);
 }
 
 double readable_moment(const Metrics& metrics) {

@@ -37,20 +37,19 @@ struct LandmarkLabel {
 class LandmarkPainter {
  public:
   LandmarkPainter(const sim::Timeline& timeline, const story::Chronicle& chronicle,
-                  const Scene& scene, Picture& picture)
+                  const Scene& scene)
       : timeline_(timeline),
         chronicle_(chronicle),
         scene_(scene),
-        picture_(picture),
         ruler_(*scene.metrics.ruler),
         scale_(scale_of(timeline, chronicle, scene.room.width())),
         factor_(scene.metrics.percent / 100.0),
         middle_(scene.room.height() / 2),
         has_words_(scene.room.height() >= kWordsFrom * factor_) {
-    picture.size = scene.room;
+    picture_.size = scene.room;
   }
 
-  void draw() {
+  Picture draw() {
     draw_line();
     for (const story::Bar& bar : chronicle_.calls()) draw_call(bar);
     for (const story::Landmark& mark : chronicle_.landmarks()) draw_mark(mark);
@@ -60,6 +59,7 @@ class LandmarkPainter {
     draw_cursor();
     draw_branches();
     if (has_words_) draw_labels();
+    return std::move(picture_);
   }
 
  private:
@@ -215,7 +215,7 @@ class LandmarkPainter {
   const sim::Timeline& timeline_;
   const story::Chronicle& chronicle_;
   const Scene& scene_;
-  Picture& picture_;
+  Picture picture_;
   const Ruler& ruler_;
   LandmarkScale scale_;
   double factor_;
@@ -293,9 +293,7 @@ LandmarkScale scale_of(const sim::Timeline& timeline, const story::Chronicle& ch
 
 Picture draw_landmarks(const sim::Timeline& timeline, const story::Chronicle& chronicle,
                        const Scene& scene) {
-  Picture picture;
-  LandmarkPainter(timeline, chronicle, scene, picture).draw();
-  return picture;
+  return LandmarkPainter(timeline, chronicle, scene).draw();
 }
 
 }  // namespace orrery::pictures

@@ -44,9 +44,8 @@ std::vector<std::string> short_paths(const std::vector<datadir::Strip>& members)
 
 class PartedArtist {
  public:
-  PartedArtist(const datadir::Strips& logs, const Metrics& metrics, Size room, Picture& picture)
+  PartedArtist(const datadir::Strips& logs, const Metrics& metrics, Size room)
       : logs_(logs),
-        picture_(picture),
         ruler_(*metrics.ruler),
         factor_(metrics.percent / 100.0),
         right_(room.width()),
@@ -59,14 +58,15 @@ class PartedArtist {
     }
     paths_ = std::min(paths_, room.width() / 4);
     place_columns();
-    picture.size = Size(
+    picture_.size = Size(
         room.width(),
         head() + static_cast<double>(logs.members.size()) * kRowHeight * factor_ + 8 * factor_);
   }
 
-  void draw() {
+  Picture draw() {
     if (logs_.parting != Index(0)) draw_ground();
     for (std::size_t i = 0; i < logs_.members.size(); ++i) draw_row(logs_.members[i], i);
+    return std::move(picture_);
   }
 
  private:
@@ -147,7 +147,7 @@ class PartedArtist {
   static constexpr const char* kTitle = "from here on they differ";
 
   const datadir::Strips& logs_;
-  Picture& picture_;
+  Picture picture_;
   const Ruler& ruler_;
   double factor_;
   double right_;
@@ -160,9 +160,7 @@ class PartedArtist {
 }  // namespace
 
 Picture draw_parted(const datadir::Strips& logs, const Metrics& metrics, Size room) {
-  Picture out;
-  PartedArtist(logs, metrics, room, out).draw();
-  return out;
+  return PartedArtist(logs, metrics, room).draw();
 }
 
 }  // namespace orrery::pictures

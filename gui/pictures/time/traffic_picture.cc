@@ -15,15 +15,13 @@ Ink ink_of_tie(Tie tie) {
 
 class TrafficArtist {
  public:
-  TrafficArtist(const Traffic& traffic, std::size_t now, story::Tone tone, const Scene& scene,
-                Picture& picture)
+  TrafficArtist(const Traffic& traffic, std::size_t now, story::Tone tone, const Scene& scene)
       : traffic_(traffic),
         now_(now),
         tone_(tone),
-        picture_(picture),
         ruler_(*scene.metrics.ruler),
         factor_(scene.metrics.percent / 100.0) {
-    picture.size = scene.room;
+    picture_.size = scene.room;
     left_ = kNameRoom * factor_;
     right_ = scene.room.width() - 24 * factor_;
     legend_ = scene.room.height() - 16 * factor_;
@@ -40,7 +38,7 @@ class TrafficArtist {
     places_.erase(same.begin(), same.end());
   }
 
-  void draw() {
+  Picture draw() {
     for (const server::Address& one : traffic_.parties) {
       const double y = y_of(one);
       picture_.words(Rect(0, y - 12 * factor_, left_ - 12, 24 * factor_), to_text(one), Ink::Text,
@@ -54,6 +52,7 @@ class TrafficArtist {
     draw_now();
     for (const Letter& one : traffic_.letters) write_letter(one);
     draw_legend();
+    return std::move(picture_);
   }
 
  private:
@@ -169,7 +168,7 @@ class TrafficArtist {
   const Traffic& traffic_;
   std::size_t now_;
   story::Tone tone_;
-  Picture& picture_;
+  Picture picture_;
   const Ruler& ruler_;
   double factor_;
   double left_ = 0;
@@ -191,9 +190,7 @@ Stretch stretch_around(const story::Chronicle& chronicle, std::size_t position, 
 
 Picture draw_traffic(const Traffic& traffic, std::size_t now, const Scene& scene,
                      story::Tone tone) {
-  Picture picture;
-  TrafficArtist(traffic, now, tone, scene, picture).draw();
-  return picture;
+  return TrafficArtist(traffic, now, tone, scene).draw();
 }
 
 }  // namespace orrery::pictures

@@ -65,8 +65,7 @@ std::string answer_of(const Call& call) {
 
 class ClientsPainter {
  public:
-  ClientsPainter(const Scene& scene, Picture& picture)
-      : scene_(scene), picture_(picture), writer_(picture, scene.metrics) {
+  explicit ClientsPainter(const Scene& scene) : scene_(scene), writer_(picture_, scene.metrics) {
     const Metrics& m = scene.metrics;
     left_ = m.ch * 9;
     row_ = m.line + 4;
@@ -76,7 +75,7 @@ class ClientsPainter {
     moments_ = moments_of(scene.now);
   }
 
-  void draw() {
+  Picture draw() {
     const Metrics& m = scene_.metrics;
     if (scene_.now.clients().empty()) {
       words("Nobody has called yet. Try: put hello world1", Ink::Muted, Face::Small);
@@ -85,6 +84,7 @@ class ClientsPainter {
     }
     for (const auto& [no, client] : scene_.now.clients()) draw_client(no, *client);
     picture_.size = Size(left_ + track_ + 2 * m.gap, y_ + m.gap);
+    return std::move(picture_);
   }
 
  private:
@@ -228,7 +228,7 @@ class ClientsPainter {
   }
 
   const Scene& scene_;
-  Picture& picture_;
+  Picture picture_;
   Writer writer_;
   double left_ = 0;
   double row_ = 0;
@@ -242,9 +242,7 @@ class ClientsPainter {
 }  // namespace
 
 Picture draw_clients(const Scene& scene) {
-  Picture picture;
-  ClientsPainter(scene, picture).draw();
-  return picture;
+  return ClientsPainter(scene).draw();
 }
 
 }  // namespace orrery::pictures

@@ -51,9 +51,8 @@ Columns lay_out(double width, const Metrics& m) {
 
 class DiskPainter {
  public:
-  DiskPainter(const Scene& scene, Picture& picture)
+  explicit DiskPainter(const Scene& scene)
       : scene_(scene),
-        picture_(picture),
         member_(scene.now.member(scene.member)),
         disk_(member_.disk()),
         before_(scene.member <= scene.before.member_count()
@@ -66,11 +65,11 @@ class DiskPainter {
     unsynced_ = disk_.unsynced();
     can_crash_ = member_.up() && (!unsynced_.empty() || disk_.unsynced_names() > 0);
     head_ = m.line + m.small + 8 + (can_crash_ ? kTarget + 4 : 0);
-    picture.size =
+    picture_.size =
         Size(at_.right + m.gap, head_ + static_cast<double>(rows_.rows.size()) * row_ + m.gap);
   }
 
-  void draw() {
+  Picture draw() {
     const auto first =
         static_cast<std::size_t>(std::max(0.0, (scene_.visible.top() - head_) / row_));
     for (std::size_t i = first; i < rows_.rows.size(); ++i) {
@@ -79,6 +78,7 @@ class DiskPainter {
       draw_row(rows_.rows[i], y);
     }
     draw_head();
+    return std::move(picture_);
   }
 
  private:
@@ -342,7 +342,7 @@ class DiskPainter {
   }
 
   const Scene& scene_;
-  Picture& picture_;
+  Picture picture_;
   const server::Member& member_;
   const disk::Disk& disk_;
   const disk::Disk& before_;
@@ -357,9 +357,7 @@ class DiskPainter {
 }  // namespace
 
 Picture draw_disk(const Scene& scene) {
-  Picture picture;
-  DiskPainter(scene, picture).draw();
-  return picture;
+  return DiskPainter(scene).draw();
 }
 
 }  // namespace orrery::pictures

@@ -82,7 +82,7 @@ std::vector<Node> nodes_of(const Tree& tree) {
 
 class TreePainter {
  public:
-  TreePainter(const Scene& scene, Picture& picture) : scene_(scene), picture_(picture) {
+  explicit TreePainter(const Scene& scene) : scene_(scene) {
     const Metrics& m = scene.metrics;
     head_ = m.line * 2 + 6;
     box_ = Size(m.ch * 17, m.line + m.small + 4);
@@ -102,9 +102,10 @@ class TreePainter {
     place();
   }
 
-  void draw() {
+  Picture draw() {
     if (tree_ != nullptr && !tree_->empty()) draw_nodes();
     draw_head();
+    return std::move(picture_);
   }
 
  private:
@@ -273,7 +274,7 @@ class TreePainter {
   }
 
   const Scene& scene_;
-  Picture& picture_;
+  Picture picture_;
   const server::Running* run_ = nullptr;
   const Tree* tree_ = nullptr;
   Blob key_;
@@ -288,9 +289,7 @@ class TreePainter {
 }  // namespace
 
 Picture draw_interval_tree(const Scene& scene) {
-  Picture picture;
-  TreePainter(scene, picture).draw();
-  return picture;
+  return TreePainter(scene).draw();
 }
 
 }  // namespace orrery::pictures

@@ -20,8 +20,7 @@ std::string revision_words(const mvcc::Revision& revision) {
 
 class KeyIndexPainter {
  public:
-  KeyIndexPainter(const Scene& scene, Picture& picture)
-      : scene_(scene), picture_(picture), writer_(picture, scene.metrics) {
+  explicit KeyIndexPainter(const Scene& scene) : scene_(scene), writer_(picture_, scene.metrics) {
     const Metrics& m = scene.metrics;
     row_ = m.line + m.small + 12;
     left_ = m.ch * 18;
@@ -34,18 +33,18 @@ class KeyIndexPainter {
     for (const auto& [key, index] : keys) {
       widest = std::max(widest, index.revision_count() + index.generations().size());
     }
-    picture.size = Size(left_ + (cell_ + m.gap) * static_cast<double>(widest) + m.ch * 20,
-                        head_ + row_ * std::max<double>(1, static_cast<double>(keys.size())));
+    picture_.size = Size(left_ + (cell_ + m.gap) * static_cast<double>(widest) + m.ch * 20,
+                         head_ + row_ * std::max<double>(1, static_cast<double>(keys.size())));
   }
 
-  void draw() {
+  Picture draw() {
     const Metrics& m = scene_.metrics;
     if (store_ == nullptr) {
       const double high = writer_.write(
           {m.gap, m.gap}, wide_head(),
           text("n{} is down: its index is memory, and lost", scene_.member), Ink::Muted);
       picture_.size = Size(wide_head(), high + 2 * m.gap);
-      return;
+      return std::move(picture_);
     }
     const auto& keys = store_->index().keys();
     const double top = std::max(0.0, scene_.visible.top());
@@ -60,6 +59,7 @@ class KeyIndexPainter {
                      "No key yet. A client puts one: C", Ink::Muted);
     }
     draw_head();
+    return std::move(picture_);
   }
 
  private:
@@ -153,7 +153,7 @@ class KeyIndexPainter {
   }
 
   const Scene& scene_;
-  Picture& picture_;
+  Picture picture_;
   Writer writer_;
   const mvcc::Store* store_ = nullptr;
   double row_ = 0;
@@ -165,9 +165,7 @@ class KeyIndexPainter {
 }  // namespace
 
 Picture draw_key_index(const Scene& scene) {
-  Picture picture;
-  KeyIndexPainter(scene, picture).draw();
-  return picture;
+  return KeyIndexPainter(scene).draw();
 }
 
 }  // namespace orrery::pictures

@@ -42,8 +42,8 @@ const char* word_of(PageKind kind) {
 
 class PagePainter {
  public:
-  PagePainter(const Scene& scene, Picture& picture)
-      : scene_(scene), picture_(picture), member_(scene.now.member(scene.member)) {
+  explicit PagePainter(const Scene& scene)
+      : scene_(scene), member_(scene.now.member(scene.member)) {
     const Metrics& m = scene.metrics;
     row_ = m.line + 2;
     file_ = member_.disk().find_file(server::kDbPath);
@@ -58,19 +58,20 @@ class PagePainter {
     const auto left_rows = static_cast<double>(faults() + pages_.tree.size() + batch_.size());
     const double left_high = row_ * (left_rows + (batch_.empty() ? 0 : 1));
     const double map_rows = std::ceil(static_cast<double>(page_count()) / per_row_);
-    picture.size = Size(map_left_ + std::max(cell_wide_ * 4, map_width_) + m.gap,
-                        head_ + std::max(left_high, map_rows * cell_high_) + m.gap);
+    picture_.size = Size(map_left_ + std::max(cell_wide_ * 4, map_width_) + m.gap,
+                         head_ + std::max(left_high, map_rows * cell_high_) + m.gap);
   }
 
-  void draw() {
+  Picture draw() {
     if (file_ == nullptr) {
       picture_.words(Rect(scene_.metrics.gap, 0, 400, scene_.metrics.line * 2),
                      text("n{} has no store yet", scene_.member), Ink::Muted);
-      return;
+      return std::move(picture_);
     }
     draw_map();
     draw_left();
     draw_head();
+    return std::move(picture_);
   }
 
  private:
@@ -360,7 +361,7 @@ class PagePainter {
   }
 
   const Scene& scene_;
-  Picture& picture_;
+  Picture picture_;
   const server::Member& member_;
   const disk::File* file_ = nullptr;
   const disk::File* before_file_ = nullptr;
@@ -381,9 +382,7 @@ class PagePainter {
 }  // namespace
 
 Picture draw_pages(const Scene& scene) {
-  Picture picture;
-  PagePainter(scene, picture).draw();
-  return picture;
+  return PagePainter(scene).draw();
 }
 
 }  // namespace orrery::pictures

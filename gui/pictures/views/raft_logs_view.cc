@@ -53,9 +53,8 @@ std::string counts_words(const server::Running& run) {
 
 class LogPainter {
  public:
-  LogPainter(const Scene& scene, Picture& picture)
+  explicit LogPainter(const Scene& scene)
       : scene_(scene),
-        picture_(picture),
         ruler_(*scene.metrics.ruler),
         scale_(scene.metrics.percent / 100.0),
         extent_(extent_of(scene.now)),
@@ -68,14 +67,15 @@ class LogPainter {
     }
     rows_ = extent_.last + 1 > extent_.first ? extent_.last + 1 - extent_.first : 0;
     const double below = px(kLogHead) + static_cast<double>(rows_) * px(kLogRow);
-    picture.size = Size(left_ + column_ * members, below);
+    picture_.size = Size(left_ + column_ * members, below);
     gather_what_the_leader_knows(below + px(6));
   }
 
-  void draw() {
+  Picture draw() {
     draw_rows();
     for (const Known& one : known_) picture_.say(one.at, one.words, Ink::Muted, one.face);
     draw_heads();
+    return std::move(picture_);
   }
 
  private:
@@ -230,7 +230,7 @@ class LogPainter {
   };
 
   const Scene& scene_;
-  Picture& picture_;
+  Picture picture_;
   const Ruler& ruler_;
   double scale_;
   Extent extent_;
@@ -244,9 +244,7 @@ class LogPainter {
 }  // namespace
 
 Picture draw_raft_logs(const Scene& scene) {
-  Picture picture;
-  LogPainter(scene, picture).draw();
-  return picture;
+  return LogPainter(scene).draw();
 }
 
 }  // namespace orrery::pictures

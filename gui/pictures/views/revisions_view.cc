@@ -32,7 +32,7 @@ std::vector<RevisionCell> cells_of(const mvcc::Generation& generation, bool clos
 
 class RevisionPainter {
  public:
-  RevisionPainter(const Scene& scene, Picture& picture) : scene_(scene), picture_(picture) {
+  explicit RevisionPainter(const Scene& scene) : scene_(scene) {
     const double scale = scene.metrics.percent / 100.0;
     row_ = 34 * scale;
     left_ = 130 * scale;
@@ -48,14 +48,14 @@ class RevisionPainter {
     }
     const double keys =
         store_ == nullptr ? 0 : static_cast<double>(store_->index().size() + strange_.size());
-    picture.size = Size(left_ + pace_ * static_cast<double>(columns_) + scene.metrics.gap * 2,
-                        head_ + row_ * std::max(keys, 1.0));
+    picture_.size = Size(left_ + pace_ * static_cast<double>(columns_) + scene.metrics.gap * 2,
+                         head_ + row_ * std::max(keys, 1.0));
   }
 
-  void draw() {
+  Picture draw() {
     if (store_ == nullptr) {
       say(0, text("n{} is down: its index is memory, and lost", scene_.member));
-      return;
+      return std::move(picture_);
     }
     if (store_->index().size() + strange_.size() == 0) {
       say(head_, "No key yet. A client puts one: C");
@@ -67,6 +67,7 @@ class RevisionPainter {
     const double end = draw_key_facts(scene_, picture_, picture_.size.height() + row_ / 2);
     picture_.size.set_height(end + scene_.metrics.gap);
     draw_head();
+    return std::move(picture_);
   }
 
  private:
@@ -307,7 +308,7 @@ class RevisionPainter {
   }
 
   const Scene& scene_;
-  Picture& picture_;
+  Picture picture_;
   const server::Running* run_ = nullptr;
   const mvcc::Store* store_ = nullptr;
   std::int64_t columns_ = 0;
@@ -323,9 +324,7 @@ class RevisionPainter {
 }  // namespace
 
 Picture draw_revisions(const Scene& scene) {
-  Picture picture;
-  RevisionPainter(scene, picture).draw();
-  return picture;
+  return RevisionPainter(scene).draw();
 }
 
 }  // namespace orrery::pictures

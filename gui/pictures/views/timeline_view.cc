@@ -57,9 +57,8 @@ double pip_height(StepKind kind) {
 
 class TimelinePainter {
  public:
-  TimelinePainter(const sim::Timeline& timeline, const StepIndex& steps, const Scene& scene,
-                  Picture& picture)
-      : timeline_(timeline), steps_(steps), scene_(scene), picture_(picture) {
+  TimelinePainter(const sim::Timeline& timeline, const StepIndex& steps, const Scene& scene)
+      : timeline_(timeline), steps_(steps), scene_(scene) {
     const Metrics& m = scene.metrics;
     geometry_ = lay_out_timeline(steps.marks().size(), timeline.position(), scene.room, m);
     commands_ = m.small + 2;
@@ -68,16 +67,17 @@ class TimelinePainter {
     lanes_ = scene.now.member_count() + 1;
     lane_ = std::clamp((scene.room.height() - commands_ - branches_ - m.small - 6) / lanes_, 8.0,
                        m.line + 4);
-    picture.size = scene.room;
+    picture_.size = scene.room;
   }
 
-  void draw() {
+  Picture draw() {
     draw_lanes();
     draw_down();
     draw_pips();
     draw_commands();
     draw_branches();
     draw_cursor();
+    return std::move(picture_);
   }
 
  private:
@@ -232,7 +232,7 @@ class TimelinePainter {
   const sim::Timeline& timeline_;
   const StepIndex& steps_;
   const Scene& scene_;
-  Picture& picture_;
+  Picture picture_;
   TimelineGeometry geometry_;
   std::uint32_t lanes_ = 1;
   double commands_ = 0;
@@ -266,9 +266,7 @@ TimelineGeometry lay_out_timeline(std::size_t length, std::size_t cursor, Size r
 }
 
 Picture draw_timeline(const sim::Timeline& timeline, const StepIndex& steps, const Scene& scene) {
-  Picture picture;
-  TimelinePainter(timeline, steps, scene, picture).draw();
-  return picture;
+  return TimelinePainter(timeline, steps, scene).draw();
 }
 
 }  // namespace orrery::pictures

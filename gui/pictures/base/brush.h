@@ -44,6 +44,10 @@ class Brush {
   // Around the height of `from`; gives where they end.
   double write(Point from, const std::string& words, Face face, Ink ink = Ink::Text,
                double right = 1e9);
+  // Small and muted.
+  void note(Point from, const std::string& words, double right = 1e9) {
+    write(from, words, Face::Label, Ink::Muted, right);
+  }
   void write(const Paragraph& words);
   // The first words are strong.
   Paragraph wrap(Point top_left, double width, const std::string& strong,

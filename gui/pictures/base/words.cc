@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "base/words/pieces.h"
+
 namespace orrery::pictures {
 namespace {
-
-constexpr std::string_view kBlanks = " \t\n\r";
 
 bool begins_letter(char byte) {
   return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80U;
@@ -54,19 +54,12 @@ std::string_view behind_last(std::string_view words, std::string_view sign) {
 }
 
 std::string_view trimmed(std::string_view words) {
-  const std::size_t from = words.find_first_not_of(kBlanks);
-  if (from == std::string_view::npos) return {};
-  return words.substr(from, words.find_last_not_of(kBlanks) + 1 - from);
+  return orrery::trimmed(words);
 }
 
 std::vector<std::string> single_words(std::string_view words) {
-  std::vector<std::string> out;
-  for (;;) {
-    words = trimmed(words);
-    if (words.empty()) return out;
-    out.emplace_back(words.substr(0, words.find_first_of(kBlanks)));
-    words.remove_prefix(out.back().size());
-  }
+  const std::vector<std::string_view> all = words_in(words);
+  return {all.begin(), all.end()};
 }
 
 bool holds(std::string_view words, std::string_view wanted) {

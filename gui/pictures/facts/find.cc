@@ -1,8 +1,7 @@
 #include "gui/pictures/facts/find.h"
 
-#include <charconv>
-
 #include "base/text.h"
+#include "base/words/pieces.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
 #include "gui/pictures/facts/look_up.h"
@@ -67,11 +66,9 @@ class Finder {
   // "revision 12", or the number alone: what changed there.
   void find_revision() {
     const std::string_view digits = behind_last(wanted_, " ");
-    std::int64_t revision = 0;
-    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), revision);
-    const bool is_number = read.ec == std::errc() && read.ptr == digits.data() + digits.size();
+    const std::int64_t revision = whole_number<std::int64_t>(digits).value_or(0);
     const std::string name = text("revision {}", digits);
-    if (!is_number || revision < 1 || !holds(name, wanted_)) return;
+    if (revision < 1 || !holds(name, wanted_)) return;
     const mvcc::BucketKeyBytes from({.main = revision, .sub = 0});
     const mvcc::BucketKeyBytes to({.main = revision + 1, .sub = 0});
     running_->backend.range(

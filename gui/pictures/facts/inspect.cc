@@ -118,9 +118,8 @@ InspectorNode inspect_entry(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = text("n{} entry {}", ref.member, ref.number)};
   const raftpb::Entry* entry = entry_of(world, ref);
   if (entry == nullptr) return out;
-  const InspectorNode all = reflect(out.name, *entry);
   out.value = entry_words(*entry);
-  out.children = all.children;
+  out.children = reflect(out.name, *entry).children;
   if (const auto request = datadir::decode_payload(entry->data)) {
     out.children.push_back(reflect("decoded", *request));
   }
@@ -230,8 +229,8 @@ InspectorNode inspect(const sim::World& world, const Ref& ref) {
     case Ref::Kind::Watcher: return inspect_watcher(world, ref);
     case Ref::Kind::Lease: return inspect_lease(world, ref);
     case Ref::Kind::Client:
-      if (const auto* client = world.clients().find(static_cast<std::uint32_t>(ref.number))) {
-        return reflect("c" + std::to_string(ref.number), **client);
+      if (const auto* client = sim::find_client(world, static_cast<std::uint32_t>(ref.number))) {
+        return reflect("c" + std::to_string(ref.number), *client);
       }
       return {.name = "c" + std::to_string(ref.number), .value = "not there"};
     case Ref::Kind::File:
@@ -249,8 +248,7 @@ InspectorNode inspect(const sim::World& world, const Ref& ref) {
 void mark_changes(InspectorNode& now, const InspectorNode& before) {
   if (now.value != before.value) now.change = Change::Changed;
   for (InspectorNode& child : now.children) {
-    const auto same_name = [&](const InspectorNode& other) { return other.name == child.name; };
-    const auto old = std::ranges::find_if(before.children, same_name);
+    const auto old = std::ranges::find(before.children, child.name, &InspectorNode::name);
     if (old == before.children.end()) {
       child.change = Change::Added;
       continue;

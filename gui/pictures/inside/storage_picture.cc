@@ -96,7 +96,7 @@ class StorageArtist {
     const bool is_lost = run_ == nullptr || is_ghost();
     brush_.write({x, plan_.px(22)}, title, Face::BodyStrong, is_lost ? Ink::Bad : Ink::Text);
     if (run_ == nullptr) {
-      brush_.write({x, plan_.px(52)}, "Start it again: R", Face::Label, Ink::Muted);
+      brush_.note({x, plan_.px(52)}, "Start it again: R");
     }
     brush_.write({x, plan_.disk.top() + plan_.px(22)}, "Disk", Face::BodyStrong);
   }
@@ -138,8 +138,7 @@ class StorageArtist {
     }
     if (shown == all) return;
     const std::string words = text("{} more wait", all - shown);
-    brush_.write({at.left() + plan_.px(14), at.top() + plan_.px(20)}, words, Face::Label,
-                 Ink::Muted, at.right());
+    brush_.note({at.left() + plan_.px(14), at.top() + plan_.px(20)}, words, at.right());
     brush_.item(at, words, {});
   }
 
@@ -155,7 +154,7 @@ class StorageArtist {
     const Ink ink = is_ghost() ? Ink::Muted : Ink::Text;
     const double end = brush_.write({x, y}, who, Face::BodyStrong, ink);
     brush_.write({end + plan_.px(7), y}, call.asks, Face::Body, ink, at.right() - 6);
-    brush_.write({x, at.top() + plan_.px(44)}, call.waits, Face::Label, Ink::Muted, at.right() - 6);
+    brush_.note({x, at.top() + plan_.px(44)}, call.waits, at.right() - 6);
     brush_.item(at, text("{}: {}, {}", who, call.asks, call.waits), ref);
   }
 
@@ -164,8 +163,7 @@ class StorageArtist {
   void draw_log() {
     brush_.write({plan_.log, plan_.log_top - plan_.px(20)}, "Log", Face::BodyMedium);
     if (last_index() == 0) {
-      brush_.write({plan_.log, plan_.log_top + plan_.px(16)}, "no entry yet", Face::Label,
-                   Ink::Muted);
+      brush_.note({plan_.log, plan_.log_top + plan_.px(16)}, "no entry yet");
     }
     draw_fold(plan_.log_top, held_.log.last, is_ghost(), "log");
     for (const LogCell& cell : held_.log.cells) {
@@ -187,8 +185,8 @@ class StorageArtist {
     const double label = plan_.file_top - plan_.px(20);
     brush_.write({plan_.log, label}, "Log file", Face::BodyMedium);
     if (!held_.log_file.is_known) {
-      brush_.write({plan_.log, plan_.file_top + plan_.px(16)}, "too long to be read here",
-                   Face::Label, Ink::Muted, plan_.store);
+      brush_.note({plan_.log, plan_.file_top + plan_.px(16)}, "too long to be read here",
+                  plan_.store);
       return;
     }
     draw_fold(plan_.file_top, held_.log_file.last, false, "file");
@@ -233,8 +231,7 @@ class StorageArtist {
     brush_.write({plan_.store, top - plan_.px(20)},
                  is_none ? "Store" : "Store, not yet in its file", Face::BodyMedium);
     if (is_none) {
-      brush_.write({plan_.store, top + plan_.px(16)}, "Its file has all of it.", Face::Label,
-                   Ink::Muted);
+      brush_.note({plan_.store, top + plan_.px(16)}, "Its file has all of it.");
       return;
     }
     Rect at(plan_.store, top, plan_.store_width, plan_.px(32));
@@ -243,7 +240,7 @@ class StorageArtist {
     if (shown < all) {
       --shown;
       const std::string words = text("{} changes before", all - shown);
-      brush_.write({at.left() + plan_.px(14), at.centre().y()}, words, Face::Label, Ink::Muted);
+      brush_.note({at.left() + plan_.px(14), at.centre().y()}, words);
       brush_.item(at, words, {});
       at.translate(0, plan_.px(38));
     }
@@ -259,7 +256,7 @@ class StorageArtist {
     brush_.write({plan_.store, plan_.file_top - plan_.px(20)}, "Store file", Face::BodyMedium);
     Rect at(plan_.store, plan_.file_top, plan_.store_width, plan_.px(32));
     if (held_.saved.empty() && (run_ != nullptr || starts_again())) {
-      brush_.write({at.left(), at.centre().y()}, "no key yet", Face::Label, Ink::Muted);
+      brush_.note({at.left(), at.centre().y()}, "no key yet");
     }
     const std::size_t shown = std::min(plan_.saved, held_.saved.size());
     for (std::size_t i = held_.saved.size() - shown; i < held_.saved.size(); ++i) {
@@ -283,7 +280,7 @@ class StorageArtist {
                                     Face::BodyStrong, ink);
     brush_.write({std::max(end + plan_.px(10), at.left() + plan_.px(40)), y}, change.words,
                  Face::Body, ink, room - plan_.px(8));
-    brush_.write({room, y}, entry, Face::Label, Ink::Muted);
+    brush_.note({room, y}, entry);
     brush_.item(
         at, text("revision {}: {}, in {}'s {}", change.revision, change.words, name_, place), ref);
   }
@@ -301,8 +298,8 @@ class StorageArtist {
     const double to = plan_.store - plan_.px(10);
     if (!next.empty()) {
       brush_.arrow({from, middle}, {to, middle});
-      brush_.write({std::max(from, (from + to - brush_.width(next, Face::Label)) / 2), above}, next,
-                   Face::Label, Ink::Muted, plan_.store - 4);
+      brush_.note({std::max(from, (from + to - brush_.width(next, Face::Label)) / 2), above}, next,
+                  plan_.store - 4);
     }
     draw_log_flow();
     if (!held_.unsaved.empty()) draw_save_flow();
@@ -319,7 +316,7 @@ class StorageArtist {
     const double rows = static_cast<double>(std::min(plan_.unsaved, held_.unsaved_count));
     brush_.arrow({x, plan_.changes_top + rows * plan_.px(38) + plan_.px(2)},
                  {x, plan_.file_top - plan_.px(6)});
-    brush_.write({x + plan_.px(14), plan_.flow}, words, Face::Label, Ink::Muted, right);
+    brush_.note({x + plan_.px(14), plan_.flow}, words, right);
   }
 
   void draw_log_flow() {
@@ -332,8 +329,8 @@ class StorageArtist {
     brush_.arrow({x, plan_.log_top + plan_.px(44)}, {x, plan_.file_top - plan_.px(6)});
     const double wide = brush_.width(words, Face::Label);
     const bool fits_before = x - plan_.px(14) - wide >= plan_.log;
-    brush_.write({fits_before ? x - plan_.px(14) - wide : x + plan_.px(14), plan_.flow}, words,
-                 Face::Label, Ink::Muted, plan_.store - 4);
+    brush_.note({fits_before ? x - plan_.px(14) - wide : x + plan_.px(14), plan_.flow}, words,
+                plan_.store - 4);
   }
 
   const Scene& scene_;

@@ -83,17 +83,17 @@ bool choose_link(Chosen& out, const Ref& ref) {
 }
 
 bool choose_client(Chosen& out, std::uint32_t no) {
-  const auto* client = out.world.clients().find(no);
+  const client::Client* client = sim::find_client(out.world, no);
   if (client == nullptr) return false;
   const Address address = server::client_address(no);
   out.title = to_text(address);
   out.a = address;
   out.names.emplace_back("{c}", to_text(address));
-  const std::uint32_t via = talks_to(**client);
+  const std::uint32_t via = talks_to(*client);
   if (via != 0) set_ends(out, address, server::member_address(via));
-  out.waits = !(*client)->open_calls().empty();
+  out.waits = !client->open_calls().empty();
   if (out.waits) {
-    out.names.emplace_back("{call}", std::to_string((*client)->open_calls().begin()->first));
+    out.names.emplace_back("{call}", std::to_string(client->open_calls().begin()->first));
   }
   return true;
 }

@@ -4,6 +4,7 @@
 #include "gui/pictures/base/sheet.h"
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/views/views.h"
+#include "sim/look_up.h"
 
 namespace orrery::pictures {
 namespace {
@@ -44,8 +45,8 @@ void draw_window(const Metrics& m, const Connection& connection, const OutStream
 void draw_stream(const Scene& scene, std::uint32_t client, const Connection& connection,
                  std::uint64_t number, const OutStream& stream, Sheet& sheet) {
   const Metrics& m = scene.metrics;
-  const auto* found = scene.now.clients().find(client);
-  const client::Watch* watch = found == nullptr ? nullptr : (*found)->watch_on(number);
+  const auto* found = sim::find_client(scene.now, client);
+  const client::Watch* watch = found == nullptr ? nullptr : found->watch_on(number);
   const std::string who = watch == nullptr ? std::string("?") : watch->name;
   const bool closed = stream.window <= 0;
   const std::string state = closed                              ? "window closed"

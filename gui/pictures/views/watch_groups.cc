@@ -9,6 +9,7 @@
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
 #include "gui/pictures/stage/client_card.h"
+#include "sim/look_up.h"
 #include "story/words.h"
 
 namespace orrery::pictures {
@@ -63,9 +64,9 @@ struct Watching {
 lang::FoundWatch watch_behind(const sim::World& world, const Watching& one) {
   const server::StreamLane* lane = one.run->streams.find(one.key.stream.value());
   if (lane == nullptr || lane->client.kind != server::Address::Kind::Client) return {};
-  const auto* client = world.clients().find(lane->client.no);
-  if (client == nullptr || (*client)->watches().size() > kFewWatches) return {};
-  for (const auto& [no, watch] : (*client)->watches()) {
+  const client::Client* client = sim::find_client(world, lane->client.no);
+  if (client == nullptr || client->watches().size() > kFewWatches) return {};
+  for (const auto& [no, watch] : client->watches()) {
     const bool is_it = watch.stream == lane->client_stream && watch.watch_id == one.key.id;
     if (is_it) return {.client = lane->client.no, .watch = &watch};
   }
@@ -169,7 +170,7 @@ class GroupArtist {
     const double y = at.top() + 12 + ruler_.height(Face::BodyStrong) / 2;
     const double end = brush_.write({at.left() + 16, y}, row.title, Face::BodyStrong);
     const bool fits = end + 10 + ruler_.width(row.meaning, Face::Label) <= at.right() - 8;
-    if (fits) brush_.write({end + 10, y}, row.meaning, Face::Label, Ink::Muted, at.right() - 8);
+    if (fits) brush_.note({end + 10, y}, row.meaning, at.right() - 8);
     picture_.item(
         {.area = Rect(at.left(), at.top(), at.width(), y + 12 - at.top()),
          .name = text("{}: {}, {}", row.title, story::count_words(groups_[group].size(), "watcher"),
@@ -236,9 +237,8 @@ class GroupArtist {
     brush_.write({end + 8, y}, fitting_words(wants, {range}, right - end - 9, Face::Body, ruler_),
                  Face::Body, Ink::Text, right);
     const CardLine told = told_line(scene_.now, one);
-    brush_.write({x, at.bottom() - 9 * scale_ - ruler_.height(Face::Label) / 2},
-                 fitting_words(told.words, told.shorter, right - x - 1, Face::Label, ruler_),
-                 Face::Label, Ink::Muted, right);
+    brush_.note({x, at.bottom() - 9 * scale_ - ruler_.height(Face::Label) / 2},
+                fitting_words(told.words, told.shorter, right - x - 1, Face::Label, ruler_), right);
     return text("{} {}, {}", one.client(), wants, told.words);
   }
 
@@ -286,11 +286,9 @@ class GroupArtist {
     }
     const double line = ruler_.height(Face::Label);
     const double y = at.top() + high + 4 + line / 2;
-    brush_.write({at.left(), y}, text("When {} reads again,", one.client()), Face::Label,
-                 Ink::Muted, at.right());
-    brush_.write({at.left(), y + line},
-                 text("n{} goes on with {}.", one.member, one.watcher->min_revision), Face::Label,
-                 Ink::Muted, at.right());
+    brush_.note({at.left(), y}, text("When {} reads again,", one.client()), at.right());
+    brush_.note({at.left(), y + line},
+                text("n{} goes on with {}.", one.member, one.watcher->min_revision), at.right());
   }
 
   void draw_rest(std::uint64_t count, const Rect& at) {

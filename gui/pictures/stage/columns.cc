@@ -21,6 +21,28 @@ double least_pitch(const StageSizes& sizes) {
   return std::max(height_beside(sizes) + 6, 2 * halo_of(sizes.least_radius) + 4);
 }
 
+// Of a cut network: 1 = the other side, else 0.
+std::size_t side_of(const Headcount& company, std::size_t member) {
+  return std::ranges::find(company.other_side, member) == company.other_side.end() ? 0 : 1;
+}
+
+std::size_t clients_of_side(const Headcount& company, std::size_t side) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      company.clients, [&](std::size_t member) { return side_of(company, member) == side; }));
+}
+
+// Each client gets the next card of its member's side.
+std::vector<Rect> deal_cards(const Headcount& company,
+                             const std::array<std::vector<Rect>, 2>& cards) {
+  std::vector<Rect> out;
+  std::array<std::size_t, 2> next{};
+  for (const std::size_t member : company.clients) {
+    const std::size_t side = side_of(company, member);
+    out.push_back(cards[side][next[side]++]);
+  }
+  return out;
+}
+
 class ColumnsPlanner {
  public:
   ColumnsPlanner(const Headcount& company, Size room, const StageSizes& sizes)
@@ -48,7 +70,7 @@ class ColumnsPlanner {
     if (has_panels_) {
       right_ = company_.other_side;
       for (std::size_t i = 0; i < company_.members; ++i) {
-        if (std::ranges::find(right_, i) == right_.end()) left_.push_back(i);
+        if (side_of(company_, i) == 0) left_.push_back(i);
       }
       return;
     }
@@ -65,15 +87,6 @@ class ColumnsPlanner {
     left_.insert(left_.end(), up.rbegin(), up.rend());
   }
 
-  std::size_t clients_of_side(bool other) const {
-    return static_cast<std::size_t>(std::ranges::count_if(
-        company_.clients, [&](std::size_t member) { return is_other_side(member) == other; }));
-  }
-
-  bool is_other_side(std::size_t member) const {
-    return std::ranges::find(company_.other_side, member) != company_.other_side.end();
-  }
-
   // One client stands at the left of the member on top; beside a high card, two above each other.
   bool is_client_on_top() const {
     const std::size_t most = company_.below == Below::Card ? 2 : 1;
@@ -84,8 +97,9 @@ class ColumnsPlanner {
     if (company_.clients.empty() || is_client_on_top()) return 0;
     const double width = has_panels_ ? room_.width() / 2 - kEdge - kCutWidth / 2 - 2 * kCardGap
                                      : room_.width() - 2 * kEdge;
-    const std::size_t count = has_panels_ ? std::max(clients_of_side(false), clients_of_side(true))
-                                          : company_.clients.size();
+    const std::size_t count =
+        has_panels_ ? std::max(clients_of_side(company_, 0), clients_of_side(company_, 1))
+                    : company_.clients.size();
     return cards_in_rows(Rect(0, 0, width, 0), card, count).back().bottom() + kCardGap;
   }
 
@@ -121,10 +135,7 @@ class ColumnsPlanner {
     const double members = 2 * (2 * halo + kBesideGap);
     const double inner_edge = has_panels_ ? 2 * kCardGap : 0;
     const double for_logs = room_.width() - 2 * kEdge - 2 * inner_edge - members - middle;
-    const double each = sizes_.cell + sizes_.gap;
-    out_.slots =
-        std::clamp(static_cast<std::size_t>(std::max(0.0, (for_logs / 2 + sizes_.gap) / each)),
-                   kLeastCells, kMostCells);
+    out_.slots = slots_in(for_logs / 2, kLeastCells, sizes_);
     const double columns = 2 * kEdge + 2 * inner_edge + members + middle + 2 * beside();
     const double on_top = is_client_on_top() ? kEdge + sizes_.card.width() + halo + 16 : 0;
     const double needed = std::max(columns, 2 * on_top);
@@ -198,18 +209,13 @@ class ColumnsPlanner {
                         card, company_.clients.size());
       return;
     }
-    std::vector<std::vector<Rect>> places;
-    for (const bool other : {false, true}) {
-      const Rect& panel = out_.panels[other ? 1 : 0];
-      places.push_back(cards_in_rows(
+    const auto cards_of = [&](std::size_t side) {
+      const Rect& panel = out_.panels[side];
+      return cards_in_rows(
           Rect(panel.left() + kCardGap, strip_top_ + kCardGap / 2, panel.width() - 2 * kCardGap, 0),
-          card, clients_of_side(other)));
-    }
-    std::array<std::size_t, 2> next{};
-    for (const std::size_t member : company_.clients) {
-      const std::size_t side = is_other_side(member) ? 1 : 0;
-      out_.clients.push_back(places[side][next[side]++]);
-    }
+          card, clients_of_side(company_, side));
+    };
+    out_.clients = deal_cards(company_, {cards_of(0), cards_of(1)});
   }
 
   const Headcount& company_;
@@ -241,8 +247,6 @@ class SidesAbovePlanner {
     out_.sizes = sizes;
     out_.is_slim = true;
     out_.seats.resize(company.members);
-    for (std::size_t i = 0; i < company.members; ++i) sides_[is_other(i) ? 1 : 0].push_back(i);
-    for (const std::size_t member : company.clients) ++clients_[is_other(member) ? 1 : 0];
   }
 
   StagePlan plan() {
@@ -255,19 +259,11 @@ class SidesAbovePlanner {
     add_panel(0, kMargin / 2);
     add_panel(1, out_.panels[0].bottom() + kCutHeight);
     out_.size.set_height(std::max(room_.height(), out_.panels[1].bottom() + kMargin / 2));
-    std::array<std::size_t, 2> next{};
-    for (const std::size_t member : company_.clients) {
-      const std::size_t side = is_other(member) ? 1 : 0;
-      out_.clients.push_back(cards_[side][next[side]++]);
-    }
+    out_.clients = deal_cards(company_, cards_);
     return std::move(out_);
   }
 
  private:
-  bool is_other(std::size_t member) const {
-    return std::ranges::find(company_.other_side, member) != company_.other_side.end();
-  }
-
   // Who stands between two others stands aside: their link passes.
   double shift() const { return company_.members > 2 ? halo_ + 24 : 0; }
 
@@ -276,19 +272,17 @@ class SidesAbovePlanner {
     const double least = std::max(log_width(kLeastCells, sizes_), sizes_.role);
     const double beside = std::max(least, room_.width() - left - kEdge);
     out_.size.set_width(left + beside + kEdge);
-    const double each = sizes_.cell + sizes_.gap;
-    out_.slots =
-        std::clamp(static_cast<std::size_t>((beside + sizes_.gap) / each), kLeastCells, kMostCells);
+    out_.slots = slots_in(beside, kLeastCells, sizes_);
   }
 
   std::vector<Rect> cards_at(std::size_t side, double top) const {
     const double left = kEdge / 2 + kCardGap;
     return cards_in_rows(Rect(left, top, out_.size.width() - 2 * left, 0), sizes_.slim,
-                         clients_[side]);
+                         clients_of_side(company_, side));
   }
 
   double cards_height(std::size_t side) const {
-    return clients_[side] == 0 ? 0 : cards_at(side, 0).back().bottom() + kCardGap;
+    return clients_of_side(company_, side) == 0 ? 0 : cards_at(side, 0).back().bottom() + kCardGap;
   }
 
   void add_panel(std::size_t side, double top) {
@@ -296,7 +290,8 @@ class SidesAbovePlanner {
     double y = top + sizes_.title + 2 * kCardGap;
     if (is_upper) cards_[side] = cards_at(side, y);
     if (is_upper) y += cards_height(side);
-    for (const std::size_t member : sides_[side]) {
+    for (std::size_t member = 0; member < company_.members; ++member) {
+      if (side_of(company_, member) != side) continue;
       seat(member, y + pitch_ / 2);
       y += pitch_;
     }
@@ -318,15 +313,18 @@ class SidesAbovePlanner {
   const StageSizes& sizes_;
   Size room_;
   double halo_;
-  double pitch_ = 0;                               // from one member to the next
-  std::size_t row_ = 0;                            // of the next member
-  std::array<std::vector<std::size_t>, 2> sides_;  // members
-  std::array<std::size_t, 2> clients_{};           // how many
+  double pitch_ = 0;     // from one member to the next
+  std::size_t row_ = 0;  // of the next member
   std::array<std::vector<Rect>, 2> cards_;
   StagePlan out_;
 };
 
 }  // namespace
+
+std::size_t slots_in(double width, std::size_t least, const StageSizes& sizes) {
+  const double fitting = std::max(0.0, (width + sizes.gap) / (sizes.cell + sizes.gap));
+  return std::clamp(static_cast<std::size_t>(fitting), least, kMostCells);
+}
 
 double height_beside(const StageSizes& sizes) {
   return sizes.body + sizes.label + sizes.cell_height + 14;

@@ -16,6 +16,8 @@ inline constexpr double kBesideGap = 11;  // between a member's halo and its log
 
 StagePlan plan_columns(const Headcount& company, Size room, const StageSizes& sizes);
 
+// How many cells a log of this width has room for: `least` to kMostCells.
+std::size_t slots_in(double width, std::size_t least, const StageSizes& sizes);
 // Of what a member is, with its log.
 double height_beside(const StageSizes& sizes);
 

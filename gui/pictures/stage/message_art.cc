@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <numbers>
 
 #include "gui/pictures/base/words.h"
 #include "gui/pictures/facts/describe.h"
@@ -135,6 +134,13 @@ class MessageArtist {
                 message.is_held ? ", held" : "");
   }
 
+  // Nothing: there is no room.
+  std::optional<Rect> take_place(const Line& way, double share, Size size) {
+    const auto place = find_place(way, share, size, easel_.taken, easel_.picture.size);
+    if (place) easel_.taken.push_back(*place);
+    return place;
+  }
+
   void add_item(const StageMessage& message, const Rect& area) {
     const std::string deliver = "perform " + sim::to_text(sim::Action(sim::Deliver{message.id}));
     easel_.picture.item(
@@ -204,9 +210,8 @@ class MessageArtist {
     const bool is_new = easel_.scene.before.network().find(message.id) == nullptr;
     const std::string words = (is_new ? "+" : "") + cut_words(chip_words(payload_of(message)), 14);
     const Size size(easel_.ruler.width(words, Face::Small) + 12 * easel_.scale, height());
-    const auto place = find_place(lane, share, size, easel_.taken, easel_.picture.size);
+    const auto place = take_place(lane, share, size);
     if (!place) return std::nullopt;
-    easel_.taken.push_back(*place);
     const auto* raft = get_if<raftpb::Message>(&payload_of(message));
     begin(message);
     if (is_chosen(message))
@@ -246,10 +251,8 @@ class MessageArtist {
     const double cell = cell_width(message);
     const double words = easel_.ruler.width(message.carries.words, Face::BodyStrong);
     const Size size(words + 2 * pad + (cell > 0 ? cell + 3 * easel_.scale : 0), height());
-    const auto place =
-        find_place(*way, place_on_way(message), size, easel_.taken, easel_.picture.size);
+    const auto place = take_place(*way, place_on_way(message), size);
     if (!place) return draw_dot(message);
-    easel_.taken.push_back(*place);
     begin(message);
     draw_arrow(*place, way->p2(), message.is_held);
     draw_pill(*place, message.carries.tone, is_chosen(message));
@@ -284,7 +287,7 @@ class MessageArtist {
     const auto covers = [&](const Rect& other) { return other != pill && other.intersects(seen); };
     if (std::ranges::any_of(easel_.taken, covers)) return false;
     head.icon = is_held ? Icon::Pause : Icon::Arrow;
-    if (!is_held) head.angle = std::atan2(way.y(), way.x()) * 180 / std::numbers::pi;
+    if (!is_held) head.angle = Line({}, way).turn();
     easel_.picture.add(std::move(head));
     easel_.taken.push_back(seen);
     return true;
@@ -322,9 +325,8 @@ class MessageArtist {
     const bool is_detailed = easel_.view.is_detailed;
     const double share = is_detailed ? 0.2 : place_on_way(*messages.front());
     const Size size(wide, is_detailed ? height() : height() * 0.8);
-    const auto place = find_place(*way, share, size, easel_.taken, easel_.picture.size);
+    const auto place = take_place(*way, share, size);
     if (!place) return;
-    easel_.taken.push_back(*place);
     const Address& a = messages.front()->id.from;
     const Address& b = messages.front()->id.to;
     const std::string link = to_text(a) + "->" + to_text(b);

@@ -79,10 +79,7 @@ class FewPlanner {
   void find_slots() {
     const double half = width() / 2 - kEdge - kApart / 2;
     const double beside = width() / 2 - beside_ - kEdge;
-    const double room = has_top() ? std::min(half, beside) : half;
-    const double each = sizes_.cell + sizes_.gap;
-    out_.slots = std::clamp(static_cast<std::size_t>((room + sizes_.gap) / each), std::size_t{2},
-                            kMostCells);
+    out_.slots = slots_in(has_top() ? std::min(half, beside) : half, 2, sizes_);
   }
 
   void seat_on_top(double y) {

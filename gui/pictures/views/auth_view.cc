@@ -80,18 +80,15 @@ void draw_users(const Scene& scene, const AuthStore& store, Sheet& sheet) {
     for (const std::string& role : user.roles) roles.push_back(role);
     const bool root = store.has_role(name, std::string(auth::kRoot));
     const auth::Permissions* may = store.cache().find(name);
-    const std::string all = "everything";
+    const auto allowed = [&](IntervalTree<bool> auth::Permissions::* ranges) -> Cell {
+      if (root) return {.words = "everything", .face = Face::Mono};
+      return {.words = may == nullptr ? "-" : tree_words(may->*ranges), .face = Face::Mono};
+    };
     sheet.row({name_cell(name, change_of(old, &user)),
                {.words = joined(roles, ", ")},
                {.words = std::to_string(tokens_of(store, name))},
-               {.words = root             ? all
-                         : may == nullptr ? "-"
-                                          : tree_words(may->readable),
-                .face = Face::Mono},
-               {.words = root             ? all
-                         : may == nullptr ? "-"
-                                          : tree_words(may->writable),
-                .face = Face::Mono}});
+               allowed(&auth::Permissions::readable),
+               allowed(&auth::Permissions::writable)});
   }
 }
 

@@ -174,6 +174,10 @@ class DiskPainter {
     return {scene_.metrics.gap / 2, y + 1, at_.right - scene_.metrics.gap / 2, row_ - 2};
   }
 
+  Ref file_ref(const DiskRow& row) const {
+    return {.kind = Ref::Kind::File, .member = scene_.member, .text = row.path};
+  }
+
   void mark(const Rect& at, Change change, bool selected) {
     if (change != Change::Same) {
       picture_.box(at, tint(change));
@@ -189,7 +193,7 @@ class DiskPainter {
     const disk::File* old = before_.find_file(row.path);
     const Change change = old == &file ? Change::Same : change_of(old, &file);
     const bool named = name_is_durable(disk_, row.path);
-    const Ref ref{.kind = Ref::Kind::File, .member = scene_.member, .text = row.path};
+    const Ref ref = file_ref(row);
     const Rect at = band(y);
     picture_.box(at, Ink::Card);
     mark(at, change, scene_.selected == ref);
@@ -319,16 +323,13 @@ class DiskPainter {
          Align::Right);
     const std::string words = ending_words(segment, wal.size);
     cell(at_.record, at_.right, y, words, bad ? Ink::Bad : Ink::Muted);
-    picture_.item({.area = band(y),
-                   .name = text("offset {}: {}", segment.end, words),
-                   .ref = {.kind = Ref::Kind::File, .member = scene_.member, .text = row.path}});
+    picture_.item(
+        {.area = band(y), .name = text("offset {}: {}", segment.end, words), .ref = file_ref(row)});
   }
 
   void draw_note(const DiskRow& row, double y, const Note& note) {
     cell(at_.offset, at_.right, y, note.words, note.bad ? Ink::Bad : Ink::Text);
-    picture_.item({.area = band(y),
-                   .name = row.path + ": " + note.words,
-                   .ref = {.kind = Ref::Kind::File, .member = scene_.member, .text = row.path}});
+    picture_.item({.area = band(y), .name = row.path + ": " + note.words, .ref = file_ref(row)});
   }
 
   void draw_lost(const DiskRow& row, double y, const std::string& why) {

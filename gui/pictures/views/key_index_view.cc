@@ -108,8 +108,8 @@ class KeyIndexPainter {
   std::string life(const Generation& generation) const {
     return generation.created.main == 0
                ? "first put compacted away"
-               : std::string(text("created {}, version {}", revision_words(generation.created),
-                                  generation.version));
+               : text("created {}, version {}", revision_words(generation.created),
+                      generation.version);
   }
 
   // Returns the box's right edge.

@@ -66,14 +66,13 @@ class LogPainter {
       column_ = std::max(column_, ruler_.width(counts_words(*run), Face::Label) + px(18));
     }
     rows_ = extent_.last + 1 > extent_.first ? extent_.last + 1 - extent_.first : 0;
-    const double below = px(kLogHead) + static_cast<double>(rows_) * px(kLogRow);
-    picture_.size = Size(left_ + column_ * members, below);
-    gather_what_the_leader_knows(below + px(6));
+    picture_.size =
+        Size(left_ + column_ * members, px(kLogHead) + static_cast<double>(rows_) * px(kLogRow));
   }
 
   Picture draw() {
     draw_rows();
-    for (const Known& one : known_) picture_.say(one.at, one.words, Ink::Muted, one.face);
+    draw_what_the_leader_knows(picture_.size.height() + px(6));
     draw_heads();
     return std::move(picture_);
   }
@@ -198,7 +197,7 @@ class LogPainter {
   }
 
   // In as many lines as it takes.
-  void gather_what_the_leader_knows(double y) {
+  void draw_what_the_leader_knows(double y) {
     if (leader_ == 0) return;
     const double end = std::max(scene_.room.width(), px(2 * kLogColumn));
     double x = left_;
@@ -208,7 +207,7 @@ class LogPainter {
         x = left_;
         y += px(20);
       }
-      known_.push_back({.words = words, .face = face, .at = Rect(x, y, wide, px(20))});
+      picture_.say(Rect(x, y, wide, px(20)), words, Ink::Muted, face);
       x += wide + px(18);
     };
     say("The leader knows:", Face::LabelStrong);
@@ -223,12 +222,6 @@ class LogPainter {
     picture_.size.set_height(y + px(28));
   }
 
-  struct Known {
-    std::string words;
-    Face face;
-    Rect at;
-  };
-
   const Scene& scene_;
   Picture picture_;
   const Ruler& ruler_;
@@ -238,7 +231,6 @@ class LogPainter {
   std::uint64_t rows_ = 0;
   double left_ = 0;
   double column_ = 0;
-  std::vector<Known> known_;
 };
 
 }  // namespace

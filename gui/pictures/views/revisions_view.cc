@@ -215,11 +215,7 @@ class RevisionPainter {
     if (job()->next.main == 0) return;
     const double x = x_of(job()->next.main) + (job()->next.sub > 0 ? pace_ : 0);
     const double high = std::max(picture_.size.height(), scene_.visible.bottom());
-    picture_.add({.kind = Shape::Kind::Line,
-                  .at = Rect(Point(x, head_), Point(x, high)),
-                  .pen = Ink::Accent,
-                  .width = 2.5,
-                  .dashed = true});
+    picture_.line({x, head_}, {x, high}, Ink::Accent, 2.5, true);
     picture_.item({.area = Rect(x - 4, head_, 8, high - head_),
                    .name = "the batches so far have read the rows on the left; deleted: " +
                            std::to_string(job()->rows_deleted)});

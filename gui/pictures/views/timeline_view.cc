@@ -13,16 +13,22 @@ namespace {
 constexpr double kNarrowest = 0.02;  // pixels a step: 50,000 steps on 1,000 pixels
 constexpr double kWidest = 14;
 
-Ink pip_ink(StepKind kind) {
+// Told by height too: a fault is the tallest, a tick the lowest.
+struct Pip {
+  Ink ink = Ink::Text;
+  double height = 0.5;
+};
+
+Pip pip_of(StepKind kind) {
   switch (kind) {
-    case StepKind::Message: return Ink::Accent;
-    case StepKind::Lane: return Ink::Text;
-    case StepKind::Tick: return Ink::Frame;
-    case StepKind::Client: return Ink::Text;
-    case StepKind::Fault: return Ink::Bad;
-    case StepKind::Order: return Ink::Warn;
+    case StepKind::Message: return {Ink::Accent, 0.8};
+    case StepKind::Lane: return {Ink::Text, 0.55};
+    case StepKind::Tick: return {Ink::Frame, 0.25};
+    case StepKind::Client: return {Ink::Text, 0.9};
+    case StepKind::Fault: return {Ink::Bad, 1.0};
+    case StepKind::Order: return {Ink::Warn, 0.6};
   }
-  return Ink::Text;
+  return {};
 }
 
 // At a coarser level the lanes' own work is left out, so that messages and faults stand out.
@@ -41,19 +47,6 @@ constexpr std::array<LegendRow, 5> kLegend{{{StepKind::Message, "message"},
                                             {StepKind::Tick, "tick"},
                                             {StepKind::Client, "client"},
                                             {StepKind::Fault, "fault"}}};
-
-// Told by height too: a fault is the tallest, a tick the lowest.
-double pip_height(StepKind kind) {
-  switch (kind) {
-    case StepKind::Message: return 0.8;
-    case StepKind::Lane: return 0.55;
-    case StepKind::Tick: return 0.25;
-    case StepKind::Client: return 0.9;
-    case StepKind::Fault: return 1.0;
-    case StepKind::Order: return 0.6;
-  }
-  return 0.5;
-}
 
 class TimelinePainter {
  public:
@@ -121,9 +114,9 @@ class TimelinePainter {
       if (!is_shown(marks[i].kind, scene_.detail)) continue;
       if (x < next_free[lane] && !fault) continue;
       next_free[lane] = x + wide;
-      const double high = (lane_ - 3) * pip_height(marks[i].kind);
+      const double high = (lane_ - 3) * pip_of(marks[i].kind).height;
       picture_.box(Rect(x - wide, lane_top(lane) + lane_ - 2 - high, wide, high),
-                   pip_ink(marks[i].kind));
+                   pip_of(marks[i].kind).ink);
     }
   }
 
@@ -217,8 +210,8 @@ class TimelinePainter {
     if (x + wide > scene_.room.width()) return;
     for (const LegendRow& row : kLegend) {
       if (!is_shown(row.kind, scene_.detail)) continue;
-      const double high = (m.small - 3) * pip_height(row.kind);
-      picture_.box(Rect(x, handle.bottom() - 3 - high, 3, high), pip_ink(row.kind));
+      const double high = (m.small - 3) * pip_of(row.kind).height;
+      picture_.box(Rect(x, handle.bottom() - 3 - high, 3, high), pip_of(row.kind).ink);
       picture_.words(Rect(x + 7, handle.top(), legend_width(row) - 7, handle.height()), row.words,
                      Ink::Muted, Face::Small);
       x += legend_width(row);

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kExchanges = 12;  // of a member, the newest
 
-std::string heard_words(const std::string& event) {
+std::string event_words(const std::string& event) {
   const server::ToldEvent told = server::told_event(event);
   if (told.on == "start") return "starts with what its disk holds";
   if (told.on == "timer") return "its time is over: " + told.what;
@@ -43,7 +43,7 @@ void draw_program(const Scene& scene, std::uint32_t no, Sheet& sheet) {
   for (std::size_t i = count - std::min(count, kExchanges); i < count; ++i) {
     const bool is_answered = i < program.answers.size();
     sheet.row({{.words = std::to_string(before + i + 1), .ink = Ink::Muted},
-               {.words = heard_words(program.events[i])},
+               {.words = event_words(program.events[i])},
                {.words = is_answered ? server::answer_words(program.answers[i]) : "waits",
                 .ink = is_answered ? Ink::Text : Ink::Muted}});
   }

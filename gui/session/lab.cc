@@ -80,9 +80,8 @@ Result<OpenLab> find_lab(const std::string& given) {
   }
   const auto found = lab::find_lab(path, lab::all_labs());
   if (!found) return fail(found.error());
-  const auto text = host::read_file(found->text());
-  OpenLab lab =
-      lab_head(q(found->folder).section(QLatin1Char('/'), -1), text ? q(*text) : QString());
+  const QString text = q(host::read_file(found->text()).value_or(""));
+  OpenLab lab = lab_head(q(found->folder).section(QLatin1Char('/'), -1), text);
   lab.source = found->folder;
   return lab;
 }

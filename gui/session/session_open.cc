@@ -6,6 +6,7 @@
 #include "host/files.h"
 #include "lab/found/places.h"
 #include "lang/parser.h"
+#include "sim/look_up.h"
 
 namespace orrery::gui {
 
@@ -39,9 +40,8 @@ void look_through(lab::HostSession& run, const Patience& patience) {
 
 bool is_large(const sim::World& world) {
   constexpr std::int64_t kLargeHistory = 100'000;  // revisions
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    if (world.member(no).running().store.current_revision() > kLargeHistory) return true;
+  for (const server::Running* run : sim::all_running(world)) {
+    if (run->store.current_revision() > kLargeHistory) return true;
   }
   return false;
 }

@@ -123,9 +123,7 @@ QString read_order(const QCommandLineParser& parser, RenderOrder& order) {
   return read_look(parser, order);
 }
 
-int render_to_file(const QCommandLineParser& parser) {
-  RenderOrder order;
-  if (const QString wrong = read_order(parser, order); !wrong.isEmpty()) return complain(wrong);
+int render_to_file(const RenderOrder& order) {
   if (order.out.endsWith(u".svg"_s, Qt::CaseInsensitive)) {
     const auto drawing = render_drawing(order);
     if (!drawing) return complain(q(drawing.error().detail));
@@ -138,9 +136,7 @@ int render_to_file(const QCommandLineParser& parser) {
   return 0;
 }
 
-int render_lab(const QCommandLineParser& parser) {
-  RenderOrder order;
-  if (const QString wrong = read_order(parser, order); !wrong.isEmpty()) return complain(wrong);
+int render_lab(const QCommandLineParser& parser, const RenderOrder& order) {
   const QString folder = parser.value(u"pictures"_s);
   if (!QDir().mkpath(folder)) return complain(phrase("cannot make the folder ") + folder);
   const auto count = render_parts(order, folder);
@@ -177,9 +173,7 @@ int open_seat(const QCommandLineParser& parser) {
   return QApplication::exec();
 }
 
-int open_window(const QCommandLineParser& parser) {
-  RenderOrder order;
-  if (const QString wrong = read_order(parser, order); !wrong.isEmpty()) return complain(wrong);
+int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   Session session;
   const Theme theme(order.mode, order.scale);
   apply_theme(theme);
@@ -265,7 +259,10 @@ int main(int argc, char** argv) {
   QCommandLineParser parser;
   add_options(parser);
   parser.process(app);
-  if (parser.isSet(QStringLiteral("pictures"))) return render_lab(parser);
-  if (parser.isSet(QStringLiteral("seat"))) return open_seat(parser);
-  return parser.isSet(QStringLiteral("render")) ? render_to_file(parser) : open_window(parser);
+  const bool wants_pictures = parser.isSet(u"pictures"_s);
+  if (!wants_pictures && parser.isSet(u"seat"_s)) return open_seat(parser);
+  RenderOrder order;
+  if (const QString wrong = read_order(parser, order); !wrong.isEmpty()) return complain(wrong);
+  if (wants_pictures) return render_lab(parser, order);
+  return parser.isSet(u"render"_s) ? render_to_file(order) : open_window(parser, order);
 }

@@ -9,8 +9,6 @@
 
 namespace orrery::gui {
 
-using namespace Qt::Literals::StringLiterals;
-
 namespace {
 
 bool somebody_outside_waits(const sim::World& world) {

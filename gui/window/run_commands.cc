@@ -9,6 +9,7 @@
 #include "gui/window/main_window.h"
 #include "gui/window/panels/next_steps_panel.h"
 #include "lang/table.h"
+#include "sim/look_up.h"
 
 namespace orrery::gui {
 
@@ -20,9 +21,8 @@ using Menu = WindowCommand::Menu;
 
 std::int64_t newest_revision(const sim::World& world) {
   std::int64_t newest = 0;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    newest = std::max(newest, world.member(no).running().store.current_revision());
+  for (const server::Running* run : sim::all_running(world)) {
+    newest = std::max(newest, run->store.current_revision());
   }
   return newest;
 }

@@ -221,9 +221,8 @@ void Seat::keep() {
 
 void Seat::open_kept() {
   is_visiting_ = false;
-  const auto bytes = host::read_file(path(kPlace).toStdString());
-  const QJsonObject place =
-      QJsonDocument::fromJson(bytes ? QByteArray::fromStdString(*bytes) : QByteArray()).object();
+  const std::string bytes = host::read_file(path(kPlace).toStdString()).value_or("");
+  const QJsonObject place = QJsonDocument::fromJson(QByteArray::fromStdString(bytes)).object();
   const LeftLab lab{.title = place[u"lab"_s].toString(),
                     .part = static_cast<std::size_t>(std::max(0, place[u"part"_s].toInt())),
                     .was_told = place[u"told"_s].toBool(),

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/json.h"
 #include "base/text.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/browser/core/views.h"
@@ -15,8 +16,6 @@
 
 namespace orrery::browser {
 namespace {
-
-using Json = nlohmann::json;
 
 Json smaller(Visit& visit, const Json&) {
   Json out = Json::array();

@@ -3,13 +3,12 @@
 #include <array>
 #include <optional>
 
+#include "base/json.h"
 #include "gui/browser/core/lesson.h"
 #include "lab/labs.h"
 
 namespace orrery::browser {
 namespace {
-
-using Json = nlohmann::json;
 
 // There for as long as the page: a visit's run may be the lab's.
 std::optional<PageLesson>& lesson() {

@@ -6,6 +6,7 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
+#include "base/words/pieces.h"
 
 namespace orrery::browser {
 namespace {
@@ -98,8 +99,7 @@ pictures::Ref ref_of(const nlohmann::json& value) {
   if (kind > static_cast<unsigned>(pictures::Ref::Kind::Lease)) return {};
   out.kind = static_cast<pictures::Ref::Kind>(kind);
   out.member = value[1].get<std::uint32_t>();
-  const auto number = value[2].get<std::string>();
-  std::from_chars(number.data(), number.data() + number.size(), out.number);
+  out.number = leading_number(value[2].get<std::string>());
   out.text = value[3].get<std::string>();
   return out;
 }

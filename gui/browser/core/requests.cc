@@ -4,8 +4,7 @@
 #include <array>
 #include <span>
 
-#include <nlohmann/json.hpp>
-
+#include "base/json.h"
 #include "base/text.h"
 #include "console/runs/run_file.h"
 #include "console/runs/saved_run.h"
@@ -21,8 +20,6 @@
 
 namespace orrery::browser {
 namespace {
-
-using Json = nlohmann::json;
 
 Visit& visit() {
   static Visit one;
@@ -151,7 +148,7 @@ constexpr std::array kActs{
 };
 
 std::string refusal(std::string_view why) {
-  return Json{{"error", why}}.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return json_text(Json{{"error", why}});
 }
 
 std::string answer(const Json& question) {
@@ -160,8 +157,7 @@ std::string answer(const Json& question) {
   if (name == "moment") return moment_answer(question);
   for (const std::span<const FactRow> some : {std::span<const FactRow>(kActs), facts()}) {
     const auto found = std::ranges::find(some, name, &FactRow::name);
-    if (found == some.end()) continue;
-    return found->answer(visit(), question).dump(-1, ' ', false, Json::error_handler_t::replace);
+    if (found != some.end()) return json_text(found->answer(visit(), question));
   }
   return refusal(text("there is no question \"{}\"", name));
 }
@@ -169,7 +165,7 @@ std::string answer(const Json& question) {
 }  // namespace
 
 std::string answer_to(std::string_view question) {
-  const Json parsed = Json::parse(question, nullptr, false);
+  const Json parsed = parse_json(question);
   if (!parsed.is_object()) return refusal("a question is an object of JSON");
   try {
     return answer(parsed);

@@ -56,9 +56,7 @@ CodeCard::CodeCard(const Theme* theme, const QString& lab_folder, const QString&
              "Orrery's own."));
   column->addLayout(lost_);
   auto* ways = new Flow(nullptr, 12, 8);
-  ways->addWidget(edit_);
-  ways->addWidget(open_);
-  ways->addWidget(check_);
+  add_all(ways, {edit_, open_, check_});
   column->addLayout(ways);
   place_->hide();
   connect(edit_, &QAbstractButton::clicked, this, &CodeCard::edit);
@@ -107,9 +105,8 @@ QString CodeCard::file() {
 void CodeCard::edit() {
   const QString written = file();
   if (written.isEmpty()) return;
-  const auto text = host::read_file(lab_.toStdString() + "/lab.md");
-  auto* editor =
-      new CodeEditor(theme_, written, text ? code_task_of(q(*text)) : QString(), window());
+  const QString text = q(host::read_file(lab_.toStdString() + "/lab.md").value_or(""));
+  auto* editor = new CodeEditor(theme_, written, code_task_of(text), window());
   editor->setAttribute(Qt::WA_DeleteOnClose);
   connect(editor, &CodeEditor::check_wanted, this, [this] {
     if (!is_checking()) check();

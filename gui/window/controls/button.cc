@@ -184,7 +184,6 @@ Button::Colors Button::colors() const {
 
 void Button::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
   const Colors shown = colors();
   const QRectF all = inside_of(this, 0.5);
   const double corner = kind_ == Kind::Part ? kCorner - 2 : kCorner;

@@ -9,6 +9,7 @@
 #include <QScreen>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
@@ -33,12 +34,9 @@ class DropMark : public QWidget {
  protected:
   void paintEvent(QPaintEvent*) override {
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
     QColor fill = theme_->color(Ink::Accent);
-    painter.setPen(QPen(fill, 2));
     fill.setAlphaF(0.18F);
-    painter.setBrush(fill);
-    painter.drawRoundedRect(inside_of(this, 1), 10, 10);
+    paint_box(painter, inside_of(this, 1), 10, fill, QPen(theme_->color(Ink::Accent), 2));
   }
 
  private:
@@ -347,11 +345,10 @@ void Desk::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.fillRect(rect(), theme_->color(Ink::Page));
   if (used_ > 0) return;
-  painter.setPen(theme_->color(Ink::Muted));
-  painter.setFont(theme_->font(Face::Body));
-  painter.drawText(room(), static_cast<int>(Qt::AlignCenter) | Qt::TextWordWrap,
-                   phrase("All panels are closed. The menu View opens them: Panels, or Layouts of "
-                          "Engine for all at once."));
+  paint_text(painter, *theme_, Face::Body, Ink::Muted, room(),
+             static_cast<int>(Qt::AlignCenter) | Qt::TextWordWrap,
+             phrase("All panels are closed. The menu View opens them: Panels, or Layouts of "
+                    "Engine for all at once."));
 }
 
 void Desk::showEvent(QShowEvent* event) {

@@ -9,6 +9,7 @@
 #include "gui/paint/words.h"
 #include "gui/pictures/facts/describe.h"
 #include "gui/pictures/views/picture_rows.h"
+#include "gui/window/controls/parts.h"
 #include "gui/window/guide/lab_panel.h"
 #include "gui/window/pages/landmarks_panel.h"
 #include "gui/window/panels/checks_panel.h"
@@ -48,9 +49,7 @@ QString time_note(const Session& session) {
 
 EngineView::EngineView(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent), session_(session), theme_(theme), desk_(new Desk(theme, this)) {
-  auto* whole = new QVBoxLayout(this);
-  whole->setContentsMargins(0, 0, 0, 0);
-  whole->addWidget(desk_);
+  new_column(this)->addWidget(desk_);
   make_panels();
   connect_all();
   set_layout(Layout::Start);

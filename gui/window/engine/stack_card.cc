@@ -10,6 +10,7 @@
 
 #include "gui/paint/icons.h"
 #include "gui/paint/words.h"
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
@@ -272,7 +273,6 @@ void StackCard::show_hidden_tabs() {
 
 void StackCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
   const double corner = isWindow() ? 0 : kCardCorner;
   paint_box(painter, inside_of(this, 0.5), corner, theme_->color(Ink::Card),
             QPen(theme_->color(Ink::Line), 1));
@@ -280,10 +280,8 @@ void StackCard::paintEvent(QPaintEvent*) {
     painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Ink::Line));
   }
   if (note_at_.isEmpty()) return;
-  painter.setPen(theme_->color(Ink::Muted));
-  painter.setFont(theme_->font(Face::Label));
   const Qt::Alignment align = has_no_head_ ? Qt::AlignRight | Qt::AlignTop : Qt::AlignVCenter;
-  painter.drawText(note_at_, static_cast<int>(align), note_);
+  paint_text(painter, *theme_, Face::Label, Ink::Muted, note_at_, static_cast<int>(align), note_);
 }
 
 void StackCard::contextMenuEvent(QContextMenuEvent* event) {

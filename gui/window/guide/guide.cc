@@ -63,9 +63,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
 }
 
 void Guide::lay_out() {
-  whole_ = new QBoxLayout(QBoxLayout::TopToBottom, this);
-  whole_->setContentsMargins(1, 0, 0, 0);
-  whole_->setSpacing(0);
+  whole_ = new_column(this, 0, {1, 0, 0, 0});
   whole_->addWidget(scroll_, 1);
   whole_->addWidget(foot_);
   let_scroll_on_ground(*scroll_, column_);
@@ -76,9 +74,7 @@ void Guide::lay_out() {
   to_do_ = new_column(nullptr, 12);
   add_all(to_do_, {verdict_, question_, task_, hand_, free_play_});
   to_do_->addStretch(1);
-  parts_of_column_ = new QBoxLayout(QBoxLayout::TopToBottom, column_);
-  parts_of_column_->setContentsMargins(kGuideMargin - 8, 20, kGuideMargin - 8, 12);
-  parts_of_column_->setSpacing(14);
+  parts_of_column_ = new_column(column_, 14, {kGuideMargin - 8, 20, kGuideMargin - 8, 12});
   parts_of_column_->addLayout(told);
   parts_of_column_->addLayout(to_do_, 1);
   auto* foot = new QVBoxLayout(foot_);

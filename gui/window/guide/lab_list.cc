@@ -12,8 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 
 // "Lab 17: the lost delete", and the first paragraph below it on one line.
 std::pair<QString, QString> head_of(const lab::Lab& lab) {
-  const auto bytes = host::read_file(lab.text());
-  const QString text = bytes ? q(*bytes) : QString();
+  const QString text = q(host::read_file(lab.text()).value_or(""));
   const QStringList parts = text.split(u"\n\n"_s);
   QString title = parts.value(0).trimmed();
   while (title.startsWith(QLatin1Char('#'))) title.remove(0, 1);

@@ -29,11 +29,9 @@ class PartMark : public Pressable {
  protected:
   void paintEvent(QPaintEvent*) override {
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(theme_->color(ink_));
     const double high = underMouse() || hasFocus() ? kBarHeight + 4 : kBarHeight;
-    painter.drawRoundedRect(QRectF(0, (height() - high) / 2, width(), high), high / 2, high / 2);
+    paint_box(painter, QRectF(0, (height() - high) / 2, width(), high), high / 2,
+              theme_->color(ink_));
   }
 
  private:

@@ -8,6 +8,7 @@
 
 #include "gui/paint/icons.h"
 #include "gui/paint/words.h"
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
@@ -66,20 +67,17 @@ int Choosable::heightForWidth(int width) const {
 
 void Choosable::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
   const bool focused = hasFocus() || (underMouse() && isEnabled());
   paint_box(painter, inside_of(this, 1), 8,
             theme_->color(isDown() ? Ink::SelectedTint : ground_of(mark_)),
             QPen(theme_->color(focused ? Ink::Accent : edge_of(mark_)), focused ? 2 : 1));
-  const QColor ink = theme_->color(mark_ == Mark::Other ? Ink::Muted : Ink::Text);
   const double middle = height() / 2.0;
   paint_key(painter, *theme_, {scaled(*theme_, 34), middle}, letter_, theme_->color(Ink::Muted));
   QRectF words = words_area(width());
   words.moveTop(middle - words.height() / 2);
   words.setWidth(words.width() + 1);  // measured to the pixel
-  painter.setPen(ink);
-  painter.setFont(theme_->font(Face::Body));
-  painter.drawText(words, Qt::TextWordWrap, text());
+  paint_text(painter, *theme_, Face::Body, mark_ == Mark::Other ? Ink::Muted : Ink::Text, words,
+             Qt::TextWordWrap, text());
   if (mark_ != Mark::Right && mark_ != Mark::Wrong) return;
   const QPointF sign(width() - scaled(*theme_, 16), middle);
   paint_icon(painter, mark_ == Mark::Right ? Icon::Check : Icon::Cross,

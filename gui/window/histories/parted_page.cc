@@ -23,7 +23,7 @@ PartedPage::PartedPage(Session* session, const Theme* theme, QWidget* parent)
     : QScrollArea(parent),
       theme_(theme),
       page_(new QWidget(this)),
-      sides_(new QBoxLayout(QBoxLayout::LeftToRight, page_)),
+      sides_(new_row(page_, 24, {32, 24, 24, 24})),
       logs_(new PicturePanel(
           session, theme,
           [this](const Session&, const Scene& scene) {
@@ -50,8 +50,6 @@ PartedPage::PartedPage(Session* session, const Theme* theme, QWidget* parent)
 
 void PartedPage::lay_out() {
   logs_->setAccessibleName(phrase("the members' logs, side by side"));
-  sides_->setContentsMargins(32, 24, 24, 24);
-  sides_->setSpacing(24);
   add_all(left_, {logs_, headline_, why_, differing_});
   left_->addStretch(1);
   right_->addStretch(1);

@@ -46,8 +46,7 @@ InsideView::InsideView(Session* session, const Theme* theme, QWidget* parent)
       place_(new QStackedWidget(this)) {
   auto* column = new_column(this);
   column->addWidget(head_);
-  auto* about = new QHBoxLayout;
-  about->setContentsMargins(32, 0, 32, 8);
+  auto* about = new_row(nullptr, 0, {32, 0, 32, 8});
   about->addWidget(legend_, 1);
   about->addWidget(related_, 0, Qt::AlignTop);
   column->addLayout(about);
@@ -55,8 +54,7 @@ InsideView::InsideView(Session* session, const Theme* theme, QWidget* parent)
     const Related* row = related_to(shown_);
     if (row != nullptr) session_->take({.words = {}, .look = row->other});
   });
-  auto* row = new QHBoxLayout;
-  row->setContentsMargins(32, 0, 32, 16);
+  auto* row = new_row(nullptr, 0, {32, 0, 32, 16});
   row->addWidget(place_);
   column->addLayout(row, 1);
 }

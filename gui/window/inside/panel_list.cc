@@ -9,6 +9,7 @@
 #include "gui/paint/words.h"
 #include "gui/pictures/base/part_words.h"
 #include "gui/window/controls/parts.h"
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/inside/inside_panels.h"
 
@@ -43,12 +44,10 @@ void PanelCard::paintEvent(QPaintEvent*) {
   const double pad = scaled(*theme_, kCardPad);
   const double title = font_ruler(theme_->scale()).height(Face::BodyStrong);
   const QRectF inner = QRectF(rect()).adjusted(pad, scaled(*theme_, 8), -pad, 0);
-  painter.setPen(theme_->color(Ink::Text));
-  painter.setFont(theme_->font(Face::BodyStrong));
-  painter.drawText(QRectF(inner.topLeft(), QSizeF(inner.width(), title)), Qt::AlignVCenter, text());
-  painter.setPen(theme_->color(Ink::Muted));
-  painter.setFont(theme_->font(Face::Label));
-  painter.drawText(inner.adjusted(0, title + 2, 0, 0), Qt::TextWordWrap, shows_);
+  paint_text(painter, *theme_, Face::BodyStrong, Ink::Text,
+             QRectF(inner.topLeft(), QSizeF(inner.width(), title)), Qt::AlignVCenter, text());
+  paint_text(painter, *theme_, Face::Label, Ink::Muted, inner.adjusted(0, title + 2, 0, 0),
+             Qt::TextWordWrap, shows_);
 }
 
 PanelList::PanelList(Session* session, const Theme* theme, QWidget* parent)

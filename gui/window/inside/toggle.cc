@@ -3,6 +3,7 @@
 #include <QFontMetricsF>
 #include <QPainter>
 
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
@@ -35,7 +36,6 @@ QSize Toggle::sizeHint() const {
 
 void Toggle::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
   const double high = scaled(*theme_, kHigh);
   const QRectF track(3, (height() - high) / 2, scaled(*theme_, kTrack), high);
   const QColor line = theme_->color(Ink::Muted);
@@ -44,11 +44,10 @@ void Toggle::paintEvent(QPaintEvent*) {
   painter.setBrush(theme_->color(Ink::Card));
   const double x = isChecked() ? track.right() - high / 2 : track.left() + high / 2;
   painter.drawEllipse(square_at({x, track.center().y()}, scaled(*theme_, 16)));
-  painter.setPen(theme_->color(Ink::Text));
-  painter.setFont(theme_->font(Face::BodyMedium));
   const double left = track.right() + scaled(*theme_, kToWords);
-  painter.drawText(QRectF(left, 0, width() - left, height()), Qt::AlignVCenter | Qt::TextSingleLine,
-                   text());
+  paint_text(painter, *theme_, Face::BodyMedium, Ink::Text,
+             QRectF(left, 0, width() - left, height()), Qt::AlignVCenter | Qt::TextSingleLine,
+             text());
   if (!hasFocus()) return;
   paint_box(painter, track.adjusted(-2, -2, 2, 2), high / 2 + 2, Qt::NoBrush,
             QPen(theme_->color(Ink::Accent), 2));

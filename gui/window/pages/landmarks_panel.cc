@@ -74,7 +74,6 @@ void LandmarksPanel::mouseMoveEvent(QMouseEvent* event) {
 }
 
 void LandmarksPanel::mouseReleaseEvent(QMouseEvent* event) {
-  using namespace Qt::Literals::StringLiterals;
   if (dragging_) session().jump(position_under(event));
   dragging_ = false;
 }

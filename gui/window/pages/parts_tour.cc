@@ -8,6 +8,7 @@
 #include <QVBoxLayout>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -92,9 +93,8 @@ void PartsTour::end() {
 void PartsTour::paintEvent(QPaintEvent*) {
   if (parts_.empty()) return;
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(theme_->color(Ink::Accent), 4));
-  painter.drawRoundedRect(frame().adjusted(2, 2, -3, -3), 8, 8);
+  paint_box(painter, frame().adjusted(2, 2, -3, -3), 8, Qt::NoBrush,
+            QPen(theme_->color(Ink::Accent), 4));
   painter.setPen(QPen(theme_->color(Ink::Accent), 2));
   painter.drawRect(card_->geometry().adjusted(-2, -2, 1, 1));
 }

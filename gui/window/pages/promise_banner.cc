@@ -89,9 +89,7 @@ bool PromiseBanner::save(const QString& file, bool shorter) {
   Result<PromiseScript> script = fail(Errc::Budget, "it was stopped");
   session_->work(phrase("The steps that break the promise are written down."),
                  [&](const Patience& patience) {
-                   const sim::Timeline& timeline = session_->timeline();
-                   script = shorter ? shorter_script(timeline, since_, patience)
-                                    : whole_script(timeline, since_, patience);
+                   script = promise_script(session_->timeline(), since_, shorter, patience);
                  });
   const Result<void> written =
       script ? host::write_file(file.toStdString(), script->text) : fail(script.error());

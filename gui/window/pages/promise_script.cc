@@ -41,27 +41,17 @@ Result<hunt::HuntStory> broken_story(const sim::Timeline& timeline, std::size_t 
   return hunt::story_of(trial, patience);
 }
 
-Result<PromiseScript> written(const hunt::HuntStory& story, const Patience& patience) {
-  const Result<std::string> line = beginning_of(story.config);
-  if (!line) return fail(line.error());
-  const hunt::WrittenScript said = hunt::write_script(story, *line, kShorteningBudget, patience);
-  return PromiseScript{.text = said.script, .steps = said.steps};
-}
-
 }  // namespace
 
-Result<PromiseScript> whole_script(const sim::Timeline& timeline, std::size_t until,
-                                   const Patience& patience) {
-  const Result<hunt::HuntStory> story = broken_story(timeline, until, patience);
-  if (!story) return fail(story.error());
-  return written(*story, patience);
-}
-
-Result<PromiseScript> shorter_script(const sim::Timeline& timeline, std::size_t until,
+Result<PromiseScript> promise_script(const sim::Timeline& timeline, std::size_t until, bool shorter,
                                      const Patience& patience) {
-  const Result<hunt::HuntStory> story = broken_story(timeline, until, patience);
+  Result<hunt::HuntStory> story = broken_story(timeline, until, patience);
   if (!story) return fail(story.error());
-  return written(hunt::shrink(*story, kShorteningBudget, patience), patience);
+  if (shorter) story = hunt::shrink(*story, kShorteningBudget, patience);
+  const Result<std::string> line = beginning_of(story->config);
+  if (!line) return fail(line.error());
+  const hunt::WrittenScript said = hunt::write_script(*story, *line, kShorteningBudget, patience);
+  return PromiseScript{.text = said.script, .steps = said.steps};
 }
 
 }  // namespace orrery::gui

@@ -18,11 +18,8 @@ struct PromiseScript {
 };
 
 // Of the current branch, up to a position. Errors: nothing is broken there, or members differ in their defects, which
-// the line `cluster` can't say.
-Result<PromiseScript> whole_script(const sim::Timeline& timeline, std::size_t until,
-                                   const Patience& patience = {});
-// Who stops it has what was left out until then.
-Result<PromiseScript> shorter_script(const sim::Timeline& timeline, std::size_t until,
+// the line `cluster` can't say. Who stops the search for a `shorter` one has what was left out until then.
+Result<PromiseScript> promise_script(const sim::Timeline& timeline, std::size_t until, bool shorter,
                                      const Patience& patience = {});
 
 }  // namespace orrery::gui

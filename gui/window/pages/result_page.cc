@@ -9,6 +9,7 @@
 #include "gui/window/controls/flow.h"
 #include "gui/window/controls/marked_label.h"
 #include "gui/window/controls/save_dialog.h"
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/pages/result_text.h"
 #include "host/files.h"
@@ -35,8 +36,8 @@ class PointsBar : public QWidget {
     if (grade_->points() == 0) return;
     const double share =
         static_cast<double>(grade_->points()) / static_cast<double>(grade_->most());
-    painter.setBrush(theme_->color(Ink::Good));
-    painter.drawRoundedRect(QRectF(0, 0, std::max(10.0, width() * share), height()), 5, 5);
+    paint_box(painter, QRectF(0, 0, std::max(10.0, width() * share), height()), 5,
+              theme_->color(Ink::Good));
   }
 
  private:
@@ -85,11 +86,9 @@ void PartResult::add_reason(std::size_t part, const lab::LostPoint& lost, const 
 void PartResult::paintEvent(QPaintEvent* event) {
   Surface::paintEvent(event);
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
   const QPointF centre(32, 16 + name_->fontMetrics().height() / 2.0);
-  painter.setPen(is_whole_ ? QPen(Qt::NoPen) : QPen(theme_->color(Ink::Bad), 2));
-  painter.setBrush(is_whole_ ? QBrush(theme_->color(Ink::Good)) : QBrush(Qt::NoBrush));
-  painter.drawEllipse(centre, 11, 11);
+  paint_circle(painter, centre, 11, is_whole_ ? QBrush(theme_->color(Ink::Good)) : QBrush(),
+               is_whole_ ? QPen(Qt::NoPen) : QPen(theme_->color(Ink::Bad), 2));
   paint_icon(painter, is_whole_ ? Icon::Check : Icon::Minus, square_at(centre, 13),
              theme_->color(is_whole_ ? Ink::Card : Ink::Bad), 2);
 }
@@ -136,9 +135,7 @@ void ResultPage::lay_out() {
   column_->addLayout(cards_);
   column_->addSpacing(16);
   auto* foot = new Flow(nullptr, 16, 8);
-  foot->addWidget(again_);
-  foot->addWidget(next_);
-  foot->addWidget(save_);
+  add_all(foot, {again_, next_, save_});
   column_->addLayout(foot);
   column_->addWidget(note_);
   column_->addStretch();
@@ -151,8 +148,7 @@ void ResultPage::look() {
   headline_->setText(phrase("Checking what you did"));
   discard_all(parts_);
   const auto grade = session_->grade_lab();
-  if (grade) show_grade(*grade);
-  if (!grade) show_grade({});
+  show_grade(grade.value_or(lab::Grade()));
   if (!grade) headline_->setText(q(grade.error().detail));
   show_code(lab);
 }

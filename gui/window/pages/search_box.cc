@@ -155,7 +155,6 @@ void SearchBox::mousePressEvent(QMouseEvent*) {
 
 void SearchBox::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
   const bool typing = line_->hasFocus();
   paint_box(painter, QRectF(rect()).adjusted(1, 0.5, -1, -0.5), 8, theme_->color(Ink::Page),
             QPen(theme_->color(typing ? Ink::Accent : Ink::Line), typing ? 2 : 1));

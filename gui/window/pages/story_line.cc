@@ -6,6 +6,7 @@
 #include "gui/paint/words.h"
 #include "gui/pictures/facts/describe.h"
 #include "gui/window/controls/parts.h"
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/panels/freshener.h"
 
@@ -159,10 +160,7 @@ void StoryLine::show_smaller() {
 void StoryLine::paint_sign(QPainter& painter) const {
   const double size = scaled(*theme_, kSign);
   const QPointF centre(kSide + size / 2, height() / 2.0);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(Qt::NoPen);
-  painter.setBrush(theme_->color(sign_of(tone_).ground));
-  painter.drawEllipse(centre, size / 2, size / 2);
+  paint_circle(painter, centre, size / 2, theme_->color(sign_of(tone_).ground));
   paint_icon(painter, sign_of(tone_).icon, square_at(centre, size / 2),
              theme_->color(sign_of(tone_).ink), 2.2);
 }

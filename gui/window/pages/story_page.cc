@@ -55,9 +55,7 @@ StoryPage::StoryPage(Session* session, const Theme* theme, QWidget* parent)
   row->addWidget(place_, 1);
   row->addWidget(why_);
   column->addLayout(row, 1);
-  column->addWidget(line_);
-  column->addWidget(landmarks_);
-  column->addWidget(bar_);
+  add_all(column, {line_, landmarks_, bar_});
   connect(bar_, &InsideBar::asked, this, &StoryPage::on_inside_asked);
   const auto offer = [this] { bar_->show_for(!session_->world().config().program.empty()); };
   connect(session, &Session::cursor_moved, this, offer);

@@ -6,6 +6,7 @@
 #include <QScrollArea>
 
 #include "gui/paint/words.h"
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
@@ -53,9 +54,8 @@ void CauseRow::paintEvent(QPaintEvent*) {
   painter.setPen(QPen(theme_->color(Ink::Accent), hasFocus() ? 3 : 1.5));
   painter.setBrush(theme_->color(is_here_ ? Ink::Accent : Ink::Card));
   painter.drawEllipse(circle);
-  painter.setPen(theme_->color(is_here_ ? Ink::OnAccent : Ink::Accent));
-  painter.setFont(theme_->font(Face::LabelStrong));
-  painter.drawText(circle, Qt::AlignCenter, number_);
+  paint_text(painter, *theme_, Face::LabelStrong, is_here_ ? Ink::OnAccent : Ink::Accent, circle,
+             Qt::AlignCenter, number_);
 }
 
 WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
@@ -66,8 +66,7 @@ WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
       what_if_title_(new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("What if?"))),
       list_(new_column(nullptr, 2)),
       others_(new_column(nullptr, 6)) {
-  auto* head = new QHBoxLayout;
-  head->setContentsMargins(16, 0, 12, 0);
+  auto* head = new_row(nullptr, 0, {16, 0, 12, 0});
   auto* title = new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("Why?"));
   auto* close = new Button(theme, Button::Kind::Link, Icon::None, phrase("Close"), this);
   head->addWidget(title, 1);

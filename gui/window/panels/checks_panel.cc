@@ -5,6 +5,7 @@
 
 #include "gui/paint/icons.h"
 #include "gui/paint/words.h"
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/type.h"
 #include "gui/window/panels/freshener.h"
 #include "gui/window/panels/rows.h"
@@ -48,9 +49,7 @@ class LightDelegate : public RowDelegate {
       paint_icon(*painter, Icon::Plus, square_at(centre, size * 0.8), theme().color(Ink::Accent));
     } else {
       const LightLook look = look_of(static_cast<CheckLight::State>(state.toInt()));
-      painter->setPen(Qt::NoPen);
-      painter->setBrush(theme().color(look.fill));
-      painter->drawEllipse(centre, size / 2, size / 2);
+      paint_circle(*painter, centre, size / 2, theme().color(look.fill));
       paint_icon(*painter, look.icon, square_at(centre, size * 0.62), theme().color(Ink::Card),
                  scaled(theme(), 2));
     }

@@ -4,6 +4,7 @@
 #include <QPainter>
 
 #include "gui/paint/shaped_words.h"
+#include "gui/window/controls/surface.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -52,11 +53,9 @@ void RowTree::drawRow(QPainter* painter, const QStyleOptionViewItem& option,
   const QVariant ground = index.siblingAtColumn(0).data(Qt::BackgroundRole);
   if (is_chosen || ground.isValid()) {
     painter->save();
-    painter->setRenderHint(QPainter::Antialiasing);
-    const QColor tint = theme_->color(Ink::SelectedTint);
-    painter->setPen(is_chosen ? QPen(theme_->color(Ink::Accent), 1) : QPen(Qt::NoPen));
-    painter->setBrush(is_chosen ? tint : ground.value<QColor>());
-    painter->drawRoundedRect(QRectF(option.rect).adjusted(4.5, 1.5, -4.5, -1.5), 5, 5);
+    paint_box(*painter, QRectF(option.rect).adjusted(4.5, 1.5, -4.5, -1.5), 5,
+              is_chosen ? theme_->color(Ink::SelectedTint) : ground.value<QColor>(),
+              is_chosen ? QPen(theme_->color(Ink::Accent), 1) : QPen(Qt::NoPen));
     painter->restore();
   }
   QTreeView::drawRow(painter, option, index);

@@ -12,6 +12,7 @@
 #include "gui/paint/icons.h"
 #include "gui/paint/words.h"
 #include "gui/window/controls/label.h"
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -33,10 +34,8 @@ QSizeF wrapped(const Theme& theme, Face face, const QString& words, double width
 
 void paint_disc(QPainter& painter, const Theme& theme, Icon icon, double middle, bool first) {
   const QPointF centre(scaled(theme, 44), middle);
-  const double radius = scaled(theme, 22);
-  painter.setPen(Qt::NoPen);
-  painter.setBrush(theme.color(first ? Ink::OnAccent : Ink::SelectedTint));
-  painter.drawEllipse(centre, radius, radius);
+  paint_circle(painter, centre, scaled(theme, 22),
+               theme.color(first ? Ink::OnAccent : Ink::SelectedTint));
   paint_icon(painter, icon, square_at(centre, scaled(theme, 18)), theme.color(Ink::Accent));
 }
 
@@ -112,12 +111,10 @@ void Invitation::paintEvent(QPaintEvent*) {
   const double wide = width() - left - scaled(*theme_, 14);
   const double title = wrapped(*theme_, Face::Name, text(), wide).height();
   const double top = (height() - words_size(width()).height()) / 2;
-  painter.setPen(theme_->color(first_ ? Ink::OnAccent : Ink::Text));
-  painter.setFont(theme_->font(Face::Name));
-  painter.drawText(QRectF(left, top, wide, title + 2), Qt::TextWordWrap, text());
-  painter.setPen(theme_->color(first_ ? Ink::OnAccent : Ink::Muted));
-  painter.setFont(theme_->font(Face::Body));
-  painter.drawText(QRectF(left, top + title + 4, wide, height()), Qt::TextWordWrap, more_);
+  paint_text(painter, *theme_, Face::Name, first_ ? Ink::OnAccent : Ink::Text,
+             QRectF(left, top, wide, title + 2), Qt::TextWordWrap, text());
+  paint_text(painter, *theme_, Face::Body, first_ ? Ink::OnAccent : Ink::Muted,
+             QRectF(left, top + title + 4, wide, height()), Qt::TextWordWrap, more_);
 }
 
 // -- RecentCard
@@ -159,7 +156,6 @@ void RecentCard::show_files(const QStringList& files) {
 void RecentCard::paintEvent(QPaintEvent* event) {
   Surface::paintEvent(event);
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
   paint_disc(painter, *theme_, Icon::Clock, height() / 2.0, false);
 }
 
@@ -207,26 +203,23 @@ void LabCard::paintEvent(QPaintEvent*) {
   const double top = scaled(*theme_, 4);
   const double room = width() - left - kLabSide;
   const double line = font_ruler(theme_->scale()).height(Face::Body);
-  painter.setPen(theme_->color(Ink::Accent));
-  painter.setFont(theme_->font(Face::BodyStrong));
-  painter.drawText(QRectF(0, top, left - scaled(*theme_, 8), line), Qt::AlignRight,
-                   QString::number(words_.number));
-  painter.setPen(theme_->color(Ink::Text));
-  painter.setFont(theme_->font(Face::Body));
-  painter.drawText(QRectF(left, top, room, height()), Qt::TextWordWrap, words_.name);
+  paint_text(painter, *theme_, Face::BodyStrong, Ink::Accent,
+             QRectF(0, top, left - scaled(*theme_, 8), line), Qt::AlignRight,
+             QString::number(words_.number));
+  paint_text(painter, *theme_, Face::Body, Ink::Text, QRectF(left, top, room, height()),
+             Qt::TextWordWrap, words_.name);
   paint_parts(painter, QRectF(left, height() - scaled(*theme_, 9), room, scaled(*theme_, 4)));
 }
 
 void LabCard::paint_parts(QPainter& painter, const QRectF& room) const {
   const double gap = 4;
   const double wide = scaled(*theme_, 20);
-  painter.setRenderHint(QPainter::Antialiasing);
   for (std::size_t i = 0; i < words_.parts; ++i) {
     const bool done = i < words_.done;
-    painter.setPen(QPen(theme_->color(done ? Ink::Good : Ink::Wire), 1));
-    painter.setBrush(theme_->color(done ? Ink::Good : Ink::Faint));
     const double x = room.left() + static_cast<double>(i) * (wide + gap);
-    painter.drawRoundedRect(QRectF(x, room.top(), wide, room.height()), 2, 2);
+    paint_box(painter, QRectF(x, room.top(), wide, room.height()), 2,
+              theme_->color(done ? Ink::Good : Ink::Faint),
+              QPen(theme_->color(done ? Ink::Good : Ink::Wire), 1));
   }
 }
 

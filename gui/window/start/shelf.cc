@@ -43,9 +43,8 @@ int minutes_of(const QString& text) {
 }
 
 ShelfLab read_shelf_lab(const lab::Lab& lab) {
-  const auto text = host::read_file(lab.text());
   const QString folder = q(lab.folder).section(u'/', -1);
-  const OpenLab head = lab_head(folder, text ? q(*text) : QString());
+  const OpenLab head = lab_head(folder, q(host::read_file(lab.text()).value_or("")));
   return {.path = q(lab.folder),
           .folder = folder,
           .name = with_capital(head.name),

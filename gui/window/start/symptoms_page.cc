@@ -8,6 +8,7 @@
 
 #include "gui/paint/icons.h"
 #include "gui/paint/words.h"
+#include "gui/window/controls/strokes.h"
 #include "gui/window/controls/type.h"
 
 namespace orrery::gui {
@@ -64,19 +65,16 @@ void AnswerCard::paintEvent(QPaintEvent*) {
   if (isChecked() || is_marked()) {
     paint_frame(painter, isChecked() ? Ink::SelectedTint : Ink::Card);
   }
-  painter.setRenderHint(QPainter::Antialiasing);
   const QPointF centre(scaled(*theme_, 17), height() / 2.0);
   const double radius = scaled(*theme_, 7);
-  painter.setPen(QPen(theme_->color(isChecked() ? Ink::Accent : Ink::Muted), 1.5));
-  painter.setBrush(isChecked() ? QBrush(theme_->color(Ink::Accent)) : QBrush(Qt::NoBrush));
-  painter.drawEllipse(centre, radius, radius);
+  paint_circle(painter, centre, radius, isChecked() ? QBrush(theme_->color(Ink::Accent)) : QBrush(),
+               QPen(theme_->color(isChecked() ? Ink::Accent : Ink::Muted), 1.5));
   if (isChecked()) {
     paint_icon(painter, Icon::Check, square_at(centre, radius * 1.2), theme_->color(Ink::OnAccent),
                2);
   }
-  painter.setPen(theme_->color(Ink::Text));
-  painter.setFont(theme_->font(Face::Body));
-  painter.drawText(words_area(width()), Qt::TextWordWrap, text());
+  paint_text(painter, *theme_, Face::Body, Ink::Text, words_area(width()), Qt::TextWordWrap,
+             text());
 }
 
 // -- DefectCard

@@ -79,13 +79,14 @@ TEST(LongWork, AShorterScriptIsLookedForInSlices) {
     ASSERT_TRUE(session.execute(QString::fromLatin1(line))) << line;
   }
   Waiter waiter;
-  const auto script = shorter_script(session.timeline(), session.position(), waiter.patience());
+  const auto script =
+      promise_script(session.timeline(), session.position(), true, waiter.patience());
   ASSERT_TRUE(script) << script.error().detail;
   EXPECT_GT(waiter.asked, 1'000U);
 
   // Who goes early gets what was found until then.
   Waiter hasty{.until = session.position() * 2 + 500};
-  const auto some = shorter_script(session.timeline(), session.position(), hasty.patience());
+  const auto some = promise_script(session.timeline(), session.position(), true, hasty.patience());
   ASSERT_TRUE(some) << some.error().detail;
   EXPECT_LE(some->steps, session.position());
   EXPECT_LT(hasty.asked, waiter.asked);

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/words/pieces.h"
 #include "gui/pictures/base/wrap.h"
 
 namespace orrery::pictures {

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/blob.h"
 #include "base/containers/choice.h"
 #include "base/result.h"
 #include "client/print_style.h"

@@ -53,10 +53,6 @@ std::string_view behind_last(std::string_view words, std::string_view sign) {
   return at == std::string_view::npos ? words : words.substr(at + sign.size());
 }
 
-std::string_view trimmed(std::string_view words) {
-  return orrery::trimmed(words);
-}
-
 std::vector<std::string> single_words(std::string_view words) {
   const std::vector<std::string_view> all = words_in(words);
   return {all.begin(), all.end()};

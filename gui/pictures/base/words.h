@@ -21,8 +21,6 @@ std::string cut_words(std::string_view words, std::size_t most);
 std::string_view until(std::string_view words, std::string_view sign);
 // What stands behind the last one, or all.
 std::string_view behind_last(std::string_view words, std::string_view sign);
-// Without blanks and line ends around it.
-std::string_view trimmed(std::string_view words);
 // What stands between blanks.
 std::vector<std::string> single_words(std::string_view words);
 // Whatever the letters' case.

@@ -1,5 +1,6 @@
 #include "gui/pictures/base/wrap.h"
 
+#include "base/words/pieces.h"
 #include "gui/pictures/base/words.h"
 
 namespace orrery::pictures {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/words/pieces.h"
 #include "console/show/describe.h"
 #include "datadir/payload.h"
 #include "datadir/records.h"
@@ -129,11 +130,9 @@ RecordWords record_words(const walpb::Record& record, const server::ClusterPlan&
     case walpb::RecordType::State: return state_record(record, plan);
     case walpb::RecordType::Snapshot: return snapshot_record(record);
     case walpb::RecordType::Crc:
-      return {.type = "crc",
-              .says = "the chain of the segment before ends in this"};
+      return {.type = "crc", .says = "the chain of the segment before ends in this"};
     case walpb::RecordType::Metadata:
-      return {.type = "metadata",
-              .says = members_of(datadir::describe(record))};
+      return {.type = "metadata", .says = members_of(datadir::describe(record))};
   }
   return {};
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/words/pieces.h"
 #include "datadir/records.h"
 #include "datadir/rows.h"
 #include "gui/pictures/facts/disk_rows.h"

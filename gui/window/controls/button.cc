@@ -23,8 +23,7 @@ double height_of(Button::Kind kind) {
     case Button::Kind::Link: return 24;
     case Button::Kind::Plain:
     case Button::Kind::Primary:
-    case Button::Kind::Dim:
-    case Button::Kind::Quiet: return 36;
+    case Button::Kind::Dim: return 36;
   }
   return 36;
 }
@@ -167,7 +166,6 @@ Button::Colors Button::colors() const {
   Colors out{color(Ink::Card), color(Ink::Line), color(Ink::Text)};
   if (kind_ == Kind::Primary) out = {color(Ink::Accent), QColor(), color(Ink::OnAccent)};
   if (kind_ == Kind::Dim) out.ink = color(Ink::Muted);
-  if (kind_ == Kind::Quiet) out = {QColor(), QColor(), color(Ink::Text)};
   if (kind_ == Kind::Link) out = {QColor(), QColor(), color(Ink::Accent)};
   if (kind_ == Kind::Part && !isChecked()) out = {QColor(), QColor(), color(Ink::Muted)};
   if (kind_ == Kind::Chip && isChecked()) {
@@ -190,7 +188,7 @@ void Button::paintEvent(QPaintEvent*) {
   paint_box(painter, all, corner, shown.fill.isValid() ? QBrush(shown.fill) : QBrush(Qt::NoBrush),
             shown.edge.isValid() ? QPen(shown.edge, 1) : QPen(Qt::NoPen));
   const double margin = scaled(*theme_, margin_of(kind_));
-  const bool at_left = !key_.isEmpty() || kind_ == Kind::Quiet || wraps();
+  const bool at_left = !key_.isEmpty() || wraps();
   const double left = at_left ? margin : (width() - words_width()) / 2;
   paint_words(painter, shown, left);
   if (!key_.isEmpty()) {

@@ -31,7 +31,7 @@ class Button : public Pressable {
  public:
   // Primary: the one to press next. Dim: it can be pressed, but something else comes first. Chip: small, one of a row.
   // Link: words alone. Part: of a switch.
-  enum class Kind : std::uint8_t { Plain, Primary, Dim, Quiet, Link, Chip, Part };
+  enum class Kind : std::uint8_t { Plain, Primary, Dim, Link, Chip, Part };
 
   Button(const Theme* theme, Kind kind, Icon icon, const QString& words, QWidget* parent);
 

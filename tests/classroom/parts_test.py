@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import ssl
 import subprocess
 import sys
@@ -19,6 +20,7 @@ except ImportError:
     print("left out: python3-aiohttp is not installed")
     sys.exit(77)
 from limits import Account, Limits, seconds_used
+from places import usual_site
 from results import as_text
 from rfb import GREETING, ClientMessages, NotRfb, is_too_large
 from roster import Roster, Trouble, plain_name
@@ -216,6 +218,10 @@ class Limited(unittest.TestCase):
             busy.wait()
 
 
+@unittest.skipUnless(
+    usual_site() or shutil.which("Xvnc"),
+    "a class needs the page (./labs/page) or tigervnc-standalone-server",
+)
 class CommandLine(unittest.TestCase):
     def test_nobody_else_gets_in_unless_told(self):
         host, _ = start.address_of(start.arguments([]).listen)

@@ -152,6 +152,7 @@ void Session::answer_lab_in_words(const QString& words) {
 void Session::note_answer(const std::string& words) {
   if (lesson_->crank == Crank::Reader && !lab_.shows_way) {
     lesson_->record.add(lab::answer_line(*lab_.question, words));
+    if (lesson_->course.parts()[lab_.at].asks) lesson_->course.answer(words);
   }
   Q_EMIT lab_changed();
 }
@@ -262,7 +263,7 @@ void Session::look_at_task() {
   TaskState now = *lab_.task;
   lab::Course& course = lesson_->course;
   const lab::Part& part = course.parts()[lab_.at];
-  if (part.goals.empty() && part.trials.empty()) {
+  if (part.goals.empty() && part.trials.empty() && !part.asks) {
     now.state = TaskState::State::Free;
   } else if (course.is_reached()) {
     now.state = TaskState::State::Done;

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include <QFile>
+#include <QLineEdit>
 #include <QScrollBar>
 #include <QTemporaryDir>
 #include <QtTest>
@@ -172,6 +173,42 @@ TEST(GuideOfALab, ADeedProvesWhatWasAskedBeforeIt) {
   EXPECT_TRUE(is_seen(&guide.verdict()));
   EXPECT_TRUE(guide.verdict().words().startsWith(u"You expected B. It is A"_s))
       << guide.verdict().words().toStdString();
+}
+
+// As in the terminal and the page.
+TEST(GuideOfALab, AQuestionBelowItsTaskIsPartOfIt) {
+  Student hands(R"(cluster 3 --seed 1 --as v3.6.0
+settle
+task Write b = 2.
+ask Which revision will it get?
+- 1
++ 2
+
+put b 2
+goal any m: m.value("b") == "2"
+)");
+  hands.go_on_to_task();
+  EXPECT_EQ(hands.lab().task->state, TaskState::State::Open);
+  hands.put(u"b 2"_s);
+  EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
+}
+
+TEST(GuideOfALab, ATaskThatOnlyAsksIsDoneByItsAnswer) {
+  Student hands;
+  hands.open_lab("06-power-cut");
+  hands.session().begin_part(1);
+  Hands::settle();
+  hands.go_on_to_question();
+  hands.press(Qt::Key_Space);
+  Hands::settle();
+  auto* const field = hands.guide().question()->findChild<QLineEdit*>();
+  ASSERT_TRUE(field != nullptr && field->isVisible());
+  field->setFocus();
+  QTest::keyClicks(field, u"1-2"_s);
+  hands.press(Qt::Key_Return);
+  ASSERT_TRUE(hands.lab().task);
+  EXPECT_TRUE(is_seen(&hands.guide().verdict())) << "done is not the same as right";
+  EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
 }
 
 TEST(GuideOfALab, BeginsAPartAgainAndShowsOneWay) {

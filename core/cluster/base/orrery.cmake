@@ -62,19 +62,23 @@ function(orrery_unity target)
   endif()
 endfunction()
 
-# In a user's first build all units have the same flags, so the libraries' headers are read once for all of them: a second
-# less for each. Developers have ccache instead, which keeps no unit that is compiled so.
+# In a user's first build all units have the same flags, so common headers are read once for all of them: the standard
+# library's with proto, and the world's with check for those that stand on a world. One to two seconds less for each unit.
+# Developers have ccache instead, which keeps no unit that is compiled so.
 function(orrery_precompiled target)
-  if(ORRERY_FAST OR NOT ORRERY_UNITY)
+  set(standard <algorithm> <array> <charconv> <chrono> <functional> <map> <memory> <optional> <set> <span> <string> <variant>
+    <vector> <fmt/core.h> <tl/expected.hpp>)
+  if(ORRERY_FAST OR NOT ORRERY_UNITY OR target STREQUAL orrery_base)
     return()
+  elseif(target STREQUAL orrery_proto)
+    target_precompile_headers(${target} PRIVATE ${standard})
+  elseif(target STREQUAL orrery_check)
+    target_precompile_headers(${target} PRIVATE ${standard} ${PROJECT_SOURCE_DIR}/core/world/sim/timeline.h)
+  elseif(target MATCHES "^orrery_(story|console|programs|door|door_net|etcd|hunt|lab|cli|pictures)$")
+    target_precompile_headers(${target} REUSE_FROM orrery_check)
+  else()
+    target_precompile_headers(${target} REUSE_FROM orrery_proto)
   endif()
-  if(NOT target STREQUAL orrery_base)
-    target_precompile_headers(${target} REUSE_FROM orrery_base)
-    return()
-  endif()
-  target_precompile_headers(${target} PRIVATE
-    <algorithm> <array> <charconv> <chrono> <functional> <map> <memory> <optional> <set> <span> <string> <variant> <vector>
-    <fmt/core.h> <tl/expected.hpp>)
 endfunction()
 
 # Functions that students write: each source is an object of its own in its library, so that the linker takes a student's

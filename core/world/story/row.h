@@ -100,6 +100,7 @@ std::vector<Spoken> spoken_of(const StepScene& scene);
 
 // The tables, each beside its finders.
 using RowTable = std::span<const Row>;
+// NOLINTBEGIN(readability-identifier-naming): constants, though defined elsewhere
 extern const RowTable kStops, kActs;                         // see/acts.cc
 extern const RowTable kLinkActs;                             // see/links.cc
 extern const RowTable kMemberArrivals;                       // see/arrivals.cc
@@ -111,6 +112,7 @@ extern const RowTable kWatchOutcomes;                        // see/watches.cc
 extern const RowTable kLogWork;                              // see/log_work.cc
 extern const RowTable kOtherWork;                            // see/work.cc
 extern const RowTable kPrograms;                             // see/programs.cc
+// NOLINTEND(readability-identifier-naming)
 
 // What became true; from the top, the first that fits speaks.
 inline constexpr std::array kOutcomeTables{&kStops,       &kElectionOutcomes, &kClientOutcomes,

@@ -45,7 +45,7 @@ void relocate(void* from, std::size_t n, void* to) {
       const std::size_t i = last_first ? n - 1 - done : done;
       Item& item = static_cast<Item*>(from)[i];
       ::new (static_cast<Item*>(to) + i) Item(std::move(item));
-      item.~Item();
+      item.~Item();  // NOLINT(bugprone-use-after-move): this ends it
     }
   }
 }

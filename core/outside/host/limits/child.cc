@@ -11,6 +11,7 @@ namespace orrery::host {
 Result<Child> Child::start(const std::vector<std::string>& words,
                            const std::function<bool()>& prepare) {
   std::vector<char*> arguments;
+  arguments.reserve(words.size() + 1);
   for (const std::string& word : words) arguments.push_back(const_cast<char*>(word.c_str()));
   arguments.push_back(nullptr);
   const pid_t process = ::fork();

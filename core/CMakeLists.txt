@@ -1,14 +1,19 @@
-# One library a folder, in the order in which includes may point: up this list only. A floor sees itself and those above it.
+# One library per folder, in dependency order: a folder may include only the folders before it in this list.
 set(folders
-  cluster/base cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
-  cluster/lease cluster/auth cluster/legacy cluster/server
-  world/client world/model world/sim world/check world/story
-  language/lang language/etcdctl language/console
-  outside/host outside/programs outside/door outside/etcd
-  school/hunt school/lab
+  base
+  cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
+  cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
+  tools/raft_script tools/diagnose
+  sim/client sim/model sim tools/linearizability sim/invariants sim/narration tools/export
+  script/language script/etcdctl script/console
+  platform tools/node_runner net net/etcd
+  tools/fuzz tools/importer tools/anonymize tools/bug_catalog
+  course
   cli)
 if(ORRERY_PAGE)
-  list(FILTER folders EXCLUDE REGEX "^(outside|school|cli)")
+  # The web app has no operating system below it, so it takes only the folders up to the console.
+  list(FIND folders platform first_native)
+  list(SUBLIST folders 0 ${first_native} folders)
 endif()
 foreach(folder IN LISTS folders)
   add_subdirectory(${folder})

@@ -2,8 +2,14 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
-foreach(folder base proto raft disk wal backend mvcc datadir watch lease auth legacy server client model sim check story etcdctl lang console host hunt lab grade door etcd cli golden programs stock fuzz tidy bench pictures gui classroom)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-    add_subdirectory(${folder})
-  endif()
+set(folders
+  base
+  cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
+  cluster/lease cluster/auth cluster/v2watch cluster/server
+  sim/client sim/model sim sim/invariants sim/narration
+  script/etcdctl script/language script/console
+  platform tools/fuzz tools/node_runner course course/function_grader net net/etcd cli
+  golden stock fuzz tidy bench gui/scene gui classroom)
+foreach(folder IN LISTS folders)
+  add_subdirectory(${folder})
 endforeach()

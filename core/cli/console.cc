@@ -4,12 +4,12 @@
 
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/conversation.h"
+#include "cli/repl.h"
 #include "cli/print.h"
-#include "cli/scenes.h"
-#include "console/show/world_terms.h"
-#include "lab/labs.h"
-#include "lang/parser.h"
+#include "cli/terminal_output.h"
+#include "script/console/show/world_terms.h"
+#include "course/lab_catalog.h"
+#include "script/language/parser.h"
 
 namespace orrery::cli {
 

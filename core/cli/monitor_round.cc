@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "cli/print.h"
-#include "etcdctl/text_table.h"
+#include "script/etcdctl/text_table.h"
 
 namespace orrery::cli {
 

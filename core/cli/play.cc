@@ -1,16 +1,16 @@
 // orrery play: a script or a lab, told on a terminal, printed into a pipe, or as JSON lines.
-#include "lab/play.h"
+#include "course/script_player.h"
 
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "cli/scenes.h"
-#include "host/files.h"
-#include "host/terminal.h"
-#include "lab/labs.h"
-#include "lab/narration.h"
-#include "story/words.h"
+#include "cli/terminal_output.h"
+#include "platform/files.h"
+#include "platform/terminal.h"
+#include "course/lab_catalog.h"
+#include "course/scene_output.h"
+#include "sim/narration/naming.h"
 
 namespace orrery::cli {
 

@@ -1,8 +1,8 @@
-// Printing, in the words that the commands use: host/print.h has the functions.
+// Printing, in the words that the commands use: platform/print.h has the functions.
 //   used by: the commands    uses: host (print.h)
 #pragma once
 
-#include "host/print.h"
+#include "platform/print.h"
 
 namespace orrery::cli {
 

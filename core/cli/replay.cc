@@ -3,11 +3,11 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "console/ledger.h"
-#include "host/files.h"
-#include "lab/narration.h"
-#include "lab/session.h"
-#include "raft/script/script.h"
+#include "script/console/violation_log.h"
+#include "platform/files.h"
+#include "course/scene_output.h"
+#include "course/file_session.h"
+#include "tools/raft_script/script.h"
 
 namespace orrery::cli {
 

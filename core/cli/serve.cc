@@ -1,16 +1,16 @@
 #include "cli/serve.h"
 
 #include "base/text.h"
-#include "cli/conversation.h"
+#include "cli/repl.h"
 #include "cli/print.h"
-#include "cli/scenes.h"
-#include "door/world/live_server.h"
-#include "etcd/serving/auth_token.h"
-#include "etcd/serving/live_console.h"
-#include "etcd/serving/release_flag.h"
-#include "etcd/serving/server_process.h"
-#include "host/files.h"
-#include "host/terminal.h"
+#include "cli/terminal_output.h"
+#include "net/server/live_server.h"
+#include "net/etcd/serving/auth_token.h"
+#include "net/etcd/serving/live_console.h"
+#include "net/etcd/serving/release_flag.h"
+#include "net/etcd/serving/server_process.h"
+#include "platform/files.h"
+#include "platform/terminal.h"
 
 namespace orrery::cli {
 

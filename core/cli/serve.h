@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "door/tls/tls_terminator.h"
-#include "etcd/serving/grpc_flags.h"
+#include "net/tls/tls_terminator.h"
+#include "net/etcd/serving/grpc_flags.h"
 
 namespace orrery::cli {
 

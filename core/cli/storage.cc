@@ -5,9 +5,9 @@
 #include "datadir/dump.h"
 #include "datadir/restore.h"
 #include "datadir/snapshot_file.h"
-#include "host/data_dir.h"
-#include "host/files.h"
-#include "host/found/unpack.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
+#include "platform/archive/unpack.h"
 
 namespace orrery::cli {
 namespace {

@@ -1,13 +1,13 @@
 // orrery sweep: a script's run, crashed after each of its steps.
-#include "lab/sweep.h"
+#include "course/crash_sweep.h"
 
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "host/terminal.h"
-#include "lab/labs.h"
-#include "lab/play.h"
+#include "platform/terminal.h"
+#include "course/lab_catalog.h"
+#include "course/script_player.h"
 
 namespace orrery::cli {
 namespace {

@@ -1,12 +1,11 @@
 enable_language(C)
 
 # The core as a module for browsers: docs/page.md says what it can be asked.
-set(lab ${PROJECT_SOURCE_DIR}/core/school/lab)
+set(lab ${PROJECT_SOURCE_DIR}/core/course)
 add_library(orrery_page_lab STATIC
-  ${lab}/course.cc ${lab}/grade.cc ${lab}/labs.cc ${lab}/limits.cc ${lab}/narration.cc ${lab}/play.cc
-  ${lab}/record.cc ${lab}/record_text.cc ${lab}/session.cc ${lab}/trials.cc ${lab}/variation.cc
-  ${lab}/found/written_script.cc ${lab}/points/asked.cc ${lab}/points/reasons.cc ${lab}/points/wishes.cc)
-target_include_directories(orrery_page_lab PUBLIC ${PROJECT_SOURCE_DIR}/core/school ${PROJECT_SOURCE_DIR}/core/outside)
+  ${lab}/lab_progress.cc ${lab}/grade.cc ${lab}/lab_catalog.cc ${lab}/task_limits.cc ${lab}/scene_output.cc ${lab}/script_player.cc
+  ${lab}/lab_record.cc ${lab}/lab_record_format.cc ${lab}/file_session.cc ${lab}/student_invariants.cc ${lab}/student_variant.cc
+  ${lab}/../tools/importer/run_to_script.cc ${lab}/scoring/question_scores.cc ${lab}/scoring/unmet_goals.cc ${lab}/scoring/goal_text.cc)
 target_link_libraries(orrery_page_lab PUBLIC orrery_console PRIVATE orrery_warnings)
 orrery_unity(orrery_page_lab)
 
@@ -26,10 +25,10 @@ target_compile_definitions(orrery_exceptions PRIVATE NDEBUG _LIBCPP_BUILDING_LIB
   _LIBUNWIND_HIDE_SYMBOLS)
 target_include_directories(orrery_exceptions PRIVATE ${abi}/include ${ORRERY_LLVM}/libunwind/include ${ORRERY_LLVM}/libcxx/src)
 
-add_executable(orrery-page core/browser_ruler.cc core/exports.cc core/facts.cc core/lesson.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
-  core/visit.cc core/without_host.cc ../session/reading.cc)
+add_executable(orrery-page core/browser_text_measurer.cc core/exports.cc core/queries.cc core/lesson.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
+  core/page_session.cc core/platform_stubs.cc ../session/status_text.cc)
 set_target_properties(orrery-page PROPERTIES OUTPUT_NAME orrery SUFFIX .wasm)
 orrery_unity(orrery-page)
 target_include_directories(orrery-page PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(orrery-page PRIVATE orrery_pictures orrery_page_lab orrery_story orrery_exceptions orrery_warnings)
+target_link_libraries(orrery-page PRIVATE orrery_scene orrery_page_lab orrery_narration orrery_exceptions orrery_warnings)
 target_link_options(orrery-page PRIVATE -mexec-model=reactor -Wl,--gc-sections,--strip-all,-z,stack-size=8388608)

@@ -4,9 +4,9 @@
 
 #include <QRegularExpression>
 
-#include "gui/paint/words.h"
-#include "host/files.h"
-#include "lang/text/encoding.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "platform/files.h"
+#include "script/language/text/encoding.h"
 
 namespace orrery::gui {
 namespace {

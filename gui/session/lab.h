@@ -14,9 +14,9 @@
 #include <QStringList>
 
 #include "base/result.h"
-#include "gui/session/reading.h"
-#include "lab/labs.h"
-#include "lang/command.h"
+#include "gui/session/status_text.h"
+#include "course/lab_catalog.h"
+#include "script/language/command.h"
 
 namespace orrery::gui {
 

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "gui/session/lab.h"
-#include "lab/course.h"
-#include "lab/grade.h"
-#include "lab/record.h"
+#include "course/lab_progress.h"
+#include "course/grade.h"
+#include "course/lab_record.h"
 
 namespace orrery::gui {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "gui/paint/words.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 

@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "base/text.h"
-#include "gui/paint/words.h"
-#include "gui/pictures/facts/claim_lights.h"
-#include "gui/pictures/facts/describe.h"
-#include "gui/pictures/facts/inspect.h"
-#include "gui/pictures/facts/origin.h"
-#include "lang/parser.h"
-#include "sim/walk.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/queries/invariant_status.h"
+#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/inspect.h"
+#include "gui/scene/queries/origin.h"
+#include "script/language/parser.h"
+#include "sim/replay.h"
 
 namespace orrery::gui {
 namespace {

@@ -1,6 +1,6 @@
 // Session: one run of the debugger: its timeline, its cursor, what is selected, what was said.
 //   used by: every view (reads), the main window (acts)    uses: lab (executes lines), sim (Timeline), lab.h,
-//            reading.h
+//            status_text.h
 //   ideas:   every act is a line of the command language, whoever causes it; execute() is the only door. Views read
 //            world() and base() and are told by signals that carry no data: they look for themselves. What a
 //            view may ask often (why, checks, owners of steps) is computed once per cursor position, when first asked.
@@ -20,20 +20,20 @@
 #include <QString>
 #include <QStringList>
 
-#include "base/waiting/patience.h"
-#include "gui/paint/theme.h"
-#include "gui/pictures/base/detail.h"
-#include "gui/pictures/base/picture.h"
-#include "gui/pictures/facts/checks.h"
-#include "gui/pictures/facts/samples.h"
-#include "gui/pictures/facts/step_index.h"
-#include "gui/pictures/things/choices.h"
-#include "gui/pictures/views/picture_rows.h"
+#include "base/progress_callback.h"
+#include "gui/qt/paint/theme.h"
+#include "gui/scene/base/step_granularity.h"
+#include "gui/scene/base/picture.h"
+#include "gui/scene/queries/cluster_checks.h"
+#include "gui/scene/queries/metric_samples.h"
+#include "gui/scene/queries/step_index.h"
+#include "gui/scene/actions/context_actions.h"
+#include "gui/scene/views/view_registry.h"
 #include "gui/session/lesson.h"
 #include "gui/session/world_server.h"
-#include "lab/grade.h"
-#include "lab/session.h"
-#include "story/chronicle.h"
+#include "course/grade.h"
+#include "course/file_session.h"
+#include "sim/narration/branch_summary.h"
 
 namespace orrery::gui {
 

@@ -2,7 +2,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "gui/paint/words.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/session/session.h"
 
 namespace orrery::gui {

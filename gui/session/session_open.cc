@@ -1,11 +1,11 @@
 // What is opened, and what begins with it; and whatever else takes long and is no command.
 #include <algorithm>
 
-#include "gui/paint/words.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/session/session.h"
-#include "host/files.h"
-#include "lab/found/places.h"
-#include "lang/parser.h"
+#include "platform/files.h"
+#include "tools/importer/find_data_dirs.h"
+#include "script/language/parser.h"
 #include "sim/look_up.h"
 
 namespace orrery::gui {

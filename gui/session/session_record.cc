@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "console/secrets.h"
-#include "gui/paint/words.h"
+#include "script/console/password_hashing.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/session/session.h"
 
 namespace orrery::gui {

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/paint/words.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/session/session.h"
-#include "story/press.h"
+#include "sim/narration/step_granularity.h"
 
 namespace orrery::gui {
 

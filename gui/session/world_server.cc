@@ -1,7 +1,7 @@
 #include "gui/session/world_server.h"
 
-#include "door/world/stepped_server.h"
-#include "gui/paint/words.h"
+#include "net/server/stepped_server.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {

@@ -11,7 +11,7 @@
 #include <QTimer>
 
 #include "base/result.h"
-#include "console/interpreter.h"
+#include "script/console/interpreter.h"
 
 namespace orrery::door {
 class SteppedServer;

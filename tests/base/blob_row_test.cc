@@ -1,5 +1,5 @@
 // Blobs that lie one after another in memory.
-#include "base/containers/blob_row.h"
+#include "base/containers/contiguous_blobs.h"
 
 #include <memory>
 

@@ -1,11 +1,11 @@
 // RandomNumbers: the numbers of a random test, the same in every build.
-//   used by: tests/base            uses: base/draws.h
+//   used by: tests/base            uses: base/seeded_random.h
 #pragma once
 
 #include <cstdint>
 #include <string>
 
-#include "base/draws.h"
+#include "base/seeded_random.h"
 
 namespace orrery {
 

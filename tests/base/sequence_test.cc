@@ -13,7 +13,7 @@
 #include <gtest/gtest.h>
 
 #include "base/blob.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "tests/base/random_numbers.h"
 
 namespace orrery {

@@ -1,4 +1,4 @@
-// The small values of core/cluster/base: Blob, Shared, strong numbers, digests, draws.
+// The small values of core/base: Blob, Shared, strong numbers, digests, draws.
 #include <array>
 #include <bit>
 #include <concepts>
@@ -14,12 +14,12 @@
 
 #include "base/blob.h"
 #include "base/bytes_head.h"
-#include "base/containers/choice.h"
-#include "base/containers/shared.h"
+#include "base/containers/one_of.h"
+#include "base/containers/copy_on_write.h"
 #include "base/digest.h"
-#include "base/draws.h"
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/seeded_random.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 
 namespace orrery {
 namespace {

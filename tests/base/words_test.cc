@@ -1,4 +1,4 @@
-// What core/cluster/base says and how it reads bytes aloud: text, checksums, errors, contracts, guards.
+// What core/base says and how it reads bytes aloud: text, checksums, errors, contracts, guards.
 #include <array>
 #include <string>
 #include <string_view>
@@ -6,14 +6,14 @@
 
 #include <gtest/gtest.h>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/guards.h"
 #include "base/hashes/crc32c.h"
 #include "base/json_string.h"
 #include "base/overloaded.h"
 #include "base/result.h"
 #include "base/text.h"
-#include "base/words/excerpt.h"
+#include "base/strings/excerpt.h"
 
 namespace orrery {
 namespace {

@@ -1,4 +1,4 @@
-// The persistent structures of core/cluster/base beside std::map and std::deque.
+// The persistent structures of core/base beside std::map and std::deque.
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -11,7 +11,7 @@
 #include "base/containers/interval_tree.h"
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "tests/base/random_numbers.h"
 
 namespace orrery {

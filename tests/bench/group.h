@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/digest.h"
 #include "raft/membership.h"
 #include "raft/raft.h"

@@ -1,6 +1,6 @@
 #include <benchmark/benchmark.h>
 
-#include "base/memory.h"
+#include "base/allocator.h"
 
 int main(int argc, char** argv) {
   orrery::ask_for_large_pages();

@@ -5,7 +5,7 @@
 #include <benchmark/benchmark.h>
 
 #include "auth/auth_store.h"
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 #include "lease/lessor.h"
 #include "sim/world.h"

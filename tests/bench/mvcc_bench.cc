@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "mvcc/store.h"
 #include "mvcc/tree_index.h"
 #include "proto/codec.h"

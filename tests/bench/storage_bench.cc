@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "backend/defrag.h"
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/hashes/crc32c.h"
 #include "disk/disk.h"
 #include "proto/codec.h"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/containers/interval_tree.h"
 #include "mvcc/store.h"
 #include "tests/bench/work.h"

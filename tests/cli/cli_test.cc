@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "host/files.h"
+#include "platform/files.h"
 #include "tests/cli/program.h"
 
 namespace orrery {

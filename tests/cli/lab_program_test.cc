@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 #include "tests/cli/program.h"
-#include "tests/door/programs.h"
+#include "tests/net/programs.h"
 
 namespace orrery {
 namespace {

@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "tests/cli/program.h"
-#include "tests/door/etcd_process.h"
-#include "tests/door/programs.h"
+#include "tests/net/etcd_process.h"
+#include "tests/net/programs.h"
 
 namespace orrery {
 namespace {

@@ -6,7 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "host/scratch.h"
+#include "platform/temp_directory.h"
 #include "tests/cli/program.h"
 
 namespace orrery {

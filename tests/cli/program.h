@@ -11,7 +11,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "host/files.h"
+#include "platform/files.h"
 #include "source_dir.h"
 
 namespace orrery {

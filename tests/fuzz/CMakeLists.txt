@@ -1,13 +1,13 @@
 # fuzz_test and fuzz_network_test: each target a short while. orrery-fuzz: one for a given time. With ORRERY_LIBFUZZER (clang):
 # fuzz-NAME. What reads files needs no world behind it, so it is soon compiled with sanitizers.
 set(targets targets.cc network_targets.cc door_target.cc wire_target.cc json_target.cc)
-orrery_test(fuzz SOURCES files_test.cc targets.cc USES base proto disk wal backend mvcc datadir)
+orrery_test(fuzz SOURCES files_test.cc targets.cc USES base proto disk wal backend mvcc datadir diagnose)
 orrery_test(fuzz_network
   SOURCES network_test.cc ${targets}
-  USES base proto disk wal backend mvcc datadir client sim door door_json)
+  USES base proto disk wal backend mvcc datadir diagnose client sim net net_json)
 add_executable(orrery-fuzz EXCLUDE_FROM_ALL orrery_fuzz.cc ${targets})
 target_include_directories(orrery-fuzz PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
-target_link_libraries(orrery-fuzz PRIVATE orrery_warnings orrery_datadir orrery_door_json)
+target_link_libraries(orrery-fuzz PRIVATE orrery_warnings orrery_datadir orrery_net_json)
 
 option(ORRERY_LIBFUZZER "one program per parser under clang's libFuzzer" OFF)
 if(ORRERY_LIBFUZZER)
@@ -16,6 +16,6 @@ if(ORRERY_LIBFUZZER)
     target_compile_definitions(fuzz-${name} PRIVATE ORRERY_FUZZ_TARGET="${name}")
     target_include_directories(fuzz-${name}
       PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
-    target_link_libraries(fuzz-${name} PRIVATE orrery_warnings orrery_datadir orrery_door_json -fsanitize=fuzzer)
+    target_link_libraries(fuzz-${name} PRIVATE orrery_warnings orrery_datadir orrery_net_json -fsanitize=fuzzer)
   endforeach()
 endif()

@@ -1,7 +1,7 @@
 // The door's target: what a connection could bring: methods, their bytes, tokens, streams, farewells, in any order.
-#include "base/check.h"
-#include "door/world/live_world.h"
-#include "door/world/recipes.h"
+#include "base/assert.h"
+#include "net/server/live_world.h"
+#include "net/server/lock_election_services.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"
 #include "proto/rpc/rpc.h"

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 #include "tests/fuzz/targets.h"
 

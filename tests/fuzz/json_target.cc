@@ -6,10 +6,10 @@
 
 #include <google/protobuf/descriptor.h>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
-#include "door/wire/json_connection.h"
-#include "door/wire/schema.h"
+#include "net/transport/json_connection.h"
+#include "net/transport/schema.h"
 #include "tests/fuzz/targets.h"
 
 namespace orrery::fuzz {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <chrono>
 
-#include "base/check.h"
-#include "door/wire/grpc_connection.h"
+#include "base/assert.h"
+#include "net/transport/grpc_connection.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 #include "tests/fuzz/targets.h"

@@ -1,3 +1,3 @@
 orrery_test(golden
   SOURCES golden_test.cc etcdctl/case_file.cc etcdctl/tokens.cc etcdctl/conversations_test.cc
-  USES lab)
+  USES course)

@@ -6,9 +6,9 @@
 
 #include <gtest/gtest.h>
 
-#include "host/files.h"
-#include "lab/museum/museum.h"
-#include "lab/play.h"
+#include "platform/files.h"
+#include "tools/bug_catalog/museum_page.h"
+#include "course/script_player.h"
 #include "source_dir.h"
 
 namespace orrery::lab {

@@ -13,13 +13,13 @@ orrery_test(gui
 orrery_test(guide SOURCES guide_test.cc result_test.cc story_test.cc USES gui LINKS Qt6::Test)
 # The real window, as people use it.
 orrery_test(window
-  SOURCES window/window_test.cc window/shell_test.cc window/menu_entries_test.cc window/start_page_test.cc window/symptoms_page_test.cc window/session_test.cc window/model_test.cc
-          window/lab_test.cc window/lab_hands_test.cc window/seat_test.cc window/museum_pictures_test.cc window/screens_test.cc window/door_test.cc window/desk_test.cc
-          window/history_test.cc window/articles_test.cc window/long_work_test.cc window/under_hand_test.cc window/why_panel_test.cc
-          window/newcomer_test.cc
+  SOURCES qt/window_test.cc qt/shell_test.cc qt/menu_entries_test.cc qt/start_page_test.cc qt/symptoms_page_test.cc qt/session_test.cc qt/model_test.cc
+          qt/lab_test.cc qt/lab_hands_test.cc qt/classroom_client_test.cc qt/museum_pictures_test.cc qt/screens_test.cc qt/api_server_test.cc qt/dock_area_test.cc
+          qt/history_test.cc qt/articles_test.cc qt/long_work_test.cc qt/under_hand_test.cc qt/why_panel_test.cc
+          qt/newcomer_test.cc
   USES gui LINKS Qt6::Test)
 # Anything anywhere; by itself, since it lets no socket out of the program.
-orrery_test(any_events SOURCES window/any_events_test.cc USES gui LINKS Qt6::Test)
+orrery_test(any_events SOURCES qt/any_events_test.cc USES gui LINKS Qt6::Test)
 target_compile_definitions(window_test PRIVATE ORRERY_STOCK_FOLDER="${PROJECT_BINARY_DIR}/stock")
 # Once on a real X server.
 add_test(NAME gui_under_xvfb

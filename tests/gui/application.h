@@ -10,7 +10,7 @@
 #include <QString>
 #include <QTextStream>
 
-#include "gui/paint/theme.h"
+#include "gui/qt/paint/theme.h"
 #include "source_dir.h"
 
 namespace orrery::gui::testing {

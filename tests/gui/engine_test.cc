@@ -3,8 +3,8 @@
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
 
-#include "gui/window/panels/freshener.h"
-#include "gui/window/panels/inspector_panel.h"
+#include "gui/qt/panels/refresh_coalescer.h"
+#include "gui/qt/panels/inspector_panel.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {

@@ -16,9 +16,9 @@
 #include <benchmark/benchmark.h>
 
 #include "base/text.h"
-#include "gui/paint/words.h"
-#include "gui/window/main_window.h"
-#include "gui/window/panels/console_panel.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/main_window.h"
+#include "gui/qt/panels/console_panel.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {

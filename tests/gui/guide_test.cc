@@ -8,13 +8,13 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/paint/glossary.h"
-#include "gui/paint/marks.h"
-#include "gui/pictures/stage/now.h"
-#include "gui/pictures/time/fork.h"
-#include "gui/pictures/time/landmarks.h"
-#include "gui/pictures/time/traffic.h"
-#include "gui/window/guide/lab_panel.h"
+#include "gui/qt/paint/glossary.h"
+#include "gui/qt/paint/inline_code.h"
+#include "gui/scene/stage/cluster_summary.h"
+#include "gui/scene/timeline/branch_comparison.h"
+#include "gui/scene/timeline/landmarks.h"
+#include "gui/scene/timeline/traffic.h"
+#include "gui/qt/lab_guide/lab_panel.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/small_lab.h"
 #include "tests/gui/words.h"

@@ -11,9 +11,9 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/paint/words.h"
-#include "gui/window/main_window.h"
-#include "gui/window/panels/picture_panel.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/main_window.h"
+#include "gui/qt/panels/picture_panel.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui::testing {

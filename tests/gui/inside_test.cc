@@ -4,11 +4,11 @@
 #include <QScrollBar>
 #include <gtest/gtest.h>
 
-#include "gui/pictures/inside/storage_picture.h"
-#include "gui/pictures/views/picture_rows.h"
-#include "gui/window/inside/inside_panels.h"
-#include "gui/window/inside/panel_list.h"
-#include "gui/window/inside/storage_view.h"
+#include "gui/scene/member_detail/storage_picture.h"
+#include "gui/scene/views/view_registry.h"
+#include "gui/qt/member_detail/inside_panels.h"
+#include "gui/qt/member_detail/panel_list.h"
+#include "gui/qt/member_detail/storage_view.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/readable.h"
 #include "tests/gui/words.h"

@@ -1,12 +1,12 @@
 // Where the panels of Engine stand, as plain values: moved, closed, brought back, kept, read back, laid out.
-#include "gui/window/engine/plan.h"
+#include "gui/qt/dock/dock_layout.h"
 
 #include <random>
 
 #include <gtest/gtest.h>
 
-#include "gui/window/engine/engine_view.h"
-#include "gui/window/engine/plan_geometry.h"
+#include "gui/qt/dock/debugger_view.h"
+#include "gui/qt/dock/dock_geometry.h"
 
 namespace orrery::gui {
 namespace {

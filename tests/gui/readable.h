@@ -7,8 +7,8 @@
 
 #include <gtest/gtest.h>
 
-#include "gui/paint/font_ruler.h"
-#include "gui/pictures/base/picture.h"
+#include "gui/qt/paint/font_measurer.h"
+#include "gui/scene/base/picture.h"
 
 namespace orrery::gui::testing {
 

@@ -4,8 +4,8 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/window/code/code_editor.h"
-#include "lab/record.h"
+#include "gui/qt/code_editor/code_editor.h"
+#include "course/lab_record.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/small_lab.h"
 

@@ -3,10 +3,10 @@
 
 #include <gtest/gtest.h>
 
-#include "gui/pictures/facts/checks.h"
-#include "gui/pictures/views/views.h"
+#include "gui/scene/queries/cluster_checks.h"
+#include "gui/scene/views/views.h"
 #include "gui/session/session.h"
-#include "gui/window/panels/picture_panel.h"
+#include "gui/qt/panels/picture_panel.h"
 #include "tests/gui/application.h"
 #include "tests/gui/words.h"
 

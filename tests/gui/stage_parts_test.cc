@@ -9,12 +9,12 @@
 #include <QPainter>
 #include <gtest/gtest.h>
 
-#include "console/interpreter.h"
-#include "gui/paint/font_ruler.h"
-#include "gui/paint/painter.h"
-#include "gui/pictures/stage/stage.h"
-#include "gui/pictures/views/watch_groups.h"
-#include "lang/parser.h"
+#include "script/console/interpreter.h"
+#include "gui/qt/paint/font_measurer.h"
+#include "gui/qt/paint/painter.h"
+#include "gui/scene/stage/stage.h"
+#include "gui/scene/views/watch_groups.h"
+#include "script/language/parser.h"
 #include "tests/gui/application.h"
 #include "tests/gui/readable.h"
 #include "tests/gui/words.h"

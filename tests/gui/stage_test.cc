@@ -1,5 +1,5 @@
 // The stage's pictures: what they say, in which order, and that no words lie on words.
-#include "gui/pictures/stage/stage.h"
+#include "gui/scene/stage/stage.h"
 
 #include <cmath>
 #include <memory>
@@ -9,9 +9,9 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/paint/font_ruler.h"
-#include "gui/pictures/stage/hand.h"
-#include "gui/window/panels/picture_panel.h"
+#include "gui/qt/paint/font_measurer.h"
+#include "gui/scene/stage/selection.h"
+#include "gui/qt/panels/picture_panel.h"
 #include "tests/gui/application.h"
 #include "tests/gui/readable.h"
 #include "tests/gui/words.h"

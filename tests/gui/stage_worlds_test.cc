@@ -8,12 +8,12 @@
 #include <QPainter>
 #include <gtest/gtest.h>
 
-#include "console/interpreter.h"
-#include "gui/paint/painter.h"
-#include "gui/pictures/stage/hand.h"
-#include "gui/pictures/stage/stage.h"
-#include "gui/pictures/things/choices.h"
-#include "lang/parser.h"
+#include "script/console/interpreter.h"
+#include "gui/qt/paint/painter.h"
+#include "gui/scene/stage/selection.h"
+#include "gui/scene/stage/stage.h"
+#include "gui/scene/actions/context_actions.h"
+#include "script/language/parser.h"
 #include "tests/gui/application.h"
 #include "tests/gui/readable.h"
 

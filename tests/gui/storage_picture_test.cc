@@ -1,14 +1,14 @@
 // The Storage view: what it shows as safe survives a crash at that moment, and what it shows as a ghost does not: the
 // engine is asked, at many random moments.
-#include "gui/pictures/inside/storage_picture.h"
+#include "gui/scene/member_detail/storage_picture.h"
 
 #include <map>
 #include <tuple>
 
 #include <gtest/gtest.h>
 
-#include "base/draws.h"
-#include "gui/paint/theme.h"
+#include "base/seeded_random.h"
+#include "gui/qt/paint/theme.h"
 #include "tests/gui/application.h"
 #include "tests/gui/words.h"
 #include "tests/sim/cluster.h"

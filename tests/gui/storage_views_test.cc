@@ -2,10 +2,10 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "gui/pictures/facts/disk_rows.h"
-#include "gui/pictures/facts/inspect.h"
-#include "gui/pictures/facts/page_rows.h"
-#include "gui/pictures/views/views.h"
+#include "gui/scene/queries/disk_rows.h"
+#include "gui/scene/queries/inspect.h"
+#include "gui/scene/queries/page_rows.h"
+#include "gui/scene/views/views.h"
 #include "server/context.h"
 #include "tests/gui/application.h"
 #include "tests/gui/words.h"

@@ -2,7 +2,7 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/window/panels/console_panel.h"
+#include "gui/qt/panels/console_panel.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {

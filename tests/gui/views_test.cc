@@ -1,10 +1,10 @@
 // What pictures say about a world: by their items' names, which are also what a screen reader reads.
-#include "gui/pictures/views/views.h"
+#include "gui/scene/views/views.h"
 
 #include <gtest/gtest.h>
 
-#include "gui/pictures/facts/checks.h"
-#include "gui/pictures/facts/inspect.h"
+#include "gui/scene/queries/cluster_checks.h"
+#include "gui/scene/queries/inspect.h"
 #include "tests/gui/application.h"
 #include "tests/gui/words.h"
 #include "tests/sim/cluster.h"

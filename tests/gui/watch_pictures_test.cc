@@ -9,8 +9,8 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "gui/paint/painter.h"
-#include "gui/pictures/views/views.h"
+#include "gui/qt/paint/painter.h"
+#include "gui/scene/views/views.h"
 #include "tests/gui/application.h"
 #include "tests/sim/cluster.h"
 

@@ -1,11 +1,11 @@
 // What a picture says in words.
-//   used by: tests/gui    uses: gui/paint/picture.h
+//   used by: tests/gui    uses: gui/qt/paint/picture.h
 #pragma once
 
 #include <QString>
 
-#include "gui/paint/words.h"
-#include "gui/pictures/base/picture.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/base/picture.h"
 
 namespace orrery::gui {
 

@@ -15,7 +15,7 @@ OPEN, CLOSED = "([{", ")]}"
 HARMLESS = re.compile(r"^\s*(?:(?:orrery::)?check\(|claims\.holds\(|[A-Z_]+\(|\(void\)\w+;|"
                       r"[\w.>\-\[\]]*(?:\.|->)(?:reserve|shrink_to_fit)\()")
 # Here a structure examines itself. To see it find something, one would have to break the structure from inside.
-# Those of core/world/check are about whole worlds, and each has a story that breaks it.
+# Those of core/sim/invariants are about whole worlds, and each has a story that breaks it.
 EXAMINES = re.compile(r'out\.push_back\(\{"(?:[A-Z]|[^"]* )')
 STATEMENT = re.compile(r"^ +(?!(?:return|if|for|while|switch|else|do|case|using|delete|throw|static_assert|default)\b)"
                        r"(?:\+\+|--|\(void\))?[\w:.>\-\[\]()*]+(?:\(| [-+*/|&^]?= |;)")
@@ -186,7 +186,7 @@ def faults_in(file: str, source: str) -> list[tuple[Place, Fault]]:
     for place in places(source):
         start = source.rfind("\n", 0, place.begin) + 1
         text = " ".join(source[start:source.find("\n", place.begin)].split())
-        if EXAMINES.match(text) and not file.startswith("core/world/check/"):
+        if EXAMINES.match(text) and not file.startswith("core/sim/invariants/"):
             continue
         key = f"{file} {place.kind} {text}"
         met[key] = met.get(key, 0) + 1

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "check/world_checks.h"
-#include "datadir/archive.h"
+#include "sim/invariants/world_checks.h"
+#include "datadir/disk_archive.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::sim {

@@ -3,9 +3,9 @@
 
 #include <gtest/gtest.h>
 
-#include "base/draws.h"
-#include "check/service_claims.h"
-#include "check/world_checks.h"
+#include "base/seeded_random.h"
+#include "sim/invariants/service_invariants.h"
+#include "sim/invariants/world_checks.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::sim {

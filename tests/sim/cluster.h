@@ -1,5 +1,5 @@
 // The vocabulary of the sim tests: a cluster one can tell things in a line.
-//   used by: tests/sim, tests/check    uses: sim
+//   used by: tests/sim, tests/sim/invariants    uses: sim
 #pragma once
 
 #include <cstdint>

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "datadir/archive.h"
+#include "datadir/disk_archive.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::sim {

@@ -1,5 +1,5 @@
 // Members that ran in worlds of their own, as one cluster.
-#include "sim/joined.h"
+#include "sim/merged_cluster.h"
 
 #include <algorithm>
 #include <string>

@@ -4,7 +4,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "check/service_claims.h"
+#include "sim/invariants/service_invariants.h"
 
 namespace orrery::sim::testing {
 

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "model/model.h"
+#include "sim/model/kv_model.h"
 #include "proto/rpc/rpc.h"
 #include "server/member.h"
 

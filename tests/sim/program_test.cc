@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/programs.h"
+#include "sim/external_nodes.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::sim {

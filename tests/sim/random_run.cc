@@ -1,7 +1,7 @@
 // RandomRun: the steps of a run, and its nemesis.
 #include "tests/sim/random_run.h"
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 #include "tests/sim/cluster.h"
 

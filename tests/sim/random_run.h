@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "check/world_checks.h"
+#include "sim/invariants/world_checks.h"
 #include "sim/world.h"
 
 namespace orrery::sim::testing {

@@ -8,7 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "check/world_checks.h"
+#include "sim/invariants/world_checks.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::sim {

@@ -5,10 +5,10 @@
 
 #include <gtest/gtest.h>
 
-#include "base/draws.h"
+#include "base/seeded_random.h"
 #include "base/text.h"
-#include "datadir/archive.h"
-#include "sim/walk.h"
+#include "datadir/disk_archive.h"
+#include "sim/replay.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::sim {

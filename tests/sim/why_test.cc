@@ -179,7 +179,7 @@ TEST(Why, AMessageIsHeldByACutLink) {
   const Deliver deliver{{busy.from, busy.to, busy.channel, world.network().front(busy)->number}};
   const Records why = world.explain(deliver).guards;
 
-  expect_decided(why, "the link carries", false, "core/world/sim/world.cc");
+  expect_decided(why, "the link carries", false, "core/sim/world.cc");
   EXPECT_FALSE(reasons(world, to_text(Action(deliver))).empty());
 }
 

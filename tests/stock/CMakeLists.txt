@@ -2,7 +2,7 @@
 orrery_test(stock
   SOURCES answers_test.cc eject_test.cc flags_test.cc gateway.cc gateway_json.cc load_test.cc ours.cc quirks_test.cc records_test.cc
           services_test.cc side_by_side_test.cc snapshot_test.cc stock.cc
-  USES base disk wal backend mvcc datadir server model sim console host cli)
+  USES base disk wal backend mvcc datadir server model sim console platform cli)
 target_compile_definitions(stock_test PRIVATE
   ORRERY_PROGRAM="$<TARGET_FILE:orrery>" ORRERY_STOCK_FOLDER="${PROJECT_BINARY_DIR}/stock")
 add_dependencies(stock_test orrery)

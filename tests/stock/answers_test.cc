@@ -9,10 +9,10 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "model/model.h"
+#include "sim/model/kv_model.h"
 #include "mvcc/request.h"
-#include "tests/model/random_requests.h"
-#include "tests/mvcc/kit.h"
+#include "tests/sim/model/random_requests.h"
+#include "tests/cluster/mvcc/kit.h"
 #include "tests/stock/gateway.h"
 #include "tests/stock/stock.h"
 

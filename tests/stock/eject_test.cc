@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "host/data_dir.h"
+#include "platform/data_dir.h"
 #include "tests/stock/ours.h"
 #include "tests/stock/stock.h"
 

@@ -12,7 +12,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "etcd/input/flag_rows.h"
+#include "net/etcd/options/flag_rows.h"
 #include "tests/stock/stock.h"
 
 namespace orrery::stock {

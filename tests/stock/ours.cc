@@ -1,7 +1,7 @@
 #include "tests/stock/ours.h"
 
 #include "base/text.h"
-#include "datadir/archive.h"
+#include "datadir/disk_archive.h"
 #include "tests/sim/cluster.h"
 #include "tests/stock/stock.h"
 

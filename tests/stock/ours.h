@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "base/draws.h"
+#include "base/seeded_random.h"
 #include "disk/disk.h"
 #include "sim/world.h"
 

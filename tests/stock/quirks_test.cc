@@ -10,8 +10,8 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "console/interpreter.h"
-#include "lang/parser.h"
+#include "script/console/interpreter.h"
+#include "script/language/parser.h"
 #include "tests/stock/stock.h"
 
 namespace orrery::stock {

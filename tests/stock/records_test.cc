@@ -1,5 +1,5 @@
 // Shows: every record of a stock etcd's data directory passes our codecs unchanged.
-#include "datadir/records.h"
+#include "datadir/wal_dump.h"
 
 #include <set>
 
@@ -8,9 +8,9 @@
 #include "backend/inspect.h"
 #include "base/text.h"
 #include "datadir/dump.h"
-#include "datadir/rows.h"
-#include "host/data_dir.h"
-#include "host/files.h"
+#include "datadir/bucket_dump.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
 #include "tests/stock/stock.h"
 #include "wal/record.h"
 #include "wal/snap.h"

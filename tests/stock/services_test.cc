@@ -8,9 +8,9 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "console/interpreter.h"
-#include "host/data_dir.h"
-#include "lang/parser.h"
+#include "script/console/interpreter.h"
+#include "platform/data_dir.h"
+#include "script/language/parser.h"
 #include "tests/stock/ours.h"
 #include "tests/stock/stock.h"
 

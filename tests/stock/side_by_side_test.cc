@@ -18,7 +18,7 @@
 
 #include "base/text.h"
 #include "source_dir.h"
-#include "tests/door/programs.h"
+#include "tests/net/programs.h"
 #include "tests/stock/stock.h"
 
 namespace orrery::stock {

@@ -6,8 +6,8 @@
 #include "datadir/dump.h"
 #include "datadir/restore.h"
 #include "datadir/snapshot_file.h"
-#include "host/data_dir.h"
-#include "host/files.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
 #include "tests/stock/ours.h"
 #include "tests/stock/stock.h"
 

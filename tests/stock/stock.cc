@@ -20,7 +20,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
-#include "datadir/archive.h"
+#include "datadir/disk_archive.h"
 #include "source_dir.h"
 
 namespace orrery::stock {

@@ -172,7 +172,7 @@ TEST(Comments, DifferencesPageIsWhatTheCodeSays) {
   if (page != nullptr) {
     for (const std::string& line : page->lines) found += line + "\n";
   }
-  // The rest is made from tables: tests/server/rules_test.cc, tests/etcd/flags_page_test.cc.
+  // The rest is made from tables: tests/cluster/server/rules_test.cc, tests/net/etcd/flags_page_test.cc.
   const std::size_t rules = found.find("\n## What hangs on the patch release\n");
   const std::size_t tables = std::min({rules, found.find("\n## Flags of `etcd`\n"), found.size()});
   const std::string wanted = differences_page();

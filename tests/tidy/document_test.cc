@@ -61,7 +61,7 @@ TEST(Documents, PointersIntoTheTreeHold) {
   });
 }
 
-// Of `core/cluster/raft` the page docs/map/cluster.md, of `gui/paint` docs/map/gui.md.
+// Of `core/cluster/raft` the page docs/map/cluster.md, of `gui/qt/paint` docs/map/gui.md.
 std::string map_page_of(const std::string& folder) {
   std::string floor = folder.starts_with("core/") ? folder.substr(5) : folder;
   floor.resize(std::min(floor.find('/'), floor.size()));

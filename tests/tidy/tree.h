@@ -11,7 +11,7 @@
 namespace orrery::tidy {
 
 struct File {
-  std::string path;                // from the top of the checkout, e.g. "core/cluster/base/check.h"
+  std::string path;                // from the top of the checkout, e.g. "core/base/assert.h"
   std::vector<std::string> lines;  // as they stand
   std::vector<std::string> code;   // of C++ files: the same, comments and literals blanked
 

@@ -5,13 +5,13 @@
 
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/conversation.h"
+#include "cli/repl.h"
 #include "cli/print.h"
-#include "cli/scenes.h"
-#include "host/scratch.h"
-#include "host/terminal.h"
-#include "lab/play.h"
-#include "lab/questions.h"
+#include "cli/terminal_output.h"
+#include "platform/temp_directory.h"
+#include "platform/terminal.h"
+#include "course/script_player.h"
+#include "course/faq.h"
 
 namespace orrery::cli {
 

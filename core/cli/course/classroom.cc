@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "host/files.h"
-#include "host/home.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
 
 namespace orrery::cli {
 

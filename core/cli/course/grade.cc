@@ -1,5 +1,5 @@
 // orrery grade: what was done in a lab, in points; for each one that is missing why, and where to see it.
-#include "lab/grade.h"
+#include "course/grade.h"
 
 #include <algorithm>
 #include <utility>
@@ -8,12 +8,12 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/course/graders.h"
-#include "cli/course/hand_in.h"
+#include "cli/course/raft_submission.h"
 #include "cli/print.h"
-#include "cli/scenes.h"
-#include "host/files.h"
-#include "lab/labs.h"
-#include "lang/command.h"
+#include "cli/terminal_output.h"
+#include "platform/files.h"
+#include "course/lab_catalog.h"
+#include "script/language/command.h"
 
 namespace orrery::cli {
 

@@ -5,21 +5,21 @@
 #include <vector>
 
 #include "base/text.h"
-#include "cli/course/apart.h"
+#include "cli/course/parallel_grading.h"
 #include "cli/course/graders.h"
-#include "cli/course/hand_in.h"
+#include "cli/course/raft_submission.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "host/files.h"
-#include "host/scratch.h"
-#include "lab/author/zip.h"
-#include "lab/code/submission.h"
-#include "lab/course.h"
-#include "lab/marks/cohort.h"
-#include "lab/marks/copies.h"
-#include "lab/marks/feedback.h"
-#include "lab/marks/gradebook.h"
-#include "lab/marks/hand_ins.h"
+#include "platform/files.h"
+#include "platform/temp_directory.h"
+#include "course/authoring/zip_writer.h"
+#include "course/function_grader/submission.h"
+#include "course/lab_progress.h"
+#include "course/gradebook/class_table.h"
+#include "course/gradebook/plagiarism.h"
+#include "course/gradebook/feedback.h"
+#include "course/gradebook/gradebook.h"
+#include "course/gradebook/submissions.h"
 
 namespace orrery::cli {
 

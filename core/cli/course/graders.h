@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cli/commands.h"
-#include "lab/labs.h"
+#include "course/lab_catalog.h"
 
 namespace orrery::cli {
 

@@ -4,17 +4,17 @@
 
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/conversation.h"
+#include "cli/repl.h"
 #include "cli/print.h"
-#include "cli/scenes.h"
-#include "console/secrets.h"
-#include "host/interrupt.h"
-#include "host/terminal.h"
-#include "lab/course.h"
-#include "lab/grade.h"
-#include "lab/labs.h"
-#include "lab/record.h"
-#include "story/words.h"
+#include "cli/terminal_output.h"
+#include "script/console/password_hashing.h"
+#include "platform/interrupt.h"
+#include "platform/terminal.h"
+#include "course/lab_progress.h"
+#include "course/grade.h"
+#include "course/lab_catalog.h"
+#include "course/lab_record.h"
+#include "sim/narration/naming.h"
 
 namespace orrery::cli {
 

@@ -4,10 +4,10 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "lab/author/check_lab.h"
-#include "lab/author/hand_out.h"
-#include "lab/author/new_lab.h"
-#include "story/words.h"
+#include "course/authoring/check_lab.h"
+#include "course/authoring/starter_package.h"
+#include "course/authoring/new_lab.h"
+#include "sim/narration/naming.h"
 
 namespace orrery::cli {
 

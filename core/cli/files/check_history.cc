@@ -4,15 +4,15 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "check/history/judge.h"
-#include "check/history/run_history.h"
+#include "tools/linearizability/checker.h"
+#include "tools/linearizability/run_history.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "host/files.h"
-#include "host/found/unpack.h"
-#include "lab/session.h"
-#include "lang/text/encoding.h"
-#include "story/words.h"
+#include "platform/files.h"
+#include "platform/archive/unpack.h"
+#include "course/file_session.h"
+#include "script/language/text/encoding.h"
+#include "sim/narration/naming.h"
 
 namespace orrery::cli {
 namespace {

@@ -2,11 +2,11 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "host/files.h"
-#include "lab/labs.h"
-#include "lab/play.h"
-#include "lab/session.h"
-#include "story/traces/formats.h"
+#include "platform/files.h"
+#include "course/lab_catalog.h"
+#include "course/script_player.h"
+#include "course/file_session.h"
+#include "tools/export/formats.h"
 
 namespace orrery::cli {
 

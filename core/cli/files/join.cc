@@ -4,9 +4,9 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "console/runs/join_runs.h"
-#include "console/runs/run_file.h"
-#include "host/files.h"
+#include "script/console/runs/join_runs.h"
+#include "script/console/runs/run_file.h"
+#include "platform/files.h"
 
 namespace orrery::cli {
 namespace {

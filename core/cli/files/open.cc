@@ -1,7 +1,7 @@
 // orrery open: what members' data directories say.
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "lab/found/members.h"
+#include "tools/importer/import_cluster.h"
 
 namespace orrery::cli {
 

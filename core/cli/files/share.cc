@@ -2,11 +2,11 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "host/files.h"
-#include "host/home.h"
-#include "lab/disguise/disguised_run.h"
-#include "lab/session.h"
-#include "lab/shared_page.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "tools/anonymize/anonymize_run.h"
+#include "course/file_session.h"
+#include "course/shared_page.h"
 
 namespace orrery::cli {
 namespace {

@@ -14,10 +14,10 @@
 #include <vector>
 
 #include "base/result.h"
-#include "client/login.h"
-#include "door/client/answer_lines.h"
-#include "door/client/grpc_client.h"
-#include "door/client/grpc_client_stream.h"
+#include "sim/client/login.h"
+#include "net/client/answer_lines.h"
+#include "net/client/grpc_client.h"
+#include "net/client/grpc_client_stream.h"
 #include "proto/rpc/rpc.h"
 
 namespace orrery::cli {

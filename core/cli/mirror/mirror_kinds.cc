@@ -4,9 +4,9 @@
 
 #include "cli/mirror/mirror_programs.h"
 #include "cli/mirror/mirror_script.h"
-#include "lab/line_words.h"
-#include "lab/session.h"
-#include "lang/table.h"
+#include "course/command_tokens.h"
+#include "course/file_session.h"
+#include "script/language/command_table.h"
 
 namespace orrery::cli {
 

@@ -4,8 +4,8 @@
 
 #include <cstdint>
 
-#include "lang/command.h"
-#include "lang/script.h"
+#include "script/language/command.h"
+#include "script/language/script.h"
 
 namespace orrery::cli {
 

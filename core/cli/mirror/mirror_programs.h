@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "client/calls.h"
-#include "client/program.h"
+#include "sim/client/calls.h"
+#include "sim/client/program.h"
 #include "sim/world.h"
 
 namespace orrery::cli {

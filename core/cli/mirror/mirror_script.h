@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "lang/script.h"
+#include "script/language/script.h"
 
 namespace orrery::cli {
 

@@ -1,4 +1,4 @@
 orrery_library(auth
-  SOURCES bcrypt.cc blowfish.cc permissions.cc tokens.cc auth_store.cc auth_roles.cc auth_rows.cc auth_checks.cc
-          jwt.cc
+  SOURCES
+    auth_checks.cc auth_records.cc auth_roles.cc auth_store.cc bcrypt.cc blowfish.cc jwt.cc permissions.cc tokens.cc
   USES base proto backend)

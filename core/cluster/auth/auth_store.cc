@@ -5,7 +5,7 @@
 
 #include "auth/bcrypt.h"
 #include "auth/certificate_user.h"
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 
 namespace orrery::auth {

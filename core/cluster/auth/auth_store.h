@@ -7,7 +7,7 @@
 //   invariant 1: the rows say what users(), roles(), revision() and enabled() say.
 //             2: cache() has an entry for each user, made of its roles as they are now.
 //   from: etcd server/auth/store.go, range_perm_cache.go
-//   files: auth_store.cc (switching, users, tokens), auth_roles.cc, auth_checks.cc, auth_rows.cc
+//   files: auth_store.cc (switching, users, tokens), auth_roles.cc, auth_checks.cc, auth_records.cc
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@
 #include "auth/tokens.h"
 #include "backend/backend.h"
 #include "base/containers/ordered_map.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/guards.h"
 #include "base/result.h"
 #include "base/violation.h"
@@ -101,7 +101,7 @@ class AuthStore {
   Result<void> is_authenticated(const AuthInfo& who, const Guards& guards = {}) const;
   bool has_role(const std::string& user, const std::string& role) const;
 
-  // -- restart. Error: Corrupt, naming the row. auth_rows.cc
+  // -- restart. Error: Corrupt, naming the row. auth_records.cc
   Result<void> restore(const Backend& backend);
 
   // -- what etcd once forgot there

@@ -7,7 +7,7 @@
 #include "auth/blowfish.h"
 #include "base/digest.h"
 #include "base/text.h"
-#include "base/words/pieces.h"
+#include "base/strings/split.h"
 
 namespace orrery::auth {
 namespace {

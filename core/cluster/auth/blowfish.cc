@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "auth/pi_fraction.h"
+#include "auth/blowfish_constants.h"
 
 namespace orrery::auth {
 

@@ -1,5 +1,5 @@
 // Blowfish: the cipher whose slow start bcrypt is made of.
-//   used by: bcrypt.cc    uses: pi_fraction.h
+//   used by: bcrypt.cc    uses: blowfish_constants.h
 //   ideas:   eighteen subkeys and four boxes of 256 words each, at first the digits of pi. Each pair of words is
 //            replaced by what the cipher so far makes of the pair before it, with the key and a salt mixed in: so
 //            the whole state hangs on both, and there is no shorter way to it.

@@ -6,7 +6,7 @@
 
 #include "base/blob.h"
 #include "base/containers/interval_tree.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "proto/rpc/auth_messages.h"
 
 namespace orrery::auth {

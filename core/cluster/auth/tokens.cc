@@ -6,7 +6,7 @@
 #include "base/digest.h"
 #include "base/hashes/sha.h"
 #include "base/text.h"
-#include "base/words/pieces.h"
+#include "base/strings/split.h"
 
 namespace orrery::auth {
 namespace {

@@ -11,8 +11,8 @@
 #include <string_view>
 
 #include "base/containers/ordered_map.h"
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 
 namespace orrery::auth {
 

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "backend/tree_writer.h"
-#include "base/check.h"
-#include "base/containers/blob_row.h"
+#include "base/assert.h"
+#include "base/containers/contiguous_blobs.h"
 #include "base/hashes/crc32c.h"
 #include "base/text.h"
 

@@ -25,11 +25,11 @@
 #include "backend/free_list.h"
 #include "backend/inspect.h"
 #include "backend/page_file.h"
-#include "backend/row_key.h"
+#include "backend/buffer_key.h"
 #include "base/blob.h"
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
 
 namespace orrery::backend {

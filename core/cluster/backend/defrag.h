@@ -10,7 +10,7 @@
 #include <cstdint>
 
 #include "backend/backend.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 
 namespace orrery::backend {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "base/check.h"
+#include "base/assert.h"
 
 namespace orrery::backend {
 

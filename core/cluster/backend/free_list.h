@@ -13,7 +13,7 @@
 #include "backend/page.h"
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 
 namespace orrery::backend {
 

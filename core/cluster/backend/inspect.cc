@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "base/containers/blob_row.h"
+#include "base/containers/contiguous_blobs.h"
 #include "base/text.h"
 
 namespace orrery::backend {

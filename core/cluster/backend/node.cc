@@ -2,7 +2,7 @@
 
 #include <cstring>
 
-#include "base/check.h"
+#include "base/assert.h"
 
 namespace orrery::backend {
 namespace {

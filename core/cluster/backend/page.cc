@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "backend/page_order.h"
+#include "backend/page_search.h"
 #include "base/text.h"
 
 namespace orrery::backend {

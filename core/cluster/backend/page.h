@@ -23,9 +23,9 @@
 #include <string>
 
 #include "base/blob.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
-#include "base/strong.h"
+#include "base/strong_types.h"
 
 namespace orrery::backend {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "backend/page_order.h"
-#include "base/check.h"
+#include "backend/page_search.h"
+#include "base/assert.h"
 
 namespace orrery::backend {
 namespace {

@@ -5,8 +5,8 @@
 #include <iterator>
 #include <utility>
 
-#include "backend/page_order.h"
-#include "base/check.h"
+#include "backend/page_search.h"
+#include "base/assert.h"
 
 namespace orrery::backend {
 namespace {

@@ -15,7 +15,7 @@
 #include "backend/inspect.h"
 #include "base/containers/sequence.h"
 #include "base/result.h"
-#include "datadir/tree.h"
+#include "datadir/dump_tree.h"
 #include "disk/disk.h"
 
 namespace orrery::datadir {

@@ -7,7 +7,7 @@
 #include "base/big_endian.h"
 #include "base/text.h"
 #include "datadir/dump.h"
-#include "datadir/identity.h"
+#include "datadir/member_identity.h"
 #include "datadir/paths.h"
 #include "datadir/snapshot_file.h"
 #include "datadir/v2_store.h"

@@ -11,7 +11,7 @@
 
 #include "base/blob.h"
 #include "base/result.h"
-#include "datadir/release.h"
+#include "datadir/storage_version.h"
 #include "disk/disk.h"
 
 namespace orrery::datadir {

@@ -2,7 +2,7 @@
 
 #include "base/json.h"
 #include "base/text.h"
-#include "base/words/pieces.h"
+#include "base/strings/split.h"
 
 namespace orrery::datadir {
 namespace {

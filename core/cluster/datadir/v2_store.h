@@ -1,5 +1,5 @@
 // The v2 store as JSON: what a 3.4 member keeps inside its .snap files, and restores its membership from.
-//   used by: restore.h, identity.h, payload.h, server (snapshots of 3.4)    uses: identity.h's MemberInfo
+//   used by: restore.h, member_identity.h, entry_payload.h, server (snapshots of 3.4)    uses: member_identity.h's MemberInfo
 //   bytes:   {"Root":NODE,"CurrentIndex":n,"CurrentVersion":2}; NODE = {"Path","CreatedIndex","ModifiedIndex",
 //            "ExpireTime","Value","Children"}; members under /0/members/<hex id>/{attributes,raftAttributes},
 //            the cluster's version in /0/version, users' v2 keys under /1
@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "datadir/identity.h"
+#include "datadir/member_identity.h"
 #include "proto/rpc/rpc.h"
 
 namespace orrery::datadir {

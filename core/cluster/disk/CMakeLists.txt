@@ -1,3 +1,4 @@
 orrery_library(disk
-  SOURCES content.cc disk.cc file.cc names.cc stored_bytes.cc survivors.cc
+  SOURCES
+    crash_outcome.cc directory_tree.cc disk.cc file.cc file_content.cc stored_bytes.cc
   USES base)

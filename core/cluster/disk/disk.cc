@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 
 namespace orrery::disk {

@@ -1,5 +1,5 @@
 // Disk: one member's simulated disk, as a value.
-//   used by: wal, backend, server, core/world/sim, core/outside/host    uses: File, Names
+//   used by: wal, backend, server, core/sim, core/platform    uses: File, Names
 //   ideas:   files by path ("member/snap/db"), each with a cached and a durable version that share their blocks.
 //            A write is cached until fsync(path), a change of names until sync_dir(dir); a crash keeps what it is
 //            told to of the rest. A file's fsync also makes its own name durable, with every earlier change of names,
@@ -19,13 +19,13 @@
 
 #include "base/blob.h"
 #include "base/containers/ordered_map.h"
-#include "base/containers/shared.h"
+#include "base/containers/copy_on_write.h"
 #include "base/digest.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
 #include "disk/file.h"
-#include "disk/names.h"
-#include "disk/survivors.h"
+#include "disk/directory_tree.h"
+#include "disk/crash_outcome.h"
 
 namespace orrery::disk {
 

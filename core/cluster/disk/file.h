@@ -11,12 +11,12 @@
 #include <cstdint>
 
 #include "base/blob.h"
-#include "base/containers/choice.h"
+#include "base/containers/one_of.h"
 #include "base/containers/sequence.h"
 #include "base/digest.h"
-#include "base/fields.h"
-#include "disk/content.h"
-#include "disk/survivors.h"
+#include "base/field_reflection.h"
+#include "disk/file_content.h"
+#include "disk/crash_outcome.h"
 
 namespace orrery::disk {
 
@@ -64,7 +64,7 @@ class File {
   // Would a crash change nothing?
   bool fresh() const { return pending_.empty() && !diverged_; }
 
-  // Into how many pieces the pending changes fall (survivors.h).
+  // Into how many pieces the pending changes fall (crash_outcome.h).
   std::uint32_t pieces() const;
   void crash(const Keep& keep);
   // A bit of the medium turns over. requires: offset < size of the durable content

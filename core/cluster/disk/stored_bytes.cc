@@ -1,6 +1,6 @@
 #include "disk/stored_bytes.h"
 
-#include "base/containers/blob_row.h"
+#include "base/containers/contiguous_blobs.h"
 
 namespace orrery::disk {
 

@@ -1,5 +1,5 @@
 // StoredBytes: a file's bytes in one piece, without the zeros at its end, for one reading.
-//   used by: wal, datadir    uses: Disk, base's blob_row.h
+//   used by: wal, datadir    uses: Disk, base's contiguous_blobs.h
 //   ideas:   they are read where they lie when all blocks lie in a row, as those of a host's file do, and copied else.
 //   requires: the disk stays as it is meanwhile
 #pragma once

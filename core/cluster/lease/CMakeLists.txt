@@ -1,3 +1,4 @@
 orrery_library(lease
-  SOURCES lessor.cc promotion.cc
+  SOURCES
+    lessor.cc promotion.cc
   USES base proto backend)

@@ -4,7 +4,7 @@
 #include <limits>
 
 #include "base/big_endian.h"
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"

@@ -20,10 +20,10 @@
 
 #include "backend/backend.h"
 #include "base/containers/ordered_map.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/guards.h"
 #include "base/result.h"
-#include "base/strong.h"
+#include "base/strong_types.h"
 #include "base/violation.h"
 #include "proto/rpc/lease_messages.h"
 

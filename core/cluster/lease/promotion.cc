@@ -2,7 +2,7 @@
 // from: etcd server/lease/lessor.go (Promote, Demote)
 #include <algorithm>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "lease/lessor.h"
 
 namespace orrery::lease {

@@ -13,7 +13,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "mvcc/keep_set.h"
 #include "mvcc/kv_hash.h"
 

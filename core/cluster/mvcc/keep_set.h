@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/shared.h"
+#include "base/containers/copy_on_write.h"
 #include "mvcc/revision.h"
 
 namespace orrery::mvcc {

@@ -1,6 +1,6 @@
 #include "mvcc/key_index.h"
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 
 namespace orrery::mvcc {

@@ -1,5 +1,5 @@
 // KeyIndex: the history of one key, as revisions in generations.
-//   used by: TreeIndex (one per key)    uses: revision.h, rules.h    also in: survivors.cc
+//   used by: TreeIndex (one per key)    uses: revision.h, compat_switches.h    also in: survivors.cc
 //   ideas:   a generation is one life of the key: it begins with a put and ends with a tombstone. The row
 //            of a revision holds the value; the index only knows which revisions there are.
 //            [[2, 5, 7t] [9] ] = created at 2, changed at 5, deleted at 7, created again at 9.
@@ -16,11 +16,11 @@
 #include <vector>
 
 #include "base/containers/sequence.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/guards.h"
 #include "base/violation.h"
 #include "mvcc/revision.h"
-#include "mvcc/rules.h"
+#include "mvcc/compat_switches.h"
 
 namespace orrery::mvcc {
 

@@ -10,7 +10,7 @@
 #include <cstdint>
 
 #include "base/blob.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "mvcc/keep_set.h"
 #include "mvcc/revision.h"
 

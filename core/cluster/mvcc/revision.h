@@ -17,7 +17,7 @@
 #include <string>
 
 #include "base/blob.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
 
 namespace orrery::mvcc {

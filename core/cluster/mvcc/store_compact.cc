@@ -1,7 +1,7 @@
 // Compaction's three phases; compaction.h tells the story.
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
-#include "mvcc/meta_rows.h"
+#include "mvcc/compaction_meta.h"
 #include "mvcc/store.h"
 
 namespace orrery::mvcc {

@@ -1,7 +1,7 @@
 // What watch asks: the changes of a span of revisions, and what a key was before a change.
 #include <algorithm>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "mvcc/store.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"

@@ -4,7 +4,7 @@
 #include <compare>
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/overloaded.h"
 #include "mvcc/store.h"
 

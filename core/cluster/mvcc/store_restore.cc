@@ -5,10 +5,10 @@
 #include <tuple>
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
-#include "mvcc/met_keys.h"
-#include "mvcc/meta_rows.h"
+#include "mvcc/restore_key_table.h"
+#include "mvcc/compaction_meta.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 

@@ -1,7 +1,7 @@
 // A write transaction, change by change. etcd: storeTxnWrite.put, deleteRange, End; executeTxn.
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/overloaded.h"
 #include "mvcc/store.h"
 #include "proto/codec.h"

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "base/containers/ordered_map.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/guards.h"
 #include "base/violation.h"
 #include "mvcc/index_key.h"

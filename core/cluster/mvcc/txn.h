@@ -12,10 +12,10 @@
 #include <optional>
 #include <vector>
 
-#include "base/containers/choice.h"
+#include "base/containers/one_of.h"
 #include "base/containers/sequence.h"
-#include "base/containers/shared.h"
-#include "base/fields.h"
+#include "base/containers/copy_on_write.h"
+#include "base/field_reflection.h"
 #include "mvcc/revision.h"
 #include "proto/rpc/rpc.h"
 

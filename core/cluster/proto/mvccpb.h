@@ -7,8 +7,8 @@
 #include <optional>
 
 #include "base/blob.h"
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 
 namespace orrery::mvccpb {
 

@@ -1,5 +1,5 @@
 // raftpb: what Raft members store and tell each other, as plain values.
-//   used by: raft, wal, server, core/world/sim    uses: base    bytes: proto/codec.h, made in proto/codecs
+//   used by: raft, wal, server, core/sim    uses: base    bytes: proto/codec.h, made in proto/codecs
 //   ideas:   field names and numbers are etcd's; optional fields of the proto2 original are plain fields here, and
 //            the codec writes them as etcd does, zero or not.
 //   from: etcd raft raftpb/raft.proto
@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 
 namespace orrery::raftpb {
 

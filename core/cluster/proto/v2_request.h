@@ -1,5 +1,5 @@
 // V2Request: a request of the v2 store, which 3.4 and before propose beside v3's.
-//   used by: datadir (payload.h)    bytes: codec.h    schema: raft_internal.proto (Request)
+//   used by: datadir (entry_payload.h)    bytes: codec.h    schema: raft_internal.proto (Request)
 //   note:    etcd writes all of it, also what a PUT of a member does not need.
 //   from: etcd 3.4 etcdserver/etcdserverpb/etcdserver.proto
 #pragma once
@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 
 namespace orrery::rpc {
 

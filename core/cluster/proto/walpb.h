@@ -8,8 +8,8 @@
 #include <string_view>
 
 #include "base/blob.h"
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 #include "proto/raftpb.h"
 
 namespace orrery::walpb {

@@ -1,5 +1,5 @@
 // Config: what a Raft member is told once, at its start.
-//   used by: everything here; the server and the script runner fill it in    uses: base/strong.h
+//   used by: everything here; the server and the script runner fill it in    uses: base/strong_types.h
 //   ideas:   durations are counted in ticks; sizes are limits, kNoLimit switches one off.
 //   from: etcd raft raft.go (Config)
 //   differs: storage, logger and randomness are no part of it: the first is owned by Raft, the other two
@@ -9,9 +9,9 @@
 #include <cstdint>
 #include <limits>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
-#include "base/strong.h"
+#include "base/strong_types.h"
 
 namespace orrery::raft {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "raft/follower.h"
 #include "raft/quorum/conf_change.h"
 #include "raft/reads.h"

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "raft/config.h"
 #include "raft/io.h"
 #include "raft/storage.h"

@@ -1,6 +1,6 @@
 #include "raft/raft.h"
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "raft/leader.h"

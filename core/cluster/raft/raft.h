@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "raft/quorum/conf_change.h"
 #include "raft/ready.h"
 #include "raft/state.h"

@@ -5,7 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "raft/raft.h"
 #include "raft/step.h"
 

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "raft/state.h"
 
 namespace orrery::raft {

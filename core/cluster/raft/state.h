@@ -12,7 +12,7 @@
 
 #include <vector>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "raft/config.h"
 #include "raft/io.h"
 #include "raft/log.h"

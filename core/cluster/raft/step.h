@@ -8,7 +8,7 @@
 
 #include <span>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "raft/state.h"
 
 namespace orrery::raft {

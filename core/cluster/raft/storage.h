@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "base/containers/sequence.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
 #include "proto/raftpb.h"
 

@@ -8,7 +8,7 @@
 
 #include "backend/backend.h"
 #include "base/containers/ordered_map.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
 #include "proto/rpc/maintenance_messages.h"
 

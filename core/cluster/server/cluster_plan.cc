@@ -5,7 +5,7 @@
 #include "base/big_endian.h"
 #include "base/hashes/sha.h"
 #include "base/text.h"
-#include "base/words/pieces.h"
+#include "base/strings/split.h"
 #include "server/membership.h"
 
 namespace orrery::server {

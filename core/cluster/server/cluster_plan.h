@@ -1,5 +1,5 @@
 // ClusterPlan: what a member is told when it starts: names, addresses and ids of the cluster, and its own release.
-//   used by: member.h (holds one), core/world/sim (makes them)    uses: release/quirks.h, release/version.h
+//   used by: member.h (holds one), core/sim (makes them)    uses: ../compat/bug_switches.h, ../compat/version.h
 //   ideas:   a cluster's birth is its first start; the members of that moment are its founders.
 //   from: etcd server/etcdserver/api/membership/member.go (computeMemberID), cluster.go (genID)
 #pragma once
@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 #include "base/text.h"
-#include "server/release/quirks.h"
-#include "server/release/version.h"
+#include "compat/bug_switches.h"
+#include "compat/version.h"
 
 namespace orrery::server {
 
@@ -39,7 +39,7 @@ struct ClusterPlan {
   std::string token;           // of the cluster; empty = the usual one
   QuirkSet quirks;             // this member's own, as its version is
   std::vector<Peer> replaced;  // founders at whose address another member has come since
-  std::optional<int> patch;    // 4 of 3.6.4; none = the world names only the line: release/rules.h
+  std::optional<int> patch;    // 4 of 3.6.4; none = the world names only the line: ../compat/patch_rules.h
   std::string program = {};    // the command line of whoever plays the member; empty = etcd
 
   Release release() const { return {.line = version, .patch = patch}; }

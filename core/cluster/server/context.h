@@ -1,5 +1,5 @@
 // Context: what a phase works on. Internal to server.
-//   used by: the lanes' sources    uses: member.h, step.h    in: the sources that are named below
+//   used by: the lanes' sources    uses: member.h, effects.h    in: the sources that are named below
 //   ideas:   references for the length of one phase. What belongs to one lane stands in that lane's header in lanes/;
 //            here stands what belongs to none.
 #pragma once
@@ -9,11 +9,11 @@
 
 #include "base/text.h"
 #include "datadir/paths.h"
-#include "server/lanes/watching/transport_lane.h"
+#include "server/lanes/watch/transport_lane.h"
 #include "server/member.h"
-#include "server/release/release.h"
-#include "server/release/rules.h"
-#include "server/step.h"
+#include "compat/release.h"
+#include "compat/patch_rules.h"
+#include "server/effects.h"
 
 namespace orrery::server {
 
@@ -135,12 +135,12 @@ rpc::ResponseHeader header(const Context& context, std::int64_t revision);
 // Sets the top header of a response, whatever its kind; its revision is what the response carries.
 void fill_header(const Context& context, rpc::Response& response);
 
-// -- reset.cc: a client goes away
+// -- client_disconnect.cc: a client goes away
 void receive_reset(Context& context, const Address& client, const CallReset& reset);
 // requires: the stream is closing, and the watch store's mutex is free
 void close_stream(Context& context, std::uint64_t no);
 
-// -- lanes/watching/old_watch.cc: the long polls of etcd 2
+// -- lanes/watch/v2_watch.cc: the long polls of etcd 2
 void receive_old(Context& context, const Address& client, const legacy::OldRequest& request);
 void tell_old_watches(Context& context, const std::vector<mvccpb::Event>& events);
 

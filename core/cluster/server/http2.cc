@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "proto/codec.h"
 
 namespace orrery::server {

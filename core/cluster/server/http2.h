@@ -18,7 +18,7 @@
 
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/guards.h"
 #include "proto/rpc/rpc.h"
 

@@ -1,5 +1,5 @@
 // Lane: one of the things that a member does at the same time, as a position that somebody else moves on.
-//   used by: member.h (holds them), core/world/sim (schedules them)    uses: base
+//   used by: member.h (holds them), core/sim (schedules them)    uses: base
 //   ideas:   where etcd has a goroutine, Go's light thread, Orrery has a lane. A lane is a struct that remembers what
 //            it does NEXT, its phase, and two functions: may it go on (its readiness), and do one phase. Each has its
 //            header beside its source in lanes/. Readiness is a pure function of the member, so "why can this not
@@ -13,8 +13,8 @@
 #include <string>
 #include <string_view>
 
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 
 namespace orrery::server {
 

@@ -1,5 +1,5 @@
 // The batch tx lock and the watch store's mutex.
-#include "base/check.h"
+#include "base/assert.h"
 #include "server/context.h"
 
 namespace orrery::server {

@@ -1,7 +1,7 @@
 // Member: the agenda's slots, dispatch to the lanes, arrivals.
 #include "server/member.h"
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 #include "server/context.h"
 #include "server/program.h"

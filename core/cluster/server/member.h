@@ -1,5 +1,5 @@
 // Member: one etcd server: what its disk keeps, what its memory holds while it runs, and its lanes.
-//   used by: core/world/sim (schedules lanes, delivers packets, crashes); claims and pictures look at it
+//   used by: core/sim (schedules lanes, delivers packets, crashes); claims and pictures look at it
 //   uses:    raft, wal, backend, mvcc, watch, lease, auth; each lane's header in lanes/ (lane.h lists them)
 //   ideas:   Running is all that a crash loses; the disk is all that it keeps. Who leads is known three times, as in
 //            etcd: by Raft, a Ready later by the server, and later again by the lessor, which counts the leases' time
@@ -20,11 +20,11 @@
 #include "auth/auth_store.h"
 #include "backend/backend.h"
 #include "base/containers/ordered_map.h"
-#include "base/containers/shared.h"
-#include "base/fields.h"
+#include "base/containers/copy_on_write.h"
+#include "base/field_reflection.h"
 #include "disk/disk.h"
 #include "lease/lessor.h"
-#include "legacy/hub.h"
+#include "v2watch/watcher_hub.h"
 #include "mvcc/store.h"
 #include "raft/raft.h"
 #include "server/alarms.h"
@@ -41,18 +41,18 @@
 #include "server/lanes/snapshots/snapshot_lane.h"
 #include "server/lanes/snapshots/snapshot_receive.h"
 #include "server/lanes/snapshots/snapshot_send.h"
-#include "server/lanes/upkeep/compact_lane.h"
-#include "server/lanes/upkeep/compactor_lane.h"
-#include "server/lanes/upkeep/corruption_lane.h"
-#include "server/lanes/upkeep/lease_lane.h"
-#include "server/lanes/upkeep/token_lane.h"
-#include "server/lanes/upkeep/versions_lane.h"
-#include "server/lanes/watching/stream_lanes.h"
-#include "server/lanes/watching/sync_lane.h"
-#include "server/lanes/watching/victim_lane.h"
+#include "server/lanes/maintenance/compact_lane.h"
+#include "server/lanes/maintenance/compactor_lane.h"
+#include "server/lanes/maintenance/corruption_lane.h"
+#include "server/lanes/maintenance/lease_lane.h"
+#include "server/lanes/maintenance/token_lane.h"
+#include "server/lanes/maintenance/versions_lane.h"
+#include "server/lanes/watch/stream_lanes.h"
+#include "server/lanes/watch/sync_lane.h"
+#include "server/lanes/watch/victim_lane.h"
 #include "server/membership.h"
 #include "server/program/state.h"
-#include "server/step.h"
+#include "server/effects.h"
 #include "wal/wal.h"
 #include "watch/store.h"
 
@@ -242,7 +242,7 @@ class Member {
   std::vector<Shared<ProgramState>> program_;  // one, or none
 };
 
-// -- what the world calls. life.cc: start and end
+// -- what the world calls. lifecycle.cc: start and end
 
 // A new member with an empty disk: data directory, WAL and backend are made and synced, raft is bootstrapped.
 void boot(Step& step, Member& member);

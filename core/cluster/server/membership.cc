@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
-#include "base/words/pieces.h"
-#include "datadir/identity.h"
+#include "base/strings/split.h"
+#include "datadir/member_identity.h"
 #include "server/context.h"
 
 namespace orrery::server {

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "base/containers/ordered_map.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/guards.h"
 #include "base/result.h"
 #include "proto/raftpb.h"

@@ -3,7 +3,7 @@
 #include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
-#include "datadir/identity.h"
+#include "datadir/member_identity.h"
 #include "server/membership.h"
 
 namespace orrery::server {

@@ -1,5 +1,5 @@
 // A member whose part is played by somebody's program: the same functions as member.h has for etcd's.
-//   used by: member.cc, life.cc (for such members)    uses: effects.h, state.h, member.h
+//   used by: member.cc, lifecycle.cc (for such members)    uses: effects.h, state.h, member.h
 //   ideas:   what happens becomes an event that waits for its answer; the answer's effects are carried out here. What
 //            is to be saved goes to the disk in a lane of its own, and what stands behind it waits for that.
 //   errors:  what the program does wrong ends the member, as a panic does, with one sentence for its author.
@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "server/member.h"
-#include "server/step.h"
+#include "server/effects.h"
 
 namespace orrery::server {
 

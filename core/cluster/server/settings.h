@@ -7,7 +7,7 @@
 #include <cstdint>
 
 #include "base/digest.h"
-#include "base/strong.h"
+#include "base/strong_types.h"
 
 namespace orrery::server {
 

@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "proto/walpb.h"
 
 namespace orrery::wal {

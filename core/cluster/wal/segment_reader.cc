@@ -6,7 +6,7 @@
 
 #include "base/hashes/crc32c.h"
 #include "base/text.h"
-#include "disk/content.h"
+#include "disk/file_content.h"
 #include "proto/codec.h"
 #include "proto/walpb.h"
 

@@ -21,8 +21,8 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/containers/shared.h"
-#include "base/fields.h"
+#include "base/containers/copy_on_write.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
 #include "disk/disk.h"
 #include "proto/raftpb.h"

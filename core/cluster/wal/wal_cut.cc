@@ -1,5 +1,5 @@
 // Going to a new segment, phase by phase.
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"

@@ -1,6 +1,6 @@
 // One watcher's turn in catching up.
 // It has a source to itself, so that a lab can link a student's version in its place.
-#include "base/check.h"
+#include "base/assert.h"
 #include "watch/store.h"
 
 namespace orrery::watch {

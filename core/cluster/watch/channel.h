@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "base/containers/sequence.h"
-#include "base/containers/shared.h"
-#include "base/fields.h"
+#include "base/containers/copy_on_write.h"
+#include "base/field_reflection.h"
 #include "watch/watcher.h"
 
 namespace orrery::watch {

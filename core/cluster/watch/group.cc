@@ -1,7 +1,7 @@
 // Two indexes, by key and by range.
 #include "watch/group.h"
 
-#include "base/check.h"
+#include "base/assert.h"
 
 namespace orrery::watch {
 

@@ -1,5 +1,5 @@
 // WatcherGroup: watchers found by the key of an event, fast for single keys and for ranges alike.
-//   used by: store.h (synced, unsynced, one round of catching up)     uses: name_set.h, range_index.h, HashMap
+//   used by: store.h (synced, unsynced, one round of catching up)     uses: watcher_id_set.h, range_index.h, HashMap
 //   ideas:   single keys stand in a hash table, ranges in an interval tree. The group holds names only; the
 //            watchers themselves stay in the store.
 //   invariant: table and tree together have `size` names; a key or range without watchers is in neither.
@@ -10,8 +10,8 @@
 #include <cstdint>
 
 #include "base/containers/hash_map.h"
-#include "base/fields.h"
-#include "watch/name_set.h"
+#include "base/field_reflection.h"
+#include "watch/watcher_id_set.h"
 #include "watch/range_index.h"
 
 namespace orrery::watch {

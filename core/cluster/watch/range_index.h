@@ -1,5 +1,5 @@
 // RangeIndex: which watched ranges hold a key, and who watches them.
-//   used by: group.h, the Interval tree view      uses: name_set.h, IntervalTree
+//   used by: group.h, the Interval tree view      uses: watcher_id_set.h, IntervalTree
 //   ideas:   one node per distinct range, with the names of the watchers that share it.
 //   from: etcd server/storage/mvcc/watcher_group.go (watcherGroup.ranges)
 #pragma once
@@ -8,8 +8,8 @@
 
 #include "base/blob.h"
 #include "base/containers/interval_tree.h"
-#include "base/fields.h"
-#include "watch/name_set.h"
+#include "base/field_reflection.h"
+#include "watch/watcher_id_set.h"
 
 namespace orrery::watch {
 

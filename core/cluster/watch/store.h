@@ -1,6 +1,6 @@
 // WatchStore: all watchers of one member, and the channels they are told through.
 //   used by: server (apply's notify, the sync-watchers and sync-victims lanes, streams), the window's view of watchers
-//   uses:    watcher_map.h, group.h, channel.h, rounds.h; asks nobody: revisions and events come in as arguments
+//   uses:    watcher_map.h, group.h, channel.h, notify_rounds.h; asks nobody: revisions and events come in as arguments
 //   ideas:   each client's stream has a channel: a queue with room for so many batches of events (channel.h).
 //            A watcher is in one Place (watcher.h): Synced if it has heard everything, Unsynced if it is behind, a
 //            Victim if its channel was full. Whoever ends a write tells the synced ones; a lane reads the history for
@@ -22,13 +22,13 @@
 #include <vector>
 
 #include "base/containers/ordered_map.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/guards.h"
 #include "base/result.h"
 #include "watch/channel.h"
 #include "watch/group.h"
-#include "watch/quirks.h"
-#include "watch/rounds.h"
+#include "watch/bug_switches.h"
+#include "watch/notify_rounds.h"
 #include "watch/watcher_map.h"
 
 namespace orrery::watch {

@@ -5,8 +5,8 @@
 
 #include <utility>
 
-#include "base/check.h"
-#include "base/draws.h"
+#include "base/assert.h"
+#include "base/seeded_random.h"
 #include "base/overloaded.h"
 #include "watch/fragment.h"
 

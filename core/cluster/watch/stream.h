@@ -19,7 +19,7 @@
 
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/guards.h"
 #include "watch/channel.h"
 #include "watch/store.h"

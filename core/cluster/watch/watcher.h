@@ -11,9 +11,9 @@
 #include <string>
 
 #include "base/blob.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/guards.h"
-#include "base/strong.h"
+#include "base/strong_types.h"
 #include "proto/rpc/rpc.h"
 
 namespace orrery::watch {

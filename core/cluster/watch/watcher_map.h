@@ -13,7 +13,7 @@
 
 #include "base/containers/ordered_map.h"
 #include "base/containers/slots.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "watch/watcher.h"
 
 namespace orrery::watch {

@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "console/secrets.h"
+#include "script/console/password_hashing.h"
 #include "gui/browser/core/page_files.h"
-#include "lab/labs.h"
+#include "course/lab_catalog.h"
 
 namespace orrery::browser {
 namespace {

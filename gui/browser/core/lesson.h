@@ -1,6 +1,6 @@
 // PageLesson: a lab in a page, part by part: what it tells and asks, what it gives its reader to do, and the record of
 //         that.
-//   used by: requests.cc    uses: lab (Course, LabRecord, Grade), visit.h
+//   used by: requests.cc    uses: lab (Course, LabRecord, Grade), page_session.h
 //   ideas:   a lab tells until it says or asks something, and then waits; or until it hands the crank to its reader,
 //            who acts through the visit. follow() is told of each act. The record is a text that `orrery grade`
 //            reads, and that the page keeps where browsers keep such things.
@@ -11,10 +11,10 @@
 #include <string>
 #include <vector>
 
-#include "gui/browser/core/visit.h"
-#include "lab/course.h"
-#include "lab/grade.h"
-#include "lab/record.h"
+#include "gui/browser/core/page_session.h"
+#include "course/lab_progress.h"
+#include "course/grade.h"
+#include "course/lab_record.h"
 
 namespace orrery::browser {
 

@@ -5,7 +5,7 @@
 
 #include "base/json.h"
 #include "gui/browser/core/lesson.h"
-#include "lab/labs.h"
+#include "course/lab_catalog.h"
 
 namespace orrery::browser {
 namespace {

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "gui/browser/core/visit.h"
+#include "gui/browser/core/page_session.h"
 
 namespace orrery::browser {
 

@@ -1,5 +1,5 @@
 // PageFiles: the texts that a page has instead of a disk, by path: labs, scripts, runs, and what commands write.
-//   used by: without_host.cc, requests.cc    uses: nothing
+//   used by: platform_stubs.cc, requests.cc    uses: nothing
 #pragma once
 
 #include <map>

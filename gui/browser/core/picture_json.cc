@@ -6,7 +6,7 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "base/words/pieces.h"
+#include "base/strings/split.h"
 
 namespace orrery::browser {
 namespace {

@@ -1,12 +1,12 @@
 // PictureJson: a picture as a compact list, for the page's painter; and what can be pointed at, there and back.
-//   used by: requests.cc    uses: gui/pictures
+//   used by: requests.cc    uses: gui/scene
 #pragma once
 
 #include <string>
 
 #include <nlohmann/json.hpp>
 
-#include "gui/pictures/base/picture.h"
+#include "gui/scene/base/picture.h"
 
 namespace orrery::browser {
 

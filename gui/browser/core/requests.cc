@@ -6,17 +6,17 @@
 
 #include "base/json.h"
 #include "base/text.h"
-#include "console/runs/run_file.h"
-#include "console/runs/saved_run.h"
-#include "gui/browser/core/facts.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/runs/saved_run.h"
+#include "gui/browser/core/queries.h"
 #include "gui/browser/core/lesson_json.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/browser/core/views.h"
-#include "gui/browser/core/visit.h"
-#include "gui/pictures/time/landmarks.h"
-#include "lab/play.h"
-#include "lang/text/duration.h"
+#include "gui/browser/core/page_session.h"
+#include "gui/scene/timeline/landmarks.h"
+#include "course/script_player.h"
+#include "script/language/text/duration.h"
 
 namespace orrery::browser {
 namespace {

@@ -1,5 +1,5 @@
 // Requests: what a page can ask of its core, by name: each a function from JSON to JSON.
-//   used by: exports.cc    uses: visit.h, picture_json.h
+//   used by: exports.cc    uses: page_session.h, picture_json.h
 //   ideas:   one table (requests.cc), which docs/page.md explains. Whatever is wrong with a question is an answer too:
 //            {"error": "..."}.
 #pragma once

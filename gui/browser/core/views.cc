@@ -6,15 +6,15 @@
 #include <utility>
 
 #include "base/text.h"
-#include "gui/browser/core/browser_ruler.h"
+#include "gui/browser/core/browser_text_measurer.h"
 #include "gui/browser/core/picture_json.h"
-#include "gui/pictures/base/motion.h"
-#include "gui/pictures/inside/storage_picture.h"
-#include "gui/pictures/stage/stage.h"
-#include "gui/pictures/time/landmarks.h"
-#include "gui/pictures/time/traffic_picture.h"
-#include "gui/pictures/views/inside_rows.h"
-#include "gui/pictures/views/picture_rows.h"
+#include "gui/scene/base/animation.h"
+#include "gui/scene/member_detail/storage_picture.h"
+#include "gui/scene/stage/stage.h"
+#include "gui/scene/timeline/landmarks.h"
+#include "gui/scene/timeline/traffic_picture.h"
+#include "gui/scene/views/quick_views.h"
+#include "gui/scene/views/view_registry.h"
 
 namespace orrery::browser {
 namespace {

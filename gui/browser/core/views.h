@@ -1,12 +1,12 @@
 // Views: the pictures that a page can show of its run, by name.
-//   used by: requests.cc    uses: gui/pictures, visit.h, browser_ruler.h
+//   used by: requests.cc    uses: gui/scene, page_session.h, browser_text_measurer.h
 #pragma once
 
 #include <string>
 
 #include <nlohmann/json.hpp>
 
-#include "gui/browser/core/visit.h"
+#include "gui/browser/core/page_session.h"
 
 namespace orrery::browser {
 

@@ -1,7 +1,7 @@
 // Hot paths of a whole world of three members: a put, and a copy's first steps with their digest.
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 #include "tests/bench/instructions/hot_path.h"
 #include "tests/sim/cluster.h"

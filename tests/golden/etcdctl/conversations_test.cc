@@ -8,12 +8,12 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
-#include "console/show/world_terms.h"
-#include "console/submission.h"
-#include "etcdctl/etcdctl.h"
-#include "host/files.h"
-#include "lab/session.h"
-#include "lang/parser.h"
+#include "script/console/show/world_terms.h"
+#include "script/console/client_submission.h"
+#include "script/etcdctl/etcdctl.h"
+#include "platform/files.h"
+#include "course/file_session.h"
+#include "script/language/parser.h"
 #include "server/membership.h"
 #include "source_dir.h"
 #include "tests/golden/etcdctl/case_file.h"

@@ -1,5 +1,5 @@
 // Field codec: protobuf's wire format straight from a message's own list of fields.
-//   used by: stand_ins.h, and by it all codecs of this folder    uses: wire.h, enumerators.h
+//   used by: wire_adapters.h, and by it all codecs of this folder    uses: wire.h, enumerators.h
 //   ideas:   a field's number on the wire is its place in fields(), or stands in the message's kNumbers. Zero and empty
 //            fields are left out; a struct that is no optional is always written, as etcd's Go structs are.
 //            A message whose bytes are built otherwise than itself has a StandIn.
@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/choice.h"
+#include "base/containers/one_of.h"
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/codecs/enumerators.h"

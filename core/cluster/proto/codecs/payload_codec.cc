@@ -1,8 +1,8 @@
 // The payload of a Raft entry: etcdserverpb.InternalRaftRequest, and the v2 store's Request of 3.4 and before.
 //   from: etcd api/etcdserverpb/raft_internal.proto; 3.4 etcdserver/etcdserverpb/etcdserver.proto
-#include "base/check.h"
+#include "base/assert.h"
 #include "proto/codecs/payload_fields.h"
-#include "proto/codecs/stand_ins.h"
+#include "proto/codecs/wire_adapters.h"
 
 namespace orrery::wire {
 namespace {

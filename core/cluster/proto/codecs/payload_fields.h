@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "base/blob.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "proto/rpc/rpc.h"
 
 namespace orrery::wire {

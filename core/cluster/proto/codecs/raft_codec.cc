@@ -1,5 +1,5 @@
 // What stands in the log, in the store's rows and in .snap files, and what members of a Raft group send each other.
-#include "proto/codecs/stand_ins.h"
+#include "proto/codecs/wire_adapters.h"
 
 namespace orrery::wire {
 

@@ -1,5 +1,5 @@
 // Requests and responses of KV and Watch.
-#include "proto/codecs/stand_ins.h"
+#include "proto/codecs/wire_adapters.h"
 
 namespace orrery::wire {
 

@@ -1,5 +1,5 @@
 // The Lease, Auth, Cluster and Maintenance services, and the rows of leases, users, roles and alarms.
-#include "proto/codecs/stand_ins.h"
+#include "proto/codecs/wire_adapters.h"
 
 namespace orrery::wire {
 

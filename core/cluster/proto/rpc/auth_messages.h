@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/containers/choice.h"
-#include "base/fields.h"
+#include "base/containers/one_of.h"
+#include "base/field_reflection.h"
 #include "proto/rpc/response_header.h"
 
 namespace orrery::rpc {

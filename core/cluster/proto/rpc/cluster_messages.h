@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "base/containers/choice.h"
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/containers/one_of.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 #include "proto/rpc/response_header.h"
 
 namespace orrery::rpc {

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/containers/choice.h"
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/containers/one_of.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 #include "proto/rpc/response_header.h"
 
 namespace orrery::rpc {

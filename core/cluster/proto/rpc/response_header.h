@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 
 namespace orrery::rpc {
 

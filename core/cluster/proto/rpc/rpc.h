@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/containers/choice.h"
-#include "base/fields.h"
+#include "base/containers/one_of.h"
+#include "base/field_reflection.h"
 #include "proto/mvccpb.h"
 #include "proto/rpc/auth_messages.h"
 #include "proto/rpc/cluster_messages.h"

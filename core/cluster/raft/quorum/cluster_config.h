@@ -8,7 +8,7 @@
 
 #include <string>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/violation.h"
 #include "proto/raftpb.h"
 #include "raft/quorum/joint.h"

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "base/digest.h"
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 
 namespace orrery::raft {
 

@@ -9,7 +9,7 @@
 #include <functional>
 #include <vector>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "raft/quorum/id_map.h"
 #include "raft/quorum/majority.h"
 

@@ -10,7 +10,7 @@
 #include <span>
 #include <string_view>
 
-#include "base/strong.h"
+#include "base/strong_types.h"
 
 namespace orrery::raft {
 

@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/digest.h"
-#include "base/strong.h"
+#include "base/strong_types.h"
 
 namespace orrery::raft {
 

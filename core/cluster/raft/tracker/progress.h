@@ -14,7 +14,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "raft/quorum/id_map.h"
 #include "raft/tracker/inflights.h"
 

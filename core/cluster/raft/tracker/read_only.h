@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "proto/raftpb.h"
 #include "raft/quorum/joint.h"
 

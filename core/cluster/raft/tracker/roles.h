@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <string_view>
 
-#include "base/containers/choice.h"
-#include "base/fields.h"
+#include "base/containers/one_of.h"
+#include "base/field_reflection.h"
 #include "raft/tracker/progress.h"
 #include "raft/tracker/read_only.h"
 

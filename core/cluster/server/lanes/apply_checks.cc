@@ -4,7 +4,7 @@
 
 #include "base/overloaded.h"
 #include "mvcc/request.h"
-#include "server/lanes/asking.h"
+#include "server/lanes/auth_policy.h"
 
 namespace orrery::server {
 

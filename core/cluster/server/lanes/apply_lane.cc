@@ -3,9 +3,9 @@
 
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
-#include "datadir/payload.h"
+#include "datadir/entry_payload.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "server/context.h"

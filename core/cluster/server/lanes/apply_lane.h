@@ -3,7 +3,7 @@
 //   ideas:   a change goes into the batch: what the store has changed and not yet saved in its file. One lane at a time
 //            works on the batch, under the batch tx lock. The consistent index names the last entry in it and is saved
 //            with it, so that an entry which comes again after a crash is not carried out twice.
-//   also in: apply_around.cc, apply_plan.cc, apply_checks.cc, apply_services.cc, as said below
+//   also in: apply_snapshot.cc, apply_plan.cc, apply_checks.cc, apply_services.cc, as said below
 //   from: etcd server/etcdserver/server.go (applyAll)
 #pragma once
 
@@ -15,8 +15,8 @@
 
 #include "auth/tokens.h"
 #include "base/containers/sequence.h"
-#include "base/containers/shared.h"
-#include "base/fields.h"
+#include "base/containers/copy_on_write.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
 #include "mvcc/store.h"
 #include "proto/raftpb.h"
@@ -25,8 +25,8 @@
 #include "server/lane.h"
 #include "server/lanes/commit_frame.h"
 #include "server/lanes/snapshot_install.h"
-#include "server/step.h"
-#include "watch/rounds.h"
+#include "server/effects.h"
+#include "watch/notify_rounds.h"
 
 namespace orrery::server {
 
@@ -128,7 +128,7 @@ std::string_view to_text(ApplyLane::Phase phase);
 Readiness apply_readiness(const Look& look);
 void run_apply(Context& context);
 
-// -- apply_around.cc
+// -- apply_snapshot.cc
 // The readiness of a phase between two jobs or around the entries of one; nothing = inside an entry.
 std::optional<Readiness> readiness_around(const Look& look);
 // Runs such a phase. False = it is one of an entry's.

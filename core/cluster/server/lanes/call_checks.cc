@@ -1,7 +1,7 @@
 // The checks at the door: who may call what, before anything is written into the log.
 // from: etcd server/etcdserver/api/v3rpc (key.go, maintenance.go, member.go), v3_server.go (checkLeaseRenew and others)
 #include "mvcc/request.h"
-#include "server/lanes/asking.h"
+#include "server/lanes/auth_policy.h"
 
 namespace orrery::server {
 namespace {

@@ -1,9 +1,9 @@
 #include "server/lanes/commit_frame.h"
 
 #include "base/big_endian.h"
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
-#include "datadir/identity.h"
+#include "datadir/member_identity.h"
 #include "server/context.h"
 
 namespace orrery::server {

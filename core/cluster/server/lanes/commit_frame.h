@@ -11,7 +11,7 @@
 #include <string_view>
 
 #include "backend/backend.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "server/lane.h"
 
 namespace orrery::server {

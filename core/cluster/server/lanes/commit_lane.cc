@@ -1,6 +1,6 @@
 #include "server/lanes/commit_lane.h"
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "server/context.h"
 
 namespace orrery::server {

@@ -5,7 +5,7 @@
 
 #include <optional>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "server/lane.h"
 #include "server/lanes/commit_frame.h"
 

@@ -1,6 +1,6 @@
 #include "server/lanes/defrag_frame.h"
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 #include "server/context.h"
 

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "backend/defrag.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "server/lane.h"
 #include "server/lanes/commit_frame.h"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "server/context.h"

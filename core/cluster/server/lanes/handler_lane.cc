@@ -1,9 +1,9 @@
 // A put: admit, propose, wait until apply calls wake_handler, answer. run_handler, at the end, lists all phases.
 #include "server/lanes/handler_lane.h"
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
-#include "datadir/payload.h"
+#include "datadir/entry_payload.h"
 #include "mvcc/request.h"
 #include "server/context.h"
 

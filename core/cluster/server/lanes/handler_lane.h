@@ -15,7 +15,7 @@
 
 #include "auth/tokens.h"
 #include "base/containers/sequence.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
 #include "proto/raftpb.h"
 #include "proto/rpc/rpc.h"

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "auth/bcrypt.h"
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "datadir/payload.h"
+#include "datadir/entry_payload.h"
 #include "server/context.h"
 
 namespace orrery::server {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 #include "server/context.h"
 #include "wal/snap.h"

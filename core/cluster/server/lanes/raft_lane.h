@@ -10,8 +10,8 @@
 #include <string>
 #include <string_view>
 
-#include "base/containers/shared.h"
-#include "base/fields.h"
+#include "base/containers/copy_on_write.h"
+#include "base/field_reflection.h"
 #include "raft/ready.h"
 #include "server/lane.h"
 #include "wal/wal.h"

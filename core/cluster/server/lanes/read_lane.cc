@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/big_endian.h"
-#include "base/check.h"
+#include "base/assert.h"
 #include "server/context.h"
 
 namespace orrery::server {

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "base/result.h"
 #include "server/lane.h"
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "base/check.h"
+#include "base/assert.h"
 #include "base/text.h"
 #include "datadir/v2_store.h"
 #include "server/context.h"

@@ -5,7 +5,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "base/words/excerpt.h"
+#include "base/strings/excerpt.h"
 #include "server/program/effects.h"
 
 namespace orrery::server {

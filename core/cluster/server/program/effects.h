@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/choice.h"
+#include "base/containers/one_of.h"
 #include "base/result.h"
 #include "raft/tracker/roles.h"
 #include "server/program/state.h"

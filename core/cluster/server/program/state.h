@@ -14,8 +14,8 @@
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
 #include "base/digest.h"
-#include "base/fields.h"
-#include "base/strong.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
 
 namespace orrery::server {
 

@@ -3,7 +3,7 @@
 //   from: etcd server/etcdserver/server.go (purgeFile)
 #pragma once
 
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "server/lane.h"
 
 namespace orrery::server {

@@ -13,12 +13,12 @@
 #include <string_view>
 
 #include "base/containers/sequence.h"
-#include "base/containers/shared.h"
-#include "base/fields.h"
+#include "base/containers/copy_on_write.h"
+#include "base/field_reflection.h"
 #include "proto/raftpb.h"
 #include "server/lane.h"
 #include "server/membership.h"
-#include "server/release/version.h"
+#include "compat/version.h"
 #include "server/settings.h"
 
 namespace orrery::server {

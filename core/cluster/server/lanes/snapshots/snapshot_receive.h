@@ -8,8 +8,8 @@
 #include <string_view>
 
 #include "base/containers/sequence.h"
-#include "base/containers/shared.h"
-#include "base/fields.h"
+#include "base/containers/copy_on_write.h"
+#include "base/field_reflection.h"
 #include "server/lane.h"
 #include "server/packet.h"
 

@@ -9,7 +9,7 @@
 
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
-#include "base/fields.h"
+#include "base/field_reflection.h"
 #include "proto/raftpb.h"
 #include "server/lane.h"
 #include "server/packet.h"

@@ -1,0 +1,276 @@
+// IntervalTree<Value>: which of many key ranges hold a key, overlap a range, cover a range?
+//   used by: watch (ranges watched), auth (ranges permitted), server (puts inside deleted ranges of a txn)
+//   uses:    rb_tree.h, range_search.h (where a search goes)
+//   ideas:   a red-black tree ordered by begin, then end. Each node remembers the largest end in its
+//            subtree; a search that lies behind it leaves the subtree alone. Nodes keep the heads of their begin
+//            and ends (bytes_head.h), so that a search seldom has to wait for a key's bytes.
+//   invariant: equality and digest are those of the ranges and values; the tree's shape cannot be seen but by
+//            draw() and the counts of nodes looked at.
+//   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
+//   differs: an empty begin is the least key (etcd's affine order takes it for the greatest).
+#pragma once
+
+#include <compare>
+#include <concepts>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+#include "base/blob.h"
+#include "base/bytes_head.h"
+#include "base/containers/range_search.h"
+#include "base/containers/rb_tree.h"
+#include "base/field_reflection.h"
+
+namespace orrery {
+
+template <class Value>
+class IntervalTree {
+ public:
+  struct Entry {
+    Interval range;
+    Value value;
+
+    ORRERY_FIELDS(range, value);
+    friend bool operator==(const Entry&, const Entry&) = default;
+  };
+
+  // A node as a drawing needs it. Nodes are named by their position in ascending order.
+  struct Place {
+    std::size_t order = 0;
+    std::optional<std::size_t> parent;  // nullopt = the root
+    std::size_t depth = 0;              // 0 = the root
+    bool red = false;
+    Blob largest_end = {};  // of the subtree; empty = no upper end
+  };
+
+  // A node that a search looked at.
+  struct Look {
+    std::size_t order = 0;
+    bool hit = false;  // its range is one of those searched
+    // Every range of its subtree ends too early, so nothing below was looked at
+    bool left_alone = false;
+
+    friend bool operator==(const Look&, const Look&) = default;
+  };
+
+  std::size_t size() const { return tree_.size(); }
+
+  bool empty() const { return tree_.empty(); }
+
+  const Value* find(const Interval& range) const {
+    const Entry* entry = tree_.find(Sought(range));
+    return entry == nullptr ? nullptr : &entry->value;
+  }
+
+  // For editing in place; null when absent. Valid until the next change, copy or digest.
+  Value* edit(const Interval& range) {
+    Entry* entry = tree_.edit(Sought(range));
+    return entry == nullptr ? nullptr : &entry->value;
+  }
+
+  // Inserts or replaces. True = the range is new.
+  bool put(Interval range, Value value) {
+    const auto way = tree_.way_to(Sought(range));
+    if (way.found) {
+      tree_.edit_at(way).value = std::move(value);
+    } else {
+      tree_.insert_at(way, Entry{std::move(range), std::move(value)});
+    }
+    return !way.found;
+  }
+
+  // Inserts if the range is new. The value that is there then, for editing, and whether it is new.
+  std::pair<Value&, bool> try_put(const Interval& range, Value value) {
+    const auto way = tree_.way_to(Sought(range));
+    Entry& there =
+        way.found ? tree_.edit_at(way) : tree_.insert_at(way, Entry{range, std::move(value)});
+    return {there.value, !way.found};
+  }
+
+  bool erase(const Interval& range) { return tree_.erase(Sought(range)); }
+
+  void clear() { tree_.clear(); }
+
+  // Calls visit(range, value) for every range that holds the key, ascending by begin; a visit that gives
+  // false is the last. Returns the number of nodes looked at.
+  template <class Visit>
+  std::uint64_t stab(BytesView key, Visit&& visit) const {
+    return search(Wanted(key), visit);
+  }
+
+  // The same for every range with a key in [begin, end); an empty end = no upper end.
+  template <class Visit>
+  std::uint64_t visit(BytesView begin, BytesView end, Visit&& visit) const {
+    return search(Wanted(begin, end), visit);
+  }
+
+  bool intersects(BytesView begin, BytesView end) const {
+    bool found = false;
+    visit(begin, end, [&](const Interval&, const Value&) {
+      found = true;
+      return false;
+    });
+    return found;
+  }
+
+  // Is there no key of [begin, end) outside all ranges?
+  bool contains(BytesView begin, BytesView end) const {
+    bool gap = true;  // until a first range covers the begin
+    Blob covered;
+    visit(begin, end, [&](const Interval& range, const Value&) {
+      if (gap) {
+        gap = begin < range.begin;
+        covered = range.end;
+        return !gap;
+      }
+      gap = !covered.empty() && covered < range.begin;
+      if (!gap && end_at_most(covered, range.end)) covered = range.end;
+      return !gap;
+    });
+    return !gap && end_at_most(end, covered);
+  }
+
+  // Entries {range, value} in ascending order; invalidated by any change.
+  auto begin() const { return tree_.begin(); }
+
+  auto end() const { return tree_.end(); }
+
+  // Calls show(entry, Place) for every node, ascending.
+  template <class Show>
+  void draw(Show&& show) const {
+    draw_below(tree_.root(), Place{}, 0, show);
+  }
+
+  // What a stab looks at, in the order of its looking.
+  std::vector<Look> looks_of_stab(BytesView key) const {
+    std::vector<Look> out;
+    const auto all = [](const Interval&, const Value&) { return true; };
+    Search<true, decltype(all)> search{Wanted(key), all, &out};
+    search.below(tree_.root(), 0);
+    return out;
+  }
+
+  Digest digest() const { return tree_.digest(); }
+
+  friend bool operator==(const IntervalTree&, const IntervalTree&) = default;
+
+  // Calls visit(range, before, after) for every range whose value differs, ascending; `before` is null where b
+  // adds the range, `after` where b lacks it.
+  template <class Visit>
+  friend void difference(const IntervalTree& a, const IntervalTree& b, Visit&& visit) {
+    Tree::walk(a.tree_, b.tree_, [&](const Entry* before, const Entry* after) {
+      const bool same = before != nullptr && after != nullptr && before->value == after->value;
+      if (!same) {
+        visit(before != nullptr ? before->range : after->range,
+              before != nullptr ? &before->value : nullptr,
+              after != nullptr ? &after->value : nullptr);
+      }
+      return true;
+    });
+  }
+
+  friend std::vector<std::string> violations(const IntervalTree& tree) {
+    return violations(tree.tree_);
+  }
+
+ private:
+  // A range that is looked for, with the head of its begin.
+  struct Sought {
+    const Interval& range;
+    BytesHead begin;
+
+    explicit Sought(const Interval& its_range) : range(its_range), begin(its_range.begin) {}
+  };
+
+  struct Rule {
+    using Heads = RangeHeads;
+    using Summary = RangeEnd;  // the largest one
+
+    static Heads heads(const Entry& entry) {
+      return {.begin = BytesHead(entry.range.begin), .end = head_of_end(entry.range.end)};
+    }
+
+    static RangeEnd summary(const Heads& heads, const Entry& entry) {
+      return {heads.end, entry.range.end};
+    }
+
+    static std::strong_ordering compare(const Sought& a, const Heads& heads, const Entry& b) {
+      return a.begin == heads.begin ? a.range <=> b.range : a.begin <=> heads.begin;
+    }
+
+    static std::strong_ordering compare(const Entry& a, const Entry& b) {
+      return a.range <=> b.range;
+    }
+  };
+
+  using Tree = RbTree<Entry, Rule>;
+  using Node = typename Tree::Node;
+
+  // One search for all ranges that overlap the wanted one; it notes its looks if `kNotes` says so.
+  template <bool kNotes, class Visit>
+  struct Search {
+    const Wanted wanted;
+    Visit& visit;
+    std::vector<Look>* notes = nullptr;
+    std::uint64_t looks = 0;
+
+    // `before`: how many nodes sort before the subtree, where looks are noted. False = the visit said stop.
+    bool below(const Node* node, std::size_t before) {
+      if (node == nullptr) return true;
+      ++looks;
+      std::size_t order = 0;
+      if constexpr (kNotes) order = before + Node::size_of(node->left);
+      const Interval& range = node->item.range;
+      const Turn turn =
+          turn_at({.begins_later = wanted.is_before(node->heads.begin, range.begin),
+                   .has_ended = wanted.is_behind(node->heads.end, range.end),
+                   .all_have_ended = wanted.is_behind(node->summary.head, node->summary.bytes)});
+      note({.order = order, .hit = turn.here, .left_alone = !turn.left && !turn.right});
+      if (turn.right) __builtin_prefetch(node->right.get());
+      if (turn.left && !below(node->left.get(), before)) return false;
+      if (turn.here && !goes_on(node->item)) return false;
+      return !turn.right || below(node->right.get(), order + 1);
+    }
+
+    void note(const Look& look) {
+      if constexpr (kNotes) notes->push_back(look);
+    }
+
+    bool goes_on(const Entry& entry) {
+      if constexpr (std::convertible_to<std::invoke_result_t<Visit&, const Interval&, const Value&>,
+                                        bool>) {
+        return visit(entry.range, entry.value);
+      } else {
+        visit(entry.range, entry.value);
+        return true;
+      }
+    }
+  };
+  template <class Visit>
+  std::uint64_t search(const Wanted& wanted, Visit& visit) const {
+    Search<false, Visit> search{wanted, visit};
+    search.below(tree_.root(), 0);
+    return search.looks;
+  }
+
+  template <class Show>
+  static void draw_below(const Node* node, Place place, std::size_t before, Show& show) {
+    if (node == nullptr) return;
+    place.order = before + Node::size_of(node->left);
+    place.red = node->red;
+    place.largest_end = node->summary.blob();
+    const Place below{.parent = place.order, .depth = place.depth + 1};
+    draw_below(node->left.get(), below, before, show);
+    show(node->item, std::as_const(place));
+    draw_below(node->right.get(), below, place.order + 1, show);
+  }
+
+  Tree tree_;
+};
+
+}  // namespace orrery

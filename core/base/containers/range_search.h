@@ -1,0 +1,138 @@
+// RangeSearch: which ranges a key is in, asked node by node.
+//   used by: interval_tree.h, whose every search it leads    uses: bytes_head.h
+//   ideas:   nodes are ordered by where their ranges begin, and each knows the largest end of its subtree. So one look
+//            at a node says where ranges can be that hold the key: in it, before it, behind it.
+//            Ends are compared by their heads; only where those are equal and cut do the bytes decide.
+//   files:   range_search.cc holds turn_at alone, an object of its own: a lab links the student's in its place.
+//   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
+#pragma once
+
+#include <compare>
+
+#include "base/blob.h"
+#include "base/bytes_head.h"
+#include "base/field_reflection.h"
+
+namespace orrery {
+
+// Is end a at or before end b? An empty end lies behind all others.
+inline bool end_at_most(BytesView a, BytesView b) {
+  return b.empty() || (!a.empty() && a <= b);
+}
+
+// Is a key before an end?
+inline bool before_end(BytesView key, BytesView end) {
+  return end.empty() || key < end;
+}
+
+// The keys from begin on that are before end, which is no part of it; an empty end = no upper end.
+struct Interval {
+  Blob begin;
+  Blob end;
+
+  // The single key k: [k, k + "\0").
+  static Interval of_key(BytesView key) { return {Blob(key), Blob(Bytes(key) + '\0')}; }
+
+  bool holds(BytesView key) const { return begin <= key && before_end(key, end); }
+
+  // Does this range lie before the other one, without a common key?
+  bool before(const Interval& other) const {
+    return begin < other.begin && end_at_most(end, other.begin);
+  }
+
+  ORRERY_FIELDS(begin, end);
+
+  friend bool operator==(const Interval&, const Interval&) = default;
+
+  friend std::strong_ordering operator<=>(const Interval& a, const Interval& b) {
+    if (const auto order = a.begin <=> b.begin; order != 0) return order;
+    if (a.end == b.end) return std::strong_ordering::equal;
+    return end_at_most(a.end, b.end) ? std::strong_ordering::less : std::strong_ordering::greater;
+  }
+};
+
+inline BytesHead head_of_end(BytesView end) {
+  return end.empty() ? BytesHead::greatest() : BytesHead(end);
+}
+
+// Of a range's begin and end.
+struct RangeHeads {
+  BytesHead begin;
+  BytesHead end;
+
+  friend bool operator==(const RangeHeads&, const RangeHeads&) = default;
+};
+
+// An end, ordered as ends are.
+struct RangeEnd {
+  BytesHead head;
+  Blob bytes;  // empty where the head is whole, and where there is no upper end
+
+  RangeEnd(const BytesHead& its_head, const Blob& end)
+      : head(its_head), bytes(head.is_whole() ? Blob() : end) {}
+
+  Blob blob() const { return head.is_whole() ? Blob(head.whole()) : bytes; }
+
+  friend bool operator==(const RangeEnd& a, const RangeEnd& b) {
+    return a.head == b.head && (a.head.is_whole() || a.bytes == b.bytes);
+  }
+
+  friend bool operator<(const RangeEnd& a, const RangeEnd& b) {
+    if (a.head != b.head) return a.head < b.head;
+    return !a.head.is_whole() && !end_at_most(b.bytes, a.bytes);
+  }
+};
+
+// What is searched for: a key, or all keys from begin on that are before end.
+struct Wanted {
+  BytesView begin;
+  BytesView end;
+  bool is_key;  // begin alone; end is not looked at
+  BytesHead begin_head;
+  BytesHead end_head;
+
+  explicit Wanted(BytesView key) : begin(key), is_key(true), begin_head(key) {}
+
+  Wanted(BytesView its_begin, BytesView its_end)
+      : begin(its_begin),
+        end(its_end),
+        is_key(false),
+        begin_head(its_begin),
+        end_head(head_of_end(its_end)) {}
+
+  // Does a range, or the last of several, end before the key?
+  bool is_behind(const BytesHead& end_head_of_range, const Blob& end_of_range) const {
+    return end_head_of_range == begin_head
+               ? begin_head.is_whole() || !before_end(begin, end_of_range)
+               : end_head_of_range < begin_head;
+  }
+
+  // Does a range begin only behind the key?
+  bool is_before(const BytesHead& begin_head_of_range, const Blob& begin_of_range) const {
+    if (begin_head_of_range < begin_head) return false;
+    if (begin_head_of_range == begin_head && (begin_head.is_whole() || begin_of_range <= begin)) {
+      return false;
+    }
+    if (is_key) return true;
+    return begin_head_of_range == end_head ? end_at_most(end, begin_of_range)
+                                           : end_head < begin_head_of_range;
+  }
+};
+
+// What a node knows of the key that is searched for.
+struct RangeNode {
+  bool begins_later = false;    // its range begins only behind the key
+  bool has_ended = false;       // its range has ended before the key
+  bool all_have_ended = false;  // so has every range below it
+};
+
+// Where ranges can be that hold the key.
+struct Turn {
+  bool left = false;   // among those that begin before the node's
+  bool here = false;   // the node's own does
+  bool right = false;  // among those that begin behind it
+};
+
+Turn turn_at(RangeNode node);
+
+}  // namespace orrery

@@ -1,0 +1,175 @@
+// orrery symptoms: at most six questions, the defects that fit, and each of them played.
+#include "tools/bug_catalog/symptoms.h"
+
+#include <optional>
+#include <vector>
+
+#include "base/json_string.h"
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "cli/commands.h"
+#include "cli/print.h"
+#include "platform/line_editor.h"
+#include "platform/terminal.h"
+#include "course/command_tokens.h"
+
+namespace orrery::cli {
+namespace {
+
+using lab::Complaint;
+using lab::SuspectedQuirk;
+
+Result<void> take_yes_or_no(std::optional<bool>& out, const std::string& word) {
+  if (!lab::is_one_of(word, {"y", "yes", "n", "no"})) {
+    return fail(Errc::WrongUse, text("expected yes or no, found {}", quoted(word)));
+  }
+  out = word.starts_with('y');
+  return {};
+}
+
+Result<void> take_members(Complaint& out, const std::string& word) {
+  const unsigned count = whole_number<unsigned>(word).value_or(0);
+  if (count == 0) {
+    return fail(Errc::WrongUse,
+                text("expected how many members there are, found {}", quoted(word)));
+  }
+  out.alone = count == 1;
+  return {};
+}
+
+Result<void> take_seen(Complaint& out, const std::string& word) {
+  const auto seen = lab::parse_symptom(word);
+  if (!seen) return fail(seen.error());
+  out.seen = *seen;
+  return {};
+}
+
+Result<void> take_release(Complaint& out, const std::string& word) {
+  out.release = word;
+  const auto known = lab::suspects_of(out);
+  if (known) return {};
+  out.release.clear();
+  return fail(known.error());
+}
+
+// The six questions, in the order in which their answers tell most.
+struct Question {
+  std::string words;
+  std::string SymptomsOptions::* option;
+  Result<void> (*take)(Complaint& out, const std::string& word);  // requires: a word
+};
+
+std::string what_is_seen() {
+  std::string out = text("{}\n", lab::kComplaintQuestions[0]);
+  int number = 0;
+  for (const lab::SymptomRow& row : lab::symptom_table()) {
+    out += text("{:>4}  {}\n", ++number, row.words);
+  }
+  return out;
+}
+
+// With what may be answered.
+std::string asked(std::size_t number, const char* answers) {
+  return text("{}{}\n", lab::kComplaintQuestions.at(number), answers);
+}
+
+const std::vector<Question>& questions() {
+  static const std::vector<Question> all{
+      {what_is_seen(), &SymptomsOptions::seen, take_seen},
+      {asked(1, " (v3.5.9)"), &SymptomsOptions::release, take_release},
+      {asked(2, ""), &SymptomsOptions::members, take_members},
+      {asked(3, " (yes, no)"), &SymptomsOptions::restarted,
+       [](Complaint& out, const std::string& word) { return take_yes_or_no(out.restarted, word); }},
+      {asked(4, " (yes, no)"), &SymptomsOptions::auth,
+       [](Complaint& out, const std::string& word) { return take_yes_or_no(out.auth, word); }},
+      {asked(5, " (yes, no)"), &SymptomsOptions::compacted,
+       [](Complaint& out, const std::string& word) { return take_yes_or_no(out.compacted, word); }},
+  };
+  return all;
+}
+
+// Until it is one. False = the input has ended.
+bool ask(host::Console& console, const Question& question, Complaint& complaint) {
+  out(question.words);
+  while (true) {
+    const auto line = console.read_line("Enter if you don't know > ");
+    if (!line) return false;
+    if (line->empty()) return true;
+    const auto taken = question.take(complaint, *line);
+    if (taken) return true;
+    err(taken.error().detail + "\n");
+  }
+}
+
+void show(const std::vector<SuspectedQuirk>& suspects) {
+  if (suspects.empty()) {
+    out("No defect of the museum fits. `orrery hunt` looks for others.\n");
+    return;
+  }
+  int number = 0;
+  for (const SuspectedQuirk& one : suspects) {
+    out(text("{:>3}  {}  {}\n     {}\n     etcd {} ({}), mended by {}\n", ++number, one.row->card,
+             one.row->name, one.row->sentence, one.row->issue, one.row->affected, one.row->fix));
+    if (!one.script.empty()) out(text("     orrery play {}\n", one.script));
+  }
+}
+
+void show_json(const std::vector<SuspectedQuirk>& suspects) {
+  for (const SuspectedQuirk& one : suspects) {
+    out(text(R"({{"card":{},"quirk":{},"issue":{},"affected":{},"sentence":{},"script":{}}})",
+             json_string(one.row->card), json_string(one.row->name), json_string(one.row->issue),
+             json_string(one.row->affected), json_string(one.row->sentence),
+             json_string(one.script)) +
+        "\n");
+  }
+}
+
+void play_some(host::Console& console, const std::vector<SuspectedQuirk>& suspects) {
+  while (const auto line = console.read_line("Number to play, Enter to end > ")) {
+    const auto number = leading_number<std::size_t>(*line);
+    if (line->empty()) return;
+    if (number == 0 || number > suspects.size() || suspects[number - 1].script.empty()) {
+      err(text("expected a number from 1 to {}\n", suspects.size()));
+      continue;
+    }
+    PlayOptions options;
+    options.what = suspects[number - 1].script;
+    play(options);
+  }
+}
+
+}  // namespace
+
+int symptoms(const SymptomsOptions& options) {
+  Complaint complaint;
+  bool says_something = false;
+  for (const Question& question : questions()) {
+    const std::string& word = options.*question.option;
+    if (word.empty()) continue;
+    says_something = true;
+    const auto taken = question.take(complaint, word);
+    if (!taken) return stopped(taken.error());
+  }
+  // Who gives flags in a script is not asked for more.
+  const bool asks =
+      !options.json && (host::is_terminal(host::StandardStream::In) || !says_something);
+  std::optional<host::Console> console;
+  if (asks) console.emplace("", [](const std::string&) { return host::Candidates{}; });
+  for (const Question& question : questions()) {
+    if (!asks || !(options.*question.option).empty()) continue;
+    if (!ask(*console, question, complaint)) break;
+    const auto left = lab::suspects_of(complaint);
+    if (left && left->size() <= 1) break;
+  }
+  const auto suspects = lab::suspects_of(complaint);
+  if (!suspects) return stopped(suspects.error());
+  if (options.json) {
+    show_json(*suspects);
+    return kHolds;
+  }
+  show(*suspects);
+  if (asks && !suspects->empty()) play_some(*console, *suspects);
+  return kHolds;
+}
+
+}  // namespace orrery::cli

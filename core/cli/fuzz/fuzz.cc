@@ -1,0 +1,263 @@
+#include "cli/fuzz/fuzz.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <utility>
+#include <vector>
+
+#include "base/invariant_catalog.h"
+#include "base/json_string.h"
+#include "base/version_string.h"
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "cli/print.h"
+#include "cli/fuzz/fuzz_client.h"
+#include "cli/fuzz/fuzz_merge.h"
+#include "cli/fuzz/fuzz_seed.h"
+#include "platform/worker_pool.h"
+#include "platform/interrupt.h"
+#include "platform/terminal.h"
+#include "tools/node_runner/node_process_pool.h"
+
+namespace orrery::cli {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+constexpr std::uint32_t kMostWorkers = 256;
+constexpr int kSignOfLife = 500;  // units: milliseconds, between two signs of life
+
+// Every `stride`th from the first on.
+struct Seeds {
+  std::uint64_t first = 1;
+  std::uint64_t last = 1;
+  std::uint64_t stride = 1;
+
+  std::uint64_t size() const { return first > last ? 0 : (last - first) / stride + 1; }
+  std::uint64_t operator[](std::uint64_t place) const { return first + place * stride; }
+};
+
+Result<Seeds> seeds_of(std::string_view words) {
+  const std::size_t dots = words.find("..");
+  const auto first = whole_number(words.substr(0, dots));
+  const auto last = dots == words.npos ? first : whole_number(words.substr(dots + 2));
+  if (first && last && *first <= *last) return Seeds{*first, *last};
+  return fail(Errc::WrongUse, text("--seeds {}: expected A..B, as 1..200", words));
+}
+
+double at_share(std::vector<double> times, double share) {
+  std::ranges::sort(times);
+  const auto last = static_cast<double>(times.size() - 1);
+  return times[static_cast<std::size_t>(std::lround(last * share))];
+}
+
+// What the seeds are seeds of, in the words of the command line.
+std::string world_of(const HuntCommand& command) {
+  const hunt::HuntOptions& options = command.options;
+  std::string out;
+  const auto say = [&](const char* name, const std::string& value) {
+    if (!value.empty()) out += text("{}--{} {}", out.empty() ? "" : " ", name, value);
+  };
+  say("program", options.program), say("as", options.release), say("preset", options.preset),
+      say("quirk", options.quirks);
+  say("members", options.members == 0 ? "" : std::to_string(options.members));
+  say("only", command.only), say("claim", joined(command.claims, " --claim ")),
+      say("breaks", options.claims.alone);
+  say("budget", std::to_string(options.budget));
+  return out;
+}
+
+// In a process of its own, which can't share the members' processes with others.
+SeedReport hunt_apart(HuntCommand command, std::uint64_t seed) {
+  const programs::Company company;
+  command.options.claims.programs = company.programs();
+  return hunt_seed(command, seed);
+}
+
+// The whole hunt: what its seeds have come to, and how far it is.
+class Hunt {
+ public:
+  Hunt(const HuntCommand& command, const Seeds& seeds) : command_(command), seeds_(seeds) {}
+
+  void alone() {
+    for (at_ = 0; at_ < seeds_.size() && goes_on(); ++at_) {
+      take(hunt_seed(command_, seeds_[at_], &Hunt::hear, this));
+    }
+  }
+
+  // A process for each seed, several at a time.
+  void with_workers() {
+    host::Crew crew;
+    // Whoever is about to shorten a run when it is to end gives the shortest so far.
+    while (wants_more() && ((at_ < seeds_.size() && goes_on()) || crew.size() > 0)) {
+      while (at_ < seeds_.size() && crew.size() < command_.workers && goes_on()) {
+        const std::uint64_t seed = seeds_[at_++];
+        if (!crew.begin(seed, [&] { return to_bytes(hunt_apart(command_, seed)); })) {
+          lose(seed, "no process can be had for it");
+        }
+      }
+      if (crew.size() == 0) continue;
+      const auto done = crew.wait(kSignOfLife);
+      if (done) take(*done);
+      show(0);
+    }
+  }
+
+  // The exit status.
+  int end() const {
+    if (shows_) err("\r");
+    if (!trouble_.empty()) return stopped({Errc::Io, trouble_});
+    sum_up();
+    return times_.empty() && lost_ == 0 ? kHolds : kDoesNotHold;
+  }
+
+ private:
+  bool wants_more() const { return trouble_.empty() && (times_.empty() || command_.all); }
+  bool goes_on() const { return wants_more() && !host::Interrupt::came(); }
+
+  static void hear(void* hunt, std::uint64_t steps) { static_cast<Hunt*>(hunt)->show(steps); }
+
+  void take(const SeedReport& report) {
+    if (shows_) err("\r");
+    ++done_;
+    steps_ += report.steps;
+    if (report.seconds) times_.push_back(*report.seconds);
+    out(report.words);
+    trouble_ = report.trouble;
+  }
+
+  void take(const host::Crew::Done& done) {
+    const auto report = report_from(done.bytes);
+    if (report) return take(*report);
+    lose(done.job, done.trouble.empty() ? "its report is not whole" : done.trouble);
+  }
+
+  // What the others have found counts all the same.
+  void lose(std::uint64_t seed, const std::string& how) {
+    ++lost_;
+    err(text("{}seed {} came to nothing: its process {}; orrery hunt --seeds {} tries it alone\n",
+             shows_ ? "\r" : "", seed, how, seed));
+  }
+
+  double took() const { return std::chrono::duration<double>(Clock::now() - began_).count(); }
+
+  // The time left is a guess from the seeds so far.
+  std::string time_left() const {
+    if (done_ == 0 || done_ >= seeds_.size()) return "";
+    const double each = took() / static_cast<double>(done_);
+    const auto left = static_cast<std::int64_t>(each * static_cast<double>(seeds_.size() - done_));
+    return left < 60 ? text(", {} s left", left + 1) : text(", {} min left", left / 60 + 1);
+  }
+
+  void show(std::uint64_t steps) const {
+    if (!shows_) return;
+    const double rate = static_cast<double>(steps_ + steps) / took();
+    err(text("\r{} of {} seeds, {} found, {:.0f} steps a second{}   ", done_, seeds_.size(),
+             times_.size(), rate, time_left()));
+  }
+
+  void sum_up() const {
+    const double seconds = took();
+    if (command_.json) {
+      out(text(
+              R"({{"seeds":{},"violations":{},"steps":{},"seconds":{:.3f},"release":{},"world":{},)"
+              R"("range":{},"shard":{}}})",
+              done_, times_.size(), steps_, seconds, json_string(std::string(release())),
+              json_string(world_of(command_)), json_string(command_.seeds),
+              json_string(command_.shard.empty() ? "1/1" : command_.shard)) +
+          "\n");
+      return;
+    }
+    std::string line =
+        text("{} seeds, {} violations, {} steps in {:.1f} s, {:.0f} a second", done_, times_.size(),
+             steps_, seconds, static_cast<double>(steps_) / std::max(seconds, 1e-9));
+    if (!times_.empty()) {
+      line += text("; time to one: median {:.2f} s, 90th percentile {:.2f} s",
+                   at_share(times_, 0.5), at_share(times_, 0.9));
+    }
+    out(line + "\n");
+  }
+
+  const HuntCommand& command_;
+  Seeds seeds_;
+  std::uint64_t at_ = 0;  // the next one
+  Clock::time_point began_ = Clock::now();
+  bool shows_ = host::is_terminal(host::StandardStream::Err);
+  std::uint64_t done_ = 0;
+  std::uint64_t lost_ = 0;
+  std::uint64_t steps_ = 0;
+  std::vector<double> times_;  // to each violation. units: seconds
+  std::string trouble_;
+};
+
+int merge(const HuntCommand& command) {
+  const auto merged = merge_hunts(command.merge);
+  if (!merged) return stopped(merged.error());
+  for (const std::string& line : merged->violations) out(line + "\n");
+  for (const std::string& remark : merged->remarks) err(remark + "\n");
+  out(command.json
+          ? text(R"({{"seeds":{},"violations":{},"steps":{},"seconds":{:.3f}}})", merged->seeds,
+                 merged->violations.size(), merged->steps, merged->seconds) +
+                "\n"
+          : text("{} seeds, {} violations, {} steps, {:.1f} s of work\n", merged->seeds,
+                 merged->violations.size(), merged->steps, merged->seconds));
+  return merged->violations.empty() ? kHolds : kDoesNotHold;
+}
+
+// What the words of the command line say beyond themselves.
+Result<void> read_words(HuntCommand& command) {
+  // Long runs find little in programs: what goes wrong goes wrong at an election.
+  constexpr std::uint64_t kOfPrograms = 600;
+  const bool is_usual = command.options.budget == hunt::HuntOptions().budget;
+  if (!command.options.program.empty() && is_usual) command.options.budget = kOfPrograms;
+  if (command.options.budget == 0) {
+    return fail(Errc::WrongUse, "--budget 0: expected how many steps to look at");
+  }
+  if (command.workers == 0 || command.workers > kMostWorkers) {
+    return fail(Errc::WrongUse, text("--workers {}: expected a number from 1 to {}",
+                                     command.workers, kMostWorkers));
+  }
+  if (!command.only.empty()) {
+    const auto only = hunt::parse_habits(command.only);
+    if (!only) return fail(only.error());
+    command.options.only = *only;
+  }
+  for (const std::string& words : command.claims) {
+    auto claim = lang::parse_claim(words);
+    if (!claim) return fail(Errc::WrongUse, text("--claim: {}", claim.error().detail));
+    command.options.claims.own.push_back(*std::move(claim));
+  }
+  const std::string& alone = command.options.claims.alone;
+  if (!alone.empty() && find_claim(alone) == nullptr) {
+    return fail(Errc::WrongUse,
+                text("--breaks {}: expected a claim of docs/claims.md, as StateEq", alone));
+  }
+  const auto config = hunt::config_of(command.options, 1);
+  return config ? Result<void>() : fail(config.error());
+}
+
+}  // namespace
+
+int hunt_seeds(const HuntCommand& asked) {
+  HuntCommand command = asked;
+  if (!command.merge.empty()) return merge(command);
+  if (!command.client.empty()) return hunt_with_client(command);
+  const programs::Company company;
+  command.options.claims.programs = company.programs();
+  auto seeds = seeds_of(command.seeds);
+  if (!seeds) return stopped(seeds.error());
+  const auto shard = parse_shard(command.shard.empty() ? "1/1" : command.shard);
+  if (!shard) return stopped(shard.error());
+  const auto read = read_words(command);
+  if (!read) return stopped(read.error());
+  seeds->first += shard->no - 1;
+  seeds->stride = shard->of;
+  // Ctrl+C ends the hunt, and what it has found is told.
+  const host::Interrupt interrupt;
+  Hunt hunt(command, *seeds);
+  command.workers == 1 ? hunt.alone() : hunt.with_workers();
+  return hunt.end();
+}
+
+}  // namespace orrery::cli

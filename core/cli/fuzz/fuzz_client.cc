@@ -1,0 +1,180 @@
+#include "cli/fuzz/fuzz_client.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/text.h"
+#include "tools/linearizability/checker.h"
+#include "cli/print.h"
+#include "cli/fuzz/client_trial.h"
+#include "script/console/runs/run_file.h"
+#include "net/etcd/serving/release_flag.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "platform/interrupt.h"
+
+namespace orrery::cli {
+namespace {
+
+constexpr std::size_t kMostMoments = 12;
+constexpr std::size_t kMostValue = 40;  // longer ones are no moment that anybody could read
+constexpr std::uint64_t kMostTries = 20'000'000;
+
+// By how often they hurt programs: who can't reach the others loses his leases, and clients there don't hear of it.
+constexpr std::array<std::string_view, 5> kFaults{"partition n1 for 6s", "partition n2 for 6s",
+                                                  "crash n1 for 4s", "partition n3 for 6s",
+                                                  "partition n1 for 15s"};
+
+bool is_easily_read(const std::string& words) {
+  return !words.empty() && words.size() <= kMostValue && std::ranges::all_of(words, [](char c) {
+    return c > ' ' && c < 127 && c != '"' && c != '\\';
+  });
+}
+
+// Each state that the store comes to, and a fault there; one fault after the other, as the first are the likeliest.
+std::vector<std::string> lines_to_try(const TriedClient& first, std::uint32_t members) {
+  std::vector<std::string> moments;
+  for (const auto& [key, value] : first.puts) {
+    if (!is_easily_read(key) || !is_easily_read(value) || moments.size() == kMostMoments) continue;
+    std::string moment = text(R"(value("{}") == "{}")", key, value);
+    if (std::ranges::find(moments, moment) == moments.end()) moments.push_back(std::move(moment));
+  }
+  // Values that are new each time say nothing of the next run; the number of changes does.
+  for (std::size_t i = 1; moments.empty() && i <= std::min(first.puts.size(), kMostMoments); ++i) {
+    moments.push_back(text("rev(n1) >= {}", i + 1));
+  }
+  std::vector<std::string> out;
+  for (const std::string_view fault : kFaults) {
+    const bool is_there = fault[fault.find(" n") + 2] - '0' <= static_cast<int>(members);
+    for (const std::string& moment : moments) {
+      if (is_there) out.push_back(text("when {} {}", moment, fault));
+    }
+  }
+  return out;
+}
+
+struct Judged {
+  checks::Order order = checks::Order::NotKnown;
+  std::size_t operations = 0;
+  std::string words = {};
+  std::string misfit = {};  // the first answer that fits no order
+};
+
+Result<Judged> judge_printed(const std::string& printed) {
+  const auto history = checks::read_history("the program's output", printed);
+  if (!history) return fail(history.error());
+  if (history->operations.empty()) {
+    return fail(
+        Errc::WrongUse,
+        "the program has printed no history: expected a line for each thing that its clients "
+        "ask and are told, as {\"process\": 1, \"type\": \"invoke\", \"f\": \"read\"}");
+  }
+  const checks::HistoryVerdict verdict = checks::judge(*history, {.tries = kMostTries});
+  Judged out{.order = verdict.order,
+             .operations = history->operations.size(),
+             .words = checks::to_text(verdict) + "\n"};
+  for (const checks::KeyVerdict& one : verdict.keys) {
+    for (const checks::Misfit& misfit : one.misfits) {
+      out.words += text("  {}\n", checks::to_text(misfit));
+      if (out.misfit.empty()) out.misfit = checks::to_text(misfit);
+    }
+  }
+  return out;
+}
+
+bool is_fault(const lang::RecordedAction& action) {
+  return action.text.starts_with("cut ") || action.text.starts_with("crash ");
+}
+
+// With two remarks: where the fault comes, and what is wrong in the end.
+lang::SavedRun explained(lang::SavedRun run, const std::string& line, const std::string& misfit) {
+  if (run.commands.empty()) return run;
+  std::vector<lang::RecordedAction>& before = run.commands.back().actions;
+  const auto fault = std::ranges::find_if(before, is_fault);
+  if (fault != before.end()) {
+    lang::RecordedCommand rest{.text = "# The fault: " + line, .actions = {fault, before.end()}};
+    before.erase(fault, before.end());
+    run.commands.push_back(std::move(rest));
+  }
+  // A remark belongs to the step behind it.
+  std::vector<lang::RecordedAction>& last = run.commands.back().actions;
+  if (last.empty()) return run;
+  lang::RecordedCommand end{
+      .text = "# No order fits what the program's clients were told: " + misfit,
+      .actions = {last.back()}};
+  last.pop_back();
+  run.commands.push_back(std::move(end));
+  return run;
+}
+
+// Everything that somebody else needs to see it.
+Result<void> keep(const HuntCommand& command, const std::string& line, const TriedClient& tried,
+                  const std::string& misfit) {
+  const std::string folder = command.save.empty() ? "." : command.save;
+  (void)host::make_folder(folder);
+  const std::string base = folder + "/client";
+  const std::string script = text(
+      "# Faults for `{}`, in a cluster that runs:\n"
+      "#   orrery serve --members {} --console < {}.crank\n{}\n",
+      command.client, std::max(command.options.members, 1U), base, line);
+  const std::array<std::pair<std::string, std::string>, 3> files{
+      {{".crank", script},
+       {".history", tried.printed},
+       {".orrery", lang::to_text(explained(tried.run, line, misfit))}}};
+  for (const auto& [ending, bytes] : files) {
+    const auto done = host::write_file(base + ending, bytes, {.is_private = true});
+    if (!done) return done;
+  }
+  out(
+      text("{0}.crank    the fault, for `orrery serve --console`\n"
+           "{0}.history  what the clients were told: orrery check-history {0}.history\n"
+           "{0}.orrery   what happened in the cluster: orrery console {0}.orrery\n"
+           "a page for others: orrery share {0}.orrery\n",
+           base));
+  return {};
+}
+
+}  // namespace
+
+int hunt_with_client(const HuntCommand& asked) {
+  HuntCommand command = asked;
+  if (command.options.members == 0) command.options.members = 3;
+  sim::WorldConfig config;
+  config.members = command.options.members;
+  if (const auto set = etcd::set_release(command.options.release, config); !set)
+    return stopped(set.error());
+  const host::Interrupt interrupt;
+  const auto first = try_client(command.client, config, {});
+  if (!first) return stopped(first.error());
+  if (!first->has_ended) {
+    return stopped({Errc::WrongUse, text("the program did not end within {} s, though nothing was "
+                                         "wrong",
+                                         kMostSeconds)});
+  }
+  const auto usual = judge_printed(first->printed);
+  if (!usual) return stopped(usual.error());
+  out(text("without a fault: {}", usual->words));
+  if (usual->order == checks::Order::None) {
+    const auto kept = keep(command, "# none is needed", *first, usual->misfit);
+    return kept ? kDoesNotHold : stopped(kept.error());
+  }
+  const std::vector<std::string> lines = lines_to_try(*first, config.members);
+  for (std::size_t i = 0; i < lines.size() && !host::Interrupt::came(); ++i) {
+    err(text("{} of {}: {}\n", i + 1, lines.size(), lines[i]));
+    const auto tried = try_client(command.client, config, {lines[i]});
+    if (!tried) return stopped(tried.error());
+    // Who was ended in the middle of a line has told the rest all the same.
+    const auto judged =
+        judge_printed(tried->printed.substr(0, tried->printed.find_last_of('\n') + 1));
+    if (!judged || judged->order != checks::Order::None || tried->faults.empty()) continue;
+    out(text("{}\n{}", lines[i], judged->words));
+    const auto kept = keep(command, lines[i], *tried, judged->misfit);
+    return kept ? kDoesNotHold : stopped(kept.error());
+  }
+  out(text("{} after {} faults: each history has an order\n",
+           host::Interrupt::came() ? "stopped" : "done", lines.size()));
+  return kHolds;
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,36 @@
+// Merging hunts: what several `orrery hunt --json` have written, as if one had looked at all seeds.
+//   used by: fuzz.cc    uses: nothing of the hunter's
+//   ideas:   each part of a campaign ends with a line that says which seeds of which world it has looked at. A part
+//            without one was ended from outside: what it had found until then counts all the same.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+
+namespace orrery::cli {
+
+// One of several programs that share a campaign's seeds: number `no` of `of`, from 1 on. They take turns, so that each
+// gets small and large seeds.
+struct Shard {
+  std::uint64_t no = 1;
+  std::uint64_t of = 1;
+};
+
+// "2/8". Errors: WrongUse.
+Result<Shard> parse_shard(const std::string& word);
+
+struct MergedHunt {
+  std::vector<std::string> violations;  // their lines, by seed
+  std::vector<std::string> remarks;     // parts that are missing, or were cut short
+  std::uint64_t seeds = 0;
+  std::uint64_t steps = 0;
+  double seconds = 0;  // of all parts together
+};
+
+// Errors: a file or line that cannot be read, parts of different worlds, releases or seeds, one part given twice.
+Result<MergedHunt> merge_hunts(const std::vector<std::string>& files);
+
+}  // namespace orrery::cli

@@ -1,0 +1,190 @@
+#include "cli/fuzz/fuzz_seed.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "base/json.h"
+#include "base/json_string.h"
+#include "base/text.h"
+#include "cli/print.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/runs/saved_run.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "platform/interrupt.h"
+#include "platform/terminal.h"
+#include "tools/fuzz/script_writer.h"
+#include "tools/fuzz/shrink.h"
+
+namespace orrery::cli {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+constexpr std::uint64_t kStretch = 1'000;           // units: steps, between two signs of life
+constexpr std::uint64_t kShrinkBudget = 3'000'000;  // units: steps
+constexpr std::uint64_t kScribeBudget = 1'000'000;
+// Of the time for a shorter run, how much goes into leaving things out; the rest finds the words.
+constexpr std::chrono::milliseconds shrinking(const HuntCommand& command) {
+  return std::chrono::seconds(command.patience) * 2 / 3;
+}
+constexpr std::chrono::milliseconds kBetweenSigns{500};
+
+// Whoever waits for a shorter run sees how far it is. Ctrl+C, or the end of its time, leaves the shortest so far.
+class Shortening {
+ public:
+  Shortening(std::string_view what, std::chrono::milliseconds time)
+      : what_(what), until_(Clock::now() + time) {}
+  Shortening(const Shortening&) = delete;
+  Shortening& operator=(const Shortening&) = delete;
+  ~Shortening() {
+    if (is_said_) err("\n");
+  }
+
+  Patience patience() {
+    return {
+        .go_on = [](void* self, std::uint64_t done,
+                    std::uint64_t all) { return static_cast<Shortening*>(self)->lasts(done, all); },
+        .whose = this};
+  }
+
+ private:
+  bool lasts(std::uint64_t done, std::uint64_t all) {
+    const Clock::time_point now = Clock::now();
+    if (shows_ && now - said_ >= kBetweenSigns && all > 0) {
+      err(text("\r{}: {}% of what may be tried; Ctrl+C takes the shortest so far   ", what_,
+               100 * done / all));
+      said_ = now;
+      is_said_ = true;
+    }
+    return now < until_ && !host::Interrupt::came();
+  }
+
+  std::string_view what_;
+  Clock::time_point until_;
+  Clock::time_point said_ = Clock::now();
+  bool shows_ = host::is_terminal(host::StandardStream::Err);
+  bool is_said_ = false;
+};
+
+Result<std::string> keep_run(const HuntCommand& command, const hunt::Hunter& hunter,
+                             std::uint64_t seed) {
+  if (command.save.empty()) return std::string();
+  (void)host::make_folder(command.save);
+  const std::string file = text("{}/{}-seed{}.orrery", command.save, hunter.found()->claim, seed);
+  sim::Timeline run = hunter.timeline();
+  // Whoever opens it reads at once what it is about.
+  run.mark_last(text("# {}: {}", hunter.found()->claim, hunter.found()->sentence));
+  const auto written = host::write_file(file, lang::to_text(lang::record(run)));
+  if (!written) return fail(written.error());
+  return file;
+}
+
+// How much shorter the run became.
+struct Shrunk {
+  std::uint64_t from = 0;  // units: steps
+  std::uint64_t to = 0;
+  std::uint64_t lines = 0;
+  std::string script;
+  std::string file;  // where it stands; empty = nowhere yet
+};
+
+// The shorter run as a script: in a file beside the saved run, or to be printed.
+Result<Shrunk> shrink_run(const HuntCommand& command, const hunt::Hunter& hunter,
+                          std::uint64_t seed) {
+  const hunt::HuntStory whole = hunt::story_of(hunter.trial());
+  err(text("seed {}, step {}: {}: {}\nlooking for a shorter run, {} s at most\n", seed,
+           hunter.steps(), hunter.found()->claim, hunter.found()->sentence, command.patience));
+  const auto shorter = [&] {
+    Shortening shortening("leaving things out", shrinking(command));
+    return hunt::shrink(whole, kShrinkBudget, shortening.patience());
+  };
+  const hunt::HuntStory story = shorter();
+  Shortening saying("finding plainer words",
+                    std::chrono::seconds(command.patience) - shrinking(command));
+  const hunt::WrittenScript written = hunt::write_script(
+      story, hunt::cluster_line(command.options, story.config), kScribeBudget, saying.patience());
+  Shrunk out{.from = hunt::length_of(whole),
+             .to = written.steps,
+             .lines = written.lines,
+             .script = written.script,
+             .file = {}};
+  if (command.save.empty()) return out;
+  out.file = text("{}/{}-seed{}.crank", command.save, story.found.claim, seed);
+  const auto kept = host::write_file(out.file, out.script);
+  if (!kept) return fail(kept.error());
+  return out;
+}
+
+std::string tell_violation(const HuntCommand& command, const hunt::Hunter& hunter,
+                           std::uint64_t seed, double took, const std::string& file,
+                           const std::optional<Shrunk>& shrunk) {
+  const Violation& broken = *hunter.found();
+  if (command.json) {
+    const std::string shorter = shrunk ? text(R"(,"shrunk":{},"lines":{},"script":{})", shrunk->to,
+                                              shrunk->lines, json_string(shrunk->script))
+                                       : "";
+    return text(R"({{"seed":{},"step":{},"seconds":{:.3f},"claim":{},"sentence":{},"saved":{}{}}})",
+                seed, hunter.steps(), took, json_string(broken.claim), json_string(broken.sentence),
+                json_string(file), shorter) +
+           "\n";
+  }
+  std::string out =
+      text("seed {}, step {}: {}: {}\n", seed, hunter.steps(), broken.claim, broken.sentence);
+  if (!file.empty()) out += text("saved {}\n", file);
+  if (!shrunk) return out;
+  if (shrunk->file.empty()) return out + shrunk->script;
+  return out + text("shrunk from {} steps to {}: {}\n", shrunk->from, shrunk->to, shrunk->file);
+}
+
+}  // namespace
+
+SeedReport hunt_seed(const HuntCommand& command, std::uint64_t seed, SeedProgress progress,
+                     void* whose) {
+  SeedReport out;
+  const Clock::time_point began = Clock::now();
+  const auto config = hunt::config_of(command.options, seed);
+  if (!config) {
+    out.trouble = config.error().detail;
+    return out;
+  }
+  hunt::Hunter hunter(*config, seed, command.options);
+  while (!hunter.found() && hunter.steps() < command.options.budget && !host::Interrupt::came()) {
+    hunter.play(std::min<std::uint64_t>(kStretch, command.options.budget - hunter.steps()));
+    if (progress != nullptr) progress(whose, hunter.steps());
+  }
+  hunter.finish();
+  out.steps = hunter.steps();
+  if (!hunter.found()) return out;
+  out.seconds = std::chrono::duration<double>(Clock::now() - began).count();
+  const auto file = keep_run(command, hunter, seed);
+  if (!file) out.trouble = file.error().detail;
+  std::optional<Shrunk> shrunk;
+  if (command.shrink) {
+    auto shorter = shrink_run(command, hunter, seed);
+    if (!shorter) out.trouble = shorter.error().detail;
+    if (shorter) shrunk = *std::move(shorter);
+  }
+  out.words = tell_violation(command, hunter, seed, *out.seconds, file.value_or(""), shrunk);
+  return out;
+}
+
+std::string to_bytes(const SeedReport& report) {
+  Json out{{"steps", report.steps}, {"words", report.words}, {"trouble", report.trouble}};
+  if (report.seconds) out["seconds"] = *report.seconds;
+  return json_text(out);
+}
+
+std::optional<SeedReport> report_from(std::string_view bytes) {
+  const Json read = parse_json(bytes);
+  if (!read.is_object() || !read.contains("steps")) return std::nullopt;
+  SeedReport out{.steps = read.value("steps", std::uint64_t{0}),
+                 .seconds = {},
+                 .words = read.value("words", ""),
+                 .trouble = read.value("trouble", "")};
+  if (read.contains("seconds")) out.seconds = read.value("seconds", 0.0);
+  return out;
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,34 @@
+// One seed of a hunt: hunted, saved, shrunk, and told in words.
+//   used by: fuzz.cc, for itself or in a worker's process    uses: core/tools/fuzz
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+#include "cli/fuzz/fuzz.h"
+
+namespace orrery::cli {
+
+struct SeedReport {
+  std::uint64_t steps = 0;
+  std::optional<double> seconds;  // until a claim broke; none = none did
+  std::string words;              // for stdout, as the command wants them
+  std::string trouble;            // what could not be done, such as saving the run
+};
+
+// Who wants to know how far it is.
+using SeedProgress = void (*)(void* whose, std::uint64_t steps);
+
+// requires: the command's options are right
+SeedReport hunt_seed(const HuntCommand& command, std::uint64_t seed,
+                     SeedProgress progress = nullptr, void* whose = nullptr);
+
+// From one process to another.
+std::string to_bytes(const SeedReport& report);
+// None = they are not whole.
+std::optional<SeedReport> report_from(std::string_view bytes);
+
+}  // namespace orrery::cli

@@ -1,0 +1,293 @@
+#include "cli/repl.h"
+
+#include <string_view>
+#include <utility>
+
+#include "base/text.h"
+#include "cli/print.h"
+#include "script/console/leader_retry.h"
+#include "script/console/password_prompt.h"
+#include "script/console/password_hashing.h"
+#include "platform/interrupt.h"
+#include "platform/system_calls.h"
+#include "platform/terminal.h"
+#include "script/language/completion.h"
+#include "script/language/unicode_lookalikes.h"
+#include "script/language/parser.h"
+#include "script/language/text/scanner.h"
+#include "script/language/shell/pipe_filters.h"
+#include "script/language/shell/shell_text.h"
+
+namespace orrery::cli {
+
+namespace {
+
+constexpr std::string_view kMore = "  ... ";
+
+// So often may a line be asked again while members elect a leader.
+constexpr int kTurns = 20;
+
+// A line that goes on in others has no more of them.
+constexpr int kLinesMost = 1000;
+
+// Lines of a command that owns some, until its block is whole or the input ends.
+std::vector<lang::SourceLine> own_lines(host::Console& reader, lang::Block block,
+                                        std::uint32_t& number) {
+  lang::OwnLines out(block);
+  while (!out.is_whole()) {
+    const auto more = reader.read_line(std::string(kMore));
+    if (!more) break;
+    const bool is_txn = block == lang::Block::Txn;
+    out.take({.file = "console",
+              .number = ++number,
+              .text = is_txn ? lang::as_it_looks(*more).text : *more});
+  }
+  return out.all();
+}
+
+std::string prompt_of(const lang::Interpreter& interpreter) {
+  const sim::Timeline& timeline = interpreter.timeline();
+  const sim::Branch& branch = timeline.branches()[timeline.branch()];
+  const std::string where = timeline.at_tip() ? "" : text("/{}", branch.length());
+  const std::string name = timeline.branch() == 0 ? "" : branch.name + " ";
+  return text("{}{}{}> ", name, timeline.position(), where);
+}
+
+// What the line lacks is asked for. False = not given, or not twice the same.
+bool ask_passwords(lang::SourceLine& source) {
+  while (const auto prompt = lang::missing_password(source)) {
+    const auto password = host::read_hidden(prompt->ask);
+    if (!password) return false;
+    if (!prompt->again.empty() && host::read_hidden(prompt->again) != password) {
+      err("Error: given passwords are different\n");
+      return false;
+    }
+    source.text = lang::answered_line(source.text, *prompt, *password);
+  }
+  return true;
+}
+
+host::Candidates candidates(const lab::HostSession& session, const std::string& line) {
+  lang::Completion found = lang::complete(line, session.interpreter().names());
+  return {.begin = found.begin, .words = std::move(found.words), .hint = std::move(found.hint)};
+}
+
+// etcd's pages let etcdctl ask for a new user's password. A pipe has nobody to ask: it is the one that these pages
+// go on to use.
+void choose_password(lang::SourceLine& source) {
+  constexpr std::string_view kPassword = "123";
+  if (lang::Scanner(source).peek() != "etcdctl") return;
+  const auto prompt = lang::missing_password(source);
+  if (!prompt || prompt->again.empty()) return;
+  source.text = lang::answered_line(source.text, *prompt, std::string(kPassword));
+  err(text("{}{}\n", prompt->ask, kPassword));
+}
+
+lang::Outcome noted(const std::string& words) {
+  lang::Outcome out;
+  out.add(lang::Piece::Kind::Note, words + "\n");
+  return out;
+}
+
+std::string history_file() {
+  const std::string home = host::variable("HOME");
+  return home.empty() ? "" : home + "/.orrery_history";
+}
+
+}  // namespace
+
+bool goes_on(void* /*whose*/) {
+  return !host::Interrupt::came();
+}
+
+Conversation::Conversation(lab::HostSession& session, lab::Style style)
+    : session_(session),
+      reader_(
+          host::is_terminal(host::StandardStream::In) ? history_file() : "",
+          [&session](const std::string& line) { return candidates(session, line); },
+          [](const std::string& line) { return !lang::names_a_password(line); }),
+      style_(style) {
+  session_.interpreter().set_look_up(goes_on, nullptr);
+}
+
+void Conversation::set_guide(std::function<int(lang::Guidance)> guide,
+                             std::function<void(const lang::Command&)> after) {
+  guide_ = std::move(guide);
+  after_ = std::move(after);
+}
+
+Result<void> Conversation::open(std::unique_ptr<door::SteppedServer> door) {
+  door_ = std::move(door);
+  return door_->open(session_.interpreter());
+}
+
+std::string Conversation::poll_server() {
+  std::string out;
+  for (const std::string& line : door::poll(door_, session_.interpreter())) out += line + "\n";
+  return out;
+}
+
+// False = the reader wants to end.
+bool Conversation::take_typed(const std::string& line) {
+  if (line.size() > host::kLongestLine) {
+    status_ = stopped(Error{.code = Errc::WrongUse,
+                            .detail = text("line {} is longer than {} bytes, which is the most",
+                                           number_ + 1, host::kLongestLine)});
+    return true;
+  }
+  lang::SourceLine source{.file = "console", .number = ++number_, .text = line};
+  for (int lines = 1; lines < kLinesMost && !lang::Shell::is_whole(source); ++lines) {
+    const auto more = reader_.read_line(std::string(kMore));
+    if (!more) break;
+    source.text += "\n" + *more;
+    ++number_;
+  }
+  const auto whole = answered(source);
+  const auto parts = lang::pipeline_of(whole.value_or(source));
+  if (whole && parts.size() > 1 && lang::Shell::is_for_shell(*whole)) {
+    const auto answer = answer_of(*whole);
+    if (answer) out(*answer);
+    if (!answer) status_ = stopped(answer.error());
+    return true;
+  }
+  const auto understood = whole ? read(*whole) : fail(whole.error());
+  if (!understood) {
+    status_ = stopped(understood.error());
+    return true;
+  }
+  bool stays = true;
+  for (const lang::SourceLine& one : understood->lines) stays = stays && take_line(one);
+  for (const std::string& note : understood->notes) out(lab::narrate(noted(note), style_));
+  return stays;
+}
+
+Result<lang::Understood> Conversation::read(const lang::SourceLine& line) {
+  return shell_.read(line, session_.interpreter().world().member_count());
+}
+
+// With the answers of the commands that stand in it: rev=$(etcdctl ...).
+Result<lang::SourceLine> Conversation::answered(lang::SourceLine line) {
+  if (!lang::Shell::is_for_shell(line)) return line;
+  for (auto inner = lang::inner_command(line); inner; inner = lang::inner_command(line)) {
+    auto answer = answer_of(inner->command);
+    if (!answer) return fail(answer.error());
+    while (answer->ends_with('\n')) answer->pop_back();
+    line.text.replace(inner->begin, inner->length, lang::for_shell(*answer, inner->is_quoted));
+  }
+  return line;
+}
+
+// What a command prints, behind the programs that it goes through.
+Result<std::string> Conversation::answer_of(const lang::SourceLine& line) {
+  const std::vector<lang::SourceLine> parts = lang::pipeline_of(line);
+  const auto understood = read(parts.front());
+  if (!understood) return fail(understood.error());
+  std::string out;
+  for (const lang::SourceLine& one : understood->lines) {
+    const auto command = lang::parse_command(one);
+    if (!command) return fail(command.error());
+    const lang::Outcome outcome = execute(*command);
+    if (outcome.error) return fail(*outcome.error);
+    out += lang::output_of(outcome);
+  }
+  for (std::size_t i = 1; i < parts.size(); ++i) {
+    auto less = lang::filtered(out, parts[i]);
+    if (!less) return less;
+    out = std::move(*less);
+  }
+  return out;
+}
+
+bool Conversation::take_line(lang::SourceLine source) {
+  if (reader_.is_interactive() && !ask_passwords(source)) return true;
+  if (!reader_.is_interactive()) choose_password(source);
+  const auto command =
+      lang::parse_command(source, own_lines(reader_, lang::block_of(source), number_));
+  if (!command) {
+    status_ = stopped(command.error());
+    return true;
+  }
+  std::optional<host::Interrupt> interrupt;
+  if (reader_.is_interactive()) interrupt.emplace();
+  const bool stays = show(*command, execute(*command));
+  if (after_) after_(*command);
+  return stays;
+}
+
+// Sees an election through, as whoever types the line would: what was answered too early is not shown.
+lang::Outcome Conversation::execute(const lang::Command& command) {
+  lang::Outcome outcome = session_.execute(command, lang::to_text(command.body));
+  for (int turn = 0; turn < kTurns && !outcome.error; ++turn) {
+    const auto again = lang::once_more(session_.interpreter(), command.body);
+    if (!again) break;
+    std::vector<lang::Piece> pieces = std::move(outcome.pieces);
+    for (const std::string& line : again->lines) {
+      std::erase_if(pieces, [&](const lang::Piece& piece) {
+        const bool is_too_early = again->instead_of.find(piece.text) != std::string::npos;
+        return piece.kind == lang::Piece::Kind::Note || is_too_early;
+      });
+      const auto next = lang::parse_command_text("console", line);
+      if (next) outcome = session_.execute(*next, line);
+      pieces.insert(pieces.end(), outcome.pieces.begin(), outcome.pieces.end());
+      if (!next || outcome.error) break;
+    }
+    outcome.pieces = std::move(pieces);
+  }
+  return outcome;
+}
+
+bool Conversation::take(const std::string& line) {
+  const auto command = lang::parse_command_text("console", line);
+  if (!command) status_ = stopped(command.error());
+  if (command) show(*command, session_.execute(*command, line));
+  return status_ == kHolds;
+}
+
+bool Conversation::take(const lang::Script& script) {
+  for (const lang::Command* command : lab::commands_of(script)) {
+    show(*command, session_.execute(*command, lang::to_text(command->body)));
+    if (status_ != kHolds) return false;
+  }
+  return true;
+}
+
+bool Conversation::show(const lang::Command& command, const lang::Outcome& outcome) {
+  out(lab::narrate(command.body, outcome, style_));
+  shell_.take_printed(lang::output_of(outcome));
+  if (const auto* ask = get_if<lang::Ask>(&outcome.demand)) {
+    out(lab::question_text(*ask, style_));
+  }
+  status_ = outcome.error ? stopped(*outcome.error) : kHolds;
+  if (const auto* door = get_if<lang::Door>(&outcome.demand)) run_door_command(*door);
+  if (const auto* wish = get_if<lang::Guidance>(&outcome.demand)) status_ = guide_(*wish);
+  out(poll_server());
+  return !holds_alternative<lang::Quit>(outcome.demand);
+}
+
+void Conversation::run_door_command(const lang::Door& command) {
+  const auto done = door::run_door_command(command, door_, session_.interpreter());
+  if (done) out(*done + "\n");
+  if (!done) status_ = stopped(done.error());
+}
+
+int Conversation::converse(const std::string& greeting) {
+  // Also between a command's end and the next prompt, where nobody asks whether a Ctrl-C came.
+  std::optional<host::Interrupt> interrupt;
+  if (reader_.is_interactive()) interrupt.emplace();
+  if (reader_.is_interactive()) out(greeting);
+  while (!is_left_) {
+    // The last command may have opened or closed the door.
+    if (door_ == nullptr) {
+      reader_.watch(std::nullopt);
+    } else {
+      reader_.watch(host::EventSource{.descriptor = door_->descriptor(),
+                                      .poll = [&] { return poll_server(); }});
+    }
+    const auto line = reader_.read_line(prompt_of(session_.interpreter()));
+    if (!line || !take_typed(*line)) return kHolds;
+    if (!reader_.is_interactive() && status_ != kHolds) return status_;
+  }
+  return kHolds;
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,68 @@
+// Rules: what etcd has changed within a release line, where that is no defect of the museum's (bug_switches.h): who may do
+// what, what a transaction costs, which pages and flags there are.
+//   used by: the lanes, cli (flags), door (pages), docs/differences.md (its table)    uses: version.h
+//   ideas:   one row for each rule, with the first patch of each line that has it. A world that names no patch goes on
+//            as such worlds always have, so that saved runs play as they were: `unnamed` says from which line on they
+//            have the rule.
+//   from: etcd's pull requests, as each row names them, and its source at each tag
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string_view>
+
+#include "compat/version.h"
+
+namespace orrery::server {
+
+enum class Rule : std::uint8_t {
+  CallsAreAsked,
+  UsersMayList,
+  UsersMaySeeStatus,
+  InnerTxnsAreAsked,
+  TxnPutsMayReadBefore,
+  TxnPutsMayEndLease,
+  WatchFromKeyIsAsked,
+  LeaseKeysAreAsked,
+  RootEndsAnyLease,
+  EmptyRangesAreRefused,
+  InnerPutsAreRefused,
+  InnerPutsAreCounted,
+  LearnersGiveSnapshots,
+  MajorityMayGrow,
+  FollowersPassTokens,
+  StatusTellsUsualQuota,
+  HealthPages,
+  ReadyNeedsVote,
+};
+
+// No patch of the line has it.
+inline constexpr int kNever = 1'000'000;
+
+struct RuleRow {
+  Rule rule = {};
+  // The first patch of 3.4, 3.5, 3.6 and 3.7 that has it.
+  std::array<int, 4> since = {};
+  // Worlds without a patch have it from this line on; none = they don't.
+  std::optional<Version> unnamed = {};
+  std::string_view source;    // "#15814 #15815", or an advisory
+  std::string_view sentence;  // what holds since then
+};
+
+std::span<const RuleRow> rule_table();
+// Does this release do so?
+bool follows(const Release& release, Rule rule);
+
+// A flag of `etcd` that came within a line; kNever = the line has none of that name.
+struct ReleasedFlag {
+  std::string_view name;  // without dashes
+  std::array<int, 4> since = {};
+};
+
+std::span<const ReleasedFlag> late_flags();
+// False = the flag came with a later patch. Of those that whole lines have or lack the flags' own table tells.
+bool has_flag(const Release& release, std::string_view name);
+
+}  // namespace orrery::server

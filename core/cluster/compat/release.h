@@ -1,0 +1,35 @@
+// Release: its number, and what people may call it.
+//   used by: the lanes (versions), console (--as), cli (--as), door (pages)    uses: version.h
+//   from: etcd's tags
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+#include "compat/version.h"
+
+namespace orrery::server {
+
+// "3.4.23"; for a line without a patch the one that stands for it in worlds.
+std::string release_of(const Release& release);
+// What find_release reads: "v3.4.23", "v3.4".
+std::string word_of(const Release& release);
+// "3.4.0": a version without its patch, as a cluster decides it.
+std::string cluster_version_of(Version version);
+
+// The newest patch that is known here.
+int newest_patch(Version line);
+
+struct NamedRelease {
+  Release release;
+  // What was asked for and is not known, with the nearest one, which `release` is; empty = it is known.
+  std::string told;
+};
+
+// "v3.5.26", "3.5.26", "v3.5", "3.5". Errors: no release of 3.4 to 3.7.
+Result<NamedRelease> find_release(std::string_view word);
+// The line alone. Errors: as above.
+Result<Version> parse_release(std::string_view word);
+
+}  // namespace orrery::server

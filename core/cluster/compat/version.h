@@ -1,0 +1,25 @@
+// Version: which release line a member is. Release: which patch of it.
+//   used by: member.h, sim (restart with another binary), release.h, patch_rules.h    in: release.cc
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace orrery::server {
+
+// Release line: surface, layouts, constants. Which differences are honoured so far: docs/decisions.md.
+enum class Version : std::uint8_t { V3_4, V3_5, V3_6, V3_7 };
+inline constexpr std::array kVersions{Version::V3_4, Version::V3_5, Version::V3_6, Version::V3_7};
+std::string_view to_text(Version version);
+
+struct Release {
+  Version line = Version::V3_6;
+  // None = a world that names none; it goes on as such worlds always have (patch_rules.h).
+  std::optional<int> patch = {};
+
+  friend bool operator==(const Release&, const Release&) = default;
+};
+
+}  // namespace orrery::server

@@ -1,0 +1,77 @@
+#include "datadir/bucket_dump.h"
+
+#include <utility>
+
+#include "base/big_endian.h"
+#include "datadir/protobuf_dump.h"
+#include "mvcc/revision.h"
+#include "proto/codec.h"
+#include "proto/mvccpb.h"
+
+namespace orrery::datadir {
+namespace {
+
+// The members of a message, or its bytes with the reason.
+Tree members_of(BytesView message, WireSchema schema) {
+  auto out = decode_wire("value", message, schema);
+  if (out) return std::move(*out);
+  return object("value", {bytes("value", message), words("error", out.error().detail)});
+}
+
+// Of a bucket whose keys are names.
+Tree named_value(std::string_view bucket, BytesView key, BytesView value) {
+  const auto eight = from_big_endian(value);
+  if (bucket == "meta") {
+    if ((key == "consistent_index" || key == "term") && eight) return number("value", *eight);
+    if (key == "scheduledCompactRev" || key == "finishedCompactRev") {
+      if (const auto row = mvcc::decode_bucket_key(value))
+        return integer("value", row->revision.main);
+    }
+    if (key == "confState") return json("value", value);
+    return key == "storageVersion" ? words("value", value) : bytes("value", value);
+  }
+  if (bucket == "auth") {
+    if (key == "authEnabled" && value.size() == 1) return boolean("value", value[0] == '\1');
+    return key == "authRevision" && eight ? number("value", *eight) : bytes("value", value);
+  }
+  const bool is_json = bucket == "members" || (bucket == "cluster" && key == "downgrade");
+  return is_json ? json("value", value) : words("value", value);
+}
+
+}  // namespace
+
+Tree describe_row(std::string_view bucket, BytesView key, BytesView value) {
+  Tree out = object(std::string(bucket));
+  const auto row = bucket == "key" ? mvcc::decode_bucket_key(key) : fail(Errc::Corrupt, "");
+  const auto lease = bucket == "lease" ? from_big_endian(key) : std::nullopt;
+  if (row) {
+    out.add(words("revision", mvcc::to_text(row->revision)));
+    if (row->tombstone) out.add(boolean("tombstone", true));
+    out.add_all(members_of(value, WireSchema::KeyValue));
+  } else if (lease) {
+    out.add(id("lease", *lease)).add_all(members_of(value, WireSchema::Lease));
+  } else if (bucket == "authUsers") {
+    out.add_all(members_of(value, WireSchema::AuthUser));
+  } else if (bucket == "authRoles") {
+    out.add_all(members_of(value, WireSchema::AuthRole));
+  } else if (bucket == "alarm") {
+    out.add_all(members_of(key, WireSchema::AlarmMember));
+  } else if (bucket == "meta" || bucket == "auth" || bucket == "members" ||
+             bucket == "members_removed" || bucket == "cluster") {
+    out.add(words("name", key)).add(named_value(bucket, key, value));
+  } else {
+    out.add(bytes("key", key)).add(bytes("value", value));
+  }
+  return out;
+}
+
+std::optional<Bytes> re_encode_row(std::string_view bucket, BytesView key, BytesView value) {
+  if (bucket != "key") return Bytes(key) + Bytes(value);
+  const auto row = mvcc::decode_bucket_key(key);
+  const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
+  if (!row || !pair) return std::nullopt;
+  const mvcc::BucketKeyBytes again(row->revision, row->tombstone);
+  return Bytes(again.view()) + mvccpb::encode(*pair);
+}
+
+}  // namespace orrery::datadir

@@ -1,0 +1,22 @@
+// The payload of a Raft entry, by release: up to 3.5 what a member publishes of itself, and the cluster's version, are
+// PUTs of the v2 store; everything else is etcdserverpb.InternalRaftRequest in every release.
+//   used by: wal_dump.h, server, lang    uses: proto (codec.h, v2_request.h), v2_store.h
+//   from: etcd 3.4 etcdserver/server.go (publish, updateClusterVersion),
+//         apply_v2.go (Put), membership/store.go
+#pragma once
+
+#include "base/blob.h"
+#include "base/result.h"
+#include "datadir/storage_version.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::datadir {
+
+Bytes encode_payload(StorageVersion release, const rpc::InternalRequest& request);
+// Whatever release wrote it. Errors: Errc::WrongUse, a request of the v2 store that says nothing about members;
+// Errc::Corrupt, no request.
+Result<rpc::InternalRequest> decode_payload(BytesView payload);
+// A request of the v2 store by itself, not inside a v3 one.
+bool is_v2_request(BytesView payload);
+
+}  // namespace orrery::datadir

@@ -1,0 +1,99 @@
+#include "datadir/force_new_cluster.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "datadir/member_identity.h"
+#include "datadir/paths.h"
+#include "proto/codec.h"
+#include "proto/raftpb.h"
+#include "wal/snap.h"
+#include "wal/wal.h"
+
+namespace orrery::datadir {
+namespace {
+
+Result<void> follow_change(std::set<NodeId>& members, const raftpb::Entry& entry) {
+  const auto change = raftpb::decode<raftpb::ConfChange>(entry.data);
+  if (!change) return fail(change.error());
+  if (change->type == raftpb::ConfChangeType::RemoveNode) {
+    members.erase(change->node_id);
+  } else {
+    members.insert(change->node_id);
+  }
+  return {};
+}
+
+Result<void> write_durably(wal::Wal& log, disk::Disk& disk,
+                           const std::vector<raftpb::Entry>& entries,
+                           const raftpb::HardState& state) {
+  const auto next = log.write(disk, entries, state);
+  if (!next) return fail(next.error());
+  if (*next != wal::Next::Cut) return log.sync(disk);
+  for (auto phase = wal::CutPhase::CloseTail; phase != wal::CutPhase::Done;) {
+    const auto done = log.cut(disk, phase);
+    if (!done) return fail(done.error());
+    phase = *done;
+  }
+  return {};
+}
+
+raftpb::Entry entry_of(raftpb::ConfChange change, Term term, Index index) {
+  change.id = index.value();
+  return {.type = raftpb::EntryType::ConfChange,
+          .term = term,
+          .index = index,
+          .data = Blob(raftpb::encode(change))};
+}
+
+}  // namespace
+
+Result<void> leave_alone(disk::Disk& disk, Index applied) {
+  const auto identity = read_identity(disk);
+  if (!identity) return fail(identity.error());
+  const auto known = wal::valid_snapshots(disk, kWalDir);
+  if (!known) return fail(known.error());
+  const auto snapshot = wal::load_newest_snap(disk, kSnapDir, *known).snapshot;
+  walpb::Snapshot at;
+  std::set<NodeId> members;
+  if (snapshot) {
+    at.index = snapshot->index;
+    at.term = snapshot->term;
+    members.insert(snapshot->conf_state.voters.begin(), snapshot->conf_state.voters.end());
+    members.insert(snapshot->conf_state.learners.begin(), snapshot->conf_state.learners.end());
+  }
+  auto opened = wal::open_repairing(disk, kWalDir, at);
+  if (!opened) return fail(opened.error());
+  raftpb::HardState state = opened->hard_state;
+  // What the store has was committed, though the log may not say so yet; and it takes nothing twice.
+  const Index last = opened->entries.empty() ? state.commit : opened->entries.back().index;
+  state.commit = std::max(state.commit, std::min(applied, last));
+  for (const raftpb::Entry& entry : opened->entries) {
+    if (entry.index > state.commit || entry.type != raftpb::EntryType::ConfChange) continue;
+    if (const auto followed = follow_change(members, entry); !followed) return followed;
+  }
+  std::vector<raftpb::Entry> entries;
+  const auto append = [&](raftpb::ConfChange change) {
+    state.commit = Index(state.commit.value() + 1);
+    entries.push_back(entry_of(std::move(change), state.term, state.commit));
+  };
+  for (const NodeId id : members) {
+    if (id == identity->node) continue;
+    append({.type = raftpb::ConfChangeType::RemoveNode, .node_id = id, .context = {}});
+  }
+  if (!members.contains(identity->node)) {
+    const MemberInfo self{.id = identity->node,
+                          .name = {},
+                          .peer_urls = {"http://localhost:2380"},
+                          .client_urls = {}};
+    append({.type = raftpb::ConfChangeType::AddNode,
+            .node_id = identity->node,
+            .context = Blob(to_json(self))});
+  }
+  if (entries.empty()) return {};
+  return write_durably(opened->wal, disk, entries, state);
+}
+
+}  // namespace orrery::datadir

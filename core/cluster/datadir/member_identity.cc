@@ -1,0 +1,184 @@
+#include "datadir/member_identity.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "base/big_endian.h"
+#include "base/hashes/sha.h"
+#include "base/json.h"
+#include "base/json_string.h"
+#include "base/text.h"
+#include "datadir/paths.h"
+#include "datadir/entry_payload.h"
+#include "datadir/v2_store.h"
+#include "proto/codec.h"
+#include "proto/raftpb.h"
+#include "proto/walpb.h"
+#include "wal/log_reader.h"
+#include "wal/snap.h"
+
+namespace orrery::datadir {
+namespace {
+
+using Members = std::map<NodeId, MemberInfo>;
+
+// A member's own words: JSON of {id, peerURLs, name, clientURLs, isLearner}. Of who is known already they say what has
+// changed: a promotion names the id alone, an update the addresses.
+Result<void> apply_change(Members& members, const raftpb::ConfChange& change) {
+  if (change.type == raftpb::ConfChangeType::RemoveNode) {
+    members.erase(change.node_id);
+    return {};
+  }
+  auto said = parse_member(change.context);
+  if (!said) return fail(said.error());
+  const auto [at, is_new] = members.try_emplace(change.node_id, *said);
+  MemberInfo& member = at->second;
+  member.id = change.node_id;
+  if (is_new) return {};
+  if (!said->name.empty()) member.name = std::move(said->name);
+  if (!said->peer_urls.empty()) member.peer_urls = std::move(said->peer_urls);
+  if (!said->client_urls.empty()) member.client_urls = std::move(said->client_urls);
+  if (change.type != raftpb::ConfChangeType::UpdateNode) member.is_learner = said->is_learner;
+  return {};
+}
+
+// What a member of 3.4 says of itself. Other requests say nothing about members, readable or not.
+void follow_request(Members& members, BytesView payload) {
+  const auto request = decode_payload(payload);
+  if (!request) return;
+  const auto* said =
+      get_if<rpc::ClusterMemberAttrSetRequest>(get_if<rpc::ClusterRequest>(&request->request));
+  const auto member = said != nullptr ? members.find(said->member_id) : members.end();
+  if (member == members.end()) return;
+  member->second.name = said->attributes.name;
+  member->second.client_urls = said->attributes.client_urls;
+}
+
+Result<void> read_record(const walpb::Record& record, Identity& out, Members& members) {
+  if (record.type == walpb::RecordType::Metadata) {
+    const auto metadata = walpb::decode<walpb::Metadata>(record.data);
+    if (!metadata) return fail(metadata.error());
+    out.node = metadata->node_id;
+    out.cluster = metadata->cluster_id;
+  }
+  if (record.type != walpb::RecordType::Entry) return {};
+  const auto entry = raftpb::decode<raftpb::Entry>(record.data);
+  if (!entry) return fail(entry.error());
+  if (entry->type == raftpb::EntryType::Normal) follow_request(members, entry->data);
+  if (entry->type != raftpb::EntryType::ConfChange) return {};
+  const auto change = raftpb::decode<raftpb::ConfChange>(entry->data);
+  if (!change) return fail(change.error());
+  return apply_change(members, *change);
+}
+
+// From the newest .snap file that holds a v2 store; none there is no error.
+Members members_of_snap(const disk::Disk& disk) {
+  Members out;
+  for (const std::string& name : wal::snaps_newest_first(disk, kSnapDir)) {
+    const auto snapshot = wal::read_snap(disk, kSnapDir, name);
+    const auto members = snapshot ? read_v2_members(snapshot->data) : fail(snapshot.error());
+    if (!members) continue;
+    for (const MemberInfo& member : *members) out[member.id] = member;
+    break;
+  }
+  return out;
+}
+
+// Go writes a list that was never made as null.
+std::vector<std::string> strings(const Json& value, const char* name) {
+  const Json* const found = json_member(value, name);
+  const bool is_none = found == nullptr || found->is_null();
+  return is_none ? std::vector<std::string>() : found->get<std::vector<std::string>>();
+}
+
+std::string json_ids(const std::vector<NodeId>& ids) {
+  std::string out;
+  for (const NodeId id : ids) out += text("{}{}", out.empty() ? "" : ",", id.value());
+  return "[" + out + "]";
+}
+
+}  // namespace
+
+NodeId member_id(std::vector<std::string> peer_urls, std::string_view token) {
+  std::ranges::sort(peer_urls);
+  return NodeId(sha1_id(joined(peer_urls, "").append(token)));
+}
+
+std::uint64_t cluster_id(std::vector<NodeId> members) {
+  std::ranges::sort(members);
+  Bytes all;
+  for (const NodeId member : members) all += big_endian(member.value());
+  return sha1_id(all);
+}
+
+std::string to_json(const MemberInfo& member) {
+  constexpr JsonEscapes kGo = JsonEscapes::Go;
+  std::string out =
+      text(R"({{"id":{},"peerURLs":{})", member.id.value(), json_list(member.peer_urls, kGo));
+  if (member.is_learner) out += ",\"isLearner\":true";
+  if (!member.name.empty()) out += ",\"name\":" + json_string(member.name, kGo);
+  if (!member.client_urls.empty()) out += ",\"clientURLs\":" + json_list(member.client_urls, kGo);
+  return out + "}";
+}
+
+std::string to_json(const raftpb::ConfState& state) {
+  std::string out = "{\"voters\":" + json_ids(state.voters);
+  if (!state.learners.empty()) out += ",\"learners\":" + json_ids(state.learners);
+  if (!state.voters_outgoing.empty()) {
+    out += ",\"voters_outgoing\":" + json_ids(state.voters_outgoing);
+  }
+  if (!state.learners_next.empty()) out += ",\"learners_next\":" + json_ids(state.learners_next);
+  return out + (state.auto_leave ? ",\"auto_leave\":true}" : ",\"auto_leave\":false}");
+}
+
+std::vector<raftpb::Entry> founding_entries(const std::vector<MemberInfo>& members) {
+  std::vector<raftpb::Entry> out;
+  for (const MemberInfo& member : members) {
+    raftpb::ConfChange change;
+    change.node_id = member.id;
+    change.context = Blob(to_json(member));
+    out.push_back({.type = raftpb::EntryType::ConfChange,
+                   .term = Term(1),
+                   .index = Index(out.size() + 1),
+                   .data = Blob(raftpb::encode(change))});
+  }
+  return out;
+}
+
+Result<MemberInfo> parse_member(BytesView bytes) {
+  const auto value = parse_json(bytes);
+  if (!value.is_object())
+    return fail(Errc::Corrupt, "a member's JSON is no object: " + quoted(bytes));
+  try {
+    return MemberInfo{.id = NodeId(value.value("id", std::uint64_t{0})),
+                      .name = value.value("name", std::string()),
+                      .peer_urls = strings(value, "peerURLs"),
+                      .client_urls = strings(value, "clientURLs"),
+                      .is_learner = value.value("isLearner", false)};
+  } catch (const Json::exception& error) {
+    return fail(Errc::Corrupt, text("a member's JSON: {}", error.what()));
+  }
+}
+
+Result<Identity> read_identity(const disk::Disk& disk) {
+  Identity out;
+  bool has_metadata = false;
+  Members members = members_of_snap(disk);
+  for (wal::LogReader log(disk, kWalDir); log.next_segment();) {
+    while (const wal::Located* const at = log.next()) {
+      has_metadata = has_metadata || at->record.type == walpb::RecordType::Metadata;
+      const auto read = read_record(at->record, out, members);
+      if (!read) {
+        return fail(read.error().code,
+                    text("{} at {}: {}", log.path(), at->offset, read.error().detail));
+      }
+    }
+  }
+  if (!has_metadata) return fail(Errc::WrongUse, "no log in member/wal that says whose it is");
+  for (auto& [id, member] : members) out.members.push_back(std::move(member));
+  return out;
+}
+
+}  // namespace orrery::datadir

@@ -1,0 +1,41 @@
+// RaftPast: what the claims about a step look back at in one member's Raft.
+//   used by: raft_invariants.h, cluster_invariants.h, core/sim/invariants    uses: raft.h
+//   ideas:   a few numbers instead of the whole, whose copy would make the member copy what it changes.
+#pragma once
+
+#include <array>
+#include <cstddef>
+
+#include "raft/raft.h"
+
+namespace orrery::raft {
+
+class RaftPast {
+ public:
+  // As of a Raft{}.
+  RaftPast() = default;
+  RaftPast(const Raft& raft);  // NOLINT(google-explicit-constructor): it stands for it
+
+  Term term() const { return term_; }
+  NodeId vote() const { return vote_; }
+  bool is_leader() const { return is_leader_; }
+  Index committed() const { return committed_; }
+  Index applied() const { return applied_; }
+  EntryId last_entry() const { return {terms_[0], last_}; }
+  // Was it in the log? False also for what stood further back than anybody remembers: it is looked at again.
+  bool has(EntryId id) const;
+
+ private:
+  static constexpr std::size_t kKept = 4;
+
+  Term term_;
+  NodeId vote_;
+  bool is_leader_ = false;
+  Index committed_;
+  Index applied_;
+  Index first_{1};
+  Index last_;
+  std::array<Term, kKept> terms_;  // of the last entries, the newest first
+};
+
+}  // namespace orrery::raft

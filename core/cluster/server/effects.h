@@ -1,0 +1,63 @@
+// Step: the only door through which a phase has effects outside its own member.
+//   used by: every lane and frame, and the clients of core/world    uses: packet.h, guards, draws
+//   ideas:   one for each step of the world, made anew by World::perform (core/sim/world.h); holds references, so
+//            it is never part of a world. A draw is a number that looks random and follows from the seed.
+//   note:    lives here and not in base, because what it sends are packets; pure modules take only Guards.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/seeded_random.h"
+#include "base/guards.h"
+#include "base/strong_types.h"
+#include "server/packet.h"
+#include "server/settings.h"
+
+namespace orrery::server {
+
+// A member's own panic: state, not a fault of Orrery's. Thrown by Step::panic, caught by World::perform.
+struct MemberPanic {
+  std::string text;
+};
+
+class Step {
+ public:
+  Step(Nanos now, std::uint64_t seed, const Settings& settings, const Guards& guards,
+       std::vector<std::string>* notes)
+      : now_(now), seed_(seed), settings_(settings), guards_(guards), notes_(notes) {}
+
+  Nanos now() const { return now_; }
+
+  const Settings& settings() const { return settings_; }
+
+  const Guards& guards() const { return guards_; }
+
+  std::uint64_t draw(Purpose purpose, std::uint64_t owner, std::uint64_t counter) const {
+    return orrery::draw(seed_, purpose, owner, counter);
+  }
+
+  void send(Packet packet) { outbox_.push_back(std::move(packet)); }
+
+  [[noreturn]] void panic(std::string text) const { throw MemberPanic{std::move(text)}; }
+
+  // Narration for people: is anybody listening, and the sentence. Never changes what happens.
+  bool noting() const { return notes_ != nullptr; }
+
+  void note(std::string sentence) const {
+    if (notes_ != nullptr) notes_->push_back(std::move(sentence));
+  }
+
+  std::vector<Packet>& outbox() { return outbox_; }
+
+ private:
+  Nanos now_;
+  std::uint64_t seed_;
+  const Settings& settings_;
+  const Guards& guards_;
+  std::vector<std::string>* notes_;
+  std::vector<Packet> outbox_;
+};
+
+}  // namespace orrery::server

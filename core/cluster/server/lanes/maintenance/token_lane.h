@@ -1,0 +1,21 @@
+// Tokens lane: each second, the simple tokens whose time is over are forgotten.
+//   used by: member.h (holds it)    uses: auth/tokens.h
+//   from: etcd server/auth/simple_token.go (simpleTokenTTLKeeper)
+#pragma once
+
+#include "base/field_reflection.h"
+#include "server/lane.h"
+
+namespace orrery::server {
+
+struct TokenLane {
+  Nanos next;
+
+  ORRERY_FIELDS(next);
+  friend bool operator==(const TokenLane&, const TokenLane&) = default;
+};
+
+Readiness token_readiness(const Look& look);
+void run_tokens(Context& context);
+
+}  // namespace orrery::server

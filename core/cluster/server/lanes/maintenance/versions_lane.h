@@ -1,0 +1,57 @@
+// Versions lane: each 4 s the leader asks every member for its version, and decides what the cluster speaks.
+//   used by: member.h (holds it), the corruption lane (asks peers in the same way)
+//   ideas:   what etcd asks its peers over HTTP are calls between members here; each round counts its questions, so an
+//            answer to an earlier round is nobody's.
+//   from: etcd server/etcdserver/version/monitor.go (UpdateClusterVersionIfNeeded, CancelDowngradeIfNeeded),
+//         server.go (monitorVersions, monitorDowngrade)
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "base/containers/ordered_map.h"
+#include "base/field_reflection.h"
+#include "proto/rpc/rpc.h"
+#include "server/lane.h"
+#include "server/packet.h"
+
+namespace orrery::server {
+
+// Its question to a peer is a call whose number has this bit.
+inline constexpr std::uint64_t kVersionsCall = std::uint64_t{1} << 63U;
+
+// The phases, in their order.
+//   Ask      every other member for its version
+//   Decide   once all have answered, or it is time to ask again: the lowest becomes the cluster's, if that is higher;
+//            in a downgrade the target does; and a downgrade that all have followed is over
+struct VersionsLane {
+  enum class Phase : std::uint8_t { Ask, Decide };
+  Phase phase = Phase::Ask;
+  std::uint64_t round = 0;
+  OrderedMap<NodeId, std::string> heard;  // "3.6.4"
+  bool proposing = false;
+  Nanos next;
+  Nanos give_up;
+
+  ORRERY_FIELDS(phase, round, heard, proposing, next, give_up);
+  friend bool operator==(const VersionsLane&, const VersionsLane&) = default;
+};
+std::string_view to_text(VersionsLane::Phase phase);
+
+Readiness versions_readiness(const Look& look);
+void run_versions(Context& context);
+
+// {3, 6} of "3.6.4"; {0, 0} = no version.
+std::pair<int, int> version_numbers(std::string_view version);
+bool is_older(std::string_view a, std::string_view b);
+// "3.5" and "3.5.0" alike; nothing else.
+std::optional<std::string> as_cluster_version(const std::string& version);
+// Every other member gets the question; its answer carries the call's number.
+void ask_peers(Context& context, std::uint64_t call, const rpc::Request& request);
+NodeId id_of_peer(const Context& context, const Address& from);
+void hear_version(Context& context, const Address& from, const CallAnswer& answer);
+
+}  // namespace orrery::server

@@ -1,0 +1,172 @@
+#include "server/lanes/watch/stream_lanes.h"
+
+#include <algorithm>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "server/context.h"
+
+namespace orrery::server {
+namespace {
+
+constexpr std::uint8_t kEvent = 0;
+constexpr std::uint8_t kControl = 1;
+constexpr std::uint8_t kProgress = 3;
+
+watch::StreamContext stream_context(const Context& context) {
+  return {.header = header(context, context.run.store.current_revision())};
+}
+
+// A watch may be opened by whoever may read its keys; looked at when it is opened, and then no more.
+std::string permission_error(Context& context, const StreamLane& lane) {
+  auth::AuthStore& auth = context.run.auth;
+  const auto* create = get_if<rpc::WatchCreateRequest>(&lane.inbox.front());
+  if (!auth.enabled() || create == nullptr) return {};
+  const auto who = lane.token.empty() ? std::optional(auth::AuthInfo{})
+                                      : auth.info_of(lane.token, context.step.now());
+  const Guards& guards = context.step.guards();
+  if (!guards(who.has_value(), "the token is known")) {
+    return text("rpc error: code = Unauthenticated desc = {}", wire_text(Errc::InvalidAuthToken));
+  }
+  const bool is_open = create->range_end.view() == BytesView("\0", 1);
+  const bool asks_for_one = is_open && !context.follows(Rule::WatchFromKeyIsAsked);
+  const BytesView range_end = asks_for_one ? BytesView() : create->range_end.view();
+  const auto allowed = auth.may_read(*who, create->key, range_end, guards);
+  if (allowed) return {};
+  const Errc why = allowed.error().code;
+  if (why == Errc::UserEmpty || why == Errc::AuthOldRevision) {
+    return text("rpc error: code = InvalidArgument desc = {}", wire_text(why));
+  }
+  return text("rpc error: code = PermissionDenied desc = {}", wire_text(Errc::PermissionDenied));
+}
+
+// The next tick, once somebody wants one: they come at whole intervals since the stream was opened.
+void arm_progress(StreamLane& lane, Nanos now) {
+  if (lane.progress_every == Nanos(0) || lane.next_progress != Nanos(0)) return;
+  const std::int64_t passed =
+      (now.value() - lane.progress_from.value()) / lane.progress_every.value();
+  lane.next_progress = lane.progress_from + (passed + 1) * lane.progress_every.value();
+}
+
+void tick(Context& context, StreamLane& lane) {
+  watch::tick_progress(lane.stream, context.run.watches, stream_context(context),
+                       context.step.guards());
+  lane.next_progress = Nanos(0);
+  const auto& options = lane.stream.options;
+  const bool is_wanted =
+      std::ranges::any_of(options, [](const auto& entry) { return entry.second.progress_notify; });
+  if (is_wanted) arm_progress(lane, context.step.now());
+}
+
+void send_response(Context& context, StreamLane& lane) {
+  write_response(context, lane.client, lane.client_stream, watch::take_response(lane.stream));
+}
+
+}  // namespace
+
+void open_progress_ticker(const Context& context, StreamLane& lane) {
+  const Nanos base = context.settings().watches.progress_interval;
+  if (base == Nanos(0)) return;
+  const std::uint64_t random = context.step.draw(
+      Purpose::WatchProgress, context.member.id().value(), lane.stream.id.value());
+  lane.progress_every = watch::progress_interval(base, random);
+  lane.progress_from = context.step.now();
+}
+
+void arm_watch_loops(Context& context) {
+  Running& run = context.run;
+  const Nanos now = context.step.now();
+  if (!run.watches.unsynced().empty() && run.sync.next <= now) {
+    run.sync.next = next_tick_after(now, context.settings().watches.sync_interval);
+  }
+  if (run.watches.has_victims() && run.victims.next <= now) {
+    run.victims.next = next_tick_after(now, context.settings().watches.victim_interval);
+  }
+}
+
+void touch_stream_of(Context& context, watch::StreamId stream) {
+  context.member.touch_stream(stream.value());
+}
+
+Readiness stream_recv_readiness(const Look& look, const StreamLane& lane) {
+  if (lane.closing) {
+    return ready_if(watch_mutex_is_free(look));
+  }
+  if (lane.stream.unsent) {
+    return ready_if(look.guards(
+        !lane.stream.control.full(), "the control channel has a free slot",
+        {{"used", lane.stream.control.used()}, {"slots", lane.stream.control.slots()}}));
+  }
+  if (!look.guards(!lane.inbox.empty(), "a request has arrived on the stream")) return kBlocked;
+  return ready_if(watch_mutex_is_free(look));
+}
+
+void run_stream_recv(Context& context, std::uint64_t no) {
+  Running& run = context.run;
+  StreamLane* lane = run.streams.edit(no);
+  check(lane != nullptr, "the stream is open");
+  context.member.touch_stream(no);
+  if (lane->closing) return close_stream(context, no);
+  if (lane->stream.unsent) {
+    watch::push_control(lane->stream);
+    return;
+  }
+  watch::StreamContext what = stream_context(context);
+  what.permission_error = permission_error(context, *lane);
+  const auto* create = get_if<rpc::WatchCreateRequest>(&lane->inbox.front());
+  const bool wants_progress = create != nullptr && create->progress_notify;
+  const auto received = watch::on_request(lane->stream, run.watches, lane->inbox.front(), what,
+                                          context.step.guards());
+  if (wants_progress) arm_progress(*lane, context.step.now());
+  if (received == watch::Received::Done) lane->inbox.drop_front(1);
+  if (lane->inbox.empty()) run.waiting_streams.erase(no);
+  arm_watch_loops(context);
+}
+
+Readiness stream_send_readiness(const Look& look, std::uint64_t no, const StreamLane& lane,
+                                std::uint8_t choice) {
+  if (!look.guards(!lane.closing, "the client has not closed the stream")) return kBlocked;
+  const bool sending = !lane.stream.outbox.empty();
+  if (choice == kProgress) {
+    const bool is_wanted = lane.next_progress != Nanos(0);
+    if (!look.guards(is_wanted, "a watcher wants to hear of progress unasked")) return kBlocked;
+    return look.guards(!sending, "the last response has gone out") ? ready_at(lane.next_progress)
+                                                                   : kBlocked;
+  }
+  if (choice != kEvent && choice != kControl) {
+    if (!look.guards(sending, "a response is ready to go out")) return kBlocked;
+    const Connection* connection = look.run.connections.find(lane.client.no);
+    const bool room =
+        connection == nullptr || connection->has_room(lane.client_stream, look.guards);
+    return ready_if(room);
+  }
+  if (!look.guards(!sending, "the last response has gone out")) return kBlocked;
+  if (choice == kEvent) {
+    return ready_if(look.guards(look.run.watches.has_event(watch::StreamId(no)),
+                                "the event channel has a batch"));
+  }
+  return ready_if(look.guards(!lane.stream.control.empty(), "the control channel has a response"));
+}
+
+void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice) {
+  Running& run = context.run;
+  StreamLane* lane = run.streams.edit(no);
+  check(lane != nullptr, "the stream is open");
+  context.member.touch_stream(no);
+  if (choice == kEvent) {
+    const auto previous = [&](const Blob& key, std::int64_t revision) {
+      const auto found = run.store.find(run.backend, backend::View::Read, key, revision);
+      return found ? *found : std::nullopt;
+    };
+    watch::take_event(lane->stream, run.watches, stream_context(context), previous,
+                      context.step.guards());
+  } else if (choice == kControl) {
+    watch::take_control(lane->stream, context.step.guards());
+  } else if (choice == kProgress) {
+    tick(context, *lane);
+  } else {
+    send_response(context, *lane);
+  }
+}
+
+}  // namespace orrery::server

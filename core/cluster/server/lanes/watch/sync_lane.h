@@ -1,0 +1,33 @@
+// Sync-watchers lane: watchers that are behind catch up, from the store's history.
+//   used by: member.h (holds it)    uses: watch/notify_rounds.h
+//   from: etcd server/storage/mvcc/watchable_store.go (syncWatchersLoop)
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "base/field_reflection.h"
+#include "server/lane.h"
+#include "watch/notify_rounds.h"
+
+namespace orrery::server {
+
+// The phases, in their order.
+//   Choose  take the watch store's lock; at most 512 unsynced watchers
+//   Scan    read the history once for all of them
+//   Send    one watcher; the last releases the lock
+struct SyncLane {
+  enum class Phase : std::uint8_t { Choose, Scan, Send };
+  Phase phase = Phase::Choose;
+  Nanos next;
+  watch::SyncRound round;
+
+  ORRERY_FIELDS(phase, next, round);
+  friend bool operator==(const SyncLane&, const SyncLane&) = default;
+};
+std::string_view to_text(SyncLane::Phase phase);
+
+Readiness sync_readiness(const Look& look);
+void run_sync(Context& context);
+
+}  // namespace orrery::server

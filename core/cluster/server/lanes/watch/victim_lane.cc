@@ -1,0 +1,64 @@
+#include "server/lanes/watch/victim_lane.h"
+
+#include "server/context.h"
+
+namespace orrery::server {
+namespace {
+
+using VictimPhase = VictimLane::Phase;
+
+VictimPhase next_phase(const watch::VictimRound& round) {
+  if (round.has_retry()) return VictimPhase::Retry;
+  if (round.has_settle()) return VictimPhase::Settle;
+  if (round.has_put_back()) return VictimPhase::PutBack;
+  return VictimPhase::Take;
+}
+
+}  // namespace
+
+std::string_view to_text(VictimLane::Phase phase) {
+  switch (phase) {
+    case VictimPhase::Take: return "take";
+    case VictimPhase::Retry: return "retry";
+    case VictimPhase::Settle: return "settle";
+    case VictimPhase::PutBack: return "put-back";
+  }
+  return "";
+}
+
+Readiness victim_readiness(const Look& look) {
+  const VictimLane& lane = look.run.victims;
+  const bool needs_mutex = lane.phase != VictimPhase::Retry;
+  if (lane.phase == VictimPhase::Take &&
+      !look.guards(look.run.watches.has_victims(), "a watcher is a victim")) {
+    return kBlocked;
+  }
+  if (needs_mutex && !watch_mutex_is_free(look)) {
+    return kBlocked;
+  }
+  return lane.phase == VictimPhase::Take ? ready_at(lane.next) : kReady;
+}
+
+void run_victims(Context& context) {
+  Running& run = context.run;
+  VictimLane& lane = run.victims;
+  switch (lane.phase) {
+    case VictimPhase::Take: lane.round = run.watches.take_victims(); break;
+    case VictimPhase::Retry: {
+      const watch::Sent sent = run.watches.retry_one(lane.round, context.step.guards());
+      touch_stream_of(context, sent.who.stream);
+      break;
+    }
+    case VictimPhase::Settle:
+      run.watches.settle(lane.round, run.store.current_revision(), context.step.guards());
+      break;
+    case VictimPhase::PutBack: run.watches.put_back(lane.round); break;
+  }
+  lane.phase = next_phase(lane.round);
+  if (lane.phase != VictimPhase::Take) return;
+  lane.next = context.step.now() + context.settings().watches.victim_interval.value();
+  lane.round = {};
+  arm_watch_loops(context);
+}
+
+}  // namespace orrery::server

@@ -1,0 +1,189 @@
+#include "course/authoring/check_lab.h"
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "platform/files.h"
+#include "course/authoring/mistake_checks.h"
+#include "course/lab_progress.h"
+#include "course/grade.h"
+#include "course/command_tokens.h"
+#include "course/lab_record.h"
+#include "course/student_variant.h"
+
+namespace orrery::lab {
+
+namespace {
+
+constexpr std::size_t kMostWords = 120;  // of a part's text
+
+// What a student would not type: it tells, asks or looks whether the way was right.
+bool is_told(const lang::CommandBody& body) {
+  return is_one_of(first_word(lang::to_text(body)), {"say", "ask", "reveal", "task", "goal", "aim",
+                                                     "expect", "limit", "blame", "sweep", "vary"});
+}
+
+// The answer's words as a student types them; the wrong ones where `is_right` is false.
+std::string answer_to(const lang::Ask& ask, bool is_right) {
+  if (!ask.sought.empty()) return is_right ? ask.found : "nobody-knows";
+  const std::size_t other = ask.right % ask.choices.size() + 1;
+  return std::to_string(is_right ? ask.right : other);
+}
+
+class Checker {
+ public:
+  explicit Checker(const Lab& lab) : lab_(lab) {}
+
+  LabReport run() {
+    auto course = Course::open(lab_.folder);
+    auto play = course ? Play::open(lab_.scenario()) : fail(course.error());
+    if (!play) return stopped(play.error());
+    commands_ = commands_of(play->script());
+    report_.parts = course->parts().size();
+    ways_.resize(report_.parts);
+    LabRecord key;
+    LabRecord idle;
+    for (std::size_t part = 0; part < course->parts().size(); ++part) {
+      const auto built = solve(*course, part, key, idle);
+      if (!built) return stopped(built.error());
+    }
+    const auto best = grade(*course, key);
+    const auto worst = grade(*course, idle);
+    if (!best) return stopped(best.error());
+    if (!worst) return stopped(worst.error());
+    compare(*course, *best, *worst);
+    const auto slips = slips_worth_points(*course, ways_);
+    if (!slips) return stopped(slips.error());
+    for (const Slip& one : *slips) tell(*course, one);
+    // What stands behind the last goal is told by `orrery play` alone, and must hold too.
+    if (const auto played = play->to_end(); !played)
+      report_.mistakes.push_back(played.error().detail);
+    look_at_students();
+    look_at_text(*course);
+    return std::move(report_);
+  }
+
+ private:
+  LabReport stopped(const Error& error) {
+    report_.mistakes.push_back(error.detail);
+    return std::move(report_);
+  }
+
+  void mistake(const lang::TextPlace& place, std::string_view what) {
+    report_.mistakes.push_back(lang::fail_at(place, what).value().detail);
+  }
+
+  const lang::TextPlace& place_of(const Part& part) const {
+    return commands_[part.turn == 0 ? 0 : part.turn - 1]->place;
+  }
+
+  // The part's own way as a student's lines, and somebody who answers wrongly and does next to nothing.
+  Result<void> solve(Course& course, std::size_t at, LabRecord& key, LabRecord& idle) {
+    const Part& part = course.parts()[at];
+    key.begin(at);
+    idle.begin(at);
+    bool asks = false;
+    const auto begun = course.begin(at, [&](const LabScene& scene) {
+      const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
+      if (ask == nullptr) return;
+      asks = true;
+      if (!ask->is_revealed()) {
+        mistake(scene.command.place, "expected `reveal` below this question, before the next one");
+        return;
+      }
+      ways_[at].right.push_back("answer " + answer_to(*ask, true));
+      ways_[at].wrong.push_back("answer " + answer_to(*ask, false));
+      key.add(ways_[at].right.back());
+      idle.add(ways_[at].wrong.back());
+      if (ask->sought.empty()) report_.wrong += ask->choices.size() - 1;
+    });
+    if (!begun) return begun;
+    if (part.goals.empty() && part.trials.empty() && !asks) {
+      mistake(place_of(part), "expected something to do: a `goal` below the task, or a question");
+    }
+    for (std::size_t i = part.turn; i < part.end; ++i) {
+      if (is_told(commands_[i]->body)) continue;
+      ways_[at].deeds.push_back(commands_[i]);
+      key.add(lang::to_text(commands_[i]->body));
+    }
+    idle.add("step 1");
+    return {};
+  }
+
+  void compare(const Course& course, const Grade& best, const Grade& worst) {
+    report_.points = best.most();
+    for (std::size_t i = 0; i < best.parts.size(); ++i) {
+      const PartGrade& good = best.parts[i];
+      const PartGrade& bad = worst.parts[i];
+      const lang::TextPlace& place = place_of(course.parts()[i]);
+      for (const LostPoint& lost : good.lost) {
+        mistake(place,
+                text("part {}: the way that the script shows loses a point: {}", i + 1, lost.why));
+      }
+      if (bad.points > 0) {
+        mistake(place,
+                text("part {}: whoever answers wrongly and takes one step gets {} of {} points",
+                     i + 1, bad.points, bad.most));
+      }
+    }
+  }
+
+  // Time alone must earn nothing. A line that may be missing is its author's to judge: there are several ways.
+  void tell(const Course& course, const Slip& one) {
+    if (one.forgotten == nullptr) {
+      mistake(place_of(course.parts()[one.part]),
+              text("part {}: whoever answers wrongly and only lets time pass gets {} of {} points",
+                   one.part + 1, one.points, one.most));
+      return;
+    }
+    const lang::TextPlace& place = one.forgotten->place;
+    const std::string what =
+        text("part {}: whoever forgets this line has all points, too", one.part + 1);
+    report_.notes.push_back(lang::fail_at(place, what).value().detail);
+  }
+
+  void look_at_students() {
+    std::string why;
+    std::vector<Variation> seen;
+    for (const std::string_view student : {"anna", "ben"}) {
+      const Variation one = variation_for(lab_.scenario(), student, &why);
+      if (one == Variation()) {
+        report_.mistakes.push_back("this lab works in its own world only. In a student's: " + why);
+        return;
+      }
+      seen.push_back(one);
+    }
+    if (seen.front() == seen.back()) report_.notes.emplace_back("two students got the same world");
+  }
+
+  void look_at_text(const Course& course) {
+    const auto bytes = host::read_file(lab_.text());
+    if (!bytes) {
+      report_.mistakes.push_back(bytes.error().detail);
+      return;
+    }
+    for (std::size_t i = 0; i < course.parts().size(); ++i) {
+      const std::size_t words = words_in(joined(course.parts()[i].told, " ")).size();
+      if (course.parts()[i].name.empty()) {
+        report_.mistakes.push_back(
+            text("{}: expected a heading \"## Part {}: NAME\"", lab_.text(), i + 1));
+      }
+      if (words > kMostWords) {
+        report_.notes.push_back(
+            text("{}: part {} has {} words; {} are enough", lab_.text(), i + 1, words, kMostWords));
+      }
+    }
+  }
+
+  const Lab& lab_;
+  std::vector<const lang::Command*> commands_;
+  std::vector<Way> ways_;  // by part
+  LabReport report_;
+};
+
+}  // namespace
+
+LabReport check_lab(const Lab& lab) {
+  return Checker(lab).run();
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,75 @@
+#include "course/authoring/mistake_checks.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "course/grade.h"
+#include "course/command_tokens.h"
+#include "course/lab_record.h"
+
+namespace orrery::lab {
+
+namespace {
+
+// It looks, or lets the world go on by itself: who leaves it out has done the same.
+bool is_idle(const lang::Command& command) {
+  return is_one_of(first_word(lang::to_text(command.body)),
+                   {"step", "run", "settle", "until", "print", "show", "why", "get", "watch", "log",
+                    "mark", "jump", "back", "again", "always", "quietly"});
+}
+
+void add_all(const std::vector<std::string>& lines, LabRecord& to) {
+  for (const std::string& one : lines) to.add(one);
+}
+
+std::vector<const lang::Command*> forgettable(const Way& way) {
+  std::vector<const lang::Command*> out;
+  std::ranges::copy_if(way.deeds, std::back_inserter(out),
+                       [](const lang::Command* one) { return !is_idle(*one); });
+  return out;
+}
+
+}  // namespace
+
+Result<std::vector<Slip>> slips_worth_points(const Course& course, const std::vector<Way>& ways) {
+  std::vector<Slip> out;
+  LabRecord waiting;
+  std::size_t most = 0;
+  for (std::size_t part = 0; part < ways.size(); ++part) {
+    waiting.begin(part);
+    add_all(ways[part].wrong, waiting);
+    waiting.add("settle");
+    most = std::max(most, forgettable(ways[part]).size());
+  }
+  const auto waited = grade(course, waiting);
+  if (!waited) return fail(waited.error());
+  for (std::size_t part = 0; part < ways.size(); ++part) {
+    const PartGrade& one = waited->parts[part];
+    if (one.points > 0) out.push_back({.part = part, .points = one.points, .most = one.most});
+  }
+  // In each part another line is forgotten at once.
+  for (std::size_t turn = 0; turn < most; ++turn) {
+    LabRecord record;
+    for (std::size_t part = 0; part < ways.size(); ++part) {
+      const auto lines = forgettable(ways[part]);
+      if (turn >= lines.size()) continue;
+      record.begin(part);
+      add_all(ways[part].right, record);
+      for (const lang::Command* one : ways[part].deeds) {
+        if (one != lines[turn]) record.add(lang::to_text(one->body));
+      }
+    }
+    const auto graded = grade(course, record);
+    if (!graded) return fail(graded.error());
+    for (std::size_t part = 0; part < ways.size(); ++part) {
+      const auto lines = forgettable(ways[part]);
+      const PartGrade& one = graded->parts[part];
+      if (turn >= lines.size() || one.most == 0 || one.points < one.most) continue;
+      out.push_back(
+          {.part = part, .forgotten = lines[turn], .points = one.points, .most = one.most});
+    }
+  }
+  return out;
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,105 @@
+#include "course/authoring/new_lab.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "base/text.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "course/lab_catalog.h"
+
+namespace orrery::lab {
+
+namespace {
+
+constexpr std::string_view kText = R"(# Lab {0}: {1}
+
+Say here in two sentences what happens, and what a student can do afterwards. Minutes and links go here too.
+
+## Part 1: the leader stops
+
+A *cluster* is several computers, its *members*, that keep the same data. One of them leads. Explain each word where
+it first stands, and use no more than 120 words for a part.
+
+## Part 2: a second part
+
+Name the commands that the task needs: `put hello world1` writes a key.
+)";
+
+constexpr std::string_view kScript =
+    R"(# Why this lab matters, in one sentence.
+vary hello greeting motto
+cluster 3 --seed 1 --as v3.6.0
+quietly run 200ms
+quietly campaign n1
+quietly settle
+say {leader} leads, and the others do what it says.
+ask {leader} stops. What do the other two do?
+* they wait until it is back | leader == none
+* they choose another leader | leader != none and leader != n1
+* both lead, each for itself | count(m.role == leader) == 2
+= Two of three are more than half, and that is enough to choose.
+
+quietly crash n1
+quietly run 10s
+reveal
+task Write hello = world1 through one of the two that are left, and bring n1 back, so that all three have it.
+limit deeds 3
+put hello world1 --via=n2
+restart n1
+settle
+goal all m: m.status == up
+goal all m: m.value("hello") == "world1"
+
+# Part 2
+cluster 3 --seed 1 --as v3.6.0
+quietly run 200ms
+quietly campaign n1
+quietly settle
+say Each part begins a world of its own. {leader} leads again.
+task Write hello = world1 so that n3 lacks it even when all is quiet. `hold n1->n3 MsgApp` keeps back what n1 sends.
+limit crash 0
+hold n1->n3 MsgApp
+put hello world1
+settle
+goal leader.exists("hello") and not n3.exists("hello") and settled
+)";
+
+bool is_good_name(std::string_view name) {
+  return !name.empty() && name.front() >= 'a' && name.front() <= 'z' &&
+         std::ranges::all_of(name, [](char c) {
+           return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
+         });
+}
+
+}  // namespace
+
+Result<std::string> make_lab(const std::string& name) {
+  if (!is_good_name(name)) {
+    return fail(Errc::WrongUse,
+                text("expected a name of small letters, digits and dashes (lost-update), found {}",
+                     quoted(name)));
+  }
+  std::vector<Lab> labs = all_labs();
+  // Those that came with the program stay as they are; the reader's own begin beside him.
+  if (!labs.empty() && labs.front().folder.starts_with('/')) labs.clear();
+  int number = 1;
+  for (const Lab& one : labs) {
+    if (one.name == name) return fail(Errc::WrongUse, one.folder + " is there already");
+    number = std::max(number, one.number + 1);
+  }
+  const std::string parent = labs.empty() ? "labs/" : host::folder_of(labs.front().folder);
+  const std::string folder = parent + text("{:0>2}-{}", number, name);
+  std::string title = name;
+  std::ranges::replace(title, '-', ' ');
+  const auto made = host::make_folder(folder);
+  if (!made) return fail(made.error());
+  const std::string page = text(kText, number, title);
+  const auto told = host::write_file(folder + "/lab.md", page);
+  if (!told) return fail(told.error());
+  const auto written = host::write_file(folder + "/scenario.crank", kScript);
+  if (!written) return fail(written.error());
+  return folder;
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,168 @@
+#include "course/authoring/starter_package.h"
+
+#include <utility>
+
+#include "base/digest.h"
+#include "base/seeded_random.h"
+#include "base/text.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "course/lab_progress.h"
+#include "course/command_tokens.h"
+
+namespace orrery::lab {
+
+namespace {
+
+// The first word that says what the line does.
+std::string_view verb_of(std::string_view line) {
+  constexpr std::string_view kQuietly = "quietly ";
+  if (line.starts_with(kQuietly)) line.remove_prefix(kQuietly.size());
+  return first_word(line);
+}
+
+using Commands = std::vector<const lang::Command*>;
+
+// Does a `reveal` follow before the student's turn?
+bool is_shown(const Commands& commands, std::size_t at, std::size_t turn) {
+  for (++at; at < turn; ++at) {
+    if (holds_alternative<lang::Ask>(commands[at]->body)) return false;
+    if (lang::arguments_of(commands[at]->body, "reveal") != nullptr) return true;
+  }
+  return false;
+}
+
+// Who hears another's number has another choice with it.
+void shuffle_for(const std::string& student, lang::Ask& ask) {
+  const Digest whose = digest_bytes(student);
+  for (std::size_t i = ask.choices.size(); i > 1; --i) {
+    const auto other = below(draw(whose, Purpose::TestData, digest_bytes(ask.question), i), i);
+    std::swap(ask.choices[i - 1], ask.choices[other]);
+  }
+}
+
+std::string question_in(lang::Ask ask, bool is_shown, const std::string& student) {
+  ask.explanation.clear();
+  if (!is_shown && ask.sought.empty()) {
+    ask.right = 0;
+    ask.conditions.clear();
+    if (!student.empty()) shuffle_for(student, ask);
+  }
+  return lang::to_text(lang::CommandBody(ask)) + "\n\n";
+}
+
+Result<std::string> part_of(const Part& part, const Commands& commands,
+                            const std::string& student) {
+  std::string out;
+  bool has_world = false;
+  for (std::size_t at = part.first; at < part.turn; ++at) {
+    const lang::CommandBody& body = commands[at]->body;
+    const std::string line = lang::to_text(body);
+    const std::string_view verb = verb_of(line);
+    has_world = has_world || is_one_of(verb, {"cluster", "include", "load"});
+    if (!has_world && !is_one_of(verb, {"say", "ask", "task", "limit", "vary"})) {
+      return lang::fail_at(
+          commands[at]->place,
+          "expected `cluster` or `include` before this line: a part that goes on in "
+          "the world of the one before would show how that was done");
+    }
+    const auto* ask = get_if<lang::Ask>(&body);
+    out += ask == nullptr ? line + "\n"
+                          : question_in(*ask, is_shown(commands, at, part.turn), student);
+  }
+  for (std::size_t at = part.turn; at < part.end; ++at) {
+    const lang::Arguments* goal = lang::arguments_of(commands[at]->body, "goal");
+    if (goal != nullptr) out += "aim " + lang::to_text(goal->expression("CONDITION")) + "\n";
+  }
+  return out;
+}
+
+Result<std::string> script_for(const Course& course, const lang::Script& script,
+                               const std::string& mark) {
+  const Commands commands = commands_of(script);
+  std::string out = mark;
+  for (std::size_t i = 0; i < course.parts().size(); ++i) {
+    const auto part = part_of(course.parts()[i], commands, course.worlds());
+    if (!part) return part;
+    out += text("{}{}", i == 0 ? "" : text("\n# Part {}\n", i + 1), *part);
+  }
+  return out;
+}
+
+// The answers that readers of the web fold away.
+std::string without_answers(std::string text) {
+  constexpr std::string_view kEnd = "</details>";
+  for (std::size_t at = text.find("<details>"); at != std::string::npos;
+       at = text.find("<details>", at)) {
+    const std::size_t end = text.find(kEnd, at);
+    text.erase(at, end == std::string::npos ? end : end + kEnd.size() - at);
+  }
+  return text;
+}
+
+Result<void> add_files(const std::string& folder, const std::string& below,
+                       const Variation& variation, NamedFiles& out) {
+  for (const std::string& name : host::names_in(folder + "/" + below)) {
+    const std::string path = folder + "/" + below + name;
+    if (name.starts_with('.') || (below.empty() && name == "key")) continue;
+    if (host::folder_exists(path)) {
+      const auto added = add_files(folder, below + name + "/", variation, out);
+      if (!added) return added;
+      continue;
+    }
+    auto bytes = host::read_file(path);
+    if (!bytes) return fail(bytes.error());
+    const bool is_text = name.ends_with(".md") || name.ends_with(".crank");
+    out.emplace_back(below + name, is_text ? varied(*bytes, variation) : std::move(*bytes));
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<NamedFiles> hand_out_of(const Lab& lab, const std::string& student) {
+  const auto course = Course::open(lab.folder, student);
+  if (!course) return fail(course.error());
+  const auto written = script_in(lab.scenario(), course->variation());
+  if (!written) return fail(written.error());
+  NamedFiles out;
+  const auto added = add_files(lab.folder, "", course->variation(), out);
+  if (!added) return fail(added.error());
+  for (auto& [name, bytes] : out) {
+    if (name == "lab.md") bytes = without_answers(std::move(bytes));
+    if (name != "scenario.crank") continue;
+    auto script = script_for(*course, *written, mark_of(student, lab.record_name()));
+    if (!script) return fail(script.error());
+    bytes = std::move(*script);
+  }
+  return out;
+}
+
+Result<NamedFiles> hand_out_for(const Lab& lab, const std::string& language) {
+  const std::string folder = lab.folder + "/hand-out/";
+  std::string known;
+  for (const std::string& name : host::names_in(folder)) {
+    if (host::folder_exists(folder + name)) known += (known.empty() ? "" : ", ") + name;
+  }
+  if (known.empty()) {
+    return fail(Errc::WrongUse,
+                text("lab {} has no program to write; lab 21 begins one", lab.name));
+  }
+  if (language.empty() || !host::folder_exists(folder + language)) {
+    return fail(Errc::WrongUse, text("{}: expected one of {}", language, known));
+  }
+  NamedFiles out;
+  const auto added = add_files(folder + language, "", {}, out);
+  if (!added) return fail(added.error());
+  const std::pair<std::string, std::string> pages[] = {
+      {"README.md", folder + "README.md"},
+      {"protocol.md", host::share_folder() + "/docs/own-raft.md"}};
+  for (const auto& [name, file] : pages) {
+    auto bytes = host::read_file(file);
+    if (!bytes) return fail(bytes.error());
+    out.emplace_back(name, *std::move(bytes));
+  }
+  return out;
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,22 @@
+// Line words: what a line does, and what a word of it is.
+//   used by: whoever reads names, records and scripts in core/course and core/cli    uses: nothing
+#pragma once
+
+#include <initializer_list>
+#include <string_view>
+
+namespace orrery::lab {
+
+// "put" of "put hello world1"
+inline std::string_view first_word(std::string_view line) {
+  return line.substr(0, line.find_first_of(" \n"));
+}
+
+inline bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
+  for (const std::string_view one : words) {
+    if (one == word) return true;
+  }
+  return false;
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,90 @@
+#include "course/faq.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "course/lab_catalog.h"
+#include "script/language/script.h"
+#include "script/language/text/encoding.h"
+#include "script/language/text/ascii.h"
+
+namespace orrery::lab {
+
+namespace {
+
+// "01-two-leaders.crank" is the first, "two-leaders".
+std::optional<Question> question_in(const std::string& folder, std::string_view name) {
+  constexpr std::string_view kEnding = ".crank";
+  const std::size_t dash = name.find('-');
+  if (!name.ends_with(kEnding) || dash == std::string_view::npos) return std::nullopt;
+  const auto number = whole_number<int>(name.substr(0, dash));
+  if (!number) return std::nullopt;
+  Question out;
+  out.number = *number;
+  out.name = name.substr(dash + 1, name.size() - dash - 1 - kEnding.size());
+  out.file = folder + "/" + std::string(name);
+  const auto bytes = host::read_file(out.file);
+  if (!bytes) return std::nullopt;
+  const auto lines = lang::lines_of("", lang::utf8_text(*bytes));
+  if (lines.empty() || !lines.front().text.starts_with("# ")) return std::nullopt;
+  out.text = lines.front().text.substr(2);
+  return out;
+}
+
+// In lower case, without what people leave out.
+std::vector<std::string> plain_words(std::string_view text) {
+  std::vector<std::string> out(1);
+  for (const char c : text) {
+    if (lang::is_letter(c) || lang::is_digit(c) || c == '\'') {
+      out.back() += lang::lower_case(c);
+    } else if (!out.back().empty()) {
+      out.emplace_back();
+    }
+  }
+  if (out.back().empty()) out.pop_back();
+  return out;
+}
+
+bool holds_all(const std::string& text, const std::vector<std::string>& wanted) {
+  const std::vector<std::string> words = plain_words(text);
+  return std::ranges::all_of(
+      wanted, [&](const std::string& one) { return std::ranges::count(words, one) > 0; });
+}
+
+}  // namespace
+
+std::vector<Question> all_questions() {
+  std::string folder = labs_folder() + "/questions";
+  if (!host::folder_exists(folder)) folder = host::share_folder() + "/labs/questions";
+  std::vector<Question> out;
+  for (const std::string& name : host::names_in(folder)) {
+    if (auto question = question_in(folder, name)) out.push_back(std::move(*question));
+  }
+  std::ranges::sort(out, {}, &Question::number);
+  return out;
+}
+
+Result<Question> find_question(std::string_view wanted, const std::vector<Question>& questions) {
+  const auto number = whole_number<int>(wanted);
+  const std::vector<std::string> words = plain_words(wanted);
+  std::vector<const Question*> found;
+  for (const Question& one : questions) {
+    if (one.name == wanted || one.number == number) return one;
+    if (!number && !words.empty() && holds_all(one.text, words)) found.push_back(&one);
+  }
+  if (found.size() == 1) return *found.front();
+  if (found.empty()) {
+    return fail(
+        Errc::WrongUse,
+        text("{}: no question has this number, name or words; `orrery ask` lists them", wanted));
+  }
+  std::string which;
+  for (const Question* one : found) which += text("\n  {:>2}  {}", one->number, one->text);
+  return fail(Errc::WrongUse, text("{}: more than one question has this:{}", wanted, which));
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,225 @@
+#include "course/file_session.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/overloaded.h"
+#include "base/text.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/show/world_terms.h"
+#include "script/etcdctl/etcdctl.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
+#include "platform/archive/read_data_dir.h"
+#include "platform/archive/unpack.h"
+#include "tools/importer/import_cluster.h"
+#include "tools/importer/find_data_dirs.h"
+#include "tools/importer/run_to_script.h"
+#include "script/language/script.h"
+#include "script/language/text/encoding.h"
+
+namespace orrery::lab {
+
+namespace {
+
+constexpr int kDeepest = 20;
+
+Result<sim::Timeline> replay(const std::string& file, std::string_view bytes,
+                             const Patience& patience = {}) {
+  const auto run = lang::read_run(file, bytes);
+  if (!run) return fail(run.error());
+  return lang::replay(file, *run, patience);
+}
+
+// A saved run says so in its first word; anything else is a script.
+bool is_run(std::string_view bytes, std::string_view file) {
+  return lang::utf8_text(bytes.substr(0, 64)).starts_with("orrery ") || !file.ends_with(".crank");
+}
+
+}  // namespace
+
+Result<sim::Timeline> read_and_replay(const std::string& file) {
+  const auto bytes = host::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  return replay(file, *bytes);
+}
+
+Result<lang::Script> script_in(const std::string& file, const Variation& variation) {
+  const auto bytes = host::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  return lang::read_script(file, varied(*bytes, variation));
+}
+
+std::vector<const lang::Command*> commands_of(const lang::Script& script) {
+  std::vector<const lang::Command*> out;
+  for (const lang::ScriptBlock& block : script.blocks) {
+    for (const lang::Command& command : block.commands) out.push_back(&command);
+  }
+  return out;
+}
+
+bool is_command(const lang::CommandBody& body, std::initializer_list<std::string_view> names) {
+  return std::ranges::any_of(
+      names, [&](std::string_view name) { return lang::arguments_of(body, name) != nullptr; });
+}
+
+bool holds_disks(const sim::Timeline& timeline) {
+  return !installs_of(timeline).empty();
+}
+
+lang::Outcome HostSession::execute(const lang::Command& command, std::string line) {
+  lang::Outcome outcome = interpreter_.execute(command, std::move(line));
+  const std::vector<lang::Piece> own = outcome.pieces;
+  const auto done = do_demand(outcome, command.place);
+  if (!done) {
+    outcome.error =
+        lang::place_of(done.error())
+            ? done.error()
+            : lang::fail_at(command.place, done.error().detail, done.error().code).value();
+  }
+  // Of what an included script tells nothing is left.
+  if (outcome.quiet) outcome.pieces = own;
+  return outcome;
+}
+
+// What needs files is done and is no demand any more.
+Result<void> HostSession::do_demand(lang::Outcome& outcome, const lang::TextPlace& from) {
+  const lang::Demand demand = std::exchange(outcome.demand, {});
+  const auto written = [&](const std::string& name, Result<void> done) {
+    if (done) written_.insert(name);
+    return done;
+  };
+  return visit(
+      Overloaded{
+          [&](const lang::Save& one) { return written(one.file, save(one.file)); },
+          [&](const lang::Eject& one) { return written(one.folder, eject(one)); },
+          [&](const lang::WriteFile& one) {
+            return written(one.file, host::write_file(one.file, std::string(one.bytes.view()),
+                                                      {.is_private = true}));
+          },
+          [&](const lang::Load& one) { return load(find(one.file, from), outcome); },
+          [&](const lang::Include& one) {
+            const auto script = script_in(find(one.file, from), variation_);
+            return script ? include(*script, outcome) : fail(script.error());
+          },
+          [&](const lang::Open& one) {
+            std::vector<std::string> paths;
+            for (const std::string& path : one.paths) paths.push_back(find(path, from));
+            return open(paths, outcome);
+          },
+          [&](const lang::LoadMember& one) {
+            return load_member(one, find(one.folder, from), outcome);
+          },
+          [&](const lang::InspectSnapshot& one) {
+            return snapshot_status(one, find(one.file, from), outcome);
+          },
+          [&](const lang::Guidance& wish) -> Result<void> {
+            if (!is_guided_) {
+              return fail(Errc::WrongUse, "that is for a lab's part: `orrery lab` lists the labs");
+            }
+            outcome.demand = wish;
+            return {};
+          },
+          [&](const auto& callers) -> Result<void> {
+            outcome.demand = callers;
+            return {};
+          }},
+      demand);
+}
+
+// Beside the script that names it; otherwise as the caller's folder has it.
+std::string HostSession::find(const std::string& named, const lang::TextPlace& from) const {
+  const std::string beside = host::folder_of(from.file) + named;
+  const bool is_whole = named.starts_with('/') || written_.contains(named);
+  return !is_whole && host::file_exists(beside) ? beside : named;
+}
+
+Result<void> HostSession::save(const std::string& file, bool is_private) const {
+  if (file.ends_with(".crank")) return write_script(interpreter_.timeline(), file, patience_);
+  const lang::SavedRun run = lang::record(interpreter_.timeline(), patience_);
+  if (!patience_.lasts(0, 0)) return fail(Errc::Budget, text("{}: saving was stopped", file));
+  const bool has_data = is_private || holds_disks(interpreter_.timeline());
+  return host::write_file(file, lang::to_text(run), {.is_private = has_data});
+}
+
+Result<void> HostSession::eject(const lang::Eject& eject) const {
+  const sim::World& world = interpreter_.world();
+  const std::uint32_t no = lang::member_number(world, eject.member);
+  return host::write_data_dir(world.member(no).disk(), eject.folder);
+}
+
+Result<void> HostSession::snapshot_status(const lang::InspectSnapshot& asked,
+                                          const std::string& file, lang::Outcome& outcome) {
+  const auto bytes = host::read_unpacked(file);
+  if (!bytes) return fail(bytes.error());
+  const lang::Printed printed = lang::print_snapshot_status(*bytes, asked.style);
+  outcome.add(lang::Piece::Kind::Output, printed.out);
+  outcome.add(lang::Piece::Kind::Error, printed.err);
+  outcome.exit_status = printed.exit_status;
+  return {};
+}
+
+Result<void> HostSession::load_member(const lang::LoadMember& load, const std::string& folder,
+                                      lang::Outcome& outcome) {
+  const auto disk = host::read_dir(folder, host::Kept::InCopies, patience_);
+  if (!disk) return fail(disk.error());
+  outcome = interpreter_.install(load, *disk);
+  if (outcome.error) return fail(*outcome.error);
+  return {};
+}
+
+// The members get their disks in turn; no time passes before the last of them runs.
+Result<void> HostSession::open(const std::vector<std::string>& paths, lang::Outcome& outcome) {
+  const std::string& first = paths.front();
+  const bool is_file = host::file_exists(first) && !host::folder_exists(first);
+  if (paths.size() == 1 && is_file && !holds_members(first)) return load(first, outcome);
+  auto found = find_members(paths, patience_);
+  if (!found) return fail(found.error());
+  if (!found->refusal.empty()) return fail(Errc::WrongUse, found->refusal);
+  outcome.add(lang::Piece::Kind::Output, to_text(*found));
+  interpreter_.adopt(sim::Timeline(found->config));
+  for (const FoundMember& one : found->members) {
+    const lang::Outcome started =
+        interpreter_.install({.member = one.survey.name, .folder = one.path}, one.disk);
+    for (const lang::Piece& piece : started.pieces) outcome.add(piece.kind, piece.text);
+    if (started.error) return fail(*started.error);
+  }
+  return {};
+}
+
+Result<void> HostSession::load(const std::string& file, lang::Outcome& outcome) {
+  const auto bytes = host::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  if (!is_run(*bytes, file)) {
+    const auto script = script_in(file, variation_);
+    if (!script) return fail(script.error());
+    interpreter_.adopt(sim::Timeline());
+    return include(*script, outcome);
+  }
+  auto timeline = replay(file, *bytes, patience_);
+  if (!timeline) return fail(timeline.error());
+  interpreter_.adopt(std::move(*timeline));
+  return {};
+}
+
+// What the script's own lines would print and expect; a question or an end is for the one who reads, not for a file.
+Result<void> HostSession::include(const lang::Script& script, lang::Outcome& outcome) {
+  if (depth_ == kDeepest) {
+    return fail(Errc::WrongUse, text("{}: {} scripts deep; does one of them include itself?",
+                                     script.file, kDeepest));
+  }
+  const auto perform = [&](const lang::Command& command) -> Result<std::string> {
+    const lang::Outcome one = execute(command, lang::to_text(command.body));
+    for (const lang::Piece& piece : one.pieces) outcome.add(piece.kind, piece.text);
+    outcome.exit_status = one.exit_status;
+    if (one.error) return fail(*one.error);
+    if (holds_alternative<std::monostate>(one.demand)) return lang::output_of(one);
+    return lang::fail_at(command.place, "this line cannot stand in an included script");
+  };
+  ++depth_;
+  const auto played = lang::play_script(script, lang::PlayMode::Compare, perform);
+  --depth_;
+  return played ? Result<void>() : fail(played.error());
+}
+
+}  // namespace orrery::lab

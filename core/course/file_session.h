@@ -1,0 +1,84 @@
+// HostSession: an interpreter and the host's files: what `save`, `load`, `open`, `include`, `eject` and `snapshot`
+//              want is done here.
+//   used by: script_player.h, lab_progress.h, cli (console), gui    uses: lang, host
+//   ideas:   a script names files as they lie beside it, whoever plays it from wherever; what the session itself has
+//            written lies where it was told to write.
+#pragma once
+
+#include <initializer_list>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/progress_callback.h"
+#include "script/console/interpreter.h"
+#include "course/student_variant.h"
+#include "script/language/script.h"
+#include "tools/node_runner/node_process_pool.h"
+
+namespace orrery::lab {
+
+class HostSession {
+ public:
+  HostSession() { interpreter_.set_programs(company_->programs()); }
+
+  // What it still demands (a question, the end) is the caller's.
+  lang::Outcome execute(const lang::Command& command, std::string line);
+
+  // `is_private`: for its owner alone, as always where a data directory was opened.
+  Result<void> save(const std::string& file, bool is_private = false) const;
+
+  const lang::Interpreter& interpreter() const { return interpreter_; }
+
+  // For whoever lets callers in beside the commands.
+  lang::Interpreter& interpreter() { return interpreter_; }
+
+  // Scripts that are read from here on have these words and seeds.
+  void vary(Variation variation) { variation_ = std::move(variation); }
+
+  // Whoever waits while files are read and written. Commands have the interpreter's look-up.
+  void set_patience(const Patience& patience) { patience_ = patience; }
+
+  // From here on `again`, `show me` and `continue` are demands of the caller's; before, there is no lab to guide
+  // through.
+  void let_guide() { is_guided_ = true; }
+
+ private:
+  Result<void> do_demand(lang::Outcome& outcome, const lang::TextPlace& from);
+  std::string find(const std::string& named, const lang::TextPlace& from) const;
+  Result<void> load(const std::string& file, lang::Outcome& outcome);
+  Result<void> open(const std::vector<std::string>& paths, lang::Outcome& outcome);
+  Result<void> include(const lang::Script& script, lang::Outcome& outcome);
+  Result<void> eject(const lang::Eject& eject) const;
+  Result<void> load_member(const lang::LoadMember& load, const std::string& folder,
+                           lang::Outcome& outcome);
+  static Result<void> snapshot_status(const lang::InspectSnapshot& asked, const std::string& file,
+                                      lang::Outcome& outcome);
+
+  // Of members that are programs. Copies share it: it tells each process what that must know.
+  // It is never compared.
+  std::shared_ptr<programs::Company> company_ = std::make_shared<programs::Company>();
+  lang::Interpreter interpreter_;
+  std::set<std::string> written_;  // files and folders, as they were named
+  Variation variation_;
+  Patience patience_;
+  int depth_ = 0;  // of scripts that include scripts
+  bool is_guided_ = false;
+};
+
+// Errors name file, line and column.
+Result<lang::Script> script_in(const std::string& file, const Variation& variation = {});
+// Of all its blocks. They are good as long as the script is.
+std::vector<const lang::Command*> commands_of(const lang::Script& script);
+// Is it a command of one of these names?
+bool is_command(const lang::CommandBody& body, std::initializer_list<std::string_view> names);
+
+// Has a data directory or a snapshot been put into the run? Then a file that tells of it holds somebody's data.
+bool holds_disks(const sim::Timeline& timeline);
+
+// Reads a saved run and performs it anew. Errors name the file and the line.
+Result<sim::Timeline> read_and_replay(const std::string& file);
+
+}  // namespace orrery::lab

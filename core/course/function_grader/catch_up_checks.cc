@@ -1,0 +1,259 @@
+// What a watcher must come to that has a past to read.
+#include <array>
+
+#include "base/text.h"
+#include "course/function_grader/task.h"
+#include "watch/store.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+using watch::Place;
+using watch::StreamId;
+using watch::WatchBatch;
+using watch::Watcher;
+using watch::WatcherKey;
+using watch::WatchStore;
+
+constexpr StreamId kStream{1};
+constexpr std::int64_t kNow = 6;  // the store's revision; key a was put at 2, 3, 4, 5 and 6
+
+std::vector<watch::Event> events_from(std::int64_t first) {
+  std::vector<watch::Event> out;
+  for (std::int64_t at = first; at <= kNow; ++at) {
+    watch::Event event;
+    event.kv.key = Blob("a");
+    event.kv.mod_revision = at;
+    out.push_back(event);
+  }
+  return out;
+}
+
+// A member whose clients watch key a, each from a revision on.
+class Tower {
+ public:
+  explicit Tower(watch::WatchLimits limits = {}) : store(limits) { store.open_stream(kStream); }
+
+  WatcherKey add(std::int64_t from) {
+    rpc::WatchCreateRequest request;
+    request.key = Blob("a");
+    request.start_revision = from;
+    return {kStream, store.watch(kStream, request, kNow, Guards()).value_or(-1)};
+  }
+
+  watch::SyncRound round() {
+    watch::SyncRound out = store.choose_unsynced(kNow, -1, Guards());
+    if (!out.done()) store.give_events(out, events_from(out.min_revision), Guards());
+    return out;
+  }
+
+  // As often as the lane would, and no more: whoever is never done would go on for ever.
+  void catch_up() {
+    for (int i = 0; i < 10 && !store.unsynced().empty(); ++i) {
+      watch::SyncRound now = round();
+      for (int sends = 0; sends < 10 && !now.done(); ++sends) store.send_one(now, Guards());
+    }
+  }
+
+  // The revisions of all events that wait to be sent to the client.
+  std::string told() {
+    std::string out;
+    while (const auto batch = store.receive(kStream)) {
+      for (const watch::Event& event : *batch->events) {
+        out += text("{}{}", out.empty() ? "" : ", ", event.kv.mod_revision);
+      }
+    }
+    return out.empty() ? "nothing" : out;
+  }
+
+  WatchStore store;
+};
+
+std::string missed_events() {
+  Tower tower;
+  tower.add(3);
+  tower.catch_up();
+  const std::string told = tower.told();
+  if (told == "3, 4, 5, 6") return "";
+  return text(
+      "A watcher wants key a from revision 3 on, which was put at 2 to 6. It was told of {}, where "
+      "3, 4, 5, 6 "
+      "is right.",
+      told);
+}
+
+std::string in_sync() {
+  Tower tower;
+  const WatcherKey who = tower.add(3);
+  tower.catch_up();
+  const Watcher& watcher = *tower.store.find(who);
+  if (watcher.place == Place::Synced && watcher.min_revision == kNow + 1) return "";
+  return text(
+      "At revision 6 a watcher had been told of everything. It is {} and waits for revision {}, "
+      "where synced "
+      "and 7 are right.",
+      to_text(watcher.place), watcher.min_revision);
+}
+
+std::string cut_batch() {
+  Tower tower({.revisions_per_batch = 2});
+  tower.add(2);
+  tower.catch_up();
+  const std::string told = tower.told();
+  if (told == "2, 3, 4, 5, 6") return "";
+  return text(
+      "A batch holds two revisions, and a watcher wants those from 2 to 6. It was told of {}.",
+      told);
+}
+
+std::string full_channel() {
+  Tower tower({.event_slots = 1});
+  tower.add(5);
+  const WatcherKey second = tower.add(5);
+  tower.catch_up();
+  const Watcher& watcher = *tower.store.find(second);
+  const bool waits =
+      !tower.store.victims().empty() && tower.store.victims().back().contains(second);
+  if (watcher.place == Place::Victim && waits) return "";
+  return text(
+      "The channel to the client was full when a watcher's events 5 and 6 were due. The watcher is "
+      "{}, and "
+      "its events {}; it should be a victim, and they should wait.",
+      to_text(watcher.place), waits ? "wait" : "are lost");
+}
+
+// A snapshot makes every watcher compare itself with the new history, also those that begin later.
+std::string future_watcher() {
+  Tower tower;
+  const WatcherKey who = tower.add(10);
+  tower.store.restore();
+  tower.catch_up();
+  const Watcher& watcher = *tower.store.find(who);
+  if (watcher.min_revision == 10) return "";
+  return text(
+      "A watcher wants what comes from revision 10 on; the store is at 6. After its turn it waits "
+      "for revision {}.",
+      watcher.min_revision);
+}
+
+std::string gone_watcher() {
+  Tower tower;
+  const WatcherKey first = tower.add(3);
+  tower.add(4);
+  watch::SyncRound round = tower.round();
+  (void)tower.store.cancel(first, Guards());
+  for (int i = 0; i < 10 && !round.done(); ++i) tower.store.send_one(round, Guards());
+  const std::string told = tower.told();
+  if (round.done() && told == "4, 5, 6") return "";
+  return text(
+      "Of two watchers the first was cancelled before its turn. The other should hear of 4, 5, 6; "
+      "told was {}.",
+      told);
+}
+
+constexpr std::string_view kPast = R"(cluster 1
+until leader != none within 5s
+put a 1
+mark begin
+watch a --rev=2 --name w1
+settle
+put a 2
+settle
+expect w1.revisions == [2, 3]
+)";
+
+// A batch holds a thousand revisions.
+constexpr std::string_view kLongPast = R"(cluster 1
+until leader != none within 5s
+repeat 1001 put a % &
+run 300ms
+mark begin
+watch a --rev=2 --name w1
+run 200ms
+expect w1.revision == 1002
+)";
+
+// w1's reader has stopped, and w2 shares its channel: it is full when w2's turn comes.
+constexpr std::string_view kFullChannel = R"(cluster 1
+until leader != none within 5s
+put b 1
+as c2: watch a --name w1 --window=200 --frame=100
+hold n1 sync-watchers
+as c2: watch b --rev=2 --name w2 --with w1
+pause w1
+repeat 150 put a %
+run 300ms
+mark begin
+release n1 sync-watchers
+run 110ms
+expect w2.pool == victim
+)";
+
+// n3 gets the whole store from n1, and its watchers compare themselves with it. w1 has heard of a before.
+constexpr std::string_view kNewStore =
+    R"(cluster 3 --snapshot-count=10 --snapshot-catchup-entries=2 --election-timeout 500ms
+run 50ms
+campaign n1
+until leader == n1 within 2s
+put a 1 --via n1
+settle
+watch a --rev=2 --endpoints=n3 --name w1
+run 200ms
+partition n1 n2 | n3
+repeat 20 put b % --via n1 &
+run 50ms
+heal
+until n3.applied == n1.applied within 10s
+mark begin
+run 200ms
+expect w1.revisions == [2]
+)";
+
+// The same, and w1 wants to begin later.
+constexpr std::string_view kFuture =
+    R"(cluster 3 --snapshot-count=10 --snapshot-catchup-entries=2 --election-timeout 500ms
+run 50ms
+campaign n1
+until leader == n1 within 2s
+settle
+watch a --rev=100 --endpoints=n3 --name w1
+partition n1 n2 | n3
+repeat 20 put b % --via n1 &
+run 50ms
+heal
+until n3.applied == n1.applied within 10s
+run 200ms
+mark begin
+put a 1 --via n1
+settle
+expect w1.events == 0
+)";
+
+}  // namespace
+
+std::span<const GradedPoint> catch_up_points() {
+  static const std::array kPoints{
+      GradedPoint{
+          .rule = "A watcher hears of what it has missed", .cases = missed_events, .story = kPast},
+      GradedPoint{.rule = "Who has heard of everything waits for the next revision",
+                  .cases = in_sync,
+                  .story = kNewStore},
+      GradedPoint{.rule = "Of a batch that was cut the rest follows",
+                  .cases = cut_batch,
+                  .story = kLongPast},
+      GradedPoint{.rule = "Whose channel is full loses nothing",
+                  .cases = full_channel,
+                  .story = kFullChannel},
+      GradedPoint{.rule = "Who begins later keeps its beginning",
+                  .cases = future_watcher,
+                  .story = kFuture},
+      GradedPoint{.rule = "Who has gone is passed over", .cases = gone_watcher, .story = kPast},
+      GradedPoint{.rule = "A client that watches from the past hears of each change once",
+                  .story = kPast},
+      kRandomSchedules,
+  };
+  return kPoints;
+}
+
+}  // namespace orrery::lab::code

@@ -1,0 +1,182 @@
+#include "course/function_grader/checker.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/invariant_catalog.h"
+#include "base/text.h"
+#include "script/console/interpreter.h"
+#include "script/console/runs/run_file.h"
+#include "tools/fuzz/fuzzer.h"
+#include "tools/fuzz/shrink.h"
+#include "course/function_grader/failure_replay.h"
+#include "course/scoring/failure_text.h"
+#include "course/file_session.h"
+#include "script/language/script.h"
+#include "sim/look_up.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+constexpr std::string_view kStory = "story";
+// A story with values as large as this is not played again and again to make it shorter.
+constexpr std::size_t kHeavy = 100'000;           // units: bytes
+constexpr std::uint64_t kShrinkBudget = 100'000;  // units: steps
+
+// Claims know members by their ids; people by their names.
+std::string with_names(std::string sentence, const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Running* run = sim::find_running(world, no);
+    if (run == nullptr) continue;
+    const std::string id = text("{:x}", run->raft.id().value());
+    for (std::size_t at = sentence.find(id); at != std::string::npos; at = sentence.find(id, at)) {
+      sentence.replace(at, id.size(), text("n{}", no));
+    }
+  }
+  // Two who have looked at the same member may both have said so.
+  const std::size_t colon = sentence.find(": ");
+  if (colon == std::string::npos) return sentence;
+  const std::string_view rest = std::string_view(sentence).substr(colon + 2);
+  return rest.starts_with(sentence.substr(0, colon + 2)) ? std::string(rest) : sentence;
+}
+
+Verdict lost(std::string why, const sim::Timeline& run) {
+  return {
+      .why = std::move(why), .run = lang::to_text(step_by_step(run)), .presses = presses_of(run)};
+}
+
+// The claim as a sentence says it, without its full stop.
+std::string words_of_claim(const std::string& name) {
+  const Claim* claim = find_claim(name);
+  return claim == nullptr ? name : std::string(claim->says.substr(0, claim->says.size() - 1));
+}
+
+// The run that was found, made short; what follows the last item comes by itself.
+sim::Timeline timeline_of(const hunt::HuntStory& story) {
+  sim::Timeline out(story.config);
+  for (const hunt::StoryItem& item : story.items) {
+    if (const auto* action = get_if<sim::Action>(&item)) {
+      out.begin_command("perform " + sim::to_text(*action));
+      (void)out.perform(*action);
+      continue;
+    }
+    const std::uint64_t steps = get<hunt::DefaultSteps>(item).steps;
+    out.begin_command(text("step phase {}", steps));
+    for (std::uint64_t i = 0; i < steps && out.world().next(); ++i) {
+      (void)out.perform(*out.world().next());
+    }
+  }
+  return out;
+}
+
+std::string broken_at(const Violation& found, std::size_t step, const sim::World& world) {
+  return text("\"{}\" was broken at step {}: {}.", words_of_claim(found.claim), step,
+              with_names(found.sentence, world));
+}
+
+// The shortest run that breaks the claim which this one has broken. requires: trial.found()
+Verdict shortest(const GradedPoint& point, const hunt::Trial& trial) {
+  const hunt::HuntStory story = hunt::shrink(hunt::story_of(trial), kShrinkBudget);
+  const sim::Timeline run = timeline_of(story);
+  const std::optional<Seen> seen = point.look != nullptr ? point.look(run) : std::nullopt;
+  if (seen) return lost(seen->why, shown_up_to(run, seen->step));
+  return lost(broken_at(story.found, run.position(), run.world()),
+              shown_up_to(run, run.position()));
+}
+
+// Members that contradict each other without end would never let time pass.
+bool goes_on(void* player) {
+  constexpr std::size_t kMost = 20'000;  // units: steps; the longest story takes two thirds
+  return static_cast<lang::Interpreter*>(player)->timeline().position() < kMost;
+}
+
+// A real cluster that needs the rule. The point is won where nothing in it goes wrong.
+Verdict play(const GradedPoint& point) {
+  const auto script = lang::read_script(kStory, point.story);
+  check(script.has_value(), "a story can be read");
+  lang::Interpreter player;
+  player.set_look_up(goes_on, &player);
+  std::string stopped_by;
+  std::size_t begin = 0;
+  for (const lang::Command* command : commands_of(*script)) {
+    const std::string line = lang::to_text(command->body);
+    if (line == kBegin) begin = player.timeline().position();
+    const lang::Outcome outcome = player.execute(*command, line);
+    if (outcome.error) stopped_by = missed_words(*command, outcome.error->detail, player.world());
+    if (!stopped_by.empty()) break;
+  }
+  const sim::Timeline& run = player.timeline();
+  hunt::Trial trial(run.config());
+  for (std::size_t at = 1; at <= run.position() && !trial.found(); ++at) {
+    trial.perform(run.action_before(at));
+  }
+  const std::size_t broken = trial.actions().size();
+  const bool has_begun = begin > 0 && begin < broken;
+  if (trial.found() && (has_begun || point.story.size() > kHeavy)) {
+    return lost(broken_at(*trial.found(), broken, trial.world()), shown_up_to(run, broken, begin));
+  }
+  if (trial.found()) return shortest(point, trial);
+  const std::optional<Seen> seen = point.look != nullptr ? point.look(run) : std::nullopt;
+  if (seen) return lost(seen->why, shown_up_to(run, seen->step, begin));
+  if (stopped_by.empty()) return {};
+  return lost(text("At step {}: {}", run.position(), stopped_by),
+              shown_up_to(run, run.position(), begin));
+}
+
+// Has anything become certain since the members were made?
+bool has_committed(const sim::World& world) {
+  return std::ranges::any_of(sim::all_running(world), [&](const server::Running* run) {
+    return run->raft.log().committed() > Index(world.member_count());
+  });
+}
+
+Verdict roam(const GradedPoint& point) {
+  constexpr std::uint64_t kSeeds = 8;
+  for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+    hunt::HuntOptions options;
+    options.members = 3;
+    const auto config = hunt::config_of(options, seed);
+    check(config.has_value(), "three members are a cluster");
+    hunt::Hunter hunter(*config, seed);
+    hunter.play(point.steps / kSeeds);
+    if (hunter.found()) return shortest(point, hunter.trial());
+    if (seed == 1 && !has_committed(hunter.world())) {
+      return lost(text("In {} steps of a random schedule nobody led who could commit anything.",
+                       hunter.steps()),
+                  shown_up_to(hunter.timeline(), hunter.timeline().position()));
+    }
+    hunter.finish();
+    if (hunter.found()) return shortest(point, hunter.trial());
+  }
+  return {};
+}
+
+// Where there are cases they decide, and the story shows what comes of it.
+Verdict try_all(const GradedPoint& point) {
+  std::string wrong_case = point.cases != nullptr ? point.cases() : "";
+  if (point.cases != nullptr && wrong_case.empty()) return {};
+  Verdict played;
+  if (!point.story.empty()) played = play(point);
+  const bool has_seen_more = point.look != nullptr && !played.is_won();
+  if (!wrong_case.empty() && !has_seen_more) played.why = std::move(wrong_case);
+  if (!played.is_won()) return played;
+  return point.steps > 0 ? roam(point) : Verdict{};
+}
+
+}  // namespace
+
+Verdict try_point(const GradedPoint& point) {
+  try {
+    return try_all(point);
+  } catch (const raft::Panic& panic) {
+    return {.why = text("The member gave up: {}.", panic.text)};
+  } catch (const std::bad_alloc&) {
+    return {.why = "It took all the memory that there is for it."};
+  } catch (const std::exception& error) {
+    return {.why = text("It broke a promise of the core's: {}.", error.what())};
+  }
+}
+
+}  // namespace orrery::lab::code

@@ -1,0 +1,96 @@
+// The program around a student's function: what it is told to do, and what it says.
+#include <cstdio>
+#include <span>
+#include <string>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "script/console/show/show_story.h"
+#include "platform/line_editor.h"
+#include "platform/interrupt.h"
+#include "platform/sandbox/seccomp_filter.h"
+#include "platform/system_calls.h"
+#include "platform/terminal.h"
+#include "course/function_grader/checker.h"
+#include "course/function_grader/failure_replay.h"
+#include "course/scene_output.h"
+#include "course/file_session.h"
+#include "script/language/completion.h"
+#include "script/language/parser.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+using host::write_all;
+
+int tell_point(std::string_view task_name, std::size_t number) {
+  const Task* task = find_task(task_name);
+  if (task == nullptr || number >= task->points.size()) return 1;
+  // A line that the function prints is out at once, however its process ends.
+  std::setvbuf(stdout, nullptr, _IOLBF, BUFSIZ);
+  host::shut_in();
+  write_all(host::kTells, to_text(try_point(task->points[number])));
+  std::fflush(stdout);
+  // What else the program holds is not asked to end itself: its walls would refuse it.
+  ::_exit(0);
+}
+
+void show(const lang::Outcome& outcome, const Style& style) {
+  write_all(STDOUT_FILENO, narrate(outcome, style));
+  if (outcome.error) write_all(STDERR_FILENO, "orrery: " + outcome.error->detail + "\n");
+}
+
+// The prompt, with the student's function in the cluster. Files and the door stay shut.
+int open_run(const std::string& file) {
+  const Style style{.colour = host::wants_colour(host::StandardStream::Out),
+                    .width = host::terminal_width(host::StandardStream::Out)};
+  HostSession session;
+  auto run = read_and_replay(file);
+  if (!run) {
+    write_all(STDERR_FILENO, "orrery: " + run.error().detail + "\n");
+    return 2;
+  }
+  session.interpreter().adopt(std::move(*run));
+  session.interpreter().set_look_up([](void*) { return !host::Interrupt::came(); }, nullptr);
+  host::Console reader("", [&](const std::string& line) {
+    lang::Completion found = lang::complete(line, session.interpreter().names());
+    return host::Candidates{
+        .begin = found.begin, .words = std::move(found.words), .hint = std::move(found.hint)};
+  });
+  const sim::Timeline& timeline = session.interpreter().timeline();
+  write_all(
+      STDOUT_FILENO,
+      text("This is how it came about, on your function:\n\n{}\nThe cluster stands at step {}, "
+           "which decides. `why`, `show logs` and `history` look,\n`jump N` goes to another step; "
+           "`help` lists the commands, `quit` ends.\n",
+           lang::show_story(timeline, presses_of(timeline)), timeline.position()));
+  while (true) {
+    const std::size_t at = session.interpreter().timeline().position();
+    const auto line = reader.read_line(text("{}> ", at));
+    if (!line) return 0;
+    if (line->empty()) continue;
+    const auto command = lang::parse_command_text("console", *line);
+    if (!command) {
+      write_all(STDERR_FILENO, "orrery: " + command.error().detail + "\n");
+      continue;
+    }
+    const host::Interrupt interrupt;
+    const lang::Outcome outcome = session.execute(*command, *line);
+    if (holds_alternative<lang::Quit>(outcome.demand)) return 0;
+    show(outcome, style);
+  }
+}
+
+}  // namespace
+
+}  // namespace orrery::lab::code
+
+extern "C" int orrery_judge(int count, char** words) {
+  using namespace orrery::lab::code;
+  const std::span<char*> all(words, static_cast<std::size_t>(count));
+  if (all.size() == 4 && std::string_view(all[1]) == "try") {
+    return tell_point(all[2], static_cast<std::size_t>(std::stoul(all[3])));
+  }
+  return all.size() == 3 ? open_run(all[2]) : 2;
+}

@@ -1,0 +1,196 @@
+// What a leader may call committed: raft paper 5.3, 5.4.2 and Figure 8.
+#include <array>
+
+#include "base/text.h"
+#include "course/function_grader/raft_fixture.h"
+#include "course/function_grader/task.h"
+#include "raft/replication.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+struct Count {
+  Terms log;
+  std::uint64_t term = 0;
+  std::vector<std::uint64_t>
+      matches;  // up to where each member has the leader's log, n1 first: the leader
+  std::uint64_t committed = 0;
+  std::uint64_t right = 0;
+};
+
+raft::State leader_with(const Count& count) {
+  raft::State out = member_with(count.log, count.term, 1, count.matches.size());
+  out.log.commit_to(Index(count.committed));
+  raft::Leader role;
+  for (std::uint64_t i = 0; i < count.matches.size(); ++i) {
+    raft::Progress progress;
+    progress.match = Index(count.matches[i]);
+    progress.next = progress.match + 1;
+    role.progress.add(NodeId(i + 1), progress);
+  }
+  out.role = std::move(role);
+  return out;
+}
+
+std::string words_of(const Count& count) {
+  std::string matches;
+  for (const std::uint64_t match : count.matches) {
+    matches += text("{}{}", matches.empty() ? "" : ", ", match);
+  }
+  return text(
+      "n1 leads term {}; the terms in its log are {}; the members have it up to {}; {} was "
+      "committed",
+      count.term, text_of(count.log), matches, count.committed);
+}
+
+std::string first_wrong(std::initializer_list<Count> counts) {
+  for (const Count& count : counts) {
+    raft::State leader = leader_with(count);
+    const bool says = raft::maybe_commit(leader, raft::Io{});
+    const std::uint64_t committed = leader.log.committed().value();
+    if (committed != count.right) {
+      return text("{}. It now has committed up to {}, where {} is right.", words_of(count),
+                  committed, count.right);
+    }
+    if (says == (committed != count.committed)) continue;
+    return text("{}. It says that this has {}, and it has{}.", words_of(count),
+                says ? "grown" : "not grown", says ? " not" : "");
+  }
+  return "";
+}
+
+std::string majority() {
+  return first_wrong({{{1, 2, 2}, 2, {3, 3, 0}, 1, 3},
+                      {{1, 2, 2, 2, 2}, 2, {5, 4, 4, 2, 0}, 1, 4},
+                      {{2}, 2, {1}, 0, 1}});
+}
+
+std::string minority() {
+  return first_wrong({{{2, 2, 2}, 2, {3, 1, 1}, 1, 1},
+                      {{2, 2, 2, 2, 2}, 2, {5, 5, 2, 2, 0}, 2, 2},
+                      {{2, 2, 2}, 2, {3, 3, 1, 1}, 1, 1}});
+}
+
+// Figure 8 (c): entry 2 is on a majority, and can still be overwritten.
+std::string earlier_term() {
+  return first_wrong({{{1, 2, 4}, 4, {3, 2, 2, 1, 1}, 1, 1}, {{1, 2, 4}, 4, {2, 3, 0}, 1, 1}});
+}
+
+// Figure 8 (e).
+std::string with_own_entry() {
+  return first_wrong(
+      {{{1, 2, 4}, 4, {3, 3, 3, 1, 1}, 1, 3}, {{1, 2, 3, 4, 4}, 4, {5, 4, 1}, 1, 4}});
+}
+
+std::string nothing_new() {
+  return first_wrong({{{2, 2, 2}, 2, {3, 3, 3}, 3, 3}, {{2, 2, 2}, 2, {3, 2, 1}, 3, 3}});
+}
+
+// n1 has an entry of term 2 that fills a message, so that it comes to n2 without the first of n1's new term. n3 has
+// another at the same index, of a later term, and wins the next election. Who only takes up a term does so alone.
+std::string_view figure_8() {
+  static const std::string kText = led_by_n1(R"(run 10ms
+partition n1 | n2 n3
+put big )") + std::string(1'048'600, 'x') +
+                                   R"( --via n1 &
+run 5ms
+crash n2
+restart n2
+run 5ms
+campaign n3
+until n3.role == leader within 1s
+partition n3 | n1 n2
+run 5ms
+crash n2
+crash n1
+crash n3
+restart n3
+campaign n3
+run 5ms
+crash n3
+restart n1
+campaign n1
+run 5ms
+crash n1
+restart n1
+restart n2
+heal n1<->n2
+run 5ms
+campaign n1
+until n1.role == leader within 1s
+mark begin
+until n1.match(n2) >= 5 within 1s
+crash n1
+crash n2
+restart n2
+restart n3
+heal n2<->n3
+campaign n3
+run 10ms
+)";
+  return kText;
+}
+
+// n2 leads after n1, and has an entry of n1's that was not yet committed.
+const std::string kInherited = led_by_n1(R"(run 10ms
+put a 1 --via n1 &
+until n2.durable == 5 within 1s
+crash n1
+crash n3
+restart n3
+run 20ms
+mark begin
+campaign n2
+until n2.role == leader and n2.commit == n2.last within 500ms
+)");
+
+// Cut off, a leader has nobody who could have its entry.
+const std::string kAlone = led_by_n1(R"(run 10ms
+mark begin
+partition n1 | n2 n3
+put a 1 --via n1 &
+run 10ms
+expect n1.commit < n1.last
+)");
+
+// n1 has a = 1 on its own disk, and nobody has answered yet: there is nothing that the others should hear of.
+const std::string kQuiet = led_by_n1(R"(run 10ms
+mark begin
+put a 1 --via n1 &
+until n1.match(n1) == 5 within 50ms
+step 4
+expect messages(n1->n2, MsgApp) == 0
+)");
+
+const std::string kOneDown = led_by_n1(R"(crash n3
+put a 1 --via n1 &
+until c1.answers == 1 within 1s
+expect n1.value("a") == "1"
+)");
+
+}  // namespace
+
+std::span<const GradedPoint> commit_points() {
+  static const std::array kPoints{
+      GradedPoint{.rule = "What a majority has of the leader's own term is committed",
+                  .cases = majority,
+                  .story = kOneDown},
+      GradedPoint{.rule = "What fewer have is not", .cases = minority, .story = kAlone},
+      GradedPoint{.rule = "An entry of an earlier term is not committed by counting",
+                  .cases = earlier_term,
+                  .story = figure_8()},
+      GradedPoint{.rule = "It is committed with the first of the leader's own term",
+                  .cases = with_own_entry,
+                  .story = kInherited},
+      GradedPoint{.rule = "Nothing is committed twice, and nothing taken back",
+                  .cases = nothing_new,
+                  .story = kQuiet},
+      GradedPoint{.rule = "Clients hear OK also while one of three members is down",
+                  .story = kOneDown},
+      kRandomSchedules,
+  };
+  return kPoints;
+}
+
+}  // namespace orrery::lab::code

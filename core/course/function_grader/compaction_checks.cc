@@ -1,0 +1,185 @@
+// What a compaction must leave of a key: whoever reads or watches from its revision on misses nothing.
+#include <algorithm>
+#include <array>
+#include <initializer_list>
+
+#include "base/text.h"
+#include "course/function_grader/task.h"
+#include "mvcc/key_index.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+using mvcc::KeyIndex;
+using mvcc::Revision;
+
+// Put at 2 and 4, deleted at 6; put at 8 and 10, deleted at 12; put at 14 and 16.
+KeyIndex three_lives() {
+  KeyIndex out;
+  for (const std::int64_t at : {2, 4, 6, 8, 10, 12, 14, 16}) {
+    if (at % 6 == 0) {
+      (void)out.tombstone({at, 0});
+    } else {
+      out.put({at, 0});
+    }
+  }
+  return out;
+}
+
+std::string revisions_text(const std::vector<Revision>& revisions) {
+  std::string out;
+  for (const Revision one : revisions) {
+    out += out.empty() ? "" : ", ";
+    out += one.sub == 0 ? text("{}", one.main) : text("{}.{}", one.main, one.sub);
+  }
+  return out.empty() ? "nothing" : out;
+}
+
+struct RowCase {
+  std::int64_t at = 0;
+  std::vector<Revision> right;
+};
+
+enum class Flaw : std::uint8_t {
+  Missing,      // something that must stay
+  Superfluous,  // something stays that nobody can ask for
+};
+
+bool has_all(const std::vector<Revision>& some, const std::vector<Revision>& wanted) {
+  return std::ranges::all_of(wanted,
+                             [&](Revision one) { return std::ranges::count(some, one) > 0; });
+}
+
+std::string first_with(Flaw flaw, const KeyIndex& key, std::initializer_list<RowCase> cases) {
+  for (const auto& [at, right] : cases) {
+    std::vector<Revision> kept;
+    key.survivors(at, {}, kept);
+    if (flaw == Flaw::Missing ? has_all(kept, right) : has_all(right, kept)) continue;
+    return text(
+        "A key's history is {} (t: deleted; each life in brackets). A compaction at {} kept {}, "
+        "where {} is right.",
+        to_text(key), at, revisions_text(kept), revisions_text(right));
+  }
+  return "";
+}
+
+std::string value_between() {
+  return first_with(Flaw::Missing, three_lives(),
+                    {{3, {{2, 0}}}, {9, {{8, 0}}}, {15, {{14, 0}}}, {16, {{16, 0}}}});
+}
+
+std::string older_values() {
+  return first_with(Flaw::Superfluous, three_lives(),
+                    {{3, {{2, 0}}}, {4, {{4, 0}}}, {5, {{4, 0}}}});
+}
+
+std::string deletion_there() {
+  return first_with(Flaw::Missing, three_lives(), {{6, {{6, 0}}}, {12, {{12, 0}}}});
+}
+
+std::string deletion_before() {
+  return first_with(Flaw::Superfluous, three_lives(), {{7, {}}, {9, {{8, 0}}}, {13, {}}});
+}
+
+// A transaction deletes the key and creates it again.
+std::string born_again() {
+  KeyIndex key;
+  key.put({2, 0});
+  (void)key.tombstone({4, 0});
+  key.put({4, 1});
+  key.put({5, 0});
+  return first_with(Flaw::Missing, key, {{4, {{4, 0}, {4, 1}}}});
+}
+
+std::string not_yet() {
+  KeyIndex key;
+  key.put({5, 0});
+  std::string wrong = first_with(Flaw::Superfluous, key, {{3, {}}, {4, {}}});
+  return wrong.empty() ? first_with(Flaw::Superfluous, KeyIndex(), {{3, {}}}) : wrong;
+}
+
+constexpr std::string_view kValues = R"(cluster 1
+until leader != none within 5s
+put a 1
+put b 2
+mark begin
+compact 3 --physical
+settle
+expect n1.value("a") == "1"
+)";
+
+constexpr std::string_view kReplaced = R"(cluster 1
+until leader != none within 5s
+put a 1
+put a 2
+mark begin
+compact 3 --physical
+)";
+
+constexpr std::string_view kDeletedBefore = R"(cluster 1
+until leader != none within 5s
+put a 1
+del a
+put b 2
+mark begin
+compact 4 --physical
+)";
+
+// Behind both compactions a single revision can still be asked for.
+std::optional<Seen> keeps_too_much(const sim::Timeline& run) {
+  if (!run.world().member(1).up()) return std::nullopt;
+  std::size_t rows = 0;
+  run.world().member(1).running().backend.range(backend::View::Batch, backend::Bucket::Key, "", "",
+                                                0, [&](BytesView, BytesView) { ++rows; });
+  if (rows <= 1) return std::nullopt;
+  return Seen{text("n1 still has {} revisions after the compaction, where one can be asked for: "
+                   "`show n1 bucket` lists them.",
+                   rows),
+              run.position()};
+}
+
+constexpr std::string_view kDeletion = R"(cluster 1
+until leader != none within 5s
+put a 1
+del a
+mark begin
+compact 3 --physical
+watch a --rev=3 --name w1
+settle
+expect w1.events == 1
+)";
+
+}  // namespace
+
+std::span<const GradedPoint> survivors_points() {
+  static const std::array kPoints{
+      GradedPoint{.rule = "The value that a reader sees at the revision stays",
+                  .cases = value_between,
+                  .story = kValues},
+      GradedPoint{.rule = "Values that were replaced by then go",
+                  .cases = older_values,
+                  .story = kReplaced,
+                  .look = keeps_too_much},
+      GradedPoint{
+          .rule = "A deletion at the revision itself stays: a watch from there must hear of it",
+          .cases = deletion_there,
+          .story = kDeletion},
+      GradedPoint{.rule = "A key that was deleted before leaves nothing",
+                  .cases = deletion_before,
+                  .story = kDeletedBefore,
+                  .look = keeps_too_much},
+      GradedPoint{.rule = "Deleted and created again in one revision: both stay",
+                  .cases = born_again,
+                  .story = kDeletion},
+      GradedPoint{.rule = "What comes after the revision is none of its business",
+                  .cases = not_yet,
+                  .story = kValues},
+      GradedPoint{.rule = "Behind a compaction a watch hears of the deletion, and reads are true",
+                  .story = kDeletion},
+      kRandomSchedules,
+  };
+  return kPoints;
+}
+
+}  // namespace orrery::lab::code

@@ -1,0 +1,302 @@
+#include "course/function_grader/compiler.h"
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "platform/sandbox/sandbox.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+// What stands around the student's function. Programs from outside and the commands are not needed.
+constexpr std::string_view kMain =
+    "extern \"C\" int orrery_judge(int, char**);\n"
+    "int main(int count, char** words) { return orrery_judge(count, words); }\n";
+
+constexpr unsigned kMostMemory = 3;      // of each of the compiler's parts. units: GB
+constexpr unsigned kMostWritten = 1024;  // a file. units: MB
+
+// c++ itself only waits for its parts; each of them has the limits on computing, memory and files.
+constexpr host::Limits kCompiling{.cpu_ms = 8'000,
+                                  .idle_ms = 300'000,
+                                  .memory = std::uint64_t{kMostMemory} << 30U,
+                                  .written = std::uint64_t{kMostWritten} << 20U,
+                                  .printed = 1 << 20};
+
+constexpr std::array<std::string_view, 2> kIncludeRoots{"core", "core/cluster"};
+
+void add_archives(const std::string& folder, std::vector<std::string>& to) {
+  for (const std::string& name : host::names_in(folder)) {
+    if (name.ends_with(".a")) to.push_back(text("{}/{}", folder, name));
+  }
+}
+
+std::vector<std::string> libraries_in(const std::string& build) {
+  std::vector<std::string> out;
+  const std::string core = build + "/core";
+  for (const std::string& layer : host::names_in(core)) {
+    if (layer == "net" || layer == "cli") continue;
+    const std::string above = text("{}/{}", core, layer);
+    add_archives(above, out);
+    for (const std::string& folder : host::names_in(above)) {
+      add_archives(text("{}/{}", above, folder), out);
+    }
+  }
+  return out;
+}
+
+// The number behind "vote.cc:"; 0 = the line says nothing of the file.
+std::size_t line_named(std::string_view line, std::string_view file) {
+  const std::size_t at = line.find(std::string(file) + ":");
+  if (at == std::string_view::npos) return 0;
+  return leading_number<std::size_t>(line.substr(at + file.size() + 1));
+}
+
+// `file`: the student's.
+bool is_allowed(std::string_view path, std::string_view file) {
+  const bool is_core = path.starts_with(host::share_folder() + "/core/") && path.ends_with(".h") &&
+                       path.find("/../") == std::string_view::npos;
+  return is_core || path.ends_with(':') || path == file;
+}
+
+// The core's headers and the compiler's own are there wherever somebody grades; anything else is not. `rules`: what
+// the compiler has written for make.
+std::string foreign_include(std::string_view rules, std::string_view file) {
+  for (const std::string_view path : words_in(rules, " \\\n")) {
+    if (!is_allowed(path, file)) return std::string(path);
+  }
+  return "";
+}
+
+// Where compilers, their headers and libraries are. Nothing in there is a person's own.
+std::vector<std::string> compiler_folders() {
+  return {"/usr", "/bin", "/lib", "/lib64", "/opt", "/nix/store"};
+}
+
+host::Rooms rooms_of(const Sources& sources) {
+  return {
+      .own = host::folder_of(sources.program),
+      .readable = {host::share_folder() + "/core", sources.build + "/core", sources.build + "/gui",
+                   sources.build + "/headers", "/etc/ld.so.cache", "/dev/null"},
+      .runnable = compiler_folders()};
+}
+
+std::string first_line_with_error(std::string_view report) {
+  for (const std::string_view line : lines_in(report)) {
+    if (line.find("error: ") != std::string_view::npos) return std::string(line.substr(0, 200));
+  }
+  return "it came to no end";
+}
+
+// A file that an error in this line is about, though the student's may not lead there: it can't be read, or what
+// stands in it is no C++. Nobody is told its words.
+std::string foreign_file_in(std::string_view line, std::string_view file) {
+  constexpr std::string_view kRefused = ": Permission denied";
+  constexpr std::string_view kFatal = "fatal error: ";
+  const std::size_t fatal = line.find(kFatal);
+  if (line.ends_with(kRefused) && fatal != std::string_view::npos) {
+    line.remove_suffix(kRefused.size());
+    return std::string(line.substr(fatal + kFatal.size()));
+  }
+  const std::string_view path = line.substr(0, line.find(':'));
+  const bool is_path = path.find('/') != std::string_view::npos && path.find(' ') == path.npos;
+  const auto holds = [&](const std::string& folder) { return path.starts_with(folder + "/"); };
+  if (!is_path || is_allowed(path, file) || std::ranges::any_of(compiler_folders(), holds))
+    return "";
+  return std::string(path);
+}
+
+std::string foreign_file_in_report(std::string_view report, std::string_view file) {
+  constexpr std::string_view kNotThere = "Error: file not found: ";  // an assembler's
+  for (const std::string_view line : lines_in(report)) {
+    const std::size_t at = line.find(kNotThere);
+    if (at != std::string_view::npos) return std::string(line.substr(at + kNotThere.size()));
+    if (line.find("error: ") != std::string_view::npos) return foreign_file_in(line, file);
+  }
+  return "";
+}
+
+// What a compiler, an assembler and a linker say that have reached a limit.
+bool has_run_out(std::string_view report) {
+  constexpr std::array<std::string_view, 9> kSigns{
+      "out of memory",   "memory exhausted", "Cannot allocate memory",
+      "bad_alloc",       "Killed signal",    "File too large",
+      "File size limit", "No space left",    "section size too large"};
+  return std::ranges::any_of(
+      kSigns, [&](std::string_view sign) { return report.find(sign) != std::string_view::npos; });
+}
+
+// `file`: the student's, or its copy.
+std::vector<std::string> command_for(const Sources& sources, const std::string& main,
+                                     const std::string& file, const std::string& includes) {
+  // In English, so that everybody reads the same.
+  std::vector<std::string> out{"env",
+                               "LC_ALL=C",
+                               "CCACHE_DISABLE=1",
+                               "TMPDIR=" + host::folder_of(sources.program),
+                               "c++",
+                               "-std=c++20",
+                               "-O1",
+                               "-w",
+                               "-fdiagnostics-color=never",
+                               "-fmax-errors=1",
+                               "-MMD",
+                               "-MF",
+                               includes,
+                               main,
+                               file,
+                               "-o",
+                               sources.program};
+  for (const std::string_view root : kIncludeRoots) {
+    out.push_back(text("-I{}/{}", host::share_folder(), root));
+  }
+  // Where there is one, this linker takes half of the time.
+  if (host::file_exists("/usr/bin/ld.gold")) out.emplace_back("-fuse-ld=gold");
+  // Said once, only gold names the objects in a library.
+  out.emplace_back("-Wl,--trace,--trace,--start-group");
+  for (const std::string& library : libraries_in(sources.build)) out.push_back(library);
+  for (const char* word : {"-Wl,--end-group", "-Wl,--as-needed", "-lfmt", "-lmimalloc", "-lcrypto",
+                           "-lz", "-lcrypt", "-ledit", "-pthread"}) {
+    out.emplace_back(word);
+  }
+  return out;
+}
+
+// As labs/page has built the rest.
+std::vector<std::string> page_command_for(const Sources& sources, const std::string& file) {
+  const std::string own = sources.build + "/gui/browser";
+  std::vector<std::string> out{"env",
+                               "LC_ALL=C",
+                               "TMPDIR=" + host::folder_of(sources.program),
+                               "clang++-19",
+                               "--target=wasm32-wasi",
+                               "-fwasm-exceptions",
+                               "-mbulk-memory",
+                               "-mnontrapping-fptoint",
+                               "-std=c++20",
+                               "-O0",  // otherwise the whole core is optimised anew
+                               "-w",
+                               "-DFMT_HEADER_ONLY",
+                               "-isystem",
+                               sources.build + "/headers",
+                               file,
+                               own + "/CMakeFiles/orrery-page.dir/Unity/unity_0_cxx.cxx.obj",
+                               "-fuse-ld=lld",
+                               "-mexec-model=reactor",
+                               "-Wl,--gc-sections,--strip-all,-z,stack-size=8388608",
+                               "-o",
+                               sources.program};
+  for (const std::string_view root : kIncludeRoots) {
+    out.push_back(text("-I{}/{}", host::share_folder(), root));
+  }
+  for (const std::string& library : libraries_in(sources.build)) out.push_back(library);
+  add_archives(own, out);
+  add_archives(sources.build + "/gui/scene", out);
+  return out;
+}
+
+// Did the linker have to take the core's own function? It names each object that it has used.
+bool lacks_function(std::string_view report, std::string_view own_object) {
+  for (const char before : {'(', ')', '/'}) {
+    if (report.find(before + std::string(own_object)) != std::string_view::npos) return true;
+  }
+  return report.find("error: ld returned") != std::string_view::npos;
+}
+
+}  // namespace
+
+std::string first_error(std::string_view report, std::string_view name, std::string_view source) {
+  constexpr std::string_view kError = "error: ";
+  std::size_t number = 0;
+  for (const std::string_view line : lines_in(report)) {
+    // Above an error in a header stands from where it was reached.
+    const std::size_t here = line_named(line, name);
+    if (here != 0) number = here;
+    const std::size_t at = line.find(kError);
+    if (at == std::string_view::npos) continue;
+    std::string out =
+        text("{}: {}", std::max<std::size_t>(number, 1), line.substr(at + kError.size()));
+    const auto lines = lines_in(source);
+    if (number >= 1 && number <= lines.size()) out += text("\n  {}", lines[number - 1]);
+    return out;
+  }
+  return text(" the compiler stopped: {}", report.substr(0, report.find('\n')));
+}
+
+Result<void> compile_for_page(const Sources& sources) {
+  const auto source = host::read_file(sources.file);
+  if (!source) return fail(source.error());
+  const std::string copy = host::folder_of(sources.program) + sources.name;
+  if (const auto written = host::write_file(copy, *source); !written) return written;
+  const auto done =
+      host::run_limited(page_command_for(sources, copy), kCompiling, rooms_of(sources));
+  const bool is_made = done && done->how == host::ProcessEnd::Exited && done->status == 0;
+  if (is_made) return {};
+  return fail(Errc::WrongUse, text("{}: the page's core could not be linked: {}", sources.build,
+                                   done ? first_line_with_error(done->printed) : "no clang++-19"));
+}
+
+Result<void> compile(const Sources& sources) {
+  const auto refuse = [&](const std::string& why) {
+    return fail(Errc::WrongUse, text("{}: {}", sources.file, why));
+  };
+  const auto source = host::read_file(sources.file);
+  if (!source) return fail(source.error());
+  if (libraries_in(sources.build).empty()) {
+    return fail(Errc::WrongUse, text("{}: no finished build is there; `./labs/start` makes one, "
+                                     "--build names another",
+                                     sources.build));
+  }
+  const std::string main = sources.program + ".main.cc";
+  const std::string includes = sources.program + ".d";
+  // A copy, so that nothing of what lies beside the student's file is taken for the core's.
+  const std::string copy = host::folder_of(sources.program) + sources.name;
+  if (const auto written = host::write_file(main, kMain); !written) return written;
+  if (const auto written = host::write_file(copy, *source); !written) return written;
+  const auto done =
+      host::run_limited(command_for(sources, main, copy, includes), kCompiling, rooms_of(sources));
+  if (!done) {
+    return fail(Errc::WrongUse, "there is no C++ compiler here (c++); install g++ and grade again");
+  }
+  const bool is_endless = done->printed.find("CPU time limit") != std::string::npos;
+  if (done->how != host::ProcessEnd::Exited || is_endless) {
+    return refuse("the compiler came to no end with it");
+  }
+  if (done->status != 0 && has_run_out(done->printed)) {
+    return refuse(text("to compile it takes more than {} GB of memory, or {} MB of disk",
+                       kMostMemory, kMostWritten));
+  }
+  constexpr std::string_view kNoLibrary = "cannot find -l";
+  if (const std::size_t at = done->printed.find(kNoLibrary); at != std::string::npos) {
+    const std::string rest = done->printed.substr(at + kNoLibrary.size(), 40);
+    return fail(Errc::WrongUse, text("the library {} is missing here; `./labs/start` installs it",
+                                     rest.substr(0, rest.find_first_of(": \n"))));
+  }
+  if (lacks_function(done->printed, sources.name + ".o")) {
+    return refuse(text("the function {} is not in it, or has other parameters than in the hand-out",
+                       sources.function));
+  }
+  const auto refuse_include = [&](const std::string& foreign) {
+    return refuse(
+        text("it includes {}; only the standard library and the core's headers are "
+             "there when it is graded",
+             foreign));
+  };
+  if (done->status != 0) {
+    const std::string foreign = foreign_file_in_report(done->printed, copy);
+    if (!foreign.empty()) return refuse_include(foreign);
+    return fail(Errc::WrongUse,
+                text("{}:{}", sources.file, first_error(done->printed, sources.name, *source)));
+  }
+  const auto rules = host::read_file(includes);
+  const std::string foreign = rules ? foreign_include(*rules, copy) : "";
+  return foreign.empty() ? Result<void>() : refuse_include(foreign);
+}
+
+}  // namespace orrery::lab::code

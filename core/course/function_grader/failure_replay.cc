@@ -1,0 +1,101 @@
+#include "course/function_grader/failure_replay.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "script/console/runs/run_file.h"
+#include "script/language/text/source_location.h"
+#include "sim/narration/narration.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+const std::vector<sim::CommandMark>& lines_of_run(const sim::Timeline& run) {
+  return run.branches()[run.branch()].commands;
+}
+
+// Where Step stops behind `begin`, up to `end`.
+std::vector<std::size_t> stops_between(const sim::Timeline& run, std::size_t begin,
+                                       std::size_t end) {
+  std::vector<std::size_t> out;
+  sim::World world(run.config());
+  for (std::size_t at = 1; at < end; ++at) {
+    const sim::World before = world;
+    const sim::Action action = run.action_before(at);
+    if (!world.perform(action)) break;
+    if (at <= begin) continue;
+    if (story::tell(before, action, world).said.rank <= story::Rank::Story) out.push_back(at);
+  }
+  out.push_back(end);  // the last step, whatever it tells
+  return out;
+}
+
+// 0 = the whole run is no longer than a story may be.
+std::size_t last_presses(const sim::Timeline& run, std::size_t step) {
+  const std::vector<std::size_t> stops = stops_between(run, 0, step);
+  return stops.size() > kMostPresses ? stops[stops.size() - kMostPresses - 1] : 0;
+}
+
+}  // namespace
+
+sim::Timeline shown_up_to(const sim::Timeline& run, std::size_t step, std::size_t begin) {
+  if (begin == 0 || begin >= step) begin = last_presses(run, step);
+  sim::Timeline out(run.config());
+  const std::vector<sim::CommandMark>& lines = lines_of_run(run);
+  auto line = lines.begin();
+  for (std::size_t at = 0; at < step; ++at) {
+    const bool begins = begin > 0 && at == begin;
+    if (begins) out.begin_command(std::string(kBegin));
+    const auto first = line;
+    for (; line != lines.end() && line->at <= at; ++line) out.begin_command(line->line);
+    // What goes on across the beginning has no line of its own there.
+    if (begins && line == first) out.begin_command("step");
+    if (!out.perform(run.action_before(at + 1))) break;
+  }
+  return out;
+}
+
+lang::SavedRun step_by_step(const sim::Timeline& run) {
+  lang::SavedRun out = lang::record(run);
+  sim::World world(run.config());
+  std::size_t at = 0;
+  for (lang::RecordedCommand& command : out.commands) {
+    for (const lang::RecordedAction& some : std::exchange(command.actions, {})) {
+      for (std::uint64_t i = 0; i < some.times; ++i) {
+        const sim::Action action = run.action_before(++at);
+        if (!world.perform(action)) return out;
+        command.actions.push_back(
+            {.text = sim::to_text(action), .digest = lang::low_digest(world.digest())});
+      }
+    }
+  }
+  return out;
+}
+
+Result<lang::SavedRun> agreed_part(std::string_view file, std::string_view run) {
+  auto read = lang::read_run(file, run);
+  if (!read) return read;
+  const auto replayed = lang::replay(file, *read);
+  const auto place = replayed ? std::nullopt : lang::place_of(replayed.error());
+  if (!place) return replayed ? std::move(read) : fail(replayed.error());
+  for (std::size_t i = 0; i < read->commands.size(); ++i) {
+    std::vector<lang::RecordedAction>& actions = read->commands[i].actions;
+    const auto parts = std::ranges::find(actions, place->line, &lang::RecordedAction::line);
+    if (parts == actions.end()) continue;
+    actions.erase(parts, actions.end());
+    read->commands.resize(i + 1);
+    break;
+  }
+  return read;
+}
+
+std::size_t presses_of(const sim::Timeline& shown) {
+  const std::vector<sim::CommandMark>& lines = lines_of_run(shown);
+  const auto begin = std::ranges::find(lines, kBegin, &sim::CommandMark::line);
+  return stops_between(shown, begin == lines.end() ? 0 : begin->at, shown.position()).size();
+}
+
+}  // namespace orrery::lab::code

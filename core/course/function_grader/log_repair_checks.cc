@@ -1,0 +1,232 @@
+// What a follower's log must come to: raft paper 5.3, Figure 2 (AppendEntries 2 to 5) and Figure 7.
+#include <array>
+
+#include "base/text.h"
+#include "course/function_grader/raft_fixture.h"
+#include "course/function_grader/task.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+// Figure 7: the leader of term 8, and its followers (a) to (f).
+const Terms kLeader{1, 1, 1, 4, 4, 5, 5, 6, 6, 6};
+const Terms kShort{1, 1, 1, 4, 4, 5, 5, 6, 6};            // (a)
+const Terms kVeryShort{1, 1, 1, 4};                       // (b)
+const Terms kLonger{1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6};     // (c)
+const Terms kLater{1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7};   // (d)
+const Terms kOther{1, 1, 1, 4, 4, 4, 4};                  // (e)
+const Terms kVeryOther{1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3};  // (f)
+
+struct Append {
+  Terms leader;
+  std::uint64_t before = 0;  // the index of the entry before the new ones
+  std::uint64_t last = 0;    // of the new ones; `before` = there are none
+  std::uint64_t commit = 0;  // the leader's
+};
+
+std::string words_of(const Append& append) {
+  const std::string what = append.last == append.before ? "no entries"
+                           : append.last == append.before + 1
+                               ? text("entry {}", append.last)
+                               : text("the entries {} to {}", append.before + 1, append.last);
+  return text("The leader's log is {}; it sends {}, behind entry {} of term {}",
+              text_of(append.leader), what, append.before,
+              append.before == 0 ? 0 : append.leader[append.before - 1]);
+}
+
+struct Appended {
+  std::optional<Index> answer;
+  Terms log;
+  std::uint64_t committed = 0;
+};
+
+Appended do_append(const Terms& own, std::uint64_t committed, const Append& append) {
+  raft::Log log = log_of(own);
+  log.commit_to(Index(committed));
+  const raft::EntryId before{Term(append.before == 0 ? 0 : append.leader[append.before - 1]),
+                             Index(append.before)};
+  Terms sent = append.leader;
+  sent.resize(append.last);
+  Appended out;
+  out.answer = log.maybe_append(raft::Io{}, before, entries_behind(sent, append.before),
+                                Index(append.commit));
+  out.log = terms_of(log);
+  out.committed = log.committed().value();
+  return out;
+}
+
+struct LogCase {
+  Terms own;
+  Append append;
+  Terms right;
+};
+
+std::string first_wrong_log(std::initializer_list<LogCase> cases) {
+  for (const auto& [own, append, right] : cases) {
+    const Terms log = do_append(own, 0, append).log;
+    if (log == right) continue;
+    return text("{}. The follower's log was {} and is {}, where {} is right.", words_of(append),
+                text_of(own), text_of(log), text_of(right));
+  }
+  return "";
+}
+
+std::string refusals() {
+  for (const auto& [own, append] :
+       std::initializer_list<std::pair<Terms, Append>>{{kVeryShort, {kLeader, 9, 10}},
+                                                       {kOther, {kLeader, 6, 7}},
+                                                       {kVeryOther, {kLeader, 9, 10}}}) {
+    const Appended result = do_append(own, 0, append);
+    if (result.answer) {
+      return text("{}. The follower, whose log is {}, has no such entry there, and took them.",
+                  words_of(append), text_of(own));
+    }
+    if (result.log != own) {
+      return text("{}. The follower refused them, and yet its log went from {} to {}.",
+                  words_of(append), text_of(own), text_of(result.log));
+    }
+  }
+  return "";
+}
+
+std::string missing_entries() {
+  return first_wrong_log({LogCase{kShort, {kLeader, 9, 10}, kLeader},
+                          LogCase{kVeryShort, {kLeader, 4, 10}, kLeader},
+                          LogCase{{}, {kLeader, 0, 10}, kLeader}});
+}
+
+std::string conflicts() {
+  Terms next = kLeader;
+  next.push_back(8);
+  return first_wrong_log({LogCase{kOther, {kLeader, 5, 10}, kLeader},
+                          LogCase{kVeryOther, {kLeader, 3, 10}, kLeader},
+                          LogCase{kVeryOther, {kLeader, 3, 5}, {1, 1, 1, 4, 4}},
+                          LogCase{kLater, {next, 10, 11}, next}});
+}
+
+// Messages come late, and twice.
+std::string agreement() {
+  return first_wrong_log({LogCase{kLeader, {kLeader, 3, 5}, kLeader},
+                          LogCase{kLonger, {kLeader, 8, 10}, kLonger},
+                          LogCase{kLeader, {kLeader, 3, 3}, kLeader}});
+}
+
+std::string commits() {
+  struct Case {
+    Terms own;
+    Append append;
+    std::uint64_t right = 0;
+  };
+  for (const Case& one :
+       {Case{kVeryShort, {kLeader, 4, 10, 7}, 7}, Case{kOther, {kLeader, 5, 5, 7}, 5},
+        Case{kLeader, {kLeader, 3, 5, 9}, 5}}) {
+    const Appended result = do_append(one.own, 2, one.append);
+    if (result.committed == one.right) continue;
+    return text(
+        "{}, and has committed {}. The follower, whose log was {}, has committed {}, where {} is "
+        "right.",
+        words_of(one.append), one.append.commit, text_of(one.own), result.committed, one.right);
+  }
+  return "";
+}
+
+std::string answers() {
+  for (const auto& [own, append] : std::initializer_list<std::pair<Terms, Append>>{
+           {kShort, {kLeader, 9, 10}}, {kLonger, {kLeader, 8, 9}}, {kOther, {kLeader, 5, 5}}}) {
+    const Appended result = do_append(own, 0, append);
+    if (!result.answer)
+      return text("{}. The follower, whose log is {}, refused.", words_of(append), text_of(own));
+    if (result.answer->value() == append.last) continue;
+    return text(
+        "{}. The follower, whose log is {}, answered that it agrees up to {}; it knows that up to "
+        "{}.",
+        words_of(append), text_of(own), result.answer->value(), append.last);
+  }
+  return "";
+}
+
+// n1 writes what nobody else gets; n2 leads after it, and has other entries at the same places.
+const std::string kTwoLogs = led_by_n1(R"(partition n1 | n2 n3
+put lost 1 --via n1 &
+run 5ms
+campaign n2
+until n2.role == leader within 1s
+put kept 2 --via n2
+mark begin
+heal
+run 300ms
+expect all m: m.last == n2.last
+)");
+
+// n3 leads after n2: what it sends n1 first stands behind an entry of n2's, where n1 has one of its own.
+const std::string kThreeLeaders = led_by_n1(R"(run 10ms
+partition n1 | n2 n3
+put lost 1 --via n1 &
+run 5ms
+campaign n2
+until n2.role == leader and n2.commit == n2.last within 1s
+run 10ms
+crash n2
+restart n2
+crash n3
+restart n3
+run 20ms
+campaign n3
+until n3.role == leader and n3.commit == n3.last within 1s
+mark begin
+heal
+run 300ms
+)");
+
+// A copy of the first message comes behind the second one: what it brings is there already, and more.
+const std::string kComesAgain = led_by_n1(R"(settle
+partition n1 n2 | n3
+hold n1->n2
+put a 1 --via n1 &
+put b 2 --via n1 &
+run 10ms
+duplicate n1->n2 MsgApp
+mark begin
+release n1->n2
+run 20ms
+expect n2.last == n1.last
+)");
+
+// Who hears what the followers have need not wait for the next heartbeat.
+const std::string kAtOnce = led_by_n1(R"(settle
+mark begin
+put a 1 --via n1 &
+run 20ms
+expect n1.value("a") == "1"
+)");
+
+const std::string kFirstWrite = led_by_n1(R"(put a 1
+)");
+
+}  // namespace
+
+std::span<const GradedPoint> repair_points() {
+  static const std::array kPoints{
+      GradedPoint{.rule = "Entries that do not fit behind the log are refused",
+                  .cases = refusals,
+                  .story = kThreeLeaders},
+      GradedPoint{
+          .rule = "What is missing is appended", .cases = missing_entries, .story = kFirstWrite},
+      GradedPoint{.rule = "What contradicts the leader goes, with all behind it",
+                  .cases = conflicts,
+                  .story = kTwoLogs},
+      GradedPoint{
+          .rule = "What agrees with the leader stays", .cases = agreement, .story = kComesAgain},
+      GradedPoint{.rule = "Nothing is committed that may still differ",
+                  .cases = commits,
+                  .story = kFirstWrite},
+      GradedPoint{
+          .rule = "The answer says how far both logs agree", .cases = answers, .story = kAtOnce},
+      GradedPoint{.rule = "In a running cluster two logs become one", .story = kTwoLogs},
+      kRandomSchedules,
+  };
+  return kPoints;
+}
+
+}  // namespace orrery::lab::code

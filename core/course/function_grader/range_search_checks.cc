@@ -1,0 +1,181 @@
+// What a search for ranges must find, and what it need not look at.
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/containers/interval_tree.h"
+#include "base/text.h"
+#include "course/function_grader/task.h"
+#include "sim/narration/list_format.h"
+#include "watch/explain_match.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+using Ranges = std::vector<std::string>;  // "bm" = from b up to m
+
+std::string words_of(const Ranges& ranges) {
+  std::vector<std::string> all;
+  for (const std::string& one : ranges) all.push_back(text("{} to {}", one[0], one[1]));
+  return all.empty() ? "none" : story::list_words(all);
+}
+
+// What a search for m finds. Their tree has the middle one at its top. requires: three ranges, ascending
+Ranges found_in(const Ranges& ranges) {
+  IntervalTree<int> tree;
+  for (const std::string& range : ranges) {
+    tree.put({Blob(range.substr(0, 1)), Blob(range.substr(1))}, 0);
+  }
+  Ranges out;
+  tree.stab("m", [&](const Interval& range, int) {
+    out.push_back(Bytes(range.begin.view()) + Bytes(range.end.view()));
+  });
+  return out;
+}
+
+std::string search_must_find(const Ranges& wanted, const Ranges& ranges) {
+  const Ranges found = found_in(ranges);
+  if (std::ranges::includes(found, wanted)) return "";
+  return text("Ranges go from {}. For key m the search found {}; {} belongs to it.",
+              words_of(ranges), words_of(found), words_of(wanted));
+}
+
+std::string search_must_not_find(const std::string& unwanted, const Ranges& ranges) {
+  const Ranges found = found_in(ranges);
+  if (std::ranges::find(found, unwanted) == found.end()) return "";
+  return text("Ranges go from {}. For key m the search found {}, which does not hold it.",
+              words_of(ranges), words_of({unwanted}));
+}
+
+std::string begins_before() {
+  return search_must_find({"az"}, {"az", "bz", "cd"});
+}
+
+std::string begins_behind() {
+  return search_must_find({"cz"}, {"ab", "bz", "cz"});
+}
+
+std::string ended() {
+  return search_must_not_find("bc", {"az", "bc", "cz"});
+}
+
+std::string hides_another() {
+  return search_must_find({"az", "cz"}, {"az", "bc", "cz"});
+}
+
+std::string not_begun() {
+  return search_must_not_find("nz", {"az", "nz", "oz"});
+}
+
+// A thousand neighbours, each with a range of its own: "0000" to "0001", and so on.
+std::string looks_for(std::string_view key, std::string_view where) {
+  constexpr std::uint64_t kRanges = 1'000;
+  constexpr std::uint64_t kEnough = 40;  // twice the height of the highest tree of so many
+  IntervalTree<int> tree;
+  for (std::uint64_t i = 0; i < kRanges; ++i) {
+    tree.put({Blob(text("{:04}", i)), Blob(text("{:04}", i + 1))}, 0);
+  }
+  const std::uint64_t looks = tree.stab(key, [](const Interval&, int) {});
+  if (looks <= kEnough) return "";
+  return text(
+      "Of 1,000 ranges side by side one holds the key, {}. The search looked at {} of them, where "
+      "{} "
+      "are enough.",
+      where, looks, kEnough);
+}
+
+std::string near_the_end() {
+  return looks_for("0990", "near the end");
+}
+
+std::string near_the_beginning() {
+  return looks_for("0010", "near the beginning");
+}
+
+// `show n1 matches` counts what the search has looked at.
+const std::string kManyRanges = R"(cluster 1
+until leader != none within 5s
+repeat 9 watch a% --prefix
+repeat 9 watch b% --prefix
+repeat 9 watch c% --prefix
+settle
+mark begin
+)";
+const std::string kNearTheEnd = kManyRanges + "put c9 1\n";
+const std::string kNearTheBeginning = kManyRanges + "put a1 1\n";
+
+// Of these 27 ranges one holds the key that was written last.
+std::optional<Seen> looks_at_most(const sim::Timeline& run) {
+  constexpr std::uint64_t kEnough = 18;  // the core's own search looks at 13 at most
+  if (!run.world().member(1).up()) return std::nullopt;
+  const server::Running& member = run.world().member(1).running();
+  const std::int64_t now = member.store.current_revision();
+  const auto events = member.store.events_in(member.backend, now, now + 1);
+  if (!events || events->empty()) return std::nullopt;
+  const std::uint64_t looks = watch::verdicts_of(member.watches, events->front()).tree_nodes;
+  if (looks <= kEnough) return std::nullopt;
+  return Seen{text("Of 27 ranges that are watched one holds the key. n1 looked at {} of them: "
+                   "`show n1 matches` counts.",
+                   looks),
+              run.position()};
+}
+
+constexpr std::string_view kBehind = R"(cluster 1
+until leader != none within 5s
+watch a b --name early
+watch b z --name middle
+watch c z --name late
+settle
+mark begin
+put m 1
+settle
+expect early.events == 0 and middle.events == 1 and late.events == 1
+)";
+
+constexpr std::string_view kWatched = R"(cluster 1
+until leader != none within 5s
+watch a z --name long
+watch b d --name early
+watch c z --name late
+settle
+mark begin
+put m 1
+settle
+expect early.events == 0 and long.events == 1 and late.events == 1
+)";
+
+}  // namespace
+
+std::span<const GradedPoint> search_points() {
+  static const std::array kPoints{
+      GradedPoint{.rule = "Ranges that begin before the node's are found",
+                  .cases = begins_before,
+                  .story = kWatched},
+      GradedPoint{.rule = "Ranges that begin behind the node's are found",
+                  .cases = begins_behind,
+                  .story = kBehind},
+      GradedPoint{.rule = "A range that has ended is not found", .cases = ended, .story = kWatched},
+      GradedPoint{.rule = "A range that has ended hides no other",
+                  .cases = hides_another,
+                  .story = kWatched},
+      GradedPoint{.rule = "A range that begins behind the key is not found", .cases = not_begun},
+      GradedPoint{.rule = "What has ended altogether is left alone",
+                  .cases = near_the_end,
+                  .story = kNearTheEnd,
+                  .look = looks_at_most},
+      GradedPoint{.rule = "What begins behind the key is left alone",
+                  .cases = near_the_beginning,
+                  .story = kNearTheBeginning,
+                  .look = looks_at_most},
+      GradedPoint{.rule = "Who watches a range hears of its keys, and of no others",
+                  .story = kWatched},
+      kRandomSchedules,
+  };
+  return kPoints;
+}
+
+}  // namespace orrery::lab::code

@@ -1,0 +1,71 @@
+// Submission: a student's function, compiled, linked into the core and asked for every point.
+//   used by: cli (grade), `orrery lab check`    uses: task.h, checker.h (in a program of its own), host (sandbox.h)
+//   ideas:   the build that made this program has left the core as libraries; the student's object stands before them,
+//            so the linker takes its function, not the core's. Each point has a process and limits of its own: what
+//            one of them does to it, the others do not feel.
+//   invariant: file, task and build say everything about the grade, unless a limit on time is passed; that is said.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "course/function_grader/task.h"
+
+namespace orrery::lab::code {
+
+struct LostRule {
+  std::string rule = {};    // what should hold
+  std::string why = {};     // one sentence: what does not, with its numbers
+  std::string run = {};     // saved, up to the step that shows it; empty = there is none
+  std::size_t presses = 0;  // of Step, until it shows
+  std::size_t points = 1;
+  std::string name = {};  // of a member's rule, as stories mark it
+
+  friend bool operator==(const LostRule&, const LostRule&) = default;
+};
+
+struct CodeGrade {
+  std::size_t points = 0;
+  std::size_t most = 0;
+  std::vector<LostRule> lost;
+  std::string printed;  // by the function, the first time that it printed
+
+  friend bool operator==(const CodeGrade&, const CodeGrade&) = default;
+};
+
+struct SubmissionOptions {
+  std::string build = {};  // the folder of a finished build; empty = host::build_folder()
+  std::string given =
+      {};  // the file that was handed out: who has written nothing into it has no points
+};
+
+// The functions that a lab's folder hands out, and the file that students get for one.
+std::vector<const Task*> tasks_in(const std::string& lab_folder);
+std::string given_file(const std::string& lab_folder, const Task& task);
+
+// The program for one file. Gone with its folder.
+class Executable {
+ public:
+  // Errors: no compiler; what the compiler says first, with the student's line; no build.
+  static Result<Executable> make(const Task& task, const std::string& file,
+                                 const std::string& folder, const SubmissionOptions& options);
+
+  CodeGrade grade() const;
+  // At the prompt, with the function in the cluster. Gives the exit status.
+  Result<int> open(const std::string& run) const;
+
+ private:
+  Executable(const Task& task, std::string path) : task_(&task), path_(std::move(path)) {}
+
+  const Task* task_;
+  std::string path_;
+  bool is_untouched_ = false;
+};
+
+// The two above in one.
+Result<CodeGrade> grade_submission(const Task& task, const std::string& file,
+                                   const SubmissionOptions& options = {});
+
+}  // namespace orrery::lab::code

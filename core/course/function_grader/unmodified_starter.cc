@@ -1,0 +1,49 @@
+#include "course/function_grader/unmodified_starter.h"
+
+#include <algorithm>
+#include <string>
+
+namespace orrery::lab::code {
+
+namespace {
+
+// Up to the quote that ends it: blanks count in there.
+std::string_view quoted_in(std::string_view source) {
+  std::size_t at = 1;
+  while (at < source.size() && source[at] != source.front() && source[at] != '\n') {
+    at += source[at] == '\\' ? 2U : 1U;
+  }
+  return source.substr(0, std::min(at + 1, source.size()));
+}
+
+std::size_t behind(std::string_view source, std::string_view end) {
+  const std::size_t at = source.find(end, 2);
+  return at == std::string_view::npos ? source.size() : at + end.size();
+}
+
+std::string bare(std::string_view source) {
+  std::string out;
+  while (!source.empty()) {
+    std::size_t size = 1;
+    if (source.starts_with("//")) {
+      size = behind(source, "\n");
+    } else if (source.starts_with("/*")) {
+      size = behind(source, "*/");
+    } else if (source.front() == '"') {
+      size = quoted_in(source).size();
+      out += source.substr(0, size);
+    } else if (source.front() > ' ' || source.front() < 0) {
+      out += source.front();
+    }
+    source.remove_prefix(size);
+  }
+  return out;
+}
+
+}  // namespace
+
+bool is_untouched(std::string_view source, std::string_view handed_out) {
+  return bare(source) == bare(handed_out);
+}
+
+}  // namespace orrery::lab::code

@@ -1,0 +1,40 @@
+#include "course/function_grader/verdict.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include "base/text.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+constexpr std::string_view kWon = "won\n";
+constexpr std::string_view kLost = "lost ";
+
+}  // namespace
+
+std::string to_text(const Verdict& verdict) {
+  if (verdict.is_won()) return std::string(kWon);
+  std::string why = verdict.why;
+  std::ranges::replace(why, '\n', ' ');
+  return text("{}{} {}\n{}", kLost, verdict.presses, why, verdict.run);
+}
+
+Result<Verdict> read_verdict(std::string_view said) {
+  if (said == kWon) return Verdict{};
+  const std::size_t end = said.find('\n');
+  Verdict out;
+  if (said.starts_with(kLost) && end != std::string_view::npos) {
+    const char* last = said.data() + end;
+    const auto number = std::from_chars(said.data() + kLost.size(), last, out.presses);
+    if (number.ec == std::errc() && number.ptr != last && *number.ptr == ' ') {
+      out.why = std::string(number.ptr + 1, last);
+      out.run = std::string(said.substr(end + 1));
+      return out;
+    }
+  }
+  return fail(Errc::WrongUse, "it has ended the program before it answered");
+}
+
+}  // namespace orrery::lab::code

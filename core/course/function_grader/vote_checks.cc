@@ -1,0 +1,240 @@
+// What the vote rule must do: raft paper 5.2 and 5.4.1, Figure 2 (RequestVote).
+#include <array>
+#include <map>
+
+#include "base/text.h"
+#include "course/function_grader/raft_fixture.h"
+#include "course/function_grader/task.h"
+#include "raft/election.h"
+
+namespace orrery::lab::code {
+
+namespace {
+
+using raft::Message;
+using raft::MessageType;
+using raft::State;
+
+Message request(std::uint64_t candidate, const State& voter, const Terms& log,
+                MessageType type = MessageType::Vote) {
+  Message out;
+  out.type = type;
+  out.from = NodeId(candidate);
+  out.to = voter.id();
+  out.term = type == MessageType::PreVote ? voter.term + 1 : voter.term;
+  out.index = Index(log.size());
+  out.log_term = Term(log.empty() ? 0 : log.back());
+  return out;
+}
+
+// Empty = it has answered once, and as it should.
+std::string ask(State& voter, const Message& m, bool is_right) {
+  voter.after_append.clear();
+  voter.messages.clear();
+  raft::on_vote_request(voter, raft::Io{}, m);
+  const std::size_t answers = voter.after_append.size() + voter.messages.size();
+  if (answers != 1) return text("it sent {} answers, where one is due", answers);
+  const Message& answer =
+      voter.after_append.empty() ? voter.messages.front() : voter.after_append.front();
+  if (answer.reject != is_right) return "";
+  return text("it said {}, where {} is right", answer.reject ? "no" : "yes",
+              is_right ? "yes" : "no");
+}
+
+// One question to a member whose vote of this term is free.
+std::string compare_logs(const Terms& own, const Terms& theirs, bool is_right) {
+  State voter = member_with(own, 9);
+  const std::string wrong = ask(voter, request(2, voter, theirs), is_right);
+  if (wrong.empty()) return "";
+  return text("The terms in n1's log are {}, in n2's {}. Asked by n2 for its free vote, {}.",
+              text_of(own), text_of(theirs), wrong);
+}
+
+std::string free_vote() {
+  for (const auto& [own, theirs] : std::initializer_list<std::pair<Terms, Terms>>{
+           {{}, {}}, {{1, 1}, {1, 1}}, {{1, 1}, {1, 1, 1}}, {{1, 1}, {1, 2}}}) {
+    std::string wrong = compare_logs(own, theirs, true);
+    if (!wrong.empty()) return wrong;
+  }
+  return "";
+}
+
+std::string one_vote() {
+  State voter = member_with({1, 1}, 4);
+  (void)ask(voter, request(2, voter, {1, 1}), true);
+  std::string wrong = ask(voter, request(3, voter, {1, 1}), false);
+  if (!wrong.empty()) return text("In term 4 n1 was asked by n2 and then by n3: {}.", wrong);
+  State restarted = member_with({1, 1}, 4, 2);
+  wrong = ask(restarted, request(3, restarted, {1, 1}), false);
+  return wrong.empty() ? "" : text("n1 has voted for n2 in term 4. Asked by n3, {}.", wrong);
+}
+
+std::string same_candidate() {
+  State voter = member_with({1, 1}, 4, 2);
+  const std::string wrong = ask(voter, request(2, voter, {1, 1}), true);
+  if (wrong.empty()) return "";
+  return text("n1 has voted for n2 in term 4, and its answer got lost. Asked by n2 again, {}.",
+              wrong);
+}
+
+std::string later_term_first() {
+  std::string wrong = compare_logs({1, 1, 3}, {1, 1, 2, 2, 2}, false);
+  return wrong.empty() ? compare_logs({1, 1, 2, 2, 2}, {1, 3}, true) : wrong;
+}
+
+std::string longer_log() {
+  return compare_logs({1, 1, 2, 2}, {1, 1, 2}, false);
+}
+
+std::string pre_vote() {
+  State voter = member_with({1, 1}, 4, 2);
+  const std::string wrong = ask(voter, request(3, voter, {1, 1}, MessageType::PreVote), true);
+  if (!wrong.empty()) {
+    return text("n1 has voted for n2 in term 4. Asked by n3 whether it would vote in term 5, {}.",
+                wrong);
+  }
+  if (voter.vote == NodeId(2)) return "";
+  return text(
+      "n1 had voted for n2 in term 4. After n3 had only asked whether it would vote in term 5, "
+      "its vote was n{}'s.",
+      voter.vote.value());
+}
+
+// A member whose vote went to two in one term.
+std::optional<Seen> second_vote(const sim::Timeline& run) {
+  struct Vote {
+    NodeId whose;
+    std::size_t step = 0;
+  };
+  std::map<std::pair<std::uint32_t, Term>, Vote> votes;
+  sim::World world(run.config());
+  for (std::size_t step = 1; step <= run.position(); ++step) {
+    if (!world.perform(run.action_before(step))) break;
+    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+      if (!world.member(no).up()) continue;
+      const raft::Raft& raft = world.member(no).running().raft;
+      for (const Message& answer : raft.state().after_append) {
+        if (answer.type != MessageType::VoteResp || answer.reject) continue;
+        const auto [vote, is_first] = votes.try_emplace({no, answer.term}, Vote{answer.to, step});
+        if (is_first || vote->second.whose == answer.to) continue;
+        return Seen{text("n{} voted twice in term {}: for n{} at step {}, for n{} at step {}.", no,
+                         answer.term.value(), world.number_of(vote->second.whose),
+                         vote->second.step, world.number_of(answer.to), step),
+                    step};
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+constexpr std::string_view kElection = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
+run 50ms
+campaign n1
+run 10ms
+expect n1.role == leader
+)";
+
+constexpr std::string_view kTwoCandidates = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
+run 50ms
+campaign n1
+campaign n2
+run 10ms
+)";
+
+// n3 lacks what a client was told of. n2 was down, so that it follows nobody when n3 asks.
+const std::string kLaggard = led_by_n1(R"(partition n1 n2 | n3
+put a 1
+crash n1
+crash n2
+restart n2
+run 20ms
+mark begin
+heal n2<->n3
+campaign n3
+run 10ms
+)");
+
+// n1 has written more than anybody, and all of it before n3 led. Its first try only takes it to n3's term.
+const std::string kLongOldLog = led_by_n1(R"(run 10ms
+partition n1 | n2 n3
+repeat 3 put a % --via n1 &
+run 5ms
+crash n2
+restart n2
+run 5ms
+campaign n3
+until leader == n3 within 1s
+put b 1 --via n3
+crash n3
+crash n2
+crash n1
+restart n1
+campaign n1
+run 5ms
+crash n1
+restart n1
+restart n2
+heal n1<->n2
+run 5ms
+mark begin
+campaign n1
+run 10ms
+)");
+
+// n2 is asked twice, and its first answer is lost.
+constexpr std::string_view kLostAnswer = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
+run 50ms
+cut n1->n3
+hold n2->n1
+campaign n1
+until messages(n1->n2, MsgVote) == 1 within 1s
+duplicate n1->n2 MsgVote
+until messages(n2->n1, MsgVoteResp) == 2 within 1s
+drop n2->n1 MsgVoteResp
+release
+run 5ms
+expect n1.role == leader
+)";
+
+// Since 3.5 members first ask whether they would win.
+constexpr std::string_view kAskedFirst = R"(cluster 3 --election-timeout 500ms
+run 50ms
+campaign n1
+until leader == n1 within 1s
+run 10ms
+crash n1
+until n2.role == precandidate or n3.role == precandidate within 3s
+run 5ms
+)";
+
+}  // namespace
+
+std::span<const GradedPoint> vote_points() {
+  static const std::array kPoints{
+      GradedPoint{.rule = "A free vote goes to whoever asks with a good log",
+                  .cases = free_vote,
+                  .story = kElection},
+      GradedPoint{.rule = "One vote in a term",
+                  .cases = one_vote,
+                  .story = kTwoCandidates,
+                  .look = second_vote},
+      GradedPoint{.rule = "The same candidate gets the same answer again",
+                  .cases = same_candidate,
+                  .story = kLostAnswer},
+      GradedPoint{.rule = "Of two logs the one with the later last term is better",
+                  .cases = later_term_first,
+                  .story = kLongOldLog},
+      GradedPoint{.rule = "Of equal last terms the longer log is better",
+                  .cases = longer_log,
+                  .story = kLaggard},
+      GradedPoint{.rule = "Who says that it would vote has not voted",
+                  .cases = pre_vote,
+                  .story = kAskedFirst},
+      GradedPoint{.rule = "A new leader has every write that a client was told of",
+                  .story = kLongOldLog},
+      kRandomSchedules,
+  };
+  return kPoints;
+}
+
+}  // namespace orrery::lab::code

@@ -1,0 +1,353 @@
+#include "course/grade.h"
+
+#include <algorithm>
+#include <deque>
+#include <optional>
+#include <utility>
+
+#include "base/version_string.h"
+#include "base/text.h"
+#include "course/scoring/question_scores.h"
+#include "course/scoring/unmet_goals.h"
+#include "course/scoring/goal_text.h"
+#include "script/language/expression/evaluate.h"
+
+namespace orrery::lab {
+
+namespace {
+
+using lang::Expression;
+
+// So often may the interpreter look up while it plays a part's lines: every 16 steps, and at each turn of a `repeat`.
+constexpr std::uint64_t kMostLooks = 40'000;
+
+// The last position of the student's run, from this one on, at which all of them held; 0 = never.
+std::size_t last_time(lang::Interpreter& run, std::size_t from,
+                      const std::vector<Expression>& conditions) {
+  std::size_t out = 0;
+  sim::World world = run.world_at(from);
+  const auto holds = [&](const Expression& one) {
+    return lang::holds(one, lang::WorldTerms(world)).value_or(false);
+  };
+  for (std::size_t at = from;; ++at) {
+    if (std::ranges::all_of(conditions, holds)) out = at;
+    if (at == run.timeline().position()) return out;
+    if (!world.perform(run.timeline().action_before(at + 1))) return out;
+  }
+}
+
+// What the task asks for, each condition by itself.
+struct Wanted {
+  std::vector<Expression> all;
+  std::vector<Expression> open;  // those that did not hold yet when the task began
+};
+
+Wanted wanted_of(Course& course) {
+  Wanted out{.all = course.conditions(), .open = {}};
+  for (const Expression& one : out.all) {
+    if (!course.holds(one)) out.open.push_back(one);
+  }
+  if (out.open.empty()) out.open = out.all;
+  return out;
+}
+
+// Where the student stood when all that the task asks for held: of several such places the one with the fewest limits
+// broken.
+struct Done {
+  std::vector<std::string> over;  // limits that were broken by then
+  std::size_t step = 0;
+};
+
+void look_whether_done(Course& course, bool is_end, std::optional<Done>& best) {
+  // Claims count as they are at the end: to try them takes long.
+  const bool is_later = !course.parts()[course.part()].trials.empty() && !is_end;
+  const bool is_perfect = best && best->over.empty();
+  if (is_later || is_perfect || !course.is_reached()) return;
+  Done now{.over = course.over_limits(),
+           .step = course.session().interpreter().timeline().position()};
+  if (!best || now.over.size() < best->over.size()) best = std::move(now);
+}
+
+// A point for each condition that was to be brought about; who has broken another one on the way loses one again.
+void grade_goals(Course& course, std::size_t from, const Wanted& wanted, bool is_done,
+                 PartGrade& out) {
+  out.most += wanted.open.size();
+  if (is_done) {
+    out.points += wanted.open.size();
+    return;
+  }
+  lang::Interpreter& run = course.session().interpreter();
+  const std::size_t before = out.points;
+  const bool same_run = run.timeline().position() >= from;
+  std::optional<std::size_t> done;
+  for (const Expression& one : wanted.all) {
+    const bool counts = std::ranges::find(wanted.open, one) != wanted.open.end();
+    if (course.holds(one)) {
+      out.points += counts ? 1 : 0;
+      continue;
+    }
+    if (!counts && out.points > before) --out.points;
+    if (!done) done = last_time(run, same_run ? from : 0, wanted.all);
+    const std::string late =
+        *done == 0 ? "" : text(" At step {} it was so, but the run went on at once.", *done);
+    out.lost.push_back(
+        {text("Not reached: {}. {}{}", wish_of(one), facts_behind(one, run.world()), late),
+         *done == 0 ? run.timeline().position() : *done});
+  }
+}
+
+void grade_limits(const Course& course, const std::optional<Done>& done, PartGrade& out) {
+  const std::size_t limits = course.parts()[course.part()].limits.size();
+  out.most += limits;
+  if (limits == 0) return;
+  if (!done) {
+    out.lost.push_back({"That the task allows only so much counts once it is done.", 0});
+    return;
+  }
+  out.points += limits - done->over.size();
+  for (const std::string& one : done->over) out.lost.push_back({one, done->step});
+}
+
+// `whose`: how often it has been asked.
+bool has_budget(void* whose) {
+  return ++*static_cast<std::uint64_t*>(whose) <= kMostLooks;
+}
+
+// A point for each bad run that a claim has caught, and one less for each good one that it has accused.
+Result<void> grade_trials(Course& course, PartGrade& out) {
+  const auto& verdicts = course.verdicts();
+  if (!verdicts) return fail(verdicts.error());
+  std::size_t accused = 0;
+  std::size_t caught = 0;
+  for (const TrialResult& one : *verdicts) {
+    out.most += one.trial.is_bad ? 1U : 0U;
+    caught += one.trial.is_bad && one.is_just() ? 1U : 0U;
+    accused += one.trial.is_bad || one.is_just() ? 0U : 1U;
+    if (one.is_just()) continue;
+    out.lost.push_back({one.trial.is_bad
+                            ? text("No claim broke in a run in which {}.", one.trial.what)
+                            : text("{} accuses a run in which nothing is wrong, at step {}: {}.",
+                                   one.claim, one.step, one.trial.what),
+                        0});
+  }
+  out.points += caught > accused ? caught - accused : 0;
+  return {};
+}
+
+// What one attempt is worth. Its questions stand apart: who was right once, and does the task another time, has both.
+struct AttemptGrade {
+  std::vector<AskedGrade> asked;
+  PartGrade task;
+
+  std::size_t points() const {
+    std::size_t out = task.points;
+    for (const AskedGrade& one : asked) out += one.points;
+    return out;
+  }
+
+  std::size_t most() const {
+    std::size_t out = task.most;
+    for (const AskedGrade& one : asked) out += one.most;
+    return out;
+  }
+
+  bool is_perfect() const { return most() > 0 && points() == most(); }
+
+  void lose_all(std::string why) {
+    for (AskedGrade& one : asked) one = {.points = 0, .most = one.most};
+    task.points = 0;
+    task.lost.assign(1, {std::move(why), 0});
+  }
+};
+
+// `as_written`: its answers are numbers, of choices in the script's order.
+Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
+                                 const std::vector<lang::Command>& commands, bool as_written) {
+  AttemptGrade out;
+  std::vector<SeenQuestion> questions;
+  const auto begun = course.begin(part, [&](const LabScene& scene) {
+    const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
+    if (ask == nullptr) return;
+    questions.push_back(seen_question(*ask, scene.command.body, course.session().interpreter()));
+  });
+  if (!begun) return fail(begun.error());
+  out.asked = grade_answers(questions, commands, as_written);
+  PartGrade& task = out.task;
+  lang::Interpreter& run = course.session().interpreter();
+  const std::size_t from = run.timeline().position();
+  const Wanted wanted = wanted_of(course);
+  std::uint64_t looks = 0;
+  bool alone = true;
+  std::optional<Done> done;
+  for (const lang::Command& one : commands) {
+    alone = play_again(course, {one}, has_budget, &looks) && alone;
+    if (looks > kMostLooks) break;
+    look_whether_done(course, &one == &commands.back(), done);
+  }
+  if (looks > kMostLooks) {
+    task.most = wanted.open.size() + course.parts()[part].limits.size();
+    task.lost.push_back(
+        {"Stopped: these lines go on for ever, or nearly so. What they would have "
+         "led to was not looked at.",
+         0});
+    return out;
+  }
+  task.end = end_of(run.timeline());
+  grade_goals(course, from, wanted, done.has_value(), task);
+  grade_limits(course, done, task);
+  const auto tried = grade_trials(course, task);
+  if (!tried) return fail(tried.error());
+  if (commands.empty()) out.lose_all("Nothing was done here.");
+  if (!alone) out.lose_all("`show me` has done this part.");
+  return out;
+}
+
+// The lab in the worlds of whoever has done something in them.
+class Courses {
+ public:
+  explicit Courses(Course first) { all_.push_back(std::move(first)); }
+
+  Course& usual() { return all_.front(); }
+
+  Result<Course*> of(const std::string& worlds) {
+    for (Course& one : all_) {
+      if (one.worlds() == worlds) return &one;
+    }
+    auto other = Course::open(usual().file(), worlds);
+    if (!other) return fail(other.error());
+    all_.push_back(std::move(*other));
+    return &all_.back();
+  }
+
+ private:
+  std::deque<Course> all_;
+};
+
+// Lines that lead where they should are right whoever has typed them; and another release may lead elsewhere.
+void refuse_changed(const Attempt& attempt, AttemptGrade& out) {
+  const std::string& end = out.task.end;
+  const bool is_elsewhere = !end.empty() && !attempt.end.empty() && !attempt.led_to(end);
+  out.task.is_changed = is_elsewhere && !attempt.has_its_lines() && attempt.release == release();
+  if (!out.task.is_changed) return;
+  out.lose_all("The record was changed by hand: these lines don't lead where it says.");
+}
+
+// A record of the first format says neither whose worlds the student had nor in which order he saw the choices: he
+// may have used a hand-out. He did his work in one of them, and there it fits.
+Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Attempt& attempt) {
+  std::optional<AttemptGrade> best;
+  std::vector<std::string> all{attempt.worlds.value_or(courses.usual().worlds())};
+  if (!attempt.worlds && !all.front().empty()) all.emplace_back();
+  for (const std::string& worlds : all) {
+    const auto course = courses.of(worlds);
+    if (!course) return fail(course.error());
+    for (const bool as_written : {false, true}) {
+      if (as_written && (attempt.worlds || !has_answers(attempt.commands))) continue;
+      auto next = grade_lines(**course, part, attempt.commands, as_written);
+      if (!next) return next;
+      if (!best || next->points() > best->points()) best = std::move(*next);
+      if (best->is_perfect()) break;
+    }
+    if (best->is_perfect()) break;
+  }
+  refuse_changed(attempt, *best);
+  return *best;
+}
+
+// What an earlier attempt has more of than the later ones.
+void add_earlier(AttemptGrade earlier, AttemptGrade& best) {
+  for (std::size_t i = 0; i < std::min(earlier.asked.size(), best.asked.size()); ++i) {
+    AskedGrade& now = best.asked[i];
+    AskedGrade& then = earlier.asked[i];
+    // Of two that are worth the same the one that says why.
+    const bool says_more = then.points == now.points && now.lost.empty() && !then.lost.empty();
+    if (then.points > now.points || says_more) now = std::move(then);
+  }
+  if (earlier.task.points > best.task.points) best.task = std::move(earlier.task);
+}
+
+PartGrade as_part(AttemptGrade grade, const std::string& name) {
+  PartGrade out = std::move(grade.task);
+  out.name = name;
+  std::vector<LostPoint> lost;
+  for (AskedGrade& one : grade.asked) {
+    out.points += one.points;
+    out.most += one.most;
+    std::ranges::move(one.lost, std::back_inserter(lost));
+  }
+  std::ranges::move(out.lost, std::back_inserter(lost));
+  out.lost = std::move(lost);
+  return out;
+}
+
+Result<PartGrade> grade_part(Courses& courses, std::size_t part,
+                             const std::vector<Attempt>& attempts) {
+  const std::string name = courses.usual().parts()[part].name;
+  std::optional<AttemptGrade> best;
+  for (std::size_t number = attempts.size(); number > 0; --number) {
+    auto one = grade_attempt(courses, part, attempts[number - 1]);
+    if (!one) return fail(one.error());
+    if (number < attempts.size()) one->task.attempt = number;
+    if (best) add_earlier(std::move(*one), *best);
+    if (!best) best = std::move(*one);
+    if (best->is_perfect()) break;
+  }
+  if (best) return as_part(std::move(*best), name);
+  auto nothing = grade_lines(courses.usual(), part, {}, false);
+  return nothing ? Result<PartGrade>(as_part(std::move(*nothing), name)) : fail(nothing.error());
+}
+
+}  // namespace
+
+std::size_t Grade::points() const {
+  std::size_t out = 0;
+  for (const PartGrade& one : parts) out += one.points;
+  return out;
+}
+
+std::size_t Grade::most() const {
+  std::size_t out = 0;
+  for (const PartGrade& one : parts) out += one.most;
+  return out;
+}
+
+bool play_again(Course& course, const std::vector<lang::Command>& commands,
+                lang::Interpreter::LookUp look_up, void* whose) {
+  bool alone = true;
+  for (const lang::Command& command : commands) {
+    const lang::Arguments* show = lang::arguments_of(command.body, "show");
+    lang::Interpreter& run = course.session().interpreter();
+    run.set_look_up(look_up, whose);
+    if (lang::arguments_of(command.body, "again") != nullptr) {
+      course.again();
+    } else if (show != nullptr && show->has("me")) {
+      alone = false;
+    } else {
+      // What it demands of files, of the door or of whoever reads is left undone.
+      run.execute(command);
+    }
+    if (look_up != nullptr && !look_up(whose)) break;
+  }
+  course.session().interpreter().set_look_up(nullptr, nullptr);
+  return alone;
+}
+
+std::size_t task_worth(Course& course) {
+  const Part& part = course.parts()[course.part()];
+  const auto bad = std::ranges::count_if(part.trials, &KeyTrial::is_bad);
+  return wanted_of(course).open.size() + part.limits.size() + static_cast<std::size_t>(bad);
+}
+
+Result<Grade> grade(Course course, const LabRecord& record) {
+  Grade out;
+  const std::size_t parts = course.parts().size();
+  Courses courses(std::move(course));
+  for (std::size_t part = 0; part < parts; ++part) {
+    auto one = grade_part(courses, part, record.part(part).attempts);
+    if (!one) return fail(one.error());
+    out.parts.push_back(std::move(*one));
+  }
+  return out;
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,247 @@
+#include "course/gradebook/class_table.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+
+#include "base/json.h"
+#include "base/json_string.h"
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "script/console/runs/embedded_run.h"
+#include "tools/export/csv.h"
+#include "sim/narration/naming.h"
+
+namespace orrery::lab {
+
+namespace {
+
+using lang::html_text;
+
+std::string typed_in(const std::vector<lang::Command>& commands) {
+  std::string out;
+  for (const lang::Command& one : commands) out += lang::to_text(one.body) + "\n";
+  return out;
+}
+
+std::size_t most_parts(const std::vector<CohortRow>& rows) {
+  std::size_t out = 0;
+  for (const CohortRow& row : rows) out = std::max(out, row.parts.size());
+  return out;
+}
+
+// The question, or the first sentence: what stands behind it is each student's own.
+std::string_view gist_of(std::string_view lost) {
+  const bool is_question = lost.starts_with('"');
+  const std::size_t end = lost.find(is_question ? "\" " : ". ");
+  return lost.substr(0, end == std::string_view::npos || !is_question ? end : end + 1);
+}
+
+// What was missing, and to how many.
+std::vector<std::pair<std::string, std::size_t>> losses(const std::vector<CohortRow>& rows,
+                                                        std::size_t part) {
+  std::map<std::string, std::size_t> counts;
+  for (const CohortRow& row : rows) {
+    if (part >= row.parts.size()) continue;
+    for (const std::string_view line : lines_in(row.parts[part].lost)) {
+      ++counts[std::string(gist_of(line))];
+    }
+  }
+  std::vector<std::pair<std::string, std::size_t>> out(counts.begin(), counts.end());
+  std::ranges::stable_sort(out, std::ranges::greater(), [](const auto& one) { return one.second; });
+  return out;
+}
+
+constexpr std::string_view kStyle =
+    "body{font:15px/1.45 sans-serif;margin:2em;max-width:80em}"
+    "table{border-collapse:collapse;margin:1em 0}"
+    "th,td{border:1px solid #bbb;padding:.3em .6em;text-align:left;vertical-align:top}"
+    "td.all{background:#dff2df}td.some{background:#fff3cd}td.none{background:#f8dada}"
+    "pre{margin:.3em 0;white-space:pre-wrap}td.lines{white-space:pre-line;overflow-wrap:anywhere}";
+
+// So many letters has a terminal to show.
+std::size_t letters_in(std::string_view words) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      words, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));
+}
+
+std::string begun(const CohortPart& part) {
+  return text("Begun {}, {}", story::count_words(part.tried, "time"),
+              story::count_words(part.hints, "hint"));
+}
+
+std::string part_cell(const CohortPart& part) {
+  const std::string_view kind = part.points == part.most ? "all"
+                                : part.points == 0       ? "none"
+                                                         : "some";
+  std::string out = text("<td class=\"{}\">{} of {}", kind, part.points, part.most);
+  const std::string more =
+      (part.lost.empty() ? "" : "<pre>" + html_text(part.lost) + "</pre>") +
+      (part.typed.empty() ? "" : "Typed:<pre>" + html_text(part.typed) + "</pre>") +
+      (part.function.empty() ? begun(part) : "");
+  return out + "<details><summary>more</summary>" + more + "</details></td>";
+}
+
+std::string all_trouble(const CohortRow& row) {
+  std::string notes = row.notes;
+  if (notes.ends_with('\n')) notes.pop_back();
+  return row.trouble + (row.trouble.empty() || notes.empty() ? "" : "\n") + notes;
+}
+
+std::string name_of_part(const std::vector<CohortRow>& rows, std::size_t at) {
+  for (const CohortRow& row : rows) {
+    if (at < row.parts.size() && !row.parts[at].function.empty()) return row.parts[at].function;
+  }
+  return text("Part {}", at + 1);
+}
+
+void add_note_on_end(std::size_t at, const PartGrade& grade, const LabRecord& record,
+                     std::string& notes) {
+  const Attempt done = record.attempt(at, grade.attempt);
+  if (done.end.empty() || grade.end.empty() || done.led_to(grade.end)) return;
+  notes += text("Part {}: played again, its lines don't lead where the record says. {}\n", at + 1,
+                grade.is_changed ? "It was changed by hand, and counts for nothing."
+                                 : "It was done in another release, or changed by hand.");
+}
+
+}  // namespace
+
+std::size_t CohortRow::points() const {
+  std::size_t out = 0;
+  for (const CohortPart& part : parts) out += part.points;
+  return out;
+}
+
+std::size_t CohortRow::most() const {
+  std::size_t out = 0;
+  for (const CohortPart& part : parts) out += part.most;
+  return out;
+}
+
+CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record) {
+  CohortRow out{.name = std::move(name), .student = record.student()};
+  for (std::size_t i = 0; i < grade.parts.size(); ++i) {
+    const PartRecord done = record.part(i);
+    CohortPart part{.points = grade.parts[i].points,
+                    .most = grade.parts[i].most,
+                    .tried = done.tried,
+                    .hints = done.hints,
+                    .typed = typed_in(record.commands_of(i, grade.parts[i].attempt))};
+    for (const LostPoint& one : grade.parts[i].lost) {
+      std::string why = one.why;
+      std::ranges::replace(why, '\n', ' ');
+      part.lost += why + "\n";
+    }
+    out.parts.push_back(std::move(part));
+    add_note_on_end(i, grade.parts[i], record, out.notes);
+  }
+  return out;
+}
+
+std::string to_line(const CohortRow& row) {
+  const auto words = [](std::string_view bytes) { return json_string(valid_utf8(bytes)); };
+  std::string out =
+      text(R"({{"name":{},"student":{},"trouble":{},"notes":{},"parts":{})", words(row.name),
+           words(row.student), words(row.trouble), words(row.notes), row.parts.size());
+  for (std::size_t i = 0; i < row.parts.size(); ++i) {
+    const CohortPart& part = row.parts[i];
+    out += text(R"(,"{0} points":{1},"{0} most":{2},"{0} tried":{3},"{0} hints":{4})", i,
+                part.points, part.most, part.tried, part.hints);
+    out += text(R"(,"{0} lost":{1},"{0} typed":{2},"{0} function":{3})", i, words(part.lost),
+                words(part.typed), words(part.function));
+  }
+  return out + "}\n";
+}
+
+std::optional<CohortRow> row_in(std::string_view line) {
+  const Json object = parse_json(line);
+  if (!object.is_object()) return std::nullopt;
+  const auto words = [&](const std::string& name) { return json_words(object, name); };
+  const auto number = [&](const std::string& name) {
+    return static_cast<std::uint32_t>(json_count(object, name));
+  };
+  CohortRow out{.name = words("name"),
+                .student = words("student"),
+                .trouble = words("trouble"),
+                .notes = words("notes")};
+  for (std::uint32_t i = 0; i < number("parts"); ++i) {
+    out.parts.push_back({.function = words(text("{} function", i)),
+                         .points = number(text("{} points", i)),
+                         .most = number(text("{} most", i)),
+                         .tried = number(text("{} tried", i)),
+                         .hints = number(text("{} hints", i)),
+                         .lost = words(text("{} lost", i)),
+                         .typed = words(text("{} typed", i))});
+  }
+  return out;
+}
+
+std::string csv_of(const std::vector<CohortRow>& rows) {
+  std::string out = "submission,student,points,of,trouble";
+  const std::size_t parts = most_parts(rows);
+  for (std::size_t i = 0; i < parts; ++i) {
+    std::string name = name_of_part(rows, i);
+    if (name.starts_with("Part")) name.front() = 'p';
+    out += text(",{0},of,{0} begun,{0} hints,{0} lost,{0} typed", name);
+  }
+  out += "\r\n";
+  for (const CohortRow& row : rows) {
+    out += text("{},{},{},{},{}", csv_cell(row.name), csv_cell(row.student), row.points(),
+                row.most(), csv_cell(all_trouble(row)));
+    for (const CohortPart& part : row.parts) {
+      out += text(",{},{},{},{},{},{}", part.points, part.most, part.tried, part.hints,
+                  csv_cell(part.lost), csv_cell(part.typed));
+    }
+    out += "\r\n";
+  }
+  return out;
+}
+
+std::string html_of(const std::string& title, const std::vector<CohortRow>& rows,
+                    const std::string& more) {
+  const std::size_t parts = most_parts(rows);
+  std::string out = text(
+      "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
+      "<title>{0}</title><style>{1}</style></head><body>\n<h1>{0}</h1>\n"
+      "<table><tr><th>Submission</th><th>Student</th><th>Points</th>",
+      html_text(title), kStyle);
+  for (std::size_t i = 0; i < parts; ++i)
+    out += "<th>" + html_text(name_of_part(rows, i)) + "</th>";
+  out += "<th>Remarks</th></tr>\n";
+  for (const CohortRow& row : rows) {
+    out +=
+        text("<tr><td>{}</td><td>{}</td><td>{}</td>", html_text(row.name), html_text(row.student),
+             row.parts.empty() ? "" : text("{} of {}", row.points(), row.most()));
+    for (const CohortPart& part : row.parts) out += part_cell(part);
+    for (std::size_t i = row.parts.size(); i < parts; ++i) out += "<td></td>";
+    out += "<td class=\"lines\">" + html_text(all_trouble(row)) + "</td></tr>\n";
+  }
+  out +=
+      "</table>\n<h2>Where points were lost</h2>\n<table><tr><th>Part</th><th>Submissions</th>"
+      "<th>What was missing</th></tr>\n";
+  for (std::size_t i = 0; i < parts; ++i) {
+    for (const auto& [what, count] : losses(rows, i)) {
+      out += text("<tr><td>{}</td><td>{}</td><td>{}</td></tr>\n", html_text(name_of_part(rows, i)),
+                  count, html_text(what));
+    }
+  }
+  return out + "</table>\n" + more + "</body></html>\n";
+}
+
+std::string table_of(const std::vector<CohortRow>& rows) {
+  std::size_t width = 10;
+  for (const CohortRow& row : rows) width = std::max(width, letters_in(row.name));
+  std::string out;
+  for (const CohortRow& row : rows) {
+    out += row.name + std::string(width + 2 - letters_in(row.name), ' ');
+    out += row.trouble.empty() ? text("{:>2} of {}", row.points(), row.most()) : row.trouble;
+    for (const CohortPart& part : row.parts) out += text("   {}/{}", part.points, part.most);
+    out += "\n";
+    for (const std::string_view note : lines_in(row.notes)) {
+      out += text("{}  {}\n", std::string(width, ' '), note);
+    }
+  }
+  return out;
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,52 @@
+// Cohort: the grades of a class as a table, for a spreadsheet or a browser.
+//   used by: cli (grade --class)    uses: grade.h, record.h
+//   ideas:   a row is one submission: points for each part, why one is missing, what was typed; then the same for
+//            each function that students write. What students wrote stays text: no cell is a formula, no page runs it.
+//   invariant: equal rows give equal files: nothing of the host's, no date.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "course/grade.h"
+#include "course/lab_record.h"
+
+namespace orrery::lab {
+
+struct CohortPart {
+  std::string function = {};  // vote.cc; empty = it is a part of the lab
+  std::size_t points = 0;
+  std::size_t most = 0;
+  std::uint32_t tried = 0;
+  std::uint32_t hints = 0;
+  std::string lost = {};   // a sentence a line
+  std::string typed = {};  // a command a line
+};
+
+struct CohortRow {
+  std::string name;          // of the submission's file
+  std::string student = {};  // the id whose worlds it has; empty = none
+  std::string trouble = {};  // why it has no points; empty = it has
+  std::string notes = {};    // what else was handed in and why it doesn't count, a sentence a line
+  std::vector<CohortPart> parts = {};
+
+  std::size_t points() const;
+  std::size_t most() const;
+};
+
+CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record);
+
+// Between processes: one line, and back. None = it is no such line.
+std::string to_line(const CohortRow& row);
+std::optional<CohortRow> row_in(std::string_view line);
+
+std::string csv_of(const std::vector<CohortRow>& rows);
+// `more`: of its end, as HTML.
+std::string html_of(const std::string& title, const std::vector<CohortRow>& rows,
+                    const std::string& more = {});
+// For a terminal.
+std::string table_of(const std::vector<CohortRow>& rows);
+
+}  // namespace orrery::lab

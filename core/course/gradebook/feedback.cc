@@ -1,0 +1,143 @@
+#include "course/gradebook/feedback.h"
+
+#include <optional>
+#include <set>
+#include <string_view>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "script/console/runs/embedded_run.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/runs/saved_run.h"
+#include "course/shared_page.h"
+
+namespace orrery::lab {
+
+namespace {
+
+using lang::html_text;
+
+constexpr std::string_view kFeedbackStyle =
+    "li{white-space:pre-wrap}details li{white-space:normal}"
+    "details{white-space:normal;margin:.3em 0 1em}"
+    "details[open]{border-left:4px solid #cfe0f1;padding-left:1em}"
+    "summary{color:#0072b2;cursor:pointer}"
+    "iframe{width:100%;height:85vh;border:1px solid #bbb;border-radius:8px}"
+    "iframe:not(.there){position:absolute;visibility:hidden}";
+
+// A moment that is opened gets the core's page in a frame, and that gets the moment's run once it says that it is
+// there.
+// uses: gui/browser/page/beside.js (the other side of the talk)
+constexpr std::string_view kFrames = R"(<script>
+'use strict';
+const whole = document.getElementById('orrery-core');
+const plain = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&amp;': '&' };
+function bring(moment) {
+  const frame = document.createElement('iframe');
+  frame.title = 'The cluster';
+  const run = moment.querySelector('script').cloneNode(true);
+  run.id = 'orrery-run';
+  addEventListener('message', ({ data, source }) => {
+    if (source !== frame.contentWindow || data?.orrery !== 'ready') return;
+    frame.className = 'there';
+    source.postMessage({ orrery: 'open', title: document.title, name: 'shared.html',
+      text: `<!doctype html>${run.outerHTML}`, at: Number(moment.dataset.at) }, '*');
+  });
+  if (whole) frame.srcdoc = whole.textContent.replace(/&\w+;/g, (one) => plain[one]);
+  else frame.src = 'CORE';
+  moment.querySelector('summary').after(frame);
+}
+for (const moment of document.querySelectorAll('details')) {
+  moment.addEventListener('toggle', () => bring(moment), { once: true });
+}
+</script>
+)";
+
+// The moments of a student's run that show what was lost, each told once.
+class Moments {
+ public:
+  Moments(const Course& course, const LabRecord& record) : course_(course), record_(record) {}
+
+  // Behind the sentence of a lost point; empty = there is nothing to see.
+  std::string shown(std::size_t part, std::size_t attempt, std::size_t step) {
+    if (step == 0) return {};
+    const std::string name = text("part-{}-step-{}", part + 1, step);
+    if (told_.contains(name)) return text(" <a href=\"#{}\">See it above</a>", name);
+    const auto run = run_to(part, record_.attempt(part, attempt), step);
+    if (!run) return {};
+    // Orrery looks for the first.
+    const std::string id = told_.empty() ? "orrery-run" : text("orrery-run-{}", told_.size() + 1);
+    told_.insert(name);
+    return text(
+        "<details id=\"{}\" data-at=\"{}\"><summary>See it, step {}</summary>\n{}{}</details>",
+        name, step, step, told_run(*run, 4),
+        lang::embed_run(lang::to_text(lang::record(*run)), id));
+  }
+
+  bool has_some() const { return !told_.empty(); }
+
+ private:
+  // None = it can't be played again.
+  std::optional<sim::Timeline> run_to(std::size_t part, const Attempt& attempt,
+                                      std::size_t step) const {
+    auto worlds = Course::open(course_.file(), attempt.worlds.value_or(course_.worlds()));
+    if (!worlds || !worlds->begin(part, [](const LabScene&) {})) return std::nullopt;
+    play_again(*worlds, attempt.commands);
+    sim::Timeline run = worlds->session().interpreter().timeline();
+    return run.jump(step) ? std::optional(std::move(run)) : std::nullopt;
+  }
+
+  const Course& course_;
+  const LabRecord& record_;
+  std::set<std::string> told_;
+};
+
+// Of a function, whose runs need it: the sentences alone.
+std::string items_of_lines(std::string_view lines) {
+  std::string out;
+  for (const std::string_view line : words_in(lines, "\n")) {
+    out += "<li>" + html_text(line) + "</li>\n";
+  }
+  return out;
+}
+
+std::string living_in(const Living& living) {
+  if (living.core.empty() && living.whole.empty()) return {};
+  std::string frames(kFrames);
+  frames.replace(frames.find("CORE"), 4, living.core);
+  return (living.whole.empty() ? "" : lang::embed_run(living.whole, "orrery-core")) + frames;
+}
+
+}  // namespace
+
+std::string feedback_page(const Course& course, const CohortRow& row, const Grade& grade,
+                          const LabRecord& record, const Living& living) {
+  Moments moments(course, record);
+  std::string parts;
+  for (std::size_t i = 0; i < row.parts.size(); ++i) {
+    const CohortPart& part = row.parts[i];
+    const bool is_part = part.function.empty() && i < grade.parts.size();
+    std::string lost = is_part ? "" : items_of_lines(part.lost);
+    for (std::size_t at = 0; is_part && at < grade.parts[i].lost.size(); ++at) {
+      const LostPoint& one = grade.parts[i].lost[at];
+      lost += text("<li>{}{}</li>\n", html_text(one.why),
+                   moments.shown(i, grade.parts[i].attempt, one.step));
+    }
+    const std::string name = part.function.empty() ? text("Part {}", i + 1) : part.function;
+    const std::string words =
+        is_part && !grade.parts[i].name.empty() ? ": " + grade.parts[i].name : "";
+    parts += text("<h2>{}{}</h2>\n<p>{} of {} points</p>\n{}", html_text(name), html_text(words),
+                  part.points, part.most, lost.empty() ? "" : "<ul>\n" + lost + "</ul>\n");
+  }
+  const std::string trouble = row.trouble.empty() ? "" : "<p>" + html_text(row.trouble) + "</p>\n";
+  const std::string end =
+      moments.has_some()
+          ? "<p>Orrery opens this page, too, at the first of these moments: <code>orrery console "
+            "feedback.html</code></p>\n" +
+                living_in(living)
+          : "";
+  const std::string points = text("<p>{} of {} points</p>\n", row.points(), row.most());
+  return whole_page(course.title(), points + trouble + parts + end, kFeedbackStyle);
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,123 @@
+#include "course/gradebook/gradebook.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "base/text.h"
+#include "script/console/runs/embedded_run.h"
+#include "tools/export/csv.h"
+
+namespace orrery::lab {
+
+namespace {
+
+bool is_mail(const std::string& student) {
+  return student.find('@') != std::string::npos;
+}
+
+// Not so where nobody has given one: a class in browsers then calls the student "Anna (3)".
+bool is_number(const std::string& student) {
+  return !student.empty() && !is_mail(student) && student.find(' ') == std::string::npos;
+}
+
+std::size_t most_points(const std::vector<CohortRow>& rows) {
+  std::size_t out = 0;
+  for (const CohortRow& row : rows) out = std::max(out, row.most());
+  return out;
+}
+
+// Moodle takes a quote behind a backslash for a letter, and then the whole file for damaged.
+std::string without_backslashes(std::string_view words, std::string_view instead) {
+  std::string out;
+  for (const char c : words) out += c == '\\' ? instead : std::string_view(&c, 1);
+  return out;
+}
+
+// Why points were lost. Moodle shows a comment as HTML.
+std::string comment_of(const CohortRow& row) {
+  std::string lines = row.trouble.empty() ? "" : row.trouble + "\n";
+  for (std::size_t i = 0; i < row.parts.size(); ++i) {
+    const CohortPart& part = row.parts[i];
+    const std::string name = part.function.empty() ? text("Part {}", i + 1) : part.function;
+    lines += text("{}: {} of {}\n{}", name, part.points, part.most, part.lost);
+  }
+  if (lines.ends_with('\n')) lines.pop_back();
+  std::string out;
+  for (const char c : lang::html_text(lines)) out += c == '\n' ? "<br>" : std::string(1, c);
+  return without_backslashes(out, "&#92;");
+}
+
+std::string name_cell(const CohortRow& row) {
+  return csv_cell(without_backslashes(row.name, "/"));
+}
+
+// For the assignment's own import, which knows whom it has given a number.
+Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector<Owner>& owners) {
+  Gradebook out{.csv = csv_line({"Identifier", "Full name", "Grade", "Maximum Grade",
+                                 "Last modified (grade)", "Feedback comments"})};
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const CohortRow& row = rows[i];
+    if (owners[i].platform != Platform::Moodle) {
+      out.left_out.push_back(row.name + ": the files have no number of Moodle's");
+      continue;
+    }
+    // Without points there is a comment all the same, and earlier points stay.
+    const std::string points = row.trouble.empty() ? std::to_string(row.points()) : "";
+    out.csv += csv_line({"Participant " + owners[i].id, name_cell(row), points,
+                         std::to_string(most_points(rows)), "-", csv_cell(comment_of(row))});
+  }
+  return out;
+}
+
+// For the gradebook's import, which finds students by one column.
+Gradebook moodle_by_student(const std::vector<CohortRow>& rows) {
+  const auto count_of = [&](const auto& is_so) {
+    return std::ranges::count_if(rows, is_so, &CohortRow::student);
+  };
+  const bool by_mail = count_of(is_mail) >= count_of(is_number);
+  const std::string_view column = by_mail ? "Email address" : "ID number";
+  Gradebook out{.csv = csv_line({std::string(column), "Full name", "Grade", "Maximum Grade",
+                                 "Feedback comments"})};
+  for (const CohortRow& row : rows) {
+    const bool is_known = by_mail ? is_mail(row.student) : is_number(row.student);
+    if (!row.trouble.empty()) {
+      out.left_out.push_back(text("{}: {}", row.name, row.trouble));
+    } else if (!is_known) {
+      out.left_out.push_back(text("{}: the record has no {}", row.name,
+                                  by_mail ? "e-mail address" : "student number"));
+    }
+    if (!is_known || !row.trouble.empty()) continue;
+    out.csv += csv_line({csv_cell(row.student), name_cell(row), std::to_string(row.points()),
+                         std::to_string(most_points(rows)), csv_cell(comment_of(row))});
+  }
+  return out;
+}
+
+}  // namespace
+
+Gradebook moodle_gradebook(const std::vector<CohortRow>& rows, const std::vector<Owner>& owners) {
+  const bool is_from_moodle = std::ranges::any_of(
+      owners, [](const Owner& one) { return one.platform == Platform::Moodle; });
+  return is_from_moodle ? moodle_worksheet(rows, owners) : moodle_by_student(rows);
+}
+
+Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow>& rows,
+                           const std::vector<Owner>& owners) {
+  Gradebook out{.csv = csv_line(
+                    {"Student", "ID", "SIS User ID", "SIS Login ID", "Section", csv_cell(title)})};
+  out.csv += csv_line({"    Points Possible", "", "", "", "", std::to_string(most_points(rows))});
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const CohortRow& row = rows[i];
+    if (!row.trouble.empty()) {
+      out.left_out.push_back(text("{}: {}", row.name, row.trouble));
+      continue;
+    }
+    const std::string id = owners[i].platform == Platform::Canvas ? owners[i].id : "";
+    out.csv += csv_line(
+        {csv_cell(row.name), id, is_number(row.student) ? csv_cell(row.student) : "",
+         is_mail(row.student) ? csv_cell(row.student) : "", "", std::to_string(row.points())});
+  }
+  return out;
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,157 @@
+#include "course/gradebook/plagiarism.h"
+
+#include <algorithm>
+#include <bit>
+#include <iterator>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "script/console/runs/embedded_run.h"
+
+namespace orrery::lab {
+
+namespace {
+
+using lang::html_text;
+
+constexpr std::size_t kFewest =
+    5;  // of a class whose habits can be told from what two have in common
+constexpr std::size_t kShortest =
+    8;  // lines of their own, for two who have typed the same and nothing else
+
+// Blanks say nothing, nor does the number of a choice whose words follow.
+std::string plain(std::string_view line) {
+  std::string out;
+  for (const char c : line) {
+    if (c != ' ' || !out.ends_with(' ')) out += c;
+  }
+  return out;
+}
+
+std::vector<std::string> plain_lines(std::string_view typed) {
+  std::vector<std::string> out;
+  for (const std::string_view line : words_in(typed, "\n")) out.push_back(plain(line));
+  return out;
+}
+
+std::string all_typed(const CohortRow& row) {
+  std::string out;
+  for (const CohortPart& part : row.parts) out += part.typed;
+  return out;
+}
+
+// What the lab doesn't say itself. A right answer is right for everybody.
+std::set<std::string> own_lines(const CohortRow& row, const std::string& lab) {
+  std::set<std::string> out;
+  for (std::string& line : plain_lines(all_typed(row))) {
+    const bool is_given = line.starts_with("answer ") || lab.find(line) != std::string::npos;
+    if (!is_given) out.insert(std::move(line));
+  }
+  return out;
+}
+
+// How often something happens by chance, as a power of two: 3 = one time in eight.
+std::size_t rarity_of(std::size_t who, std::size_t all) {
+  return static_cast<std::size_t>(std::bit_width(all / who)) - 1;
+}
+
+using Counts = std::map<std::string, std::size_t>;
+
+std::optional<Alike> compare(const std::vector<std::set<std::string>>& lines, const Counts& counts,
+                             std::size_t one, std::size_t other) {
+  Alike out{.one = one, .other = other};
+  std::ranges::set_intersection(lines[one], lines[other], std::back_inserter(out.shared));
+  const bool is_small = lines.size() < kFewest;
+  out.is_same = is_small && lines[one] == lines[other] && lines[one].size() >= kShortest;
+  const auto rarity_in_class = [&](const std::string& line) {
+    return rarity_of(counts.at(line), lines.size());
+  };
+  if (!out.is_same) {
+    std::erase_if(out.shared, [&](const auto& line) { return rarity_in_class(line) == 0; });
+  }
+  std::size_t rarity = 0;
+  for (const std::string& line : out.shared) rarity += rarity_in_class(line);
+  // So many pairs are there, and one time in sixteen may be chance.
+  const auto pairs = static_cast<std::size_t>(std::bit_width(lines.size() * lines.size() / 2));
+  const bool is_rare = !is_small && rarity >= pairs + 4;
+  if (!is_rare && !out.is_same) return std::nullopt;
+  std::ranges::stable_sort(out.shared, {},
+                           [&](const std::string& line) { return counts.at(line); });
+  return out;
+}
+
+std::string words_of(const Alike& pair) {
+  if (!pair.student.empty()) return "both handed in a record of " + pair.student;
+  return pair.is_same ? "typed the same throughout"
+                      : text("{} lines in common that few others have typed", pair.shared.size());
+}
+
+std::string marked(const CohortRow& row, const std::vector<std::string>& shared) {
+  std::string out;
+  for (std::size_t i = 0; i < row.parts.size(); ++i) {
+    if (row.parts[i].typed.empty()) continue;
+    out += text("<b>Part {}</b>\n", i + 1);
+    for (const std::string& line : plain_lines(row.parts[i].typed)) {
+      const bool is_shared = std::ranges::find(shared, line) != shared.end();
+      out += (is_shared ? "<mark>" + html_text(line) + "</mark>" : html_text(line)) + "\n";
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<Alike> alike_in(const std::vector<CohortRow>& rows, const std::string& lab) {
+  std::vector<std::set<std::string>> lines;
+  Counts counts;
+  for (const CohortRow& row : rows) {
+    lines.push_back(own_lines(row, lab));
+    for (const std::string& line : lines.back()) ++counts[line];
+  }
+  std::vector<Alike> out;
+  for (std::size_t one = 0; one < rows.size(); ++one) {
+    for (std::size_t other = one + 1; other < rows.size(); ++other) {
+      auto pair = compare(lines, counts, one, other);
+      const std::string& student = rows[one].student;
+      const bool is_one_record = !student.empty() && student == rows[other].student;
+      if (!pair && is_one_record) pair = Alike{.one = one, .other = other};
+      if (pair && is_one_record) pair->student = student;
+      if (pair) out.push_back(std::move(*pair));
+    }
+  }
+  return out;
+}
+
+std::string words_of(const std::vector<Alike>& pairs, const std::vector<CohortRow>& rows) {
+  std::string out;
+  for (const Alike& pair : pairs) {
+    out += text("{} and {} have {}.\n", rows[pair.one].name, rows[pair.other].name, words_of(pair));
+  }
+  return out.empty() ? "" : "\nMore alike than by chance, for you to look at:\n" + out;
+}
+
+std::string html_of(const std::vector<Alike>& pairs, const std::vector<CohortRow>& rows) {
+  std::string out;
+  for (const Alike& pair : pairs) {
+    out += "<table><tr>";
+    for (const std::size_t who : {pair.one, pair.other}) {
+      out += text("<th>{}</th>", html_text(rows[who].name));
+    }
+    out += "</tr><tr>";
+    for (const std::size_t who : {pair.one, pair.other}) {
+      out += text("<td><pre>{}</pre></td>", marked(rows[who], pair.shared));
+    }
+    out += "</tr></table>\n";
+    if (!pair.student.empty()) out += "<p>They have " + html_text(words_of(pair)) + ".</p>\n";
+  }
+  return out.empty() ? ""
+                     : "<h2>More alike than by chance</h2>\n<p>Marked is what few others have "
+                       "typed. It proves nothing: ask the two.</p>\n" +
+                           out;
+}
+
+}  // namespace orrery::lab

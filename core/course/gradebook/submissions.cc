@@ -1,0 +1,272 @@
+#include "course/gradebook/submissions.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <cstdlib>
+#include <map>
+#include <memory>
+#include <set>
+#include <utility>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "platform/files.h"
+#include "platform/archive/unpack.h"
+#include "course/command_tokens.h"
+#include "course/lab_record_format.h"
+#include "script/language/text/encoding.h"
+#include "script/language/text/ascii.h"
+
+namespace orrery::lab {
+
+namespace {
+
+constexpr std::uint64_t kMostOfOne = 1'000'000'000;  // of one person's archive, with those in it
+constexpr std::uint64_t kLargest = 16'000'000;       // that is looked into
+constexpr int kMostNested = 6;                       // archives in each other
+
+// What systems leave in folders and archives.
+bool is_litter(std::string_view path) {
+  const std::string_view name = path.substr(path.rfind('/') + 1);
+  return name.starts_with('.') || name == "Thumbs.db" || name == "desktop.ini" ||
+         path.starts_with("__MACOSX/") || path.find("/__MACOSX/") != std::string_view::npos;
+}
+
+// Where a path leads when all its links are followed; empty = nowhere.
+std::string real_path(const std::string& path) {
+  const std::unique_ptr<char, decltype(&std::free)> real(::realpath(path.c_str(), nullptr),
+                                                         &std::free);
+  return real == nullptr ? "" : real.get();
+}
+
+struct Found {
+  HandedFile file;
+  std::string trouble = {};  // empty = the bytes are there
+};
+
+// Goes through folders, and through archives as if they were folders.
+class Finder {
+ public:
+  void add_folder(const std::string& folder, const std::string& shown) {
+    // A link may lead back to where it lies.
+    const std::string real = real_path(folder);
+    if (real.empty() || !around_.insert(real).second) return;
+    for (const std::string& name : host::names_in(folder)) {
+      const std::string path = text("{}/{}", folder, name);
+      if (host::folder_exists(path)) {
+        add_folder(path, shown + name + "/");
+      } else if (!is_litter(shown + name)) {
+        host::is_packed(path) ? add_packed(path, shown + name) : add_file(path, shown + name);
+      }
+    }
+    around_.erase(real);
+  }
+
+  // Errors: nothing of it can be had.
+  Result<void> add_archive(const std::string& path, const std::string& shown) {
+    if (depth_ == kMostNested) {
+      return fail(Errc::WrongUse, "there are too many archives in each other");
+    }
+    // The first may be a whole class's.
+    std::uint64_t all = host::kMostStored;
+    std::uint64_t own = kMostOfOne;
+    std::uint64_t* const before = room_;
+    if (depth_ == 0) room_ = &all;
+    if (depth_ == 1) room_ = &own;
+    ++depth_;
+    const auto unpacked = host::unpack_what_can_be(path, *room_);
+    const auto added = unpacked ? add_unpacked(*unpacked, shown) : fail(unpacked.error());
+    --depth_;
+    room_ = before;
+    return added;
+  }
+
+  std::vector<Found> found() && { return std::move(found_); }
+
+ private:
+  Result<void> add_unpacked(const host::Unpacked& archive, const std::string& shown) {
+    for (const host::Unread& one : archive.unread) {
+      // Nobody knows who else is in it.
+      if (one.name.empty() && shown.empty()) return fail(one.error);
+      add_unread(shown, one);
+    }
+    add_folder(archive.files->folder(), shown);
+    return {};
+  }
+
+  void add_packed(const std::string& path, const std::string& shown) {
+    const auto added = add_archive(path, shown + "/");
+    if (added) return;
+    found_.push_back({.file = {.path = shown, .bytes = {}}, .trouble = added.error().detail});
+  }
+
+  void add_file(const std::string& path, const std::string& shown) {
+    const auto bytes = host::read_file(path, kLargest);
+    Found one{.file = {.path = shown, .bytes = bytes.value_or("")}};
+    if (!bytes) {
+      one.trouble = bytes.error().code == Errc::Io ? "it can't be read" : "it is too large";
+    }
+    found_.push_back(std::move(one));
+  }
+
+  void add_unread(const std::string& shown, const host::Unread& one) {
+    std::string name = shown + one.name;
+    if (is_litter(name)) return;
+    if (name.ends_with('/')) name.pop_back();
+    found_.push_back({.file = {.path = name, .bytes = {}}, .trouble = one.error.detail});
+  }
+
+  std::vector<Found> found_;
+  std::set<std::string> around_;   // the folders in which it is
+  std::uint64_t* room_ = nullptr;  // of the archive that is read
+  int depth_ = 0;                  // archives around it
+};
+
+std::string ending_of(std::string_view name) {
+  const std::size_t dot = name.rfind('.');
+  std::string out(dot == std::string_view::npos ? "" : name.substr(dot + 1));
+  for (char& c : out) c = lang::lower_case(c);
+  return out;
+}
+
+// "anna" of "anna.json" and of "anna.record.txt".
+std::string stem_of(std::string_view name) {
+  std::string out(name);
+  for (const char* ending :
+       {"txt", "json", "crank", "record", "cc", "cpp", "zip", "gz", "tar", "tgz"}) {
+    if (ending_of(out) == ending) out.resize(out.rfind('.'));
+  }
+  return out.empty() ? std::string(name) : out;
+}
+
+// Of a file that no platform has named: the folder in which it lies, an archive too, or its own name.
+Owner owner_by_place(std::string_view path) {
+  const std::size_t slash = path.find('/');
+  const std::string first(path.substr(0, slash));
+  const std::string name = stem_of(first);
+  return {.name = name, .place = name + "/"};
+}
+
+// "hand-ins/" where all of them lie in it; empty = they lie in several places, or it is one person's folder.
+std::string common_folder(const std::vector<Found>& found, const std::string& function) {
+  if (found.empty()) return {};
+  const std::string folder =
+      found.front().file.path.substr(0, found.front().file.path.find('/') + 1);
+  const auto is_elsewhere = [&](const Found& one) {
+    const std::string& path = one.file.path;
+    // Where a record lies in its owner's home, too.
+    const bool is_personal = path == folder + "course.json" || path == folder + function ||
+                             path.starts_with(folder + ".local/");
+    return !path.starts_with(folder) || is_personal || owner_of(path);
+  };
+  return std::ranges::any_of(found, is_elsewhere) ? "" : folder;
+}
+
+enum class Kind : std::uint8_t { Record, Function, Neither };
+
+// C++ that has the function, or says at least that it is C++.
+bool is_function(const std::string& words, const std::string& name, const std::string& function) {
+  if (function.empty()) return false;
+  if (is_one_of(ending_of(name), {"cc", "cpp", "cxx", "h"})) return true;
+  return words.find("#include ") != std::string::npos;
+}
+
+bool has_parts(const RecordText& record) {
+  return std::ranges::any_of(record.labs, [](const auto& lab) { return !lab.second.empty(); });
+}
+
+// Lines of any script can be read; a record's name says that they are one, or its heads do.
+bool is_record(const HandedFile& file, const std::string& words) {
+  if (is_one_of(ending_of(file.path), {"json", "crank", "record"})) return true;
+  if (words.find("\n# Part ") == std::string::npos && !words.starts_with("# Part ") &&
+      !words.starts_with('{')) {
+    return false;
+  }
+  const auto record = read_record(file.path, words);
+  return record && has_parts(*record);
+}
+
+// What an editor on a web page makes of lines that were pasted into it.
+std::string text_of_html(std::string_view page) {
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kMarks{{{"&lt;", "<"},
+                                                                                 {"&gt;", ">"},
+                                                                                 {"&quot;", "\""},
+                                                                                 {"&#39;", "'"},
+                                                                                 {"&#039;", "'"},
+                                                                                 {"&nbsp;", " "},
+                                                                                 {"&amp;", "&"}}};
+  std::string out;
+  while (!page.empty()) {
+    if (page.front() == '<') {
+      const std::string_view tag = page.substr(0, page.find('>'));
+      const bool ends_line = tag.starts_with("<br") || tag.starts_with("</p") ||
+                             tag.starts_with("</div") || tag.starts_with("</li");
+      if (ends_line) out += '\n';
+      page.remove_prefix(std::min(tag.size() + 1, page.size()));
+      continue;
+    }
+    const auto mark =
+        std::ranges::find_if(kMarks, [&](const auto& one) { return page.starts_with(one.first); });
+    out += mark == kMarks.end() ? page.substr(0, 1) : mark->second;
+    page.remove_prefix(mark == kMarks.end() ? 1 : mark->first.size());
+  }
+  const std::size_t begin = std::min(out.find_first_not_of(" \r\n\t"), out.size());
+  return out.substr(begin);
+}
+
+Kind kind_of(HandedFile& file, const std::string& function) {
+  std::string words = lang::utf8_text(file.bytes);
+  if (is_one_of(ending_of(file.path), {"html", "htm"})) words = text_of_html(words);
+  if (trimmed(words).empty()) file.bytes.clear();
+  if (file.bytes.empty()) return Kind::Neither;
+  if (is_function(words, own_name(file.path), function)) return Kind::Function;
+  if (!is_record(file, words)) return Kind::Neither;
+  file.bytes = std::move(words);
+  return Kind::Record;
+}
+
+std::string why_not(const HandedFile& file, const std::string& function) {
+  if (file.bytes.empty()) return "it is empty";
+  if (file.bytes.starts_with("orrery ")) {
+    return "it is a saved run; the record is asked for, ~/.local/share/orrery/course.json";
+  }
+  return function.empty() ? "it is no record" : text("it is neither a record nor {}", function);
+}
+
+}  // namespace
+
+Result<std::vector<HandIn>> hand_ins_of(const std::string& place, const std::string& function) {
+  Finder finder;
+  if (host::folder_exists(place)) {
+    finder.add_folder(place, "");
+  } else if (host::is_packed(place)) {
+    const auto added = finder.add_archive(place, "");
+    if (!added) return fail(Errc::WrongUse, text("{}: {}", place, added.error().detail));
+  } else {
+    return fail(Errc::WrongUse,
+                text("{}: expected a folder, or an archive, of what was handed in", place));
+  }
+  std::vector<Found> found = std::move(finder).found();
+  for (std::string common = common_folder(found, function); !common.empty();
+       common = common_folder(found, function)) {
+    for (Found& one : found) one.file.path.erase(0, common.size());
+  }
+  std::map<std::string, HandIn> all;
+  for (Found& one : found) {
+    const Owner owner = owner_of(one.file.path).value_or(owner_by_place(one.file.path));
+    HandIn& of = all[owner.name + "\n" + owner.id];
+    if (of.owner.name.empty()) of.owner = owner;
+    const Kind kind = one.trouble.empty() ? kind_of(one.file, function) : Kind::Neither;
+    if (kind == Kind::Record) of.records.push_back(std::move(one.file));
+    if (kind == Kind::Function) of.functions.push_back(std::move(one.file));
+    if (kind != Kind::Neither) continue;
+    const std::string why = one.trouble.empty() ? why_not(one.file, function) : one.trouble;
+    of.unread.push_back(text("{}: {}", one.file.path, why));
+  }
+  std::vector<HandIn> out;
+  for (auto& [_, one] : all) out.push_back(std::move(one));
+  return out;
+}
+
+}  // namespace orrery::lab

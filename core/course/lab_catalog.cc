@@ -1,0 +1,95 @@
+#include "course/lab_catalog.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "course/student_variant.h"
+
+namespace orrery::lab {
+
+namespace {
+
+// "01-first-watch" -> {1, "first-watch"}.
+std::optional<Lab> lab_in(const std::string& parent, std::string_view name) {
+  const std::string_view digits = name.substr(0, name.find('-'));
+  const auto number = whole_number<int>(digits);
+  if (!number || digits.size() == name.size()) return std::nullopt;
+  const Lab lab{.folder = text("{}/{}", parent, name),
+                .number = *number,
+                .name = std::string(name.substr(digits.size() + 1))};
+  if (!host::file_exists(lab.scenario())) return std::nullopt;
+  return lab;
+}
+
+std::string without_slash(std::string_view path) {
+  while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
+  return std::string(path);
+}
+
+std::string last_part(std::string_view path) {
+  return std::string(path.substr(path.rfind('/') + 1));
+}
+
+}  // namespace
+
+std::string Lab::record_name() const {
+  return lab_named_in(scenario()).value_or(name);
+}
+
+std::string labs_folder() {
+  constexpr int kDeep = 8;
+  std::string parent = "labs";
+  for (int up = 0; up < kDeep; ++up, parent.insert(0, "../")) {
+    if (!labs_in(parent).empty()) return parent;
+  }
+  return host::share_folder() + "/labs";
+}
+
+std::vector<Lab> all_labs() {
+  return labs_in(labs_folder());
+}
+
+std::vector<Lab> labs_in(const std::string& parent) {
+  std::vector<Lab> out;
+  for (const std::string& name : host::names_in(parent)) {
+    if (auto lab = lab_in(parent, name)) out.push_back(std::move(*lab));
+  }
+  std::ranges::sort(out, {}, &Lab::number);
+  return out;
+}
+
+Result<Lab> find_lab(std::string_view wanted) {
+  return find_lab(wanted, all_labs());
+}
+
+Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs) {
+  const std::string path = without_slash(wanted);
+  if (host::file_exists(path + "/scenario.crank")) {
+    const std::string name = last_part(path);
+    const std::string parent = path == name ? "." : path.substr(0, path.size() - name.size() - 1);
+    return lab_in(parent, name).value_or(Lab{.folder = path, .number = 0, .name = name});
+  }
+  const auto number = whole_number<int>(path);
+  std::string known;
+  for (const Lab& lab : labs) {
+    if (lab.name == path || last_part(lab.folder) == path || lab.number == number) return lab;
+    known += (known.empty() ? "" : ", ") + last_part(lab.folder);
+  }
+  return fail(Errc::WrongUse,
+              text("{}: no such script and no such lab; {}", path,
+                   known.empty() ? "there is no folder labs here" : "the labs are " + known));
+}
+
+Result<std::string> find_script(std::string_view wanted) {
+  std::string path(wanted);
+  if (host::file_exists(path) && !host::folder_exists(path)) return path;
+  const auto lab = find_lab(wanted);
+  if (!lab) return fail(lab.error());
+  return lab->scenario();
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,350 @@
+#include "course/lab_progress.h"
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "platform/files.h"
+#include "course/lab_catalog.h"
+#include "course/scoring/unmet_goals.h"
+#include "course/scoring/goal_text.h"
+#include "script/language/expression/evaluate.h"
+#include "script/language/parser.h"
+#include "script/language/text/encoding.h"
+
+namespace orrery::lab {
+
+namespace {
+
+// "Part 3", "Part 3: a name": 3 and the name.
+struct Heading {
+  std::size_t number = 0;
+  std::string name;
+};
+
+std::optional<Heading> heading_in(std::string_view line, std::string_view mark) {
+  if (!line.starts_with(mark)) return std::nullopt;
+  const std::string_view rest = line.substr(mark.size());
+  Heading out;
+  const auto read = std::from_chars(rest.data(), rest.data() + rest.size(), out.number);
+  if (read.ec != std::errc{} || out.number == 0) return std::nullopt;
+  const std::string_view name = rest.substr(static_cast<std::size_t>(read.ptr - rest.data()));
+  if (name.starts_with(": ")) out.name = name.substr(2);
+  return out;
+}
+
+// "## Part 3: a name", in the page's own language: "## Teil 3: ein Name".
+std::optional<Heading> heading_in_page(std::string_view line) {
+  constexpr std::string_view kMark = "## ";
+  const std::size_t word = line.find(' ', kMark.size());
+  if (!line.starts_with(kMark) || word == std::string_view::npos) return std::nullopt;
+  return heading_in(line, line.substr(0, word + 1));
+}
+
+// Where each part begins, from the marks above the script's blocks.
+std::vector<Part> parts_of(const lang::Script& script) {
+  std::vector<Part> out(1);
+  std::size_t position = 0;
+  for (const lang::ScriptBlock& block : script.blocks) {
+    for (const std::string& comment : block.comments) {
+      const auto heading = heading_in(comment, "# Part ");
+      if (heading && heading->number == out.size() + 1) out.emplace_back().first = position;
+    }
+    position += block.commands.size();
+  }
+  return out;
+}
+
+bool asks(const lang::CommandBody& body) {
+  return holds_alternative<lang::Ask>(body) || is_command(body, {"blame", "sweep"});
+}
+
+void add_to_task(const lang::CommandBody& body, Part& part) {
+  const lang::Arguments* limit = lang::arguments_of(body, "limit");
+  if (limit != nullptr) {
+    part.limits.push_back({.what = limit->text("NAME"), .most = limit->count("COUNT", 0)});
+  }
+  part.asks = part.asks || asks(body);
+}
+
+// Its task and its goals are among the commands up to `behind`.
+void find_turn(Part& part, std::size_t behind, const std::vector<const lang::Command*>& commands) {
+  const bool has_world =
+      part.first < behind && holds_alternative<lang::Cluster>(commands[part.first]->body);
+  part.turn = part.first + (has_world ? 1 : 0);
+  part.end = behind;
+  part.behind = behind;
+  bool has_task = false;
+  for (std::size_t at = part.first; at < behind; ++at) {
+    const lang::CommandBody& body = commands[at]->body;
+    if (has_task && at == part.turn && (asks(body) || is_command(body, {"limit"}))) {
+      part.turn = at + 1;
+      add_to_task(body, part);
+    }
+    // Where nothing is to be done, it is over when the world has shown the answer.
+    const bool is_shown = !has_task && lang::arguments_of(body, "reveal") != nullptr;
+    const bool is_task = lang::arguments_of(body, "task") != nullptr;
+    if (is_task || is_shown) part.turn = at + 1;
+    has_task = has_task || is_task;
+    if (const lang::Arguments* goal = lang::arguments_of(body, "goal")) {
+      part.goals.push_back(goal->expression("CONDITION"));
+      part.end = at + 1;
+    }
+    const lang::Arguments* aim = lang::arguments_of(body, "aim");
+    if (aim != nullptr) part.goals.push_back(aim->expression("CONDITION"));
+  }
+  part.has_way = std::any_of(
+      commands.begin() + static_cast<std::ptrdiff_t>(part.turn),
+      commands.begin() + static_cast<std::ptrdiff_t>(behind),
+      [](const lang::Command* one) { return lang::arguments_of(one->body, "aim") == nullptr; });
+}
+
+// Emphasis has no place in plain text; what stands between ` is to be typed as it is.
+std::string without_emphasis(std::string_view line) {
+  std::string out;
+  bool is_code = false;
+  for (const char one : line) {
+    is_code = is_code != (one == '`');
+    if (one != '*' || is_code) out += one;
+  }
+  return out;
+}
+
+// One more line of the page. An empty one ends the paragraph.
+void add_words(std::string_view line, std::vector<std::string>& paragraphs) {
+  if (paragraphs.empty() || (line.empty() && !paragraphs.back().empty())) paragraphs.emplace_back();
+  std::string& last = paragraphs.back();
+  if (!last.empty()) last += ' ';
+  last += without_emphasis(line);
+}
+
+// Gives the parts their names and what is said of them, and says what the lab is called.
+std::string read_page(const std::string& folder, const Variation& variation,
+                      std::vector<Part>& parts) {
+  const auto bytes = host::read_file(folder + "lab.md");
+  std::string title;
+  if (!bytes) return title;
+  Part* part = nullptr;  // whose words these are
+  for (const lang::SourceLine& line :
+       lang::lines_of("", varied(lang::utf8_text(*bytes), variation))) {
+    if (title.empty() && line.text.starts_with("# ")) title = line.text.substr(2);
+    if (!line.text.starts_with("## ")) {
+      if (part != nullptr) add_words(line.text, part->told);
+      continue;
+    }
+    const auto heading = heading_in_page(line.text);
+    part = heading && heading->number <= parts.size() ? &parts[heading->number - 1] : nullptr;
+    if (part != nullptr) part->name = heading->name;
+  }
+  for (Part& one : parts) std::erase(one.told, "");
+  return title;
+}
+
+// "It's over. See for yourself:" is followed by what `orrery play` prints there, and means nothing without it.
+std::string_view without_announcement(std::string_view words) {
+  if (!words.ends_with(':')) return words;
+  const std::size_t end = words.rfind(". ");
+  return end == std::string_view::npos ? "" : words.substr(0, end + 1);
+}
+
+}  // namespace
+
+Result<Course> Course::open(std::string_view what, std::string_view student) {
+  const auto file = find_script(what);
+  if (!file) return fail(file.error());
+  const Variation variation = variation_for(*file, student);
+  auto play = Play::open(*file, variation);
+  if (!play) return fail(play.error());
+  std::vector<Part> parts = parts_of(play->script());
+  const auto commands = commands_of(play->script());
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    find_turn(parts[i], i + 1 < parts.size() ? parts[i + 1].first : commands.size(), commands);
+    auto trials = trials_of(host::folder_of(*file), i);
+    if (!trials) return fail(trials.error());
+    parts[i].trials = std::move(*trials);
+  }
+  std::string title = read_page(host::folder_of(*file), variation, parts);
+  if (title.empty()) title = *file;
+  Course out(std::move(*play), std::move(title), std::move(parts));
+  out.variation_ = variation;
+  out.file_ = *file;
+  out.worlds_ = student_in(*file).value_or(std::string(student));
+  return out;
+}
+
+Result<void> Course::begin(std::size_t part, const ShowScene& show) {
+  const auto there = approach(part);
+  if (!there) return there;
+  return show_all(show);
+}
+
+Result<void> Course::show_all(const ShowScene& show) {
+  while (true) {
+    const auto scene = next_scene();
+    if (!scene) return fail(scene.error());
+    if (!*scene) return {};
+    show(**scene);
+  }
+}
+
+Result<void> Course::approach(std::size_t part) {
+  check(part < parts_.size(), "the lab has the part");
+  const Play& farthest = way_ ? *way_ : stage_;
+  // One that stopped at an error begins anew, and says it again.
+  Play stage = part > part_ && !farthest.done() ? farthest : script_;
+  while (stage.position() < parts_[part].first && !stage.done()) {
+    const LabScene scene = stage.next();
+    if (scene.outcome.error) return fail(*scene.outcome.error);
+  }
+  stage_ = std::move(stage);
+  way_.reset();
+  part_ = part;
+  hand_over(stage_);
+  return {};
+}
+
+bool Course::has_next_scene() const {
+  const Play& shown = way_ ? *way_ : stage_;
+  return !shown.done() && shown.position() < (way_ ? way_end_ : parts_[part_].turn);
+}
+
+void Course::begin_way(std::size_t until) {
+  way_ = stage_;
+  way_end_ = until;
+}
+
+Result<std::optional<LabScene>> Course::next_scene() {
+  if (!has_next_scene()) return std::optional<LabScene>();
+  Play& shown = way_ ? *way_ : stage_;
+  LabScene scene = shown.next();
+  if (scene.outcome.error) return fail(*scene.outcome.error);
+  hand_over(shown);
+  return std::optional(std::move(scene));
+}
+
+void Course::hand_over(const Play& play) {
+  student_ = play.session();
+  student_.let_guide();
+}
+
+void Course::set_look_up(lang::Interpreter::LookUp look_up, void* whose) {
+  script_.session().interpreter().set_look_up(look_up, whose);
+  stage_.session().interpreter().set_look_up(look_up, whose);
+  student_.interpreter().set_look_up(look_up, whose);
+}
+
+lang::Outcome Course::again() {
+  const sim::Timeline& there = stage_.session().interpreter().timeline();
+  const std::string branch = there.branches()[there.branch()].name;
+  lang::Outcome outcome;
+  for (const std::string& line : {"switch " + branch, text("jump {}", there.position())}) {
+    const auto command = lang::parse_command_text("", line);
+    check(command.has_value(), "a branch has a name that can be said");
+    outcome = student_.execute(*command, line);
+    if (outcome.error) break;
+  }
+  if (!outcome.error && student_.interpreter().world().digest() == there.world().digest()) {
+    return outcome;
+  }
+  // Another world was begun meanwhile.
+  hand_over(stage_);
+  return {};
+}
+
+Result<void> Course::show_way(const ShowScene& show) {
+  begin_way(parts_[part_].end);
+  return show_all(show);
+}
+
+void Course::answer(const std::string& words) {
+  for (HostSession* one : {&(way_ ? *way_ : stage_).session(), &student_}) {
+    (void)one->interpreter().answer(words);
+  }
+}
+
+std::vector<std::string> Course::closing_words() const {
+  const auto commands = commands_of(script_.script());
+  lang::Interpreter run = student_.interpreter();
+  std::vector<std::string> out;
+  for (std::size_t at = parts_[part_].end; at < parts_[part_].behind; ++at) {
+    const auto* said = get_if<lang::Say>(&commands[at]->body);
+    if (said == nullptr) continue;
+    // What asks for a number that this run doesn't have isn't about it.
+    const auto words = run.filled(without_announcement(said->words));
+    if (words && !words->empty()) out.push_back(*words);
+  }
+  return out;
+}
+
+std::vector<std::string> Course::over_limits() const {
+  const std::size_t from = stage_.session().interpreter().timeline().position();
+  std::vector<std::string> out;
+  for (const Limit& limit : parts_[part_].limits) {
+    std::string over = over_limit(limit, student_.interpreter().timeline(), from);
+    if (!over.empty()) out.push_back(std::move(over));
+  }
+  return out;
+}
+
+const Result<std::vector<TrialResult>>& Course::verdicts() {
+  const auto& claims = student_.interpreter().claims();
+  std::string words = text("{}", part_);
+  for (const lang::WatchedClaim& one : claims) words += " " + lang::to_text(one.claim);
+  if (std::exchange(tried_, words) != words) verdicts_ = try_claims(parts_[part_].trials, claims);
+  return verdicts_;
+}
+
+std::vector<lang::Expression> Course::conditions() {
+  std::vector<lang::Expression> out;
+  for (const lang::Expression& written : parts_[part_].goals) {
+    const auto goal = student_.interpreter().as_begun(written);
+    for (lang::Expression& one : conditions_in(goal.value_or(written)))
+      out.push_back(std::move(one));
+  }
+  return out;
+}
+
+bool Course::holds(const lang::Expression& condition) {
+  return lang::holds(condition, student_.interpreter().terms(condition)).value_or(false);
+}
+
+std::string Course::left_undone() {
+  if (is_reached()) return {};
+  const Part& part = parts_[part_];
+  if (!part.trials.empty()) return verdicts() ? score_of(*verdicts()) : verdicts().error().detail;
+  std::string missing;
+  for (const lang::Expression& one : conditions()) {
+    if (!holds(one)) missing += (missing.empty() ? "" : " and ") + wish_of(one);
+  }
+  if (!missing.empty()) return text("Left undone: {}.", missing);
+  return part.asks ? "Left undone: the question has no answer." : "";
+}
+
+// What held there was the script's doing, as long as the student does nothing else in its place.
+bool Course::stands_before_turn() const {
+  const lang::Interpreter& stage = stage_.session().interpreter();
+  const lang::Interpreter& run = student_.interpreter();
+  return run.timelines() == stage.timelines() &&
+         run.timeline().branch() == stage.timeline().branch() &&
+         run.timeline().position() < stage.timeline().position();
+}
+
+bool Course::is_reached() {
+  lang::Interpreter& run = student_.interpreter();
+  if (!parts_[part_].trials.empty()) {
+    return verdicts() && std::ranges::all_of(*verdicts(), &TrialResult::is_just);
+  }
+  const Part& part = parts_[part_];
+  if (part.goals.empty() && !part.asks) return false;
+  if (!part.asks && stands_before_turn()) return false;
+  if (part.asks && (!run.asked() || !run.asked()->answer)) return false;
+  return std::ranges::all_of(part.goals, [&](const lang::Expression& written) {
+    const auto goal = run.as_begun(written);
+    return goal && holds(*goal);
+  });
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,231 @@
+#include "course/lab_record.h"
+
+#include <utility>
+
+#include "base/assert.h"
+#include "base/digest.h"
+#include "base/version_string.h"
+#include "base/text.h"
+#include "script/console/interpreter.h"
+#include "script/console/runs/saved_run.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "course/lab_catalog.h"
+#include "course/lab_record_format.h"
+#include "script/language/parser.h"
+
+namespace orrery::lab {
+
+namespace {
+
+constexpr std::size_t kMostAttempts = 16;
+
+// Of the earlier ones goes who has done least: not one that has reached what the task asks for, while there are others.
+void forget_one(std::vector<Attempt>& attempts) {
+  const auto worth = [](const Attempt& one) {
+    return std::pair(one.is_reached, one.commands.size());
+  };
+  attempts.erase(std::ranges::min_element(attempts.begin(), attempts.end() - 1, {}, worth));
+}
+
+// Nothing is written over that could not be read. Gives its new place.
+Result<std::string> put_aside(const std::string& file) {
+  const auto bytes = host::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  std::string aside = file + ".damaged";
+  for (int i = 2; host::file_exists(aside); ++i) aside = text("{}.damaged-{}", file, i);
+  const auto kept = host::write_file(aside, *bytes);
+  return kept ? Result<std::string>(aside) : fail(kept.error());
+}
+
+std::string lines_digest(const std::vector<lang::Command>& commands) {
+  std::string lines;
+  for (const lang::Command& one : commands) lines += lang::to_text(one.body) + "\n";
+  return text("{:08x}", lang::low_digest(digest_bytes(lines)));
+}
+
+}  // namespace
+
+bool Attempt::has_its_lines() const {
+  return end.ends_with(" " + lines_digest(commands));
+}
+
+std::string end_of(const sim::Timeline& run) {
+  return text("{} {:08x}", run.position(), lang::low_digest(run.world().digest()));
+}
+
+std::string answer_line(const lang::Ask& ask, std::string_view answer) {
+  const std::uint32_t choice = ask.sought.empty() ? lang::choice_of(ask, answer) : 0;
+  const std::string words =
+      choice == 0 ? std::string(answer) : text("{}) {}", choice, ask.choices[choice - 1]);
+  return "answer " + words;
+}
+
+Result<LabRecord> LabRecord::open(std::string file, std::string lab) {
+  if (!host::file_exists(file)) return LabRecord(std::move(file), std::move(lab));
+  const auto bytes = host::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  return read(std::move(file), *bytes, std::move(lab));
+}
+
+Result<LabRecord> LabRecord::read(std::string file, std::string_view bytes, std::string lab) {
+  LabRecord out(std::move(file), std::move(lab));
+  auto read = read_record(out.file_, bytes);
+  if (!read) return fail(read.error());
+  out.student_ = std::move(read->student);
+  out.others_ = std::move(read->labs);
+  // A script of the first format doesn't say which lab's it is.
+  for (const std::string& name : {out.lab_, std::string()}) {
+    if (!out.parts_.empty()) break;
+    auto own = out.others_.extract(name);
+    if (!own.empty()) out.parts_ = std::move(own.mapped());
+  }
+  return out;
+}
+
+Result<LabRecord> LabRecord::open_own(std::string file, std::string lab, std::string& told) {
+  auto out = open(file, lab);
+  if (out || out.error().code != Errc::Syntax) return out;
+  const auto aside = put_aside(file);
+  if (!aside) return fail(aside.error());
+  told = text("{}\nIt is kept as {}, and a new record begins.\n", out.error().detail, *aside);
+  LabRecord fresh(std::move(file), std::move(lab));
+  fresh.is_changed_ = true;
+  return fresh;
+}
+
+Result<LabRecord> LabRecord::open_usual(const std::string& lab, std::string& told) {
+  const std::string file = usual_record();
+  auto out = open_own(file, lab, told);
+  const std::string old_file = text("{}/orrery/labs/{}.crank", host::data_home(), lab);
+  if (!out || file.empty() || !out->parts_.empty() || !host::file_exists(old_file)) return out;
+  auto old = open(old_file);
+  if (old) out->parts_ = std::move(old->parts_);
+  return out;
+}
+
+void LabRecord::begin(std::size_t part, std::string worlds) {
+  part_ = part;
+  worlds_ = std::move(worlds);
+  is_fresh_ = true;
+}
+
+void LabRecord::add(std::string line) {
+  auto command = lang::parse_command_text("", line);
+  check(command.has_value(), "a command's line can be read again");
+  PartRecord& record = parts_[part_];
+  if (std::exchange(is_fresh_, false)) {
+    record.attempts.push_back({.worlds = worlds_, .release = std::string(release())});
+    if (record.attempts.size() > kMostAttempts) forget_one(record.attempts);
+    ++record.tried;
+  }
+  const lang::Arguments* show = lang::arguments_of(command->body, "show");
+  if (show != nullptr && show->has("me")) ++record.hints;
+  record.attempts.back().commands.push_back(std::move(*command));
+  is_changed_ = true;
+}
+
+void LabRecord::reach() {
+  PartRecord& record = parts_[part_];
+  if (is_fresh_ || record.attempts.empty()) return;
+  Attempt& now = record.attempts.back();
+  is_changed_ = is_changed_ || !now.is_reached;
+  now.is_reached = true;
+}
+
+void LabRecord::note_end(const std::string& end) {
+  const auto now = parts_.find(part_);
+  const bool has_lines = !is_fresh_ && now != parts_.end() && !now->second.attempts.empty();
+  if (!has_lines) return;
+  Attempt& last = now->second.attempts.back();
+  last.end = end.empty() ? "" : text("{} {}", end, lines_digest(last.commands));
+}
+
+Result<void> LabRecord::save() const {
+  if (!is_changed_) return {};
+  const std::string folder = host::folder_of(file_);
+  if (!folder.empty()) {
+    const auto made = host::make_folder(folder);
+    if (!made) return made;
+  }
+  if (!file_.ends_with(".json")) return host::write_file(file_, to_script(lab_, student_, parts_));
+  // What the file has of other labs stays: another terminal may have written it meanwhile.
+  const auto bytes = host::file_exists(file_) ? host::read_file(file_) : Result<std::string>("{}");
+  if (!bytes) return fail(bytes.error());
+  auto all = read_record(file_, *bytes);
+  if (!all) {
+    if (const auto aside = put_aside(file_); !aside) return fail(aside.error());
+    all = RecordText();
+  }
+  if (!student_.empty()) all->student = student_;
+  all->labs[lab_] = parts_;
+  return host::write_file(file_, to_json(*all));
+}
+
+std::string LabRecord::what_instead() const {
+  if (!parts_.empty() || others_.empty()) return {};
+  std::string names;
+  for (const auto& [name, _] : others_) names += (names.empty() ? "" : ", ") + name;
+  return text("Nothing in it is of the lab {}: it is a record of {}.", lab_, names);
+}
+
+void LabRecord::take_unknown(const std::vector<std::string>& known) {
+  for (const auto& [name, parts] : others_) {
+    if (std::ranges::find(known, name) != known.end()) continue;
+    for (const auto& [number, part] : parts) parts_.try_emplace(number, part);
+  }
+}
+
+std::string LabRecord::worlds() const {
+  for (const auto& [_, part] : parts_) {
+    for (const Attempt& one : part.attempts) {
+      if (one.worlds) return *one.worlds;
+    }
+  }
+  return student_;
+}
+
+void LabRecord::join(const LabRecord& other) {
+  if (student_.empty()) student_ = other.student_;
+  for (const auto& [number, theirs] : other.parts_) {
+    PartRecord& own = parts_[number];
+    own.tried = std::max(own.tried, theirs.tried);
+    own.hints = std::max(own.hints, theirs.hints);
+    for (const Attempt& one : theirs.attempts) {
+      if (std::ranges::find(own.attempts, one) != own.attempts.end()) continue;
+      own.attempts.insert(own.attempts.begin(), one);
+    }
+  }
+}
+
+PartRecord LabRecord::part(std::size_t part) const {
+  const auto found = parts_.find(part);
+  return found == parts_.end() ? PartRecord() : found->second;
+}
+
+Attempt LabRecord::attempt(std::size_t part, std::size_t number) const {
+  const std::vector<Attempt> all = this->part(part).attempts;
+  if (number == 0) number = all.size();
+  return number == 0 || number > all.size() ? Attempt() : all[number - 1];
+}
+
+Result<LabRecord> record_of(const Lab& lab, const std::string& file) {
+  const auto bytes = host::read_file(file);
+  return bytes ? record_of(lab, file, *bytes) : fail(bytes.error());
+}
+
+Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string_view bytes) {
+  auto out = LabRecord::read(file, bytes, lab.record_name());
+  if (!out) return out;
+  std::vector<std::string> known;
+  for (const Lab& one : all_labs()) known.push_back(one.name);
+  out->take_unknown(known);
+  return out;
+}
+
+std::string usual_record() {
+  const std::string home = host::data_home();
+  return home.empty() ? "" : text("{}/orrery/course.json", home);
+}
+
+}  // namespace orrery::lab

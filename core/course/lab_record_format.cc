@@ -1,0 +1,269 @@
+#include "course/lab_record_format.h"
+
+#include <charconv>
+#include <optional>
+#include <utility>
+
+#include "base/json.h"
+#include "base/json_string.h"
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "course/command_tokens.h"
+#include "script/language/script.h"
+#include "script/language/text/encoding.h"
+
+namespace orrery::lab {
+
+namespace {
+
+constexpr std::string_view kPart = "# Part ";
+constexpr std::string_view kLab = "# Lab:";
+constexpr std::string_view kStudent = "# Student:";
+constexpr std::string_view kWorlds = "# Worlds:";
+constexpr std::string_view kRelease = "# Release:";
+constexpr std::string_view kEnd = "# End:";
+constexpr std::string_view kBefore = " before ";
+
+// Of the first format there is no number.
+constexpr std::uint64_t kFormat = 2;
+const std::string kFormatName = "format";
+
+// Lines that belong to a command end at an empty one.
+std::string command_lines(const std::vector<lang::Command>& commands) {
+  std::string out;
+  for (const lang::Command& command : commands) {
+    const std::string line = lang::to_text(command.body);
+    out += line + (line.find('\n') == std::string::npos ? "\n" : "\n\n");
+  }
+  return out;
+}
+
+std::optional<std::size_t> count_from_one(std::string_view digits) {
+  const auto out = whole_number<std::size_t>(digits);
+  return out == 0U ? std::nullopt : out;
+}
+
+// "first-watch 2 lines before 1"
+struct RecordFact {
+  std::string lab;
+  std::size_t part = 0;  // from 0
+  std::string_view what;
+  std::size_t before = 0;  // an earlier attempt, from 1; 0 = the latest
+};
+
+std::optional<RecordFact> record_fact(std::string_view name) {
+  RecordFact out;
+  const std::size_t before = name.rfind(kBefore);
+  const auto number = before == std::string_view::npos
+                          ? std::nullopt
+                          : count_from_one(name.substr(before + kBefore.size()));
+  if (number) {
+    out.before = *number;
+    name = name.substr(0, before);
+  }
+  const std::size_t what = name.rfind(' ');
+  const std::size_t part =
+      what == std::string_view::npos || what == 0 ? what : name.rfind(' ', what - 1);
+  if (part == std::string_view::npos) return std::nullopt;
+  out.what = name.substr(what + 1);
+  const auto named = count_from_one(name.substr(part + 1, what - part - 1));
+  const bool is_known =
+      is_one_of(out.what, {"end", "lines", "tried", "hints", "reached", "worlds", "release"});
+  if (!named || !is_known) return std::nullopt;
+  out.part = *named - 1;
+  out.lab = name.substr(0, part);
+  return out;
+}
+
+// Without what editors and web pages put around and between words: blanks, some of which don't break.
+std::string plain_fact(std::string_view words) {
+  constexpr std::string_view kHard = "\u00a0";
+  std::string out;
+  while (!words.empty()) {
+    const bool is_hard = words.starts_with(kHard);
+    out += is_hard ? ' ' : words.front();
+    words.remove_prefix(is_hard ? kHard.size() : 1);
+  }
+  return std::string(trimmed(out));
+}
+
+// "57 1f3a9c02 7be4d015"; whatever else stands there says nothing.
+std::string end_in(std::string_view words) {
+  const std::string out = plain_fact(words);
+  const bool is_one = !out.empty() && out.find(' ') != std::string::npos &&
+                      out.find_first_not_of("0123456789abcdef ") == std::string::npos;
+  return is_one ? out : "";
+}
+
+Result<std::vector<lang::Command>> commands_in(const std::string& place, const std::string& lines) {
+  auto script = lang::read_script(place, lines);
+  if (!script) return fail(script.error());
+  std::vector<lang::Command> out;
+  for (lang::ScriptBlock& block : script->blocks) {
+    for (lang::Command& command : block.commands) out.push_back(std::move(command));
+  }
+  return out;
+}
+
+// An attempt's own facts. Errors: lines that can't be read.
+Result<void> take_fact(const RecordFact& fact, const Json& object, const std::string& name,
+                       const std::string& file, Attempt& out) {
+  if (fact.what == "reached") out.is_reached = json_count(object, name) != 0;
+  if (fact.what == "worlds") out.worlds = plain_fact(json_words(object, name));
+  if (fact.what == "release") out.release = plain_fact(json_words(object, name));
+  if (fact.what == "end") out.end = end_in(json_words(object, name));
+  if (fact.what != "lines") return {};
+  auto commands = commands_in(text("{}: {}", file, name), json_words(object, name));
+  if (!commands) return fail(commands.error());
+  out.commands = std::move(*commands);
+  return {};
+}
+
+Result<RecordText> read_json(const std::string& file, std::string_view words) {
+  const Json object = parse_json(valid_utf8(words));
+  if (!object.is_object()) {
+    return fail(Errc::Syntax, text("{}: this is no record: expected an object of JSON", file));
+  }
+  RecordText out;
+  std::map<std::pair<std::string, std::size_t>, std::map<std::size_t, Attempt>> attempts;
+  for (const auto& [name, value] : object.items()) {
+    if (name == "student") {
+      out.student = plain_fact(json_words(object, name));
+      continue;
+    }
+    if (name == kFormatName && json_count(object, name) > kFormat) {
+      return fail(Errc::Syntax, text("{}: a newer Orrery has written this record (format {}); this "
+                                     "one reads up to format {}",
+                                     file, json_count(object, name), kFormat));
+    }
+    const auto fact = record_fact(name);
+    if (!fact) {
+      out.more[name] = json_text(value);
+      continue;
+    }
+    PartRecord& part = out.labs[fact->lab][fact->part];
+    if (fact->what == "tried") part.tried = static_cast<std::uint32_t>(json_count(object, name));
+    if (fact->what == "hints") part.hints = static_cast<std::uint32_t>(json_count(object, name));
+    const auto taken =
+        take_fact(*fact, object, name, file, attempts[{fact->lab, fact->part}][fact->before]);
+    if (!taken) return fail(taken.error());
+  }
+  for (auto& [part, all] : attempts) {
+    std::vector<Attempt>& to = out.labs[part.first][part.second].attempts;
+    // The latest has no number.
+    auto latest = all.extract(0);
+    for (auto& [_, one] : all) to.push_back(std::move(one));
+    if (!latest.empty()) to.push_back(std::move(latest.mapped()));
+    std::erase_if(to, [](const Attempt& one) { return one.commands.empty(); });
+  }
+  return out;
+}
+
+// The lines of a script, and what its comments say of them.
+class ScriptReader {
+ public:
+  Result<RecordText> read(const std::string& file, std::string_view words) {
+    auto script = lang::read_script(file, words);
+    if (!script) return fail(script.error());
+    for (lang::ScriptBlock& block : script->blocks) {
+      for (const std::string& comment : block.comments) hear(comment);
+      if (part_ == 0) return fail(Errc::Syntax, text("{}: parts are counted from 1", file));
+      Attempt& now = attempt();
+      for (lang::Command& command : block.commands) now.commands.push_back(std::move(command));
+    }
+    for (auto& [_, part] : parts_) {
+      part.tried = static_cast<std::uint32_t>(part.attempts.size());
+    }
+    return RecordText{.student = student_, .labs = {{lab_, std::move(parts_)}}};
+  }
+
+ private:
+  void hear(const std::string& line) {
+    const std::string comment = plain_fact(line);
+    const auto fact = [&](std::string_view name) -> std::optional<std::string> {
+      if (!comment.starts_with(name)) return std::nullopt;
+      return plain_fact(comment.substr(name.size()));
+    };
+    if (const auto lab = fact(kLab)) lab_ = *lab;
+    if (const auto student = fact(kStudent)) student_ = *student;
+    if (comment.starts_with(kPart)) {
+      std::from_chars(comment.data() + kPart.size(), comment.data() + comment.size(), part_);
+    }
+    const auto worlds = fact(kWorlds);
+    if (worlds && part_ > 0) parts_[part_ - 1].attempts.push_back({.worlds = *worlds});
+    if (const auto release = fact(kRelease)) attempt().release = *release;
+    if (const auto end = fact(kEnd)) attempt().end = end_in(*end);
+  }
+
+  Attempt& attempt() {
+    std::vector<Attempt>& all = parts_[part_ == 0 ? 0 : part_ - 1].attempts;
+    if (all.empty()) all.emplace_back();
+    return all.back();
+  }
+
+  std::string lab_;
+  std::string student_;
+  PartRecords parts_;
+  std::size_t part_ = 1;
+};
+
+// A comment is one line.
+std::string on_one_line(std::string words) {
+  for (char& c : words) c = c == '\n' || c == '\r' ? ' ' : c;
+  return words;
+}
+
+}  // namespace
+
+Result<RecordText> read_record(const std::string& file, std::string_view bytes) {
+  const std::string words = lang::utf8_text(bytes);
+  const bool is_json = file.ends_with(".json") || trimmed(words).starts_with('{');
+  return is_json ? read_json(file, words) : ScriptReader().read(file, words);
+}
+
+std::string to_script(const std::string& lab, const std::string& student,
+                      const PartRecords& parts) {
+  std::string out = "# What was done in a lab, part by part: `orrery grade` looks at it.\n";
+  if (!lab.empty()) out += text("{} {}\n", kLab, lab);
+  if (!student.empty()) out += text("{} {}\n", kStudent, on_one_line(student));
+  for (const auto& [part, record] : parts) {
+    for (const Attempt& one : record.attempts) {
+      out += text("\n{}{}\n", kPart, part + 1);
+      if (one.worlds) out += text("{} {}\n", kWorlds, on_one_line(*one.worlds));
+      if (!one.release.empty()) out += text("{} {}\n", kRelease, one.release);
+      if (!one.end.empty()) out += text("{} {}\n", kEnd, one.end);
+      out += command_lines(one.commands);
+    }
+  }
+  return out;
+}
+
+std::string to_json(const RecordText& record) {
+  std::map<std::string, std::string> all = record.more;
+  all[kFormatName] = std::to_string(kFormat);
+  if (!record.student.empty()) all["student"] = json_string(record.student);
+  for (const auto& [lab, parts] : record.labs) {
+    for (const auto& [number, part] : parts) {
+      const std::string name = text("{} {} ", lab, number + 1);
+      all[name + "tried"] = std::to_string(part.tried);
+      all[name + "hints"] = std::to_string(part.hints);
+      for (std::size_t i = 0; i < part.attempts.size(); ++i) {
+        const Attempt& one = part.attempts[i];
+        const bool is_latest = i + 1 == part.attempts.size();
+        const std::string which = is_latest ? "" : text("{}{}", kBefore, i + 1);
+        all[name + "lines" + which] = json_string(command_lines(one.commands));
+        all[name + "reached" + which] = one.is_reached ? "1" : "0";
+        if (one.worlds) all[name + "worlds" + which] = json_string(*one.worlds);
+        if (!one.release.empty()) all[name + "release" + which] = json_string(one.release);
+        if (!one.end.empty()) all[name + "end" + which] = json_string(one.end);
+      }
+    }
+  }
+  std::string out;
+  for (const auto& [name, value] : all) {
+    out += text("{}  {}: {}", out.empty() ? "{\n" : ",\n", json_string(name), value);
+  }
+  return out + "\n}\n";
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,51 @@
+#include "course/raft_grader/determinism_check.h"
+
+#include <utility>
+#include <vector>
+
+#include "tools/node_runner/node_process_pool.h"
+
+namespace orrery::lab::ladder {
+
+namespace {
+
+// Behind these steps the member's program has answered.
+std::vector<std::size_t> answers_of(const sim::Timeline& run, std::uint32_t no, std::size_t end) {
+  std::vector<std::size_t> out;
+  for (std::size_t at = 1; at <= end; ++at) {
+    const auto* reply = get_if<sim::Reply>(&run.action_before(at));
+    if (reply != nullptr && reply->member == no) out.push_back(at);
+  }
+  return out;
+}
+
+// What is wrong with the answer to the event that this one answered; a company that doesn't know the world tells the
+// program all that was before.
+std::string trouble_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
+                       const orrery::programs::Company& company) {
+  const auto reply = company.programs().ask(run.world_at(step - 1), no);
+  return reply ? reply->trouble : reply.error().detail;
+}
+
+}  // namespace
+
+Said say_again(sim::Timeline run, std::size_t end) {
+  constexpr int kProcesses = 3;  // each with another seed for its hashes, as languages have it
+  Said out;
+  for (std::uint32_t no = 1; no <= run.world().member_count(); ++no) {
+    const std::vector<std::size_t> answers = answers_of(run, no, end);
+    if (answers.size() < 2) continue;
+    for (int i = 0; i < kProcesses && out.in_new_process.empty(); ++i) {
+      const orrery::programs::Company fresh;
+      out.step = answers.back();
+      out.in_new_process = trouble_at(run, answers.back(), no, fresh);
+      if (!out.in_new_process.empty()) return out;
+      // It has run to the end, and is to forget that.
+      out.behind_a_start = trouble_at(run, answers[answers.size() / 2], no, fresh);
+      if (!out.behind_a_start.empty()) return out;
+    }
+  }
+  return out;
+}
+
+}  // namespace orrery::lab::ladder

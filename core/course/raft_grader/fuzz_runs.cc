@@ -1,0 +1,194 @@
+#include "course/raft_grader/fuzz_runs.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "base/seeded_random.h"
+#include "base/text.h"
+#include "course/raft_grader/shrink.h"
+#include "sim/look_up.h"
+
+namespace orrery::lab::ladder {
+
+namespace {
+
+constexpr std::uint64_t kPut = 4;  // of ten requests the first four are reads, the next four puts
+
+bool leads(const sim::World& world, std::uint32_t no) {
+  return world.member(no).up() && world.member(no).running().raft.is_leader();
+}
+
+bool has_answered(const sim::World& world) {
+  const auto is_done = [](const auto& one) {
+    return one.second.answer && !one.second.answer->error;
+  };
+  return std::ranges::any_of(world.clients(), [&](const auto& client) {
+    return std::ranges::any_of(client.second->calls(), is_done);
+  });
+}
+
+class Schedule {
+ public:
+  Schedule(const HuntPlan& aim, Drill& drill, std::uint64_t seed)
+      : aim_(aim), drill_(drill), seed_(seed) {}
+
+  void play() {
+    while (drill_.answers() < aim_.answers && !drill_.found()) {
+      start_again(false);
+      ask();
+      if (chance(aim_.cuts, 1000)) cut_or_mend();
+      const auto next = world().next();
+      if (!next && down_.empty()) return;
+      if (next) take(*next);
+      if (!next) start_again(true);
+    }
+  }
+
+ private:
+  const sim::World& world() const { return drill_.world(); }
+
+  std::uint64_t pick(std::uint64_t bound) {
+    return below(draw(seed_, Purpose::Schedule, 0, draws_++), bound);
+  }
+  bool chance(std::uint64_t of, std::uint64_t all = 100) { return of > 0 && pick(all) < of; }
+
+  void take(const sim::Action& next) {
+    if (const auto* letter = get_if<sim::Deliver>(&next)) {
+      if (letter->message.from.kind == server::Address::Kind::Member &&
+          letter->message.to.kind == server::Address::Kind::Member && disturbs(letter->message)) {
+        return;
+      }
+    }
+    const auto* lane = get_if<sim::RunLane>(&next);
+    const bool is_timer = lane != nullptr && lane->lane.kind == server::LaneKind::Timer;
+    if (is_timer && !leads(world(), lane->member) && chance(aim_.meeting_timers)) {
+      wake_others(lane->member);
+    }
+    if (!drill_.perform(next)) return;
+    if (lane != nullptr) return cut_power(lane->member);
+    const auto* letter = get_if<sim::Deliver>(&next);
+    if (letter != nullptr && letter->message.to.kind == server::Address::Kind::Member) {
+      cut_power(letter->message.to.no);
+    }
+  }
+
+  // Each message once. True = it isn't delivered now.
+  bool disturbs(const sim::MessageId& message) {
+    std::uint64_t& known = judged_[{message.from, message.to, message.channel}];
+    if (message.number <= known) return false;
+    known = message.number;
+    if (leads(world(), message.from.no)) {
+      return chance(aim_.lost_from_leader) && drill_.perform(sim::Drop{.message = message});
+    }
+    if (chance(aim_.doubled)) drill_.perform(sim::Duplicate{.message = message});
+    const std::int64_t wait = (pick(2) == 0 ? 30 : 200) * kMillisecond;
+    return chance(aim_.late) && drill_.perform(sim::Delay{.message = message, .by = Nanos(wait)});
+  }
+
+  // Whose timer runs would run out soon lets it do so now.
+  void wake_others(std::uint32_t first) {
+    for (const sim::EnabledAction& one : world().enabled()) {
+      const auto* lane = get_if<sim::RunLane>(&one.action);
+      const bool is_timer = lane != nullptr && lane->lane.kind == server::LaneKind::Timer;
+      if (!is_timer || lane->member == first || leads(world(), lane->member)) continue;
+      if (one.due > world().now() + 300 * kMillisecond || pick(4) == 0) continue;
+      if (!drill_.perform(one.action)) return;
+    }
+  }
+
+  // Of who is about to save something, or has just done so and told others.
+  void cut_power(std::uint32_t no) {
+    if (drill_.found() || !world().member(no).up() || !chance(aim_.power_cuts)) return;
+    if (!drill_.perform(sim::Crash{.member = no, .survivors = {}})) return;
+    down_[no] = pick(10) < 7 ? 0 : pick(60);
+  }
+
+  void start_again(bool at_once) {
+    for (auto at = down_.begin(); at != down_.end();) {
+      if (!at_once && at->second > 0) {
+        --at->second;
+        ++at;
+        continue;
+      }
+      drill_.perform(sim::Restart{.member = at->first});
+      at = down_.erase(at);
+    }
+  }
+
+  void cut_or_mend() {
+    const bool is_cut = !world().network().cuts().empty();
+    const std::uint64_t alone = pick(world().member_count()) + 1;
+    const std::uint64_t with = pick(world().member_count()) + 1;
+    for (std::uint32_t a = 1; a <= world().member_count(); ++a) {
+      for (std::uint32_t b = 1; b <= world().member_count(); ++b) {
+        const auto from = server::member_address(a);
+        const auto to = server::member_address(b);
+        const bool is_apart = (a == alone || a == with) != (b == alone || b == with);
+        if (is_cut && world().network().is_cut(from, to)) drill_.perform(sim::Mend{from, to});
+        if (!is_cut && is_apart) drill_.perform(sim::Cut{from, to});
+      }
+    }
+  }
+
+  void ask() {
+    for (std::uint32_t no = 1; no <= aim_.clients; ++no) {
+      const client::Client* client = sim::find_client(world(), no);
+      const bool waits = client != nullptr && !client->open_calls().empty();
+      if (waits || !chance(10)) continue;
+      drill_.ask(text("c{} {}", no, request()));
+      if (aim_.asks_twice && chance(50)) ask_again(no);
+    }
+  }
+
+  std::string request() {
+    const std::string key = pick(2) == 0 ? "a" : "b";
+    const std::uint64_t dice = pick(10);
+    const std::uint64_t kind = aim_.only_puts ? kPut : dice;
+    const std::uint64_t first = pick(world().member_count()) + 1;
+    std::string to = text("--endpoints=n{}", first);
+    for (std::uint64_t i = 1; i < world().member_count(); ++i) {
+      to += text(",n{}", (first + i - 1) % world().member_count() + 1);
+    }
+    if (kind < kPut) return text("get {} {}", key, to);
+    if (kind < kPut + 4) return text("put {} {} {}", key, ++values_, to);
+    if (kind < 9) return text("del {} {}", key, to);
+    return text("txn {3} if value(\"{0}\") = \"{1}\" then put {0} {2}", key, values_, values_ + 1,
+                to);
+  }
+
+  // The request stands in the network twice, as if its client had lost patience.
+  void ask_again(std::uint32_t client) {
+    for (const auto& [channel, state] : world().network().channels()) {
+      if (channel.from != server::client_address(client) || state.queue.empty()) continue;
+      drill_.perform(sim::Duplicate{
+          .message = {channel.from, channel.to, channel.channel, state.queue.back().number}});
+      return;
+    }
+  }
+
+  const HuntPlan& aim_;
+  Drill& drill_;
+  std::uint64_t seed_;
+  std::uint64_t draws_ = 0;
+  std::uint64_t values_ = 0;
+  std::map<sim::ChannelId, std::uint64_t> judged_;
+  std::map<std::uint32_t, std::uint64_t> down_;  // and for how many steps more
+};
+
+}  // namespace
+
+Hunted hunt_for(const HuntPlan& aim, const std::string& program, sim::Programs programs) {
+  Hunted out;
+  for (std::uint64_t seed = 1; seed <= aim.runs && !out.found; ++seed) {
+    Drill drill(config_for(program, aim.members, seed, aim.room), programs);
+    Schedule(aim, drill, seed).play();
+    out.says_something =
+        out.says_something || (aim.clients == 0 ? drill.has_led() : has_answered(drill.world()));
+    if (drill.found()) out.found = std::move(drill);
+  }
+  return out;
+}
+
+}  // namespace orrery::lab::ladder

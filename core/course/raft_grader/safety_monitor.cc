@@ -1,0 +1,149 @@
+#include "course/raft_grader/safety_monitor.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "base/strings/excerpt.h"
+
+namespace orrery::lab::ladder {
+
+namespace {
+
+bool is_saving(const server::ProgramState& program) {
+  const auto is_save = [](const server::ProgramDeed& deed) {
+    return deed.kind == server::ProgramDeed::Kind::Save;
+  };
+  return std::ranges::any_of(program.waiting, is_save);
+}
+
+// A leader that has called nothing of its own term certain yet.
+bool counts_old_terms(const raft::Raft& raft) {
+  const Index commit = raft.log().committed();
+  const auto term = raft.log().term(commit);
+  return raft.is_leader() && term && *term < raft.term();
+}
+
+// Whoever follows a leader that has another entry there should have given way.
+bool keeps_its_own(const sim::World& world, std::uint32_t no, Index index) {
+  const raft::Raft& raft = world.member(no).running().raft;
+  const std::uint32_t leader = world.number_of(raft.leader());
+  if (leader == 0 || !world.member(leader).up()) return false;
+  const Term theirs = world.member(leader).running().raft.log().term_or_zero(index);
+  return theirs > Term(0) && theirs != raft.log().term_or_zero(index);
+}
+
+}  // namespace
+
+Sight Witness::what_differs(const Entry& first, Term now) {
+  if (first.is_old) return Sight::OldTermEntry;
+  return now > Term(0) && first.term > now ? Sight::KeptEntry : Sight::OtherEntry;
+}
+
+std::optional<Sighting> Witness::look(const sim::World& world) {
+  ++step_;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (auto found = look_at(world, no)) return found;
+  }
+  return std::nullopt;
+}
+
+std::optional<Sighting> Witness::look_at(const sim::World& world, std::uint32_t no) {
+  const server::Member& member = world.member(no);
+  Seen& seen = members_[no];
+  if (member.status() == server::Status::Panicked) {
+    return Sighting{.what = Sight::Stopped, .why = member.panic_text() + ".", .step = step_};
+  }
+  if (!member.up()) return std::nullopt;
+  if (seen.life != member.restarts()) seen = {.life = member.restarts()};
+  note_vote(world, no);
+  note_kept(*member.program(), no);
+  auto found = lead(world, no);
+  return found ? found : apply(world, no);
+}
+
+void Witness::note_vote(const sim::World& world, std::uint32_t no) {
+  const raft::Raft& raft = world.member(no).running().raft;
+  const std::uint32_t whom = world.number_of(raft.state().vote);
+  if (whom == 0) return;
+  std::vector<Vote>& votes = votes_[{raft.term().value(), no}];
+  const std::string name = text("n{}", whom);
+  if (!votes.empty() && votes.back().whom == name) return;
+  votes.push_back({.whom = name, .step = step_, .life = members_[no].life});
+  members_[no].has_promised = true;
+}
+
+void Witness::note_kept(const server::ProgramState& program, std::uint32_t no) {
+  if (!members_[no].has_promised || is_saving(program)) return;
+  members_[no].has_promised = false;
+  for (auto& [whose, votes] : votes_) {
+    if (whose.second == no && votes.back().life == members_[no].life) votes.back().is_kept = true;
+  }
+}
+
+std::optional<Sighting> Witness::lead(const sim::World& world, std::uint32_t no) {
+  const raft::Raft& raft = world.member(no).running().raft;
+  if (!raft.is_leader()) return std::nullopt;
+  const std::uint32_t first = leaders_.try_emplace(raft.term().value(), no).first->second;
+  if (first == no) return std::nullopt;
+  return two_leaders(raft.term().value(), first, no);
+}
+
+Sighting Witness::two_leaders(std::uint64_t term, std::uint32_t first, std::uint32_t second) const {
+  Sighting out{.what = Sight::TwoLeaders,
+               .why = text("n{} and n{} both led term {}.", first, second, term),
+               .step = step_};
+  const auto votes_for = [&](std::uint32_t leader) {
+    return std::ranges::count_if(votes_, [&](const auto& one) {
+      const auto is_for = [&](const Vote& vote) { return vote.whom == text("n{}", leader); };
+      return one.first.first == term && std::ranges::any_of(one.second, is_for);
+    });
+  };
+  for (const std::uint32_t leader : {first, second}) {
+    if (votes_for(leader) != 1) continue;
+    out.why += text(" Of the votes for n{}, only its own was of that term.", leader);
+    return out;
+  }
+  for (const auto& [whose, votes] : votes_) {
+    if (whose.first != term || votes.size() < 2) continue;
+    const Vote& before = votes.front();
+    const Vote& after = votes[1];
+    const bool has_slept = before.life != after.life;
+    if (has_slept) out.what = before.is_kept ? Sight::VoteForgotten : Sight::VoteUnsaved;
+    out.why +=
+        text(" n{} had voted for {} at step {}{}, and for {} at step {}.", whose.second,
+             before.whom, before.step, has_slept ? ", lost power" : "", after.whom, after.step);
+    return out;
+  }
+  return out;
+}
+
+std::optional<Sighting> Witness::apply(const sim::World& world, std::uint32_t no) {
+  const server::Member& member = world.member(no);
+  const raft::Raft& raft = member.running().raft;
+  const auto& applied = member.program()->applied;
+  std::size_t& known = members_[no].applied;
+  for (; known < applied.size(); ++known) {
+    const server::ProgramApplied& entry = applied[known];
+    const Term term = raft.log().term_or_zero(Index(entry.index));
+    const auto [at, is_new] =
+        entries_.try_emplace(entry.index, Entry{.value = entry.value,
+                                                .member = no,
+                                                .step = step_,
+                                                .is_old = counts_old_terms(raft),
+                                                .term = term});
+    const Entry& first = at->second;
+    if (is_new || first.value == entry.value) continue;
+    Sight what = what_differs(first, term);
+    if (what == Sight::OtherEntry && keeps_its_own(world, no, Index(entry.index)))
+      what = Sight::KeptEntry;
+    return Sighting{
+        .what = what,
+        .why =
+            text("n{} has applied {} as entry {}, and n{} had applied {} there at step {}.", no,
+                 excerpt(entry.value), entry.index, first.member, excerpt(first.value), first.step),
+        .step = step_};
+  }
+  return std::nullopt;
+}
+
+}  // namespace orrery::lab::ladder

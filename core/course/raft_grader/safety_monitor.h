@@ -1,0 +1,81 @@
+// Witness: sees what members that are somebody's programs do wrong together, and says who did what, and when.
+//   used by: test_cluster.h (after each action)    uses: sim, server/program/state.h
+//   ideas:   only what comes of a mistake is held against a program: two leaders in a term, two entries at one place.
+//            What it shows of itself besides, such as votes, tells why.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/world.h"
+
+namespace orrery::lab::ladder {
+
+enum class Sight : std::uint8_t {
+  Stopped,        // it did what the protocol forbids, or ended
+  TwoLeaders,     // in one term
+  VoteForgotten,  // likewise, as somebody voted twice, with a power cut between
+  VoteUnsaved,    // likewise, and the first vote was not on the disk when others heard of it
+  OtherEntry,     // at a place where another one was applied
+  KeptEntry,      // likewise, and the first one is of a later term: this one should have given way
+  OldTermEntry,  // likewise, and the first one was of an earlier term than the leader who called it certain
+  NoOrder,  // clients were told what no order of their requests explains
+  Silence,  // nothing stands in the way, and nobody answers
+};
+
+struct Sighting {
+  Sight what = Sight::Stopped;
+  std::string why = {};
+  std::size_t step = 0;  // after which it shows
+};
+
+class Witness {
+ public:
+  // The world after its next action.
+  std::optional<Sighting> look(const sim::World& world);
+
+  bool has_seen_leader() const { return !leaders_.empty(); }
+
+ private:
+  struct Vote {
+    std::string whom = {};
+    std::size_t step = 0;
+    bool is_kept = false;  // nothing was on its way to the disk any more, while it was remembered
+    std::uint64_t life = 0;
+  };
+  struct Entry {
+    std::string value = {};
+    std::uint32_t member = 0;
+    std::size_t step = 0;
+    bool is_old = false;  // of an earlier term than its leader's
+    Term term;            // as its log is shown; 0 = it isn't
+  };
+  struct Seen {
+    std::uint64_t life = 0;
+    std::size_t applied = 0;
+    bool has_promised = false;  // a vote of this life that isn't known to be kept
+  };
+
+  std::optional<Sighting> look_at(const sim::World& world, std::uint32_t no);
+  void note_vote(const sim::World& world, std::uint32_t no);
+  void note_kept(const server::ProgramState& program, std::uint32_t no);
+  std::optional<Sighting> lead(const sim::World& world, std::uint32_t no);
+  std::optional<Sighting> apply(const sim::World& world, std::uint32_t no);
+  static Sight what_differs(const Entry& first, Term now);
+  Sighting two_leaders(std::uint64_t term, std::uint32_t first, std::uint32_t second) const;
+
+  std::size_t step_ = 0;
+  std::map<std::uint32_t, Seen> members_;
+  std::map<std::uint64_t, std::uint32_t> leaders_;  // by term
+  std::map<std::pair<std::uint64_t, std::uint32_t>, std::vector<Vote>>
+      votes_;                               // by term and member
+  std::map<std::uint64_t, Entry> entries_;  // by index
+};
+
+}  // namespace orrery::lab::ladder

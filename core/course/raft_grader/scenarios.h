@@ -1,0 +1,35 @@
+// Stories: scripts in a lab's folder, played with a student's program as the members.
+//   used by: grade.cc, tests    uses: safety_monitor.h, postconditions.h, console (plays the script)
+//   ideas:   a line `mark NAME` says which rule the lines behind it need. Where one of them can't be carried out, or
+//            doesn't hold, or the witness sees something, the story ends, and that rule is broken.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "course/raft_grader/safety_monitor.h"
+#include "sim/external_nodes.h"
+#include "sim/timeline.h"
+
+namespace orrery::lab::ladder {
+
+struct Section {
+  std::string rule;
+  std::size_t begin = 0;  // units: steps
+};
+
+struct PlayedStory {
+  sim::Timeline run;
+  std::vector<Section> sections;  // those that were begun
+  std::optional<Sighting> found;  // in the last of them
+  bool is_seen = false;           // by the witness, who knows what it means
+};
+
+// Errors: it can't be read.
+Result<PlayedStory> tell_story(const std::string& file, const std::string& program,
+                               sim::Programs programs);
+
+}  // namespace orrery::lab::ladder

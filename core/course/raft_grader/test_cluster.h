@@ -1,0 +1,54 @@
+// Drill: a cluster whose members are somebody's program, cranked action by action, with a witness beside it.
+//   used by: scenarios.cc, fuzz_runs.cc, crash_sweeps.cc    uses: safety_monitor.h, sim/external_nodes.h
+//   ideas:   a copy goes on by itself, from the same moment and with the same memory of who said what.
+//   invariant: behind each action the programs have answered all that waits for them.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include "course/raft_grader/safety_monitor.h"
+#include "sim/external_nodes.h"
+#include "sim/timeline.h"
+
+namespace orrery::lab::ladder {
+
+inline constexpr std::int64_t kMillisecond = 1'000'000;  // units: ns
+
+class Drill {
+ public:
+  // `programs`: none = what is repeated has its answers.
+  Drill(const sim::WorldConfig& config, sim::Programs programs);
+
+  // False = that may not happen now, or something was found.
+  bool perform(const sim::Action& action);
+  // So much virtual time by the default schedule, as long as nothing is found.
+  void run(Nanos time);
+  // An action of a run that has its answers: nobody is asked.
+  bool repeat(const sim::Action& action);
+  // A client's command: "c1 put k1 7". What can't be asked now is left out.
+  bool ask(std::string_view line);
+
+  const sim::World& world() const { return world_; }
+  const std::vector<sim::Action>& actions() const { return actions_; }
+  std::size_t answers() const { return answers_; }
+  bool has_led() const { return witness_.has_seen_leader(); }
+  const std::optional<Sighting>& found() const { return found_; }
+  void find(Sighting finding) { found_ = std::move(finding); }
+
+  // All of it, to be saved and opened.
+  sim::Timeline timeline() const;
+
+ private:
+  void hear();
+
+  sim::World world_;
+  sim::Programs programs_;
+  Witness witness_;
+  std::vector<sim::Action> actions_;
+  std::size_t answers_ = 0;
+  std::optional<Sighting> found_;
+};
+
+}  // namespace orrery::lab::ladder

@@ -1,0 +1,51 @@
+#include "course/scoring/failure_text.h"
+
+#include <vector>
+
+#include "base/text.h"
+#include "script/console/show/world_terms.h"
+#include "course/scoring/unmet_goals.h"
+#include "course/scoring/goal_text.h"
+#include "script/language/expression/evaluate.h"
+
+namespace orrery::lab {
+
+namespace {
+
+// An error begins with its place, of which there is nothing to see here: "story:12:1: ".
+std::string without_place(const std::string& detail, const std::string& file) {
+  std::size_t end = 0;
+  for (int i = 0; i < 3 && end != std::string::npos; ++i) end = detail.find(':', end + 1);
+  return detail.starts_with(file) && end != std::string::npos ? detail.substr(end + 2) : detail;
+}
+
+// What the line asked for; of "eventually within 3s: ..." what stands behind it.
+lang::Expression condition_of(const lang::Command& command) {
+  if (const auto* until = lang::arguments_of(command.body, "until")) {
+    return until->expression("CONDITION");
+  }
+  const auto* expect = lang::arguments_of(command.body, "expect");
+  if (expect == nullptr || expect->has("output")) return {};
+  lang::Expression claim = expect->expression("CLAIM");
+  if (lang::eventually_within(claim)) claim.nodes.pop_back();
+  return claim;
+}
+
+}  // namespace
+
+std::string missed_words(const lang::Command& command, const std::string& error,
+                         const sim::World& world) {
+  const lang::Expression wanted = condition_of(command);
+  if (wanted.empty()) return without_place(error, command.place.file) + ".";
+  std::vector<std::string> wishes;
+  std::vector<std::string> facts;
+  for (const lang::Expression& one : conditions_in(wanted)) {
+    const auto is_so = lang::holds(one, lang::WorldTerms(world));
+    if (is_so && *is_so) continue;
+    wishes.push_back(wish_of(one));
+    facts.push_back(facts_behind(one, world));
+  }
+  return text("this wasn't reached: {}. {}", joined(wishes, " and "), joined(facts, " "));
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,17 @@
+// Missed: why a script's line stopped a story that should have gone on, in words for whoever lost a point by it.
+//   used by: code/judge.cc, ladder/stories.cc    uses: goal_text.h, unmet_goals.h, lang
+#pragma once
+
+#include <string>
+
+#include "script/language/command.h"
+#include "sim/world.h"
+
+namespace orrery::lab {
+
+// "this wasn't reached: n1 leads. Leader is none." Of a line that waits for nothing, or expects nothing, the error
+// itself. `world`: where the line stopped
+std::string missed_words(const lang::Command& command, const std::string& error,
+                         const sim::World& world);
+
+}  // namespace orrery::lab

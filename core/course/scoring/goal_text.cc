@@ -1,0 +1,346 @@
+#include "course/scoring/goal_text.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/text.h"
+#include "script/language/expression/expression_terms.h"
+#include "script/language/text/duration.h"
+#include "sim/narration/list_format.h"
+
+namespace orrery::lab {
+
+namespace {
+
+using lang::BinaryOp;
+using lang::NodeIndex;
+using lang::Quantity;
+
+// How a fact reads. {s} whose it is, {p} the same as an owner ("n1's"), {k} the second argument, {v} what it equals,
+// (s) where that is more than one.
+struct FactWords {
+  std::string_view term;
+  std::string_view name;         // "n1's revision"
+  std::string_view equals = {};  // "n1 is at revision 3"; empty = "its name is 3"
+  std::string_view differs = {};
+};
+
+constexpr std::array kFactWords{
+    FactWords{"leader", "the leader", "{v} leads", "somebody other than {v} leads"},
+    FactWords{"members", "the members"},
+    FactWords{"clients", "the clients"},
+    FactWords{"watches", "the watches"},
+    FactWords{"now", "the time since the beginning"},
+    FactWords{"steps", "the number of steps"},
+    FactWords{"settled", "all is quiet", "all is quiet"},
+    FactWords{"violations", "the number of broken promises"},
+    FactWords{"messages", "the number of messages under way on {s}"},
+    FactWords{"role", "{p} part in the cluster"},
+    FactWords{"status", "{p} state", "{s} is {v}", "{s} isn't {v}"},
+    FactWords{"quirks", "the defects of {s}"},
+    FactWords{"term", "{p} term", "{s} is in term {v}"},
+    FactWords{"vote", "{p} vote", "{s} has voted for {v}", "{s} hasn't voted for {v}"},
+    FactWords{"lead", "the leader that {s} follows", "{s} follows {v}", "{s} doesn't follow {v}"},
+    FactWords{"first", "the first entry of {p} log", "{p} log begins at entry {v}"},
+    FactWords{"last", "the last entry of {p} log", "{p} log ends at entry {v}"},
+    FactWords{"durable", "the last entry on {p} disk", "{s} has all up to entry {v} on disk"},
+    FactWords{"commit", "the last entry that {s} knows as committed",
+              "{s} knows all up to entry {v} as committed"},
+    FactWords{"applied", "the last entry that {p} store has", "{p} store has all up to entry {v}"},
+    FactWords{"consistent", "the last entry that {p} store knows"},
+    FactWords{"consistent_on_disk", "the last entry that {p} store has on disk"},
+    FactWords{"log_term", "the term of entry {k} at {s}", "entry {k} at {s} is of term {v}"},
+    FactWords{"match", "the last entry that {s} knows {k} to have"},
+    FactWords{"next", "the entry that {s} sends to {k} next"},
+    FactWords{"voters", "the voters"},
+    FactWords{"rev", "{p} revision", "{p} store is at revision {v}"},
+    FactWords{"compacted", "the revision up to which {s} is compacted",
+              "{s} is compacted up to revision {v}"},
+    FactWords{"auth_revision", "the revision of {p} users"},
+    FactWords{"keys", "the number of keys at {s}", "{s} has {v} key(s)"},
+    FactWords{"hashkv", "what {s} stores", "{s} stores the same as {v}"},
+    FactWords{"exists", "that {s} has the key {k}", "{s} has the key {k}",
+              "{s} doesn't have the key {k}"},
+    FactWords{"value", "the value of {k} at {s}", "{s} has {k} = {v}",
+              "{s} doesn't have {k} = {v}"},
+    FactWords{"version", "the version of {k} at {s}", "{s} has version {v} of {k}"},
+    FactWords{"create_revision", "the revision that has created {k} at {s}"},
+    FactWords{"mod_revision", "the revision that has changed {k} last at {s}"},
+    FactWords{"watchers", "the number of {k} watchers at {s}", "{s} has {v} {k} watcher(s)"},
+    FactWords{"calls", "the number of questions of {s} without an answer"},
+    FactWords{"answers", "the number of answers that {s} has heard", "{s} has heard {v} answer(s)"},
+    FactWords{"error", "the last error that {s} has heard", "{p} last answer is {v}",
+              "{p} last answer isn't {v}"},
+    FactWords{"events", "the number of changes that {s} has heard", "{s} has heard {v} change(s)"},
+    FactWords{"revision", "the newest revision that {s} has heard of"},
+    FactWords{"revisions", "the revisions that {s} has heard of",
+              "{s} has heard of revision(s) {v}"},
+    FactWords{"values", "the values that {s} has heard", "{s} has heard the value(s) {v}"},
+    FactWords{"holds", "that {s} has what it waits for", "{s} has what it waits for",
+              "{s} doesn't have what it waits for"},
+    FactWords{"token", "the number of the lock that {s} holds"},
+    FactWords{"canceled", "that {s} is cancelled", "{s} is cancelled", "{s} isn't cancelled"},
+    FactWords{"pool", "{p} group", "{s} is {v}", "{s} isn't {v}"},
+    FactWords{"min", "the least of {s}"},
+    FactWords{"max", "the greatest of {s}"},
+};
+
+std::string replaced(std::string_view words, std::string_view mark, const std::string& by) {
+  const std::size_t at = words.find(mark);
+  if (at == std::string_view::npos) return std::string(words);
+  return std::string(words.substr(0, at)) + by + std::string(words.substr(at + mark.size()));
+}
+
+// A text stands without quotes where it is one word.
+std::string unquoted(const lang::Value& value) {
+  const auto* word = get_if<std::string>(&value.held);
+  if (word != nullptr && !word->empty() && word->find(' ') == std::string::npos) return *word;
+  const auto* items = get_if<std::vector<lang::Value>>(&value.held);
+  if (items == nullptr) return lang::to_text(value);
+  std::vector<std::string> all;
+  for (const lang::Value& one : *items) all.push_back(unquoted(one));
+  return story::list_words(all);
+}
+
+std::string_view relation(BinaryOp op) {
+  if (op == BinaryOp::NotEqual) return "isn't";
+  if (op == BinaryOp::Less) return "is less than";
+  if (op == BinaryOp::LessEqual) return "is at most";
+  if (op == BinaryOp::Greater) return "is more than";
+  return op == BinaryOp::GreaterEqual ? "is at least" : "is";
+}
+
+class Teller {
+ public:
+  explicit Teller(const lang::Expression& wish) : wish_(wish) {}
+
+  // "n3 leads"
+  std::string clause(NodeIndex at, bool is_so = true) {
+    const auto& what = wish_.nodes[at].what;
+    if (const auto* one = get_if<lang::Unary>(&what)) return clause(one->operand, !is_so);
+    if (const auto* both = get_if<lang::Binary>(&what)) return compared(*both, is_so);
+    if (const auto* many = get_if<lang::Quantified>(&what)) return of_many(*many, is_so);
+    const auto* fact = get_if<lang::StateTerm>(&what);
+    const FactWords* words = fact == nullptr ? nullptr : words_of(*fact);
+    if (words == nullptr || words->equals.empty()) return denied(is_so) + name(at);
+    const bool has_both = is_so || !words->differs.empty();
+    return (has_both ? "" : denied(is_so)) +
+           filled(is_so || !has_both ? words->equals : words->differs, *fact, "");
+  }
+
+ private:
+  static std::string denied(bool is_so) { return is_so ? "" : "it is not so that "; }
+
+  static const FactWords* words_of(const lang::StateTerm& fact) {
+    const auto row = std::ranges::find(kFactWords, fact.name, &FactWords::term);
+    return row == kFactWords.end() ? nullptr : &*row;
+  }
+
+  std::string filled(std::string_view words, const lang::StateTerm& fact,
+                     const std::string& value) {
+    const auto argument = [&](std::size_t i) {
+      return i < fact.arguments.size() ? name(fact.arguments[i]) : std::string();
+    };
+    std::string out(words);
+    // In the order of the words: who was named is "it" from then on.
+    const bool is_owner = out.find("{p}") != std::string::npos;
+    if (is_owner || out.find("{s}") != std::string::npos) {
+      const std::string whose = argument(0);
+      out = replaced(out, "{s}", whose);
+      out = replaced(out, "{p}", whose == "it" ? "its" : whose + "'s");
+    }
+    if (out.find("{k}") != std::string::npos) out = replaced(out, "{k}", argument(1));
+    out = replaced(out, "{v}", value);
+    const std::size_t gap = out.find("  ");  // of an argument that isn't there
+    return gap == std::string::npos ? out : out.erase(gap, 1);
+  }
+
+  // "n1's revision", "hello", "3"
+  std::string name(NodeIndex at) {
+    const auto& what = wish_.nodes[at].what;
+    if (const auto* word = get_if<lang::Literal>(&what)) return literal(*word);
+    if (const auto* variable = get_if<lang::Variable>(&what)) return bound(variable->name);
+    if (const auto* start = get_if<lang::AtStart>(&what)) return name(start->of) + " at first";
+    if (const auto* list = get_if<lang::ListOf>(&what)) {
+      std::vector<std::string> all;
+      for (const NodeIndex one : list->items) all.push_back(name(one));
+      return all.empty() ? "nothing" : story::list_words(all);
+    }
+    if (const auto* both = get_if<lang::Binary>(&what)) {
+      const bool is_less = both->op == BinaryOp::Subtract;
+      const bool is_sum = is_less || both->op == BinaryOp::Add;
+      if (is_sum) return name(both->left) + (is_less ? " less " : " plus ") + name(both->right);
+    }
+    if (const auto* many = get_if<lang::Quantified>(&what)) {
+      const std::string body = of_subject(*many, "the member");
+      const bool is_count = many->quantity == Quantity::Count;
+      return text("the {} of which it is so that {}", is_count ? "number of members" : "member",
+                  body);
+    }
+    const auto* fact = get_if<lang::StateTerm>(&what);
+    if (fact != nullptr && fact->name == "count")
+      return "the number of " + name(fact->arguments[0]);
+    const FactWords* words = fact == nullptr ? nullptr : words_of(*fact);
+    return words == nullptr ? "this" : filled(words->name, *fact, "");
+  }
+
+  static std::string literal(const lang::Literal& word) {
+    if (const auto* number = get_if<std::int64_t>(&word.value.held); word.is_duration) {
+      return lang::duration_text(Nanos(*number));
+    }
+    const auto* words = get_if<std::string>(&word.value.held);
+    return words != nullptr && words->empty() && word.is_word ? "nobody" : unquoted(word.value);
+  }
+
+  std::string bound(const std::string& variable) {
+    for (auto& [name, words] : variables_) {
+      if (name == variable) return std::exchange(words, "it");
+    }
+    return variable;
+  }
+
+  // "every member has hello = world1", "no member has the key ticket"
+  std::string of_many(const lang::Quantified& many, bool is_so) {
+    if (const auto one = only_one(many)) return denied(is_so) + of_subject(many, name(*one));
+    const bool is_all = many.quantity == Quantity::All;
+    const std::string which =
+        is_all ? (is_so ? "every " : "not every ") : (is_so ? "some " : "no ");
+    const std::string kind = kind_of(many);
+    const bool is_one_of = which == "some " && kind.starts_with("one of");
+    return of_subject(many, is_one_of ? kind : which + kind);
+  }
+
+  // "all m in [n3]" speaks of n3.
+  std::optional<NodeIndex> only_one(const lang::Quantified& many) const {
+    const auto* list = many.over ? get_if<lang::ListOf>(&wish_.nodes[*many.over].what) : nullptr;
+    return list != nullptr && list->items.size() == 1 ? std::optional(list->items[0])
+                                                      : std::nullopt;
+  }
+
+  std::string of_subject(const lang::Quantified& many, std::string subject) {
+    variables_.emplace_back(many.variable, std::move(subject));
+    std::string out = clause(many.body);
+    variables_.pop_back();
+    return out;
+  }
+
+  // "2 members are down"
+  std::string of_so_many(const lang::Quantified& many, const std::string& count) {
+    const std::string subject = count + (count == "1" ? " member" : " members");
+    const std::string out = of_subject(many, subject);
+    const std::string rest = out.starts_with(subject) ? out.substr(subject.size()) : "";
+    if (count == "1" || rest.empty()) return out;
+    if (rest.starts_with(" is ")) return subject + " are " + rest.substr(4);
+    return rest.starts_with(" has ") ? subject + " have " + rest.substr(5) : out;
+  }
+
+  std::string kind_of(const lang::Quantified& many) {
+    if (!many.over) return "member";
+    const auto& what = wish_.nodes[*many.over].what;
+    if (holds_alternative<lang::ListOf>(what)) return "one of " + name(*many.over);
+    const auto* list = get_if<lang::StateTerm>(&what);
+    const std::string plural = list == nullptr ? "members" : list->name;
+    return plural == "watches" ? "watch" : plural.substr(0, plural.size() - 1);
+  }
+
+  std::string compared(const lang::Binary& both, bool is_so) {
+    if (both.op == BinaryOp::And || both.op == BinaryOp::Or) {
+      const std::string left = clause(both.left);
+      return denied(is_so) + left + (both.op == BinaryOp::And ? " and " : " or ") +
+             clause(both.right);
+    }
+    if (both.op == BinaryOp::In) {
+      const std::string left = name(both.left);
+      return text("{} {} among {}", left, is_so ? "is" : "isn't", name(both.right));
+    }
+    const bool is_equal = both.op == BinaryOp::Equal;
+    if (is_equal || both.op == BinaryOp::NotEqual) return equal(both, is_equal == is_so);
+    const std::string left = name(both.left);
+    return text("{}{} {} {}", denied(is_so), left, relation(both.op), name(both.right));
+  }
+
+  std::string equal(const lang::Binary& both, bool is_so) {
+    const auto* fact = get_if<lang::StateTerm>(&wish_.nodes[both.left].what);
+    const auto* value = get_if<lang::Literal>(&wish_.nodes[both.right].what);
+    const auto* many = get_if<lang::Quantified>(&wish_.nodes[both.left].what);
+    const bool is_count = many != nullptr && many->quantity == Quantity::Count;
+    if (is_count && value != nullptr && is_so) return of_so_many(*many, unquoted(value->value));
+    if (fact != nullptr && value != nullptr) {
+      if (std::string own = own_words(*fact, unquoted(value->value), is_so); !own.empty())
+        return own;
+    }
+    const FactWords* words = fact == nullptr ? nullptr : words_of(*fact);
+    const std::string_view form = words == nullptr ? std::string_view()
+                                  : is_so          ? words->equals
+                                                   : words->differs;
+    const bool has_form = !form.empty() && fact->name != "hashkv";
+    if (!has_form || is_worked_out(both.right, fact->name)) {
+      const std::string left = name(both.left);
+      return text("{} {} {}", left, relation(is_so ? BinaryOp::Equal : BinaryOp::NotEqual),
+                  name(both.right));
+    }
+    const std::string out = filled(form, *fact, "{v}");
+    const std::string other = name(both.right);
+    const auto* items = get_if<lang::ListOf>(&wish_.nodes[both.right].what);
+    const bool is_one = items == nullptr ? other == "1" : items->items.size() == 1;
+    const std::string all = replaced(out, "(s)", is_one ? "" : "s");
+    return replaced(all, "{v}", other == "it" ? "itself" : other);
+  }
+
+  // It has no place within a sentence: "entry the last entry of n1's log". Whoever is named has.
+  bool is_worked_out(NodeIndex at, std::string_view fact) const {
+    const auto& what = wish_.nodes[at].what;
+    const bool is_plain = holds_alternative<lang::Literal>(what) ||
+                          holds_alternative<lang::ListOf>(what) ||
+                          holds_alternative<lang::Variable>(what);
+    return !is_plain && fact != "lead" && fact != "vote";
+  }
+
+  // Where a value changes the sentence. Empty = it doesn't.
+  std::string own_words(const lang::StateTerm& fact, const std::string& value, bool is_so) {
+    const bool is_none = value == "\"\"";
+    const std::string is = is_so ? " is " : " isn't ";
+    if (fact.name == "leader" && is_none) return is_so ? "nobody leads" : "somebody leads";
+    if (fact.name == "role") {
+      const std::string who = name(fact.arguments[0]);
+      if (value == "leader") return who + (is_so ? " thinks that it leads" : " doesn't lead");
+      return who + is + "a " + value;
+    }
+    if (fact.name == "error" && is_none) {
+      const std::string who = name(fact.arguments[0]);
+      return who + (is_so ? " has heard OK" : " has heard an error");
+    }
+    if (fact.name == "violations" && value == "0") {
+      return is_so ? "no promise is broken" : "a promise is broken";
+    }
+    if (fact.name == "pool" && value == "victim") {
+      return name(fact.arguments[0]) + is + "among the slow ones (victims)";
+    }
+    if (fact.name == "value" && is_none) {
+      const std::string who = name(fact.arguments[0]);
+      return text("{} {} {}", who, is_so ? "has no key" : "has the key", name(fact.arguments[1]));
+    }
+    return {};
+  }
+
+  const lang::Expression& wish_;
+  std::vector<std::pair<std::string, std::string>> variables_;  // and how each is called next
+};
+
+}  // namespace
+
+std::string wish_of(const lang::Expression& condition) {
+  std::string out = Teller(condition).clause(condition.root());
+  // Of what is worked out the kind is said twice: "entry the last entry".
+  for (const auto& [twice, once] : {std::pair("entry the last entry", "the last entry"),
+                                    std::pair("number of the ", "number of ")}) {
+    out = replaced(out, twice, once);
+  }
+  return out;
+}
+
+}  // namespace orrery::lab

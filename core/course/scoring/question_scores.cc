@@ -1,0 +1,107 @@
+#include "course/scoring/question_scores.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "base/text.h"
+
+namespace orrery::lab {
+
+namespace {
+
+// "2" of a hand-out of old, as records keep it today.
+std::string in_words(const SeenQuestion& question, const std::string& answer) {
+  const std::size_t choice = lang::choice_of(question.ask, answer);
+  const bool is_number = answer.find(')') == std::string::npos;
+  if (!is_number || choice == 0 || choice > question.as_written.size()) return answer;
+  return text("{}) {}", choice, question.as_written[choice - 1]);
+}
+
+bool is_choice_of(const lang::Ask& ask, std::string_view answer) {
+  const std::size_t between = answer.find(") ");
+  return between != std::string_view::npos &&
+         std::ranges::find(ask.choices, answer.substr(between + 2)) != ask.choices.end();
+}
+
+// The question has heard it: what is no choice it has refused.
+bool is_taken(const lang::Ask& ask, std::string_view answer) {
+  return !ask.sought.empty() || answer == kNoAnswer || lang::choice_of(ask, answer) != 0;
+}
+
+// Answers stand in the order of their questions. Who answers one again, in words, has not answered the next one.
+std::vector<const std::string*> by_question(const std::vector<SeenQuestion>& questions,
+                                            const std::vector<std::string>& answers) {
+  std::vector<const std::string*> out(questions.size());
+  std::size_t next = 0;
+  for (std::size_t i = 0; i < questions.size(); ++i) {
+    while (i > 0 && next < answers.size() && is_choice_of(questions[i - 1].ask, answers[next]) &&
+           !is_choice_of(questions[i].ask, answers[next])) {
+      ++next;
+    }
+    while (next < answers.size() && !is_taken(questions[i].ask, answers[next])) ++next;
+    if (next < answers.size()) out[i] = &answers[next++];
+  }
+  return out;
+}
+
+std::vector<std::string> answers_in(const std::vector<lang::Command>& commands) {
+  std::vector<std::string> out;
+  for (const lang::Command& one : commands) {
+    const lang::Arguments* answer = lang::arguments_of(one.body, "answer");
+    if (answer != nullptr) out.push_back(answer->text("TEXT"));
+  }
+  return out;
+}
+
+AskedGrade grade_answer(const lang::Ask& ask, const std::string* answer) {
+  AskedGrade out;
+  if (!ask.is_revealed()) return out;  // a hand-out: nobody here knows
+  out.most = ask.points;
+  const std::string question = ask.question.substr(0, ask.question.find('\n'));
+  if (answer == nullptr || *answer == kNoAnswer) {
+    out.lost.push_back({text("\"{}\" was not answered.", question), 0});
+    return out;
+  }
+  out.points = lang::points_for(ask, *answer);
+  if (out.points == out.most) return out;
+  const std::uint32_t choice = lang::choice_of(ask, *answer);
+  const bool is_choice = ask.sought.empty();
+  const std::string said = !is_choice || choice == 0 ? *answer : ask.choices[choice - 1];
+  const std::string right = is_choice ? ask.choices[ask.right - 1] : ask.found;
+  out.lost.push_back(
+      {text("\"{}\" It is \"{}\", not \"{}\". {}", question, right, said, ask.explanation), 0});
+  return out;
+}
+
+}  // namespace
+
+SeenQuestion seen_question(const lang::Ask& ask, const lang::CommandBody& body,
+                           lang::Interpreter& run) {
+  SeenQuestion out{.ask = ask, .as_written = {}};
+  const auto* written = get_if<lang::Ask>(&body);
+  if (written == nullptr) return out;
+  for (const std::string& choice : written->choices) {
+    out.as_written.push_back(run.filled(choice).value_or(choice));
+  }
+  return out;
+}
+
+std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions,
+                                      const std::vector<lang::Command>& commands, bool as_written) {
+  std::vector<std::string> answers = answers_in(commands);
+  for (std::size_t i = 0; as_written && i < std::min(answers.size(), questions.size()); ++i) {
+    answers[i] = in_words(questions[i], answers[i]);
+  }
+  const std::vector<const std::string*> said = by_question(questions, answers);
+  std::vector<AskedGrade> out;
+  for (std::size_t i = 0; i < questions.size(); ++i) {
+    out.push_back(grade_answer(questions[i].ask, said[i]));
+  }
+  return out;
+}
+
+bool has_answers(const std::vector<lang::Command>& commands) {
+  return !answers_in(commands).empty();
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,137 @@
+#include "course/script_player.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/assert.h"
+#include "sim/narration/recent_sentences.h"
+
+namespace orrery::lab {
+
+namespace {
+
+// Another run than the one before?
+bool begins_anew(const lang::CommandBody& body) {
+  const lang::Arguments* load = lang::arguments_of(body, "load");
+  return holds_alternative<lang::Cluster>(body) || (load != nullptr && !load->has("MEMBER"));
+}
+
+}  // namespace
+
+Result<Play> Play::open(const std::string& file, const Variation& variation) {
+  auto script = script_in(file, variation);
+  if (!script) return fail(script.error());
+  Play play(std::move(*script));
+  play.session_.vary(variation);
+  play.skip_empty_blocks();
+  return play;
+}
+
+void Play::skip_empty_blocks() {
+  while (block_ < script_.blocks.size() && command_ == script_.blocks[block_].commands.size()) {
+    ++block_;
+    command_ = 0;
+    output_.clear();
+  }
+}
+
+LabScene Play::next() {
+  skip_empty_blocks();
+  check(!done(), "the play has another scene");
+  const lang::ScriptBlock& block = script_.blocks[block_];
+  LabScene scene{.command = block.commands[command_], .line = {}, .outcome = {}};
+  scene.line = lang::to_text(scene.command.body);
+  ++position_;
+  if (looks_at_claims_ && begins_anew(scene.command.body)) {
+    find_broken(broken_, scene.command.place.line);
+  }
+  const sim::Timeline& timeline = session_.interpreter().timeline();
+  scene.from = timeline.position();
+  scene.outcome = session_.execute(scene.command, scene.line);
+  if (begins_anew(scene.command.body)) scene.from = timeline.position();
+  if (holds_alternative<lang::Door>(scene.outcome.demand)) {
+    scene.outcome.error = lang::fail_at(scene.command.place,
+                                        "a script lets nobody in: `orrery console` and the "
+                                        "debugger have a door")
+                              .value();
+  }
+  output_ += lang::output_of(scene.outcome);
+  if (!scene.outcome.error && ++command_ == block.commands.size()) {
+    const auto same = lang::compare_output(script_.file, block, output_);
+    if (!same) scene.outcome.error = same.error();
+    if (same && block.has_expectation) ++held_;
+  }
+  if (!scene.outcome.error && !is_ahead_) foresee(scene);
+  ended_ = scene.outcome.error || holds_alternative<lang::Quit>(scene.outcome.demand);
+  if (!scene.outcome.error && is_command(scene.command.body, {"expect", "goal", "until"})) ++held_;
+  skip_empty_blocks();
+  return scene;
+}
+
+Result<void> Play::to_end() {
+  while (!done()) {
+    const LabScene scene = next();
+    if (scene.outcome.error) return fail(*scene.outcome.error);
+  }
+  return {};
+}
+
+// Whoever puts the question knows the answer: the script is played on to where the world shows it. A hand-out doesn't.
+void Play::foresee(LabScene& scene) const {
+  auto* asked = get_if<lang::Ask>(&scene.outcome.demand);
+  if (asked == nullptr || asked->is_revealed()) return;
+  Play ahead = *this;
+  ahead.is_ahead_ = true;
+  ahead.looks_at_claims_ = false;
+  ahead.skip_empty_blocks();
+  while (!ahead.done()) {
+    const LabScene next = ahead.next();
+    scene.outcome.error = next.outcome.error;
+    if (next.outcome.error) return;
+    if (holds_alternative<lang::Ask>(next.command.body)) return;
+    if (lang::arguments_of(next.command.body, "reveal") == nullptr) continue;
+    *asked = ahead.session_.interpreter().asked()->ask;
+    return;
+  }
+}
+
+void Play::find_broken(std::vector<BrokenClaim>& found, std::uint32_t ended_by) {
+  const auto add = [&](const Violation& what, std::size_t step) {
+    const bool is_known = std::ranges::any_of(found, [&](const BrokenClaim& one) {
+      return one.ended_by == ended_by && one.what.claim == what.claim;
+    });
+    if (!is_known) found.push_back({.what = what, .step = step, .ended_by = ended_by});
+  };
+  const lang::Report report = session_.interpreter().report(true);
+  for (const lang::Finding& one : report.steps) add(one.what, one.position);
+  // Whoever is cut off or held back has not failed: what is promised of a whole run is promised for when they are back.
+  const sim::World& world = session_.interpreter().world();
+  if (!world.network().cuts().empty() || !world.held().empty()) return;
+  for (const Violation& one : report.at_rest) {
+    add(one, session_.interpreter().timeline().position());
+  }
+}
+
+std::vector<BrokenClaim> Play::broken_claims() {
+  std::vector<BrokenClaim> out = broken_;
+  find_broken(out, 0);
+  return out;
+}
+
+std::vector<story::Told> Play::landmarks(const LabScene& scene, std::size_t most) const {
+  return story::told_lately(session_.interpreter().timeline(),
+                            {.from = scene.from, .most = most, .limit = story::Rank::Landmark});
+}
+
+Result<lang::Script> rewrite(lang::Script script) {
+  HostSession session;
+  return lang::play_script(std::move(script), lang::PlayMode::Rewrite,
+                           [&](const lang::Command& command) -> Result<std::string> {
+                             const lang::Outcome outcome =
+                                 session.execute(command, lang::to_text(command.body));
+                             if (outcome.error) return fail(*outcome.error);
+                             return lang::output_of(outcome);
+                           });
+}
+
+}  // namespace orrery::lab

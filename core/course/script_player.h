@@ -1,0 +1,93 @@
+// Play: a script from its first line to its last, one scene at a time.
+//   used by: cli (play), lab_progress.h, tests/golden    uses: file_session.h, script/language/script.h, story
+//   ideas:   a scene is a command and what came of it. Whoever shows the scenes decides how: on a terminal with colours
+//            and questions, in a pipe, as JSON. The first error ends the play; its code says what kind of end it is.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "course/file_session.h"
+#include "script/language/script.h"
+#include "sim/narration/branch_summary.h"
+
+namespace orrery::lab {
+
+struct LabScene {
+  lang::Command command;
+  std::string line;  // the command as text, with the lines that belong to it
+  lang::Outcome outcome;
+  std::size_t from = 0;  // the run's position before it
+};
+
+// A built-in claim that did not hold in a world of the script's.
+struct BrokenClaim {
+  Violation what;
+  std::size_t step = 0;        // the first after which it was found broken
+  std::uint32_t ended_by = 0;  // the line that began another world; 0 = it is the last one
+};
+
+class Play {
+ public:
+  explicit Play(lang::Script script) : script_(std::move(script)) {}
+
+  // Reads the script. Errors name file, line and column.
+  static Result<Play> open(const std::string& file, const Variation& variation = {});
+
+  bool done() const { return ended_ || block_ == script_.blocks.size(); }
+
+  // Performs the next command, and compares the output where its block ends. A question comes with its answer, although
+  // the world shows it only at `reveal`. requires: !done()
+  LabScene next();
+
+  // All scenes that are left, unseen. Errors: the one that ends it.
+  Result<void> to_end();
+
+  const lang::Script& script() const { return script_; }
+
+  // Commands performed so far.
+  std::size_t position() const { return position_; }
+
+  const HostSession& session() const { return session_; }
+
+  HostSession& session() { return session_; }
+
+  // From here on the claims of each world are looked at before it ends: every step of it, which takes time.
+  void look_at_claims() { looks_at_claims_ = true; }
+
+  // The first finding of each claim in each world so far. requires: look_at_claims() came before
+  std::vector<BrokenClaim> broken_claims();
+
+  // What became true by this scene, and what was done to members and links: the last landmarks, at most so many.
+  // requires: it is the last one
+  std::vector<story::Told> landmarks(const LabScene& scene, std::size_t most) const;
+
+  // Commands like expect and always that have held so far.
+  std::size_t held() const { return held_; }
+
+ private:
+  void skip_empty_blocks();
+  void foresee(LabScene& scene) const;
+  void find_broken(std::vector<BrokenClaim>& found, std::uint32_t ended_by);
+
+  lang::Script script_;
+  HostSession session_;
+  std::size_t block_ = 0;
+  std::size_t command_ = 0;  // within the block
+  std::size_t position_ = 0;
+  std::string output_;  // of the block so far
+  std::size_t held_ = 0;
+  std::vector<BrokenClaim> broken_;  // in worlds that have ended
+  bool looks_at_claims_ = false;
+  bool is_ahead_ = false;  // played only to see how it goes on
+  bool ended_ = false;
+};
+
+// Plays a whole script and gives it back with what it printed in place of what it expected.
+Result<lang::Script> rewrite(lang::Script script);
+
+}  // namespace orrery::lab

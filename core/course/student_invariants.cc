@@ -1,0 +1,109 @@
+#include "course/student_invariants.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "course/script_player.h"
+#include "script/language/text/encoding.h"
+#include "script/language/text/source_location.h"
+
+namespace orrery::lab {
+
+namespace {
+
+constexpr std::string_view kBad = "# bad: ";
+constexpr std::string_view kGood = "# good: ";
+
+Result<KeyTrial> trial_in(const std::string& file) {
+  const auto bytes = host::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  const std::string script = lang::utf8_text(*bytes);
+  const std::string first = script.substr(0, script.find('\n'));
+  for (const std::string_view mark : {kBad, kGood}) {
+    if (!first.starts_with(mark)) continue;
+    return KeyTrial{.file = file, .is_bad = mark == kBad, .what = first.substr(mark.size())};
+  }
+  return fail(Errc::Syntax, text("{}:1:1: expected \"{}\" or \"{}\" and what happens in this run",
+                                 file, kBad, kGood));
+}
+
+// The first claim of the student's that has broken.
+const lang::WatchedClaim* broken_in(const Play& play) {
+  const auto& claims = play.session().interpreter().claims();
+  const auto broken = std::ranges::find_if(
+      claims, [](const lang::WatchedClaim& one) { return one.broken_at.has_value(); });
+  return broken == claims.end() ? nullptr : &*broken;
+}
+
+Result<TrialResult> try_on(const KeyTrial& trial, const std::vector<lang::WatchedClaim>& claims) {
+  auto play = Play::open(trial.file);
+  if (!play) return fail(play.error());
+  TrialResult out{.trial = trial, .claim = {}};
+  bool is_stated = false;
+  while (!play->done()) {
+    const LabScene scene = play->next();
+    if (!is_stated && !scene.outcome.error) {
+      // One that is broken from the beginning is an error of its own, and found below.
+      for (const lang::WatchedClaim& one : claims) {
+        if (!one.is_break) (void)play->session().interpreter().add_claim(one.name, one.claim);
+      }
+      is_stated = true;
+    }
+    if (const lang::WatchedClaim* broken = broken_in(*play)) {
+      out.claim = broken->name;
+      out.step = *broken->broken_at;
+      return out;
+    }
+    if (scene.outcome.error) return fail(*scene.outcome.error);
+  }
+  return out;
+}
+
+// Of "labs/20-hunt/". Elsewhere each lab has a folder of its name.
+std::string key_of(const std::string& lab) {
+  const std::string elsewhere = host::keys_folder();
+  if (elsewhere.empty()) return lab + "key";
+  const std::string_view path = std::string_view(lab).substr(0, lab.size() - 1);
+  return text("{}/{}", elsewhere, path.substr(path.rfind('/') + 1));
+}
+
+}  // namespace
+
+Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t part) {
+  const std::string runs = key_of(folder) + "/mutants";
+  std::vector<KeyTrial> out;
+  for (const std::string& name : host::names_in(runs)) {
+    if (!name.starts_with(text("{}-", part + 1)) || !name.ends_with(".crank")) continue;
+    auto trial = trial_in(text("{}/{}", runs, name));
+    if (!trial) return fail(trial.error());
+    out.push_back(std::move(*trial));
+  }
+  return out;
+}
+
+Result<std::vector<TrialResult>> try_claims(const std::vector<KeyTrial>& trials,
+                                            const std::vector<lang::WatchedClaim>& claims) {
+  std::vector<TrialResult> out;
+  for (const KeyTrial& trial : trials) {
+    auto verdict = try_on(trial, claims);
+    if (!verdict) return fail(verdict.error());
+    out.push_back(std::move(*verdict));
+  }
+  return out;
+}
+
+std::string score_of(const std::vector<TrialResult>& verdicts) {
+  const auto count = [&](bool is_bad, bool is_broken) {
+    return std::ranges::count_if(verdicts, [&](const TrialResult& one) {
+      return one.trial.is_bad == is_bad && (!is_broken || !one.claim.empty());
+    });
+  };
+  return text(
+      "Your claims catch {} of {} runs in which something is wrong, and accuse {} of {} in which "
+      "nothing is.",
+      count(true, true), count(true, false), count(false, true), count(false, false));
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,186 @@
+#include "course/student_variant.h"
+
+#include <algorithm>
+#include <optional>
+#include <span>
+
+#include "base/digest.h"
+#include "base/seeded_random.h"
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "platform/files.h"
+#include "course/script_player.h"
+#include "script/language/text/ascii.h"
+#include "script/language/text/source_location.h"
+
+namespace orrery::lab {
+
+namespace {
+
+constexpr std::uint64_t kMostTries = 8;
+constexpr std::string_view kBlanks = " \t";
+constexpr std::string_view kSeedFlag = "--seed";
+constexpr std::string_view kHandedTo = "# Handed out to: ";
+constexpr std::string_view kOfLab = "# Lab: ";
+
+bool is_word_letter(char c) {
+  return lang::is_letter(c) || lang::is_digit(c) || c == '_';
+}
+
+// What the line tells to begin a cluster with; none = it begins no cluster.
+std::optional<std::string_view> cluster_in(std::string_view line) {
+  const std::vector<std::string_view> words = words_in(line, kBlanks);
+  const std::size_t at = !words.empty() && words.front() == "quietly" ? 1 : 0;
+  if (at >= words.size() || words[at] != "cluster") return std::nullopt;
+  return at + 1 < words.size() ? words[at + 1] : std::string_view();
+}
+
+// "cluster 3 --seed 1" with another seed, which follows from the one that stood there.
+std::string with_seed(std::string line, std::uint64_t seed) {
+  const auto other = [&](std::uint64_t old) {
+    return std::to_string(1 + below(combine(seed, old), 1'000'000));
+  };
+  const std::size_t flag = line.find(kSeedFlag);
+  if (flag == std::string::npos) return line + text(" --seed {}", other(1));
+  const std::size_t begin = line.find_first_not_of(" =", flag + kSeedFlag.size());
+  if (begin == std::string::npos) return line;
+  const std::size_t end = std::min(line.find_first_not_of("0123456789", begin), line.size());
+  return line.replace(begin, end - begin, other(leading_number(line.substr(begin, end - begin))));
+}
+
+std::string with_words(std::string_view line, const Variation& variation) {
+  std::string out;
+  while (!line.empty()) {
+    const auto end = std::ranges::find_if_not(line, is_word_letter);
+    const auto size = std::max<std::size_t>(1, static_cast<std::size_t>(end - line.begin()));
+    const std::string_view word = line.substr(0, size);
+    const auto found = std::ranges::find(
+        variation.words, word, [](const auto& one) { return std::string_view(one.first); });
+    out += found == variation.words.end() ? word : std::string_view(found->second);
+    line.remove_prefix(size);
+  }
+  return out;
+}
+
+// Draws that follow from the id.
+class Dice {
+ public:
+  explicit Dice(std::uint64_t seed) : seed_(seed) {}
+
+  std::size_t below(std::size_t bound) {
+    return orrery::below(draw(seed_, Purpose::TestData, 0, ++count_), bound);
+  }
+
+  void shuffle(std::span<std::string> all) {
+    for (std::size_t i = all.size(); i > 1; --i) std::swap(all[i - 1], all[below(i)]);
+  }
+
+ private:
+  std::uint64_t seed_;
+  std::uint64_t count_ = 0;
+};
+
+// Of a question whose right choice is marked. Where the world marks it, the interpreter does the same.
+void shuffle_choices(std::vector<std::string>& lines, std::size_t question, std::uint64_t seed) {
+  const auto is_choice = [](const std::string& line) {
+    return line.starts_with("- ") || line.starts_with("+ ");
+  };
+  std::size_t end = question + 1;
+  while (end < lines.size() && is_choice(lines[end])) ++end;
+  Dice dice(combine(seed, digest_bytes(lines[question])));
+  dice.shuffle(std::span(lines).first(end).subspan(question + 1));
+}
+
+// As many members as every cluster of the script has.
+void exchange_members(const std::vector<lang::SourceLine>& lines, Dice& dice, Variation& out) {
+  std::uint64_t members = 9;
+  for (const lang::SourceLine& line : lines) {
+    const auto size = cluster_in(line.text);
+    if (size) members = std::min(members, std::max<std::uint64_t>(1, leading_number(*size)));
+  }
+  std::vector<std::string> names;
+  for (std::uint64_t i = 1; i <= members && members < 9; ++i) names.push_back(text("n{}", i));
+  std::vector<std::string> others = names;
+  dice.shuffle(others);
+  for (std::size_t i = 0; i < names.size(); ++i) out.words.emplace_back(names[i], others[i]);
+}
+
+// vary hello greeting motto
+void choose_words(const std::vector<lang::SourceLine>& lines, Dice& dice, Variation& out) {
+  for (const lang::SourceLine& line : lines) {
+    const std::vector<std::string_view> words = words_in(line.text, kBlanks);
+    if (words.size() < 2 || words.front() != "vary") continue;
+    const std::string_view other = words[1 + dice.below(words.size() - 1)];
+    out.words.emplace_back(words[1], other);
+  }
+}
+
+// With what the script includes: worlds may stand in files of their own.
+std::vector<lang::SourceLine> all_lines(const std::string& file, std::string_view bytes) {
+  std::vector<lang::SourceLine> out = lang::lines_of(file, bytes);
+  const std::vector<lang::SourceLine> own = out;
+  for (const lang::SourceLine& line : own) {
+    const std::vector<std::string_view> words = words_in(line.text, kBlanks);
+    if (words.size() < 2 || words[words.size() - 2] != "include") continue;
+    const auto more = host::read_file(host::folder_of(file) + std::string(words.back()));
+    if (!more) continue;
+    for (lang::SourceLine& one : lang::lines_of(file, *more)) out.push_back(std::move(one));
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string varied(std::string_view text, const Variation& variation) {
+  if (variation == Variation()) return std::string(text);
+  std::vector<std::string> lines;
+  for (const std::string_view written : lines_in(text)) {
+    std::string line = with_words(written, variation);
+    if (variation.seed != 0 && cluster_in(line)) line = with_seed(std::move(line), variation.seed);
+    lines.push_back(std::move(line));
+  }
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (lines[i].starts_with("ask ")) shuffle_choices(lines, i, variation.seed);
+  }
+  std::string out;
+  for (const std::string& line : lines) out += line + "\n";
+  return out;
+}
+
+std::string mark_of(std::string_view student, std::string_view lab) {
+  return text("{}{}\n{}{}\n", kHandedTo, student, kOfLab, lab);
+}
+
+std::optional<std::string> student_in(const std::string& file) {
+  const auto bytes = host::read_file(file);
+  if (!bytes || !bytes->starts_with(kHandedTo)) return std::nullopt;
+  return bytes->substr(kHandedTo.size(), bytes->find('\n') - kHandedTo.size());
+}
+
+std::optional<std::string> lab_named_in(const std::string& file) {
+  const auto bytes = host::read_file(file);
+  if (!bytes || !bytes->starts_with(kHandedTo)) return std::nullopt;
+  const std::vector<lang::SourceLine> lines = lang::lines_of(file, *bytes);
+  if (lines.size() < 2 || !lines[1].text.starts_with(kOfLab)) return std::nullopt;
+  return lines[1].text.substr(kOfLab.size());
+}
+
+Variation variation_for(const std::string& file, std::string_view student, std::string* why) {
+  const auto bytes = host::read_file(file);
+  if (student.empty() || !bytes || student_in(file)) return {};
+  const std::vector<lang::SourceLine> lines = all_lines(file, *bytes);
+  for (std::uint64_t attempt = 0; attempt < kMostTries; ++attempt) {
+    Variation out{.seed = combine(digest_bytes(student), attempt), .words = {}};
+    Dice dice(out.seed);
+    choose_words(lines, dice, out);
+    // The last tries keep the members' names, which may stand in ids and addresses.
+    if (attempt + 2 < kMostTries) exchange_members(lines, dice, out);
+    auto play = Play::open(file, out);
+    const auto played = play ? play->to_end() : fail(play.error());
+    if (played) return out;
+    if (why != nullptr && attempt == 0) *why = played.error().detail;
+  }
+  return {};
+}
+
+}  // namespace orrery::lab

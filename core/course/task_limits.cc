@@ -1,0 +1,58 @@
+#include "course/task_limits.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "base/text.h"
+#include "script/language/command_table.h"
+
+namespace orrery::lab {
+
+namespace {
+
+// The command that the line is: "put" of "as c2: put hello world1".
+const lang::CommandRow* command_in(std::string_view line) {
+  while (!line.empty()) {
+    const std::size_t end = std::min(line.find(' '), line.size());
+    const std::string_view word = line.substr(0, end);
+    const bool is_before = word == "quietly" || word == "as" || word.ends_with(':');
+    if (!is_before) return lang::find_command(word);
+    line.remove_prefix(std::min(end + 1, line.size()));
+    if (word != "as") continue;
+    line.remove_prefix(std::min(line.find(' '), line.size() - 1) + 1);
+  }
+  return nullptr;
+}
+
+bool is_deed(const lang::CommandRow& row) {
+  return row.group == lang::Group::Fault || (row.group == lang::Group::Client && row.name != "get");
+}
+
+std::uint64_t count_deeds(const sim::Timeline& timeline, std::size_t from,
+                          const std::string& what) {
+  std::uint64_t out = 0;
+  std::size_t end = timeline.position();
+  for (sim::BranchNo at = timeline.branch();; at = timeline.branches()[at].parent) {
+    const sim::Branch& branch = timeline.branches()[at];
+    for (const sim::CommandMark& mark : branch.commands) {
+      if (mark.at < from || mark.at >= end) continue;
+      const lang::CommandRow* row = command_in(mark.line);
+      if (row == nullptr) continue;
+      out += what == "deeds" ? is_deed(*row) : row->name == what;
+    }
+    if (branch.parent == at || branch.fork <= from) return out;
+    end = std::min(end, branch.fork);
+  }
+}
+
+}  // namespace
+
+std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from) {
+  const std::uint64_t count = count_deeds(timeline, from, limit.what);
+  if (count <= limit.most) return {};
+  const std::string what =
+      limit.what == "deeds" ? text("{} deeds", count) : text("`{}` {} times", limit.what, count);
+  return text("{}, and the task allows {}.", what, limit.most);
+}
+
+}  // namespace orrery::lab

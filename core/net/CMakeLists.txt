@@ -1,0 +1,55 @@
+find_package(Protobuf REQUIRED)
+find_package(gRPC CONFIG REQUIRED)
+find_package(OpenSSL REQUIRED)
+find_library(NGHTTP2_LIBRARY nghttp2 REQUIRED)
+
+# What reflection tells: the descriptors of core/cluster/proto/services, as bytes in a source file.
+set(services ${PROJECT_SOURCE_DIR}/core/cluster/proto/services)
+set(described rpc.proto kv.proto auth.proto v3lock.proto v3election.proto
+  grpc/health/v1/health.proto grpc/reflection/v1/reflection.proto
+  grpc/reflection/v1alpha/reflection.proto)
+list(TRANSFORM described PREPEND ${services}/ OUTPUT_VARIABLE described_files)
+set(descriptors ${CMAKE_CURRENT_BINARY_DIR}/service_descriptors)
+add_custom_command(OUTPUT ${descriptors}.cc
+  COMMAND protobuf::protoc --descriptor_set_out=${descriptors}.bin -I${services} ${described}
+  COMMAND ${CMAKE_COMMAND} -DFROM=${descriptors}.bin -DTO=${descriptors}.cc
+          -P ${CMAKE_CURRENT_SOURCE_DIR}/wire/embed_bytes.cmake
+  DEPENDS ${described_files} transport/embed_bytes.cmake VERBATIM)
+
+# Without gRPC's library and without descriptors: what a world with callers needs, and what tests of it need.
+orrery_library(net
+  SOURCES
+    ${descriptors}.cc api/debug_vars.cc api/extra_services.cc api/go_formatting.cc api/http_access.cc
+    api/http_pages.cc api/operation_count.cc api/peer_metrics.cc api/placeholder_metrics.cc api/range_stream.cc
+    api/rpc_events.cc server/call_table.cc server/health_probes.cc server/live_world.cc
+    server/lock_election_services.cc transport/grpc_call.cc transport/grpc_connection.cc transport/reflection.cc
+  USES base proto client server sim console
+  LINKS ${NGHTTP2_LIBRARY})
+
+# JSON over HTTP/1: what needs the descriptors of messages.
+orrery_library(net_json
+  SOURCES
+    transport/http_text.cc transport/json_connection.cc transport/json_messages.cc transport/json_values.cc
+    transport/schema.cc
+  USES base proto server net
+  LINKS protobuf::libprotobuf)
+
+orrery_library(net_server
+  SOURCES
+    peer/clock_probe.cc peer/cluster_view.cc peer/dial.cc peer/incoming_connection.cc peer/message_stream.cc
+    peer/outgoing_connection.cc peer/peer_calls.cc peer/peer_connection.cc peer/peer_identity.cc
+    peer/peer_transport.cc peer/peer_warnings.cc server/dispatcher.cc server/endpoints.cc server/live_server.cc
+    server/live_server_peers.cc server/missing_wal.cc server/process_metrics.cc server/record_file.cc
+    server/remote_members.cc server/stepped_server.cc server/token_exchange.cc tls/address_check.cc tls/peer_tls.cc
+    tls/self_signed.cc tls/tls_context.cc tls/tls_stream.cc tls/tls_terminator.cc tls/token_key.cc
+    transport/acceptor.cc transport/grpc_server.cc transport/http_server.cc transport/sockets.cc
+    transport/websocket_connection.cc
+  USES base proto auth datadir diagnose disk server client sim narration platform console net net_json
+  LINKS OpenSSL::SSL protobuf::libprotobuf)
+
+# Clients of any etcd. They alone need gRPC's own library, and the window needs none of them.
+orrery_library(net_client
+  SOURCES
+    client/answer_lines.cc client/grpc_client.cc client/grpc_client_stream.cc
+  USES base proto server net net_json
+  LINKS gRPC::grpc++ protobuf::libprotobuf)

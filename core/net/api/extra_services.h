@@ -1,0 +1,64 @@
+// ExtraServices: the services besides those of etcdserverpb: Lock, Election, Health, reflection: their paths, and the
+// messages of the first three, a few fields each.
+//   used by: lock_election_services.h, grpc_call.h    uses: proto, field_reader.h
+//   ideas:   read by a loop over fields, written field by field: no schema, no generated class.
+//   from: etcd server/etcdserver/api/v3lock/v3lockpb, v3election/v3electionpb; grpc.health.v1
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "base/blob.h"
+#include "base/result.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::door {
+
+// What a caller of Lock or Election may say: each method uses some of the fields.
+//   Lock      name lease        Campaign  name lease value     Leader, Observe  name
+//   Unlock    name (the key)    Proclaim  leader value         Resign           leader
+struct ExtraRequest {
+  struct LeaderKey {
+    Blob name;
+    Blob key;
+    std::int64_t revision = 0;
+    LeaseId lease;
+  };
+  Blob name;
+  Blob value;
+  LeaseId lease;
+  std::optional<LeaderKey> leader;
+};
+
+enum class ExtraMethod : std::uint8_t {
+  Lock,
+  Unlock,
+  Campaign,
+  Proclaim,
+  Leader,
+  Observe,
+  Resign,
+  HealthCheck,
+  HealthWatch,
+  Reflect  // of either version; read and answered by reflection.h
+};
+
+// None = no method of these services.
+std::optional<ExtraMethod> find_extra_method(std::string_view path);
+// "v3lockpb.Lock"
+bool is_extra_service(std::string_view service);
+// Errors: Corrupt.
+Result<ExtraRequest> decode_extra_request(ExtraMethod method, BytesView bytes);
+
+// {header}, {header, key}, {header, kv}, {header, leader}
+Bytes encode_header_only(const rpc::ResponseHeader& header);
+Bytes encode_lock_response(const rpc::ResponseHeader& header, const Blob& key);
+Bytes encode_leader_response(const rpc::ResponseHeader& header, const rpc::KeyValue& kv);
+Bytes encode_campaign_response(const rpc::ResponseHeader& header,
+                               const ExtraRequest::LeaderKey& leader);
+
+enum class Serving : std::uint8_t { Unknown = 0, Serving = 1, NotServing = 2, ServiceUnknown = 3 };
+Bytes encode_health(Serving status);
+
+}  // namespace orrery::door

@@ -1,0 +1,30 @@
+// FieldReader: protobuf's fields one after the other, without a schema.
+//   used by: extra_services.cc, range_stream.cc, reflection.cc    uses: proto's wire.h
+#pragma once
+
+#include "proto/wire.h"
+
+namespace orrery::door {
+
+using wire::Field;
+
+// Takes fields from the front of a message.
+class FieldReader {
+ public:
+  explicit FieldReader(BytesView bytes) : rest_(bytes) {}
+
+  bool at_end() const { return rest_.empty() || broken_; }
+  bool broken() const { return broken_; }
+
+  Field next() {
+    Field field;
+    broken_ = !wire::take_field(rest_, field);
+    return field;
+  }
+
+ private:
+  BytesView rest_;
+  bool broken_ = false;
+};
+
+}  // namespace orrery::door

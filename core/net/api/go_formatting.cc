@@ -1,0 +1,46 @@
+#include "net/api/go_formatting.h"
+
+#include <array>
+#include <cctype>
+#include <system_error>
+
+#include "base/text.h"
+
+namespace orrery::door {
+
+std::string uncapitalised(std::string words) {
+  if (!words.empty()) words.front() = static_cast<char>(std::tolower(words.front()));
+  return words;
+}
+
+std::string go_error(int error) {
+  return uncapitalised(std::generic_category().message(error));
+}
+
+std::string quoted_list(const std::vector<std::string>& words, std::string_view between) {
+  std::string out;
+  for (const std::string& word : words)
+    out += text("{}{}", out.empty() ? "" : between, quoted(word));
+  return "[" + out + "]";
+}
+
+std::string utc_text(std::time_t time, const char* form) {
+  std::tm parts{};
+  ::gmtime_r(&time, &parts);
+  std::array<char, 64> out{};
+  return {out.data(), std::strftime(out.data(), out.size(), form, &parts)};
+}
+
+std::string percent_encoded(std::string_view words, bool (*stays)(char one)) {
+  std::string out;
+  for (const char one : words) {
+    out += stays(one) ? std::string(1, one) : text("%{:02X}", static_cast<unsigned char>(one));
+  }
+  return out;
+}
+
+std::string log_field(std::string_view name, std::string_view value) {
+  return text(R"(,"{}":{})", name, quoted(value));
+}
+
+}  // namespace orrery::door

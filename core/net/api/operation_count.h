@@ -1,0 +1,44 @@
+// OperationCount: what each member has applied, for its /metrics.
+//   used by: dispatcher.h    uses: sim
+//   ideas:   a member keeps no such numbers, or they would be a part of every world. Whoever watches the steps sees
+//            each entry between its plan and its transaction, and counts there.
+//   from: etcd server/storage/mvcc/metrics_txn.go
+//   differs: a transaction that only reads is not counted.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "base/strong_types.h"
+#include "sim/world.h"
+
+namespace orrery::door {
+
+// A range delete is one, whatever it finds.
+struct Operations {
+  std::uint64_t puts = 0;
+  std::uint64_t deletes = 0;
+  std::uint64_t ranges = 0;  // in transactions that write
+  std::uint64_t txns = 0;    // of more than one operation
+  std::uint64_t put_bytes = 0;
+  std::uint64_t leases_granted = 0;
+  std::uint64_t leases_revoked = 0;
+};
+
+class OperationCount {
+ public:
+  // After each step.
+  void see(const sim::World& world);
+  // Zeros for a member that was never seen.
+  Operations of(std::uint32_t member) const;
+
+ private:
+  struct Counted {
+    Index entry;  // the newest that is counted
+    Operations operations;
+  };
+
+  std::vector<Counted> members_;  // n1 first
+};
+
+}  // namespace orrery::door

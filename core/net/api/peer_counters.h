@@ -1,0 +1,43 @@
+// PeerFigures: what a member's connections to another one have carried, for /metrics.
+//   used by: peer_context.h (counts), http_pages.h (shows)    uses: host (Histogram)
+//   from: etcd server/etcdserver/api/rafthttp/metrics.go
+//   differs: with TLS a round trip has the handshake in it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+
+#include "base/strong_types.h"
+#include "platform/histogram.h"
+
+namespace orrery::door {
+
+struct PeerFigures {
+  // One way.
+  struct Snapshots {
+    std::uint64_t successes = 0;
+    std::uint64_t failures = 0;
+    std::uint64_t under_way = 0;
+    Histogram times = Histogram::doubling(100'000'000, 10);
+
+    bool empty() const { return successes + failures + under_way == 0; }
+    void end(bool is_good, std::int64_t time) {
+      --under_way;
+      ++(is_good ? successes : failures);
+      if (is_good) times.add(time);
+    }
+  };
+
+  bool is_active = false;    // does a stream carry between the two?
+  std::uint64_t breaks = 0;  // of all streams between them
+  std::uint64_t sent_bytes = 0;
+  std::uint64_t received_bytes = 0;
+  std::uint64_t failed_sends = 0;
+  Histogram round_trips = Histogram::doubling(100'000, 16);
+  Snapshots sent;
+  Snapshots received;
+};
+
+using FiguresByPeer = std::map<NodeId, PeerFigures>;
+
+}  // namespace orrery::door

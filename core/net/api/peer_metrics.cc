@@ -1,0 +1,99 @@
+#include "net/api/peer_metrics.h"
+
+#include <array>
+#include <string>
+#include <string_view>
+
+#include "base/text.h"
+
+namespace orrery::door {
+
+namespace {
+
+std::string hex(NodeId id) {
+  return text("{:x}", id.value());
+}
+
+struct CountRow {
+  std::string_view name;
+  std::string_view help;
+  std::string_view label;  // "To" the other member, or "From" it
+  std::uint64_t (*count)(const PeerFigures& figures);
+};
+
+constexpr std::array kCounts{
+    CountRow{"etcd_network_peer_sent_bytes_total", "Bytes sent to the member.", "To",
+             [](const PeerFigures& one) { return one.sent_bytes; }},
+    CountRow{"etcd_network_peer_received_bytes_total", "Bytes that came from the member.", "From",
+             [](const PeerFigures& one) { return one.received_bytes; }},
+    CountRow{"etcd_network_peer_sent_failures_total", "Messages that did not arrive.", "To",
+             [](const PeerFigures& one) { return one.failed_sends; }},
+    CountRow{"etcd_network_snapshot_send_success", "Snapshots that have arrived.", "To",
+             [](const PeerFigures& one) { return one.sent.successes; }},
+    CountRow{"etcd_network_snapshot_send_failures", "Snapshots that have not.", "To",
+             [](const PeerFigures& one) { return one.sent.failures; }},
+    CountRow{"etcd_network_snapshot_receive_success", "Snapshots that were taken.", "From",
+             [](const PeerFigures& one) { return one.received.successes; }},
+    CountRow{"etcd_network_snapshot_receive_failures", "Snapshots that were not.", "From",
+             [](const PeerFigures& one) { return one.received.failures; }}};
+
+struct TimeRow {
+  std::string_view name;
+  std::string_view help;
+  std::string_view label;
+  const Histogram& (*times)(const PeerFigures& figures);
+};
+
+constexpr std::array kTimes{
+    TimeRow{"etcd_network_peer_round_trip_time_seconds", "From a question to its answer.", "To",
+            [](const PeerFigures& one) -> const Histogram& { return one.round_trips; }},
+    TimeRow{"etcd_network_snapshot_send_total_duration_seconds", "How long snapshots take.", "To",
+            [](const PeerFigures& one) -> const Histogram& { return one.sent.times; }},
+    TimeRow{"etcd_network_snapshot_receive_total_duration_seconds", "How long snapshots take.",
+            "From", [](const PeerFigures& one) -> const Histogram& { return one.received.times; }}};
+
+void add_links(MetricsText& out, const std::string& self, const FiguresByPeer& others) {
+  constexpr Metric kActive{"etcd_network_active_peers", kGauge, "Members that are connected."};
+  constexpr Metric kBreaks{"etcd_network_disconnected_peers_total", kCounter,
+                           "Connections that broke off."};
+  const auto labels = [&](NodeId id) { return text(R"(Local="{}",Remote="{}")", self, hex(id)); };
+  for (const auto& [id, one] : others) out.line(kActive, labels(id), one.is_active ? 1 : 0);
+  for (const auto& [id, one] : others) {
+    if (one.breaks > 0) out.line(kBreaks, labels(id), one.breaks);
+  }
+}
+
+}  // namespace
+
+void add_peer_metrics(MetricsText& out, const server::Member& member, const FiguresByPeer& others) {
+  const std::string self = hex(member.id());
+  if (others.empty()) {
+    for (const auto& [id, one] : member.running().membership.members()) {
+      if (id == member.id()) continue;
+      const std::string other = hex(id);
+      out.add_unmeasured("etcd_network_active_peers", kGauge,
+                         text(R"(Local="{}",Remote="{}")", self, other));
+      out.add_unmeasured("etcd_network_peer_received_bytes_total", kCounter,
+                         text(R"(From="{}")", other));
+      return out.add_unmeasured("etcd_network_peer_sent_bytes_total", kCounter,
+                                text(R"(To="{}")", other));
+    }
+    return;
+  }
+  add_links(out, self, others);
+  for (const CountRow& row : kCounts) {
+    for (const auto& [id, one] : others) {
+      if (row.count(one) == 0) continue;
+      out.line({row.name, kCounter, row.help}, text(R"({}="{}")", row.label, hex(id)),
+               row.count(one));
+    }
+  }
+  for (const TimeRow& row : kTimes) {
+    for (const auto& [id, one] : others) {
+      if (row.times(one).total() == 0) continue;
+      out.times(row.name, row.help, text(R"({}="{}")", row.label, hex(id)), row.times(one));
+    }
+  }
+}
+
+}  // namespace orrery::door

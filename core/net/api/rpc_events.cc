@@ -1,0 +1,12 @@
+#include "net/api/rpc_events.h"
+
+#include <atomic>
+
+namespace orrery::door {
+
+Ticket new_ticket() {
+  static std::atomic<Ticket> next{1};
+  return next.fetch_add(1);
+}
+
+}  // namespace orrery::door

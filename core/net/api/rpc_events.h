@@ -1,0 +1,139 @@
+// RpcEvents: what passes between the threads of a transport and the one thread that owns the world.
+//   used by: grpc_call.h, live_server.h, live_world.h, tests    uses: client (GuestNews), proto
+//   ideas:   values only, through mailboxes; no thread ever sees what another owns.
+#pragma once
+
+#include <chrono>
+#include <condition_variable>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/containers/one_of.h"
+#include "base/strong_types.h"
+#include "sim/client/external_clients.h"
+#include "net/api/extra_services.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::door {
+
+using client::Ticket;
+
+// A connection holds one, and so does all that was asked on it: when the last copy is gone, no more comes from there.
+using Presence = std::shared_ptr<const bool>;
+
+inline Presence new_presence() {
+  return std::make_shared<const bool>();
+}
+
+// Who calls: at which member's endpoint, on which connection, and as whom.
+struct Caller {
+  std::uint32_t member = 1;
+  std::string peer = {};      // the transport's name for the connection
+  Presence presence = {};     // none: the door itself asks, which never leaves
+  std::string token = {};     // of an earlier Authenticate; empty = none
+  bool needs_leader = false;  // to be refused while the member knows no leader
+  bool is_member = false;     // the member asks itself: it may read what it likes, though it learns
+};
+
+// A request of a unary call, or on a keepalive stream.
+struct RpcRequest {
+  Ticket ticket = 0;
+  Caller caller;
+  rpc::Request request;
+};
+
+// A request on a watch stream; the first opens it.
+struct RpcWatchRequest {
+  Ticket ticket = 0;
+  Caller caller;
+  rpc::WatchRequest request;
+};
+
+// The caller has read so many bytes of a watch stream's responses: flow control lets as many follow.
+struct RpcBytesRead {
+  Ticket ticket = 0;
+  std::uint64_t bytes = 0;
+};
+
+// Nobody waits for the call any more.
+struct RpcCancelled {
+  Ticket ticket = 0;
+};
+
+using RpcEvent = OneOf<RpcRequest, RpcWatchRequest, RpcBytesRead, RpcCancelled>;
+
+// Of a page: /version, /metrics, /health (http_pages.h).
+struct HttpRequest {
+  Ticket ticket = 0;
+  std::uint32_t member = 1;
+  std::string method = "GET";
+  std::string path = {};         // "/health"
+  std::string query = {};        // "exclude=NOSPACE"
+  bool is_about_health = false;  // it came to an address that shows metrics and health alone
+};
+
+// A call of Lock or Election: a recipe over other calls (lock_election_services.h).
+struct RecipeRequest {
+  Ticket ticket = 0;
+  Caller caller;
+  ExtraMethod method = ExtraMethod::Lock;
+  ExtraRequest request;
+};
+
+using Incoming = OneOf<RpcEvent, HttpRequest, RecipeRequest>;
+
+// A message of a call's response, or its end.
+struct RpcResponse {
+  Ticket ticket = 0;
+  std::optional<Bytes> message;
+  std::optional<Error> error;
+  bool is_last = true;
+  bool may_wait = false;  // until there is no other work
+};
+
+// Never the same twice, whatever the endpoint. From any thread.
+Ticket new_ticket();
+
+// Many may put, one takes.
+template <class T>
+class Mailbox {
+ public:
+  void put(T item) {
+    {
+      const std::lock_guard lock(mutex_);
+      items_.push_back(std::move(item));
+    }
+    filled_.notify_one();
+    if (after_put_) after_put_();
+  }
+
+  // For an owner who waits elsewhere: called after each put(), by the thread that puts. To be set before the first.
+  void on_put(std::function<void()> callback) { after_put_ = std::move(callback); }
+
+  bool has_items() {
+    const std::lock_guard lock(mutex_);
+    return !items_.empty();
+  }
+
+  // All that has come; waits for at most `patience` if there is nothing.
+  std::vector<T> take(Nanos timeout) {
+    std::unique_lock lock(mutex_);
+    filled_.wait_for(lock, std::chrono::nanoseconds(timeout.value()),
+                     [this] { return !items_.empty(); });
+    return std::exchange(items_, {});
+  }
+
+ private:
+  std::mutex mutex_;
+  std::condition_variable filled_;
+  std::vector<T> items_;
+  std::function<void()> after_put_;
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,59 @@
+// KeyService: keys of a server that speaks version 2 of etcd's API over HTTP, as discovery services do.
+//   used by: url_discovery.cc    uses: door (outgoing_connection.h, peer_tls.h)
+//   ideas:   what is asked for lies below one URL. A service that sends on to another place is followed there.
+//   from: etcd client/v2 client.go (redirectFollowingHTTPClient), keys.go (httpKeysAPI)
+//   differs: https is held to the system's authorities, and not reached through a proxy. What is no URL of http or
+//            https is refused at once; etcd asks for ever.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "net/tls/peer_tls.h"
+
+namespace orrery::etcd {
+
+class KeyService {
+ public:
+  struct Key {
+    std::string name;  // without the folders that it is in
+    std::string value;
+    std::uint64_t created = 0;   // the service's count of changes, then
+    std::uint64_t modified = 0;  // likewise
+  };
+
+  // Said of a service that answers with something else.
+  static constexpr std::string_view kNoService =
+      "client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint";
+  // Begins what is said of a key that somebody has made already.
+  static constexpr std::string_view kIsThere = "105: ";
+
+  // `url` is the folder's; an empty `proxy` is none. Errors: Unmapped: it is no URL, or nothing that can be reached.
+  static Result<KeyService> at(const std::string& url, const std::string& proxy);
+
+  // All below return errors: Unavailable: it has not answered, or not now; Unmapped: it refuses, in its words.
+  Result<Key> get(const std::string& name);
+  Result<std::vector<Key>> list();
+  Result<void> create(const std::string& name, std::string_view value);
+  // Returns when something in the folder has changed since that count, or after minutes.
+  Result<void> wait(std::uint64_t from);
+
+ private:
+  struct Answer;
+
+  KeyService() = default;
+
+  Result<Answer> ask(std::string_view method, const std::string& what, const std::string& body,
+                     std::chrono::milliseconds patience);
+
+  std::string url_;
+  std::string proxy_;  // "http://127.0.0.1:3128"; empty = none
+  std::shared_ptr<door::PeerTls> tls_;
+};
+
+}  // namespace orrery::etcd

@@ -1,0 +1,153 @@
+#include "net/etcd/discovery/url_discovery.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <set>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "net/api/go_formatting.h"
+#include "net/etcd/discovery/key_service.h"
+#include "net/etcd/discovery/retries.h"
+
+namespace orrery::etcd {
+
+namespace {
+
+constexpr std::string_view kConfiguration = "_config";
+constexpr auto kLeastPause = std::chrono::milliseconds(250);  // where a service doesn't let wait
+
+// Who has come, the first first, and how many are to come.
+struct Roll {
+  std::size_t size = 0;
+  std::vector<KeyService::Key> members;
+
+  std::uint64_t last_change() const {
+    std::uint64_t out = 0;
+    for (const auto& one : members) out = std::max({out, one.created, one.modified});
+    return out;
+  }
+};
+
+Result<Roll> look_at(KeyService& service) {
+  const auto found = service.get(text("{}/size", kConfiguration));
+  if (!found) {
+    const bool is_other = found.error().detail == KeyService::kNoService;
+    return is_other ? fail(Errc::Unmapped, "discovery: bad discovery endpoint")
+                    : fail(found.error());
+  }
+  const auto size = whole_number<std::size_t>(found->value);
+  if (!size || *size == 0) return fail(Errc::Unmapped, "discovery: size key is bad");
+  auto keys = service.list();
+  if (!keys) return fail(keys.error());
+  std::erase_if(*keys, [](const auto& one) { return one.name == kConfiguration; });
+  std::ranges::sort(*keys, {}, &KeyService::Key::created);
+  return Roll{.size = *size, .members = std::move(*keys)};
+}
+
+// One member's way to the others.
+class Meeting {
+ public:
+  Meeting(const Newcomer& self, KeyService service,
+          const std::function<void(const DiscoveryNews& news)>& tell)
+      : self_(&self),
+        service_(std::move(service)),
+        tell_(&tell),
+        url_(text(R"(,"discovery-url":{})",
+                  quoted(self.url.substr(0, self.url.find('/', self.url.find("://") + 3))))) {}
+
+  Result<std::vector<std::string>> join() {
+    if (const auto roll = look(); !roll) return fail(roll.error());
+    if (const auto made = service_.create(self_->id, self_->words); !made) {
+      const bool is_there = made.error().detail.starts_with(KeyService::kIsThere);
+      return no_place(is_there ? "discovery: found duplicate id" : made.error().detail);
+    }
+    for (;;) {
+      const auto roll = look();
+      if (!roll) return fail(roll.error());
+      tell_of(*roll);
+      if (roll->members.size() >= roll->size) return words_in(*roll);
+      if (const auto news = service_.wait(roll->last_change() + 1); !news) {
+        pause("error while waiting for peers", news.error());
+      }
+      std::this_thread::sleep_for(kLeastPause);
+    }
+  }
+
+ private:
+  static std::vector<std::string> words_in(const Roll& roll) {
+    std::vector<std::string> out;
+    out.reserve(roll.size);
+    for (std::size_t i = 0; i < roll.size; ++i) out.push_back(roll.members[i].value);
+    return out;
+  }
+
+  void tell(bool is_warning, const std::string& words, const std::string& fields,
+            const std::string& plain) const {
+    (*tell_)({.is_warning = is_warning, .words = words, .fields = url_ + fields, .plain = plain});
+  }
+
+  void pause(const std::string& words, const Error& error) {
+    tell(true, words, door::log_field("error", error.detail), error.detail);
+    retries_.wait();
+  }
+
+  // Asks as long as nobody answers. Errors: the service's last word, or no room for this member.
+  Result<Roll> look() {
+    for (;;) {
+      auto roll = look_at(service_);
+      if (roll) {
+        const auto found = std::ranges::find(roll->members, self_->id, &KeyService::Key::name);
+        const auto place = static_cast<std::size_t>(found - roll->members.begin());
+        if (place >= roll->size) return no_place("discovery: cluster is full");
+        return roll;
+      }
+      if (roll.error().code != Errc::Unavailable) return no_place(roll.error().detail);
+      pause("failed to get from discovery server", roll.error());
+    }
+  }
+
+  void tell_of(const Roll& roll) {
+    const std::size_t here = std::min(roll.members.size(), roll.size);
+    for (std::size_t i = 0; i < here; ++i) {
+      const std::string& name = roll.members[i].name;
+      if (!known_.insert(name).second) continue;
+      const std::string_view who = name == self_->id ? "self" : "peer";
+      tell(false, text("found {} from discovery server", who), text(R"(,"{}":"{}")", who, name),
+           text("found {} {} in the cluster", who, name));
+    }
+    const std::string found = text(R"(,"found-peers":{})", here);
+    if (here == roll.size) {
+      return tell(false, "found all needed peers from discovery server", found,
+                  text("found {} needed peer(s)", here));
+    }
+    tell(false, "found peers from discovery server; waiting for more",
+         text(R"({},"needed-peers":{})", found, roll.size - here),
+         text("found {} peer(s), waiting for {} more", here, roll.size - here));
+  }
+
+  const Newcomer* self_;
+  KeyService service_;
+  const std::function<void(const DiscoveryNews& news)>* tell_;
+  std::string url_;  // of the service, as a field of the log
+  std::set<std::string> known_;
+  Retries retries_;
+};
+
+}  // namespace
+
+tl::unexpected<Error> no_place(std::string_view why) {
+  return fail(Errc::Unmapped, text("failed to join discovery cluster ({})", why));
+}
+
+Result<std::vector<std::string>> meet_others(
+    const Newcomer& self, const std::function<void(const DiscoveryNews& news)>& tell) {
+  auto service = KeyService::at(self.url, self.proxy);
+  return service ? Meeting(self, std::move(*service), tell).join() : fail(service.error());
+}
+
+}  // namespace orrery::etcd

@@ -1,0 +1,383 @@
+#include "net/etcd/etcd.h"
+
+#include <chrono>
+#include <csignal>
+#include <memory>
+#include <optional>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "net/server/live_server.h"
+#include "net/etcd/etcd_checks.h"
+#include "net/etcd/etcd_discovery.h"
+#include "net/etcd/etcd_flags.h"
+#include "net/etcd/etcd_log.h"
+#include "net/etcd/etcd_server_options.h"
+#include "net/etcd/live_log.h"
+#include "net/etcd/log_checks.h"
+#include "net/etcd/serving/auth_token.h"
+#include "net/etcd/serving/live_console.h"
+#include "net/etcd/serving/release_flag.h"
+#include "net/etcd/serving/server_process.h"
+#include "net/etcd/start_log.h"
+#include "platform/files.h"
+#include "platform/print.h"
+#include "platform/parent_process.h"
+#include "compat/release.h"
+
+namespace orrery::etcd {
+
+namespace {
+
+constexpr auto kSilence = std::chrono::seconds(10);  // before a wait for a directory is spoken of
+
+// Shown with a flag that cannot be read.
+constexpr const char* kUsage = "Usage: orrery etcd [FLAGS]; orrery etcd --help names them\n";
+
+GoFlags::Variables variables_of_process() {
+  GoFlags::Variables out;
+  for (char** one = environ; *one != nullptr; ++one) {
+    const std::string words = *one;
+    const std::size_t equals = words.find('=');
+    if (equals != std::string::npos) {
+      out.emplace_back(words.substr(0, equals), words.substr(equals + 1));
+    }
+  }
+  return out;
+}
+
+int print_version(const server::Release& release) {
+  host::out(
+      text("etcd Version: {}\nGit SHA: none, this is Orrery 0.1.0\nGo Version: none, C++20\n"
+           "Go OS/Arch: linux/amd64\n",
+           server::release_of(release)));
+  return host::kHolds;
+}
+
+// Flags that can be read, and ask for what cannot be.
+int refuse_flags(const EtcdLog& log, const std::string& why) {
+  log.say(log.is_plain() ? ZapLevel::Error : ZapLevel::Warn, "etcdmain",
+          text("error verifying flags, {}. See 'etcd --help'.", why), "failed to verify flags",
+          log_field("error", why));
+  return host::kDoesNotHold;
+}
+
+// Who was removed has nothing more to do, and that is no failure.
+int end_removed(const EtcdLog& log, const Error& error) {
+  log.say(ZapLevel::Warn, "etcdserver", text("server error: {}", error.detail), "server error",
+          log_field("error", error.detail));
+  log.say(ZapLevel::Warn, "etcdserver", "the data-dir used by this member must be removed.",
+          "data-dir used by this member must be removed", "");
+  return host::kHolds;
+}
+
+// A full disk, or a broken one, as Go names it: "write a/member/snap/db: no space left on device". Empty = it is
+// another error.
+std::string unwritten(const Error& error) {
+  for (const std::string_view what : {"write", "sync"}) {
+    const std::string cannot = text(": cannot {}: ", what);
+    const std::size_t at = error.detail.find(cannot);
+    if (error.code != Errc::Io || at == std::string::npos) continue;
+    const std::string why = door::uncapitalised(error.detail.substr(at + cannot.size()));
+    return text("{} {}: {}", what, error.detail.substr(0, at), why);
+  }
+  return {};
+}
+
+// Nobody was told of what could not be written.
+int end_unwritten(const EtcdLog& log, const std::string& why) {
+  const std::string field = log_field("error", why);
+  if (why.find(".wal: ") != std::string::npos) {
+    log.say(ZapLevel::Fatal, "etcdserver", "failed to save state and entries error: " + why,
+            "failed to save Raft hard state and entries", field);
+  } else {
+    log.say(ZapLevel::Fatal, "mvcc/backend", text("cannot commit tx ({})", why),
+            "failed to commit tx", field);
+  }
+  return host::kDoesNotHold;
+}
+
+// differs: etcd has said the same a line before, as "bootstrap failed".
+int end_fatally(const EtcdLog& log, const Error& error) {
+  constexpr std::string_view kPanic = "panic: ";
+  if (error.detail.starts_with(kPanic)) say_panic(log, error.detail.substr(kPanic.size()));
+  if (const std::string why = unwritten(error); !why.empty()) return end_unwritten(log, why);
+  if (error.code == Errc::WrongUse) return host::stopped(error);
+  if (error.code == Errc::Stopped && error.detail.find("removed") != std::string::npos) {
+    return end_removed(log, error);
+  }
+  log.say(ZapLevel::Fatal, "etcdmain", error.detail, "discovery failed",
+          log_field("error", error.detail));
+  return host::kDoesNotHold;
+}
+
+int end_undiscovered(const EtcdLog& log, const EtcdOptions& options, const Error& error) {
+  if (!error.detail.starts_with("failed to join discovery cluster")) return end_fatally(log, error);
+  say_undiscovered(log, options, error.detail);
+  return host::kDoesNotHold;
+}
+
+// Of who was asked to end: none = nobody was.
+std::optional<int> pending_signal() {
+  sigset_t pending;
+  sigemptyset(&pending);
+  if (::sigpending(&pending) != 0) return std::nullopt;
+  for (const int signal : {SIGINT, SIGTERM}) {
+    if (sigismember(&pending, signal) == 1) return signal;
+  }
+  return std::nullopt;
+}
+
+// As whoever sent it expects: the process has died of it; but the first process of a container just ends. 0 = nobody
+// has sent one.
+int end_by(int signal) {
+  if (signal == 0 || ::getpid() == 1) return host::kHolds;
+  sigset_t only;
+  sigemptyset(&only);
+  sigaddset(&only, signal);
+  std::signal(signal, SIG_DFL);
+  ::raise(signal);
+  ::pthread_sigmask(SIG_UNBLOCK, &only, nullptr);
+  return host::kHolds;
+}
+
+// Another process has the directory: it is waited for, as a restart may come before the end of who was there.
+host::DiskMirror::KeepWaiting wait_for_folder(const EtcdLog& log, const std::string& folder) {
+  return [&log, folder, since = std::chrono::steady_clock::now(), is_told = false]() mutable {
+    if (!is_told && std::chrono::steady_clock::now() - since >= kSilence) {
+      is_told = true;
+      const std::string db = folder + "/member/snap/db";
+      log.say(ZapLevel::Warn, "etcdserver",
+              text("another etcd process is using {} and holds the file lock, or loading backend "
+                   "file is taking >10 seconds",
+                   quoted(db)),
+              "db file is flocked by another process, or taking too long", log_field("path", db));
+    }
+    return !pending_signal();
+  };
+}
+
+// The signal that has ended it. Errors: as LiveServer::open and run.
+Result<int> serve_etcd(const EtcdLog& log, const door::LiveServerOptions& options,
+                       bool has_console) {
+  auto door = door::LiveServer::open(options);
+  if (!door) {
+    if (const auto signal = pending_signal()) return *signal;
+    return fail(door.error());
+  }
+  if (!(*door)->why_alone().empty()) {
+    log.say(ZapLevel::Info, "embed", "no other member can join: " + (*door)->why_alone(),
+            "no other member can join", log_field("error", (*door)->why_alone()));
+  }
+  if (options.defrag_bytes > 0 && !(*door)->has_defragmented()) {
+    log.say(ZapLevel::Info, "etcdserver", "Skipping defragmentation", "Skipping defragmentation",
+            text(R"(,"bootstrap-defrag-threshold-bytes":{})", options.defrag_bytes));
+  }
+  if (const std::string record = (*door)->record(); !record.empty()) {
+    log.say(ZapLevel::Info, "embed", "the run is recorded in " + record, "the run is recorded",
+            log_field("path", record));
+  }
+  say_ready(log, **door);
+  if (host::tell_service_manager("READY=1")) {
+    log.say(ZapLevel::Info, "etcdmain", "notified init daemon", "successfully notified init daemon",
+            "");
+  }
+  const auto console = has_console ? std::make_unique<LiveConsole>(**door) : nullptr;
+  const auto signal = run_until_signal(**door);
+  if (!signal) return fail(signal.error());
+  if (*signal == 0) return 0;
+  const std::string_view name = *signal == SIGINT ? "interrupt" : "terminated";
+  log.say(ZapLevel::Info, "pkg/osutil", text("received {} signal, shutting down...", name),
+          "received signal; shutting down", log_field("signal", name));
+  return signal;
+}
+
+void say_trouble(const EtcdLog& log, const door::Trouble& trouble) {
+  const bool is_error = log.is_plain() ? trouble.is_plain_error : trouble.is_error;
+  log.say(is_error ? ZapLevel::Error : ZapLevel::Warn, trouble.package, trouble.plain,
+          trouble.words, trouble.fields);
+}
+
+// A member that has its files already knows the others.
+Result<EtcdOptions> with_members_found(const EtcdLog& log, const EtcdOptions& options,
+                                       server::Version version) {
+  const bool has_url = !options.discovery.empty();
+  if (!has_url && options.discovery_service.endpoints.empty()) return options;
+  const auto say = [&](ZapLevel level, const std::string& words) {
+    log.say(level, has_url ? "discovery" : "v3discovery", words, words, "");
+  };
+  if (host::folder_exists(data_dir_of(options) + "/member")) {
+    say(ZapLevel::Warn,
+        "discovery token is ignored since cluster already initialized; valid logs are found");
+    return options;
+  }
+  if (!has_url) {
+    say(ZapLevel::Info, "Bootstrapping cluster using v3 discovery.");
+    return discover_cluster(options, [&](const std::string& words) { say(ZapLevel::Warn, words); });
+  }
+  if (options.initial_cluster_state == "existing") {
+    return fail(Errc::Unmapped,
+                "discovery URL should not be set when joining existing initial cluster");
+  }
+  if (version >= server::Version::V3_6) say(ZapLevel::Warn, "V2 discovery is deprecated!");
+  return discover_at_url(options, [&log](const DiscoveryNews& news) {
+    log.say(news.is_warning ? ZapLevel::Warn : ZapLevel::Info, "discovery", news.plain, news.words,
+            news.fields);
+  });
+}
+
+// What a person types at a terminal may be a line that he has copied: there an address that others can reach needs a
+// word of his own. Whatever else starts a server says what it means.
+EtcdOptions meant_options(const EtcdFlags& flags) {
+  EtcdOptions out = flags.options();
+  if (!host::is_typed_by_somebody()) out.listen_any = true;
+  return out;
+}
+
+// 3.4 has no such line.
+void tell_slow_calls(const EtcdLog& log, const EtcdOptions& options, server::Version version,
+                     door::GrpcOptions& grpc) {
+  const Nanos asked = options.warning_unary_request_duration;
+  const Nanos most = asked > Nanos(0) ? asked : millis(300);
+  if (version == server::Version::V3_4) return;
+  grpc.slow_time = std::chrono::nanoseconds(most.value());
+  grpc.on_slow = [&log](const door::SlowCall& call) {
+    const double spent = static_cast<double>(call.time.count()) / 1e6;
+    log.say(ZapLevel::Warn, "etcdserver/api/v3rpc", "request stats", "request stats",
+            text(R"(,"time spent":"{}ms","method":"{}","request size":{},"response size":{})",
+                 spent, call.path, call.request_bytes, call.response_bytes));
+  };
+}
+
+int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version) {
+  const EtcdOptions options = meant_options(flags);
+  const bool must_advertise = flags.file_read().empty() && flags.is_set("listen-client-urls") &&
+                              !flags.is_set("advertise-client-urls");
+  // Until its log is there, etcd speaks to whoever has started it.
+  auto begun = flags.check_pairs();
+  if (begun) begun = check_log(options, version);
+  if (!begun) return refuse_flags(log.at_terminal(), begun.error().detail);
+  const auto verified = verify_flags(options, version, must_advertise);
+  if (!verified) return refuse_flags(log, verified.error().detail);
+  if (const auto reach = check_reach_of(options); !reach) return host::stopped(reach.error());
+  say_start(log, flags, version);
+  const auto found = with_members_found(log, options, version);
+  if (!found) return end_undiscovered(log, options, found.error());
+  auto wanted = etcd_server_options(*found);
+  if (!wanted) return end_fatally(log, wanted.error());
+  // etcd's own status for this, where its other flags have 2.
+  if (const auto set = set_auth_token(options.auth_token, *wanted); !set) {
+    (void)host::stopped(set.error());
+    return host::kDoesNotHold;
+  }
+  tell_slow_calls(log, options, version, wanted->grpc);
+  wanted->grpc.on_full = [&log] { say_full(log); };
+  wanted->tls.on_refusal = [&log](const auto& refusal) {
+    say_trouble(log, door::kept_out("client", refusal.address, refusal.reason));
+  };
+  wanted->on_snapshot = [&log, version](Index newest) { say_snapshot(log, version, newest); };
+  wanted->record = options.record;
+  wanted->on_record_lost = [&log](const Error& error) {
+    log.say(ZapLevel::Warn, "embed", "the record ends here: " + error.detail,
+            "the record ends here", log_field("error", error.detail));
+  };
+  hold_back_signals();
+  wanted->keep_waiting = wait_for_folder(log, data_dir_of(options));
+  if (wanted->others) {
+    wanted->others->keep_waiting = [] { return !pending_signal(); };
+    wanted->others->on_trouble = [&log](const auto& trouble) { say_trouble(log, trouble); };
+  }
+  const auto signal = serve_etcd(log, *wanted, options.console);
+  return signal ? end_by(*signal) : end_fatally(log, signal.error());
+}
+
+// False = it ends with 1.
+bool read_surroundings(EtcdFlags& flags, const GoFlags::Variables& variables, const EtcdLog& log) {
+  const auto around = flags.read_variables(variables);
+  if (!around) {
+    (void)refuse_flags(log, around.error().detail);
+    return false;
+  }
+  for (const std::string& variable : around->unknown) {
+    log.say(ZapLevel::Warn, "pkg/flags", "unrecognized environment variable " + variable,
+            "unrecognized environment variable", log_field("environment-variable", variable));
+  }
+  if (around->conflicting.empty()) return true;
+  constexpr std::string_view kCure =
+      "is shadowed by corresponding command-line flag (either unset environment variable or "
+      "disable flag)";
+  log.say(ZapLevel::Fatal, "pkg/flags",
+          text("conflicting environment variable {} {}", quoted(around->conflicting), kCure),
+          text("conflicting environment variable {}", kCure),
+          log_field("environment-variable", around->conflicting));
+  return false;
+}
+
+std::string config_file_of(const EtcdFlags& flags, const GoFlags::Variables& variables) {
+  if (!flags.config_file().empty()) return flags.config_file();
+  for (const auto& [name, value] : variables) {
+    if (name == "ETCD_CONFIG_FILE") return value;
+  }
+  return {};
+}
+
+void say_loaded(const EtcdLog& log, const std::string& file) {
+  constexpr std::string_view kIgnored =
+      "ther configuration command line flags and environment variables will be ignored if provided";
+  log.say(ZapLevel::Info, "etcdmain",
+          text("Loading server configuration from {}. O{}.", quoted(file), kIgnored),
+          text("loaded server configuration, o{}", kIgnored), log_field("path", file));
+}
+
+}  // namespace
+
+int run(const std::vector<std::string>& words) {
+  const GoFlags::Variables variables = variables_of_process();
+  // Which release is meant decides which flags there are.
+  EtcdFlags all;
+  (void)all.parse(words);
+  if (const auto own = all.read_own_variables(variables); !own) return host::stopped(own.error());
+  const auto asked = release_asked(all.options().as);
+  if (!asked) return host::stopped(asked.error());
+  say_instead(all.options().as);
+  const server::Version version = asked->release.line;
+  // Who has named none may have the flags of another.
+  const auto known =
+      all.options().as.empty() ? EtcdFlags::Known::ToAny : EtcdFlags::Known::ToRelease;
+  EtcdFlags flags(version, known, asked->release.patch);
+  const auto parsed = flags.parse(words);
+  if (!parsed) {
+    host::err(text("{}\n{}", parsed.error().detail, kUsage));
+    return host::kWrongUse;
+  }
+  if (parsed->wants_help) {
+    host::out(EtcdFlags(version, EtcdFlags::Known::ToRelease, asked->release.patch).help());
+    return host::kHolds;
+  }
+  (void)flags.read_own_variables(variables);
+  const EtcdLog early(flags.options(), version);
+  if (!parsed->rest.empty()) {
+    const std::string& word = parsed->rest.front();
+    const std::string shown = version >= server::Version::V3_6 ? quoted(word) : "'" + word + "'";
+    return refuse_flags(early, shown + " is not a valid flag");
+  }
+  if (flags.wants_version()) return print_version(asked->release);
+  const std::string file = config_file_of(flags, variables);
+  if (file.empty()) {
+    if (!read_surroundings(flags, variables, early)) return host::kDoesNotHold;
+    return run_etcd(flags, EtcdLog(flags.options(), version), version);
+  }
+  if (const auto read = flags.read_file(file); !read) {
+    if (read.error().code == Errc::Unmapped) {
+      host::err(read.error().detail + "\n");
+      return host::kDoesNotHold;
+    }
+    if (early.is_plain()) say_loaded(early, file);
+    return refuse_flags(early, read.error().detail);
+  }
+  const EtcdLog log(flags.options(), version);
+  say_loaded(log, file);
+  return run_etcd(flags, log, version);
+}
+
+}  // namespace orrery::etcd

@@ -1,0 +1,88 @@
+// EtcdFlags: etcd's flags, its ETCD_ variables and its file of settings, read into EtcdOptions.
+//   used by: etcd.cc    uses: go_flags.h, flag_rows.h, etcd_settings.h, feature_gates.h
+//   ideas:   one table for all three (flag_rows.h). A release that was asked for knows its own flags alone, and refuses
+//            the others as it does; what has no meaning here is read as etcd reads it, and said to have none.
+//   from: etcd server/etcdmain/config.go (parse, configFromCmdLine, configFromFile), help.go
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "net/etcd/options/etcd_options.h"
+#include "net/etcd/options/flag_rows.h"
+#include "net/etcd/options/go_flags.h"
+#include "compat/version.h"
+
+namespace orrery::etcd {
+
+class EtcdFlags {
+ public:
+  // Which flags there are.
+  enum class Known : std::uint8_t {
+    ToRelease,
+    ToAny  // for who has named no release: what another one had is taken, and told (strangers)
+  };
+  // Of one release; none = of all of them.
+  explicit EtcdFlags(std::optional<server::Version> version = std::nullopt,
+                     Known known = Known::ToRelease, std::optional<int> patch = std::nullopt);
+  EtcdFlags(const EtcdFlags&) = delete;
+  EtcdFlags& operator=(const EtcdFlags&) = delete;
+
+  // Errors: WrongUse, in Go's words.
+  Result<GoFlags::Words> parse(const std::vector<std::string>& words) {
+    return flags_.parse(words);
+  }
+  // ORRERY_AS, ORRERY_MEMBERS and ORRERY_LISTEN_ANY, where no flag says the same, and ORRERY_RECORD. Errors: WrongUse.
+  Result<void> read_own_variables(const GoFlags::Variables& variables);
+  // Errors: WrongUse.
+  Result<GoFlags::Surroundings> read_variables(const GoFlags::Variables& variables) {
+    return flags_.read_variables("ETCD", variables);
+  }
+  // The file counts instead of all other flags and variables. Errors: Io, Syntax; Unmapped: etcd ends with these words
+  // alone.
+  Result<void> read_file(const std::string& path);
+
+  // requires: parse(). Empty = none.
+  const std::string& config_file() const { return config_file_; }
+  bool wants_version() const { return wants_version_; }
+  // Empty = none was.
+  const std::string& file_read() const { return file_read_; }
+  bool is_set(const std::string& flag) const { return flags_.is_set(flag); }
+  const EtcdOptions& options() const { return options_; }
+
+  // -- etcd_checks.cc: what contradicts itself: a flag and its successor. Errors: WrongUse, in etcd's words.
+  Result<void> check_pairs() const;
+
+  struct Idle {
+    std::string name;
+    std::string would;  // "it would have ..."
+  };
+  // What was asked for and has no effect here.
+  std::vector<Idle> without_effect() const;
+  // What was set and is no flag of the release.
+  std::vector<std::string> strangers() const;
+  // What the release says of flags that it will give up.
+  std::vector<std::string> deprecations() const;
+
+  // All flags, each with what it is for.
+  std::string help() const;
+
+ private:
+  GoFlags::Read reader_of(const EtcdFlag& row);
+  bool knows(const std::string& name) const;
+  // "--experimental-compact-hash-check-enabled" and its gate. Errors: WrongUse, in etcd's words.
+  Result<void> check_gates() const;
+
+  std::optional<server::Version> version_;
+  Known known_;
+  std::optional<int> patch_;  // of the version; none = any
+  GoFlags flags_;
+  EtcdOptions options_;
+  std::string config_file_;
+  std::string file_read_;
+  bool wants_version_ = false;
+};
+
+}  // namespace orrery::etcd

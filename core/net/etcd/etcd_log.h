@@ -1,0 +1,54 @@
+// EtcdLog: what an etcd says while it runs, in the words and the form of its release.
+//   used by: etcd.cc    uses: print.h, door (go_formatting.h)
+//   ideas:   up to 3.4 lines of capnslog, from 3.5 on zap's JSON, unless `--logger` says otherwise: test suites wait
+//            for words in them. `--log-level`, `--log-outputs` and `--log-format` hold as there. "caller" is the place
+//            in our own source.
+//   from: etcd server/embed/config_logging.go
+#pragma once
+
+#include <cstdint>
+#include <source_location>
+#include <string>
+#include <string_view>
+
+#include "net/api/go_formatting.h"
+#include "net/etcd/options/etcd_options.h"
+#include "compat/version.h"
+
+namespace orrery::etcd {
+
+using door::log_field;
+
+enum class ZapLevel : std::uint8_t { Debug, Info, Warn, Error, Panic, Fatal };
+
+class EtcdLog {
+ public:
+  // requires: is_log_level(options.log_level)
+  EtcdLog(const EtcdOptions& options, server::Version version);
+
+  // `plain` is the line as before 3.5; `words` and `fields` (JSON, with a comma before each) as from then on.
+  void say(ZapLevel level, std::string_view package, const std::string& plain,
+           std::string_view words, const std::string& fields,
+           const std::source_location& caller = std::source_location::current()) const;
+  // Of the same form, for who looks at the program.
+  EtcdLog at_terminal() const {
+    EtcdLog out = *this;
+    out.outputs_ = "default";
+    return out;
+  }
+  // Lines of capnslog?
+  bool is_plain() const { return !zap_; }
+
+ private:
+  std::string stamp() const;
+
+  bool zap_;
+  bool console_;  // zap's other form: the same in columns
+  server::Version version_;
+  ZapLevel least_;
+  std::string outputs_;
+};
+
+bool is_log_level(std::string_view word);
+
+}  // namespace orrery::etcd

@@ -1,0 +1,20 @@
+// EtcdPeers: what etcd's options say of members in other processes: where they are let in, and whom TLS lets in.
+//   used by: etcd_server_options.cc    uses: etcd_urls.h, door
+//   errors:  as etcd_server_options.h has them
+//   from: etcd server/embed/etcd.go (configurePeerListeners), server/embed/config.go (PeerSelfCert)
+#pragma once
+
+#include "base/result.h"
+#include "net/server/live_server.h"
+#include "net/etcd/options/etcd_options.h"
+#include "net/etcd/options/etcd_urls.h"
+
+namespace orrery::etcd {
+
+// Are there the certificates that the URLs and the other flags need?
+Result<void> check_peer_tls(const EtcdOptions& options);
+// Makes certificates where --peer-auto-tls says so.
+Result<door::LiveServerOptions::Others> others_of(const EtcdOptions& options,
+                                                  const EtcdCluster& cluster);
+
+}  // namespace orrery::etcd

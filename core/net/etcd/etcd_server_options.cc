@@ -1,0 +1,352 @@
+#include "net/etcd/etcd_server_options.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "base/text.h"
+#include "net/tls/self_signed.h"
+#include "net/etcd/etcd_peers.h"
+#include "net/etcd/options/etcd_urls.h"
+#include "net/etcd/options/go_flags.h"
+#include "net/etcd/serving/auth_token.h"
+#include "net/etcd/serving/release_flag.h"
+#include "net/etcd/serving/server_process.h"
+#include "platform/files.h"
+
+namespace orrery::etcd {
+
+namespace {
+
+constexpr std::uint32_t kMostEtcdMembers = 9;
+
+tl::unexpected<Error> not_here(std::string words) {
+  return fail(Errc::WrongUse, std::move(words));
+}
+
+Result<std::vector<door::SocketAddress>> addresses_of(const EtcdOptions& options,
+                                                      const std::string& flag,
+                                                      const std::string& urls) {
+  std::vector<door::SocketAddress> out;
+  if (urls.empty()) return out;
+  const auto parsed = parse_urls(urls);
+  if (!parsed) return fail(parsed.error());
+  for (const EtcdUrl& url : *parsed) {
+    if (!url.is_local() && !options.listen_any) {
+      return not_here(text("--{} {}: {}", flag, url.words, kReachable));
+    }
+    out.push_back(url.address());
+  }
+  return out;
+}
+
+// "8", "1h30m", "90s": hours where no unit stands.
+std::optional<Nanos> retention_of(const std::string& words) {
+  if (const auto hours = parse_go_number<std::int64_t>(words); hours && *hours >= 0) {
+    return seconds(*hours * 3'600);
+  }
+  const auto time = parse_go_duration(words);
+  return time ? std::optional(Nanos(time->count())) : std::nullopt;
+}
+
+Result<void> set_compaction(server::Settings& settings, const EtcdOptions& options) {
+  const std::string& retention = options.auto_compaction_retention;
+  const auto revisions = parse_go_number<std::int64_t>(retention);
+  const auto period = retention_of(retention);
+  if (!period) {
+    return etcd_says(
+        text("error parsing CompactionRetention: time: invalid duration {}", quoted(retention)));
+  }
+  if (options.auto_compaction_mode == "periodic") {
+    settings.compaction.every = *period;
+  } else {
+    // As etcd reads it, "1h" is so many nanoseconds, and they are the number.
+    settings.compaction.keep_revisions = revisions.value_or(period->value());
+  }
+  return {};
+}
+
+Result<server::Settings> world_settings(const EtcdOptions& options) {
+  server::Settings settings = door::live_settings();
+  settings.raft.tick = millis(options.heartbeat_interval);
+  settings.raft.election_ticks =
+      static_cast<int>(options.election_timeout / options.heartbeat_interval);
+  // from: etcd server/config/config.go (ReqTimeout)
+  settings.calls.request_timeout = seconds(5) + 2 * millis(options.election_timeout).value();
+  settings.snapshots.count = options.snapshot_count;
+  settings.snapshots.catch_up_entries = options.catch_up_entries;
+  if (options.quota_backend_bytes != 0) settings.store.quota_bytes = options.quota_backend_bytes;
+  if (options.backend_batch_interval > Nanos(0)) {
+    settings.store.commit_interval = options.backend_batch_interval;
+  }
+  settings.users.bcrypt_cost = options.bcrypt_cost;
+  settings.users.token_ttl = options.auth_token_ttl;
+  settings.calls.max_txn_ops = options.max_txn_ops;
+  settings.calls.max_request_bytes = options.max_request_bytes;
+  settings.members.max_learners = options.max_learners;
+  settings.members.strict_reconfig = options.strict_reconfig_check;
+  settings.leases.checkpoints = options.lease_checkpoint;
+  settings.leases.keeps_checkpoints = options.lease_checkpoint_persist;
+  settings.checks.at_start = options.initial_corrupt_check;
+  settings.checks.every = options.corrupt_check_time;
+  settings.calls.apply_warning = options.warning_apply_duration;
+  settings.compaction.sleep = options.compaction_sleep_interval;
+  if (options.compact_hash_check) {
+    settings.checks.compactions_every = options.compact_hash_check_time;
+  }
+  if (options.watch_progress_interval > Nanos(0)) {
+    settings.watches.progress_interval = options.watch_progress_interval;
+  }
+  settings.disk.max_wals = options.max_wals;
+  settings.disk.max_snapshots = options.max_snapshots;
+  if (options.compaction_batch_limit > 0) {
+    settings.compaction.batch = options.compaction_batch_limit;
+  }
+  const auto compaction = set_compaction(settings, options);
+  if (!compaction) return fail(compaction.error());
+  return settings;
+}
+
+// `urls` are those of this member in --initial-cluster.
+Result<void> check_advertised(const EtcdOptions& options, std::vector<std::string> urls) {
+  std::vector<std::string> advertised = split_list(options.initial_advertise_peer_urls);
+  std::ranges::sort(advertised);
+  std::ranges::sort(urls);
+  if (urls == advertised) return {};
+  const auto missing = [&](const std::vector<std::string>& from, const std::vector<std::string>& in,
+                           const std::string& before) {
+    std::string out;
+    for (const std::string& url : from) {
+      if (std::ranges::find(in, url) != in.end()) continue;
+      out += text("{}{}{}", out.empty() ? "" : ",", before, url);
+    }
+    return out;
+  };
+  const std::string unsaid = missing(urls, advertised, options.name + "=");
+  if (!unsaid.empty()) {
+    return etcd_says(
+        text("--initial-cluster has {} but missing from "
+             "--initial-advertise-peer-urls={}",
+             unsaid, options.initial_advertise_peer_urls));
+  }
+  // etcd names what it misses a second time, and not what --initial-cluster has.
+  return etcd_says(text(
+      "--initial-advertise-peer-urls has {} but missing from "
+      "--initial-cluster={}={}",
+      missing(advertised, urls, ""), options.name, joined(advertised, text(",{}=", options.name))));
+}
+
+// What counts at a first start alone: afterwards the directory knows it.
+Result<void> check_newborn(const EtcdOptions& options, const EtcdCluster& cluster) {
+  const auto self = std::ranges::find(cluster, options.name, &EtcdCluster::value_type::first);
+  if (self == cluster.end()) {
+    return etcd_says(text("couldn't find local name {} in the initial cluster configuration",
+                          quoted(options.name)));
+  }
+  if (const auto checked = check_advertised(options, self->second); !checked) return checked;
+  if (options.initial_cluster_state == "existing" && cluster.size() == 1) {
+    return etcd_says(
+        "cannot fetch cluster info from peer urls: could not retrieve cluster information from the "
+        "given URLs");
+  }
+  return {};
+}
+
+bool has_certificate(const EtcdOptions& options) {
+  return !options.tls.empty() && !options.tls.key_file.empty();
+}
+
+Result<door::TlsOptions> tls_of(const EtcdOptions& options,
+                                const std::vector<door::SocketAddress>& clients) {
+  if (has_certificate(options)) return options.tls;
+  std::vector<std::string> hosts;
+  hosts.reserve(clients.size());
+  for (const door::SocketAddress& address : clients) hosts.push_back(address.host);
+  const auto made = door::self_signed(data_dir_of(options) + "/fixtures/client", hosts,
+                                      options.self_signed_cert_validity);
+  if (!made) return fail(made.error());
+  door::TlsOptions out = options.tls;
+  out.cert_file = made->cert_file;
+  out.key_file = made->key_file;
+  return out;
+}
+
+Result<void> check_client_tls(const EtcdOptions& options) {
+  if (has_certificate(options) || options.auto_tls) return {};
+  for (const std::string& list : {options.listen_client_urls, options.listen_client_http_urls}) {
+    const auto urls = parse_urls(list);
+    if (list.empty() || !urls) continue;
+    const auto secure = std::ranges::find_if(*urls, &EtcdUrl::is_secure);
+    if (secure == urls->end()) continue;
+    return etcd_says(
+        text("TLS key/cert (--cert-file, --key-file) must be provided for client url {} with HTTPS "
+             "scheme",
+             secure->words));
+  }
+  const auto metrics = parse_urls(options.listen_metrics_urls);
+  if (options.listen_metrics_urls.empty() || !metrics ||
+      std::ranges::none_of(*metrics, &EtcdUrl::is_secure)) {
+    return {};
+  }
+  return etcd_says(
+      "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url");
+}
+
+Result<void> check_here(const EtcdOptions& options) {
+  if (!options.discovery_srv.empty()) {
+    return not_here("--discovery-srv: DNS is not asked for a cluster here");
+  }
+  if (options.proxy != "off")
+    return not_here(text("--proxy {}: there is no proxy here", options.proxy));
+  if (options.force_new_cluster && !options.wal_dir.empty()) {
+    return not_here("--force-new-cluster: not with --wal-dir");
+  }
+  if (const auto peers = check_peer_tls(options); !peers) return peers;
+  if (const auto clients = check_client_tls(options); !clients) return clients;
+  if (options.members < 1 || options.members > kMostEtcdMembers) {
+    return not_here(text("--members {}: from 1 to {}", options.members, kMostEtcdMembers));
+  }
+  return {};
+}
+
+Result<EtcdCluster> cluster_of(const EtcdOptions& options) {
+  std::string words = options.initial_cluster;
+  if (words == kUsualInitialCluster && options.name != "default") {
+    words = cluster_of_one(options);
+  }
+  auto cluster = parse_initial_cluster(words);
+  if (!cluster) return etcd_says("error setting up initial cluster: " + cluster.error().detail);
+  const std::size_t named = cluster->size();
+  if (options.members > 1 && named > 1 && named != options.members) {
+    return not_here(
+        text("--initial-cluster names {} members, --members {}", named, options.members));
+  }
+  return cluster;
+}
+
+// The first member is where the flags say, with the name they say; the others where there is room. Members of one
+// world find each other by the peer URLs that it gives them: those of the flags count for a lone one.
+void add_places(door::LiveServerOptions& out, const EtcdOptions& options,
+                const EtcdCluster& cluster, door::MemberAddresses addresses) {
+  const std::string folder = data_dir_of(options);
+  const bool is_alone = options.members == 1;
+  const door::SocketAddress& first = addresses.clients.front();
+  const door::SocketAddress free{.host = first.host.starts_with("unix:") ? "127.0.0.1" : first.host,
+                                 .port = 0,
+                                 .is_secure = first.is_secure};
+  out.places.push_back({.addresses = std::move(addresses),
+                        .data_dir = is_alone ? folder : folder + "/n1",
+                        .wal_dir = is_alone ? options.wal_dir : std::string()});
+  out.config.places.push_back(
+      {.name = options.name,
+       .peer_url = is_alone ? options.initial_advertise_peer_urls : std::string(),
+       .client_url = options.advertise_client_urls});
+  for (std::uint32_t no = 2; no <= options.members; ++no) {
+    out.places.push_back({.addresses = {.clients = {free}, .metrics = {}},
+                          .data_dir = text("{}/n{}", folder, no),
+                          .wal_dir = {}});
+  }
+  if (!is_alone && cluster.size() != options.members) return;
+  for (const auto& [name, urls] : cluster) {
+    if (name == options.name) continue;
+    out.config.places.push_back(
+        {.name = name, .peer_url = is_alone ? joined(urls, ",") : "", .client_url = {}});
+  }
+}
+
+// One member alone in its process speaks with others, whether there are some already or not.
+Result<void> add_others(door::LiveServerOptions& out, const EtcdOptions& options,
+                        const EtcdCluster& cluster) {
+  auto others = others_of(options, cluster);
+  if (!others) return fail(others.error());
+  out.config.settings.members.others_outside = true;
+  // The real one takes as long as the network does; whether it has arrived is said by who gets it.
+  out.config.settings.snapshots.timeout = seconds(3'600);
+  out.others = std::move(*others);
+  return {};
+}
+
+Result<door::MemberAddresses> member_addresses(const EtcdOptions& options) {
+  door::MemberAddresses out;
+  for (const auto& [flag, urls, list] :
+       {std::tuple("listen-client-urls", &options.listen_client_urls, &out.clients),
+        std::tuple("listen-client-http-urls", &options.listen_client_http_urls, &out.http),
+        std::tuple("listen-metrics-urls", &options.listen_metrics_urls, &out.metrics)}) {
+    auto addresses = addresses_of(options, flag, *urls);
+    if (!addresses) return fail(addresses.error());
+    *list = std::move(*addresses);
+  }
+  return out;
+}
+
+// A directory that has a member knows its cluster.
+Result<EtcdCluster> newborn_cluster(const EtcdOptions& options) {
+  if (options.members == 1 && host::folder_exists(data_dir_of(options) + "/member")) {
+    return EtcdCluster();
+  }
+  auto named = cluster_of(options);
+  if (!named || options.members > 1) return named;
+  if (const auto checked = check_newborn(options, *named); !checked) return fail(checked.error());
+  return named;
+}
+
+door::HttpAccess http_access_of(const EtcdOptions& options) {
+  const auto set_of = [](const std::string& list) {
+    const std::vector<std::string> words = split_list(list);
+    return std::set<std::string, std::less<>>(words.begin(), words.end());
+  };
+  return {.hosts = set_of(options.host_whitelist),
+          .origins = set_of(options.cors),
+          .has_gateway = options.enable_grpc_gateway};
+}
+
+}  // namespace
+
+Result<void> check_reach_of(const EtcdOptions& options) {
+  const auto addresses = member_addresses(options);
+  return addresses ? Result<void>() : fail(addresses.error());
+}
+
+Result<door::LiveServerOptions> etcd_server_options(const EtcdOptions& options) {
+  if (const auto checked = check_here(options); !checked) return fail(checked.error());
+  const auto settings = world_settings(options);
+  if (!settings) return fail(settings.error());
+  auto addresses = member_addresses(options);
+  if (!addresses) return fail(addresses.error());
+  const auto cluster = newborn_cluster(options);
+  if (!cluster) return fail(cluster.error());
+  const auto grpc = grpc_options_of(options.grpc);
+  if (!grpc) return fail(grpc.error());
+  door::LiveServerOptions out;
+  out.grpc = *grpc;
+  out.grpc.http = http_access_of(options);
+  out.grpc.counts_times = options.metrics == "extensive";
+  const auto has_secure = [](const auto& list) {
+    return std::ranges::any_of(list, &door::SocketAddress::is_secure);
+  };
+  if (has_secure(addresses->clients) || has_secure(addresses->http) ||
+      has_secure(addresses->metrics)) {
+    const auto tls = tls_of(options, addresses->clients);
+    if (!tls) return fail(tls.error());
+    out.tls = *tls;
+  }
+  out.config.seed = fresh_seed(0);
+  out.config.members = options.members;
+  out.config.settings = *settings;
+  if (const auto set = set_release(options.as, out.config); !set) return fail(set.error());
+  const bool usual_pre_vote = out.config.version != server::Version::V3_4;
+  out.config.settings.raft.flips_pre_vote =
+      options.pre_vote.value_or(usual_pre_vote) != usual_pre_vote;
+  out.config.token = options.initial_cluster_token;
+  out.force_new_cluster = options.force_new_cluster;
+  out.defrag_bytes = options.bootstrap_defrag_megabytes * 1'048'576;
+  add_places(out, options, *cluster, std::move(*addresses));
+  if (options.members > 1) return out;
+  if (const auto added = add_others(out, options, *cluster); !added) return fail(added.error());
+  return out;
+}
+
+}  // namespace orrery::etcd

@@ -1,0 +1,19 @@
+// LiveLog: what an etcd says of itself while it serves: snapshots, too many callers, its own panic.
+//   used by: etcd.cc    uses: etcd_log.h, door
+//   from: etcd server/etcdserver/server.go (snapshot), server/etcdserver/bootstrap.go (recoverSnapshot),
+//         server/etcdserver/metrics.go (monitorFileDescriptor)
+#pragma once
+
+#include "base/strong_types.h"
+#include "net/etcd/etcd_log.h"
+#include "compat/version.h"
+
+namespace orrery::etcd {
+
+void say_snapshot(const EtcdLog& log, server::Version version, Index newest);
+// Clients have taken all descriptors that they may have.
+void say_full(const EtcdLog& log);
+// `text`: a member's panic, "failed to open the WAL: no such file".
+void say_panic(const EtcdLog& log, const std::string& text);
+
+}  // namespace orrery::etcd

@@ -1,0 +1,126 @@
+// EtcdOptions: what etcd's flags say.
+//   used by: flag_rows.h (writes them), etcd_server_options.h, etcd_log.h, etcd.cc
+//   from: etcd server/embed/config.go (Config)    in: etcd_flags.cc
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "base/result.h"
+#include "base/strong_types.h"
+#include "net/tls/peer_tls.h"
+#include "net/etcd/serving/grpc_flags.h"
+
+namespace orrery::etcd {
+
+inline constexpr const char* kUsualInitialCluster = "default=http://localhost:2380";
+
+// The etcd in which a new cluster's members find each other.
+struct DiscoveryOptions {
+  std::string endpoints;
+  std::string token;
+  std::string trusted_ca_file;
+  std::string cert_file;
+  std::string key_file;
+  std::string user;  // "name" or "name:password"
+  std::string password;
+  bool is_plain = true;       // unless one of the files is there
+  bool believes_all = false;  // whoever answers with TLS
+  Nanos dial_timeout = seconds(2);
+  Nanos request_timeout = seconds(5);
+};
+
+struct EtcdOptions {
+  // -- ours
+  std::string as;
+  std::uint32_t members = 1;
+  bool listen_any = false;
+  bool console = false;
+  std::string record;  // ORRERY_RECORD: the run is written there; empty = it isn't
+  // -- etcd's
+  std::string name = "default";
+  std::string data_dir;  // empty = NAME.etcd
+  std::string wal_dir;   // empty = in there
+  std::string listen_client_urls = "http://localhost:2379";
+  std::string advertise_client_urls = "http://localhost:2379";
+  std::string listen_peer_urls = "http://localhost:2380";
+  std::string initial_advertise_peer_urls = "http://localhost:2380";
+  std::string listen_metrics_urls;
+  std::string listen_client_http_urls;
+  std::string initial_cluster = kUsualInitialCluster;
+  std::string initial_cluster_token = "etcd-cluster";
+  std::string initial_cluster_state = "new";
+  std::string discovery;        // the URL of a discovery service
+  std::string discovery_proxy;  // by which that is reached; empty = none
+  DiscoveryOptions discovery_service;
+  bool force_new_cluster = false;
+  std::uint64_t snapshot_count = 0;  // 0 = the release's
+  std::uint64_t catch_up_entries = 5'000;
+  std::uint64_t max_wals = 5;       // 0 = all are kept
+  std::uint64_t max_snapshots = 5;  // likewise
+  std::int64_t quota_backend_bytes = 0;
+  Nanos backend_batch_interval;            // 0 = the usual one
+  std::uint32_t heartbeat_interval = 100;  // units: milliseconds
+  std::uint32_t election_timeout = 1'000;  // likewise
+  std::string auth_token = "simple";
+  std::uint32_t auth_token_ttl = 300;  // units: seconds
+  std::uint32_t bcrypt_cost = 10;
+  std::string auto_compaction_mode = "periodic";
+  std::string auto_compaction_retention = "0";
+  std::int64_t compaction_batch_limit = 1'000;
+  Nanos compaction_sleep_interval = millis(10);
+  std::uint64_t max_txn_ops = 128;
+  std::uint64_t max_request_bytes = 1'572'864;
+  std::uint64_t max_learners = 1;
+  bool strict_reconfig_check = true;
+  std::optional<bool> pre_vote;  // none = the release's usual
+  Nanos watch_progress_interval = seconds(600);
+  bool lease_checkpoint = false;
+  bool lease_checkpoint_persist = false;
+  bool initial_corrupt_check = false;
+  Nanos corrupt_check_time;
+  bool compact_hash_check = false;
+  Nanos compact_hash_check_time = seconds(60);
+  std::map<std::string, bool> feature_gates;  // those that were set
+  Nanos warning_apply_duration = millis(100);
+  Nanos warning_unary_request_duration;          // 0 = the release's usual
+  std::uint64_t bootstrap_defrag_megabytes = 0;  // 0 = never
+  GrpcFlags grpc;
+  door::TlsOptions tls;
+  bool auto_tls = false;                        // without a certificate: one is made
+  std::uint32_t self_signed_cert_validity = 1;  // units: years
+  door::PeerTlsOptions peer_tls;
+  bool peer_auto_tls = false;  // likewise
+  // Of HTTP, on connections without TLS: hosts that requests may name, and origins that may read the answers
+  std::string host_whitelist = "*";
+  std::string cors = "*";
+  bool enable_grpc_gateway = true;
+  std::string metrics = "basic";
+  std::string logger;  // "capnslog" or "zap"; empty = the release's
+  std::string log_level = "info";
+  std::string log_outputs = "default";
+  std::string log_output;                   // 3.4's older word for it
+  std::string log_format = "json";          // or "console"
+  bool debug = false;                       // 3.4's older word for a log level
+  std::map<std::string, std::string> idle;  // what flags without an effect were given
+  // -- not done, and refused where they ask for something
+  std::string proxy = "off";
+  std::string discovery_srv;
+  std::string discovery_fallback;
+};
+
+// What etcd refuses itself, in these words.
+inline tl::unexpected<Error> etcd_says(std::string words) {
+  return fail(Errc::Unmapped, std::move(words));
+}
+
+// Of a flag without an effect; empty = nothing.
+std::string given_to(const std::string& flag, const EtcdOptions& options);
+std::string data_dir_of(const EtcdOptions& options);
+// As --initial-cluster names this member.
+std::string cluster_of_one(const EtcdOptions& options);
+
+}  // namespace orrery::etcd

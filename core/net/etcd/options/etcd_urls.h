@@ -1,0 +1,50 @@
+// EtcdUrls: the URLs in etcd's flags.
+//   used by: etcd_flags.cc, etcd_peers.h, etcd_server_options.cc    uses: go_flags.h, door (acceptor.h)
+//   from: etcd pkg/types/urls.go, urlsmap.go; Go's net/url
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/result.h"
+#include "net/transport/acceptor.h"
+#include "net/etcd/options/go_flags.h"
+
+namespace orrery::etcd {
+
+struct EtcdUrl {
+  std::string words;   // as it was given
+  std::string scheme;  // http, https, unix or unixs
+  std::string host;    // without brackets; of a file: its path
+  std::uint16_t port = 0;
+
+  bool is_secure() const { return scheme == "https" || scheme == "unixs"; }
+  bool is_file() const { return scheme == "unix" || scheme == "unixs"; }
+  // May one listen there without being told that others can reach it?
+  bool is_local() const;
+  door::SocketAddress address() const {
+    return {.host = is_file() ? "unix:" + host : host, .port = port, .is_secure = is_secure()};
+  }
+};
+
+// Of "a,b". Errors: WrongUse, in etcd's words.
+Result<std::vector<EtcdUrl>> parse_urls(std::string_view list);
+// An empty list changes nothing.
+GoFlags::Read urls_into(std::string& field);
+// A list of URLs, or "*".
+GoFlags::Read origins_into(std::string& field);
+
+// Said of an address that others can reach.
+inline constexpr std::string_view kReachable =
+    "whoever can reach that address could read and change everything here; --listen-any or "
+    "ORRERY_LISTEN_ANY=1 says that this is meant";
+
+// Of "n1=http://...,n2=http://...": each name with its URLs, in the order of the names.
+using EtcdCluster = std::vector<std::pair<std::string, std::vector<std::string>>>;
+// Errors: WrongUse, in etcd's words.
+Result<EtcdCluster> parse_initial_cluster(const std::string& words);
+
+}  // namespace orrery::etcd

@@ -1,0 +1,26 @@
+// FeatureGates: the switches behind --feature-gates of etcd 3.6, which are named where older releases have flags.
+//   used by: etcd_flags.cc    uses: etcd_options.h
+//   from: etcd server/features/etcd_features.go, pkg/featuregate/feature_gate.go
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/result.h"
+#include "net/etcd/options/etcd_options.h"
+#include "compat/version.h"
+
+namespace orrery::etcd {
+
+// "CompactHashCheck=true,AllAlpha=false". Errors: WrongUse, in etcd's words.
+Result<void> set_feature_gates(std::string_view words, server::Version version,
+                               EtcdOptions& options);
+
+// The gate that an experimental flag has become; empty = none.
+std::string_view gate_of_flag(std::string_view flag);
+// Those that are on or off against the usual and have no effect here, each with what it would have done.
+std::vector<std::pair<std::string_view, std::string_view>> idle_gates(const EtcdOptions& options);
+
+}  // namespace orrery::etcd

@@ -1,0 +1,61 @@
+// FlagRows: every flag of etcd 3.4 to 3.7: which releases know it, and what it does here.
+//   used by: etcd_flags.cc, the page of differences (tests/net/etcd/flags_page_test.cc)
+//   uses:    etcd_options.h, go_flags.h
+//   ideas:   one table for the command line, the ETCD_ variables, the settings file and the manual. What has no effect
+//            here says what it would have done: whoever sets it is told so at the start.
+//   from: etcd server/embed/config.go (Config, AddFlags, experimentalFlagMigrationMap), server/etcdmain/config.go
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "net/etcd/options/go_flags.h"
+#include "compat/version.h"
+
+namespace orrery::etcd {
+
+struct EtcdOptions;
+
+// Of a flag's value, and of its setting in a file.
+enum class GoType : std::uint8_t { Text, Switch, Uint, Uint32, Uint64, Int, Int64, Time, List };
+// "time.Duration"
+std::string_view to_text(GoType type);
+
+enum class FlagEffect : std::uint8_t {
+  Works,
+  Idle,     // accepted, with a warning if it asks for something
+  Refused,  // if it asks for something
+  Ignored   // by etcd itself
+};
+
+// The help of a flag that is read and does nothing.
+inline constexpr const char* kIdle = "has no effect here";
+
+struct EtcdFlag {
+  std::string name;
+  std::string_view lines;  // the release lines that know it: "56" = 3.5 and 3.6
+  GoType type = GoType::Text;
+  GoFlags::Read read = {};  // empty = it has no place among the options
+  std::string_view help = {};
+  FlagEffect effect = FlagEffect::Works;
+  std::string_view usual = {};  // the value that asks for nothing here
+  std::string_view would = {};  // "it would have ..."
+};
+
+// By name; what they read goes there.
+std::vector<EtcdFlag> flag_rows_into(EtcdOptions& to);
+// The same, to be looked at.
+std::span<const EtcdFlag> flag_rows();
+// Null = no release has it.
+const EtcdFlag* find_flag_row(std::string_view name);
+bool is_known_to(const EtcdFlag& row, server::Version version);
+
+// What the release says of a flag that it will give up; empty = nothing.
+std::string deprecation_of(std::string_view flag, server::Version version);
+// The flag that has taken the place of an experimental one in 3.6; empty = none.
+std::string_view successor_of(std::string_view flag);
+
+}  // namespace orrery::etcd

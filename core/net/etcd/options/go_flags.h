@@ -1,0 +1,118 @@
+// GoFlags: a program's flags as Go's package flag takes them, and the variables that say the same.
+//   used by: etcd_flags.cc    uses: grpc_flags.h (Go's times)
+//   ideas:   `-x` and `--x` alike; a value stands behind `=` or is the next word, a switch's behind `=` alone; the
+//            first word that is no flag ends them. Errors are in Go's words: who knows the program knows them.
+//   from: Go's packages flag, strconv and time; etcd pkg/flags (SetFlagsFromEnv)
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <initializer_list>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/result.h"
+#include "base/strong_types.h"
+#include "base/strings/split.h"
+#include "net/api/go_formatting.h"
+
+namespace orrery::etcd {
+
+class GoFlags {
+ public:
+  // Takes a value. Errors: WrongUse, with the reason alone: "parse error".
+  using Read = std::function<Result<void>(const std::string& value)>;
+
+  struct Flag {
+    std::string name;
+    Read read;
+    std::string help;
+    bool is_switch = false;
+  };
+
+  void add(Flag flag);
+
+  struct Words {
+    std::vector<std::string> rest;  // behind the flags
+    bool wants_help = false;
+  };
+  // Errors: WrongUse: an unknown flag, a value that cannot be read.
+  Result<Words> parse(const std::vector<std::string>& words);
+
+  using Variables = std::vector<std::pair<std::string, std::string>>;
+
+  struct Surroundings {
+    std::vector<std::string> unknown;  // "ETCD_FOO=abc": begins like ours, and is no flag's
+    std::string conflicting;           // says what a flag has said as well; empty = none
+  };
+  // "data-dir" is PREFIX_DATA_DIR; an empty one says nothing. Errors: WrongUse.
+  Result<Surroundings> read_variables(std::string_view prefix, const Variables& variables);
+
+  // By name, as from a file. False = no such flag. Errors: WrongUse.
+  Result<bool> set(const std::string& name, const std::string& value);
+  bool is_set(const std::string& name) const { return set_.contains(name); }
+  // As if nothing but these had been set.
+  void forget_all_but(std::initializer_list<std::string_view> names) {
+    std::erase_if(
+        set_, [&](const std::string& one) { return std::ranges::find(names, one) == names.end(); });
+  }
+
+  const std::map<std::string, Flag>& flags() const { return flags_; }
+
+ private:
+  Result<void> take(std::string word, const std::vector<std::string>& words, std::size_t& at);
+
+  std::map<std::string, Flag> flags_;
+  std::set<std::string> set_;
+};
+
+// -- readers
+
+inline tl::unexpected<Error> parse_error() {
+  return fail(Errc::WrongUse, "parse error");
+}
+
+// "10", "-1", "0x10"
+template <class T>
+std::optional<T> parse_go_number(std::string_view words) {
+  const bool is_negative = words.starts_with('-');
+  const std::string_view digits = words.substr(is_negative || words.starts_with('+') ? 1 : 0);
+  const bool is_hex = digits.starts_with("0x") || digits.starts_with("0X");
+  const std::string plain = (is_negative ? "-" : "") + std::string(digits.substr(is_hex ? 2 : 0));
+  return whole_number<T>(plain, is_hex ? 16 : 10);
+}
+
+// "1", "true", "F": as strconv.ParseBool.
+std::optional<bool> parse_go_bool(std::string_view words);
+
+// As Go reads a value of the field's type.
+GoFlags::Read into(std::string& field);
+GoFlags::Read into(bool& field);
+GoFlags::Read into(std::optional<bool>& field);
+GoFlags::Read into(Nanos& field);
+
+template <class T>
+GoFlags::Read into(T& field) {
+  return [&field](const std::string& value) -> Result<void> {
+    const auto number = parse_go_number<T>(value);
+    if (!number) return parse_error();
+    field = *number;
+    return {};
+  };
+}
+
+// As etcd's own kind of flag reads it, whose reasons are strconv's.
+GoFlags::Read uint32_into(std::uint32_t& field);
+// Of a signed number; below nothing there is nothing.
+GoFlags::Read count_into(std::uint64_t& field);
+// The word itself, once it is known to be a time.
+GoFlags::Read go_time_into(std::string& field);
+GoFlags::Read one_of(std::initializer_list<std::string_view> words, std::string& field);
+
+}  // namespace orrery::etcd

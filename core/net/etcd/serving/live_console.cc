@@ -1,0 +1,160 @@
+#include "net/etcd/serving/live_console.h"
+
+#include <array>
+#include <poll.h>
+#include <unistd.h>
+#include <utility>
+
+#include "base/text.h"
+#include "script/console/fault_actions.h"
+#include "script/console/show/show.h"
+#include "script/console/show/world_terms.h"
+#include "platform/print.h"
+#include "platform/terminal.h"
+#include "script/language/expression/evaluate.h"
+#include "script/language/help.h"
+#include "script/language/parser.h"
+
+namespace orrery::etcd {
+
+namespace {
+
+constexpr int kLookMillis = 200;  // units: milliseconds between two looks at whether it is over
+
+// May it be said here? Whatever gives actions for a world may, now or later, and two that look.
+bool is_understood(const lang::CommandRow& row) {
+  return row.actions != nullptr || row.name == "show" || row.name == "print" || row.name == "when";
+}
+
+std::string help() {
+  std::string out = "In a world that runs:\n";
+  for (const lang::CommandRow& row : lang::command_table()) {
+    if (!is_understood(row) && row.name != "quit") continue;
+    out += text("  {:<52} {}\n", lang::usage_line(row), row.help);
+  }
+  return out;
+}
+
+Result<std::string> show(const sim::World& world, const lang::Arguments& arguments) {
+  const lang::ShowTarget wanted = lang::what_to_show(arguments);
+  if (wanted.party.empty() && wanted.aspect == "violations") {
+    return fail(Errc::WrongUse,
+                "show violations: of a run that --record has saved: `orrery replay --checks`");
+  }
+  if (arguments.has("story")) {
+    return fail(Errc::WrongUse,
+                "show story: of a run that --record has saved: `load` it in `orrery console`");
+  }
+  return lang::shown(world, wanted);
+}
+
+Result<std::string> print(const sim::World& world, const lang::Arguments& arguments) {
+  const auto value = lang::evaluate(arguments.expression("EXPR"), lang::WorldTerms(world));
+  if (!value) return fail(value.error());
+  return lang::to_text(*value) + "\n";
+}
+
+// What it costs to keep a member from its work, said before that is done; empty = nothing that cannot wait.
+std::string cost_of(const sim::World& world, const std::vector<sim::Action>& actions) {
+  for (const sim::Action& action : actions) {
+    const auto* held = get_if<sim::Hold>(&action);
+    const auto* lane = held == nullptr ? nullptr : get_if<sim::RunLane>(&held->what);
+    const bool is_raft = lane != nullptr && (lane->lane.kind == server::LaneKind::Node ||
+                                             lane->lane.kind == server::LaneKind::Raft);
+    if (!is_raft || !world.member(lane->member).up()) continue;
+    const server::Running& run = world.member(lane->member).running();
+    if (run.seen_role != raft::RoleName::Leader || run.membership.members().size() == 1) continue;
+    const Nanos patience = world.config().settings.raft.election_timeout();
+    return text("n{} leads: unless it is released within {} ms, the others elect another leader\n",
+                lane->member, patience.value() / 1'000'000);
+  }
+  return {};
+}
+
+// What happened, a line each: the words of a saved run.
+Result<std::string> inflict(door::LiveWorld& live, const lang::PlainCommand& command) {
+  const auto actions = command.row->actions(live.world(), command.arguments);
+  if (!actions) return fail(actions.error());
+  if (!actions->told.empty()) host::out(actions->told + "\n");
+  host::out(cost_of(live.world(), actions->all));
+  std::string done = actions->all.empty() ? actions->already + "\n" : "";
+  for (const sim::Action& action : actions->all) {
+    if (const auto acted = live.act(action); !acted) return fail(acted.error());
+    done += sim::to_text(action) + "\n";
+  }
+  return done;
+}
+
+Result<std::string> await_moment(door::LiveWorld& live, const lang::Arguments& arguments) {
+  auto condition = lang::condition_of(arguments);
+  if (!condition) return fail(condition.error());
+  live.await(std::move(*condition));
+  live.tell_faults([](const std::string& said) { host::out(said + "\n"); });
+  return std::string();
+}
+
+void carry_out(door::LiveWorld& live, const lang::PlainCommand& command) {
+  const std::string_view name = command.row->name;
+  const auto said = name == "show"    ? show(live.world(), command.arguments)
+                    : name == "print" ? print(live.world(), command.arguments)
+                    : name == "when"  ? await_moment(live, command.arguments)
+                                      : inflict(live, command);
+  if (said) host::out(*said);
+  if (!said) (void)host::stopped(said.error());
+}
+
+// Of a terminal only the foreground may read.
+bool may_read() {
+  return !host::is_terminal(host::StandardStream::In) || ::tcgetpgrp(STDIN_FILENO) == ::getpgrp();
+}
+
+}  // namespace
+
+LiveConsole::LiveConsole(door::LiveServer& door) : door_(&door), thread_([this] { read(); }) {}
+
+LiveConsole::~LiveConsole() {
+  over_ = true;
+  thread_.join();
+}
+
+void LiveConsole::read() {
+  std::string waiting;
+  while (!over_) {
+    pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+    if (::poll(&input, 1, kLookMillis) <= 0) continue;
+    if (!may_read()) {
+      (void)::poll(nullptr, 0, kLookMillis);
+      continue;
+    }
+    std::array<char, 4096> buffer{};
+    const ssize_t got = ::read(STDIN_FILENO, buffer.data(), buffer.size());
+    if (got <= 0) return take(waiting);
+    waiting.append(buffer.data(), static_cast<std::size_t>(got));
+    for (std::size_t end = waiting.find('\n'); end != std::string::npos; end = waiting.find('\n')) {
+      take(waiting.substr(0, end));
+      waiting.erase(0, end + 1);
+    }
+  }
+}
+
+void LiveConsole::take(const std::string& line) {
+  const lang::SourceLine source{.file = "console", .number = 1, .text = line};
+  if (lang::is_empty_line(source)) return;
+  const auto command = lang::parse_command(source);
+  if (!command) {
+    (void)host::stopped(command.error());
+    return;
+  }
+  const auto* plain = get_if<lang::PlainCommand>(&command->body);
+  if (plain != nullptr && plain->row->name == "quit") {
+    door_->stop();
+  } else if (plain != nullptr && plain->row->name == "help") {
+    host::out(help());
+  } else if (plain != nullptr && is_understood(*plain->row)) {
+    door_->post([order = *plain](door::LiveWorld& live) { carry_out(live, order); });
+  } else {
+    host::err(text("orrery: {}: not in a world that runs; `help` says what is\n", line));
+  }
+}
+
+}  // namespace orrery::etcd

@@ -1,0 +1,53 @@
+#include "net/etcd/serving/server_process.h"
+
+#include <atomic>
+#include <csignal>
+#include <random>
+#include <thread>
+
+namespace orrery::etcd {
+
+namespace {
+
+sigset_t ending_signals() {
+  sigset_t out;
+  sigemptyset(&out);
+  sigaddset(&out, SIGINT);
+  sigaddset(&out, SIGTERM);
+  return out;
+}
+
+}  // namespace
+
+bool is_loopback(const std::string& host) {
+  return host == "localhost" || host == "::1" || host.starts_with("127.");
+}
+
+std::uint64_t fresh_seed(std::uint64_t seed) {
+  if (seed != 0) return seed;
+  std::random_device device;
+  return (std::uint64_t{device()} << 31U) | device();
+}
+
+void hold_back_signals() {
+  const sigset_t signals = ending_signals();
+  ::pthread_sigmask(SIG_BLOCK, &signals, nullptr);
+}
+
+Result<int> run_until_signal(door::LiveServer& door) {
+  std::atomic<int> seen = 0;
+  const std::jthread watch([&](const std::stop_token& over) {
+    const sigset_t signals = ending_signals();
+    const timespec look = {.tv_sec = 0, .tv_nsec = 200'000'000};
+    while (!over.stop_requested()) {
+      const int signal = ::sigtimedwait(&signals, nullptr, &look);
+      if (signal <= 0) continue;
+      seen = signal;
+      return door.stop();
+    }
+  });
+  if (const auto served = door.run(); !served) return fail(served.error());
+  return seen.load();
+}
+
+}  // namespace orrery::etcd

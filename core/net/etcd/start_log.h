@@ -1,0 +1,20 @@
+// StartLog: what an etcd says when it starts: what it was told, where it listens, and what is secure of that.
+//   used by: etcd.cc    uses: etcd_log.h, etcd_flags.h, door
+//   from: etcd server/embed/etcd.go (print, serveClients, serveMetrics), serve.go (serve), etcdmain/etcd.go
+#pragma once
+
+#include "net/server/live_server.h"
+#include "net/etcd/etcd_flags.h"
+#include "net/etcd/etcd_log.h"
+
+namespace orrery::etcd {
+
+// Before anything is begun: flags that the release gives up, flags without an effect, and all that counts.
+void say_start(const EtcdLog& log, const EtcdFlags& flags, server::Version version);
+// Once everybody can ask. The last line is what test suites wait for.
+void say_ready(const EtcdLog& log, const door::LiveServer& door);
+
+// What to do where a discovery service had no place for this member. `why` is its last word.
+void say_undiscovered(const EtcdLog& log, const EtcdOptions& options, const std::string& why);
+
+}  // namespace orrery::etcd

@@ -1,0 +1,72 @@
+#include "net/peer/clock_probe.h"
+
+#include <ctime>
+#include <string_view>
+
+#include "base/json.h"
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "net/api/go_formatting.h"
+
+namespace orrery::door {
+
+namespace {
+
+using std::chrono::nanoseconds;
+using std::chrono::seconds;
+
+nanoseconds unix_time() {
+  return std::chrono::system_clock::now().time_since_epoch();
+}
+
+// The digits of ".25" as nanoseconds; `words` begins behind them then.
+nanoseconds take_fraction(std::string_view& words) {
+  std::int64_t out = 0;
+  if (!words.starts_with('.')) return {};
+  words.remove_prefix(1);
+  std::int64_t unit = 100'000'000;
+  while (!words.empty() && words.front() >= '0' && words.front() <= '9') {
+    out += (words.front() - '0') * unit;
+    unit /= 10;
+    words.remove_prefix(1);
+  }
+  return nanoseconds(out);
+}
+
+// Of "Z" or "+01:30".
+std::optional<seconds> zone_of(std::string_view words) {
+  if (words == "Z") return seconds(0);
+  if (words.size() != 6 || (words[0] != '+' && words[0] != '-') || words[3] != ':') return {};
+  const int hours = leading_number<int>(words.substr(1, 2));
+  const int minutes = leading_number<int>(words.substr(4, 2));
+  const seconds out(3'600 * hours + 60 * minutes);
+  return words[0] == '+' ? out : -out;
+}
+
+// "2026-01-31T12:00:00.25Z", as Go writes a time. None = it is none.
+std::optional<nanoseconds> time_in(const std::string& words) {
+  std::tm parts{};
+  const char* rest = ::strptime(words.c_str(), "%Y-%m-%dT%H:%M:%S", &parts);
+  if (rest == nullptr) return std::nullopt;
+  std::string_view tail(rest);
+  const nanoseconds fraction = take_fraction(tail);
+  const auto zone = zone_of(tail);
+  if (!zone) return std::nullopt;
+  return seconds(::timegm(&parts)) - *zone + fraction;
+}
+
+}  // namespace
+
+std::string clock_page() {
+  const nanoseconds now = unix_time();
+  const auto whole = std::chrono::duration_cast<seconds>(now);
+  return text("{{\"OK\":true,\"Now\":\"{}.{:09}Z\"}}\n",
+              utc_text(whole.count(), "%Y-%m-%dT%H:%M:%S"), (now - whole).count());
+}
+
+std::optional<nanoseconds> ahead_of(const std::string& page) {
+  const auto time = time_in(json_words(parse_json(page), "Now"));
+  return time ? std::optional(unix_time() - *time) : std::nullopt;
+}
+
+}  // namespace orrery::door

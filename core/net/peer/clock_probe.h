@@ -1,0 +1,18 @@
+// ClockPage: what a member's clock shows, as the others ask for it (/raft/probing).
+//   used by: incoming_connection.cc (answers), peer_transport.cc (asks)    uses: the host's clock
+//   from: github.com/xiang90/probing server.go (Health), status.go (record)
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+
+namespace orrery::door {
+
+// Of this host, now.
+std::string clock_page();
+
+// How far this host's clock is ahead of the one that a page shows; below 0 = it is behind. None = it shows none.
+std::optional<std::chrono::nanoseconds> ahead_of(const std::string& page);
+
+}  // namespace orrery::door

@@ -1,0 +1,55 @@
+// Dial: a connection to a URL in the making: its name is looked up, the socket connects. Nobody waits for it.
+//   used by: outgoing_connection.h    uses: sockets.h, the system's resolver on a thread of its own
+#pragma once
+
+#include <atomic>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "net/transport/sockets.h"
+#include "platform/file_descriptor.h"
+
+namespace orrery::door {
+
+struct HostAndPort {
+  std::string host;
+  std::string port;
+};
+// Of "http://[::1]:2380".
+HostAndPort host_and_port(std::string_view url);
+
+class Dial {
+ public:
+  enum class State { LookingUp, Connecting, Connected, Failed };
+
+  // "http://etcd2:2380", or "unix://NAME" for a file
+  explicit Dial(const std::string& url);
+
+  // Goes on as far as it can now.
+  State step();
+  // To be polled for output; below 0 = there is none yet.
+  int descriptor() const { return socket_.number(); }
+  // Of a connection that stands.
+  host::Descriptor take() { return std::move(socket_); }
+  // Why it has failed, in Go's words.
+  const std::string& why() const { return why_; }
+
+ private:
+  struct Found {
+    std::atomic<bool> is_over = false;
+    std::optional<SocketName> name;  // none = there is nobody of that name
+  };
+
+  State fail(const std::string& reason);
+  State connect();
+
+  State state_ = State::LookingUp;
+  std::string whom_;  // "tcp 127.0.0.1:2380"
+  std::string why_;
+  std::shared_ptr<Found> found_;
+  host::Descriptor socket_;
+};
+
+}  // namespace orrery::door

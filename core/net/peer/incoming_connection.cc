@@ -1,0 +1,230 @@
+#include "net/peer/incoming_connection.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "base/big_endian.h"
+#include "base/text.h"
+#include "net/peer/clock_probe.h"
+#include "proto/codec.h"
+#include "proto/raftpb.h"
+
+namespace orrery::door {
+
+namespace {
+
+constexpr std::size_t kLongestBody = 512UL * 1024 * 1024;  // of anything but a snapshot
+constexpr auto kIdleTime = std::chrono::seconds(60);
+constexpr std::string_view kPosted = "/raft";
+constexpr std::string_view kPostedSnapshot = "/raft/snapshot";
+constexpr std::string_view kStreams = "/raft/stream/";
+constexpr std::string_view kProbe = "/raft/probing";
+constexpr std::string_view kHashes = "/members/hashkv";
+
+// Who rebuilds a cluster in place has members of the old one at the same addresses for a while.
+// from: etcd server/etcdserver/corrupt.go (hashKVHandler)
+bool is_of_another_cluster(const PeerIdentity& self, std::string_view head) {
+  const std::string_view cluster = header_in(head, "x-etcd-cluster-id");
+  return !cluster.empty() && cluster != id_text(self.cluster);
+}
+
+}  // namespace
+
+bool IncomingLine::serve(short happened, PeerClock::time_point now) {
+  if (!PeerLine::serve(happened, now)) return false;
+  if (stream_ || ticket_ != 0) return true;
+  const bool is_last = closes_ && waiting() == 0;
+  return !is_last && now - heard_at() < kIdleTime;
+}
+
+void IncomingLine::refuse(int status, std::string_view why) {
+  answer({.status = status, .body = std::string(why) + "\n"});
+}
+
+void IncomingLine::answer(const PeerAnswer& answer) {
+  ticket_ = 0;
+  if (const NodeId from = std::exchange(snapshot_from_, NodeId(0)); from != NodeId(0)) {
+    const auto time = std::chrono::nanoseconds(PeerClock::now() - since_).count();
+    desk_->figures[from].received.end(answer.status == 204, time);
+  }
+  closes_ = header_in(head_, "connection") == "close";
+  const std::string_view allowed = answer.status != 405 ? ""
+                                   : request_.path.starts_with(kStreams) || request_.path == kHashes
+                                       ? "GET"
+                                       : "POST";
+  std::string head = text("HTTP/1.1 {} {}\r\n", answer.status, reason_of(answer.status));
+  if (!allowed.empty()) head += text("Allow: {}\r\n", allowed);
+  if (answer.status >= 400) head += "X-Content-Type-Options: nosniff\r\n";
+  head += text("X-Etcd-Cluster-ID: {}\r\nX-Server-Version: {}\r\n", id_text(desk_->self.cluster),
+               desk_->self.release);
+  if (answer.status != 204) {
+    head += text("Content-Type: {}\r\nContent-Length: {}\r\n", answer.type, answer.body.size());
+  }
+  say(head + "\r\n" + answer.body);
+}
+
+bool IncomingLine::refuse() {
+  const std::string why = why_refused(desk_->self, head_);
+  if (why.empty()) return false;
+  desk_->tell(turned_away(desk_->self, head_, why));
+  refuse(412, why);
+  return true;
+}
+
+// from: etcd rafthttp util.go (addRemoteFromRequest)
+void IncomingLine::meet_sender() {
+  const auto id = read_id(header_in(head_, "x-server-from"));
+  const auto urls = split_list(header_in(head_, "x-peerurls"));
+  if (!id || urls.empty() || desk_->table.members.contains(NodeId(*id))) return;
+  desk_->strangers[NodeId(*id)] = urls;
+}
+
+void IncomingLine::open_stream() {
+  if (request_.method != "GET") return refuse(405, "Method Not Allowed");
+  if (refuse()) return;
+  const std::string_view rest = std::string_view(request_.path).substr(kStreams.size());
+  const std::size_t slash = std::min(rest.find('/'), rest.size());
+  const std::string_view kind = rest.substr(0, slash);
+  if (kind != "msgapp" && kind != "message") return refuse(404, "invalid path");
+  const auto from = read_id(rest.substr(std::min(slash + 1, rest.size())));
+  if (!from) return refuse(404, "invalid from");
+  if (desk_->table.removed.contains(NodeId(*from))) return refuse(410, "removed member");
+  if (!desk_->table.members.contains(NodeId(*from))) {
+    meet_sender();
+    desk_->tell(unknown_caller(desk_->self, NodeId(*from)));
+    return refuse(404, "error sender not found");
+  }
+  if (header_in(head_, "x-raft-to") != id_text(desk_->self.id)) {
+    return refuse(412, "to field mismatch");
+  }
+  const StreamKind carries = kind == "msgapp" ? StreamKind::Appends : StreamKind::Others;
+  say(
+      text("HTTP/1.1 200 OK\r\nX-Etcd-Cluster-ID: {}\r\nX-Server-Version: {}\r\n"
+           "Transfer-Encoding: chunked\r\n\r\n",
+           id_text(desk_->self.cluster), desk_->self.release));
+  stream_ = Stream{.to = NodeId(*from), .kind = carries, .writer = StreamWriter(carries)};
+  desk_->news.met.push_back(NodeId(*from));
+}
+
+// Who was removed is told so. What is meant for somebody else is no fault of whoever sends it: told the same, he would
+// take himself for removed and end.
+// from: etcd server.go (Process), rafthttp http.go (pipelineHandler)
+void IncomingLine::take_message() {
+  auto message = raftpb::decode<raftpb::Message>(bytes_);
+  if (!message) {
+    const NodeId whom(read_id(header_in(head_, "x-server-from")).value_or(0));
+    desk_->tell(not_understood(desk_->self, whom, message.error().detail));
+    return refuse(400, "error unmarshalling raft message");
+  }
+  if (desk_->table.removed.contains(message->from)) {
+    return refuse(403, "cannot process message from removed member");
+  }
+  if (message->to != desk_->self.id) {
+    desk_->tell(meant_for_another(desk_->self, message->from, message->to));
+    return refuse(500, "error processing raft message");
+  }
+  const NodeId from = message->from;
+  desk_->figures[from].received_bytes += bytes_.size();
+  if (!is_local(message->type)) desk_->news.messages.push_back({from, std::move(*message)});
+  answer({.status = 204});
+}
+
+void IncomingLine::take_snapshot() {
+  constexpr std::size_t kLength = 8;
+  const auto size = from_big_endian(BytesView(bytes_).substr(0, kLength));
+  if (!size || *size > bytes_.size() - kLength) {
+    return refuse(400, "failed to decode raft message (unexpected EOF)");
+  }
+  auto message = raftpb::decode<raftpb::Message>(BytesView(bytes_).substr(kLength, *size));
+  if (!message) {
+    return refuse(400, text("failed to decode raft message ({})", message.error().detail));
+  }
+  if (message->type != raftpb::MessageType::Snap) return refuse(400, "wrong raft message type");
+  if (desk_->table.removed.contains(message->from)) {
+    return refuse(403, "cannot process message from removed member");
+  }
+  if (message->to != desk_->self.id) {
+    desk_->tell(meant_for_another(desk_->self, message->from, message->to));
+    return refuse(500,
+                  "failed to process raft message (cannot process message to mismatch member)");
+  }
+  ticket_ = new_ticket();
+  snapshot_from_ = message->from;
+  PeerFigures& figures = desk_->figures[message->from];
+  figures.received_bytes += bytes_.size();
+  ++figures.received.under_way;
+  bytes_.erase(0, kLength + *size);
+  desk_->news.snapshots.push_back(
+      {.ticket = ticket_, .message = std::move(*message), .db = std::exchange(bytes_, {})});
+}
+
+void IncomingLine::end_request() {
+  if (request_.path.starts_with(kStreams)) return open_stream();
+  if (request_.path == kProbe) {
+    return answer({.status = 200, .type = "text/plain; charset=utf-8", .body = clock_page()});
+  }
+  if (request_.path == kHashes && is_of_another_cluster(desk_->self, head_)) {
+    return refuse(412, "cluster ID mismatch");
+  }
+  if (request_.path == kHashes && request_.method != "GET") {
+    return refuse(405, "Method Not Allowed");
+  }
+  if (request_.path != kPosted && request_.path != kPostedSnapshot) {
+    request_.body = std::exchange(bytes_, {});
+    ticket_ = new_ticket();
+    desk_->news.pages.push_back({.ticket = ticket_, .request = request_});
+    return;
+  }
+  if (request_.method != "POST") return refuse(405, "Method Not Allowed");
+  if (refuse()) return;
+  meet_sender();
+  request_.path == kPosted ? take_message() : take_snapshot();
+}
+
+bool IncomingLine::begin_request() {
+  auto head = take_head(come_);
+  if (!head) return false;
+  head_ = std::move(*head);
+  const auto line = read_request_line(head_);
+  if (!line) {
+    end();
+    return false;
+  }
+  request_ = {.method = std::string(line->method),
+              .path = std::string(line->path),
+              .type = std::string(header_in(head_, "content-type")),
+              .body = {}};
+  since_ = PeerClock::now();
+  body_ = HttpBody::of_request(head_);
+  bytes_.clear();
+  return true;
+}
+
+// Whoever hears a stream has nothing to say on it.
+bool IncomingLine::receive() {
+  while (!stream_ && ticket_ == 0 && !is_over()) {
+    if (!body_ && !begin_request()) return !is_over() && come_.size() <= kLongestHead;
+    if (!body_->take(come_, bytes_)) return false;
+    if (bytes_.size() > kLongestBody && request_.path != kPostedSnapshot) return false;
+    if (!body_->is_whole()) return true;
+    body_.reset();
+    end_request();
+  }
+  return !is_over();
+}
+
+std::size_t IncomingLine::write(const raftpb::Message& message) {
+  Bytes bytes;
+  stream_->writer.write(bytes, message);
+  say(http_chunk(bytes));
+  return bytes.size();
+}
+
+void IncomingLine::write_sign() {
+  Bytes bytes;
+  stream_->writer.write_sign(bytes);
+  say(http_chunk(bytes));
+}
+
+}  // namespace orrery::door

@@ -1,0 +1,68 @@
+// IncomingLine: a connection that another member, or anybody, has made to a member's peer address.
+//   used by: peer_transport.h    uses: http_text.h, message_stream.h, peer_identity.h
+//   ideas:   one request after the other, until one asks for a stream: from then on the line carries what this member
+//            has to say to that one, as an answer without an end.
+//   from: etcd server/etcdserver/api/rafthttp/http.go (pipelineHandler, streamHandler, snapshotHandler)
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "net/peer/message_stream.h"
+#include "net/peer/peer_connection.h"
+#include "net/transport/http_text.h"
+
+namespace orrery::door {
+
+class IncomingLine : public PeerLine {
+ public:
+  struct Stream {
+    NodeId to;
+    StreamKind kind = StreamKind::Appends;
+    StreamWriter writer;
+  };
+
+  IncomingLine(int descriptor, std::unique_ptr<TlsStream> tls, PeerDesk& desk)
+      : PeerLine(descriptor, std::move(tls)), desk_(&desk) {}
+
+  bool serve(short happened, PeerClock::time_point now) override;
+
+  // None = it is none.
+  const std::optional<Stream>& stream() const { return stream_; }
+  // How many bytes that was.
+  std::size_t write(const raftpb::Message& message);
+  void write_sign();
+
+  // What is waited for; 0 = nothing.
+  Ticket ticket() const { return ticket_; }
+  void answer(const PeerAnswer& answer);
+
+ protected:
+  bool receive() override;
+
+ private:
+  bool begin_request();
+  void end_request();
+  void open_stream();
+  void take_message();
+  void take_snapshot();
+  // Is there anything wrong with whoever asks? It has its answer then.
+  bool refuse();
+  void refuse(int status, std::string_view why);
+  void meet_sender();
+
+  // The sender of the snapshot at hand; 0 = there is none.
+  NodeId snapshot_from_;
+  PeerClock::time_point since_;  // the request at hand
+
+  PeerDesk* desk_;
+  std::string head_;              // of the request at hand; empty = none yet
+  std::optional<HttpBody> body_;  // likewise
+  std::string bytes_;             // of its body
+  PeerRequest request_;
+  Ticket ticket_ = 0;
+  bool closes_ = false;  // after the answer
+  std::optional<Stream> stream_;
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,190 @@
+#include "net/peer/outgoing_connection.h"
+
+#include <string_view>
+#include <utility>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+
+namespace orrery::door {
+
+namespace {
+
+constexpr auto kDialTime = std::chrono::seconds(5);
+constexpr auto kSilence = std::chrono::seconds(5);  // etcd: ConnReadTimeout
+
+// Of "HTTP/1.1 200 OK"; 0 = it is none.
+int status_of(std::string_view head) {
+  if (!head.starts_with("HTTP/1.") || head.size() < 12) return 0;
+  return leading_number<int>(head.substr(9, 3));
+}
+
+std::string stream_request(const PeerIdentity& self, const std::string& url, StreamKind kind,
+                           NodeId from) {
+  const std::string_view name = kind == StreamKind::Appends ? "msgapp" : "message";
+  return request_text(self, url, {.path = text("/raft/stream/{}/{}", name, id_text(self.id))},
+                      text("X-Raft-To: {}\r\n", id_text(from)));
+}
+
+}  // namespace
+
+std::string request_text(const PeerIdentity& self, const std::string& url, const PeerRequest& asked,
+                         const std::string& more) {
+  const std::string type = asked.type.empty() ? "" : text("Content-Type: {}\r\n", asked.type);
+  return text("{} {} HTTP/1.1\r\nHost: {}\r\n{}{}{}Content-Length: {}\r\n\r\n", asked.method,
+              asked.path, without_scheme(url), identity_lines(self), type, more,
+              asked.body.size()) +
+         asked.body;
+}
+
+short OutgoingLine::events() const {
+  return dial_ == nullptr ? PeerLine::events() : short{POLLOUT};
+}
+
+void OutgoingLine::tell(bool is_whole) {
+  if (!std::exchange(is_told_, true)) hear_all(is_whole);
+}
+
+bool OutgoingLine::secure() {
+  if (!callee_.url.starts_with("https://") && !callee_.url.starts_with("unixs://")) return true;
+  auto tls = callee_.tls == nullptr
+                 ? nullptr
+                 : callee_.tls->call(descriptor(), host_and_port(callee_.url).host);
+  if (tls == nullptr) return false;
+  set_tls(std::move(tls));
+  return true;
+}
+
+bool OutgoingLine::serve_dial(PeerClock::time_point now) {
+  const Dial::State state = dial_->step();
+  if (state != Dial::State::Connected) {
+    unreached_ = dial_->why();
+    return !is_over() && state != Dial::State::Failed && now - began_ < kDialTime;
+  }
+  set_socket(dial_->take());
+  dial_.reset();
+  if (!secure()) {
+    unreached_ = "tls: the certificates cannot be read";
+    return false;
+  }
+  say(std::exchange(request_, {}));
+  return true;
+}
+
+bool OutgoingLine::serve(short happened, PeerClock::time_point now) {
+  if (dial_ != nullptr) {
+    const bool goes_on = serve_dial(now);
+    if (!goes_on) tell(false);
+    return goes_on;
+  }
+  // While something goes out, the other side has nothing to say.
+  if (std::exchange(waited_, waiting()) != waiting()) began_ = now;
+  const bool is_there = PeerLine::serve(happened, now);
+  is_silent_ = is_there && now - std::max(heard_at(), began_) >= patience_;
+  const bool goes_on = is_there && !is_silent_;
+  if (!goes_on) tell(false);
+  return goes_on;
+}
+
+bool OutgoingLine::receive() {
+  if (!body_) {
+    auto head = take_head(come_);
+    if (!head) return come_.size() <= kLongestHead;
+    head_ = std::move(*head);
+    const int status = status_of(head_);
+    body_ = HttpBody::of_answer(head_);
+    if (status == 0 || !hear_head(status)) return false;
+    if (status == 204) {
+      tell(true);
+      return false;
+    }
+  }
+  if (!body_->take(come_, bytes_) || !hear_body()) return false;
+  if (!body_->is_whole()) return true;
+  tell(true);
+  return false;
+}
+
+void OutgoingLine::hear_end() {
+  tell(body_ && body_->ends_with_connection());
+}
+
+bool QuestionLine::hear_head(int status) {
+  status_ = status;
+  return true;
+}
+
+bool QuestionLine::hear_body() {
+  constexpr std::size_t kLongestAnswer = 64UL * 1024 * 1024;
+  return bytes_.size() <= kLongestAnswer;
+}
+
+void QuestionLine::hear_all(bool is_whole) {
+  done_({.status = is_whole ? status_ : 0,
+         .type = std::string(header_in(head_, "content-type")),
+         .body = std::exchange(bytes_, {}),
+         .cluster = std::string(header_in(head_, "x-etcd-cluster-id")),
+         .location = std::string(header_in(head_, "location")),
+         .time = since_question()});
+}
+
+PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
+                           std::chrono::milliseconds patience) {
+  constexpr int kLook = 10;  // units: milliseconds
+  std::optional<PeerAnswer> out;
+  QuestionLine line(callee, request, patience, [&](const PeerAnswer& answer) { out = answer; });
+  const auto until = PeerClock::now() + patience;
+  while (!out && PeerClock::now() < until) {
+    pollfd polled = waiting_for(line.polled(), line.events());
+    (void)::poll(&polled, 1, kLook);
+    if (!line.serve(polled.revents, PeerClock::now())) break;
+  }
+  if (out && out->status != 0) return std::move(*out);
+  return {.status = 0, .body = line.why_unreached()};
+}
+
+StreamLine::StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerDesk& desk)
+    : OutgoingLine(callee, stream_request(desk.self, callee.url, kind, from), kSilence),
+      desk_(&desk),
+      from_(from),
+      kind_(kind),
+      reader_(kind, desk.self.id, from) {}
+
+std::string StreamLine::cluster() const {
+  return std::string(header_in(head_, "x-etcd-cluster-id"));
+}
+
+bool StreamLine::hear_head(int status) {
+  constexpr int kTurnedAway = 412;
+  if (status == 410) desk_->news.is_removed = true;
+  is_open_ = status == 200;
+  if (is_open_) desk_->news.met.push_back(from_);
+  return is_open_ || status == kTurnedAway;
+}
+
+void StreamLine::hear_all(bool is_whole) {
+  if (!is_open_) why_over_ = bytes_.substr(0, bytes_.find('\n'));
+  if (!is_open_ || !why_over_.empty()) return;
+  why_over_ = is_whole ? "EOF" : is_silent() ? "i/o timeout" : "unexpected EOF";
+}
+
+// What is no message ends the line: the next begins anew.
+bool StreamLine::hear_body() {
+  constexpr std::size_t kLongestRefusal = 4'096;
+  if (!is_open_) return bytes_.size() <= kLongestRefusal;
+  desk_->figures[from_].received_bytes += bytes_.size();
+  reader_.feed(bytes_);
+  bytes_.clear();
+  for (;;) {
+    auto message = reader_.next();
+    if (!message) {
+      why_over_ = message.error().detail;
+      return false;
+    }
+    if (!*message) return true;
+    if (is_local((*message)->type)) continue;
+    desk_->news.messages.push_back({from_, std::move(**message)});
+  }
+}
+
+}  // namespace orrery::door

@@ -1,0 +1,133 @@
+// OutgoingLine: a connection that a member makes to another: one request, and what is answered.
+//   used by: peer_transport.h, cluster_view.cc, cli (key_service.h)
+//   uses:    dial.h, http_text.h, message_stream.h, peer_tls.h
+//   from: etcd server/etcdserver/api/rafthttp stream.go (streamReader), pipeline.go, snapshot_sender.go
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "net/peer/dial.h"
+#include "net/peer/message_stream.h"
+#include "net/peer/peer_connection.h"
+#include "net/tls/peer_tls.h"
+#include "net/transport/http_text.h"
+
+namespace orrery::door {
+
+// Whom a line is to reach.
+struct Callee {
+  std::string url;         // "https://127.0.0.1:2380"
+  PeerTls* tls = nullptr;  // for https
+};
+
+class OutgoingLine : public PeerLine {
+ public:
+  // `patience`: how long the other side may be silent.
+  OutgoingLine(Callee callee, std::string request, PeerClock::duration patience)
+      : PeerLine(-1),
+        callee_(std::move(callee)),
+        dial_(std::make_unique<Dial>(callee_.url)),
+        request_(std::move(request)),
+        patience_(patience),
+        began_(PeerClock::now()) {}
+
+  short events() const override;
+  // Of the connection that is being made, too.
+  int polled() const { return dial_ == nullptr ? descriptor() : dial_->descriptor(); }
+  bool serve(short happened, PeerClock::time_point now) override;
+  // Why the other side was not reached, in Go's words; empty = it was, or it was silent.
+  std::string why_unreached() const {
+    return unreached_.empty() && tls() != nullptr ? tls()->why() : unreached_;
+  }
+
+ protected:
+  // The head of the answer is there. False = no more is wanted.
+  virtual bool hear_head(int status) = 0;
+  // More of its body, in bytes_.
+  virtual bool hear_body() = 0;
+  // All of it was heard, or it broke off.
+  virtual void hear_all(bool is_whole) = 0;
+
+  PeerClock::duration since_question() const { return PeerClock::now() - began_; }
+  // Has the other side said nothing for too long?
+  bool is_silent() const { return is_silent_; }
+
+  std::string head_;   // of the answer
+  std::string bytes_;  // of its body
+
+ private:
+  bool receive() final;
+  void hear_end() final;
+  void tell(bool is_whole);
+  bool serve_dial(PeerClock::time_point now);
+  // False = there is no certificate to go with.
+  bool secure();
+
+  Callee callee_;
+  std::unique_ptr<Dial> dial_;  // null = it stands
+  std::string unreached_;
+  std::string request_;
+  PeerClock::duration patience_;
+  PeerClock::time_point began_;
+  std::size_t waited_ = 0;  // bytes that were to go out when it was last looked at
+  std::optional<HttpBody> body_;
+  bool is_told_ = false;
+  bool is_silent_ = false;
+};
+
+// A request whose answer somebody wants to know.
+class QuestionLine : public OutgoingLine {
+ public:
+  using Done = std::function<void(const PeerAnswer& answer)>;
+
+  QuestionLine(Callee callee, std::string request, PeerClock::duration patience, Done done)
+      : OutgoingLine(std::move(callee), std::move(request), patience), done_(std::move(done)) {}
+
+ private:
+  bool hear_head(int status) override;
+  bool hear_body() override;
+  void hear_all(bool is_whole) override;
+
+  Done done_;
+  int status_ = 0;
+};
+
+// Asks, and waits for the answer. Status 0: there was none; the body is then why, in Go's words, or empty.
+PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
+                           std::chrono::milliseconds patience);
+
+// What another member has to say, as long as the line holds.
+class StreamLine : public OutgoingLine {
+ public:
+  StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerDesk& desk);
+
+  // Has it ever carried anything? If not, the member may have another address.
+  bool is_open() const { return is_open_; }
+  // Why it is over, in etcd's words: where it was open, or where the member has turned it away. Empty = neither.
+  const std::string& why_over() const { return why_over_; }
+  // The cluster that the member names.
+  std::string cluster() const;
+  NodeId from() const { return from_; }
+  StreamKind kind() const { return kind_; }
+
+ private:
+  bool hear_head(int status) override;
+  bool hear_body() override;
+  void hear_all(bool is_whole) override;
+
+  PeerDesk* desk_;
+  NodeId from_;
+  StreamKind kind_;
+  StreamReader reader_;
+  std::string why_over_;
+  bool is_open_ = false;
+};
+
+// The whole of a request, as it goes out.
+std::string request_text(const PeerIdentity& self, const std::string& url, const PeerRequest& asked,
+                         const std::string& more = "");
+
+}  // namespace orrery::door

@@ -1,0 +1,47 @@
+// PeerCalls: what members ask each other beside Raft, as HTTP has it: renewals of leases, hashes, versions, promotions.
+//   used by: peer_transport.h (asks), remote_members.h (is asked)    uses: proto, packet.h
+//   from: etcd server/lease/leasehttp/http.go, server/etcdserver/corrupt.go (HashByRev, hashKVHandler), cluster_util.go
+//         (getVersion, promoteMemberHTTP), api/etcdhttp/peer.go
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "proto/rpc/rpc.h"
+#include "server/packet.h"
+
+namespace orrery::door {
+
+// A request of any kind on a peer's address.
+struct PeerRequest {
+  std::string method = "GET";
+  std::string path;
+  std::string type = {};  // of the body
+  std::string body = {};
+};
+
+struct PeerAnswer {
+  int status = 0;  // 0 = nobody answered
+  std::string type = "text/plain; charset=utf-8";
+  std::string body = {};
+  std::string cluster = {};            // the id that the answer names, if it does
+  std::string location = {};           // where it says that one should ask instead
+  std::chrono::nanoseconds time = {};  // since the question went out
+};
+
+// Members as /members and a promotion show them, and back. None = that is no such answer.
+PeerAnswer members_page(const std::vector<rpc::Member>& members);
+std::optional<std::vector<rpc::Member>> members_in(const PeerAnswer& answer);
+
+// None: nothing that members ask over HTTP.
+std::optional<PeerRequest> as_http(const rpc::Request& request);
+// What came of it.
+server::CallAnswer answer_in(const rpc::Request& request, const PeerAnswer& answer);
+
+// The other side. None: no such page, or a body that is none.
+std::optional<rpc::Request> request_in(const PeerRequest& asked);
+PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer);
+
+}  // namespace orrery::door

@@ -1,0 +1,60 @@
+// PeerLine: one connection between members, whoever began it: bytes in, bytes out.
+//   used by: incoming_connection.h, outgoing_connection.h, peer_transport.h    uses: sockets.h, tls_stream.h
+//   ideas:   never waits: what cannot go out at once goes when the socket takes it.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "net/peer/peer_context.h"
+#include "net/tls/tls_stream.h"
+#include "platform/file_descriptor.h"
+
+namespace orrery::door {
+
+class PeerLine {
+ public:
+  // Takes over the descriptor; below 0 = there is none yet.
+  explicit PeerLine(int descriptor, std::unique_ptr<TlsStream> tls = nullptr)
+      : socket_(descriptor), tls_(std::move(tls)), heard_at_(PeerClock::now()) {}
+  virtual ~PeerLine() = default;
+
+  int descriptor() const { return socket_.number(); }
+  // What it waits for, as poll() has it. 0 = for nothing of the socket's: it must be served again soon.
+  virtual short events() const;
+  // False = it is over.
+  virtual bool serve(short happened, PeerClock::time_point now);
+  void end() { is_over_ = true; }
+  bool is_over() const { return is_over_; }
+  std::size_t waiting() const { return to_go_.size() - gone_; }
+  // Null = it is plain.
+  const TlsStream* tls() const { return tls_.get(); }
+
+ protected:
+  // Sends what the socket takes.
+  void say(std::string_view words);
+  // More has come. False = it is over.
+  virtual bool receive() = 0;
+  // The other side has closed.
+  virtual void hear_end() {}
+  void set_socket(host::Descriptor socket) { socket_ = std::move(socket); }
+  void set_tls(std::unique_ptr<TlsStream> tls) { tls_ = std::move(tls); }
+  PeerClock::time_point heard_at() const { return heard_at_; }
+
+  std::string come_;  // and not used yet
+
+ private:
+  ssize_t send_now(std::string_view words);
+  bool read(PeerClock::time_point now);
+  void flush();
+
+  host::Descriptor socket_;
+  std::unique_ptr<TlsStream> tls_;  // ends first: it still has a last word
+  std::string to_go_;
+  std::size_t gone_ = 0;  // of it
+  PeerClock::time_point heard_at_;
+  bool is_over_ = false;
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,89 @@
+// PeerDesk: what the connections of one member to the others work on, and what they have for the world's thread.
+//   used by: incoming_connection.h, outgoing_connection.h, peer_transport.h    uses: peer_calls.h, peer_identity.h, peer_warnings.h
+//   ideas:   guarded by the transport's mutex. What goes to the world's thread is made here and given away whole, for
+//            a Blob has one owner's thread.
+//   from: etcd server/etcdserver/api/rafthttp transport.go (Transport: peers, remotes)
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "net/api/peer_counters.h"
+#include "net/api/rpc_events.h"
+#include "net/peer/peer_calls.h"
+#include "net/peer/peer_identity.h"
+#include "net/peer/peer_warnings.h"
+#include "proto/raftpb.h"
+
+namespace orrery::door {
+
+using PeerClock = std::chrono::steady_clock;
+
+struct PeerNews {
+  struct Message {
+    NodeId from;
+    raftpb::Message message;
+  };
+  struct Snapshot {
+    Ticket ticket = 0;  // to be answered
+    raftpb::Message message;
+    Bytes db;
+  };
+  struct Page {
+    Ticket ticket = 0;
+    PeerRequest request;
+  };
+  struct Answer {
+    Ticket ticket = 0;  // whoever asked chose it
+    PeerAnswer answer;
+  };
+  std::vector<Message> messages;
+  std::vector<NodeId> lost;  // something to them was
+  std::vector<NodeId> met;   // a stream between them and this member is open
+  std::vector<Snapshot> snapshots;
+  std::vector<Page> pages;
+  std::vector<Answer> answers;
+  std::vector<Trouble> troubles;
+  bool is_removed = false;  // the others say that this member is none of theirs any more
+
+  bool empty() const {
+    return messages.empty() && lost.empty() && met.empty() && snapshots.empty() && pages.empty() &&
+           answers.empty() && troubles.empty() && !is_removed;
+  }
+};
+
+struct PeerTable {
+  std::map<NodeId, std::vector<std::string>> members;  // the others, with their URLs
+  std::set<NodeId> removed;
+
+  friend bool operator==(const PeerTable&, const PeerTable&) = default;
+};
+
+struct PeerDesk {
+  PeerIdentity self;
+  PeerTable table;
+  // Members that this one does not know yet and that have spoken, with what they say of themselves: they must be
+  // answered, or it would never learn of them.
+  std::map<NodeId, std::vector<std::string>> strangers;
+  std::set<std::pair<NodeId, std::string>> told;  // troubles, until the member is heard again
+  PeerNews news;
+  FiguresByPeer figures = {};
+
+  void tell(Trouble trouble) {
+    constexpr std::size_t kMostTold = 256;
+    if (told.size() >= kMostTold) told.clear();
+    if (told.emplace(trouble.with, trouble.words + trouble.about).second) {
+      news.troubles.push_back(std::move(trouble));
+    }
+  }
+  void tell(std::vector<Trouble> troubles) {
+    for (Trouble& one : troubles) tell(std::move(one));
+  }
+};
+
+}  // namespace orrery::door

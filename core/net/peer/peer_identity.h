@@ -1,0 +1,40 @@
+// PeerIdentity: who a member is to the others, as the heads of its requests say it.
+//   used by: incoming_connection.h, outgoing_connection.h, remote_members.h    uses: http_text.h
+//   from: etcd server/etcdserver/api/rafthttp util.go (createPostRequest, checkVersionCompatibility), http.go
+//         (checkClusterCompatibilityFromHeader)
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/strong_types.h"
+
+namespace orrery::door {
+
+struct PeerIdentity {
+  NodeId id;
+  std::uint64_t cluster = 0;
+  std::string release;            // "3.6.4"
+  std::vector<std::string> urls;  // where others reach it
+};
+
+// "8211f1d0f64f3269", as etcd writes an id, and back.
+std::string id_text(std::uint64_t id);
+std::string id_text(NodeId id);
+std::optional<std::uint64_t> read_id(std::string_view words);
+
+// What the version of a cluster is at least that a member may belong to.
+// from: etcd api/version/version.go (MinClusterVersion)
+inline constexpr std::string_view kOldestCluster = "3.0.0";
+// By their first two numbers; what is no version is older than none.
+bool is_older(std::string_view version, std::string_view than);
+
+// The lines of a request's head that say who asks, each with its end.
+std::string identity_lines(const PeerIdentity& self);
+// What is wrong with whoever asks, in etcd's words; empty = nothing.
+std::string why_refused(const PeerIdentity& self, std::string_view head);
+
+}  // namespace orrery::door

@@ -1,0 +1,105 @@
+// PeerTransport: a member's connections to the members in other processes, as etcd makes and takes them.
+//   used by: remote_members.h    uses: incoming_connection.h, outgoing_connection.h
+//   ideas:   each member dials the others and hears them on two streams, one for appends and one for the rest; what it
+//            has to say goes out on the streams that they have dialled. Where there is none yet a message is posted by
+//            itself. One thread waits for all sockets; whoever sends writes at once if the socket takes it.
+//   limits:  what waits for a member that does not read, or is not there, is bounded; the rest is lost, as Raft allows.
+//   from: etcd server/etcdserver/api/rafthttp transport.go, peer.go
+#pragma once
+
+#include <array>
+#include <deque>
+#include <functional>
+#include <list>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "net/peer/incoming_connection.h"
+#include "net/peer/outgoing_connection.h"
+#include "platform/wake_pipe.h"
+
+struct pollfd;
+
+namespace orrery::door {
+
+class PeerTransport {
+ public:
+  // `on_news` is called by the transport's thread when there is something to take().
+  PeerTransport(const PeerIdentity& self, std::shared_ptr<PeerTls> tls,
+                std::function<void()> on_news);
+  ~PeerTransport();
+  PeerTransport(const PeerTransport&) = delete;
+  PeerTransport& operator=(const PeerTransport&) = delete;
+
+  // All from any thread.
+  // Takes over a connection that somebody has made to this member's address.
+  void adopt(int descriptor, bool is_secure);
+  // Who belongs to the cluster from here on.
+  void follow(const PeerTable& table);
+  void send(NodeId to, const raftpb::Message& message);
+  // An answer comes as news with the same ticket.
+  void post_snapshot(NodeId to, Ticket ticket, const raftpb::Message& message, const Bytes& db);
+  void ask(NodeId to, Ticket ticket, const PeerRequest& request);
+  // To whoever posted a snapshot or asked for a page.
+  void answer(Ticket ticket, const PeerAnswer& answer);
+  PeerNews take();
+  // Of all members that there ever were.
+  FiguresByPeer figures();
+
+ private:
+  static constexpr std::size_t kKinds = 2;  // of streams
+  static constexpr auto kFirstLook = std::chrono::seconds(5);
+
+  // Another member, or one that is not known yet.
+  struct Peer {
+    std::vector<std::string> urls;
+    std::size_t picked = 0;  // which of them is tried
+    std::array<PeerClock::time_point, kKinds> next_dial{};
+    std::deque<Bytes> posts;  // messages that wait
+    int posting = 0;          // that are under way
+
+    const std::string& url() const { return urls[picked % urls.size()]; }
+  };
+  using StreamKey = std::pair<NodeId, StreamKind>;
+
+  void run();
+  Peer* find(NodeId id);
+  void post(NodeId to, const Bytes& message);
+  void begin_posts(NodeId to);
+  void on_posted(NodeId to, const PeerAnswer& answer);
+  void begin_request(NodeId to, const PeerRequest& request, QuestionLine::Done done);
+  void dial_streams(PeerClock::time_point now);
+  bool hears(NodeId from, StreamKind kind) const;
+  // Does any stream carry between them and this member?
+  bool is_linked(NodeId id) const;
+  void serve_incoming(const std::vector<pollfd>& polled, std::size_t count);
+  void serve_outgoing(const std::vector<pollfd>& polled, std::size_t from);
+  void attach(IncomingLine& line);
+  void detach(const IncomingLine& line);
+  void write_signs(PeerClock::time_point now);
+  void compare_clocks(PeerClock::time_point now);
+  void end_stream(const StreamLine& stream);
+  Callee callee(const Peer& peer) const { return {.url = peer.url(), .tls = tls_.get()}; }
+  int patience() const;
+
+  std::mutex mutex_;  // guards all below but the thread
+  std::shared_ptr<PeerTls> tls_;
+  PeerDesk desk_;
+  std::map<NodeId, Peer> peers_;
+  std::list<std::unique_ptr<IncomingLine>> incoming_;
+  std::list<std::unique_ptr<OutgoingLine>> outgoing_;
+  std::map<StreamKey, IncomingLine*> streams_;  // on which others hear this member
+  PeerClock::time_point next_sign_;
+  PeerClock::time_point next_look_ = PeerClock::now() + kFirstLook;  // at the others' clocks
+  bool stopping_ = false;
+  std::function<void()> on_news_;
+  host::WakePipe wake_pipe_;
+  std::thread thread_;
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,124 @@
+#include "net/server/call_table.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "script/console/password_hashing.h"
+#include "sim/look_up.h"
+
+namespace orrery::door {
+
+namespace {
+
+bool lacks_leader(const Caller& caller, const sim::World& world) {
+  if (!caller.needs_leader || caller.member > world.member_count()) return false;
+  const server::Running* run = sim::find_running(world, caller.member);
+  return run == nullptr || run->raft.leader() == NodeId(0);
+}
+
+// A learner has no streams but for snapshots.
+bool is_learner(const Caller& caller, const sim::World& world) {
+  const server::Running* run = sim::find_running(world, caller.member);
+  return run != nullptr && run->membership.is_learner(world.member(caller.member).id());
+}
+
+}  // namespace
+
+CallTable::MaybeAction CallTable::action_for(const RpcEvent& event, const sim::World& world) {
+  return visit([&](const auto& held) { return on(held, world); }, event);
+}
+
+CallTable::MaybeAction CallTable::on(const RpcRequest& call, const sim::World& world) {
+  if (lacks_leader(call.caller, world)) return fail(Errc::NoLeader);
+  if (call.caller.is_member && world.config().settings.members.others_outside) {
+    own_.insert(call.ticket);
+    server::CallRequest request{.call = call.ticket, .request = call.request, .token = {}};
+    return sim::Arrive{.sender = NodeId(0),
+                       .member = call.caller.member,
+                       .channel = server::Channel::Calls,
+                       .payload = Shared<server::Payload>(std::move(request))};
+  }
+  auto request = lang::without_passwords(call.request, world);
+  if (!request) return fail(request.error());
+  const std::uint32_t client = client_for(call.ticket, call.caller, world);
+  client::GuestAsk ask{.ticket = call.ticket,
+                       .via = call.caller.member,
+                       .request = std::move(*request),
+                       .token = call.caller.token};
+  return sim::Submit{.client = client, .command = client::GuestCommand(std::move(ask))};
+}
+
+CallTable::MaybeAction CallTable::on(const RpcWatchRequest& call, const sim::World& world) {
+  const bool is_new = !tickets_.contains(call.ticket);
+  if (is_new && is_learner(call.caller, world)) return fail(Errc::NotForLearner);
+  if (is_new && lacks_leader(call.caller, world)) return fail(Errc::NoLeader);
+  const std::uint32_t client = client_for(call.ticket, call.caller, world);
+  client::GuestWatch watch{.ticket = call.ticket,
+                           .via = call.caller.member,
+                           .request = call.request,
+                           .token = call.caller.token};
+  return sim::Submit{.client = client, .command = client::GuestCommand(std::move(watch))};
+}
+
+CallTable::MaybeAction CallTable::on(const RpcBytesRead& read_bytes, const sim::World& /*world*/) {
+  const std::uint32_t client = client_of(read_bytes.ticket);
+  if (client == 0) return std::nullopt;
+  const client::GuestRead read{.ticket = read_bytes.ticket, .bytes = read_bytes.bytes};
+  return sim::Submit{.client = client, .command = client::GuestCommand(read)};
+}
+
+CallTable::MaybeAction CallTable::on(const RpcCancelled& cancelled, const sim::World& /*world*/) {
+  own_.erase(cancelled.ticket);
+  const std::uint32_t client = client_of(cancelled.ticket);
+  if (client == 0) return std::nullopt;
+  tickets_.erase(cancelled.ticket);
+  return sim::Submit{.client = client,
+                     .command = client::GuestCommand(client::GuestEnd{.ticket = cancelled.ticket})};
+}
+
+std::optional<client::GuestNews> CallTable::own_answer(const server::Packet& packet) {
+  const auto* answer = get_if<server::CallAnswer>(&packet.payload);
+  if (answer == nullptr || own_.erase(answer->call) == 0) return std::nullopt;
+  return client::GuestNews{
+      .ticket = answer->call, .what = answer->response, .error = answer->error};
+}
+
+void CallTable::on_response(const client::GuestNews& told) {
+  if (told.is_last) tickets_.erase(told.ticket);
+}
+
+std::uint32_t CallTable::client_of(Ticket ticket) const {
+  const auto found = tickets_.find(ticket);
+  return found == tickets_.end() ? 0 : found->second;
+}
+
+std::uint32_t CallTable::client_for(Ticket ticket, const Caller& caller, const sim::World& world) {
+  Connection& connection = connections_[caller.peer];
+  if (connection.client == 0) {
+    // A run may have had callers before this door was opened.
+    if (const auto* last = world.clients().last()) next_ = std::max(next_, last->first + 1);
+    next_ = std::max(next_, kFirstGuestClient);
+    connection.client = next_++;
+    if (caller.presence) connection.presence = caller.presence;
+    has_newcomer_ = true;
+  }
+  tickets_.emplace(ticket, connection.client);
+  return connection.client;
+}
+
+// Whose last words are still on their way is asked again when the next one comes.
+std::vector<sim::Action> CallTable::departures(const sim::World& world) {
+  std::vector<sim::Action> out;
+  if (!std::exchange(has_newcomer_, false)) return out;
+  std::erase_if(connections_, [&](const auto& entry) {
+    const auto& [no, presence] = entry.second;
+    if (!presence || !presence->expired()) return false;
+    if (!world.can_leave(no)) return !world.clients().contains(no);
+    out.emplace_back(
+        sim::Submit{.client = no, .command = client::GuestCommand(client::GuestLeft{})});
+    return true;
+  });
+  return out;
+}
+
+}  // namespace orrery::door

@@ -1,0 +1,89 @@
+// Dispatcher: between the endpoints and a world: requests go to whom they are for, responses to whom has asked.
+//   used by: live_server.h, stepped_server.h, on the thread that owns the world
+//   uses:    endpoints.h, lock_election_services.h, http_pages.h, health_probes.h, token_exchange.h
+//   ideas:   most requests are for the world. Recipes (Lock, Election) and probes (/health) make calls of their own,
+//            whose responses end here.
+//   from: etcd server/etcdserver/api/v3rpc/interceptor.go (monitorLeader)
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "net/api/http_pages.h"
+#include "net/api/operation_count.h"
+#include "net/api/rpc_events.h"
+#include "net/server/endpoints.h"
+#include "net/server/health_probes.h"
+#include "net/server/lock_election_services.h"
+#include "net/server/token_exchange.h"
+#include "platform/disk_mirror/sync_pool.h"
+#include "sim/world.h"
+
+namespace orrery::door {
+
+class Dispatcher {
+ public:
+  explicit Dispatcher(Endpoints& endpoints) : endpoints_(&endpoints) {}
+
+  // Callers show and get JWTs of this key, not the world's own.
+  void exchange_tokens(std::shared_ptr<const TokenKey> key) {
+    tokens_ = TokenExchange(std::move(key));
+  }
+
+  // Whose times are shown among the metrics. The pool outlives the dispatcher.
+  void show_syncs(const host::SyncPool& pool) { syncs_ = &pool; }
+
+  // What connections to the members of other processes have carried is shown there, too.
+  void show_others(std::function<FiguresByPeer()> figures) { others_ = std::move(figures); }
+
+  // What the world is to get now: what has come for it, and the next calls of recipes. HTTP pages that only show
+  // something are answered at once. `now` is the host's time.
+  std::vector<RpcEvent> dispatch(std::vector<Incoming> incoming, const sim::World& world,
+                                 Nanos now);
+  void on_response(const client::GuestNews& told, const sim::World& world);
+  // All responses go out.
+  void send();
+  // What callers wait for goes out at once; watchers' events with the next Endpoints::take().
+  void send_answers();
+  // Ends streams at members that have not known a leader for three looks, one each election timeout of the world's.
+  void end_leaderless_streams(const sim::World& world);
+  // After each step of the world's.
+  void count_operations(const sim::World& world) { operations_.see(world); }
+  // Do recipes want to make further calls?
+  bool has_more() const { return !follow_ups_.empty(); }
+
+ private:
+  // Of a member: who it has been led by, as far as somebody looked.
+  struct LeaderChanges {
+    NodeId by;
+    std::uint64_t changes = 0;
+
+    void see(NodeId leader) {
+      if (leader != NodeId(0) && leader != by) ++changes;
+      by = leader;
+    }
+  };
+
+  void forward(RpcEvent event, std::vector<RpcEvent>& events);
+  void serve_page(const HttpRequest& request, const sim::World& world, Nanos now,
+                  std::vector<RpcEvent>& events);
+
+  Endpoints* endpoints_;
+  const host::SyncPool* syncs_ = nullptr;  // null = nothing is synced
+  std::function<FiguresByPeer()> others_;  // empty = there are none
+  TokenExchange tokens_;
+  Probes probes_;
+  Recipes recipes_;
+  std::vector<RpcEvent> follow_ups_;  // the next calls of recipes
+  std::vector<RpcResponse> responses_;
+  std::map<std::uint32_t, LeaderChanges> leaders_;
+  OperationCount operations_;
+  std::map<std::uint32_t, Nanos> ends_;  // members without a leader: when their streams end
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,121 @@
+// Endpoints: where the members of a world are reached: each has acceptors and an HTTP server, all share a gRPC server.
+//   used by: live_server.h, stepped_server.h    uses: acceptor.h, grpc_server.h, http_server.h
+//   ideas:   what comes lies in one mailbox; whoever owns the world takes it from there, and gives back what there is
+//            to say. A world that runs reads the gRPC connections itself, in take(); for one that is cranked a thread
+//            does.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <set>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "base/result.h"
+#include "net/api/http_pages.h"
+#include "net/api/rpc_events.h"
+#include "net/tls/tls_terminator.h"
+#include "net/transport/acceptor.h"
+#include "net/transport/grpc_server.h"
+#include "net/transport/http_server.h"
+#include "sim/world.h"
+
+namespace orrery::door {
+
+// Where one member is reached.
+struct MemberAddresses {
+  std::vector<SocketAddress> clients;
+  std::vector<SocketAddress> metrics;  // for metrics and health alone
+  // If there are any, HTTP is served there and not to `clients`.
+  std::vector<SocketAddress> http = {};
+};
+
+class Endpoints {
+ public:
+  Endpoints() = default;
+  ~Endpoints();
+  Endpoints(const Endpoints&) = delete;
+  Endpoints& operator=(const Endpoints&) = delete;
+
+  // Listens at the addresses of each member, n1's first; nobody is let in before open(). Errors: Unavailable (an
+  // address). Errors besides: WrongUse (a certificate).
+  Result<void> listen(const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
+                      const TlsOptions& tls = {}, const GrpcOptions& calls = {});
+  void open();
+  // Whoever watches over the members is: how they are can be asked at any time.
+  void open_for_health();
+  // All that has come; waits for at most `patience` if there is nothing. The thread that calls this reads gRPC.
+  std::vector<Incoming> take(Nanos timeout);
+  // Makes take() return. From any thread.
+  void wake();
+  // A thread reads gRPC from here on: whoever owns the world waits for the mailbox.
+  void read_by_thread();
+  // Where a member is down nobody listens, as where a process has died; where it is up again somebody does.
+  void follow(const sim::World& world);
+  // Nobody is let in any more; calls end with Unavailable.
+  void close();
+
+  Mailbox<Incoming>& mailbox() { return mailbox_; }
+  // requires: listen()
+  GrpcServer& grpc() { return *grpc_; }
+
+  void respond(const HttpRequest& request, const HttpResponse& response);
+  ServerMetrics metrics(std::uint32_t member) const;
+  // Every call that waits is told this; connections stay.
+  void fail_calls(const Error& error) { grpc_->fail_calls(error); }
+
+  // "127.0.0.1:2379", the first of each member, n1's first.
+  std::vector<std::string> client_addresses() const;
+  // All of a member's, with the ports that the system has chosen.
+  const MemberAddresses& addresses_of(std::uint32_t member) const { return addresses_[member - 1]; }
+  const HttpAccess& http_access() const { return http_access_; }
+  // Of the further addresses for HTTP, likewise.
+  std::vector<std::string> metrics_addresses() const;
+
+ private:
+  // An address that is listened at, with TLS, without it, or both: then callers choose.
+  struct Entrance {
+    std::unique_ptr<Acceptor> acceptor;
+    Serves serves = Serves::All;
+    bool is_secure = false;
+    bool is_plain = false;
+    bool is_open = false;
+
+    void admit(const SocketAddress& address) { (address.is_secure ? is_secure : is_plain) = true; }
+  };
+
+  // Of a member that is up.
+  struct Endpoint {
+    std::vector<Entrance> entrances;
+    std::unique_ptr<HttpServer> http;
+    std::unique_ptr<TlsTerminator> tls;  // null = no address wants it
+    bool is_terminating = false;         // has it begun?
+  };
+
+  // Ports that the system has chosen stay the member's from then on.
+  static Result<void> listen_at(std::vector<SocketAddress>& addresses, Serves serves,
+                                std::vector<Entrance>& out);
+  // From any thread.
+  void hand_over(HttpServer& http, std::uint32_t member, const TlsTerminator::Come& come,
+                 bool is_secure);
+  Result<void> make(std::size_t at);
+  void open(std::size_t at, bool is_for_health = false);
+  void start(Entrance& entrance, std::size_t at);
+  void close(std::size_t at);
+
+  Mailbox<Incoming> mailbox_;
+  std::vector<MemberAddresses> addresses_;
+  TlsOptions tls_;
+  HttpAccess http_access_;
+  std::function<void()> on_full_;
+  std::unique_ptr<GrpcServer> grpc_;
+  std::vector<std::unique_ptr<Endpoint>> endpoints_;  // by member; null = it is down
+  std::set<std::uint32_t> learners_;
+  std::atomic<bool> closing_ = false;
+  std::thread reader_;  // of gRPC, when the world is cranked
+};
+
+}  // namespace orrery::door

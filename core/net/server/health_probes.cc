@@ -1,0 +1,245 @@
+#include "net/server/health_probes.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "compat/patch_rules.h"
+
+namespace orrery::door {
+
+namespace {
+
+using server::Version;
+
+// Until a read that is not answered counts as failed: 3.4 waits so long, later releases as long as any request.
+constexpr Nanos kOldPatience = seconds(1);
+
+constexpr std::string_view kSerializable = "serializable_read";
+constexpr std::string_view kLinearizable = "linearizable_read";
+constexpr std::string_view kAlarms = "alarms";  // of /health, which has no names for its checks
+constexpr std::string_view kLeader = "leader";
+constexpr std::string_view kCorruption = "data_corruption";
+constexpr std::string_view kNoLearner = "non_learner";
+
+constexpr std::array kLiveChecks{kSerializable};
+constexpr std::array kReadyChecks{kCorruption, kSerializable, kLinearizable, kNoLearner};
+
+// Of "a=1&b=2&a=3": those of one name.
+std::vector<std::string> values_in(std::string_view query, std::string_view name) {
+  std::vector<std::string> out;
+  for (const std::string_view one : words_in(query, "&")) {
+    const std::size_t equals = std::min(one.find('='), one.size());
+    if (one.substr(0, equals) != name) continue;
+    out.emplace_back(one.substr(std::min(equals + 1, one.size())));
+  }
+  return out;
+}
+
+std::vector<std::string_view> checks_below(std::string_view root, const server::Release& release) {
+  if (root == "/livez") return {kLiveChecks.begin(), kLiveChecks.end()};
+  if (root != "/readyz") return {};
+  std::vector<std::string_view> out(kReadyChecks.begin(), kReadyChecks.end());
+  if (!follows(release, server::Rule::ReadyNeedsVote)) std::erase(out, kNoLearner);
+  return out;
+}
+
+server::Release release_in(const sim::World& world, std::uint32_t member) {
+  return world.member(member).plan().release();
+}
+
+// "/readyz/non_learner": "/readyz" and "non_learner".
+std::pair<std::string_view, std::string_view> cut_path(std::string_view path) {
+  const std::size_t slash = std::min(path.find('/', 1), path.size());
+  return {path.substr(0, slash), path.substr(std::min(slash + 1, path.size()))};
+}
+
+// That the read is not allowed to nobody shows that the member lives.
+std::string trouble_in(const client::GuestNews& told) {
+  if (!told.error) return {};
+  const bool is_refusal =
+      told.error->code == Errc::UserEmpty || told.error->code == Errc::PermissionDenied;
+  return is_refusal ? "" : told.error->detail;
+}
+
+}  // namespace
+
+bool Probes::is_probe(std::string_view path, const server::Release& release) {
+  if (path == "/health") return true;
+  if (!follows(release, server::Rule::HealthPages)) return false;
+  const auto [root, check] = cut_path(path);
+  const auto checks = checks_below(root, release);
+  const bool is_root = path == root;
+  return !checks.empty() && (is_root || std::ranges::find(checks, check) != checks.end());
+}
+
+std::string Probes::trouble_of(std::string_view check, const sim::World& world, std::uint32_t no) {
+  const server::Member& member = world.member(no);
+  if (!member.up()) return "the member is down";
+  const server::Running& run = member.running();
+  if (check == kCorruption && run.alarms.any(rpc::AlarmType::Corrupt)) {
+    return "alarm activated: CORRUPT";
+  }
+  if (check == kNoLearner && run.membership.is_learner(member.id())) {
+    return "not supported for learner";
+  }
+  if (check == kLeader && run.seen_leader == NodeId(0)) return "RAFT NO LEADER";
+  return {};
+}
+
+void Probes::read(const Probe& probe, Check& check, bool is_serializable,
+                  std::vector<RpcEvent>& events) {
+  rpc::RangeRequest range;
+  range.key = Blob("health");
+  range.serializable = is_serializable;
+  check.read = new_ticket();
+  reads_[*check.read] = next_;
+  events.emplace_back(
+      RpcRequest{.ticket = *check.read,
+                 .caller = {.member = probe.request.member, .peer = "a probe", .is_member = true},
+                 .request = range});
+}
+
+// Nothing is read where the member's own state says enough.
+void Probes::add_health_checks(Probe& probe, const sim::World& world,
+                               std::vector<RpcEvent>& events) {
+  const HttpRequest& request = probe.request;
+  const server::Member& member = world.member(request.member);
+  const std::vector<std::string> excluded = values_in(request.query, "exclude");
+  const std::vector<std::string> wishes = values_in(request.query, "serializable");
+  const bool is_old = !follows(release_in(world, request.member), server::Rule::HealthPages);
+  const bool is_serializable = !is_old && !wishes.empty() && wishes.front() == "true";
+  Check alarms{.name = kAlarms, .read = {}};
+  for (const auto& [type, name] : {std::pair(rpc::AlarmType::NoSpace, "NOSPACE"),
+                                   std::pair(rpc::AlarmType::Corrupt, "CORRUPT")}) {
+    const bool is_excluded = std::ranges::find(excluded, name) != excluded.end();
+    const bool is_raised = member.up() && member.running().alarms.any(type) && !is_excluded;
+    if (is_raised && alarms.trouble.empty()) alarms.trouble = text("ALARM {}", name);
+  }
+  probe.checks.push_back(alarms);
+  if (!alarms.trouble.empty()) return;
+  Check leader{.name = kLeader, .read = {}};
+  if (!is_serializable) leader.trouble = trouble_of(kLeader, world, request.member);
+  probe.checks.push_back(leader);
+  if (!leader.trouble.empty()) return;
+  Check range{.name = kLinearizable, .read = {}};
+  read(probe, range, is_serializable, events);
+  probe.checks.push_back(range);
+}
+
+void Probes::add_named_checks(Probe& probe, const sim::World& world,
+                              std::vector<RpcEvent>& events) {
+  const HttpRequest& request = probe.request;
+  const std::vector<std::string> excluded = values_in(request.query, "exclude");
+  const auto [root, only] = cut_path(request.path);
+  for (const std::string_view name : checks_below(root, release_in(world, request.member))) {
+    const bool is_excluded = std::ranges::find(excluded, name) != excluded.end();
+    if (only.empty() ? is_excluded : name != only) continue;
+    Check check{.name = name, .read = {}};
+    check.trouble = trouble_of(name, world, request.member);
+    const bool is_read = name == kSerializable || name == kLinearizable;
+    if (is_read && check.trouble.empty()) read(probe, check, name == kSerializable, events);
+    probe.checks.push_back(check);
+  }
+}
+
+std::optional<HttpResponse> Probes::begin(const HttpRequest& request, const sim::World& world,
+                                          Nanos now, std::vector<RpcEvent>& events) {
+  const Version version = world.config().version;
+  const Nanos patience =
+      version == Version::V3_4 ? kOldPatience : world.config().settings.calls.request_timeout;
+  Probe probe{.request = request, .checks = {}, .deadline = now + patience.value()};
+  if (request.path == "/health") {
+    add_health_checks(probe, world, events);
+  } else {
+    add_named_checks(probe, world, events);
+  }
+  const bool waits =
+      std::ranges::any_of(probe.checks, [](const Check& check) { return check.read.has_value(); });
+  if (!waits) return answer(probe, version);
+  probes_.emplace(next_++, std::move(probe));
+  return std::nullopt;
+}
+
+std::optional<Probes::Answer> Probes::on_response(const client::GuestNews& told,
+                                                  const sim::World& world) {
+  const std::uint64_t number = reads_.at(told.ticket);
+  reads_.erase(told.ticket);
+  Probe& probe = probes_.at(number);
+  bool waits = false;
+  for (Check& check : probe.checks) {
+    if (check.read == told.ticket) {
+      check.trouble = trouble_in(told);
+      check.read.reset();
+    }
+    waits = waits || check.read.has_value();
+  }
+  if (waits) return std::nullopt;
+  Answer out{probe.request, answer(probe, world.config().version)};
+  probes_.erase(number);
+  return out;
+}
+
+std::vector<Probes::Answer> Probes::end_late(const sim::World& world, Nanos now,
+                                             std::vector<RpcEvent>& events) {
+  std::vector<Answer> out;
+  for (auto entry = probes_.begin(); entry != probes_.end();) {
+    Probe& probe = entry->second;
+    if (probe.deadline > now) {
+      ++entry;
+      continue;
+    }
+    for (Check& check : probe.checks) {
+      if (!check.read) continue;
+      events.emplace_back(RpcCancelled{.ticket = *check.read});
+      reads_.erase(*check.read);
+      check.trouble = "context deadline exceeded";
+    }
+    out.emplace_back(probe.request, answer(probe, world.config().version));
+    entry = probes_.erase(entry);
+  }
+  return out;
+}
+
+Probes::Counts Probes::counts_of(std::uint32_t member) const {
+  const auto found = counts_.find(member);
+  return found == counts_.end() ? Counts() : found->second;
+}
+
+HttpResponse Probes::health_answer(const Probe& probe, Version version) {
+  std::string reason;
+  for (const Check& check : probe.checks) {
+    if (check.trouble.empty() || !reason.empty()) continue;
+    reason = check.name == kLinearizable ? "RANGE ERROR:" + check.trouble : check.trouble;
+  }
+  Counts& counts = counts_[probe.request.member];
+  ++(reason.empty() ? counts.successes : counts.failures);
+  const std::string_view verdict = reason.empty() ? "true" : "false";
+  HttpResponse out{.status = reason.empty() ? 200 : 503, .body = {}};
+  out.body = version == Version::V3_4
+                 ? text(R"({{"health":"{}"}})", verdict)
+                 : text(R"({{"health":"{}","reason":{}}})", verdict, quoted(reason));
+  if (!reason.empty()) out.body += "\n";
+  return out;
+}
+
+HttpResponse Probes::answer(const Probe& probe, Version version) {
+  if (probe.request.path == "/health") return health_answer(probe, version);
+  std::string words;
+  bool is_well = true;
+  const std::string_view type = probe.request.path.starts_with("/livez") ? "livez" : "readyz";
+  for (const Check& check : probe.checks) {
+    ServerMetrics::Checked& counted = counts_[probe.request.member].checks[{type, check.name}];
+    counted.is_good = check.trouble.empty();
+    ++(counted.is_good ? counted.successes : counted.failures);
+    is_well = is_well && check.trouble.empty();
+    words += check.trouble.empty() ? text("[+]{} ok\n", check.name)
+                                   : text("[-]{} failed: {}\n", check.name, check.trouble);
+  }
+  if (!is_well) return {.status = 503, .body = words + "\n"};
+  const bool is_verbose = !values_in(probe.request.query, "verbose").empty();
+  return {.status = 200, .body = is_verbose ? words + "ok\n" : "ok\n"};
+}
+
+}  // namespace orrery::door

@@ -1,0 +1,74 @@
+// Probes: /health, /livez, /readyz and what stands below them: is a member well?
+//   used by: dispatcher.h    uses: rpc_events.h, http_pages.h, sim
+//   ideas:   a probe is a list of checks. What the member's own state shows is known at once; whether it answers reads
+//            is found out by reads, whose answers end here.
+//   from: etcd server/etcdserver/api/etcdhttp/health.go (3.4: metrics.go)
+//   differs: the checks stand in one order; in etcd in that of Go's maps.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/client/external_clients.h"
+#include "net/api/http_pages.h"
+#include "net/api/rpc_events.h"
+#include "sim/world.h"
+
+namespace orrery::door {
+
+class Probes {
+ public:
+  // Is it a probe's path, of this release? Then there is an answer at once, or one that comes with a read.
+  static bool is_probe(std::string_view path, const server::Release& release);
+
+  using Answer = std::pair<HttpRequest, HttpResponse>;
+
+  // The reads that the probe needs are put into `events`. None = its answer waits for them.
+  std::optional<HttpResponse> begin(const HttpRequest& request, const sim::World& world, Nanos now,
+                                    std::vector<RpcEvent>& events);
+  bool owns(Ticket read) const { return reads_.contains(read); }
+  // requires: owns(told.ticket)
+  std::optional<Answer> on_response(const client::GuestNews& told, const sim::World& world);
+  // Those whose reads nobody has answered in time. The reads are given up.
+  std::vector<Answer> end_late(const sim::World& world, Nanos now, std::vector<RpcEvent>& events);
+
+  struct Counts {
+    std::uint64_t successes = 0;
+    std::uint64_t failures = 0;
+    decltype(ServerMetrics::checks) checks = {};
+  };
+  // Of /health, and of each check of the others; by member.
+  Counts counts_of(std::uint32_t member) const;
+
+ private:
+  struct Check {
+    std::string_view name;
+    std::optional<Ticket> read;  // that it waits for
+    std::string trouble = {};    // empty = none
+  };
+  struct Probe {
+    HttpRequest request;
+    std::vector<Check> checks;
+    Nanos deadline;
+  };
+
+  static std::string trouble_of(std::string_view check, const sim::World& world,
+                                std::uint32_t member);
+  void add_health_checks(Probe& probe, const sim::World& world, std::vector<RpcEvent>& events);
+  void add_named_checks(Probe& probe, const sim::World& world, std::vector<RpcEvent>& events);
+  void read(const Probe& probe, Check& check, bool is_serializable, std::vector<RpcEvent>& events);
+  HttpResponse answer(const Probe& probe, server::Version version);
+  HttpResponse health_answer(const Probe& probe, server::Version version);
+
+  std::map<std::uint64_t, Probe> probes_;  // by number
+  std::map<Ticket, std::uint64_t> reads_;  // whose probe
+  std::map<std::uint32_t, Counts> counts_;
+  std::uint64_t next_ = 1;
+};
+
+}  // namespace orrery::door

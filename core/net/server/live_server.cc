@@ -1,0 +1,377 @@
+#include "net/server/live_server.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/assert.h"
+#include "datadir/disk_archive.h"
+#include "datadir/member_identity.h"
+#include "datadir/force_new_cluster.h"
+#include "tools/diagnose/directory_scan.h"
+#include "datadir/v2_content.h"
+#include "net/server/missing_wal.h"
+#include "platform/data_dir.h"
+#include "platform/parent_process.h"
+
+namespace orrery::door {
+
+namespace {
+
+constexpr Nanos kLongest = seconds(1);  // between two looks at the clock
+
+constexpr std::size_t kToldAtOnce = 32;  // answers and events that go out together
+constexpr auto kHandOverTime = std::chrono::seconds(1);
+
+// Of the other voters the one whose log is nearest to the leader's; 0 = the first member does not lead, or is alone.
+NodeId heir_in(const sim::World& world) {
+  const server::Member& self = world.member(1);
+  const raft::ProgressMap* progress = self.up() ? self.running().raft.progress() : nullptr;
+  NodeId out(0);
+  Index furthest;
+  if (progress == nullptr) return out;
+  for (const auto& [id, member] : self.running().membership.members()) {
+    const auto* known = progress->find(id);
+    const bool may_lead = known != nullptr && known->recent_active && !member.is_learner;
+    if (id == self.id() || !may_lead || known->match <= furthest) continue;
+    out = id;
+    furthest = known->match;
+  }
+  return out;
+}
+
+// By the host's clock. From a later year than Unix's: the longest leases must still fit behind it.
+Nanos since_2026() {
+  constexpr std::int64_t kBegin = 1'767'225'600;  // units: seconds of Unix time
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return Nanos(std::chrono::duration_cast<std::chrono::nanoseconds>(now).count()) -
+         seconds(kBegin).value();
+}
+
+// A store beside the log of another cluster: it would get that one's entries.
+Result<void> check_same_cluster(const server::Member& member) {
+  const server::Membership& stored = member.running().membership;
+  const auto is_stored = [&](NodeId id) {
+    return stored.find(id) != nullptr || stored.removed().find(id) != nullptr;
+  };
+  if (stored.members().empty() || is_stored(member.id())) return {};
+  // A newcomer that was stopped early has stored some of the others alone.
+  const auto log = datadir::read_identity(member.disk());
+  const auto is_one = [&](const datadir::MemberInfo& one) { return is_stored(one.id); };
+  if (!log || std::ranges::any_of(log->members, is_one)) return {};
+  return fail(Errc::WrongUse,
+              text("member/snap/db is of another cluster than the log in member/wal: it does not "
+                   "know member {:x}. Nothing was changed. Put back the one that belongs to the "
+                   "other",
+                   member.id().value()));
+}
+
+}  // namespace
+
+Result<std::unique_ptr<LiveServer>> LiveServer::open(const LiveServerOptions& options) {
+  host::allow_most_open_files();
+  std::unique_ptr<LiveServer> door(new LiveServer());
+  const auto started = door->start(options);
+  if (!started) return fail(started.error());
+  return door;
+}
+
+Result<void> LiveServer::open_mirrors(const LiveServerOptions& options) {
+  for (const LiveServerOptions::Place& place : options.places) {
+    mirrors_.emplace_back();
+    if (place.data_dir.empty()) continue;
+    auto mirror = host::DiskMirror::open(place.data_dir, options.keep_waiting);
+    if (!mirror) return fail(mirror.error());
+    if (!place.wal_dir.empty()) {
+      if (const auto led = (*mirror)->lead_log_to(place.wal_dir); !led) return led;
+    }
+    mirrors_.back() = std::move(*mirror);
+  }
+  return {};
+}
+
+Result<void> LiveServer::open_record(const LiveServerOptions& options) {
+  if (options.record.empty()) return {};
+  auto record = RecordFile::open(options.record);
+  if (!record) return fail(Errc::WrongUse, record.error().detail);
+  record_ = std::move(*record);
+  on_record_lost_ = options.on_record_lost;
+  return {};
+}
+
+void LiveServer::tell_addresses(sim::WorldConfig& config) const {
+  if (config.places.size() < config.members) config.places.resize(config.members);
+  for (std::uint32_t no = 1; no <= config.members; ++no) {
+    std::string& url = config.places[no - 1].client_url;
+    const bool is_secure = endpoints_.addresses_of(no).clients.front().is_secure;
+    if (url.empty()) {
+      url = (is_secure ? "https://" : "http://") + endpoints_.client_addresses()[no - 1];
+    }
+  }
+}
+
+Result<void> LiveServer::start(const LiveServerOptions& options) {
+  sim::WorldConfig config = options.config;
+  check(options.places.size() == config.members, "there is a place for each member");
+  std::vector<MemberAddresses> addresses;
+  addresses.reserve(options.places.size());
+  for (const LiveServerOptions::Place& place : options.places) addresses.push_back(place.addresses);
+  dispatcher_.exchange_tokens(options.token_key);
+  on_snapshot_ = options.on_snapshot;
+  const bool is_durable = std::ranges::any_of(
+      options.places, [](const auto& place) { return !place.data_dir.empty(); });
+  if (is_durable) dispatcher_.show_syncs(sync_pool_);
+  if (const auto opened = open_record(options); !opened) return opened;
+  endpoints_.mailbox().on_put([this] { endpoints_.wake(); });
+  auto ready = endpoints_.listen(config, addresses, options.tls, options.grpc);
+  if (ready && options.others) ready = listen_to_others(*options.others, config.version);
+  if (ready) ready = open_mirrors(options);
+  if (!ready) return ready;
+  tell_addresses(config);
+  live_ = std::make_unique<LiveWorld>(config, options.recording);
+  if (record_ != nullptr) live_->say_as_it_goes();
+  if (const auto loaded = load_disks(options); !loaded) return loaded;
+  live_->watch_steps([this](const sim::World& world) {
+    dispatcher_.count_operations(world);
+    mirror_disks(world);
+    tell_snapshots(world);
+    tell_others(world);
+  });
+  // Who is forced to go on alone still has the others in its log, and asks them nothing.
+  const bool waits = options.others && !options.force_new_cluster && !is_alone();
+  const auto settled = waits ? wait_for_leader(*options.others) : live_->settle();
+  if (!settled) return settled;
+  if (options.defrag_bytes > 0) defragment_from(options.defrag_bytes);
+  sync_disks();
+  if (broken_) return fail(*broken_);
+  began_ = std::chrono::steady_clock::now();
+  began_at_ = live_->world().now();
+  if (outside_ != nullptr && !waits) {
+    outside_->open(live_->world(), options.others->urls, [this] { endpoints_.wake(); });
+  }
+  endpoints_.open();
+  return {};
+}
+
+// Before anybody is let in.
+void LiveServer::defragment(std::uint32_t member) {
+  has_defragmented_ = true;
+  const Ticket ticket = new_ticket();
+  live_->submit({RpcRequest{.ticket = ticket,
+                            .caller = {.member = member, .peer = "the start"},
+                            .request = rpc::MaintenanceRequest(rpc::DefragmentRequest())}},
+                live_->world().now());
+  while (live_->take_told().empty()) {
+    const auto due = live_->world().next_due();
+    check(due.has_value(), "a defragmentation ends");
+    (void)live_->run_until(*due);
+  }
+}
+
+void LiveServer::defragment_from(std::uint64_t unused_bytes) {
+  for (std::uint32_t no = 1; no <= live_->world().member_count(); ++no) {
+    const backend::Backend& store = live_->world().member(no).running().backend;
+    if (store.size() - store.size_in_use() >= unused_bytes) defragment(no);
+  }
+}
+
+Result<void> LiveServer::load_disk(std::uint32_t no, bool goes_on_alone) {
+  host::DiskMirror& mirror = *mirrors_[no - 1];
+  auto disk = host::read_data_dir(mirror.folder());
+  if (!disk) return fail(disk.error());
+  // from: etcd server/storage/util.go (AssertNoV2StoreContent); 3.7 doesn't look any more
+  if (live_->world().config().version == server::Version::V3_6 &&
+      datadir::holds_v2_content(*disk)) {
+    return fail(Errc::Unmapped,
+                "detected disallowed custom content in v2store for stage "
+                "--v2-deprecation=write-only");
+  }
+  if (goes_on_alone) {
+    auto left = datadir::leave_alone(*disk, datadir::survey("", *disk).store.applied);
+    if (left) left = host::replace_data_dir(*disk, mirror.folder());
+    if (!left) return left;
+  }
+  const auto installed = live_->act(sim::Install{.member = no, .archive = datadir::Archive(*disk)});
+  if (installed) mirror.adopt(live_->world().member(no).disk());
+  return installed;
+}
+
+Result<bool> LiveServer::has_files(std::uint32_t no, const LiveServerOptions& options) {
+  const host::DiskMirror* mirror = mirrors_[no - 1].get();
+  if (mirror == nullptr) return false;
+  const bool is_among_others =
+      options.others && (options.others->joins || options.others->cluster.size() > 1);
+  const auto log = replace_lost_log(*mirror, live_->world().member(no),
+                                    mirrors_.size() == 1 && !is_among_others);
+  if (!log) return fail(log.error());
+  if (!log->told.empty()) lost_log_ = log->told;
+  return mirror->has_member() && !log->is_new;
+}
+
+// A folder with a member's files in it is that member's disk; an empty one becomes what the newborn has.
+Result<void> LiveServer::load_disks(const LiveServerOptions& options) {
+  std::vector<std::uint32_t> loaded;
+  for (std::size_t i = 0; i < mirrors_.size(); ++i) {
+    const auto no = static_cast<std::uint32_t>(i + 1);
+    const auto there = has_files(no, options);
+    if (!there) return fail(there.error());
+    if (!*there) continue;
+    loaded.push_back(no);
+    const auto done = load_disk(loaded.back(), options.force_new_cluster);
+    if (!done) return done;
+  }
+  if (loaded.empty() && options.others) {
+    const auto begun = begin_among(*options.others);
+    if (!begun) return fail(begun.error());
+    if (*begun) loaded.push_back(1);
+  }
+  // Ids of requests and leases are made of the time of a start: it must not come again.
+  if (loaded.size() == mirrors_.size()) {
+    const auto waited = live_->act(sim::Wait{.until = since_2026()});
+    if (!waited) return waited;
+  }
+  for (const std::uint32_t no : loaded) {
+    const auto started = live_->act(sim::Restart{.member = no});
+    if (!started) return started;
+    const server::Member& member = live_->world().member(no);
+    if (!member.up()) return fail(Errc::WrongUse, "panic: " + member.panic_text());
+    if (const auto same = check_same_cluster(member); !same) return same;
+  }
+  mirror_disks(live_->world());
+  sync_disks();
+  return {};
+}
+
+void LiveServer::mirror_disks(const sim::World& world) {
+  if (world.now() != written_at_) sync_disks();
+  written_at_ = world.now();
+  for (std::size_t i = 0; i < mirrors_.size() && !broken_; ++i) {
+    if (mirrors_[i] == nullptr) continue;
+    const auto no = static_cast<std::uint32_t>(i + 1);
+    const auto done = mirrors_[i]->follow(world.member(no).disk(), sync_pool_);
+    if (!done) broken_ = done.error();
+  }
+}
+
+// Those that it starts with are no news.
+void LiveServer::tell_snapshots(const sim::World& world) {
+  if (!on_snapshot_) return;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Member& member = world.member(no);
+    if (!member.up() || !member.running().snapshot.jobs.empty()) continue;
+    const Index newest = member.running().snapshot_index;
+    const auto [known, is_first] = snapshots_.try_emplace(no, newest);
+    if (is_first || known->second == newest) continue;
+    known->second = newest;
+    on_snapshot_(newest);
+  }
+}
+
+void LiveServer::sync_disks() {
+  if (sync_pool_.empty() || broken_) return;
+  if (const auto done = sync_pool_.finish(); !done) broken_ = done.error();
+}
+
+Nanos LiveServer::now() const {
+  const auto passed = std::chrono::steady_clock::now() - began_;
+  return began_at_ + std::chrono::duration_cast<std::chrono::nanoseconds>(passed).count();
+}
+
+// Until something happens by itself.
+Nanos LiveServer::timeout() const {
+  if (dispatcher_.has_more()) return Nanos(0);
+  const auto due = live_->next_due();
+  if (!due) return kLongest;
+  return std::clamp(Nanos(*due - now()), Nanos(0), kLongest);
+}
+
+// A member of others' cluster that has stopped is the end of its process.
+Result<void> LiveServer::run() {
+  const auto has_ended = [this] { return outside_ != nullptr && !live_->world().member(1).up(); };
+  while (!stopping_ && !broken_ && !has_ended()) {
+    handle(endpoints_.take(timeout()));
+  }
+  // Whoever ends as a leader names the next one: the others need not wait until they miss him.
+  // from: etcd server/etcdserver/server.go (TryTransferLeadershipOnShutdown)
+  if (outside_ != nullptr && stopping_ && heir_in(live_->world()) != NodeId(0)) {
+    const rpc::MoveLeaderRequest move{.target_id = heir_in(live_->world())};
+    live_->submit({RpcRequest{.ticket = new_ticket(),
+                              .caller = {.member = 1, .peer = "the end"},
+                              .request = rpc::MaintenanceRequest(move)}},
+                  now());
+    const auto until = std::chrono::steady_clock::now() + kHandOverTime;
+    while (!broken_ && heir_in(live_->world()) != NodeId(0) &&
+           std::chrono::steady_clock::now() < until) {
+      handle(endpoints_.take(std::min(timeout(), millis(10))));
+    }
+  }
+  close_members();
+  end_record();
+  if (broken_) return fail(*broken_);
+  if (has_ended()) return fail(Errc::Stopped, live_->world().member(1).panic_text());
+  return {};
+}
+
+// As etcd closes its log and its store when it is told to end.
+void LiveServer::close_members() {
+  sync_disks();
+  for (std::size_t i = 0; i < mirrors_.size() && !broken_; ++i) {
+    const server::Member& member = live_->world().member(static_cast<std::uint32_t>(i + 1));
+    if (mirrors_[i] == nullptr || !member.up()) continue;
+    const auto disk = server::close(member, live_->world().config().settings);
+    if (!disk) continue;
+    if (const auto done = mirrors_[i]->follow(*disk, sync_pool_); !done) broken_ = done.error();
+  }
+  sync_disks();
+}
+
+void LiveServer::write_record() {
+  if (record_ == nullptr) return;
+  const auto done = record_->write(live_->take_said());
+  if (done) return;
+  record_.reset();
+  if (on_record_lost_) on_record_lost_(done.error());
+}
+
+void LiveServer::end_record() {
+  write_record();
+  if (record_ != nullptr) (void)record_->write(live_->end_of_said());
+}
+
+void LiveServer::post(Task task) {
+  tasks_.put(std::move(task));
+  endpoints_.wake();
+}
+
+void LiveServer::run_tasks() {
+  if (!tasks_.has_items()) return;
+  live_->advance_to(now());
+  for (const Task& task : tasks_.take(Nanos(0))) task(*live_);
+}
+
+void LiveServer::handle(std::vector<Incoming> incoming) {
+  run_tasks();
+  hear_others();
+  live_->submit(dispatcher_.dispatch(std::move(incoming), live_->world(), now()), now());
+  // Nobody new is let in before all of this is done; but those who have their answers already work on meanwhile.
+  const Nanos until = now();
+  bool has_more = true;
+  while (has_more) {
+    const bool is_done = live_->run_until(until, kToldAtOnce);
+    sync_disks();
+    if (broken_) return;
+    write_record();
+    const std::vector<client::GuestNews> all = live_->take_told();
+    for (const client::GuestNews& told : all) dispatcher_.on_response(told, live_->world());
+    dispatcher_.send_answers();
+    has_more = !is_done && all.size() >= kToldAtOnce;
+  }
+  dispatcher_.end_leaderless_streams(live_->world());
+  endpoints_.follow(live_->world());
+}
+
+void LiveServer::stop() {
+  stopping_ = true;
+  endpoints_.wake();
+}
+
+}  // namespace orrery::door

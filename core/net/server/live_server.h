@@ -1,0 +1,168 @@
+// LiveServer: a live world and the endpoints of its members, one port each.
+//   used by: cli (serve, etcd), tests    uses: endpoints.h, dispatcher.h, live_world.h    also in: live_server_peers.cc
+//   ideas:   one thread, the one that calls run(), owns the world; the endpoints' threads put what comes into its
+//            mailbox and get the answers from it. With data directories, what becomes durable in the world is durable
+//            on the host before anybody hears of it, and before the world's clock shows a later moment: an fsync there
+//            takes time, so what members make durable at one moment does not follow from one another.
+//   units:   the world's clock is the host's steady clock, counted from when the members had elected a leader.
+#pragma once
+
+#include <atomic>
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "net/peer/cluster_view.h"
+#include "net/server/dispatcher.h"
+#include "net/server/endpoints.h"
+#include "net/server/live_world.h"
+#include "net/server/remote_members.h"
+#include "net/server/record_file.h"
+#include "platform/disk_mirror/disk_mirror.h"
+
+namespace orrery::door {
+
+// Where one member is reached, and where its files are.
+struct LiveServerOptions {
+  struct Place {
+    MemberAddresses addresses;
+    std::string data_dir;  // empty = in memory alone
+    std::string wal_dir;   // of the log's files; empty = in there
+  };
+  sim::WorldConfig config;
+  std::vector<Place> places;  // n1 first, one for each member
+  TlsOptions tls;
+  GrpcOptions grpc;
+  std::shared_ptr<const TokenKey> token_key;  // null = the world's own tokens are shown outside
+  bool recording = false;
+  // The run is written there as it happens (record_file.h); empty = it isn't
+  std::string record = {};
+  // The record can't be written any more: the members go on without it
+  std::function<void(const Error&)> on_record_lost = {};
+  // A member has a snapshot of its log on disk, up to this entry. Of the server's thread.
+  std::function<void(Index)> on_snapshot = {};
+  // While another process works in a data directory: shall we go on waiting for it? Empty = no.
+  host::DiskMirror::KeepWaiting keep_waiting;
+  // A directory's member goes on without the others it knows (datadir/force_new_cluster.h).
+  bool force_new_cluster = false;
+  // A member's store is defragmented at its start if that frees so much; 0 = never. units: bytes
+  std::uint64_t defrag_bytes = 0;
+
+  // The world's one member among those that live in other processes.
+  struct Others {
+    std::vector<SocketAddress> listen;  // where they reach it
+    std::vector<std::string> urls;      // and under which URLs
+    NamedUrls cluster = {};             // all founders; empty = the directory knows them
+    bool joins = false;                 // a cluster that is there already
+    std::string name = {};
+    // While there is no leader: shall we go on waiting? Empty = yes.
+    std::function<bool()> keep_waiting = {};
+    PeerTlsOptions tls = {};  // for https
+    // Of the server's thread. Empty = nobody wants to know.
+    Outside::OnTrouble on_trouble = {};
+  };
+  std::optional<Others> others;
+};
+
+class LiveServer {
+ public:
+  // Listens, makes the world and lets it elect a leader. Errors: Unavailable (an address), Budget.
+  static Result<std::unique_ptr<LiveServer>> open(const LiveServerOptions& options);
+  ~LiveServer() = default;
+  LiveServer(const LiveServer&) = delete;
+  LiveServer& operator=(const LiveServer&) = delete;
+
+  // "127.0.0.1:2379", n1 first.
+  std::vector<std::string> endpoints() const { return endpoints_.client_addresses(); }
+  const MemberAddresses& addresses_of(std::uint32_t member) const {
+    return endpoints_.addresses_of(member);
+  }
+  // Of the further addresses for HTTP, likewise.
+  std::vector<std::string> metrics_endpoints() const { return endpoints_.metrics_addresses(); }
+  // Why no other member can reach this one, though others are thought of; empty = they can.
+  const std::string& why_alone() const { return why_alone_; }
+  // Where the run is being written; empty = nowhere.
+  std::string record() const { return record_ == nullptr ? "" : record_->path(); }
+  // Has a member's store been defragmented at the start?
+  bool has_defragmented() const { return has_defragmented_; }
+  // A member's log was gone, and what was done about it; empty = all logs were there.
+  const std::string& lost_log() const { return lost_log_; }
+  // Serves until stop(). Errors: Io, when a data directory can no longer be written: nobody is told anything after
+  // that.
+  Result<void> run();
+  // From any thread.
+  void stop();
+
+  // What an operator wants done or shown: a fault, a view of the world.
+  using Task = std::function<void(LiveWorld&)>;
+  // Carried out by run()'s thread, at the host's time. From any thread.
+  void post(Task task);
+
+  // Not while another thread is in run().
+  const LiveWorld& live() const { return *live_; }
+
+ private:
+  LiveServer() = default;
+
+  Result<void> start(const LiveServerOptions& options);
+  void defragment(std::uint32_t member);
+  Result<void> open_mirrors(const LiveServerOptions& options);
+  // Errors: WrongUse.
+  Result<void> open_record(const LiveServerOptions& options);
+  // Where nobody has said how clients reach a member.
+  void tell_addresses(sim::WorldConfig& config) const;
+  // The members whose store has so many bytes to spare.
+  void defragment_from(std::uint64_t unused_bytes);
+  Nanos now() const;
+  Nanos timeout() const;
+  Result<void> load_disks(const LiveServerOptions& options);
+  // Has it files to start from? Errors: as replace_lost_log.
+  Result<bool> has_files(std::uint32_t no, const LiveServerOptions& options);
+  // Without the others, if it goes on alone.
+  Result<void> load_disk(std::uint32_t no, bool goes_on_alone);
+  Result<void> listen_to_others(const LiveServerOptions::Others& others, server::Version version);
+  // The first start of a member whose cluster has others. True = there are some.
+  Result<bool> begin_among(const LiveServerOptions::Others& others);
+  Result<void> join_cluster(const LiveServerOptions::Others& others);
+  Result<void> wait_for_leader(const LiveServerOptions::Others& others);
+  bool is_alone() const;
+  void hear_others();
+  void tell_others(const sim::World& world);
+  void mirror_disks(const sim::World& world);
+  void tell_snapshots(const sim::World& world);
+  void sync_disks();
+  void close_members();
+  // What has happened is in the record before anybody outside hears of it.
+  void write_record();
+  void end_record();
+  void handle(std::vector<Incoming> incoming);
+  void run_tasks();
+
+  std::unique_ptr<LiveWorld> live_;
+  Endpoints endpoints_;
+  Mailbox<Task> tasks_;
+  Dispatcher dispatcher_{endpoints_};
+  std::unique_ptr<Outside> outside_;  // null = no others
+  std::string why_alone_;
+  std::unique_ptr<RecordFile> record_;  // null = none
+  std::function<void(const Error&)> on_record_lost_;
+  std::function<void(Index)> on_snapshot_;
+  std::map<std::uint32_t, Index> snapshots_;                // that were told, by member
+  std::vector<std::unique_ptr<host::DiskMirror>> mirrors_;  // by member; null = in memory alone
+  host::SyncPool sync_pool_;
+  Nanos written_at_;  // the moment of the world whose writes the pool has
+  std::chrono::steady_clock::time_point began_;
+  Nanos began_at_;  // what the world's clock showed then
+  std::atomic<bool> stopping_ = false;
+  std::optional<Error> broken_;  // the first failure of a mirror
+  bool has_defragmented_ = false;
+  std::string lost_log_;
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,136 @@
+// LiveServer: the members of other processes.
+// from: etcd server/etcdserver/bootstrap.go (bootstrapNewClusterNoWAL, bootstrapExistingClusterNoWAL)
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "datadir/disk_archive.h"
+#include "datadir/joining_member.h"
+#include "net/server/live_server.h"
+
+namespace orrery::door {
+
+namespace {
+
+constexpr auto kNewPatience =
+    std::chrono::milliseconds(1'000);  // for each member that may be there
+constexpr auto kJoinPatience = std::chrono::seconds(10);
+
+std::vector<std::string> urls_of_others(const LiveServerOptions::Others& others) {
+  std::vector<std::string> out;
+  for (const auto& [name, urls] : others.cluster) {
+    if (name != others.name) out.insert(out.end(), urls.begin(), urls.end());
+  }
+  std::ranges::sort(out);
+  return out;
+}
+
+}  // namespace
+
+// Who is the whole cluster can do without: another may have the usual address of peers.
+Result<void> LiveServer::listen_to_others(const LiveServerOptions::Others& others,
+                                          server::Version version) {
+  auto tls = PeerTls::open(others.tls);
+  if (!tls) return fail(tls.error());
+  auto outside = Outside::listen(others.listen, std::move(*tls), others.on_trouble);
+  if (outside) {
+    outside_ = std::move(*outside);
+    dispatcher_.show_others([this] { return outside_->figures(); });
+    if (version >= server::Version::V3_6) return {};
+    return outside_->let_in_callers(
+        [this](int descriptor) { endpoints_.grpc().adopt(descriptor, 1); }, others.tls.own);
+  } else if (others.cluster.size() > 1) {
+    return fail(outside.error());
+  } else {
+    why_alone_ = outside.error().detail;
+  }
+  return {};
+}
+
+Result<void> LiveServer::join_cluster(const LiveServerOptions::Others& others) {
+  const auto view = ask_for_cluster(urls_of_others(others), outside_->tls(), kJoinPatience);
+  if (!view) return fail(view.error());
+  const auto self = find_self(*view, others.cluster, others.name);
+  if (!self) return fail(self.error());
+  const auto disk = datadir::newcomer_disk(self->id, view->cluster);
+  if (!disk) return fail(disk.error());
+  return live_->act(sim::Install{.member = 1, .archive = datadir::Archive(*disk)});
+}
+
+// A member that the others have met before must not begin anew: it could vote twice in a term.
+Result<bool> LiveServer::begin_among(const LiveServerOptions::Others& others) {
+  if (others.cluster.size() <= 1) return false;
+  if (others.joins) {
+    if (const auto joined = join_cluster(others); !joined) return fail(joined.error());
+    return true;
+  }
+  const NodeId self = live_->world().member(1).id();
+  if (const auto view = ask_for_cluster(urls_of_others(others), outside_->tls(), kNewPatience)) {
+    const auto known = std::ranges::find(view->members, self, &rpc::Member::id);
+    if (known != view->members.end() && !known->client_urls.empty()) {
+      return fail(Errc::Unavailable,
+                  text("member {:x} has already been bootstrapped", self.value()));
+    }
+  }
+  // Its time begins with the host's, as that of the others.
+  const auto stopped = live_->act(sim::Crash{.member = 1, .survivors = {}});
+  return stopped ? Result<bool>(true) : fail(stopped.error());
+}
+
+bool LiveServer::is_alone() const {
+  const server::Member& member = live_->world().member(1);
+  const auto& members = member.running().membership.members();
+  return member.plan().peers.size() == 1 && members.size() == 1 && members.contains(member.id());
+}
+
+// By the host's clock, for the others go by theirs.
+Result<void> LiveServer::wait_for_leader(const LiveServerOptions::Others& others) {
+  began_ = std::chrono::steady_clock::now();
+  began_at_ = live_->world().now();
+  if (outside_ == nullptr) return fail(Errc::Unavailable, why_alone_);
+  if (others.listen.empty()) {
+    return fail(Errc::WrongUse,
+                "the member has others, who can't reach it: --listen-peer-urls must name an "
+                "address that may be listened at");
+  }
+  outside_->open(live_->world(), others.urls, [this] { endpoints_.wake(); });
+  endpoints_.open_for_health();
+  const auto patience = std::chrono::duration_cast<std::chrono::seconds>(
+      std::chrono::nanoseconds(live_->world().config().settings.calls.request_timeout.value()));
+  bool is_told = false;
+  while (!live_->is_settled()) {
+    if (others.keep_waiting && !others.keep_waiting()) return fail(Errc::Budget, "no leader yet");
+    if (!is_told && std::chrono::steady_clock::now() - began_ >= patience) {
+      is_told = true;
+      const auto& self = live_->world().member(1).plan().peers.front();
+      if (others.on_trouble) {
+        others.on_trouble(unpublished(self.id, self.name, self.client_urls(), patience));
+      }
+    }
+    handle(endpoints_.take(std::min(timeout(), millis(100))));
+    const server::Member& member = live_->world().member(1);
+    if (!member.up()) return fail(Errc::Stopped, member.panic_text());
+    if (broken_) return fail(*broken_);
+  }
+  return {};
+}
+
+void LiveServer::hear_others() {
+  if (outside_ == nullptr) return;
+  outside_->follow(live_->world());
+  for (sim::Arrive& one : outside_->take(live_->world())) {
+    live_->advance_to(now());
+    (void)live_->act(std::move(one));
+  }
+}
+
+// Nobody outside may hear of what a crash could still undo: what the world has synced before it spoke is synced first.
+void LiveServer::tell_others(const sim::World& world) {
+  if (outside_ == nullptr || world.elsewhere().outgoing.empty()) return;
+  sync_disks();
+  if (broken_) return;
+  write_record();
+  outside_->send(world);
+}
+
+}  // namespace orrery::door

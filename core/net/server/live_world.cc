@@ -1,0 +1,202 @@
+#include "net/server/live_world.h"
+
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "script/console/runs/run_file.h"
+#include "sim/look_up.h"
+
+namespace orrery::door {
+
+namespace {
+
+// Steps in one go, before whoever waits for an answer is looked at again.
+constexpr std::uint64_t kSteps = 100'000;
+
+// What a saved run says of where its actions came from.
+constexpr const char* kCommand = "front door";
+
+// A cluster has elected long before.
+constexpr Nanos kSettleTime = seconds(60);
+
+bool all_know_a_leader(const sim::World& world) {
+  for (const server::Running* run : sim::all_running(world)) {
+    if (run->seen_leader == NodeId(0) || run->applied < run->raft.log().committed()) return false;
+    if (run->raft.is_leader() && !run->lessor.is_primary()) return false;
+  }
+  return true;
+}
+
+// etcd is ready to serve when it has told the others where it listens.
+bool all_are_published(const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Member& member = world.member(no);
+    if (!member.up()) continue;
+    const server::Membership& members = member.running().membership;
+    const rpc::Member* self = members.find(member.id());
+    const auto& peer = member.plan().peers[no - 1];
+    // Where others live outside, they have to say that this one belongs to them, and founders what the cluster speaks.
+    const bool has_others = world.config().settings.members.others_outside;
+    const bool is_undecided = member.plan().founders > 0 && members.version().empty();
+    if (has_others && (self == nullptr || is_undecided)) return false;
+    const bool is_told =
+        self == nullptr || (self->name == peer.name && self->client_urls == peer.client_urls());
+    if (!is_told) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+server::Settings live_settings() {
+  server::Settings settings;
+  settings.network.link_latency = Nanos(0);
+  settings.network.link_jitter = Nanos(0);
+  settings.network.call_latency = Nanos(0);
+  // What comes at the same moment is written by one fsync: it waits until nothing else is to be done.
+  settings.disk.fsync_latency = Nanos(1);
+  settings.watches.progress_interval = seconds(600);
+  settings.later.stock_details = true;
+  settings.later.drops_ended_lanes = true;
+  settings.later.confirms_renewals = true;
+  settings.later.reopens_streams = true;
+  settings.later.believes_log = true;
+  return settings;
+}
+
+LiveWorld::LiveWorld(const sim::WorldConfig& config, bool recording)
+    : world_(config), recording_(recording) {}
+
+bool LiveWorld::is_settled() const {
+  return all_know_a_leader(world_) && all_are_published(world_);
+}
+
+Result<void> LiveWorld::settle() {
+  const Nanos until = world_.now() + kSettleTime.value();
+  while (!is_settled()) {
+    const auto due = world_.next_due();
+    if (!due || *due > until) {
+      return fail(Errc::Budget, text("no leader within {} s", kSettleTime.value() / 1'000'000'000));
+    }
+    while (!run_until(*due)) {
+    }
+  }
+  return {};
+}
+
+void LiveWorld::collect_responses() {
+  if (watcher_) watcher_(world_);
+  for (const client::GuestNews& one : world_.told()) {
+    calls_.on_response(one);
+    told_.push_back(one);
+  }
+  for (const server::Packet& packet : world_.elsewhere().outgoing) {
+    if (auto answer = calls_.own_answer(packet)) told_.push_back(std::move(*answer));
+  }
+}
+
+Result<void> LiveWorld::let_in(const sim::Action& action) {
+  if (said_) said_->say_steps(world_);
+  const auto done = world_.perform(action);
+  if (!done) return done;
+  if (said_) said_->action(action, world_);
+  if (recording_) entries_.push_back({.defaults = std::exchange(defaults_, 0), .action = action});
+  collect_responses();
+  return {};
+}
+
+void LiveWorld::perform(const sim::Action& action) {
+  check(let_in(action).has_value(), "what comes from outside can be performed");
+}
+
+Result<void> LiveWorld::act(const sim::Action& action) {
+  return let_in(action);
+}
+
+void LiveWorld::say_as_it_goes() {
+  check(world_.steps() == 0, "a run is said from its beginning");
+  said_.emplace(world_.config(), kCommand);
+}
+
+// Where something is due still, it is not later in there than that.
+void LiveWorld::advance_to(Nanos now) {
+  const auto due = world_.next_due();
+  const bool is_idle = !due || *due > now;
+  if (is_idle && world_.now() < now) perform(sim::Wait{.until = now});
+}
+
+void LiveWorld::submit(const std::vector<RpcEvent>& events, Nanos now) {
+  if (events.empty()) return;
+  advance_to(now);
+  for (const RpcEvent& event : events) {
+    const auto action = calls_.action_for(event, world_);
+    if (!action) {
+      const Ticket ticket = visit([](const auto& held) { return held.ticket; }, event);
+      told_.push_back({.ticket = ticket, .error = action.error()});
+    } else if (*action) {
+      perform(**action);
+    }
+  }
+  for (const sim::Action& departure : calls_.departures(world_)) perform(departure);
+}
+
+bool LiveWorld::run_until(Nanos now, std::size_t most_told) {
+  const std::size_t told_before = told_.size();
+  for (std::uint64_t steps = 0; steps < kSteps; ++steps) {
+    const auto due = world_.next_due();
+    if (!due || *due > now) return true;
+    if (told_.size() - told_before >= most_told) return false;
+    const auto next = world_.next();
+    const auto done = world_.perform(*next);
+    check(done.has_value(), "what is due can be performed");
+    ++defaults_;
+    if (said_) said_->step(world_);
+    if (watcher_ || !world_.told().empty() || !world_.elsewhere().outgoing.empty())
+      collect_responses();
+    if (!conditions_.empty()) carry_out_conditions();
+  }
+  return false;
+}
+
+void LiveWorld::carry_out_conditions() {
+  for (const lang::DueFault& one : conditions_.due(world_)) {
+    std::string said = one.actions ? text("now: {}", one.line) : one.actions.error().detail;
+    if (one.actions) {
+      for (const sim::Action& action : one.actions->all) {
+        if (const auto done = let_in(action); !done) said = done.error().detail;
+      }
+    }
+    if (tell_fault_) tell_fault_(said);
+  }
+}
+
+std::vector<client::GuestNews> LiveWorld::take_told() {
+  return std::exchange(told_, {});
+}
+
+Result<lang::SavedRun> LiveWorld::saved() const {
+  if (!recording_) return fail(Errc::WrongUse, "this session was not recorded");
+  lang::RunRecorder recorder(lang::run_head(world_.config()));
+  sim::World world(world_.config());
+  recorder.command(kCommand);
+  const auto default_steps = [&](std::uint64_t count) {
+    for (std::uint64_t i = 0; i < count; ++i) {
+      const auto next = world.next();
+      check(next && world.perform(*next), "what happened by itself happens again");
+      recorder.action(sim::to_text(*next), true, world.digest());
+    }
+  };
+  for (const Entry& entry : entries_) {
+    default_steps(entry.defaults);
+    check(world.perform(entry.action).has_value(), "what was let in is let in again");
+    recorder.action(sim::to_text(entry.action), false, world.digest());
+  }
+  default_steps(defaults_);
+  if (world.digest() != world_.digest()) {
+    return fail(Errc::Expectation, "performed anew, the session ends in another world");
+  }
+  return recorder.take();
+}
+
+}  // namespace orrery::door

@@ -1,0 +1,102 @@
+// LiveWorld: a world that runs by the host's clock, with callers from outside.
+//   used by: live_server.h (its one thread), tests    uses: call_table.h, sim, console (saved runs)
+//   ideas:   whoever owns it says what time it is, so it knows no clock of its own. What comes in becomes actions;
+//            then everything that is due by now happens. Links take no time and disks hardly any, so an answer is there
+//            at once, unless it waits for time to pass.
+//            Only what came from outside is recorded, with the number of steps of the default schedule between: the
+//            rest follows from it.
+//   invariant: saved() performed anew ends in a world equal to this one.
+//   units:   virtual nanoseconds; the world's clock never runs ahead of the host's.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <limits>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/result.h"
+#include "script/console/conditional_faults.h"
+#include "script/console/runs/run_writer.h"
+#include "script/console/runs/saved_run.h"
+#include "net/api/rpc_events.h"
+#include "net/server/call_table.h"
+#include "sim/world.h"
+
+namespace orrery::door {
+
+// The profile `live`: links and calls take no time, an fsync a nanosecond.
+server::Settings live_settings();
+
+class LiveWorld {
+ public:
+  explicit LiveWorld(const sim::WorldConfig& config, bool recording = true);
+  // Called after each step, before anybody hears of it.
+  void watch_steps(std::function<void(const sim::World&)> watcher) {
+    watcher_ = std::move(watcher);
+  }
+
+  // Lets virtual time pass until the members have a leader and have said where they listen. Errors: Budget.
+  Result<void> settle();
+
+  // Is it so far?
+  bool is_settled() const;
+
+  // Time passes until now, if nothing is due before.
+  void advance_to(Nanos now);
+  // What has come, at this moment.
+  void submit(const std::vector<RpcEvent>& events, Nanos now);
+  // All that is due by now. False = there is more: one call does a bounded amount of work, and ends when it has so much
+  // to say outside.
+  bool run_until(Nanos now, std::size_t most_told = std::numeric_limits<std::size_t>::max());
+  // An action of the operator's own: a crash, a cut. Errors: WrongUse.
+  Result<void> act(const sim::Action& action);
+
+  // A fault that waits for its moment: it comes with the very step, before anybody outside hears of that. `tell` gets
+  // what was done, or why it couldn't be.
+  void await(lang::Condition condition) { conditions_.add(std::move(condition)); }
+  void tell_faults(std::function<void(const std::string&)> tell) { tell_fault_ = std::move(tell); }
+
+  // What there is to say outside since the last time.
+  std::vector<client::GuestNews> take_told();
+  // When something will happen by itself.
+  std::optional<Nanos> next_due() const { return world_.next_due(); }
+  const sim::World& world() const { return world_; }
+  std::size_t open_calls() const { return calls_.open(); }
+
+  // From here on the run is also said piece by piece. requires: nothing has happened yet
+  void say_as_it_goes();
+  bool is_said() const { return said_.has_value(); }
+  // What there is to say since the last time. requires: is_said()
+  std::string take_said() { return said_->take(world_); }
+  std::string end_of_said() const { return said_->end(); }
+
+  // The run so far, performed anew to have its digests. Errors: Expectation, if it ended in another world.
+  Result<lang::SavedRun> saved() const;
+
+ private:
+  struct Entry {
+    std::uint64_t defaults = 0;  // steps of the default schedule before it
+    sim::Action action;
+  };
+
+  Result<void> let_in(const sim::Action& action);
+  void perform(const sim::Action& action);
+  void collect_responses();
+  void carry_out_conditions();
+
+  sim::World world_;
+  CallTable calls_;
+  std::vector<client::GuestNews> told_;
+  std::function<void(const sim::World&)> watcher_;
+  lang::Conditions conditions_;
+  std::function<void(const std::string&)> tell_fault_;
+  bool recording_;
+  std::vector<Entry> entries_;
+  std::uint64_t defaults_ = 0;  // since the last entry
+  std::optional<lang::GrowingRun> said_;
+};
+
+}  // namespace orrery::door

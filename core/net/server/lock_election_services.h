@@ -1,0 +1,81 @@
+// Recipes: the Lock and Election services: recipes over the other services, made at the server's side.
+//   used by: dispatcher.h (on the world's thread), tests    uses: extra_services.h, rpc_events.h
+//   ideas:   as etcd has it: each call runs the client's recipe over calls and watches of its own, under its caller's
+//            token. They enter the world as everybody's do, so the record and the world know only them. A recipe is a
+//            phase and what it waits for; whoever holds the recipes brings it the responses to its calls. A lease
+//            that it grants is nobody's to keep alive, as in etcd (Session.Orphan).
+//   from: etcd server/etcdserver/api/v3lock/lock.go, v3election/election.go; clientv3/concurrency/mutex.go,
+//         election.go, key.go
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "net/api/extra_services.h"
+#include "net/api/rpc_events.h"
+
+namespace orrery::door {
+
+class Recipes {
+ public:
+  // Where a recipe puts the calls that it makes next, and the responses to its caller.
+  struct Output {
+    std::vector<RpcEvent>& events;
+    std::vector<RpcResponse>& responses;
+  };
+
+  void begin(Output output, const RecipeRequest& request);
+  // False = not of a call that a recipe has made. Else the recipe goes on.
+  bool on_response(Output output, const client::GuestNews& told);
+  // The caller is gone. False = the ticket is no recipe's.
+  bool cancel(Output output, Ticket ticket);
+
+  std::size_t size() const { return recipes_.size(); }
+
+ private:
+  enum class Phase : std::uint8_t {
+    Grant,       // a lease, where none was given
+    Try,         // the own key is written unless it is there
+    FindOwner,   // the newest key older than one's own
+    AwaitOwner,  // until that key is deleted
+    Confirm,     // is one's own key still there?
+    Simple,      // one question, and its answer is the caller's
+    FindLeader,  // Observe: who leads
+    AwaitLeader,
+    FollowLeader
+  };
+  struct Recipe {
+    Ticket ticket = 0;  // the caller's
+    Caller caller;
+    ExtraMethod method = ExtraMethod::Lock;
+    ExtraRequest request;
+    Phase phase = Phase::Simple;
+    Ticket awaited = 0;  // what it waits for; 0 = nothing
+    Blob key;
+    std::int64_t revision = 0;  // that created the own key
+    rpc::ResponseHeader header;
+  };
+
+  void call(Output output, Recipe& recipe, rpc::Request request);
+  void watch(Output output, Recipe& recipe, rpc::WatchCreateRequest request);
+  void unwatch(Output output, Recipe& recipe);
+  // None = it ends without a word.
+  void end(Output output, Recipe& recipe, Result<std::optional<Bytes>> answer);
+  void start(Output output, Recipe& recipe);
+  void try_to_acquire(Output output, Recipe& recipe);
+  void find_owner(Output output, Recipe& recipe);
+  void acquired(Output output, Recipe& recipe);
+  void on_answer(Output output, Recipe& recipe, const rpc::Response& response);
+  void on_txn(Output output, Recipe& recipe, const rpc::TxnResponse& txn);
+  void on_range(Output output, Recipe& recipe, const rpc::RangeResponse& range);
+  void on_simple(Output output, Recipe& recipe, const rpc::Response& response);
+  void on_watch(Output output, Recipe& recipe, const rpc::WatchResponse& response);
+  void observe(Output output, Recipe& recipe);
+
+  std::map<Ticket, Recipe> recipes_;         // by the caller's ticket
+  std::map<Ticket, Ticket> recipe_by_call_;  // whose call a ticket is
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,33 @@
+// RecordFile: where a run is written while it goes on, so that a process that is killed leaves it behind.
+//   used by: live_server.h    uses: host
+//   ideas:   whatever was written is the system's from then on: only a machine that loses power loses some of it.
+//            A file that is there already is the record of an earlier start, and is kept.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+#include "platform/file_descriptor.h"
+
+namespace orrery::door {
+
+class RecordFile {
+ public:
+  // At this path, or, if something is there, at the next free one: a.orrery, a-2.orrery, a-3.orrery. Errors: Io.
+  static Result<std::unique_ptr<RecordFile>> open(const std::string& path);
+
+  const std::string& path() const { return path_; }
+
+  // Behind what is there. Errors: Io; then the file ends with a whole line or with a part of one.
+  Result<void> write(std::string_view bytes);
+
+ private:
+  RecordFile(std::string path, int descriptor) : path_(std::move(path)), descriptor_(descriptor) {}
+
+  std::string path_;
+  host::Descriptor descriptor_;
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,262 @@
+#include "net/server/remote_members.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string_view>
+#include <sys/socket.h>
+#include <unistd.h>
+#include <utility>
+
+#include "datadir/dump.h"
+#include "disk/disk.h"
+#include "net/api/http_pages.h"
+#include "compat/release.h"
+
+namespace orrery::door {
+
+namespace {
+
+using server::Channel;
+using server::Payload;
+
+Channel channel_of(raftpb::MessageType type) {
+  return type == raftpb::MessageType::App ? Channel::Append : Channel::General;
+}
+
+sim::Arrive arrival(NodeId sender, Channel channel, Payload payload) {
+  return {.sender = sender,
+          .member = 1,
+          .channel = channel,
+          .payload = Shared<Payload>(std::move(payload))};
+}
+
+// 0 = somebody who does not say who he is.
+NodeId id_of(const sim::World& world, const server::Address& address) {
+  const auto& peers = world.member(1).plan().peers;
+  return address.no >= 1 && address.no <= peers.size() ? peers[address.no - 1].id : NodeId(0);
+}
+
+// What the first words of TLS offer to speak inside: members speak HTTP/1 and don't say so, gRPC's clients say "h2".
+bool wants_http2_alone(int descriptor) {
+  std::array<char, 4'096> said{};
+  const ssize_t size = ::recv(descriptor, said.data(), said.size(), MSG_PEEK | MSG_DONTWAIT);
+  const std::string_view hello(said.data(), size < 0 ? 0 : static_cast<std::size_t>(size));
+  return hello.find("\x02h2") != std::string_view::npos &&
+         hello.find("\x08http/1.1") == std::string_view::npos;
+}
+
+// What can be said at once; none = the member has to look.
+std::optional<PeerAnswer> page_of(const PeerRequest& asked, const sim::World& world) {
+  const server::Member& member = world.member(1);
+  if (!member.up()) return PeerAnswer{.status = 503, .body = "the member has stopped\n"};
+  const server::Running& run = member.running();
+  if (asked.path == "/version") {
+    const HttpResponse page = version_page(world, 1);
+    return PeerAnswer{.status = page.status, .type = page.type, .body = page.body};
+  }
+  if (asked.path == "/members") {
+    std::vector<rpc::Member> members;
+    for (const auto& [id, one] : run.membership.members()) members.push_back(one);
+    return members_page(members);
+  }
+  if (asked.path == "/downgrade/enabled") {
+    const bool is_on = run.membership.downgrade().enabled;
+    return PeerAnswer{.status = 200, .body = is_on ? "true" : "false"};
+  }
+  const bool is_for_leader = asked.path.starts_with("/leases");
+  if (is_for_leader && run.seen_role != raft::RoleName::Leader) {
+    return PeerAnswer{.status = 400, .body = "not a primary lessor\n"};
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Outside>> Outside::listen(const std::vector<SocketAddress>& places,
+                                                 std::shared_ptr<PeerTls> tls,
+                                                 OnTrouble on_trouble) {
+  std::unique_ptr<Outside> out(new Outside());
+  out->tls_ = std::move(tls);
+  out->on_trouble_ = std::move(on_trouble);
+  for (const SocketAddress& place : places) {
+    auto acceptor = Acceptor::listen(place.host, place.port);
+    if (!acceptor) return fail(acceptor.error());
+    out->entrances_.push_back({.acceptor = std::move(*acceptor), .is_secure = place.is_secure});
+  }
+  return out;
+}
+
+void Outside::open(const sim::World& world, const std::vector<std::string>& urls,
+                   std::function<void()> on_news) {
+  const server::Member& member = world.member(1);
+  transport_ = std::make_unique<PeerTransport>(
+      PeerIdentity{.id = member.id(),
+                   .cluster = member.plan().cluster_id,
+                   .release = server::release_of(member.plan().release()),
+                   .urls = urls},
+      tls_, std::move(on_news));
+  follow(world);
+  for (const PeerEntrance& entrance : entrances_) {
+    entrance.acceptor->start(handlers(entrance.is_secure));
+  }
+}
+
+Result<void> Outside::let_in_callers(OnCaller on_caller, const TlsOptions& tls) {
+  on_caller_ = std::move(on_caller);
+  if (tls.empty()) return {};
+  auto terminator = TlsTerminator::open(tls);
+  if (!terminator) return fail(terminator.error());
+  callers_tls_ = std::move(*terminator);
+  callers_tls_->start([this](const TlsTerminator::Come& come) {
+    come.protocol == Protocol::Grpc ? on_caller_(come.descriptor)
+                                    : static_cast<void>(::close(come.descriptor));
+  });
+  return {};
+}
+
+Acceptor::Handlers Outside::handlers(bool is_secure) {
+  const auto adopt = [transport = transport_.get(), is_secure](int descriptor) {
+    transport->adopt(descriptor, is_secure);
+  };
+  if (!on_caller_) return {.known = {}, .any = adopt};
+  return {.known =
+              [this, adopt, is_secure](int descriptor, Protocol protocol) {
+                if (!is_secure && protocol == Protocol::Grpc) return on_caller_(descriptor);
+                const bool is_caller =
+                    is_secure && callers_tls_ != nullptr && wants_http2_alone(descriptor);
+                is_caller ? callers_tls_->adopt(descriptor) : adopt(descriptor);
+              },
+          .any = {}};
+}
+
+void Outside::follow(const sim::World& world) {
+  const server::Member& self = world.member(1);
+  if (transport_ == nullptr || !self.up() || self.running().membership == known_) return;
+  known_ = self.running().membership;
+  PeerTable table;
+  for (const auto& [id, member] : known_.members()) {
+    if (id != self.id()) table.members[id] = member.peer_urls;
+  }
+  for (const auto& [id, is_gone] : known_.removed()) table.removed.insert(id);
+  transport_->follow(table);
+}
+
+// -- what the world says
+
+void Outside::ask(NodeId whom, const server::CallRequest& call) {
+  const auto request = as_http(call.request);
+  if (!request) return;
+  const Ticket ticket = new_ticket();
+  asked_[ticket] = {.whom = whom, .number = call.call, .request = call.request};
+  transport_->ask(whom, ticket, *request);
+}
+
+void Outside::post(NodeId whom, const server::SnapshotPost& post) {
+  Bytes db;
+  db.reserve(post.db.size() * disk::kBlockBytes);
+  for (const Blob& block : post.db) {
+    db.append(block.view());
+    db.append(disk::kBlockBytes - block.size(), '\0');
+  }
+  const Ticket ticket = new_ticket();
+  asked_[ticket] = {.whom = whom, .number = post.transfer, .request = {}, .is_snapshot = true};
+  transport_->post_snapshot(whom, ticket, post.message, db);
+}
+
+void Outside::send(const sim::World& world, const server::Packet& packet) {
+  const NodeId whom = id_of(world, packet.to);
+  if (const auto* message = get_if<raftpb::Message>(&packet.payload)) {
+    transport_->send(whom, *message);
+  } else if (const auto* call = get_if<server::CallRequest>(&packet.payload)) {
+    ask(whom, *call);
+  } else if (const auto* snapshot = get_if<Shared<server::SnapshotPost>>(&packet.payload)) {
+    post(whom, **snapshot);
+  } else if (const auto* reply = get_if<server::SnapshotReply>(&packet.payload)) {
+    const std::string why = reply->ok ? "" : "failed to save KV snapshot\n";
+    transport_->answer(reply->transfer, {.status = reply->ok ? 204 : 500, .body = why});
+  } else if (const auto* answer = get_if<server::CallAnswer>(&packet.payload)) {
+    const auto asked = to_answer_.extract(answer->call);
+    if (asked) transport_->answer(answer->call, as_http(asked.mapped(), *answer));
+  }
+}
+
+void Outside::send(const sim::World& world) {
+  if (transport_ == nullptr) return;
+  for (const server::Packet& packet : world.elsewhere().outgoing) send(world, packet);
+}
+
+// -- what the others say
+
+std::optional<sim::Arrive> Outside::arrival_of(const PeerNews::Page& page,
+                                               const sim::World& world) {
+  if (const auto known = page_of(page.request, world)) {
+    transport_->answer(page.ticket, *known);
+    return std::nullopt;
+  }
+  auto request = request_in(page.request);
+  if (!request) {
+    const bool is_page = page.request.path == "/members/hashkv";
+    transport_->answer(
+        page.ticket, {.status = is_page ? 400 : 404,
+                      .body = is_page ? "error unmarshalling request\n" : "404 page not found\n"});
+    return std::nullopt;
+  }
+  to_answer_[page.ticket] = page.request;
+  return arrival(
+      NodeId(0), Channel::Calls,
+      server::CallRequest{.call = page.ticket, .request = std::move(*request), .token = {}});
+}
+
+std::optional<sim::Arrive> Outside::arrival_of(const PeerNews::Answer& answer) {
+  const auto node = asked_.extract(answer.ticket);
+  if (!node) return std::nullopt;
+  const Asked& asked = node.mapped();
+  if (asked.is_snapshot) {
+    return arrival(
+        asked.whom, Channel::Calls,
+        server::SnapshotReply{.transfer = asked.number, .ok = answer.answer.status == 204});
+  }
+  server::CallAnswer out = answer_in(asked.request, answer.answer);
+  out.call = asked.number;
+  return arrival(asked.whom, Channel::Calls, std::move(out));
+}
+
+std::vector<sim::Arrive> Outside::take(const sim::World& world) {
+  if (transport_ == nullptr) return {};
+  PeerNews news = transport_->take();
+  for (const Trouble& trouble : news.troubles) {
+    if (on_trouble_) on_trouble_(trouble);
+  }
+  std::vector<sim::Arrive> out;
+  for (PeerNews::Message& one : news.messages) {
+    const Channel channel = channel_of(one.message.type);
+    out.push_back(arrival(one.from, channel, std::move(one.message)));
+  }
+  for (PeerNews::Snapshot& one : news.snapshots) {
+    const NodeId from = one.message.from;
+    out.push_back(arrival(from, Channel::Snapshot,
+                          Shared<server::SnapshotPost>({.transfer = one.ticket,
+                                                        .message = std::move(one.message),
+                                                        .db = datadir::blocks_of(one.db)})));
+  }
+  for (const PeerNews::Page& page : news.pages) {
+    if (auto one = arrival_of(page, world)) out.push_back(std::move(*one));
+  }
+  for (const PeerNews::Answer& answer : news.answers) {
+    if (auto one = arrival_of(answer)) out.push_back(std::move(*one));
+  }
+  for (const NodeId lost : std::set<NodeId>(news.lost.begin(), news.lost.end())) {
+    out.push_back(arrival(lost, Channel::General, server::ConnectionReset{}));
+  }
+  for (const NodeId met : std::set<NodeId>(news.met.begin(), news.met.end())) {
+    out.push_back(arrival(met, Channel::General, server::ConnectionMade{}));
+  }
+  if (news.is_removed) {
+    out.push_back(
+        arrival(NodeId(0), Channel::General, server::RemovedNotice{world.member(1).id()}));
+  }
+  return out;
+}
+
+}  // namespace orrery::door

@@ -1,0 +1,89 @@
+// Outside: the members of a live world's cluster that live in other processes.
+//   used by: live_server.h    uses: peer_transport.h, sim
+//   ideas:   what the world sends them goes out in etcd's own protocol between members; what they say becomes actions
+//            of the world, so that a record of them is enough to have the run again. Belongs to the world's thread; the
+//            transport has its own.
+//   from: etcd server/etcdserver/api/rafthttp, api/etcdhttp/peer.go
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "net/peer/peer_transport.h"
+#include "net/tls/tls_terminator.h"
+#include "net/transport/acceptor.h"
+#include "sim/world.h"
+
+namespace orrery::door {
+
+class Outside {
+ public:
+  using OnTrouble = std::function<void(const Trouble& trouble)>;
+
+  // Nobody is let in before open(). Errors: Unavailable (an address).
+  static Result<std::unique_ptr<Outside>> listen(const std::vector<SocketAddress>& places,
+                                                 std::shared_ptr<PeerTls> tls,
+                                                 OnTrouble on_trouble);
+
+  // Until 3.5 gRPC is served there, too: who speaks it is handed on, from any thread. Before open(). Errors: WrongUse,
+  // of the certificate.
+  using OnCaller = std::function<void(int descriptor)>;
+  Result<void> let_in_callers(OnCaller on_caller, const TlsOptions& tls);
+  // From here on the first member of the world speaks with the others. `on_news` is called by another thread when
+  // there is something to take().
+  void open(const sim::World& world, const std::vector<std::string>& urls,
+            std::function<void()> on_news);
+  PeerTls* tls() const { return tls_.get(); }
+  // What has come.
+  std::vector<sim::Arrive> take(const sim::World& world);
+  // What the world's last action has to say to them.
+  void send(const sim::World& world);
+  FiguresByPeer figures() const {
+    return transport_ == nullptr ? FiguresByPeer() : transport_->figures();
+  }
+  // Who belongs to the cluster now.
+  void follow(const sim::World& world);
+
+ private:
+  // A question or a snapshot that this member has sent.
+  struct Asked {
+    NodeId whom;
+    std::uint64_t number = 0;  // the member's own, of the call or of the transfer
+    rpc::Request request;
+    bool is_snapshot = false;
+  };
+
+  Outside() = default;
+
+  Acceptor::Handlers handlers(bool is_secure);
+
+  void send(const sim::World& world, const server::Packet& packet);
+  void ask(NodeId whom, const server::CallRequest& call);
+  void post(NodeId whom, const server::SnapshotPost& post);
+  // None = it is answered already.
+  std::optional<sim::Arrive> arrival_of(const PeerNews::Page& page, const sim::World& world);
+  std::optional<sim::Arrive> arrival_of(const PeerNews::Answer& answer);
+
+  // An address that is listened at.
+  struct PeerEntrance {
+    std::unique_ptr<Acceptor> acceptor;
+    bool is_secure = false;
+  };
+
+  std::shared_ptr<PeerTls> tls_;
+  OnTrouble on_trouble_;
+  std::unique_ptr<PeerTransport> transport_;    // null before open()
+  OnCaller on_caller_;                          // empty = nobody is wanted but members
+  std::unique_ptr<TlsTerminator> callers_tls_;  // null = they come plain
+  std::vector<PeerEntrance> entrances_;
+  server::Membership known_;                 // as of the last follow()
+  std::map<Ticket, Asked> asked_;            // and not answered yet
+  std::map<Ticket, PeerRequest> to_answer_;  // questions of others
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,84 @@
+// PeerTls: TLS between members, and of clients: who shows which certificate, and who is believed.
+//   used by: peer_transport.h, cluster_view.h, tls_terminator.h, cli (etcd)    uses: tls_stream.h, OpenSSL
+//   ideas:   a member is called by others and calls them itself, so it has two sides, with one certificate for both or
+//            one for each. Files are looked at again for each connection: a renewed certificate counts from the next
+//            one on. Belongs to one thread at a time.
+//   from: etcd client/pkg/transport/listener.go (TLSInfo: baseConfig, ServerConfig, ClientConfig)
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "base/result.h"
+#include "net/tls/tls_stream.h"
+
+namespace orrery::door {
+
+// A caller that was kept out.
+struct TlsRefusal {
+  std::string address;  // "127.0.0.1:4001"
+  std::string reason;   // in Go's words
+};
+
+struct TlsOptions {
+  std::string cert_file;  // empty = no TLS
+  std::string key_file;
+  std::string trusted_ca_file;  // clients must show a certificate that it has signed; empty = none
+  bool client_cert_auth = false;  // the certificate's common name is the user
+  std::string client_crl_file;    // of certificates that are no longer believed; empty = none
+  std::string cipher_suites;      // as Go names them, with commas; empty = OpenSSL's choice
+  // Or "TLS1.3"; empty = the least that OpenSSL knows to be safe.
+  std::string min_version = "TLS1.2";
+  std::string max_version;        // empty = the newest
+  std::string allowed_hostnames;  // the client's certificate is for one of them; empty = for any
+  std::string allowed_names;      // likewise its common name
+  std::string flags = "--";       // what the flags that say this begin with, for errors
+  std::function<void(const TlsRefusal& refusal)> on_refusal = {};  // from any thread
+
+  bool empty() const { return cert_file.empty(); }
+};
+
+struct PeerTlsOptions {
+  TlsOptions own = of_peers();        // without a certificate nobody can call with TLS
+  std::string client_cert_file = {};  // shown to those who are called; empty = the same
+  std::string client_key_file = {};
+  bool skips_address_check = false;  // certificates count wherever their owners call from
+  bool is_self_made = false;         // each member has made its own: all are believed
+
+  static TlsOptions of_peers() {
+    TlsOptions out;
+    out.flags = "--peer-";
+    return out;
+  }
+};
+
+class PeerTls {
+ public:
+  // Errors: WrongUse, with the file and what is wrong with it.
+  static Result<std::shared_ptr<PeerTls>> open(const PeerTlsOptions& options);
+  PeerTls(const PeerTls&) = delete;
+  PeerTls& operator=(const PeerTls&) = delete;
+
+  // Of a connection that another has made, and of one to this host. Null = there are no certificates for it.
+  std::unique_ptr<TlsStream> answer(int descriptor);
+  std::unique_ptr<TlsStream> call(int descriptor, const std::string& host);
+
+ private:
+  // One of the two sides.
+  struct Kept {
+    TlsOptions options;
+    std::shared_ptr<ssl_ctx_st> context;  // null = there is none yet
+    std::string files;                    // what it was made of
+  };
+
+  explicit PeerTls(PeerTlsOptions options);
+  // Errors: as open().
+  Result<void> renew(Kept& kept);
+
+  PeerTlsOptions options_;
+  Kept called_;
+  Kept calling_;
+};
+
+}  // namespace orrery::door

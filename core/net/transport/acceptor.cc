@@ -1,0 +1,188 @@
+#include "net/transport/acceptor.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstring>
+#include <fcntl.h>
+#include <netdb.h>
+#include <netinet/tcp.h>
+#include <optional>
+#include <sys/resource.h>
+#include <unistd.h>
+#include <vector>
+
+#include "base/text.h"
+#include "net/api/go_formatting.h"
+#include "net/transport/sockets.h"
+
+namespace orrery::door {
+
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+constexpr std::string_view kFilePrefix = "unix:";
+constexpr auto kSniffTime = std::chrono::seconds(10);
+constexpr std::size_t kMostUndecided = 1'024;
+
+// Has not said enough yet.
+struct Undecided {
+  host::Descriptor socket;
+  Clock::time_point since;
+};
+
+// What it speaks; none = it is gone.
+std::optional<Protocol> sniff_protocol(int descriptor) {
+  std::array<char, kSniffBytes> first{};
+  const ssize_t size = ::recv(descriptor, first.data(), first.size(), MSG_PEEK | MSG_DONTWAIT);
+  if (comes_later(size)) return Protocol::Unknown;
+  if (size <= 0) return std::nullopt;
+  return protocol_of({first.data(), static_cast<std::size_t>(size)});
+}
+
+// "listen tcp 127.0.0.1:2379: bind: address already in use": tests look for such words.
+tl::unexpected<Error> cannot_listen(std::string_view where, std::string reason) {
+  return fail(Errc::Unavailable, text("listen {}: {}", where, uncapitalised(std::move(reason))));
+}
+
+Result<host::Descriptor> open_listener(const SocketName& name, const std::string& where) {
+  host::Descriptor socket(
+      ::socket(name.bytes.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+  const int on = 1;
+  const bool listening =
+      socket.is_open() &&
+      ::setsockopt(socket.number(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0 &&
+      ::bind(socket.number(), name.address(), name.size) == 0 &&
+      ::listen(socket.number(), SOMAXCONN) == 0;
+  if (!listening) return cannot_listen(where + ": bind", std::strerror(errno));
+  return socket;
+}
+
+// What a process before has left behind is no hindrance, as etcd has it.
+Result<host::Descriptor> open_file_listener(const std::string& path) {
+  const auto name = file_socket(path);
+  if (!name) return cannot_listen("unix " + path, "name too long");
+  ::unlink(path.c_str());
+  return open_listener(*name, "unix " + path);
+}
+
+Result<host::Descriptor> open_tcp_listener(const std::string& host, std::uint16_t port) {
+  const std::string where = text("tcp {}:{}", host, port);
+  const auto name = look_up(host, std::to_string(port), AI_PASSIVE);
+  if (!name) return cannot_listen(where, name.error().detail);
+  return open_listener(*name, where);
+}
+
+std::uint16_t port_of_socket(int descriptor) {
+  sockaddr_storage bound{};
+  socklen_t size = sizeof bound;
+  ::getsockname(descriptor, reinterpret_cast<sockaddr*>(&bound), &size);
+  std::array<char, 16> port{};
+  ::getnameinfo(reinterpret_cast<sockaddr*>(&bound), size, nullptr, 0, port.data(), port.size(),
+                NI_NUMERICSERV);
+  return static_cast<std::uint16_t>(std::strtoul(port.data(), nullptr, 10));
+}
+
+void set_low_water(int descriptor, int bytes) {
+  ::setsockopt(descriptor, SOL_SOCKET, SO_RCVLOWAT, &bytes, sizeof bytes);
+}
+
+// The system gives away the lowest number that is free.
+bool has_room_for_clients(int listener) {
+  constexpr rlim_t kReserved = 150;
+  rlimit limit{};
+  if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return true;
+  const host::Descriptor next(::fcntl(listener, F_DUPFD_CLOEXEC, 0));
+  const rlim_t most = limit.rlim_cur - std::min(kReserved, limit.rlim_cur / 5);
+  return next.is_open() && static_cast<rlim_t>(next.number()) < most;
+}
+
+// False = the process has no descriptor left for it: who waits is let in once somebody has gone.
+bool accept_one(int listener, const Acceptor::Handlers& handlers,
+                std::vector<Undecided>& undecided) {
+  if (handlers.full && !has_room_for_clients(listener)) return false;
+  const int descriptor = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK);
+  if (descriptor < 0) return errno != EMFILE && errno != ENFILE;
+  const int on = 1;
+  ::setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+  if (handlers.any) {
+    handlers.any(descriptor);
+    return true;
+  }
+  // Who has said less does not wake us.
+  set_low_water(descriptor, static_cast<int>(kSniffBytes));
+  if (undecided.size() == kMostUndecided) undecided.erase(undecided.begin());
+  undecided.push_back({.socket = host::Descriptor(descriptor), .since = Clock::now()});
+  return true;
+}
+
+// Who has said enough goes on, who has waited too long goes away.
+void decide(std::vector<Undecided>& undecided, const Acceptor::Handlers& handlers) {
+  std::erase_if(undecided, [&](Undecided& one) {
+    const auto protocol = sniff_protocol(one.socket.number());
+    if (!protocol) return true;
+    if (*protocol == Protocol::Unknown) return Clock::now() - one.since >= kSniffTime;
+    set_low_water(one.socket.number(), 1);
+    handlers.known(one.socket.release(), *protocol);
+    return true;
+  });
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Acceptor>> Acceptor::listen(const std::string& host, std::uint16_t port) {
+  const bool is_file = host.starts_with(kFilePrefix);
+  auto listener =
+      is_file ? open_file_listener(host.substr(kFilePrefix.size())) : open_tcp_listener(host, port);
+  if (!listener) return fail(listener.error());
+  std::unique_ptr<Acceptor> out(new Acceptor());
+  if (out->wake_pipe_.descriptor() < 0) return cannot_listen(host, std::strerror(errno));
+  out->host_ = host;
+  out->port_ = is_file ? 0 : port_of_socket(listener->number());
+  out->listener_ = std::move(*listener);
+  return out;
+}
+
+Acceptor::~Acceptor() {
+  stop();
+  if (host_.starts_with(kFilePrefix)) ::unlink(host_.substr(kFilePrefix.size()).c_str());
+}
+
+void Acceptor::start(Handlers handlers) {
+  handlers_ = std::move(handlers);
+  thread_ = std::thread([this] { run(); });
+}
+
+void Acceptor::stop() {
+  if (!thread_.joinable()) return;
+  wake_pipe_.wake();
+  thread_.join();
+}
+
+void Acceptor::run() {
+  constexpr int kFullTime = 100;  // units: milliseconds; before the next look for a descriptor
+  constexpr auto kToldAgain = std::chrono::minutes(10);
+  std::optional<Clock::time_point> told;
+  std::vector<Undecided> undecided;
+  bool has_room = true;
+  for (;;) {
+    // Who waits at a full house would wake us at once, again and again.
+    std::vector<pollfd> polled{waiting_for(wake_pipe_.descriptor(), POLLIN),
+                               waiting_for(listener_.number(), has_room ? POLLIN : 0)};
+    for (const Undecided& one : undecided)
+      polled.push_back(waiting_for(one.socket.number(), POLLIN));
+    const int usual = undecided.empty() ? -1 : 1'000;  // units: milliseconds
+    const int timeout = has_room ? usual : kFullTime;
+    if (::poll(polled.data(), polled.size(), timeout) < 0 && errno != EINTR) break;
+    if (polled[0].revents != 0) break;
+    has_room = polled[1].revents == 0 || accept_one(listener_.number(), handlers_, undecided);
+    if (!has_room && handlers_.full && (!told || Clock::now() - *told > kToldAgain)) {
+      told = Clock::now();
+      handlers_.full();
+    }
+    decide(undecided, handlers_);
+  }
+}
+
+}  // namespace orrery::door

@@ -1,0 +1,63 @@
+// Acceptor: listens on one address, and tells by the first bytes of a connection what it speaks.
+//   used by: endpoints.h    uses: sockets.h, protocol_detection.h
+//   ideas:   one thread: it accepts, waits (not for long) until a connection has said its first bytes, and hands it on.
+//            Whoever gets a descriptor closes it.
+//   limits:  connections that say nothing are closed after a while, and at most so many are waited for at once: the
+//            oldest of them goes. Clients leave some of the process's descriptors to its files, its log and the other
+//            members; who comes then waits until somebody goes.
+//   from: etcd server/embed/serve.go (cmux: one port for both), server/embed/etcd.go (reservedInternalFDNum)
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <thread>
+
+#include "base/result.h"
+#include "net/api/protocol_detection.h"
+#include "platform/wake_pipe.h"
+
+namespace orrery::door {
+
+struct SocketAddress {
+  std::string host = "127.0.0.1";  // or "unix:NAME", a file
+  std::uint16_t port = 0;          // 0 = one that is free
+  bool is_secure = false;          // with TLS
+};
+
+class Acceptor {
+ public:
+  struct Handlers {
+    std::function<void(int descriptor, Protocol protocol)> known;
+    std::function<void(int descriptor)> any;  // if there is one: takes all, unlooked at
+    // Those who come are clients. It hears that there is no room for more of them, now and then.
+    std::function<void()> full = {};
+  };
+
+  // Port 0 = one that is free. "unix:NAME" is a file. Errors: Unavailable, with the address and what the system says,
+  // in Go's words.
+  static Result<std::unique_ptr<Acceptor>> listen(const std::string& host, std::uint16_t port);
+  ~Acceptor();
+  Acceptor(const Acceptor&) = delete;
+  Acceptor& operator=(const Acceptor&) = delete;
+
+  // Connections that come before wait in the system's queue.
+  void start(Handlers handlers);
+  std::uint16_t port() const { return port_; }
+  void stop();
+
+ private:
+  Acceptor() = default;
+
+  void run();
+
+  host::Descriptor listener_;
+  host::WakePipe wake_pipe_;  // ends the thread
+  std::string host_;
+  std::uint16_t port_ = 0;
+  Handlers handlers_;
+  std::thread thread_;
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,179 @@
+// GrpcCall: one call at a member's endpoint, without the wire below it: what its bytes ask for, and what goes back.
+//   used by: grpc_connection.h, json_connection.h    uses: proto/methods.h, reflection.h, rpc_events.h
+//   ideas:   a generic service: every method is bytes in and bytes out, read and written by our own codecs. What is
+//            asked goes into the mailbox; responses come back through respond(), and wait until the
+//            connection takes them.
+//   limits:  the size of a request; a call whose last request is not answered yet reads no further.
+//   from: etcd server/etcdserver/api/v3rpc/grpc.go; gRPC over HTTP2 (messages of five bytes and a body)
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "net/api/http_access.h"
+#include "net/api/http_pages.h"
+#include "net/api/rpc_events.h"
+#include "net/transport/grpc_status.h"
+#include "compat/version.h"
+
+namespace orrery::door {
+
+using HostTime = std::chrono::steady_clock::time_point;
+
+struct SlowCall {
+  std::string path = {};
+  std::chrono::nanoseconds time{};
+  std::size_t request_bytes = 0;
+  std::size_t response_bytes = 0;
+};
+
+struct GrpcOptions {
+  std::size_t max_request_bytes = std::size_t{3} * 512 * 1024;
+  server::Version version = server::Version::V3_6;      // some methods are newer than 3.4
+  std::uint32_t max_concurrent_streams = 0xffff'ffffU;  // of one connection
+  // Between a client's pings
+  std::chrono::nanoseconds keepalive_min_time = std::chrono::seconds(5);
+  std::chrono::nanoseconds keepalive_interval = std::chrono::hours(2);    // of silence before ours
+  std::chrono::nanoseconds keepalive_timeout = std::chrono::seconds(20);  // for the answer to it
+  HttpAccess http = {};                                                   // for who speaks JSON
+  bool counts_times = false;                                              // of calls, for /metrics
+  // A call with one answer that took longer is told of; 0 = none.
+  std::chrono::nanoseconds slow_time = std::chrono::nanoseconds(0);
+  std::function<void(const SlowCall& call)> on_slow = {};
+  // So many clients are there that no more are let in. Of any thread.
+  std::function<void()> on_full = {};
+};
+
+class GrpcCall;
+
+// What the calls of one server share. Whoever touches it holds the server's mutex.
+struct GrpcServerState {
+  GrpcOptions options;
+  Mailbox<Incoming>* to = nullptr;
+  std::map<Ticket, GrpcCall*> waiting;
+  std::set<std::pair<HostTime, GrpcCall*>> deadlines;
+  std::map<std::uint32_t, ServerMetrics> metrics;     // by member; nothing of leaders
+  std::map<std::uint32_t, std::uint32_t> json_calls;  // under way, by member
+  std::set<std::uint32_t> learners;
+};
+
+class GrpcCall {
+ public:
+  // Where it has come in.
+  struct Place {
+    std::uint32_t member = 1;
+    std::uint64_t connection = 0;
+    std::int32_t stream = 0;
+    std::string user = {};  // whom the connection's certificate names
+    Presence presence = {};
+  };
+
+  GrpcCall(GrpcServerState& server, Place place) : server_(&server), place_(std::move(place)) {}
+  // Whoever waited waits no more, and the world is told so.
+  ~GrpcCall();
+  GrpcCall(const GrpcCall&) = delete;
+  GrpcCall& operator=(const GrpcCall&) = delete;
+
+  const Place& place() const { return place_; }
+
+  // -- what comes in
+
+  // A header's; those that mean nothing here are passed over.
+  void header(std::string_view name, std::string_view value);
+  // All headers have come.
+  void begin(HostTime now);
+  void receive(std::string_view more);
+  void end_of_requests();
+  // Requests that have come and could not be read yet: to be called when something has gone out.
+  void read_more();
+
+  void respond(const RpcResponse& response);
+  // What waits to go out is dropped.
+  void finish(GrpcStatus status);
+  void end_leaderless();
+  // Its deadline is over. Who wrote is told "request timed out", as by etcd: "deadline exceeded" from another makes
+  // clientv3 try once more while its own clock has not come so far, and the write happens twice.
+  void on_deadline();
+  bool wants_leader() const { return caller_.needs_leader && is_stream(); }
+  // Does it take more bytes now? Not before what was asked is answered, and the answer taken.
+  bool can_read() const { return finished_ || is_watch() || (ticket_ == 0 && queue_.empty()); }
+
+  // -- what goes out
+
+  // Answered before there was a call: "405", "415"; empty = it is a call.
+  const std::string& http_status() const { return http_status_; }
+  bool has_bytes() const { return !queue_.empty(); }
+  // Copies what is next, with the heads of messages; how much that was.
+  std::size_t take(std::uint8_t* to, std::size_t most);
+  // How it ended; null = there is more to come.
+  const GrpcStatus* ending() const { return queue_.empty() && last_ ? &*last_ : nullptr; }
+
+ private:
+  bool is(rpc::Streaming shape) const { return method_ != nullptr && method_->shape == shape; }
+  bool is_reflection() const { return extra_method_ == ExtraMethod::Reflect; }
+  bool is_watch() const { return is(rpc::Streaming::Watch); }
+  bool is_at_learner() const { return server_->learners.contains(place_.member); }
+  bool is_stream() const {
+    return extra_method_ ? *extra_method_ == ExtraMethod::Observe : !is(rpc::Streaming::Unary);
+  }
+
+  bool reject_headers();
+  void identify_caller();
+  void set_deadline(HostTime now);
+  void forget_deadline();
+  bool is_too_large(std::size_t size);
+  void on_message(BytesView bytes);
+  void on_request(BytesView bytes);
+  void on_extra_request(BytesView bytes);
+  void on_watch_request(BytesView bytes);
+  void refuse_at_learner();
+  void answer_health_check(const ExtraRequest& request);
+  void on_reflection_request(BytesView bytes);
+  void wait_for_answer();
+  void push(const Bytes& message);
+  void end_with(GrpcStatus status);
+  void count_read(std::size_t bytes);
+  void cancel();
+  void count_time();
+
+  GrpcServerState* server_;
+  Place place_;
+  // Headers.
+  std::string verb_;
+  std::string path_;
+  std::string content_type_;
+  std::string encoding_;
+  std::string timeout_;
+  std::string bearer_;
+  std::string api_version_ = "unknown";  // that the client knows
+  std::size_t header_bytes_ = 0;
+  // What is called.
+  const rpc::Method* method_ = nullptr;
+  std::optional<ExtraMethod> extra_method_;  // instead of a method of etcdserverpb
+  Caller caller_;
+  Ticket ticket_ = 0;  // 0 = nothing is asked
+  std::string incoming_;
+  bool half_closed_ = false;
+  std::optional<HostTime> deadline_;
+  HostTime began_;
+  ServerMetrics::Traffic* traffic_ = nullptr;  // of its path; null = it has not begun
+  std::size_t request_bytes_ = 0;
+  std::size_t response_bytes_ = 0;
+  // What goes out.
+  std::string http_status_;
+  std::deque<Bytes> queue_;
+  std::size_t front_at_ = 0;      // bytes of the first that are taken
+  std::uint64_t unreported_ = 0;  // bytes taken and not yet reported
+  bool finished_ = false;
+  std::optional<GrpcStatus> last_;  // to be said once the queue is empty
+};
+
+}  // namespace orrery::door

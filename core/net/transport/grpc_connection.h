@@ -1,0 +1,72 @@
+// GrpcConnection: one connection of HTTP/2 with calls of gRPC on it.
+//   used by: grpc_server.cc    uses: nghttp2, grpc_call.h
+//   ideas:   bytes in, bytes out: nghttp2 knows frames, header compression and flow control; the calls are ours. What
+//            a call has not taken yet is not credited to its sender, so nobody fills our memory.
+//   limits:  concurrent streams; a client's pings, as grpc-go counts them.
+//   from: gRPC over HTTP2; grpc-go internal/transport/http2_server.go (handlePing, keepalive)
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "net/transport/server_connection.h"
+
+struct nghttp2_session;
+
+namespace orrery::door {
+
+class GrpcConnection : public ServerConnection {
+ public:
+  // Of a connection: whose endpoint it came to, its number, and whom its certificate names.
+  GrpcConnection(GrpcServerState& server, std::uint32_t member, std::uint64_t number,
+                 std::string user);
+  ~GrpcConnection() override;
+
+  bool receive(std::string_view bytes, HostTime now) override;
+  void on_output(std::int32_t stream) override;
+  std::string_view next_bytes() override;
+  bool is_over() const override;
+  bool has_timed_out(HostTime now) override;
+  void end_leaderless() override;
+  void go_away() override;
+
+ private:
+  struct Stream {
+    std::unique_ptr<GrpcCall> call;
+    std::size_t uncredited = 0;  // bytes that have come while the call read no further
+    bool has_responded = false;  // the response has begun
+    bool is_deferred = false;    // it waits for more to be said
+  };
+  friend struct Http2Callbacks;
+
+  void on_data(std::int32_t number, std::string_view bytes);
+  void on_ping(HostTime now);
+  void answer(std::int32_t number, Stream& stream);
+  void refuse(std::int32_t number, const std::string& http_status);
+  void end_at_once(std::int32_t number, const GrpcStatus& status);
+  void touch(std::int32_t number) { touched_.push_back(number); }
+  void process_touched();
+
+  GrpcServerState* server_;
+  std::uint32_t member_;
+  std::uint64_t number_;
+  std::string user_;
+  Presence presence_ = new_presence();
+  nghttp2_session* session_ = nullptr;
+  std::map<std::int32_t, Stream> streams_;
+  std::vector<std::int32_t> touched_;  // streams that something has happened to
+  HostTime now_;                       // of what is being received
+  HostTime last_received_;             // when the last bytes came
+  std::optional<HostTime> ping_sent_;
+  HostTime last_ping_;
+  int ping_strikes_ = 0;
+  bool has_answered_ = false;  // since the last ping
+  bool is_leaving_ = false;    // closed as soon as all is sent
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,358 @@
+#include "net/transport/grpc_server.h"
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <cerrno>
+#include <deque>
+#include <mutex>
+#include <sys/epoll.h>
+#include <sys/eventfd.h>
+#include <sys/socket.h>
+#include <thread>
+#include <unistd.h>
+#include <vector>
+
+#include "net/transport/grpc_connection.h"
+#include "net/transport/json_connection.h"
+#include "net/transport/websocket_connection.h"
+
+namespace orrery::door {
+
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+constexpr std::size_t kReadSize = 65'536;             // bytes at a time of one connection
+constexpr std::size_t kWriteSize = 65'536;            // bytes that are gathered for one write
+constexpr int kEvents = 256;                          // connections looked at in one go
+constexpr auto kLookEvery = std::chrono::seconds(1);  // for silent connections
+// Of the connections with events alone, between two looks at what has come: so many, or half of them.
+constexpr std::size_t kEventSockets = 32;
+constexpr std::size_t kEventParts = 2;
+constexpr std::uint64_t kWakeUp = 0;  // the event that is no connection's
+
+}  // namespace
+
+struct GrpcServer::Impl {
+  // One connection: what is on it, and what the socket has not taken yet.
+  struct Socket {
+    Socket(int number, std::uint32_t whose, std::unique_ptr<ServerConnection> protocol)
+        : descriptor(number), member(whose), connection(std::move(protocol)) {}
+    Socket(const Socket&) = delete;
+    Socket& operator=(const Socket&) = delete;
+    ~Socket() { ::close(descriptor); }
+
+    int descriptor;
+    std::uint32_t member;
+    std::unique_ptr<ServerConnection> connection;
+    std::string out;
+    std::size_t out_at = 0;    // bytes of it that are sent
+    bool has_answers = false;  // stands in `answering`
+    bool has_events = false;   // stands in `telling`
+    bool is_stuck = false;     // the socket takes no more
+  };
+
+  enum class Fate : std::uint8_t { Lives, Ends };
+
+  Impl(const GrpcOptions& options, Mailbox<Incoming>& to) {
+    state.options = options;
+    state.to = &to;
+  }
+  Impl(const Impl&) = delete;
+  Impl& operator=(const Impl&) = delete;
+
+  ~Impl() {
+    sockets.clear();
+    if (epoll >= 0) ::close(epoll);
+    if (wake_event >= 0) ::close(wake_event);
+  }
+
+  template <class Connection, class... More>
+  void adopt(int descriptor, std::uint32_t member, More&&... more);
+  static bool gather(Socket& socket);
+  int wait(Nanos timeout, std::array<epoll_event, kEvents>& events);
+  void watch(Socket& socket, std::uint64_t id, bool is_new);
+  Fate read(Socket& socket, HostTime now);
+  Fate write(Socket& socket, std::uint64_t id);
+  void mark(std::uint64_t id, Socket& socket);
+  void schedule_output(const GrpcCall::Place& place, bool may_wait = false);
+  void end_late_calls(HostTime now);
+  void end_silent(HostTime now);
+  void write_one(std::uint64_t id);
+  void write_answers();
+  void write_events(std::size_t most);
+
+  int epoll = -1;
+  int wake_event = -1;  // an eventfd: wakes who waits
+  std::atomic<std::thread::id> polling;
+  std::array<char, kReadSize> buffer{};  // of whoever polls
+  // Guards all below.
+  std::mutex mutex;
+  GrpcServerState state;
+  std::map<std::uint64_t, std::unique_ptr<Socket>> sockets;
+  std::vector<std::uint64_t> answering;  // lines with something to say
+  std::deque<std::uint64_t> telling;     // with events that may wait
+  std::uint64_t next_id = 1;
+  HostTime next_look;
+};
+
+// False = nothing more to be sent now.
+bool GrpcServer::Impl::gather(Socket& socket) {
+  if (socket.out_at < socket.out.size()) return true;
+  socket.out.clear();
+  socket.out_at = 0;
+  while (socket.out.size() < kWriteSize) {
+    const std::string_view bytes = socket.connection->next_bytes();
+    if (bytes.empty()) break;
+    socket.out += bytes;
+  }
+  return !socket.out.empty();
+}
+
+void GrpcServer::Impl::watch(Socket& socket, std::uint64_t id, bool is_new) {
+  epoll_event event{};
+  event.events = EPOLLIN | (socket.is_stuck ? static_cast<std::uint32_t>(EPOLLOUT) : 0U);
+  event.data.u64 = id;
+  ::epoll_ctl(epoll, is_new ? EPOLL_CTL_ADD : EPOLL_CTL_MOD, socket.descriptor, &event);
+}
+
+void GrpcServer::Impl::mark(std::uint64_t id, Socket& socket) {
+  if (!std::exchange(socket.has_answers, true)) answering.push_back(id);
+}
+
+void GrpcServer::Impl::schedule_output(const GrpcCall::Place& place, bool may_wait) {
+  const auto found = sockets.find(place.connection);
+  if (found == sockets.end()) return;
+  Socket& socket = *found->second;
+  socket.connection->on_output(place.stream);
+  if (!may_wait) return mark(place.connection, socket);
+  if (!std::exchange(socket.has_events, true)) telling.push_back(place.connection);
+}
+
+GrpcServer::Impl::Fate GrpcServer::Impl::read(Socket& socket, HostTime now) {
+  const ssize_t size = ::recv(socket.descriptor, buffer.data(), buffer.size(), MSG_DONTWAIT);
+  if (size == 0) return Fate::Ends;
+  if (size < 0) return errno == EAGAIN || errno == EINTR ? Fate::Lives : Fate::Ends;
+  const bool is_good =
+      socket.connection->receive({buffer.data(), static_cast<std::size_t>(size)}, now);
+  return is_good ? Fate::Lives : Fate::Ends;
+}
+
+GrpcServer::Impl::Fate GrpcServer::Impl::write(Socket& socket, std::uint64_t id) {
+  const bool was_stuck = std::exchange(socket.is_stuck, false);
+  while (!socket.is_stuck && gather(socket)) {
+    const ssize_t sent = ::send(socket.descriptor, socket.out.data() + socket.out_at,
+                                socket.out.size() - socket.out_at, MSG_DONTWAIT | MSG_NOSIGNAL);
+    if (sent < 0 && errno == EINTR) continue;
+    if (sent < 0 && errno != EAGAIN) return Fate::Ends;
+    if (sent < 0) {
+      socket.is_stuck = true;
+    } else {
+      socket.out_at += static_cast<std::size_t>(sent);
+    }
+  }
+  if (socket.is_stuck != was_stuck) watch(socket, id, false);
+  return !socket.is_stuck && socket.connection->is_over() ? Fate::Ends : Fate::Lives;
+}
+
+void GrpcServer::Impl::write_one(std::uint64_t id) {
+  const auto found = sockets.find(id);
+  if (found == sockets.end()) return;
+  found->second->has_answers = found->second->has_events = false;
+  if (write(*found->second, id) == Fate::Ends) sockets.erase(found);
+}
+
+void GrpcServer::Impl::write_answers() {
+  for (const std::uint64_t id : std::exchange(answering, {})) write_one(id);
+}
+
+// Events that went out with an answer do not count.
+void GrpcServer::Impl::write_events(std::size_t most) {
+  for (std::size_t written = 0; written < most && !telling.empty(); telling.pop_front()) {
+    const auto found = sockets.find(telling.front());
+    if (found == sockets.end() || !found->second->has_events) continue;
+    write_one(telling.front());
+    ++written;
+  }
+}
+
+// Whose deadline is over.
+void GrpcServer::Impl::end_late_calls(HostTime now) {
+  while (!state.deadlines.empty() && state.deadlines.begin()->first <= now) {
+    GrpcCall& call = *state.deadlines.begin()->second;
+    const GrpcCall::Place place = call.place();
+    call.on_deadline();
+    schedule_output(place);
+  }
+}
+
+void GrpcServer::Impl::end_silent(HostTime now) {
+  if (now < next_look) return;
+  next_look = now + kLookEvery;
+  std::erase_if(sockets,
+                [&](const auto& entry) { return entry.second->connection->has_timed_out(now); });
+  for (auto& [id, socket] : sockets) mark(id, *socket);
+}
+
+// Until a call's deadline, or a look at silent connections, at the latest.
+int GrpcServer::Impl::wait(Nanos timeout, std::array<epoll_event, kEvents>& events) {
+  auto longest = std::chrono::nanoseconds(timeout.value());
+  {
+    const std::lock_guard lock(mutex);
+    const auto now = Clock::now();
+    const auto until =
+        state.deadlines.empty() ? next_look : std::min(next_look, state.deadlines.begin()->first);
+    if (!telling.empty()) {
+      longest = std::chrono::nanoseconds(0);
+    } else if (!sockets.empty() || !state.deadlines.empty()) {
+      longest =
+          std::clamp<std::chrono::nanoseconds>(until - now, std::chrono::nanoseconds(0), longest);
+    }
+  }
+  const auto millis = std::chrono::ceil<std::chrono::milliseconds>(longest).count();
+  return ::epoll_wait(epoll, events.data(), kEvents, static_cast<int>(millis));
+}
+
+GrpcServer::GrpcServer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+
+GrpcServer::~GrpcServer() = default;
+
+Result<std::unique_ptr<GrpcServer>> GrpcServer::start(const GrpcOptions& options,
+                                                      Mailbox<Incoming>& to) {
+  auto impl = std::make_unique<Impl>(options, to);
+  impl->epoll = ::epoll_create1(EPOLL_CLOEXEC);
+  impl->wake_event = ::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
+  epoll_event event{};
+  event.events = EPOLLIN;
+  event.data.u64 = kWakeUp;
+  const bool is_ready = impl->epoll >= 0 && impl->wake_event >= 0 &&
+                        ::epoll_ctl(impl->epoll, EPOLL_CTL_ADD, impl->wake_event, &event) == 0;
+  if (!is_ready) return fail(Errc::Unavailable, "the system has no descriptors for gRPC");
+  return std::unique_ptr<GrpcServer>(new GrpcServer(std::move(impl)));
+}
+
+template <class Connection, class... More>
+void GrpcServer::Impl::adopt(int descriptor, std::uint32_t member, More&&... more) {
+  const std::lock_guard lock(mutex);
+  const std::uint64_t id = next_id++;
+  auto connection = std::make_unique<Connection>(state, member, id, std::forward<More>(more)...);
+  const auto made =
+      sockets.emplace(id, std::make_unique<Socket>(descriptor, member, std::move(connection)));
+  watch(*made.first->second, id, true);
+}
+
+void GrpcServer::adopt(int descriptor, std::uint32_t member, const std::string& user) {
+  impl_->adopt<GrpcConnection>(descriptor, member, user);
+}
+
+void GrpcServer::adopt_json(int descriptor, std::uint32_t member, bool is_secure) {
+  impl_->adopt<JsonConnection>(descriptor, member, is_secure);
+}
+
+void GrpcServer::adopt_socket(int descriptor, std::uint32_t member, bool is_secure) {
+  impl_->adopt<WebSocketConnection>(descriptor, member, is_secure);
+}
+
+void GrpcServer::poll(Nanos timeout) {
+  std::array<epoll_event, kEvents> events{};
+  impl_->polling = std::this_thread::get_id();
+  const int count = impl_->wait(timeout, events);
+  const HostTime now = Clock::now();
+  const std::lock_guard lock(impl_->mutex);
+  for (int i = 0; i < count; ++i) {
+    const std::uint64_t id = events[static_cast<std::size_t>(i)].data.u64;
+    if (id == kWakeUp) {
+      std::uint64_t wakes = 0;
+      (void)!::read(impl_->wake_event, &wakes, sizeof wakes);
+      continue;
+    }
+    const auto found = impl_->sockets.find(id);
+    if (found == impl_->sockets.end()) continue;
+    const bool can_read =
+        (events[static_cast<std::size_t>(i)].events & (EPOLLIN | EPOLLHUP | EPOLLERR)) != 0;
+    if (can_read && impl_->read(*found->second, now) == Impl::Fate::Ends) {
+      impl_->sockets.erase(found);
+      continue;
+    }
+    impl_->mark(id, *found->second);
+  }
+  impl_->end_late_calls(now);
+  impl_->end_silent(now);
+  impl_->write_answers();
+  impl_->write_events(std::max(kEventSockets, impl_->telling.size() / kEventParts));
+}
+
+void GrpcServer::wake() {
+  if (impl_->polling == std::this_thread::get_id()) return;
+  const std::uint64_t one = 1;
+  (void)!::write(impl_->wake_event, &one, sizeof one);
+}
+
+bool GrpcServer::deliver(const RpcResponse& response) {
+  const std::lock_guard lock(impl_->mutex);
+  const auto found = impl_->state.waiting.find(response.ticket);
+  if (found == impl_->state.waiting.end()) return false;
+  GrpcCall& call = *found->second;
+  call.respond(response);
+  impl_->schedule_output(call.place(), response.may_wait);
+  return true;
+}
+
+void GrpcServer::flush() {
+  const std::lock_guard lock(impl_->mutex);
+  impl_->write_answers();
+  impl_->write_events(impl_->telling.size());
+}
+
+void GrpcServer::flush_answers() {
+  const std::lock_guard lock(impl_->mutex);
+  impl_->write_answers();
+}
+
+void GrpcServer::end_leaderless(std::uint32_t member) {
+  const std::lock_guard lock(impl_->mutex);
+  for (auto& [id, socket] : impl_->sockets) {
+    if (socket->member != member) continue;
+    socket->connection->end_leaderless();
+    impl_->mark(id, *socket);
+  }
+  impl_->write_answers();
+}
+
+void GrpcServer::mark_learner(std::uint32_t member, bool is_learner) {
+  const std::lock_guard lock(impl_->mutex);
+  if (is_learner) {
+    impl_->state.learners.insert(member);
+  } else {
+    impl_->state.learners.erase(member);
+  }
+}
+
+ServerMetrics GrpcServer::metrics(std::uint32_t member) {
+  const std::lock_guard lock(impl_->mutex);
+  return impl_->state.metrics[member];
+}
+
+void GrpcServer::fail_calls(const Error& error) {
+  const std::lock_guard lock(impl_->mutex);
+  const std::map<Ticket, GrpcCall*> waiting = impl_->state.waiting;
+  for (const auto& [ticket, call] : waiting) {
+    call->respond({.ticket = ticket, .message = {}, .error = error, .is_last = true});
+    impl_->schedule_output(call->place());
+  }
+  impl_->write_answers();
+}
+
+void GrpcServer::close(std::uint32_t member) {
+  const std::lock_guard lock(impl_->mutex);
+  for (auto& [id, socket] : impl_->sockets) {
+    if (socket->member != member) continue;
+    socket->connection->go_away();
+    (void)impl_->write(*socket, id);
+  }
+  std::erase_if(impl_->sockets, [&](const auto& entry) { return entry.second->member == member; });
+  impl_->state.metrics.erase(member);
+}
+
+}  // namespace orrery::door

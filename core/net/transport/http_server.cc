@@ -1,0 +1,161 @@
+#include "net/transport/http_server.h"
+
+#include <algorithm>
+#include <array>
+#include <unistd.h>
+#include <utility>
+
+#include "net/transport/http_text.h"
+#include "net/transport/sockets.h"
+
+namespace orrery::door {
+
+namespace {
+
+constexpr std::size_t kMostBytes = 8'192;
+constexpr std::size_t kMostConnections = 256;
+constexpr auto kTime = std::chrono::seconds(10);
+
+}  // namespace
+
+HttpServer::HttpServer(std::uint32_t member, Mailbox<Incoming>& to, HttpAccess access)
+    : member_(member), to_(to), access_(std::move(access)) {
+  thread_ = std::thread([this] { run(); });
+}
+
+HttpServer::~HttpServer() {
+  stop();
+}
+
+void HttpServer::adopt(int descriptor, Scope scope) {
+  const std::lock_guard lock(mutex_);
+  adopted_.push_back({.socket = host::Descriptor(descriptor), .scope = scope});
+  wake_pipe_.wake();
+}
+
+void HttpServer::deliver(Ticket ticket, const HttpResponse& response) {
+  const std::lock_guard lock(mutex_);
+  answers_.push_back({.ticket = ticket, .response = response});
+  wake_pipe_.wake();
+}
+
+void HttpServer::stop() {
+  if (!thread_.joinable()) return;
+  {
+    const std::lock_guard lock(mutex_);
+    stopping_ = true;
+    wake_pipe_.wake();
+  }
+  thread_.join();
+  for (const Connection& connection : std::exchange(connections_, {})) cancel(connection);
+  adopted_.clear();
+}
+
+Acceptor::Handlers HttpServer::handlers() {
+  const auto pages_alone = [this](int descriptor, Protocol protocol) {
+    if (protocol != Protocol::Grpc) return adopt(descriptor, Scope::Health);
+    ::close(descriptor);
+  };
+  return {.known = pages_alone, .any = {}};
+}
+
+void HttpServer::cancel(const Connection& connection) {
+  if (connection.ticket != 0) to_.put(RpcEvent(RpcCancelled{.ticket = connection.ticket}));
+}
+
+void HttpServer::take_updates() {
+  wake_pipe_.clear();
+  const std::lock_guard lock(mutex_);
+  connections_.splice(connections_.end(), adopted_);
+  for (; connections_.size() > kMostConnections; connections_.pop_front())
+    cancel(connections_.front());
+  for (const Answer& answer : std::exchange(answers_, {})) {
+    const auto found = std::ranges::find(connections_, answer.ticket, &Connection::ticket);
+    if (found == connections_.end() || answer.ticket == 0) continue;
+    found->ticket = 0;
+    HttpResponse response = answer.response;
+    response.origin = found->origin;
+    found->response = http_response(response, found->method);
+  }
+}
+
+void HttpServer::handle_request(Connection& connection) {
+  const auto line = read_request_line(connection.request);
+  if (!line) {
+    connection.response = http_response({.status = 400, .body = "400 Bad Request"});
+    return;
+  }
+  connection.method = line->method;
+  const bool is_about_health = connection.scope == Scope::Health;
+  const std::string_view host = header_in(connection.request, "host");
+  if (connection.scope == Scope::Everything && !access_.lets_in(host)) {
+    connection.response = http_response(unknown_host_page(host), connection.method);
+    return;
+  }
+  if (!is_about_health) {
+    connection.origin = access_.reader_for(header_in(connection.request, "origin"));
+  }
+  // Of a browser, which wants to know whether a page may ask.
+  if (line->method == "OPTIONS" && !is_about_health) {
+    connection.response = http_response({.body = "", .origin = connection.origin});
+    return;
+  }
+  connection.ticket = new_ticket();
+  to_.put(HttpRequest{.ticket = connection.ticket,
+                      .member = member_,
+                      .method = connection.method,
+                      .path = std::string(line->path),
+                      .query = std::string(line->query),
+                      .is_about_health = is_about_health});
+}
+
+bool HttpServer::read(Connection& connection) {
+  std::array<char, 2'048> bytes{};
+  const ssize_t size = ::recv(connection.socket.number(), bytes.data(), bytes.size(), 0);
+  if (size <= 0) return comes_later(size);
+  if (connection.ticket != 0 || !connection.response.empty()) return true;
+  connection.request.append(bytes.data(), static_cast<std::size_t>(size));
+  if (connection.request.find(kHeadEnd) != std::string::npos) {
+    handle_request(connection);
+  } else if (connection.request.size() > kMostBytes) {
+    connection.response =
+        http_response({.status = 431, .body = "431 Request Header Fields Too Large"});
+  }
+  return true;
+}
+
+bool HttpServer::write(Connection& connection) {
+  const std::string& rest = connection.response;
+  const ssize_t size = ::send(connection.socket.number(), rest.data(), rest.size(), MSG_NOSIGNAL);
+  if (size < 0) return comes_later(size);
+  connection.response.erase(0, static_cast<std::size_t>(size));
+  return !connection.response.empty();
+}
+
+bool HttpServer::serve(Connection& connection, bool is_readable) {
+  if (is_readable && !read(connection)) return false;
+  if (!connection.response.empty()) return write(connection);
+  return std::chrono::steady_clock::now() - connection.since < kTime;
+}
+
+void HttpServer::run() {
+  for (;;) {
+    std::vector<pollfd> polled{waiting_for(wake_pipe_.descriptor(), POLLIN)};
+    for (const Connection& one : connections_) {
+      polled.push_back(waiting_for(one.socket.number(), one.response.empty() ? POLLIN : POLLOUT));
+    }
+    const int timeout = connections_.empty() ? -1 : 1'000;  // units: milliseconds
+    if (::poll(polled.data(), polled.size(), timeout) < 0 && errno != EINTR) return;
+    std::size_t at = 0;
+    std::erase_if(connections_, [&](Connection& one) {
+      const bool is_over = !serve(one, (polled[++at].revents & (POLLIN | POLLHUP | POLLERR)) != 0);
+      if (is_over) cancel(one);
+      return is_over;
+    });
+    take_updates();
+    const std::lock_guard lock(mutex_);
+    if (stopping_) return;
+  }
+}
+
+}  // namespace orrery::door

@@ -1,0 +1,77 @@
+// HttpServer: HTTP/1 for whoever asks one member for its pages.
+//   used by: endpoints.h, cli (monitor)    uses: sockets.h, rpc_events.h, http_access.h
+//   ideas:   one thread; a connection asks once, gets its page and is closed. What a page shows is the world's
+//            affair: a question goes into the mailbox, its page comes back through deliver().
+//   limits:  8 KiB of request, 10 seconds, 256 connections: the oldest goes.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <list>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "net/api/http_access.h"
+#include "net/api/http_pages.h"
+#include "net/api/rpc_events.h"
+#include "net/transport/acceptor.h"
+
+namespace orrery::door {
+
+class HttpServer {
+ public:
+  // The mailbox outlives the server.
+  HttpServer(std::uint32_t member, Mailbox<Incoming>& to, HttpAccess access = {});
+  ~HttpServer();
+  HttpServer(const HttpServer&) = delete;
+  HttpServer& operator=(const HttpServer&) = delete;
+
+  // What a connection may ask for; who comes over TLS may name any host.
+  enum class Scope : std::uint8_t { Everything, EverythingSecurely, Health };
+  // Takes over a connection that was accepted; closes it in the end. From any thread, as deliver().
+  void adopt(int descriptor, Scope scope = Scope::Everything);
+  void deliver(Ticket ticket, const HttpResponse& response);
+  void stop();
+  // For an address where metrics and health are shown alone.
+  Acceptor::Handlers handlers();
+
+ private:
+  struct Connection {
+    host::Descriptor socket;
+    Scope scope = Scope::Everything;
+    std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
+    std::string request = {};
+    std::string method = {};    // once it has asked
+    std::string origin = {};    // who may read the answer
+    Ticket ticket = 0;          // 0 = it has not asked yet
+    std::string response = {};  // what is left to be sent
+  };
+  struct Answer {
+    Ticket ticket = 0;
+    HttpResponse response;
+  };
+
+  void run();
+  void take_updates();
+  // False = it is over.
+  bool serve(Connection& connection, bool is_readable);
+  bool read(Connection& connection);
+  static bool write(Connection& connection);
+  void handle_request(Connection& connection);
+  void cancel(const Connection& connection);
+
+  std::uint32_t member_;
+  Mailbox<Incoming>& to_;
+  HttpAccess access_;
+  host::WakePipe wake_pipe_;
+  std::mutex mutex_;  // guards the three below
+  std::list<Connection> adopted_;
+  std::vector<Answer> answers_;
+  bool stopping_ = false;
+  std::list<Connection> connections_;  // the thread's own, the oldest first
+  std::thread thread_;
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,93 @@
+// JsonConnection: one call of a client that speaks JSON over HTTP/1, as etcd's gRPC gateway takes it.
+//   used by: grpc_server.cc    uses: grpc_call.h, http_text.h, json_messages.h, json_values.h
+//   ideas:   a gateway is another connection under the same call: a request's JSON becomes the bytes that gRPC would
+//            have brought, an answer's bytes become JSON. One connection, one call.
+//   limits:  64 KiB of headers; what has come and is not asked yet: four times as much as a request may have; ten
+//            seconds of silence before something is asked.
+//   from: grpc-gateway runtime/handler.go (ForwardResponseMessage, ForwardResponseStream), errors.go
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "net/transport/json_messages.h"
+#include "net/transport/json_values.h"
+#include "net/transport/server_connection.h"
+
+namespace orrery::door {
+
+class JsonConnection : public ServerConnection {
+ public:
+  // `is_secure`: it has come over TLS.
+  JsonConnection(GrpcServerState& server, std::uint32_t member, std::uint64_t number,
+                 bool is_secure = false)
+      : server_(&server),
+        place_{.member = member, .connection = number, .stream = 1, .presence = new_presence()},
+        is_secure_(is_secure) {}
+  ~JsonConnection() override;
+
+  bool receive(std::string_view bytes, HostTime now) override;
+  void on_output(std::int32_t /*stream*/) override {}
+  std::string_view next_bytes() override;
+  bool is_over() const override { return phase_ == Phase::Over; }
+  bool has_timed_out(HostTime now) override;
+  // Nobody can ask for a leader here.
+  void end_leaderless() override {}
+  void go_away() override {}
+
+ private:
+  enum class Phase : std::uint8_t { Head, Body, Answer, Over };
+
+  // etcd's gateway asks its own server over one connection, so all who speak JSON share that connection's streams. Who
+  // finds none free waits: whenever the connection is looked at, once a second at least, it tries again.
+  bool has_room();
+  std::size_t most_body() const;
+  // Of which one has come at least.
+  bool is_stream_of_requests() const { return method_.takes_stream && has_asked_; }
+  void read_head(HostTime now);
+  void begin_call(std::string_view head, std::string_view path, HostTime now);
+  void read_body();
+  // What is wrong with them; empty = nothing.
+  std::string_view unpack_chunks();
+  // As far as the call takes more; the end of the body comes behind them.
+  void take_values();
+  void end_of_body();
+  void send_request(const Bytes& request);
+  // The client is told why it gets nothing else.
+  void refuse(HttpResponse response);
+  void reject(const std::string& what);
+
+  void answer();
+  void take_messages();
+  void append_message(BytesView message);
+  void begin_stream(int status);
+  void end(const GrpcStatus& status);
+  std::string error_json(const GrpcStatus& status) const;
+
+  GrpcServerState* server_;
+  GrpcCall::Place place_;
+  bool is_secure_;
+  std::string origin_ = "*";  // who may read the answer
+  Phase phase_ = Phase::Head;
+  bool has_room_ = false;
+  std::optional<HostTime> last_received_;
+  JsonMethod method_;
+  std::optional<GrpcCall> call_;
+  // What comes.
+  std::string incoming_;
+  JsonValues values_;  // of the body, without its transfer coding
+  bool is_chunked_ = false;
+  std::size_t body_left_ = 0;  // if it is not chunked
+  bool has_all_ = false;       // the body has ended
+  bool has_asked_ = false;
+  // What goes out.
+  std::string frames_;  // of the call's answer
+  std::string result_;  // of a call with one
+  bool has_begun_ = false;
+  std::string ready_;
+  std::string going_;  // what next_bytes() gave last
+};
+
+}  // namespace orrery::door

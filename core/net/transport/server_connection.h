@@ -1,0 +1,36 @@
+// ServerConnection: one connection to a member's endpoint, as its protocol has it: bytes in, bytes out.
+//   used by: grpc_server.cc    made by: grpc_connection.h (gRPC), json_connection.h (JSON over HTTP/1)
+//   ideas:   the calls on it are GrpcCalls, whatever the protocol; whoever uses a connection holds the server's mutex.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "net/transport/grpc_call.h"
+
+namespace orrery::door {
+
+class ServerConnection {
+ public:
+  ServerConnection() = default;
+  virtual ~ServerConnection() = default;
+  ServerConnection(const ServerConnection&) = delete;
+  ServerConnection& operator=(const ServerConnection&) = delete;
+
+  // False = what came is not its protocol: the connection is to be closed.
+  virtual bool receive(std::string_view bytes, HostTime now) = 0;
+  // A call of this connection has something to say.
+  virtual void on_output(std::int32_t stream) = 0;
+  // The next bytes to be sent, empty = nothing now. Valid until the next call.
+  virtual std::string_view next_bytes() = 0;
+  // Both sides have said all.
+  virtual bool is_over() const = 0;
+  // True = the other side has been silent for too long.
+  virtual bool has_timed_out(HostTime now) = 0;
+  // Streams whose callers asked for a leader end.
+  virtual void end_leaderless() = 0;
+  // Nothing new is let in.
+  virtual void go_away() = 0;
+};
+
+}  // namespace orrery::door

@@ -1,0 +1,63 @@
+// WebSocketConnection: gRPC's methods with JSON over a WebSocket, for pages in a browser.
+//   used by: grpc_server.cc    uses: json_connection.h, OpenSSL (SHA-1)
+//   ideas:   a proxy before a JSON call, as etcd has it: each message that comes is a request, each line of the answer
+//            a message that goes. Inside is a JsonConnection that is given HTTP as if somebody had asked that way.
+//   limits:  a message of as many bytes as a request may have in JSON; 64 KiB of headers; ten seconds for them.
+//   from: github.com/tmc/grpc-websocket-proxy wsproxy/websocket_proxy.go; RFC 6455 4.2.2, 5.2
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "net/transport/http_text.h"
+#include "net/transport/json_connection.h"
+#include "net/transport/server_connection.h"
+
+namespace orrery::door {
+
+class WebSocketConnection : public ServerConnection {
+ public:
+  WebSocketConnection(GrpcServerState& server, std::uint32_t member, std::uint64_t number,
+                      bool is_secure)
+      : server_(&server), call_(server, member, number, is_secure), is_secure_(is_secure) {}
+
+  bool receive(std::string_view bytes, HostTime now) override;
+  void on_output(std::int32_t stream) override { call_.on_output(stream); }
+  std::string_view next_bytes() override;
+  bool is_over() const override { return is_over_; }
+  bool has_timed_out(HostTime now) override;
+  void end_leaderless() override { call_.end_leaderless(); }
+  void go_away() override { call_.go_away(); }
+
+ private:
+  void read_head(HostTime now);
+  // Answers what is no WebSocket.
+  void refuse(std::string_view head, std::string_view method, std::string_view path);
+  void accept(std::string_view head, std::string_view path, HostTime now);
+  // Takes whole frames from the front. False = they are none.
+  bool read_frames(HostTime now);
+  void on_message(HostTime now);
+  // What the call has said, as far as it is whole: its head goes, its lines become messages.
+  void take_answer();
+  void say_line(std::string_view line);
+  void say(std::uint8_t kind, std::string_view payload);
+
+  GrpcServerState* server_;
+  JsonConnection call_;
+  bool is_secure_;
+  bool is_open_ = false;  // both sides speak WebSocket
+  bool is_over_ = false;
+  std::optional<HostTime> since_;
+  std::string incoming_;
+  std::string message_;  // the parts that have come of one
+  // The call's answer in HTTP.
+  std::string answer_;
+  std::optional<HttpBody> body_;  // none = its head is not whole yet
+  std::string line_;              // that is not whole yet
+  std::string ready_;
+  std::string going_;  // what next_bytes() gave last
+};
+
+}  // namespace orrery::door

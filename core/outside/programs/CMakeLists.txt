@@ -1,3 +1,0 @@
-orrery_library(programs
-  SOURCES company.cc compare.cc
-  USES base server sim host)

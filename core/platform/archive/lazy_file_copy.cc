@@ -1,0 +1,61 @@
+#include "platform/archive/lazy_file_copy.h"
+
+#include <cstdlib>
+#include <fcntl.h>
+#include <string>
+#include <sys/mman.h>
+#include <sys/sendfile.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "disk/file_content.h"
+#include "platform/disk_quota.h"
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+
+std::string place_for_copies() {
+  const std::string named = variable("TMPDIR");
+  return named.empty() ? "/var/tmp" : named;
+}
+
+bool has_room_for_copies(std::uint64_t bytes) {
+  const std::string folder = place_for_copies();
+  struct statvfs facts = {};
+  if (::statvfs(folder.c_str(), &facts) != 0) return false;
+  return facts.f_bavail * facts.f_frsize / 2 >= bytes && room_for(folder + "/copy", bytes);
+}
+
+std::optional<FileCopy> FileCopy::begin(std::uint64_t size, std::uint64_t written) {
+  if (!has_room_for_copies(written)) return std::nullopt;
+  std::string name = place_for_copies() + "/orrery-XXXXXX";
+  const auto file = std::make_shared<const Descriptor>(::mkostemp(name.data(), O_CLOEXEC));
+  if (!file->is_open() || ::unlink(name.c_str()) != 0) return std::nullopt;
+  if (::ftruncate(file->number(), static_cast<off_t>(size)) != 0) return std::nullopt;
+  void* const mapped = ::mmap(nullptr, size, PROT_READ, MAP_SHARED, file->number(), 0);
+  if (mapped == MAP_FAILED) return std::nullopt;
+  const std::shared_ptr<const char> bytes(static_cast<const char*>(mapped),
+                                          [mapped, size](const char*) { ::munmap(mapped, size); });
+  return FileCopy(file, bytes);
+}
+
+std::size_t FileCopy::take(const Descriptor& from, off_t at, std::size_t most) const {
+  off_t source = at;
+  off_t target = at;
+  ssize_t taken = ::copy_file_range(from.number(), &source, file_->number(), &target, most, 0);
+  // Between two kinds of file systems.
+  if (taken < 0 && ::lseek(file_->number(), at, SEEK_SET) == at) {
+    source = at;
+    taken = ::sendfile(file_->number(), from.number(), &source, most);
+  }
+  return taken < 0 ? 0 : static_cast<std::size_t>(taken);
+}
+
+Blob FileCopy::block(std::uint64_t number) const {
+  const char* const at = bytes_.get() + number * disk::kBlockBytes;
+  Blob out(BytesView(at, disk::kBlockBytes));
+  out.move_to(at, bytes_);
+  return out;
+}
+
+}  // namespace orrery::host

@@ -1,0 +1,111 @@
+#include "platform/archive/sparse_file_writer.h"
+
+#include <algorithm>
+#include <fcntl.h>
+#include <filesystem>
+#include <unistd.h>
+
+#include "base/json_string.h"
+#include "base/text.h"
+#include "base/utf8.h"
+#include "base/strings/split.h"
+#include "platform/archive/lazy_file_copy.h"
+
+namespace orrery::host {
+namespace {
+
+constexpr std::size_t kHole = 4096;
+// Room is looked for once for so many bytes.
+constexpr std::uint64_t kRoomAtOnce = 64'000'000;
+
+// The system takes no longer ones: the beginning says whose it is, and the ending what.
+std::string short_part(std::string_view part) {
+  constexpr std::size_t kLongest = 255;
+  constexpr std::size_t kLongestEnding = 16;
+  if (part.size() <= kLongest) return std::string(part);
+  const std::size_t dot = part.rfind('.');
+  const bool has_ending = dot != std::string_view::npos && part.size() - dot <= kLongestEnding;
+  const std::string_view ending = has_ending ? part.substr(dot) : std::string_view();
+  std::size_t size = 0;
+  while (true) {
+    const std::size_t next = std::max<std::size_t>(first_rune(part.substr(size)).length, 1);
+    if (size + next + ending.size() > kLongest) break;
+    size += next;
+  }
+  return std::string(part.substr(0, size)) + std::string(ending);
+}
+
+// Each part of the name below the last, and none that leads up.
+std::string path_in(const std::string& folder, std::string_view name) {
+  std::string out = folder;
+  for (const std::string_view part : words_in(name, "/\\")) {
+    if (part != "." && part != "..") out += "/" + short_part(part);
+  }
+  return out;
+}
+
+int open_new(const std::string& path) {
+  std::error_code error;
+  std::filesystem::create_directories(std::filesystem::path(path).parent_path(), error);
+  return ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+}
+
+}  // namespace
+
+std::string name_in_utf8(std::string_view name) {
+  // Code page 437 from 128 on.
+  constexpr std::string_view kLetters =
+      "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█"
+      "▄▌▐▀"
+      "αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0";
+  if (valid_utf8(name) == name) return std::string(name);
+  std::string out;
+  for (const char c : name) {
+    const auto byte = static_cast<std::uint8_t>(c);
+    std::string_view letters = kLetters;
+    for (int i = 128; i < byte; ++i) letters.remove_prefix(first_rune(letters).length);
+    out += byte < 128 ? std::string_view(&c, 1) : letters.substr(0, first_rune(letters).length);
+  }
+  return out;
+}
+
+NewFile::NewFile(NewFolder& folder, std::string_view name)
+    : folder_(folder), path_(path_in(folder.path, name_in_utf8(name))), file_(open_new(path_)) {}
+
+NewFile::~NewFile() {
+  if (!is_whole_ && file_.is_open()) ::unlink(path_.c_str());
+}
+
+Result<void> NewFile::write_block(std::string_view block) {
+  if (block.find_first_not_of('\0') == std::string_view::npos) return {};
+  if (room_ < block.size()) {
+    if (!has_room_for_copies(kRoomAtOnce)) {
+      return fail(Errc::Io, "there's no room to unpack it; TMPDIR may name a disk that has some");
+    }
+    room_ = kRoomAtOnce;
+  }
+  room_ -= block.size();
+  const ssize_t put =
+      ::pwrite(file_.number(), block.data(), block.size(), static_cast<off_t>(size_));
+  return put == static_cast<ssize_t>(block.size()) ? Result<void>() : failed("write", path_);
+}
+
+Result<void> NewFile::add(std::string_view bytes) {
+  if (!file_.is_open()) return failed("write", path_);
+  if (bytes.size() > folder_.room) return fail(Errc::WrongUse, "it is too large");
+  folder_.room -= bytes.size();
+  while (!bytes.empty()) {
+    const std::string_view block = bytes.substr(0, kHole - size_ % kHole);
+    if (const auto written = write_block(block); !written) return written;
+    size_ += block.size();
+    bytes.remove_prefix(block.size());
+  }
+  return {};
+}
+
+Result<void> NewFile::end() {
+  is_whole_ = file_.is_open() && ::ftruncate(file_.number(), static_cast<off_t>(size_)) == 0;
+  return is_whole_ ? Result<void>() : failed("write", path_);
+}
+
+}  // namespace orrery::host

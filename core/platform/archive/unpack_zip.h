@@ -1,0 +1,24 @@
+// The files of a zip.
+//   used by: unpack.cc    uses: zlib, sparse_file_writer.h
+#pragma once
+
+#include "base/result.h"
+#include "base/progress_callback.h"
+#include "platform/file_descriptor.h"
+#include "platform/archive/sparse_file_writer.h"
+
+namespace orrery::host {
+
+inline tl::unexpected<Error> damaged_archive() {
+  return fail(Errc::Corrupt, "it is damaged, or ends too early");
+}
+
+// Does it end the whole work, or only that of one file?
+inline bool ends_unpacking(const Error& error) {
+  return error.code == Errc::Io || error.code == Errc::Budget;
+}
+
+// Errors say what is wrong, without the archive's name.
+Result<void> unpack_zip(const Descriptor& zip, NewFolder& folder, const Patience& patience);
+
+}  // namespace orrery::host

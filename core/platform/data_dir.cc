@@ -1,0 +1,75 @@
+#include "platform/data_dir.h"
+
+#include <fcntl.h>
+#include <filesystem>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "platform/files.h"
+#include "platform/disk_quota.h"
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+namespace {
+
+Result<void> write_one(const disk::Disk& disk, const std::string& path, const std::string& to) {
+  if (const auto made = make_parents(to); !made) return made;
+  const Descriptor file(::open(to.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
+  if (!file.is_open()) return failed("write", to);
+  const std::uint64_t size = disk.size(path).value_or(0);
+  const std::uint64_t stored = disk.stored_size(path).value_or(0);
+  if (const auto room = room_for(to, stored); !room) return room;
+  if (::ftruncate(file.number(), static_cast<off_t>(size)) != 0) return failed("write", to);
+  for (std::uint64_t number = 0; number * disk::kBlockBytes < stored; ++number) {
+    const auto block = disk.block(path, number);
+    if (!block || block->empty()) continue;
+    const std::uint64_t offset = number * disk::kBlockBytes;
+    const auto length =
+        static_cast<std::size_t>(std::min<std::uint64_t>(block->size(), size - offset));
+    const ssize_t put =
+        ::pwrite(file.number(), block->view().data(), length, static_cast<off_t>(offset));
+    if (put != static_cast<ssize_t>(length)) return failed("write", to);
+  }
+  if (::fsync(file.number()) != 0) return failed("sync", to);
+  return {};
+}
+
+}  // namespace
+
+std::uint64_t bytes_on_disk(const std::string& path) {
+  constexpr std::uint64_t kUnit = 512;  // of st_blocks
+  struct stat facts = {};
+  if (::stat(path.c_str(), &facts) != 0) return 0;
+  if (!S_ISDIR(facts.st_mode)) return static_cast<std::uint64_t>(facts.st_blocks) * kUnit;
+  std::uint64_t out = 0;
+  for (const std::string& name : names_in(path)) out += bytes_on_disk(text("{}/{}", path, name));
+  return out;
+}
+
+Result<void> write_data_dir(const disk::Disk& disk, const std::string& folder) {
+  if (!names_in(folder).empty()) return fail(Errc::WrongUse, text("{}: not empty", folder));
+  for (const std::string& path : disk.paths()) {
+    const auto written = write_one(disk, path, text("{}/{}", folder, path));
+    if (!written) return written;
+  }
+  return {};
+}
+
+Result<void> replace_data_dir(const disk::Disk& disk, const std::string& folder) {
+  const std::string made = folder + "/member.new";
+  const std::string old = folder + "/member.old";
+  std::error_code error;
+  std::filesystem::remove_all(made, error);
+  std::filesystem::remove_all(old, error);
+  if (const auto written = write_data_dir(disk, made); !written) return written;
+  const std::string member = folder + "/member";
+  const bool is_done = ::rename(member.c_str(), old.c_str()) == 0 &&
+                       ::rename((made + "/member").c_str(), member.c_str()) == 0;
+  if (!is_done) return failed("replace", member);
+  std::filesystem::remove_all(made, error);
+  std::filesystem::remove_all(old, error);
+  return {};
+}
+
+}  // namespace orrery::host

@@ -1,0 +1,58 @@
+#include "platform/disk_quota.h"
+
+#include <filesystem>
+#include <sys/stat.h>
+#include <utility>
+
+#include "base/text.h"
+
+namespace orrery::host {
+
+namespace {
+
+constexpr std::uint64_t kMegabyte = 1'000'000;
+
+struct Room {
+  std::string folder;
+  std::uint64_t bytes = 0;  // 0 = no limit
+};
+
+Room& room() {
+  static Room own;
+  return own;
+}
+
+// What it takes on the disk: a file may have holes.
+std::uint64_t taken_by(const std::filesystem::path& file) {
+  constexpr std::uint64_t kUnit = 512;
+  struct stat facts = {};
+  return ::lstat(file.c_str(), &facts) == 0 ? static_cast<std::uint64_t>(facts.st_blocks) * kUnit
+                                            : 0;
+}
+
+std::uint64_t taken_in(const std::string& folder) {
+  std::uint64_t out = 0;
+  std::error_code error;
+  std::filesystem::recursive_directory_iterator at(folder, error);
+  for (; !error && at != std::filesystem::recursive_directory_iterator(); at.increment(error)) {
+    out += taken_by(at->path());
+  }
+  return out;
+}
+
+}  // namespace
+
+void limit_room(std::string folder, std::uint64_t bytes) {
+  room() = {.folder = std::move(folder), .bytes = bytes};
+}
+
+Result<void> room_for(const std::string& path, std::uint64_t bytes) {
+  if (room().bytes == 0) return {};
+  const std::uint64_t taken = taken_in(room().folder);
+  if (taken + bytes <= room().bytes) return {};
+  return fail(Errc::Io, text("{}: there is no room for it: your folder holds {} MB of {}. Remove "
+                             "what you don't need, in the window that opens files",
+                             path, taken / kMegabyte, room().bytes / kMegabyte));
+}
+
+}  // namespace orrery::host

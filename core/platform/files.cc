@@ -1,0 +1,107 @@
+#include "platform/files.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <dirent.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "platform/file_descriptor.h"
+#include "platform/disk_quota.h"
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+
+namespace {
+
+// So that the rename itself lasts. A folder that cannot be synced is no reason to fail.
+void sync_folder(const std::string& path) {
+  const std::string folder = folder_of(path);
+  const Descriptor open(::open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_CLOEXEC));
+  if (open.is_open()) ::fsync(open.number());
+}
+
+// The rights of the file that is replaced, or what a new file gets.
+mode_t mode_for(const std::string& path, bool is_private) {
+  if (is_private) return 0600;
+  struct stat facts = {};
+  return ::stat(path.c_str(), &facts) == 0 ? facts.st_mode & 0777U : 0666U;
+}
+
+tl::unexpected<Error> too_long(const std::string& path, std::uint64_t most) {
+  return fail(Errc::WrongUse,
+              text("{}: longer than {} MB, the most that a file of its kind may have", path,
+                   most / 1'000'000));
+}
+
+}  // namespace
+
+Result<std::string> read_file(const std::string& path, std::uint64_t most) {
+  const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!file.is_open()) return failed("read", path);
+  // What has no end is noticed while it is read.
+  struct stat facts = {};
+  if (::fstat(file.number(), &facts) != 0) return failed("read", path);
+  if (static_cast<std::uint64_t>(facts.st_size) > most) return too_long(path, most);
+  std::string out;
+  std::array<char, 65536> buffer{};
+  while (true) {
+    const ssize_t got = ::read(file.number(), buffer.data(), buffer.size());
+    if (got < 0 && errno == EINTR) continue;
+    if (got < 0) return failed("read", path);
+    if (got == 0) return out;
+    if (out.size() + static_cast<std::size_t>(got) > most) return too_long(path, most);
+    out.append(buffer.data(), static_cast<std::size_t>(got));
+  }
+}
+
+Result<void> write_file(const std::string& path, std::string_view bytes, const Writing& how) {
+  if (const auto room = room_for(path, bytes.size()); !room) return room;
+  const std::string beside = text("{}.new-{}", path, ::getpid());
+  Descriptor file(::open(beside.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
+                         mode_for(path, how.is_private)));
+  if (!file.is_open()) return failed("write", path);
+  const bool kept = write_all(file.number(), bytes) &&
+                    (!how.is_synced || ::fsync(file.number()) == 0) && file.close() &&
+                    ::rename(beside.c_str(), path.c_str()) == 0;
+  if (!kept) {
+    const auto error = failed("write", path);
+    ::unlink(beside.c_str());
+    return error;
+  }
+  if (how.is_synced) sync_folder(path);
+  return {};
+}
+
+bool file_exists(const std::string& path) {
+  return ::access(path.c_str(), F_OK) == 0;
+}
+
+bool folder_exists(const std::string& path) {
+  struct stat facts = {};
+  return ::stat(path.c_str(), &facts) == 0 && S_ISDIR(facts.st_mode);
+}
+
+std::vector<std::string> names_in(const std::string& folder) {
+  std::vector<std::string> out;
+  DIR* open = ::opendir(folder.c_str());
+  if (open == nullptr) return out;
+  while (const dirent* entry = ::readdir(open)) {
+    const std::string name(static_cast<const char*>(entry->d_name));
+    if (name != "." && name != "..") out.push_back(name);
+  }
+  ::closedir(open);
+  std::ranges::sort(out);
+  return out;
+}
+
+std::string folder_of(const std::string& path) {
+  const std::size_t slash = path.rfind('/');
+  return slash == std::string::npos ? "" : path.substr(0, slash + 1);
+}
+
+}  // namespace orrery::host

@@ -1,0 +1,66 @@
+// Console: lines from a person, with editing, history and Tab; or plain lines from a pipe.
+//   used by: cli (orrery console)      uses: libedit, inside line_editor.cc alone
+//   ideas:   what Tab offers is the caller's (script/language/completion.h). Without a terminal lines are read as they
+//            come, without prompt and editing. libedit keeps one state per process, so a program
+//            has one Console at a time.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+
+namespace orrery::host {
+
+// What may stand where the cursor is.
+struct Candidates {
+  std::size_t begin = 0;           // of the word under the cursor
+  std::vector<std::string> words;  // that complete it
+  std::string hint;                // shown when there are none
+};
+
+using CompleteLine = std::function<Candidates(const std::string& line)>;
+// May the line be written into the history?
+using KeepLine = std::function<bool(const std::string& line)>;
+
+// Somebody else who may come while a line is awaited.
+struct EventSource {
+  int descriptor = -1;  // can be read when something has happened
+  // What has happened, in whole lines, to be shown above the line being typed. Asked when the descriptor says
+  // so, and now and then besides.
+  std::function<std::string()> poll;
+};
+
+// Of a pipe, in bytes; what is longer comes cut off after it. As long as a script may be.
+inline constexpr std::size_t kLongestLine = 10'000'000;
+
+class Console {
+ public:
+  // `history` is a file to keep lines in between sessions; empty = none. A missing one is fine.
+  Console(std::string history, CompleteLine complete, KeepLine keep = {});
+  Console(const Console&) = delete;
+  Console& operator=(const Console&) = delete;
+  // Writes the history back.
+  ~Console();
+
+  // The next line without its newline; none at the end of input (Ctrl-D). Ctrl-C gives an empty line.
+  std::optional<std::string> read_line(const std::string& prompt);
+
+  // From now on read_line() polls this too, or nothing else.
+  void watch(std::optional<EventSource> events);
+
+  bool is_interactive() const { return interactive_; }
+
+ private:
+  std::optional<std::string> piped_line();
+  bool wait_for_input();
+
+  bool interactive_;
+  std::optional<EventSource> events_;
+  std::string piped_;  // read from the pipe and not yet given out
+  std::string history_;
+};
+
+}  // namespace orrery::host

@@ -1,0 +1,52 @@
+#include "platform/parent_process.h"
+
+#include <cstdlib>
+#include <fcntl.h>
+#include <string>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "platform/files.h"
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+
+namespace {
+
+// The first process of a container, or one beside the marks that Docker and Podman leave.
+bool is_in_container() {
+  return ::getpid() == 1 || std::getenv("KUBERNETES_SERVICE_HOST") != nullptr ||
+         file_exists("/.dockerenv") || file_exists("/run/.containerenv");
+}
+
+}  // namespace
+
+// Whatever its input and output were led to: a job in the background has its terminal still.
+bool is_typed_by_somebody() {
+  const Descriptor terminal(::open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY));
+  return terminal.is_open() && !is_in_container();
+}
+
+bool tell_service_manager(std::string_view words) {
+  sockaddr_un address{};
+  address.sun_family = AF_UNIX;
+  const std::string name = variable("NOTIFY_SOCKET");
+  if (name.empty() || name.size() >= sizeof address.sun_path) return false;
+  name.copy(address.sun_path, name.size());
+  if (name.front() == '@') address.sun_path[0] = '\0';  // a name that is no file's
+  const Descriptor socket(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  const auto size = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + name.size());
+  return socket.is_open() && ::sendto(socket.number(), words.data(), words.size(), MSG_NOSIGNAL,
+                                      reinterpret_cast<const sockaddr*>(&address), size) >= 0;
+}
+
+void allow_most_open_files() {
+  rlimit limit{};
+  if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
+  limit.rlim_cur = limit.rlim_max;
+  ::setrlimit(RLIMIT_NOFILE, &limit);
+}
+
+}  // namespace orrery::host

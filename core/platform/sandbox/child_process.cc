@@ -1,0 +1,63 @@
+#include "platform/sandbox/child_process.h"
+
+#include <algorithm>
+#include <csignal>
+#include <sys/wait.h>
+
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+
+Result<Child> Child::start(const std::vector<std::string>& words,
+                           const std::function<bool()>& prepare) {
+  std::vector<char*> arguments;
+  arguments.reserve(words.size() + 1);
+  for (const std::string& word : words) arguments.push_back(const_cast<char*>(word.c_str()));
+  arguments.push_back(nullptr);
+  const pid_t process = ::fork();
+  if (process < 0) return failed("start", words.front());
+  if (process > 0) return Child(process);
+  set_limit(RLIMIT_CORE, 0);
+  if (!prepare()) ::_exit(kNoWall);
+  ::execvp(arguments[0], arguments.data());
+  ::_exit(kNoProgram);
+}
+
+void Child::end() {
+  if (process_ <= 0) return;
+  ::kill(-process_, SIGKILL);
+  ::kill(process_, SIGKILL);
+  (void)wait();
+}
+
+int Child::wait() {
+  return status_of(std::exchange(process_, -1));
+}
+
+std::optional<int> Child::status() {
+  int out = 0;
+  if (::waitpid(process_, &out, WNOHANG) == 0) return std::nullopt;
+  process_ = -1;
+  return out;
+}
+
+std::uint64_t Child::computed() const {
+  clockid_t clock{};
+  return ::clock_getcpuclockid(process_, &clock) == 0 ? milliseconds_of(clock) : 0;
+}
+
+void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most) {
+  rlimit known{};
+  if (::getrlimit(what, &known) == 0) most = std::min<std::uint64_t>(most, known.rlim_max);
+  const rlimit both{most, most};
+  ::setrlimit(what, &both);
+}
+
+std::uint64_t milliseconds_of(clockid_t clock) {
+  timespec now{};
+  if (::clock_gettime(clock, &now) != 0) return 0;
+  return static_cast<std::uint64_t>(now.tv_sec) * 1000 +
+         static_cast<std::uint64_t>(now.tv_nsec) / 1'000'000;
+}
+
+}  // namespace orrery::host

@@ -1,0 +1,53 @@
+// Child: a process that becomes somebody else's program, and does not outlive whoever holds it.
+//   used by: sandbox.cc, coprocess.h    uses: the system
+#pragma once
+
+#include <cstdint>
+#include <ctime>
+#include <functional>
+#include <optional>
+#include <string>
+#include <sys/resource.h>
+#include <utility>
+#include <vector>
+
+#include "base/result.h"
+
+namespace orrery::host {
+
+class Child {
+ public:
+  // How it has ended before the program began.
+  static constexpr int kNoWall = 126;
+  static constexpr int kNoProgram = 127;
+
+  // words[0] is found as a shell finds it. `prepare` is called in the new process, and must need no memory; false = a
+  // wall could not be built.
+  static Result<Child> start(const std::vector<std::string>& words,
+                             const std::function<bool()>& prepare);
+  Child(Child&& other) noexcept : process_(std::exchange(other.process_, -1)) {}
+  Child& operator=(Child&& other) noexcept {
+    std::swap(process_, other.process_);
+    return *this;
+  }
+  ~Child() { end(); }
+
+  // With all that it has started.
+  void end();
+  // Both give what waitpid() gives; none = it runs still. requires: neither has given it before
+  int wait();
+  std::optional<int> status();
+  // units: milliseconds
+  std::uint64_t computed() const;
+
+ private:
+  explicit Child(pid_t process) : process_(process) {}
+
+  pid_t process_;  // -1 = it is gone
+};
+
+// Of the calling process, as far as whoever has started it has no tighter one.
+void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most);
+std::uint64_t milliseconds_of(clockid_t clock);
+
+}  // namespace orrery::host

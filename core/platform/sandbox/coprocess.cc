@@ -1,0 +1,139 @@
+#include "platform/sandbox/coprocess.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#include <utility>
+
+#include "platform/sandbox/seccomp_filter.h"
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+namespace {
+
+// What is kept of what it writes on standard error.
+constexpr std::size_t kBeside = std::size_t{64} * 1024;
+
+// False = there will be nothing more.
+bool read_more(const Descriptor& from, std::string& out) {
+  std::array<char, 16 * 1024> bytes{};
+  for (;;) {
+    const ssize_t count = ::read(from.number(), bytes.data(), bytes.size());
+    if (count == 0) return false;
+    if (count < 0) return errno == EAGAIN || errno == EINTR;
+    out.append(bytes.data(), static_cast<std::size_t>(count));
+    if (static_cast<std::size_t>(count) < bytes.size()) return true;
+  }
+}
+
+}  // namespace
+
+Result<Companion> Companion::start(const std::vector<std::string>& words, const Limits& limits) {
+  const std::string why = why_not_confined();
+  if (!why.empty()) return fail(Errc::WrongUse, why);
+  // Numbers from 3 on, so that none is in another's way in the new process.
+  Pipe asked(O_CLOEXEC);
+  Pipe said(O_CLOEXEC);
+  Pipe beside(O_CLOEXEC);
+  if (!asked.to.is_open() || !said.to.is_open() || !beside.to.is_open()) {
+    return failed("be given a pipe", words.front());
+  }
+  auto process = Child::start(words, [&] {
+    ::setsid();
+    ::dup2(asked.from.number(), STDIN_FILENO);
+    ::dup2(said.to.number(), STDOUT_FILENO);
+    ::dup2(beside.to.number(), STDERR_FILENO);
+    set_limit(RLIMIT_FSIZE, 0);
+    // Virtual memory is not what is used: some runtimes reserve far more than they ever touch.
+    set_limit(RLIMIT_DATA, limits.memory);
+    return stand_behind_first_wall_with_threads();
+  });
+  if (!process) return fail(process.error());
+  Companion out(std::move(*process), limits);
+  out.to_ = std::move(asked.to);
+  out.its_input_ = std::move(asked.from);
+  out.from_ = std::move(said.from);
+  out.beside_ = std::move(beside.from);
+  for (const Descriptor* end : {&out.to_, &out.from_, &out.beside_})
+    ::fcntl(end->number(), F_SETFL, O_NONBLOCK);
+  return out;
+}
+
+bool Companion::take_lines(Answers& out, std::size_t count) {
+  std::size_t begin = 0;
+  for (; out.lines.size() < count; ++begin) {
+    const std::size_t end = unread_.find('\n', begin);
+    if (end == std::string::npos) break;
+    out.lines.push_back(unread_.substr(begin, end - begin));
+    begin = end;
+  }
+  unread_.erase(0, begin);
+  return out.lines.size() == count;
+}
+
+Companion::Answers Companion::ended(Answers out, ProcessEnd how, int status) {
+  out.has_ended = true;
+  out.how = how;
+  if (how == ProcessEnd::Exited) {
+    out.how = WIFSIGNALED(status) ? ProcessEnd::Crashed : ProcessEnd::Exited;
+    out.status = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status);
+  }
+  process_.end();
+  (void)read_more(beside_, out.beside);
+  if (out.beside.size() > kBeside) out.beside.erase(0, out.beside.size() - kBeside);
+  return out;
+}
+
+// While it has not taken all the questions, it may already say more than fits into the pipe.
+Companion::Answers Companion::ask(std::string_view lines, std::size_t count) {
+  constexpr int kPatience = 20;  // units: ms
+  Answers out;
+  std::uint64_t alive = milliseconds_of(CLOCK_MONOTONIC);
+  std::uint64_t looked = alive;  // at its limits
+  std::uint64_t before = 0;      // what it had computed when the last answer came
+  std::uint64_t known = 0;
+  bool has_waited = false;
+  std::size_t had = 0;
+  const std::uint64_t more = has_answered_ ? 1 : 5;
+  while (!take_lines(out, count)) {
+    if (unread_.size() > limits_.line) return ended(std::move(out), ProcessEnd::Talked);
+    if (!lines.empty()) {
+      const ssize_t written = ::write(to_.number(), lines.data(), lines.size());
+      if (written > 0) lines.remove_prefix(static_cast<std::size_t>(written));
+    }
+    std::array<pollfd, 3> streams{pollfd{from_.number(), POLLIN, 0},
+                                  pollfd{beside_.number(), POLLIN, 0},
+                                  pollfd{to_.number(), POLLOUT, 0}};
+    const int ready =
+        ::poll(streams.data(), lines.empty() ? 2 : 3, from_.is_open() ? kPatience : 1);
+    if (streams[1].revents != 0) {
+      if (!read_more(beside_, out.beside)) beside_.close();
+      if (out.beside.size() > 2 * kBeside) out.beside.erase(0, out.beside.size() - kBeside);
+    }
+    if (streams[0].revents != 0 && !read_more(from_, unread_)) from_.close();
+    // Who has closed its output may run on.
+    if (const auto status = from_.is_open() ? std::nullopt : process_.status()) {
+      (void)take_lines(out, count);
+      return ended(std::move(out), ProcessEnd::Exited, *status);
+    }
+    const std::uint64_t now = milliseconds_of(CLOCK_MONOTONIC);
+    if (ready > 0 && out.lines.size() == had && now - looked < kPatience) continue;
+    looked = now;
+    // Only what it computes counts: on a busy machine it may have had to stand in line.
+    const std::uint64_t spent = process_.computed();
+    if (!has_waited || out.lines.size() != had) before = spent;
+    if (spent != known || out.lines.size() != had) alive = now;
+    has_waited = true, known = spent, had = out.lines.size();
+    if (spent - before > limits_.cpu_ms * more) return ended(std::move(out), ProcessEnd::OutOfTime);
+    if (now - alive > limits_.idle_ms * more) return ended(std::move(out), ProcessEnd::Waited);
+  }
+  // What it had written beside the answer, poll() told together with it.
+  has_answered_ = true;
+  return out;
+}
+
+}  // namespace orrery::host

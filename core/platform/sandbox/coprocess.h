@@ -1,0 +1,59 @@
+// Companion: somebody else's program that runs on and answers line by line.
+//   used by: programs (members of a cluster that are programs)    uses: child_process.h, seccomp_filter.h
+//   ideas:   it may compute, have threads and read files; it neither writes any, nor talks to others, nor starts
+//            anything. What it does wrong ends it, and the last answer says how.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "platform/file_descriptor.h"
+#include "platform/sandbox/child_process.h"
+#include "platform/sandbox/sandbox.h"
+
+namespace orrery::host {
+
+class Companion {
+ public:
+  struct Limits {
+    std::uint64_t cpu_ms =
+        2'000;  // for one answer; five times as much for the first, with its own start
+    std::uint64_t idle_ms = 5'000;  // without computing
+    std::uint64_t memory = std::uint64_t{4} << 30U;
+    std::uint64_t line = std::uint64_t{1} << 20U;  // the longest answer
+  };
+
+  struct Answers {
+    std::vector<std::string> lines;  // one for each line asked, but the last where it ended
+    std::string beside;              // standard error
+    bool has_ended = false;
+    ProcessEnd how = ProcessEnd::Exited;  // if it has
+    int status = 0;                       // likewise: the exit status or the signal
+  };
+
+  // words[0] is found as a shell finds it.
+  static Result<Companion> start(const std::vector<std::string>& words, const Limits& limits);
+
+  // `lines`: whole ones, `count` of them. requires: it has not ended
+  Answers ask(std::string_view lines, std::size_t count);
+
+ private:
+  Companion(Child process, const Limits& limits) : process_(std::move(process)), limits_(limits) {}
+
+  bool take_lines(Answers& out, std::size_t count);
+  Answers ended(Answers out, ProcessEnd how, int status = 0);
+
+  Child process_;
+  Descriptor to_;
+  Descriptor its_input_;  // the other end of that: a pipe that nobody holds raises SIGPIPE
+  Descriptor from_;
+  Descriptor beside_;
+  Limits limits_;
+  std::string unread_;  // of its output
+  bool has_answered_ = false;
+};
+
+}  // namespace orrery::host

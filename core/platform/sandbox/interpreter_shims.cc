@@ -1,0 +1,66 @@
+#include "platform/sandbox/interpreter_shims.h"
+
+#include <array>
+#include <string_view>
+#include <unistd.h>
+#include <vector>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "platform/sandbox/sandbox.h"
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+namespace {
+
+// How a language's program tells where it is.
+struct Question {
+  std::string_view name;
+  std::string_view flag;
+  std::string_view words;
+  std::string_view below;  // what it tells, the program lies there
+};
+
+constexpr std::array<Question, 4> kQuestions{
+    {{"python", "-c", "import sys; print(sys.executable)", ""},
+     {"node", "-p", "process.execPath", ""},
+     {"ruby", "-e", "puts RbConfig.ruby", ""},
+     {"rustc", "--print", "sysroot", "/bin/rustc"}}};
+
+// Where scripts and the like stand in for a language's program.
+bool is_shim(std::string_view file) {
+  return file.find("/shims/") != std::string_view::npos ||
+         file.find("/.cargo/bin/") != std::string_view::npos;
+}
+
+// It is the machine's own program; on a busy one it may take its time.
+constexpr Limits kPatient{.cpu_ms = 20'000, .idle_ms = 60'000};
+
+std::string in_path(const std::string& word) {
+  if (word.find('/') != std::string::npos) return word;
+  const std::string path = variable("PATH");
+  for (const std::string_view folder : words_in(path, ":")) {
+    const std::string file = text("{}/{}", folder, word);
+    if (::access(file.c_str(), X_OK) == 0) return file;
+  }
+  return word;
+}
+
+}  // namespace
+
+std::string behind_shim(const std::string& word) {
+  const std::string file = in_path(word);
+  if (!is_shim(file)) return file;
+  const std::string name = file.substr(file.rfind('/') + 1);
+  for (const Question& one : kQuestions) {
+    if (!name.starts_with(one.name)) continue;
+    const auto told = run_limited({file, std::string(one.flag), std::string(one.words)}, kPatient);
+    if (!told || told->how != ProcessEnd::Exited || told->status != 0) return word;
+    const std::string found =
+        told->printed.substr(0, told->printed.find('\n')) + std::string(one.below);
+    return ::access(found.c_str(), X_OK) == 0 ? found : word;
+  }
+  return word;
+}
+
+}  // namespace orrery::host

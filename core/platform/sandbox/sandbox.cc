@@ -1,0 +1,154 @@
+#include "platform/sandbox/sandbox.h"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <fcntl.h>
+#include <optional>
+#include <poll.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "platform/sandbox/child_process.h"
+#include "platform/sandbox/seccomp_filter.h"
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+
+namespace {
+
+// In the new process, before the program: nothing here may fail halfway.
+void take_limits(const Limits& limits, bool is_confined) {
+  set_limit(RLIMIT_CPU, limits.cpu_ms / 1000 + 2);
+  set_limit(RLIMIT_FSIZE, is_confined ? 0 : limits.written);
+#ifndef __SANITIZE_ADDRESS__
+  set_limit(RLIMIT_AS, limits.memory);
+#endif
+}
+
+// Watches over a process until it ends; the first limit that it passes ends it.
+class Watch {
+ public:
+  Watch(Child process, const Limits& limits, int printed, int told)
+      : process_(std::move(process)),
+        limits_(limits),
+        streams_{pollfd{printed, POLLIN, 0}, pollfd{told, POLLIN, 0}} {}
+
+  Ended until_the_end() {
+    constexpr int kPatience = 20;  // units: ms
+    while (streams_[0].fd >= 0 || streams_[1].fd >= 0) {
+      ::poll(streams_.data(), streams_.size(), kPatience);
+      listen(streams_[0], out_.printed);
+      listen(streams_[1], out_.told);
+      if (const auto passed = passed_limit()) return end(*passed);
+    }
+    for (;; ::poll(nullptr, 0, 1)) {
+      if (const auto status = process_.status()) return judge(*status);
+      if (const auto passed = passed_limit()) return end(*passed);
+    }
+  }
+
+ private:
+  static void listen(pollfd& stream, std::string& out) {
+    if (stream.fd < 0 || stream.revents == 0) return;
+    if (!read_some(stream.fd, out)) stream.fd = -1;
+  }
+
+  // Only what it has computed counts: on a busy machine it may have had to stand in line.
+  std::optional<ProcessEnd> passed_limit() {
+    constexpr std::size_t kTold = 1U << 24U;
+    if (out_.printed.size() > limits_.printed || out_.told.size() > kTold)
+      return ProcessEnd::Talked;
+    const std::uint64_t now = milliseconds_of(CLOCK_MONOTONIC);
+    const std::uint64_t computed = process_.computed();
+    if (computed != computed_) alive_ = now;
+    computed_ = computed;
+    if (computed > limits_.cpu_ms) return ProcessEnd::OutOfTime;
+    if (now - alive_ > limits_.idle_ms) return ProcessEnd::Waited;
+    return std::nullopt;
+  }
+
+  Ended end(ProcessEnd how) {
+    process_.end();
+    out_.how = how;
+    out_.printed.resize(std::min<std::size_t>(out_.printed.size(), limits_.printed));
+    return std::move(out_);
+  }
+
+  Ended judge(int status) {
+    if (WIFSIGNALED(status)) {
+      out_.status = WTERMSIG(status);
+      out_.how = out_.status == SIGXCPU ? ProcessEnd::OutOfTime : ProcessEnd::Crashed;
+    } else {
+      out_.status = WEXITSTATUS(status);
+      if (out_.status == kOverstepped) out_.how = ProcessEnd::Overstepped;
+    }
+    return std::move(out_);
+  }
+
+  Child process_;
+  const Limits& limits_;
+  std::uint64_t alive_ = milliseconds_of(CLOCK_MONOTONIC);  // when it was last seen computing
+  std::uint64_t computed_ = 0;                              // units: ms
+  std::array<pollfd, 2> streams_;
+  Ended out_;
+};
+
+Result<Ended> run(const std::vector<std::string>& words, const Limits& limits, const Rooms& rooms,
+                  bool is_confined) {
+  Pipe printed(O_CLOEXEC);
+  Pipe told(O_CLOEXEC);
+  if (!printed.to.is_open() || !told.to.is_open()) return failed("be given a pipe", words.front());
+  const Descriptor rules(rules_or_none(rooms));
+  auto process = Child::start(words, [&] {
+    // Without a terminal of its own, and with all that it starts in one group.
+    ::setsid();
+    ::dup2(::open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+    ::dup2(printed.to.number(), STDOUT_FILENO);
+    ::dup2(printed.to.number(), STDERR_FILENO);
+    // The number may be taken by one of the pipes' other ends, which the new process does not need.
+    ::dup2(told.to.number(), kTells);
+    if (told.to.number() == kTells) ::fcntl(kTells, F_SETFD, 0);
+    take_limits(limits, is_confined);
+    if (rules.is_open() && !enter(rules.number())) return false;
+    return is_confined ? stand_behind_first_wall() : stand_alone(true);
+  });
+  if (!process) return fail(process.error());
+  printed.to.close();
+  told.to.close();
+  Ended ended =
+      Watch(std::move(*process), limits, printed.from.number(), told.from.number()).until_the_end();
+  if (ended.how != ProcessEnd::Exited) return ended;
+  if (ended.status == Child::kNoWall) return fail(Errc::Io, words.front() + ": cannot be confined");
+  if (ended.status == Child::kNoProgram)
+    return fail(Errc::Io, words.front() + ": there is no such program");
+  return ended;
+}
+
+}  // namespace
+
+Result<Ended> run_confined(const std::vector<std::string>& words, const Limits& limits,
+                           const Rooms& rooms) {
+  const std::string why = why_not_confined();
+  if (!why.empty()) return fail(Errc::WrongUse, why);
+  return run(words, limits, rooms, true);
+}
+
+Result<Ended> run_limited(const std::vector<std::string>& words, const Limits& limits,
+                          const Rooms& rooms) {
+  return run(words, limits, rooms, false);
+}
+
+Result<int> run_at_terminal(const std::vector<std::string>& words) {
+  const std::string why = why_not_confined();
+  if (!why.empty()) return fail(Errc::WrongUse, why);
+  auto process = Child::start(words, stand_behind_first_wall);
+  if (!process) return fail(process.error());
+  // Ctrl-C is for the one at the prompt.
+  const auto before = ::signal(SIGINT, SIG_IGN);
+  const int status = process->wait();
+  ::signal(SIGINT, before);
+  return WIFEXITED(status) ? WEXITSTATUS(status) : 1;
+}
+
+}  // namespace orrery::host

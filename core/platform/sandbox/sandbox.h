@@ -1,0 +1,49 @@
+// Confined: somebody else's program, run with limits on time, memory, output, files and system calls.
+//   used by: lab/code (what students hand in)    uses: seccomp_filter.h, filesystem_jail.h; without the first nothing is run
+//   ideas:   the first limit that the program passes ends it, and all that it has started.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "platform/sandbox/filesystem_jail.h"
+
+namespace orrery::host {
+
+struct Limits {
+  std::uint64_t cpu_ms = 2'000;
+  std::uint64_t idle_ms = 4'000;  // without computing: it waits for something
+  std::uint64_t memory = std::uint64_t{1} << 30U;
+  std::uint64_t written = std::uint64_t{1} << 30U;   // in a file, where it may write any
+  std::uint64_t printed = std::uint64_t{64} * 1024;  // bytes
+};
+
+enum class ProcessEnd : std::uint8_t {
+  Exited,
+  Crashed,     // status: the signal
+  OutOfTime,   // the processor's
+  Waited,      // for longer than it may
+  Talked,      // more than it may print
+  Overstepped  // `told` is what it was about to do
+};
+
+struct Ended {
+  ProcessEnd how = ProcessEnd::Exited;
+  int status = 0;
+  std::string printed;  // on both of its streams
+  std::string told;     // through kTells of seccomp_filter.h
+};
+
+// Runs words[0], found as a shell finds it, until it ends or passes a limit. It reaches no file outside of the rooms,
+// where the system can keep it there and they are given. Errors: it could not be started.
+Result<Ended> run_confined(const std::vector<std::string>& words, const Limits& limits,
+                           const Rooms& rooms = {});
+// The same for a program of the machine's own that works on somebody else's text: it may write files and start others.
+Result<Ended> run_limited(const std::vector<std::string>& words, const Limits& limits,
+                          const Rooms& rooms = {});
+// With the terminal in its hands, behind the first wall. Gives its exit status.
+Result<int> run_at_terminal(const std::vector<std::string>& words);
+
+}  // namespace orrery::host

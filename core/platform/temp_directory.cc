@@ -1,0 +1,41 @@
+#include "platform/temp_directory.h"
+
+#include <cstdlib>
+#include <filesystem>
+
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+
+namespace {
+
+std::string usual_place() {
+  std::error_code error;
+  const auto place = std::filesystem::temp_directory_path(error);
+  return error ? std::string("/tmp") : place.string();
+}
+
+}  // namespace
+
+Scratch::Scratch() : Scratch(usual_place()) {}
+
+Scratch::Scratch(const std::string& place) {
+  std::string name = place + "/orrery-XXXXXX";
+  if (::mkdtemp(name.data()) != nullptr) folder_ = name;
+}
+
+Scratch::~Scratch() {
+  std::error_code error;
+  if (!folder_.empty()) std::filesystem::remove_all(folder_, error);
+}
+
+std::string build_folder() {
+  if (std::string named = variable("ORRERY_BUILD"); !named.empty()) return named;
+  std::error_code error;
+  const auto program = std::filesystem::read_symlink("/proc/self/exe", error);
+  const auto build = program.parent_path().parent_path();
+  const auto installed = build / "lib/orrery";
+  return (std::filesystem::exists(installed, error) ? installed : build).string();
+}
+
+}  // namespace orrery::host

@@ -1,0 +1,36 @@
+#include "platform/user_directories.h"
+
+#include <filesystem>
+
+#include "base/text.h"
+#include "platform/system_calls.h"
+#include "source_dir.h"
+
+namespace orrery::host {
+
+std::string data_home() {
+  const std::string data = variable("XDG_DATA_HOME");
+  const std::string home = variable("HOME");
+  return data.empty() && !home.empty() ? home + "/.local/share" : data;
+}
+
+std::string keys_folder() {
+  return variable("ORRERY_KEYS");
+}
+
+std::string share_folder() {
+  std::error_code error;
+  const auto program = std::filesystem::read_symlink("/proc/self/exe", error);
+  const auto installed = program.parent_path().parent_path() / "share/orrery";
+  return std::filesystem::exists(installed / "labs", error) ? installed.string()
+                                                            : std::string(ORRERY_SOURCE_DIR);
+}
+
+Result<void> make_folder(const std::string& path) {
+  std::error_code error;
+  std::filesystem::create_directories(path, error);
+  if (error) return fail(Errc::WrongUse, text("{}: cannot make it: {}", path, error.message()));
+  return {};
+}
+
+}  // namespace orrery::host

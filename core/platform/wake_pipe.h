@@ -1,0 +1,23 @@
+// WakePipe: any thread wakes whoever polls its descriptor.
+//   used by: door (each thread that waits for sockets)    uses: system_calls.h
+#pragma once
+
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+
+class WakePipe {
+ public:
+  WakePipe();
+
+  // To be polled; below 0 when the system had none.
+  int descriptor() const { return pipe_.from.number(); }
+  void wake() const;
+  // Silent until the next wake().
+  void clear() const;
+
+ private:
+  Pipe pipe_;
+};
+
+}  // namespace orrery::host

@@ -1,0 +1,64 @@
+#include "platform/worker_pool.h"
+
+#include <csignal>
+#include <poll.h>
+#include <sys/wait.h>
+
+#include "base/text.h"
+#include "platform/system_calls.h"
+
+namespace orrery::host {
+
+Crew::~Crew() {
+  for (const Worker& one : workers_) {
+    ::kill(one.process, SIGKILL);
+    ::close(one.from);
+    (void)status_of(one.process);
+  }
+}
+
+std::optional<int> Crew::start(std::size_t job) {
+  Pipe pipe(0);
+  const pid_t process = pipe.from.is_open() ? ::fork() : -1;
+  if (process < 0) return std::nullopt;
+  if (process == 0) return pipe.to.release();
+  workers_.push_back({.job = job, .process = process, .from = pipe.from.release()});
+  return -1;
+}
+
+// Without what ends a program otherwise: the streams' buffers and the destructors are the old process's.
+void Crew::end_with(int to, std::string_view bytes) {
+  (void)write_all(to, bytes);
+  ::_exit(0);
+}
+
+Crew::Done Crew::part_with(Worker worker) {
+  ::close(worker.from);
+  Done out{.job = worker.job, .bytes = std::move(worker.bytes), .trouble = {}};
+  const int status = status_of(worker.process);
+  if (WIFSIGNALED(status)) {
+    out.signal = WTERMSIG(status);
+    out.trouble = text("ended by signal {}", out.signal);
+  }
+  if (WIFEXITED(status) && WEXITSTATUS(status) != 0) {
+    out.trouble = text("ended with status {}", WEXITSTATUS(status));
+  }
+  return out;
+}
+
+std::optional<Crew::Done> Crew::wait(int patience) {
+  std::vector<pollfd> ends;
+  for (const Worker& one : workers_) {
+    ends.push_back({.fd = one.from, .events = POLLIN, .revents = 0});
+  }
+  if (::poll(ends.data(), ends.size(), patience) <= 0) return std::nullopt;
+  for (std::size_t i = 0; i < ends.size(); ++i) {
+    if (ends[i].revents == 0 || read_some(workers_[i].from, workers_[i].bytes)) continue;
+    Worker done = std::move(workers_[i]);
+    workers_.erase(workers_.begin() + static_cast<std::ptrdiff_t>(i));
+    return part_with(std::move(done));
+  }
+  return std::nullopt;
+}
+
+}  // namespace orrery::host

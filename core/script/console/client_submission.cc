@@ -1,0 +1,295 @@
+#include "script/console/client_submission.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "base/text.h"
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "script/console/show/world_terms.h"
+#include "script/language/parser.h"
+#include "script/language/shell/known_programs.h"
+#include "server/membership.h"
+
+namespace orrery::lang {
+
+namespace {
+
+Result<std::uint32_t> client_of(const Arguments& arguments) {
+  const Capture* client = arguments.find("--client");
+  if (client == nullptr) return 1U;
+  const std::uint32_t number = client_number(client->text);
+  if (number == 0) {
+    return fail(Errc::WrongUse, text("{}: clients are named c1, c2, ...", client->text));
+  }
+  return number;
+}
+
+// "127.0.0.1:2379", however this machine is called: "https://localhost:2379/", ":2379".
+std::string plain_address(std::string_view endpoint) {
+  constexpr std::array<std::string_view, 4> kThisMachine{"localhost", "[::1]", "0.0.0.0", ""};
+  endpoint = host_of(endpoint);
+  const std::size_t colon = endpoint.rfind(':');
+  if (colon == std::string_view::npos) return std::string(endpoint);
+  const bool is_here =
+      std::ranges::find(kThisMachine, endpoint.substr(0, colon)) != kThisMachine.end();
+  return (is_here ? "127.0.0.1" : std::string(endpoint.substr(0, colon))) +
+         std::string(endpoint.substr(colon));
+}
+
+// "n2" or its address; 0 = nobody's.
+std::uint32_t endpoint_number(const sim::World& world, std::string_view word) {
+  const std::string address = plain_address(word);
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (plain_address(server::client_url_of(no)) == address) return no;
+  }
+  return member_number(world, word);
+}
+
+tl::unexpected<Error> no_endpoint(const sim::World& world, std::string_view word) {
+  const std::string what = text("there is no member {}", word);
+  if (word.find(':') == std::string_view::npos) return fail(Errc::WrongUse, what);
+  std::vector<std::string> known;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    known.push_back(text("n{} is {}", no, plain_address(server::client_url_of(no))));
+  }
+  return fail(Errc::WrongUse, what + ": " + joined(known, ", "));
+}
+
+using Endpoints = std::vector<std::uint32_t>;
+
+// None: the client chooses.
+Result<Endpoints> endpoints_of(const Arguments& arguments, const sim::World& world) {
+  Endpoints out;
+  if (arguments.is_on("--cluster")) {
+    for (std::uint32_t no = 1; no <= world.member_count(); ++no) out.push_back(no);
+    return out;
+  }
+  const std::string via = arguments.text(arguments.has("--endpoints") ? "--endpoints" : "--via");
+  for (const std::string& word : comma_parts(via)) {
+    const std::uint32_t no = endpoint_number(world, word);
+    if (no == 0) return no_endpoint(world, word);
+    out.push_back(no);
+  }
+  return out;
+}
+
+// The number behind the stem, 0 = the name is none of this kind.
+std::size_t number_behind(std::string_view stem, std::string_view name) {
+  if (!name.starts_with(stem)) return 0;
+  const std::string_view digits = name.substr(stem.size());
+  return digits.starts_with('0') ? 0 : whole_number<std::size_t>(digits).value_or(0);
+}
+
+// The first of w1, w2, ... that no watch, poll or program has.
+std::string free_name(const sim::World& world, std::string_view stem) {
+  std::vector<bool> taken;
+  const auto take = [&](std::string_view name) {
+    const std::size_t number = number_behind(stem, name);
+    if (number == 0 || number > taken.size()) return;
+    taken[number - 1] = true;
+  };
+  for (const auto& [no, client] : world.clients()) {
+    taken.resize(taken.size() + client->watches().size() + client->polls().size() +
+                 client->programs().size());
+  }
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, watch] : client->watches()) take(watch.name);
+    for (const auto& [number, poll] : client->polls()) take(poll.name);
+    for (const auto& [number, program] : client->programs()) take(program.name);
+  }
+  const auto free = std::ranges::find(taken, false) - taken.begin();
+  return text("{}{}", stem, free + 1);
+}
+
+client::Login login_of(const Arguments& arguments) {
+  const std::string user = arguments.text("--user");
+  const std::size_t colon = user.find(':');
+  if (colon == std::string::npos) return {.name = user, .password = {}};
+  return {.name = user.substr(0, colon), .password = user.substr(colon + 1)};
+}
+
+// The one endpoint that is meant, or 0: the client chooses.
+std::uint32_t only(const Endpoints& endpoints) {
+  return endpoints.size() == 1 ? endpoints.front() : 0;
+}
+
+bool asks_for_leader(const rpc::Request& request) {
+  const auto* asked = get_if<rpc::MaintenanceRequest>(&request);
+  return asked != nullptr && holds_alternative<rpc::MoveLeaderRequest>(*asked);
+}
+
+// etcdctl asks every endpoint who leads, and then the leader alone.
+std::uint32_t leader_among(const sim::World& world, const Endpoints& endpoints) {
+  const std::uint32_t leader = leader_number(world);
+  const bool listed = std::ranges::find(endpoints, leader) != endpoints.end();
+  return endpoints.empty() || listed ? leader : endpoints.front();
+}
+
+struct Whom {
+  std::uint32_t client = 0;
+  Endpoints endpoints;
+};
+
+Result<Whom> whom_of(const Arguments& arguments, const sim::World& world) {
+  const auto client = client_of(arguments);
+  if (!client) return fail(client.error());
+  auto endpoints = endpoints_of(arguments, world);
+  if (!endpoints) return fail(endpoints.error());
+  return Whom{.client = *client, .endpoints = std::move(*endpoints)};
+}
+
+// -- What a row's function has begun lacks whom it asks, as whom, and its name. Whose it is, is returned.
+
+Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
+                               const sim::World& world) {
+  const auto whom = whom_of(typed.arguments, world);
+  if (!whom) return fail(whom.error());
+  const Endpoints& endpoints = whom->endpoints;
+  call.login = login_of(typed.arguments);
+  call.style = style_of(typed.arguments);
+  if (call.each) {
+    call.among = endpoints.empty() ? Endpoints{1} : endpoints;
+    return whom->client;
+  }
+  call.via = asks_for_leader(call.request) ? leader_among(world, endpoints) : only(endpoints);
+  if (endpoints.size() > 1) call.among = endpoints;
+  return whom->client;
+}
+
+// A watch, a poll or a program. For one without a name the first free of w1, w2, ... is chosen.
+template <class Named>
+  requires requires(Named& one) { one.name, one.via; }
+Result<std::uint32_t> complete(Named& one, PlainCommand& typed, const sim::World& world) {
+  const auto whom = whom_of(typed.arguments, world);
+  if (!whom) return fail(whom.error());
+  one.via = only(whom->endpoints);
+  if constexpr (requires { one.login; }) one.login = login_of(typed.arguments);
+  if constexpr (requires { one.style; }) one.style = style_of(typed.arguments);
+  const std::string_view command = typed.row->name;
+  const std::string_view stem = command == "watch"   ? "w"
+                                : command == "poll"  ? "p"
+                                : command == "lease" ? "keepalive"
+                                                     : command;
+  if (one.name.empty()) one.name = free_name(world, stem);
+  typed.arguments.set("--name", one.name);
+  return whom->client;
+}
+
+std::string last_watch(const sim::World& world) {
+  std::string out;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, watch] : client->watches()) {
+      const bool is_there = watch.state != client::Watch::State::Canceled;
+      if (is_there && !watch.name.empty()) out = watch.name;
+    }
+  }
+  return out;
+}
+
+// What is done to one of them by its name: by the client that has it.
+template <class OfNamed>
+Result<std::uint32_t> complete(OfNamed& one, PlainCommand& typed, const sim::World& world) {
+  if (one.name.empty()) one.name = last_watch(world);
+  if (one.name.empty()) return fail(Errc::WrongUse, "there is no watch");
+  typed.arguments.set("WATCH", one.name);
+  const std::uint32_t client = client_of_watch(world, one.name);
+  if (client == 0) return fail(Errc::WrongUse, text("there is no watch {}", one.name));
+  return client;
+}
+
+// The line without what belongs to the act and not to the question.
+std::string line_of(PlainCommand typed) {
+  typed.arguments.leave_out("--client");
+  typed.arguments.leave_out("--background");
+  return to_text(typed);
+}
+
+// None = it is no command of a client's.
+std::optional<client::ClientCommand> begun_by(const CommandBody& body) {
+  const auto* typed = get_if<PlainCommand>(&body);
+  if (typed == nullptr || typed->row->begin == nullptr) return std::nullopt;
+  auto command = typed->row->begin(typed->arguments);
+  return command ? std::optional(std::move(*command)) : std::nullopt;
+}
+
+Result<sim::Submit> completed(client::ClientCommand command, PlainCommand typed,
+                              const sim::World& world) {
+  return visit(
+      [&](auto& one) -> Result<sim::Submit> {
+        if constexpr (requires { one.line; }) {
+          const auto client = complete(one, typed, world);
+          if (!client) return fail(client.error());
+          one.line = line_of(std::move(typed));
+          return sim::Submit{.client = *client, .command = std::move(command)};
+        }
+        return fail(Errc::WrongUse, "programs from outside are typed by nobody");
+      },
+      command);
+}
+
+}  // namespace
+
+std::vector<std::string> comma_parts(std::string_view list) {
+  std::vector<std::string> out;
+  while (!list.empty()) {
+    out.emplace_back(list.substr(0, list.find(',')));
+    list.remove_prefix(std::min(out.back().size() + 1, list.size()));
+  }
+  return out;
+}
+
+client::PrintStyle style_of(const Arguments& arguments) {
+  client::PrintStyle out{.hex = arguments.is_on("--hex"),
+                         .value_only = arguments.is_on("--print-value-only")};
+  const std::string format = arguments.text("--write-out");
+  if (format == "json") out.write_out = client::WriteOut::Json;
+  if (format == "fields") out.write_out = client::WriteOut::Fields;
+  if (format == "table") out.write_out = client::WriteOut::Table;
+  return out;
+}
+
+bool is_submission(const CommandBody& body) {
+  return begun_by(body).has_value();
+}
+
+Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& world) {
+  auto command = begun_by(body);
+  if (!command) return fail(Errc::WrongUse, "no command of a client's");
+  return completed(std::move(*command), get<PlainCommand>(body), world);
+}
+
+Result<sim::Submit> parse_submission(std::string_view text_form, const sim::World& world) {
+  const std::size_t blank = text_form.find(' ');
+  const std::uint32_t client = client_number(text_form.substr(0, blank));
+  if (client == 0 || blank == std::string_view::npos) {
+    return fail(Errc::Syntax, text("cannot read the action {}: expected a client and its command, "
+                                   "e.g. c1 put hello world1",
+                                   excerpt(text_form)));
+  }
+  if (text_form.substr(blank + 1).starts_with("guest ")) {
+    auto guest = client::parse_guest(text_form.substr(blank + 1));
+    if (!guest) return fail(guest.error());
+    return sim::Submit{.client = client, .command = std::move(*guest)};
+  }
+  const auto command = parse_command_text("", text_form.substr(blank + 1));
+  if (!command) return fail(Errc::Syntax, command.error().detail);
+  auto begun = begun_by(command->body);
+  if (!begun) return fail(Errc::Syntax, text("{}: no command of a client's", excerpt(text_form)));
+  auto submit = completed(std::move(*begun), get<PlainCommand>(command->body), world);
+  if (submit) submit->client = client;
+  return submit;
+}
+
+Result<sim::Action> parse_any_action(std::string_view text_form, const sim::World& world) {
+  const std::size_t blank = text_form.find(' ');
+  if (client_number(text_form.substr(0, blank)) == 0) return sim::parse_action(text_form);
+  auto submit = parse_submission(text_form, world);
+  if (!submit) return fail(submit.error());
+  return sim::Action(std::move(*submit));
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,107 @@
+// Outcome: what a command gave: words for several kinds of reader, and what it wants of whoever gave it.
+//   used by: interpreter (makes it), lab, cli, gui (show it)    uses: command.h    in: interpreter.cc
+//   ideas:   Output is what golden tests compare and what a pipe gets; Error is what etcdctl writes beside it; Note is
+//            for people alone. Files and readers are outside: a command that needs them says so as a demand.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/blob.h"
+#include "base/containers/one_of.h"
+#include "base/result.h"
+#include "sim/client/print_style.h"
+#include "script/language/command.h"
+
+namespace orrery::lang {
+
+struct Piece {
+  enum class Kind : std::uint8_t { Output, Error, Note, Say };
+  Kind kind = Kind::Output;
+  std::string text;  // whole lines
+
+  friend bool operator==(const Piece&, const Piece&) = default;
+};
+
+// The run into a file, or out of one.
+struct Save {
+  std::string file;
+};
+
+struct Load {
+  std::string file;
+};
+
+// Members' data directories or a snapshot in place of the run, as one cluster; or whatever `load` takes.
+struct Open {
+  std::vector<std::string> paths;
+};
+
+// The lines of another script, as if they stood here.
+struct Include {
+  std::string file;
+};
+
+// Writes a member's disk as a data directory of the host's.
+struct Eject {
+  std::string member;
+  std::string folder;
+};
+
+// Gives a member the disk that a data directory of the host's holds, and starts it from there.
+struct LoadMember {
+  std::string member;
+  std::string folder;
+};
+
+// What `snapshot save` has fetched.
+struct WriteFile {
+  std::string file;
+  Blob bytes;
+};
+
+// Looks into such a file: no world is asked.
+struct InspectSnapshot {
+  std::string file;
+  client::PrintStyle style;
+};
+
+// Real clients, let in beside the commands: opens at the live line's endpoints, moves there, or closes.
+struct Door {
+  enum class Kind : std::uint8_t { Open, Here, Close };
+  Kind kind = Kind::Open;
+  std::uint16_t port = 0;  // of n1; the others' follow. 0 = ports that are free
+};
+
+// What the student of a lab's part wants: its first moment again, to see one way to do it, or the next part.
+enum class Guidance : std::uint8_t { Again, ShowMe, Continue };
+
+// Whoever reads the lines is to end.
+struct Quit {};
+
+using Demand = OneOf<std::monostate, Save, Load, Eject, LoadMember, Ask, Quit, WriteFile,
+                     InspectSnapshot, Door, Include, Guidance, Open>;
+
+struct Outcome {
+  std::vector<Piece> pieces;
+  Demand demand;
+  std::optional<Error> error;  // why the command stopped; the pieces before it stand
+  int exit_status = 0;         // of the last etcdctl that ended
+  bool quiet = false;          // only its errors are shown
+
+  void add(Piece::Kind kind, std::string lines) {
+    if (!lines.empty()) pieces.push_back({kind, std::move(lines)});
+  }
+
+  void hush() {
+    std::erase_if(pieces, [](const Piece& one) { return one.kind != Piece::Kind::Error; });
+  }
+};
+
+// What a pipe gets, and what golden tests compare: Output and Error, in order.
+std::string output_of(const Outcome& outcome);
+
+}  // namespace orrery::lang

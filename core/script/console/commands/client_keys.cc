@@ -1,0 +1,203 @@
+// What clients ask of keys: put, get, del, txn, compaction.
+// from: etcd clientv3/op.go (WithPrefix, WithFromKey, WithSort), etcdctl/ctlv3/command
+#include <array>
+#include <utility>
+
+#include "script/console/commands/client.h"
+#include "script/language/txn_text.h"
+
+namespace orrery::lang {
+
+namespace {
+
+Result<client::ClientCommand> begin_put(const Arguments& arguments) {
+  const bool keeps_value = arguments.is_on("--ignore-value");
+  if (!arguments.has("VALUE") && !keeps_value) {
+    return fail_at(arguments.place(),
+                   "expected put KEY VALUE, found no value (--ignore-value keeps "
+                   "the one it has)");
+  }
+  if (arguments.has("VALUE") && keeps_value) {
+    return fail_at(arguments.find("VALUE")->place, "expected no value beside --ignore-value");
+  }
+  return asks(rpc::PutRequest{.key = Blob(arguments.text("KEY")),
+                              .value = Blob(arguments.text("VALUE")),
+                              .lease = LeaseId(arguments.hexadecimal("--lease", 0)),
+                              .prev_kv = arguments.is_on("--prev-kv"),
+                              .ignore_value = keeps_value,
+                              .ignore_lease = arguments.is_on("--ignore-lease")});
+}
+
+rpc::SortTarget sort_target(const std::string& word) {
+  if (word == "CREATE") return rpc::SortTarget::Create;
+  if (word == "MODIFY") return rpc::SortTarget::Mod;
+  if (word == "VALUE") return rpc::SortTarget::Value;
+  if (word == "VERSION") return rpc::SortTarget::Version;
+  return rpc::SortTarget::Key;
+}
+
+// Upwards by key is not asked for: answers come so anyway.
+rpc::SortOrder sort_order(const std::string& word, rpc::SortTarget target) {
+  if (word == "DESCEND") return rpc::SortOrder::Descend;
+  const bool is_asked = word == "ASCEND" && target != rpc::SortTarget::Key;
+  return is_asked ? rpc::SortOrder::Ascend : rpc::SortOrder::None;
+}
+
+Result<void> check_get(const Arguments& arguments) {
+  const bool only_counts = arguments.is_on("--count-only");
+  const bool only_values = arguments.is_on("--print-value-only");
+  const bool is_simple = !arguments.has("--write-out") || arguments.text("--write-out") == "simple";
+  if (only_counts && is_simple) {
+    return fail_at(arguments.find("--count-only")->place,
+                   "expected -w fields or -w json beside --count-only");
+  }
+  if (only_values && !is_simple) {
+    return fail_at(arguments.find("--print-value-only")->place,
+                   "expected -w simple beside --print-value-only");
+  }
+  if (arguments.is_on("--keys-only") && only_counts) {
+    return fail_at(arguments.place(), "expected --keys-only or --count-only, found both");
+  }
+  return {};
+}
+
+Result<client::ClientCommand> begin_get(const Arguments& arguments) {
+  const auto keys = keys_of(arguments);
+  if (!keys) return fail(keys.error());
+  if (const auto checked = check_get(arguments); !checked) return fail(checked.error());
+  rpc::RangeRequest request;
+  request.key = keys->key;
+  request.range_end = keys->range_end;
+  request.limit = arguments.integer("--limit", 0);
+  request.revision = arguments.integer("--rev", 0);
+  request.sort_target = sort_target(arguments.text("--sort-by"));
+  request.sort_order = sort_order(arguments.text("--order"), request.sort_target);
+  request.serializable = arguments.text("--consistency") == "s";
+  request.keys_only = arguments.is_on("--keys-only");
+  request.count_only = arguments.is_on("--count-only");
+  return asks(std::move(request));
+}
+
+Result<client::ClientCommand> begin_del(const Arguments& arguments) {
+  const auto keys = keys_of(arguments);
+  if (!keys) return fail(keys.error());
+  return asks(rpc::DeleteRangeRequest{
+      .key = keys->key, .range_end = keys->range_end, .prev_kv = arguments.is_on("--prev-kv")});
+}
+
+Result<std::vector<rpc::RequestOp>> requests_of(const std::vector<PlainCommand>& commands) {
+  std::vector<rpc::RequestOp> out;
+  for (const PlainCommand& command : commands) {
+    const auto begun = command.row->begin(command.arguments);
+    if (!begun) return fail(begun.error());
+    visit(
+        Overloaded{[&](const rpc::PutRequest& one) { out.push_back(rpc::RequestOp{one}); },
+                   [&](const rpc::RangeRequest& one) { out.push_back(rpc::RequestOp{one}); },
+                   [&](const rpc::DeleteRangeRequest& one) { out.push_back(rpc::RequestOp{one}); },
+                   [](const auto& /*not in a transaction*/) {}},
+        get<client::BeginCall>(*begun).request);
+  }
+  return out;
+}
+
+Result<client::ClientCommand> begin_txn(const Arguments& arguments) {
+  const auto parts = parse_txn(arguments);
+  if (!parts) return fail(parts.error());
+  auto success = requests_of(parts->success);
+  auto failure = requests_of(parts->failure);
+  if (!success || !failure) return fail((success ? failure : success).error());
+  rpc::TxnRequest request;
+  request.compare = parts->compares;
+  request.success = std::move(*success);
+  request.failure = std::move(*failure);
+  return asks(std::move(request));
+}
+
+Result<client::ClientCommand> begin_compaction(const Arguments& arguments) {
+  return asks(rpc::CompactionRequest{.revision = arguments.integer("REVISION", 0),
+                                     .physical = arguments.is_on("--physical")});
+}
+
+constexpr std::array kPutFlags{
+    FlagRow{"lease", '\0', "LEASE", "", "attach the key to this lease", "0"},
+    FlagRow{"prev-kv", '\0', "", "", "answer the pair as it was before"},
+    FlagRow{"ignore-value", '\0', "", "", "keep the value, change the lease"},
+    FlagRow{"ignore-lease", '\0', "", "", "keep the lease, change the value"},
+};
+
+constexpr std::array kGetFlags{
+    FlagRow{"prefix", '\0', "", "", "every key that begins with KEY"},
+    FlagRow{"from-key", '\0', "", "", "every key at or after KEY"},
+    FlagRow{"rev", '\0', "REVISION", "", "as it was at this revision", "0"},
+    FlagRow{"limit", '\0', "LIMIT", "", "at most this many keys", "0"},
+    FlagRow{"sort-by", '\0', "", "CREATE KEY MODIFY VALUE VERSION", "what to sort by"},
+    FlagRow{"order", '\0', "", "ASCEND DESCEND", "which way to sort"},
+    FlagRow{"keys-only", '\0', "", "", "leave the values out", "", "", 1},
+    FlagRow{"count-only", '\0', "", "", "only the number of keys", "", "", 1},
+    FlagRow{"consistency", '\0', "", "l s", "l: through the quorum, s: as the member has it", "l"},
+    FlagRow{"print-value-only", '\0', "", "", "print values without their keys", "", "", 1},
+};
+
+constexpr std::array kDelFlags{
+    FlagRow{"prefix", '\0', "", "", "every key that begins with KEY"},
+    FlagRow{"from-key", '\0', "", "", "every key at or after KEY"},
+    FlagRow{"prev-kv", '\0', "", "", "answer the deleted pairs"},
+};
+
+constexpr std::array kTxnFlags{
+    FlagRow{"interactive", 'i', "", "", "the lines below it, as etcdctl asks for them"},
+};
+
+constexpr std::array kCompactFlags{
+    FlagRow{"physical", '\0', "", "", "answer only when the rows are gone"},
+};
+
+constexpr std::array kKeyCommands{
+    CommandRow{.name = "put",
+               .usage = "KEY [VALUE]",
+               .flags = kPutFlags,
+               .help = "sets a key",
+               .example = "put hello world1",
+               .begin = begin_put,
+               .is_call = true},
+    CommandRow{.name = "get",
+               .usage = "KEY [RANGE_END]",
+               .flags = kGetFlags,
+               .help = "reads a key or a range of keys",
+               .example = "get /task/ --prefix --rev=3 -w json",
+               .begin = begin_get,
+               .is_call = true},
+    CommandRow{.name = "del",
+               .usage = "KEY [RANGE_END]",
+               .flags = kDelFlags,
+               .help = "deletes a key or a range of keys",
+               .example = "del hello --prev-kv",
+               .begin = begin_del,
+               .is_call = true},
+    CommandRow{
+        .name = "txn",
+        .usage = "[if TXN]",
+        .flags = kTxnFlags,
+        .block = Block::Txn,
+        .help = "compares, then does one list of requests or the other",
+        .example =
+            R"(txn if mod("hello") > "0" then put hello again; get hello else put hello first)",
+        .begin = begin_txn,
+        .is_call = true},
+    CommandRow{.name = "compaction",
+               .alias = "compact",
+               .usage = "REVISION",
+               .flags = kCompactFlags,
+               .help = "forgets the history before a revision",
+               .example = "compact 5 --physical",
+               .begin = begin_compaction,
+               .is_call = true},
+};
+
+}  // namespace
+
+std::span<const CommandRow> key_commands() {
+  return kKeyCommands;
+}
+
+}  // namespace orrery::lang

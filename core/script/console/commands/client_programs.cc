@@ -1,0 +1,207 @@
+// The programs that clients run, which go on by themselves: lock, elect, agent, ...; and snapshot, which keeps a file.
+// from: etcd etcdctl/ctlv3/command (lock_command.go, elect_command.go, snapshot_command.go)
+#include <array>
+
+#include "script/console/commands/client.h"
+#include "script/console/interpreter.h"
+#include "script/console/client_submission.h"
+
+namespace orrery::lang {
+
+namespace {
+
+constexpr Nanos kMonkeyPause = millis(100);
+
+client::ClientCommand runs(const Arguments& arguments, client::Work work) {
+  return client::BeginProgram{
+      .line = {}, .via = 0, .name = arguments.text("--name"), .login = {}, .work = std::move(work)};
+}
+
+Result<client::ClientCommand> begin_snapshot(const Arguments& arguments) {
+  if (arguments.has("save")) return asks(rpc::MaintenanceRequest(rpc::SnapshotRequest{}));
+  return fail_at(arguments.place(), "no client is asked for what is in a file");
+}
+
+// What the answer holds goes into the file; whoever keeps files does that.
+Result<void> snapshot(Interpreter& on, const Arguments& arguments) {
+  const std::string file = arguments.text("FILE");
+  if (arguments.has("status")) {
+    on.demand(InspectSnapshot{.file = file, .style = style_of(arguments)});
+    return {};
+  }
+  const auto done = on.begin({.row = find_command("snapshot"), .arguments = arguments});
+  const client::Call* call = on.last_call();
+  if (!done || call == nullptr || !call->answer || call->answer->error) return done;
+  const auto& response = get<rpc::MaintenanceResponse>(call->answer->response);
+  on.demand(WriteFile{.file = file, .bytes = get<rpc::SnapshotResponse>(response).blob});
+  return {};
+}
+
+Result<client::ClientCommand> begin_lock(const Arguments& arguments) {
+  client::LockHold work;
+  work.name = Blob(arguments.text("KEY"));
+  work.command = arguments.text("TEXT");
+  work.ttl = arguments.integer("--ttl", 60);
+  return runs(arguments, work);
+}
+
+Result<client::ClientCommand> begin_elect(const Arguments& arguments) {
+  const Blob key(arguments.text("KEY"));
+  if (arguments.is_on("--listen")) {
+    client::Observe work;
+    work.name = key;
+    return runs(arguments, work);
+  }
+  if (!arguments.has("VALUE")) {
+    return fail_at(arguments.place(), "expected a proposal, or --listen");
+  }
+  client::LockHold work;
+  work.kind = client::LockHold::Kind::Election;
+  work.name = key;
+  work.value = Blob(arguments.text("VALUE"));
+  return runs(arguments, work);
+}
+
+Result<client::ClientCommand> begin_agent(const Arguments& arguments) {
+  const bool is_faulty = arguments.is_on("--faulty");
+  client::ListWatch work;
+  work.prefix = Blob(arguments.text("KEY"));
+  work.faults = {.no_revision = is_faulty || arguments.is_on("--no-revision"),
+                 .no_resume = arguments.is_on("--no-resume"),
+                 .no_relist = arguments.is_on("--no-relist"),
+                 .no_retry = is_faulty || arguments.is_on("--no-retry"),
+                 .no_deadline = arguments.is_on("--no-deadline")};
+  return runs(arguments, work);
+}
+
+Result<client::ClientCommand> begin_informer(const Arguments& arguments) {
+  client::ListWatch work;
+  work.kind = client::ListWatch::Kind::Informer;
+  work.prefix = Blob(arguments.text("KEY"));
+  return runs(arguments, work);
+}
+
+client::Transfer::Isolation isolation_of(const std::string& word) {
+  using Isolation = client::Transfer::Isolation;
+  if (word == "serializable") return Isolation::Serializable;
+  if (word == "repeatable-reads") return Isolation::RepeatableReads;
+  if (word == "read-committed") return Isolation::ReadCommitted;
+  return Isolation::SerializableSnapshot;
+}
+
+Result<client::ClientCommand> begin_transfer(const Arguments& arguments) {
+  const std::vector<std::string> keys = arguments.texts("KEY");
+  client::Transfer work;
+  work.from = Blob(keys.at(0));
+  work.to = Blob(keys.at(1));
+  work.amount = arguments.integer("AMOUNT", 0);
+  work.isolation = isolation_of(arguments.text("--isolation"));
+  return runs(arguments, work);
+}
+
+Result<client::ClientCommand> begin_monkey(const Arguments& arguments) {
+  client::Monkey work;
+  work.deeds = arguments.count("--deeds", 0);
+  work.every = arguments.duration("--every").value_or(kMonkeyPause);
+  work.restarts = arguments.is_on("--restarts");
+  return runs(arguments, work);
+}
+
+constexpr std::array kLockFlags{
+    FlagRow{"ttl", '\0', "TTL", "", "seconds until the lock of a client that is gone is free",
+            "60"},
+    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise lock1, lock2, ..."},
+};
+
+constexpr std::array kElectFlags{
+    FlagRow{"listen", 'l', "", "", "follow who leads instead of running", "", "", -1},
+    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise elect1, elect2, ..."},
+};
+
+constexpr std::array kAgentFlags{
+    FlagRow{"faulty", '\0', "", "", "as the lecture has it: --no-revision --no-retry"},
+    FlagRow{"no-revision", '\0', "", "", "its watch begins with now: what comes before is lost"},
+    FlagRow{"no-resume", '\0', "", "", "after a broken connection its watch begins with now"},
+    FlagRow{"no-relist", '\0', "", "", "after a compaction its watch begins with now"},
+    FlagRow{"no-retry", '\0', "", "", "it ends at the first error"},
+    FlagRow{"no-deadline", '\0', "", "", "its calls wait for ever"},
+    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise agent1, agent2, ..."},
+};
+
+constexpr std::array kInformerFlags{
+    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise informer1, ..."},
+};
+
+constexpr std::array kTransferFlags{
+    FlagRow{"isolation", '\0', "",
+            "serializable-snapshot serializable repeatable-reads read-committed",
+            "what must not have changed meanwhile"},
+    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise transfer1, ..."},
+};
+
+constexpr std::array kMonkeyFlags{
+    FlagRow{"deeds", '\0', "COUNT", "", "so many, otherwise until canceled", "0"},
+    FlagRow{"every", '\0', "DURATION", "", "the pause between two, otherwise 100ms"},
+    FlagRow{"restarts", '\0', "", "", "restarts members too"},
+    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise monkey1, ..."},
+};
+
+constexpr std::array kProgramCommands{
+    CommandRow{.name = "snapshot",
+               .usage = "(save FILE | status FILE)",
+               .help = "fetches a member's whole store into a file, or tells what is in one",
+               .example = "snapshot save backup.db",
+               .act = snapshot,
+               .begin = begin_snapshot,
+               .is_call = true},
+    CommandRow{.name = "lock",
+               .usage = "KEY [TEXT]",
+               .flags = kLockFlags,
+               .help = "holds a lock until canceled, or while a command (echo ...) runs",
+               .example = "lock mutex --name a",
+               .begin = begin_lock,
+               .is_call = true},
+    CommandRow{.name = "elect",
+               .usage = "KEY [VALUE]",
+               .flags = kElectFlags,
+               .help = "runs for a leadership and holds it until canceled",
+               .example = "elect boss alice",
+               .begin = begin_elect,
+               .is_call = true},
+    CommandRow{.name = "agent",
+               .usage = "KEY",
+               .flags = kAgentFlags,
+               .help = "takes the tasks below a prefix: lists them, then watches",
+               .example = "agent /task/10.0.0.1/",
+               .begin = begin_agent,
+               .is_call = true},
+    CommandRow{
+        .name = "informer",
+        .usage = "KEY",
+        .flags = kInformerFlags,
+        .help = "keeps a copy of the keys below a prefix: lists, watches, lists anew when it must",
+        .example = "informer /pods/",
+        .begin = begin_informer,
+        .is_call = true},
+    CommandRow{.name = "transfer",
+               .usage = "KEY KEY AMOUNT",
+               .flags = kTransferFlags,
+               .help = "moves an amount from one number to another in a software transaction",
+               .example = "transfer alice bob 10",
+               .begin = begin_transfer,
+               .is_call = true},
+    CommandRow{.name = "monkey",
+               .flags = kMonkeyFlags,
+               .help = "does random things: users, roles, grants, puts, restarts; each in its log",
+               .example = "monkey --deeds=20",
+               .begin = begin_monkey,
+               .is_call = true},
+};
+
+}  // namespace
+
+std::span<const CommandRow> program_commands() {
+  return kProgramCommands;
+}
+
+}  // namespace orrery::lang

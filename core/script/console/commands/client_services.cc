@@ -1,0 +1,263 @@
+// What clients ask of the services beside KV: leases, users, roles, members, endpoints.
+// from: etcd etcdctl/ctlv3/command (lease_command.go, user_command.go, role_command.go, member_command.go, ...)
+#include <array>
+
+#include "auth/bcrypt.h"
+#include "base/strings/split.h"
+#include "script/console/commands/client.h"
+#include "script/console/client_submission.h"
+
+namespace orrery::lang {
+
+namespace {
+
+using rpc::AuthRequest;
+using rpc::ClusterRequest;
+using rpc::LeaseRequest;
+using rpc::MaintenanceRequest;
+
+Result<client::ClientCommand> begin_lease(const Arguments& arguments) {
+  if (arguments.has("list")) return asks(LeaseRequest(rpc::LeaseLeasesRequest{}));
+  if (arguments.has("grant")) {
+    return asks(LeaseRequest(rpc::LeaseGrantRequest{.ttl = arguments.integer("TTL", 0), .id = {}}));
+  }
+  const LeaseId id(arguments.hexadecimal("LEASE", 0));
+  if (arguments.has("revoke")) return asks(LeaseRequest(rpc::LeaseRevokeRequest{.id = id}));
+  if (arguments.has("timetolive")) {
+    return asks(
+        LeaseRequest(rpc::LeaseTimeToLiveRequest{.id = id, .keys = arguments.is_on("--keys")}));
+  }
+  if (arguments.is_on("--once")) return asks(LeaseRequest(rpc::LeaseKeepAliveRequest{.id = id}));
+  return client::BeginProgram{.line = {},
+                              .via = 0,
+                              .name = arguments.text("--name"),
+                              .login = {},
+                              .work = client::KeepAlive{.lease = id}};
+}
+
+// A hash in a password's place (script/console/password_hashing.h) is what the request carries.
+template <class Request>
+client::ClientCommand with_password(Request request, const std::string& password) {
+  if (auth::is_hash(password)) {
+    request.hashed_password = base64(password);
+  } else {
+    request.password = password;
+  }
+  return asks(AuthRequest(std::move(request)));
+}
+
+Result<client::ClientCommand> add_user(const Arguments& arguments) {
+  rpc::AuthUserAddRequest request;
+  request.name = arguments.text("USER");
+  request.options = rpc::UserAddOptions{.no_password = arguments.is_on("--no-password")};
+  if (request.options->no_password) return asks(AuthRequest(std::move(request)));
+  if (arguments.has("--new-user-password")) {
+    return with_password(std::move(request), arguments.text("--new-user-password"));
+  }
+  const std::size_t colon = request.name.find(':');
+  if (colon == std::string::npos) {
+    return fail_at(arguments.place(),
+                   "expected NAME:PASSWORD, --new-user-password or --no-password");
+  }
+  const std::string password = request.name.substr(colon + 1);
+  request.name.resize(colon);
+  return with_password(std::move(request), password);
+}
+
+Result<client::ClientCommand> begin_user(const Arguments& arguments) {
+  if (arguments.has("add")) return add_user(arguments);
+  if (arguments.has("list")) return asks(AuthRequest(rpc::AuthUserListRequest{}));
+  const std::string user = arguments.text("USER");
+  const std::string role = arguments.text("ROLE");
+  if (arguments.has("delete")) return asks(AuthRequest(rpc::AuthUserDeleteRequest{user}));
+  if (arguments.has("get")) return asks(AuthRequest(rpc::AuthUserGetRequest{user}));
+  if (arguments.has("passwd")) {
+    return with_password(rpc::AuthUserChangePasswordRequest{user, {}, {}}, arguments.text("VALUE"));
+  }
+  if (arguments.has("grant-role")) {
+    return asks(AuthRequest(rpc::AuthUserGrantRoleRequest{user, role}));
+  }
+  return asks(AuthRequest(rpc::AuthUserRevokeRoleRequest{user, role}));
+}
+
+rpc::PermissionType permission_of(const Arguments& arguments) {
+  if (arguments.has("write")) return rpc::PermissionType::Write;
+  return arguments.has("readwrite") ? rpc::PermissionType::ReadWrite : rpc::PermissionType::Read;
+}
+
+Result<client::ClientCommand> begin_role(const Arguments& arguments) {
+  if (arguments.has("list")) return asks(AuthRequest(rpc::AuthRoleListRequest{}));
+  const std::string role = arguments.text("ROLE");
+  if (arguments.has("add")) return asks(AuthRequest(rpc::AuthRoleAddRequest{role}));
+  if (arguments.has("delete")) return asks(AuthRequest(rpc::AuthRoleDeleteRequest{role}));
+  if (arguments.has("get")) return asks(AuthRequest(rpc::AuthRoleGetRequest{role}));
+  KeyRange keys = range_of(arguments);
+  if (keys.key.empty() && !keys.range_end.empty()) keys.key = Blob(std::string(1, '\0'));
+  if (arguments.has("revoke-permission")) {
+    return asks(AuthRequest(rpc::AuthRoleRevokePermissionRequest{role, keys.key, keys.range_end}));
+  }
+  return asks(AuthRequest(rpc::AuthRoleGrantPermissionRequest{
+      role, rpc::Permission{permission_of(arguments), keys.key, keys.range_end}}));
+}
+
+Result<client::ClientCommand> begin_auth(const Arguments& arguments) {
+  if (arguments.has("enable")) return asks(AuthRequest(rpc::AuthEnableRequest{}));
+  if (arguments.has("disable")) return asks(AuthRequest(rpc::AuthDisableRequest{}));
+  return asks(AuthRequest(rpc::AuthStatusRequest{}));
+}
+
+NodeId id_in(const Arguments& arguments) {
+  return NodeId(whole_number(arguments.text("ID"), 16).value_or(0));
+}
+
+Result<client::ClientCommand> begin_member(const Arguments& arguments) {
+  if (arguments.has("list")) return asks(ClusterRequest(rpc::MemberListRequest{}));
+  const NodeId id = id_in(arguments);
+  if (arguments.has("remove")) return asks(ClusterRequest(rpc::MemberRemoveRequest{id}));
+  if (arguments.has("promote")) return asks(ClusterRequest(rpc::MemberPromoteRequest{id}));
+  const std::vector<std::string> urls = comma_parts(arguments.text("--peer-urls"));
+  if (urls.empty()) return fail_at(arguments.place(), "expected --peer-urls");
+  if (arguments.has("update")) return asks(ClusterRequest(rpc::MemberUpdateRequest{id, urls}));
+  return asks(ClusterRequest(rpc::MemberAddRequest{urls, arguments.is_on("--learner")}));
+}
+
+Result<client::ClientCommand> begin_alarm(const Arguments& arguments) {
+  rpc::AlarmRequest request;
+  if (arguments.has("disarm")) request.action = rpc::AlarmAction::Deactivate;
+  return asks(MaintenanceRequest(request));
+}
+
+// Every endpoint is asked for itself.
+client::ClientCommand asks_each(rpc::Request request) {
+  return client::BeginCall{
+      .line = {}, .via = 0, .request = std::move(request), .login = {}, .among = {}, .each = true};
+}
+
+Result<client::ClientCommand> begin_endpoint(const Arguments& arguments) {
+  if (arguments.has("status")) return asks_each(MaintenanceRequest(rpc::StatusRequest{}));
+  if (arguments.has("health")) {
+    rpc::RangeRequest request;
+    request.key = Blob("health");
+    return asks_each(request);
+  }
+  return asks_each(
+      MaintenanceRequest(rpc::HashKVRequest{.revision = arguments.integer("--rev", 0)}));
+}
+
+Result<client::ClientCommand> begin_defrag(const Arguments& /*arguments*/) {
+  return asks_each(MaintenanceRequest(rpc::DefragmentRequest{}));
+}
+
+Result<client::ClientCommand> begin_move_leader(const Arguments& arguments) {
+  return asks(MaintenanceRequest(rpc::MoveLeaderRequest{id_in(arguments)}));
+}
+
+constexpr std::array kLeaseFlags{
+    FlagRow{"keys", '\0', "", "", "timetolive: list the attached keys", "", "timetolive"},
+    FlagRow{"once", '\0', "", "", "keep-alive: an expired lease is an error", "", "keep-alive"},
+    FlagRow{"name", '\0', "NAME", "", "keep-alive: the name of the program", "", "keep-alive"},
+};
+
+constexpr std::array kUserFlags{
+    FlagRow{"no-password", '\0', "", "", "add: a user who cannot log in by password", "", "add"},
+    FlagRow{"new-user-password", '\0', "TEXT", "", "add: the password, instead of NAME:PASSWORD",
+            "", "!--no-password add"},
+};
+
+constexpr std::array kRoleFlags{
+    FlagRow{"prefix", '\0', "", "", "every key that begins with KEY", "",
+            "grant-permission revoke-permission"},
+    FlagRow{"from-key", '\0', "", "", "every key at or after KEY", "",
+            "grant-permission revoke-permission"},
+};
+
+constexpr std::array kMemberFlags{
+    FlagRow{"peer-urls", '\0', "URLS", "", "add, update: where the others reach it", "",
+            "add update"},
+    FlagRow{"learner", '\0', "", "", "add: without a vote", "", "add"},
+};
+
+constexpr std::array kEndpointFlags{
+    FlagRow{"cluster", '\0', "", "", "every member there is"},
+    FlagRow{"rev", '\0', "REVISION", "", "hashkv: the hash of the store at this revision", "0",
+            "hashkv"},
+};
+
+constexpr std::array kDefragFlags{
+    FlagRow{"cluster", '\0', "", "", "every member there is"},
+};
+
+constexpr std::array kServiceCommands{
+    CommandRow{.name = "lease",
+               .usage = "(grant TTL | revoke LEASE | timetolive LEASE | keep-alive LEASE | list)",
+               .flags = kLeaseFlags,
+               .help = "grants, ends, looks at, renews or lists leases",
+               .example = "lease grant 600",
+               .begin = begin_lease,
+               .is_call = true},
+    CommandRow{
+        .name = "user",
+        .usage = "(add USER | delete USER | get USER | list | passwd USER VALUE | grant-role USER "
+                 "ROLE | revoke-role USER ROLE)",
+        .flags = kUserFlags,
+        .help = "manages users",
+        .example = "user grant-role alice reader",
+        .begin = begin_user,
+        .is_call = true},
+    CommandRow{
+        .name = "role",
+        .usage =
+            "(add ROLE | delete ROLE | get ROLE | list | grant-permission ROLE (read | write | "
+            "readwrite) KEY [RANGE_END] | revoke-permission ROLE KEY [RANGE_END])",
+        .flags = kRoleFlags,
+        .help = "manages roles and what they permit",
+        .example = "role grant-permission reader read /task/ --prefix",
+        .begin = begin_role,
+        .is_call = true},
+    CommandRow{.name = "auth",
+               .usage = "(enable | disable | status)",
+               .help = "switches authentication on or off, or tells which",
+               .example = "auth enable",
+               .begin = begin_auth,
+               .is_call = true},
+    CommandRow{.name = "member",
+               .usage = "(list | add NAME | remove ID | update ID | promote ID)",
+               .flags = kMemberFlags,
+               .help = "lists or changes the members of the cluster",
+               .example = "member add n4 --learner --peer-urls=http://127.0.0.1:42380",
+               .begin = begin_member,
+               .is_call = true},
+    CommandRow{.name = "alarm",
+               .usage = "(list | disarm)",
+               .help = "lists the alarms, or takes them all back",
+               .example = "alarm list",
+               .begin = begin_alarm,
+               .is_call = true},
+    CommandRow{.name = "endpoint",
+               .usage = "(status | health | hashkv)",
+               .flags = kEndpointFlags,
+               .help = "tells how a member is",
+               .example = "endpoint status -w json",
+               .begin = begin_endpoint,
+               .is_call = true},
+    CommandRow{.name = "defrag",
+               .flags = kDefragFlags,
+               .help = "copies a member's file without its free pages",
+               .example = "defrag --endpoints=n2",
+               .begin = begin_defrag,
+               .is_call = true},
+    CommandRow{.name = "move-leader",
+               .usage = "ID",
+               .help = "hands the leadership to another member",
+               .example = "move-leader 9e737febb6b99eee",
+               .begin = begin_move_leader,
+               .is_call = true},
+};
+
+}  // namespace
+
+std::span<const CommandRow> service_commands() {
+  return kServiceCommands;
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,116 @@
+// What clients do with watches, and with polls, which etcd v2 had in their place.
+#include <array>
+
+#include "script/console/commands/client.h"
+
+namespace orrery::lang {
+
+namespace {
+
+Result<client::ClientCommand> begin_watch(const Arguments& arguments) {
+  const auto keys = keys_of(arguments);
+  if (!keys) return fail(keys.error());
+  client::BeginWatch out;
+  out.name = arguments.text("--name");
+  out.request.key = keys->key;
+  out.request.range_end = keys->range_end;
+  out.request.start_revision = arguments.integer("--rev", 0);
+  out.request.progress_notify = arguments.is_on("--progress-notify");
+  out.request.prev_kv = arguments.is_on("--prev-kv");
+  out.window = static_cast<std::uint32_t>(arguments.integer("--window", 0));
+  out.frame = static_cast<std::uint32_t>(arguments.integer("--frame", 0));
+  out.shares = arguments.text("--with");
+  return out;
+}
+
+Result<client::ClientCommand> begin_cancel(const Arguments& arguments) {
+  return client::CancelWatch{.line = {}, .name = arguments.text("WATCH")};
+}
+
+Result<client::ClientCommand> begin_progress(const Arguments& arguments) {
+  return client::AskProgress{.line = {}, .name = arguments.text("WATCH")};
+}
+
+Result<client::ClientCommand> begin_pause(const Arguments& arguments) {
+  return client::PauseWatch{.line = {}, .name = arguments.text("WATCH"), .paused = true};
+}
+
+Result<client::ClientCommand> begin_resume(const Arguments& arguments) {
+  return client::PauseWatch{.line = {}, .name = arguments.text("WATCH"), .paused = false};
+}
+
+Result<client::ClientCommand> begin_poll(const Arguments& arguments) {
+  return client::BeginPoll{.line = {},
+                           .via = 0,
+                           .name = arguments.text("--name"),
+                           .key = Blob(arguments.text("KEY")),
+                           .recursive = arguments.is_on("--recursive"),
+                           .after = arguments.integer("--after", 0)};
+}
+
+constexpr std::array kWatchFlags{
+    FlagRow{"prefix", '\0', "", "", "every key that begins with KEY"},
+    FlagRow{"from-key", '\0', "", "", "every key at or after KEY"},
+    FlagRow{"rev", '\0', "REVISION", "", "from this revision on, history first", "0"},
+    FlagRow{"prev-kv", '\0', "", "", "with each event the pair as it was before"},
+    FlagRow{"progress-notify", '\0', "", "", "let the server report progress when idle"},
+    FlagRow{"name", '\0', "NAME", "", "the name of the watch, otherwise w1, w2, ...", "", "", 1},
+    FlagRow{"window", '\0', "COUNT", "", "bytes the connection it opens takes unasked on a stream",
+            "0"},
+    FlagRow{"frame", '\0', "COUNT", "", "bytes of the largest frame that connection takes", "0"},
+    FlagRow{"with", '\0', "WATCH", "", "use the stream of this watch too", "", "", 1},
+};
+
+constexpr std::array kPollFlags{
+    FlagRow{"recursive", '\0', "", "", "KEY and what lies below it"},
+    FlagRow{"after", '\0', "COUNT", "",
+            "from the index behind this one on, otherwise what comes next", "0"},
+    FlagRow{"name", '\0', "NAME", "", "the name of the poll, otherwise p1, p2, ..."},
+};
+
+constexpr std::array kWatchCommands{
+    CommandRow{.name = "watch",
+               .usage = "KEY [RANGE_END]",
+               .flags = kWatchFlags,
+               .help = "follows the changes of a key or a range of keys",
+               .example = "watch hello --rev=1 -w json --name w1",
+               .begin = begin_watch,
+               .is_call = true},
+    CommandRow{.name = "cancel",
+               .usage = "WATCH",
+               .help = "ends a watch, a poll or a program",
+               .example = "cancel w1",
+               .begin = begin_cancel},
+    CommandRow{.name = "progress",
+               .usage = "[WATCH]",
+               .help = "asks the server how far a watch has come, otherwise the last one",
+               .example = "progress w1",
+               .begin = begin_progress},
+    CommandRow{
+        .name = "pause",
+        .usage = "WATCH",
+        .help =
+            "the program behind a watch stops reading: its window closes; any program stands still",
+        .example = "pause w1",
+        .begin = begin_pause},
+    CommandRow{.name = "resume",
+               .usage = "WATCH",
+               .help = "the program behind a watch reads again; any program goes on",
+               .example = "resume w1",
+               .begin = begin_resume},
+    CommandRow{.name = "poll",
+               .usage = "KEY",
+               .flags = kPollFlags,
+               .help = "follows a key as with etcd v2: long polls on a connection of its own",
+               .example = "poll hello --after=2 --name p1",
+               .begin = begin_poll,
+               .is_call = true},
+};
+
+}  // namespace
+
+std::span<const CommandRow> watch_commands() {
+  return kWatchCommands;
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,36 @@
+// Rows: the commands of each file of this folder.
+//   used by: table.cc (puts them together, in their groups)    uses: script/language/command_table.h    in: the file of each group
+//   to add a command: a function and a row in the file that has its group.
+#pragma once
+
+#include <array>
+#include <span>
+
+#include "script/language/command_table.h"
+
+namespace orrery::lang {
+
+std::span<const CommandRow> key_commands();
+std::span<const CommandRow> watch_commands();
+std::span<const CommandRow> service_commands();
+std::span<const CommandRow> program_commands();
+std::span<const CommandRow> crank_commands();
+std::span<const CommandRow> message_commands();
+std::span<const CommandRow> fault_commands();
+std::span<const CommandRow> moment_commands();
+std::span<const CommandRow> time_commands();
+std::span<const CommandRow> search_commands();
+std::span<const CommandRow> look_commands();
+std::span<const CommandRow> claim_commands();
+std::span<const CommandRow> session_commands();
+std::span<const CommandRow> lab_commands();
+
+// Of what kind a member's binary is: flags of cluster and of restart.
+inline constexpr std::array kBinaryFlags{
+    FlagRow{"as", '\0', "VERSION", "", "etcd's release to behave as, without its defects"},
+    FlagRow{"preset", '\0', "PRESET", "", "a release with the defects it had"},
+    FlagRow{"quirk", '\0', "QUIRKS", "", "these defects of etcd's, or none"},
+    FlagRow{"exact", '\0', "", "", "that very patch release, with its number and rules"},
+};
+
+}  // namespace orrery::lang

@@ -1,0 +1,42 @@
+// The command for faults that wait for their moment.
+#include <array>
+#include <utility>
+
+#include "script/console/commands/command_groups.h"
+#include "script/console/conditional_faults.h"
+#include "script/console/interpreter.h"
+
+namespace orrery::lang {
+
+namespace {
+
+Result<void> await(Interpreter& on, const Arguments& arguments) {
+  auto condition = condition_of(arguments);
+  if (!condition) return fail(condition.error());
+  on.await(std::move(*condition));
+  return {};
+}
+
+Result<void> check_condition(const Arguments& arguments) {
+  const auto condition = condition_of(arguments);
+  return condition ? Result<void>() : fail(condition.error());
+}
+
+constexpr std::array kMomentCommands{
+    CommandRow{.name = "when",
+               .usage = "EXPR TEXT",
+               .help =
+                   "waits for a moment, and then does a fault once; with `for 3s` behind it the "
+                   "fault ends by itself",
+               .example = "when value(\"/lock\") == \"A\" hold n1->n3 for 3s",
+               .act = await,
+               .check = check_condition},
+};
+
+}  // namespace
+
+std::span<const CommandRow> moment_commands() {
+  return kMomentCommands;
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,385 @@
+// Commands about members and the network: crashes, restarts, clocks, cuts.
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "script/console/fault_actions.h"
+#include "script/console/release_options.h"
+#include "script/console/commands/name_lookup.h"
+#include "script/console/commands/command_groups.h"
+#include "script/console/interpreter.h"
+
+namespace orrery::lang {
+namespace {
+
+using server::Address;
+
+template <class Action>
+Result<Actions> one_action(Action action) {
+  return Actions{{sim::Action(std::move(action))}};
+}
+
+struct Timer {
+  std::string_view name;
+  server::LaneKind lane;
+};
+
+constexpr std::array kTimers{
+    Timer{"tick", server::LaneKind::Node},
+    Timer{"commit", server::LaneKind::Commit},
+    Timer{"sync-watchers", server::LaneKind::SyncWatchers},
+    Timer{"sync-victims", server::LaneKind::SyncVictims},
+    Timer{"compact", server::LaneKind::Compact},
+};
+
+Result<Actions> fire(const sim::World& world, const Arguments& arguments) {
+  const auto member = member_of(world, arguments.text("MEMBER"));
+  if (!member) return fail(member.error());
+  const std::string name = arguments.text("TIMER");
+  const auto timer = std::ranges::find(kTimers, name, &Timer::name);
+  if (timer == kTimers.end()) {
+    std::string known;
+    for (const Timer& each : kTimers) known += (known.empty() ? "" : ", ") + std::string(each.name);
+    return fail(Errc::WrongUse, text("there is no timer {}; there are {}", name, known));
+  }
+  return one_action(sim::RunLane{*member, server::LaneId{.kind = timer->lane}});
+}
+
+Result<Actions> crash_now(const sim::World& world, const Arguments& arguments) {
+  const auto member = member_of(world, arguments.text("MEMBER"));
+  if (!member) return fail(member.error());
+  disk::Survivors survivors;
+  if (arguments.has("all")) survivors.writes = disk::KeepAll{};
+  if (arguments.has("torn")) {
+    survivors.writes = disk::KeepTorn{static_cast<std::uint32_t>(arguments.count("N", 0))};
+  }
+  return one_action(sim::Crash{.member = *member, .survivors = survivors});
+}
+
+Result<Actions> crash(const sim::World& world, const Arguments& arguments) {
+  auto now = crash_now(world, arguments);
+  if (!now || !arguments.has("POINT")) return now;
+  return fail(Errc::WrongUse, text("at {}: whoever does not turn the crank cannot wait for that",
+                                   arguments.text("POINT")));
+}
+
+Result<void> crash_at(Interpreter& on, const Arguments& arguments) {
+  if (!arguments.has("POINT")) return on.perform_aloud(crash_now(on.world(), arguments));
+  const std::string name = arguments.text("MEMBER");
+  const auto member = member_of(on.world(), name);
+  if (!member) return fail(member.error());
+  const std::string wanted = arguments.text("POINT");
+  const auto point = server::find_crash_point(wanted);
+  if (!point) return fail(point.error());
+  const auto stop =
+      on.advance(Interpreter::AtPoint{*member, *point}, on.world().now() + seconds(30).value());
+  if (!stop) return fail(stop.error());
+  if (*stop == Interpreter::Stop::Break) return {};
+  if (*stop == Interpreter::Stop::Reached) {
+    return on.perform_aloud(crash_now(on.world(), arguments));
+  }
+  return fail(Errc::Budget, text("{} did not come to {} within 30s", name, wanted));
+}
+
+// What the flags say of the member's binary; what they leave out stays.
+Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
+  const auto no = member_of(world, arguments.text("MEMBER"));
+  if (!no) return fail(no.error());
+  const std::string version = arguments.text("--as");
+  const std::string preset = arguments.text("--preset");
+  const std::string quirks = arguments.text("--quirk");
+  const bool exact = arguments.is_on("--exact");
+  sim::Restart out{.member = *no};
+  std::string told;
+  if (!version.empty()) {
+    const auto found = server::find_release(version);
+    if (!found) return fail(found.error());
+    out.as = found->release.line;
+    if (exact) out.patch = found->release.patch;
+    told = found->told;
+  }
+  if (preset.empty() && quirks.empty()) return Actions{.all = {out}, .told = told, .already = {}};
+  std::string release = version;
+  if (preset.empty() && version.empty()) release = word_of(world.member(*no).plan().release());
+  const auto binaries = binaries_of(release, preset, quirks, *no, exact);
+  if (!binaries) return fail(binaries.error());
+  if (!preset.empty()) {
+    out.as = binaries->release.line;
+    out.patch = binaries->release.patch;
+  }
+  out.quirks = binaries->quirks.empty() ? server::QuirkSet{} : binaries->quirks[*no - 1];
+  return Actions{.all = {out}, .told = told, .already = {}};
+}
+
+Result<Actions> join(const sim::World& /*world*/, const Arguments& arguments) {
+  const std::string name = arguments.text("MEMBER");
+  return one_action(sim::Join{static_cast<std::uint32_t>(std::stoul(name.substr(1)))});
+}
+
+// "150", "150%"; what no clock can do is the world's to refuse.
+std::uint32_t percent_of(std::string_view word) {
+  return whole_number<std::uint32_t>(word.substr(0, word.find('%'))).value_or(UINT32_MAX);
+}
+
+Result<Actions> clock(const sim::World& world, const Arguments& arguments) {
+  const std::string name = arguments.text("MEMBER");
+  const auto member = member_of(world, name);
+  if (!member) return fail(member.error());
+  const std::uint32_t pace = percent_of(arguments.text("PERCENT"));
+  const sim::Clock* known = world.clocks().find(*member);
+  if ((known == nullptr ? sim::kRightPace : known->pace()) == pace) {
+    return Actions{.all = {}, .already = text("{}'s clock goes at {} percent already", name, pace)};
+  }
+  return one_action(sim::SetClock{.member = *member, .pace = pace});
+}
+
+// Votes are asked for, or were won at once.
+bool campaigns(const server::Member& member) {
+  return member.up() && member.running().raft.role() != raft::RoleName::Follower;
+}
+
+// Its ticks, fired until its election timeout has run out. False = it doesn't ask for votes, however long it waits.
+Result<bool> time_out(sim::World& attempt, std::uint32_t no, std::vector<sim::Action>& done) {
+  const int most = 3 * attempt.config().settings.raft.election_ticks;
+  for (int ticks = 0; ticks < most && !campaigns(attempt.member(no)); ++ticks) {
+    done.emplace_back(sim::RunLane{no, server::LaneId{.kind = server::LaneKind::Node}});
+    const auto performed = attempt.perform(done.back());
+    if (!performed) return fail(performed.error());
+  }
+  return campaigns(attempt.member(no));
+}
+
+// Its own work, until it has applied what it knows to be committed; the others stand still meanwhile.
+Result<void> apply_committed(sim::World& attempt, std::uint32_t no,
+                             std::vector<sim::Action>& done) {
+  constexpr std::size_t kMost = 200;  // steps
+  const auto is_behind = [&] {
+    const server::Member& member = attempt.member(no);
+    return member.up() &&
+           member.running().raft.log().applied() < member.running().raft.log().committed();
+  };
+  while (is_behind() && done.size() < kMost) {
+    const auto enabled = attempt.enabled();
+    const auto own = std::ranges::find_if(enabled, [&](const sim::EnabledAction& one) {
+      const auto* run = get_if<sim::RunLane>(&one.action);
+      return run != nullptr && !one.held && run->member == no &&
+             run->lane.kind != server::LaneKind::Node;
+    });
+    if (own == enabled.end()) break;
+    done.push_back(own->action);
+    const auto performed = attempt.perform(done.back());
+    if (!performed) return fail(performed.error());
+  }
+  return {};
+}
+
+// A member that has just begun first applies the entries that made the cluster: only then may it stand.
+Result<Actions> campaign(const sim::World& world, const Arguments& arguments) {
+  const std::string name = arguments.text("MEMBER");
+  const auto no = member_of(world, name);
+  if (!no) return fail(no.error());
+  const server::Member& member = world.member(*no);
+  if (!member.up()) return fail(Errc::WrongUse, name + " is not up");
+  if (member.running().raft.is_leader()) return Actions{.all = {}, .already = name + " leads"};
+  if (campaigns(member)) return Actions{.all = {}, .already = name + " asks for votes already"};
+  for (const bool applies_first : {false, true}) {
+    Actions out;
+    sim::World attempt = world;
+    if (applies_first) {
+      const auto applied = apply_committed(attempt, *no, out.all);
+      if (!applied) return fail(applied.error());
+    }
+    const auto stands = time_out(attempt, *no, out.all);
+    if (!stands) return fail(stands.error());
+    if (*stands) return out;
+  }
+  return fail(Errc::WrongUse, text("{} cannot ask for votes: it has none itself, or a change of "
+                                   "members is not applied yet",
+                                   name));
+}
+
+// The last tick is the one that tells something.
+Result<void> campaign_now(Interpreter& on, const Arguments& arguments) {
+  const auto actions = campaign(on.world(), arguments);
+  if (!actions || actions->all.empty()) return on.perform_aloud(actions);
+  for (std::size_t i = 0; i + 1 < actions->all.size(); ++i) {
+    auto done = on.perform(actions->all[i]);
+    if (!done) return done;
+  }
+  return on.perform_aloud(actions->all.back());
+}
+
+// "n1 | n2 n3"
+std::vector<std::vector<std::string>> groups_of(std::string_view words) {
+  std::vector<std::vector<std::string>> out(1);
+  for (const std::string_view word : words_in(words)) {
+    if (word == "|") {
+      out.emplace_back();
+    } else {
+      out.back().emplace_back(word);
+    }
+  }
+  return out;
+}
+
+Result<void> has_each_once(const Arguments& arguments) {
+  std::set<std::string> seen;
+  for (const auto& group : groups_of(arguments.text("GROUPS"))) {
+    for (const std::string& party : group) {
+      if (seen.insert(party).second) continue;
+      return fail_at(arguments.find("GROUPS")->place, "expected " + party + " in one group only");
+    }
+  }
+  return {};
+}
+
+// Members and clients that the groups name; a group alone stands against all members it does not name.
+std::vector<std::vector<Address>> sides_of(const sim::World& world,
+                                           std::vector<std::vector<Address>> groups) {
+  if (groups.size() > 1) return groups;
+  std::vector<Address> others;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Address member = server::member_address(no);
+    if (std::ranges::find(groups[0], member) == groups[0].end()) others.push_back(member);
+  }
+  groups.push_back(std::move(others));
+  return groups;
+}
+
+// The links between different sides that are not cut yet; clients do not talk to each other.
+std::vector<sim::Cut> cuts_between(const sim::World& world,
+                                   const std::vector<std::vector<Address>>& sides) {
+  std::vector<sim::Cut> out;
+  const auto cut_all = [&](const Address& from, const std::vector<Address>& side) {
+    for (const Address& to : side) {
+      const bool clients = from.kind == Address::Kind::Client && to.kind == from.kind;
+      if (!clients && !world.network().is_cut(from, to)) out.push_back({from, to});
+    }
+  };
+  for (const auto& one : sides) {
+    for (const auto& other : sides) {
+      if (&one == &other) continue;
+      for (const Address& from : one) cut_all(from, other);
+    }
+  }
+  return out;
+}
+
+Result<Actions> partition(const sim::World& world, const Arguments& arguments) {
+  std::vector<std::vector<Address>> groups;
+  for (const auto& names : groups_of(arguments.text("GROUPS"))) {
+    groups.emplace_back();
+    for (const std::string& name : names) {
+      const auto address = address_of(world, name);
+      if (!address) return fail(address.error());
+      groups.back().push_back(*address);
+    }
+  }
+  Actions out{.all = {}, .already = "that is cut already"};
+  for (const sim::Cut& one : cuts_between(world, sides_of(world, std::move(groups)))) {
+    out.all.emplace_back(one);
+  }
+  return out;
+}
+
+Result<Actions> cut(const sim::World& world, const Arguments& arguments) {
+  const Link link = link_of(arguments.text("LINK"));
+  const auto ends = ends_of(world, link);
+  if (!ends) return fail(ends.error());
+  Actions out{.all = {}, .already = arguments.text("LINK") + " is cut already"};
+  const auto add = [&](const Address& from, const Address& to) {
+    if (!world.network().is_cut(from, to)) out.all.emplace_back(sim::Cut{from, to});
+  };
+  add(ends->from, ends->to);
+  if (link.both_ways) add(ends->to, ends->from);
+  return out;
+}
+
+// Do the words mean this direction of a link?
+bool is_meant(const Arguments& arguments, const Address& from, const Address& to) {
+  const std::string forth = server::to_text(from);
+  const std::string back = server::to_text(to);
+  if (arguments.has("LINK")) {
+    const Link link = link_of(arguments.text("LINK"));
+    const bool same = link.from == forth && link.to == back;
+    return same || (link.both_ways && link.from == back && link.to == forth);
+  }
+  const std::string party = arguments.text("PARTY");
+  return party.empty() || party == forth || party == back;
+}
+
+Result<Actions> heal(const sim::World& world, const Arguments& arguments) {
+  Actions out{.all = {}, .already = "nothing of that is cut"};
+  for (const auto& [link, cut] : world.network().cuts()) {
+    if (is_meant(arguments, link.first, link.second)) {
+      out.all.emplace_back(sim::Mend{link.first, link.second});
+    }
+  }
+  return out;
+}
+
+constexpr std::array kFaultCommands{
+    CommandRow{.name = "fire",
+               .usage = "MEMBER TIMER",
+               .help = "lets a timer of a member run out now",
+               .example = "fire n1 tick",
+               .actions = fire},
+    CommandRow{.name = "campaign",
+               .usage = "MEMBER",
+               .help = "lets a member's election timeout run out now: it asks for votes",
+               .example = "campaign n2",
+               .act = campaign_now,
+               .actions = campaign},
+    CommandRow{.name = "crash",
+               .usage = "MEMBER [keep (all | none | torn N)] [at POINT]",
+               .help = "stops a member dead; keep says what of its unsynced writes the disk holds",
+               .example = "crash n2 keep torn 1 at raftBeforeSave",
+               .usual = "keep none",
+               .act = crash_at,
+               .actions = crash},
+    CommandRow{.name = "restart",
+               .usage = "MEMBER",
+               .flags = kBinaryFlags,
+               .help = "starts a crashed member again, or another binary in its place",
+               .example = "restart n2 --as v3.4.23 --quirk none",
+               .actions = restart},
+    CommandRow{.name = "join",
+               .usage = "MEMBER",
+               .help = "starts a member that was added to the cluster, with an empty disk",
+               .example = "join n4",
+               .actions = join},
+    CommandRow{
+        .name = "clock",
+        .usage = "MEMBER PERCENT",
+        .help =
+            "lets a member's clock go at so many percent of the world's pace; 0: it stands still",
+        .example = "clock n2 150",
+        .actions = clock},
+    CommandRow{.name = "partition",
+               .usage = "GROUPS",
+               .help = "cuts the network into groups; one group alone is cut off from all others",
+               .example = "partition n1 | n2 n3",
+               .actions = partition,
+               .check = has_each_once},
+    CommandRow{.name = "cut",
+               .usage = "LINK",
+               .help = "cuts a link, one way or both",
+               .example = "cut n1->n2",
+               .actions = cut},
+    CommandRow{.name = "heal",
+               .usage = "[LINK | PARTY]",
+               .help = "mends a link, all links of a party, or everything",
+               .example = "heal n1<->n2",
+               .actions = heal},
+};
+
+}  // namespace
+
+std::span<const CommandRow> fault_commands() {
+  return kFaultCommands;
+}
+
+}  // namespace orrery::lang

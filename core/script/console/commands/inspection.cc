@@ -1,0 +1,239 @@
+// Commands that look.
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "base/strings/excerpt.h"
+#include "script/console/commands/command_groups.h"
+#include "script/console/interpreter.h"
+#include "script/console/show/describe.h"
+#include "script/console/show/show.h"
+#include "script/console/show/show_story.h"
+#include "script/console/client_submission.h"
+#include "script/language/expression/evaluate.h"
+#include "script/language/text/duration.h"
+#include "sim/narration/why/why.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// It decides more than all else about a message: a leader steps down for it.
+bool is_higher_term(const GuardRecord& guard) {
+  return guard.claim.starts_with("term ") &&
+         guard.claim.find(" is higher than ") != std::string::npos;
+}
+
+std::string guard_lines(const std::vector<GuardRecord>& guards) {
+  std::string out;
+  for (const GuardRecord& guard : guards) out += "  " + to_text(guard) + "\n";
+  return out;
+}
+
+std::string explained(std::string_view what, const sim::Explanation& explanation) {
+  std::string out = std::string(what) + "\n";
+  if (!explanation.outcome) out += "  not possible: " + explanation.outcome.error().detail + "\n";
+  for (const std::string& note : explanation.notes) out += "  - " + note + "\n";
+  std::vector<GuardRecord> guards = explanation.guards;
+  std::ranges::stable_partition(guards, is_higher_term);
+  out += guard_lines(guards);
+  return out;
+}
+
+// The sentence, its reason, and the steps that led there.
+std::string answer_lines(const story::Answer& answer) {
+  if (answer.causes.empty()) return {};
+  std::string out = text("\n  {} {}", answer.causes.back().text, answer.text);
+  for (std::size_t i = 0; i + 1 < answer.causes.size(); ++i) {
+    const story::Cause& one = answer.causes[i];
+    out += text("\n    step {}: {}", one.position, one.text);
+  }
+  for (const story::WhatIf& one : answer.what_if) out += text("\n  {} {}", one.words, one.line);
+  return out;
+}
+
+Result<void> why_step(Interpreter& on, std::size_t step) {
+  const std::size_t length = on.timeline().branches()[on.timeline().branch()].length();
+  if (step == 0 || step > length) {
+    return fail(Errc::WrongUse, text("this branch has the steps 1 to {}", length));
+  }
+  const sim::World before = on.world_at(step - 1);
+  const sim::Action& action = on.timeline().action_before(step);
+  std::string what = text("step {}: {}", step, describe(before, action));
+  what += answer_lines(story::why(on.timeline(), step));
+  on.say(Piece::Kind::Output, explained(what, before.explain(action)));
+  return {};
+}
+
+// An action by its text, or a lane by its name: what it would do, or what it waits for.
+Result<void> why_action(Interpreter& on, const std::string& wanted) {
+  const std::string line = action_text(wanted);
+  for (const sim::BlockedAction& one : on.world().blocked()) {
+    if (one.subject != line && "run " + one.subject != line) continue;
+    on.say(Piece::Kind::Output, text("{} cannot go on:\n", one.subject) + guard_lines(one.reasons));
+    return {};
+  }
+  auto action = parse_any_action(line, on.world());
+  if (!action) action = parse_any_action("run " + line, on.world());
+  if (!action) {
+    return fail(Errc::WrongUse,
+                text("expected a step's number, an action (deliver n1->n2 append#3) or a lane "
+                     "(n1 apply), found {}",
+                     excerpt(wanted)));
+  }
+  const sim::Explanation explanation = on.world().explain(*action);
+  const bool is_free = explanation.guards.empty() && explanation.outcome;
+  on.say(Piece::Kind::Output, explained(sim::to_text(*action), explanation) +
+                                  (is_free ? "  nothing has to be decided\n" : ""));
+  return {};
+}
+
+Result<void> why(Interpreter& on, const Arguments& arguments) {
+  if (arguments.has("ACTION")) return why_action(on, arguments.text("ACTION"));
+  const std::size_t position = on.timeline().position();
+  if (!arguments.has("N") && position == 0) {
+    return fail(Errc::WrongUse, "nothing has happened yet");
+  }
+  return why_step(on, arguments.count("N", position));
+}
+
+Result<void> show_violations(Interpreter& on) {
+  std::string out;
+  for (const Violation& one : on.found_violations()) {
+    out += text("{}: {}\n", one.claim, one.sentence);
+  }
+  on.say(Piece::Kind::Output, out.empty() ? "no claim is broken\n" : out);
+  return {};
+}
+
+Result<void> show(Interpreter& on, const Arguments& arguments) {
+  if (arguments.has("me")) {
+    on.demand(Guidance::ShowMe);
+    return {};
+  }
+  const ShowTarget wanted = what_to_show(arguments);
+  if (wanted.party.empty() && wanted.aspect == "violations") return show_violations(on);
+  if (arguments.has("story")) {
+    on.say(Piece::Kind::Output, show_story(on.timeline(), arguments.count("N", 20)));
+    return {};
+  }
+  auto words = shown(on.world(), wanted);
+  if (!words) return fail(words.error());
+  on.say(Piece::Kind::Output, std::move(*words));
+  return {};
+}
+
+Result<void> print(Interpreter& on, const Arguments& arguments) {
+  const Expression expression = arguments.expression("EXPR");
+  const auto value = evaluate(expression, on.terms(expression));
+  if (!value) return fail(value.error());
+  on.print(to_text(*value));
+  return {};
+}
+
+Result<void> history(Interpreter& on, const Arguments& arguments) {
+  const std::size_t end = on.timeline().position();
+  std::size_t at = end - std::min<std::size_t>(end, arguments.count("N", 20));
+  sim::World world_then = on.world_at(at);
+  for (; at < end; ++at) {
+    const sim::Action& action = on.timeline().action_before(at + 1);
+    const std::string what = describe(world_then, action);
+    const auto done = world_then.perform(action);
+    if (!done) return done;
+    on.print(text("{:>6} {}  {}", at + 1, clock_text(world_then.now()), what));
+  }
+  return {};
+}
+
+Result<void> diff(Interpreter& on, const Arguments& arguments) {
+  const std::size_t end = on.timeline().position();
+  const std::uint64_t count = arguments.count("N", 1);
+  if (count > end) {
+    return fail(Errc::WrongUse, text("there are only {} steps before this place", end));
+  }
+  const auto before = state_lines(on.world_at(end - count));
+  const auto after = state_lines(on.world());
+  auto old = before.begin();
+  for (const auto& [name, value] : after) {
+    for (; old != before.end() && old->first < name; ++old) {
+      on.print(text("- {}: {}", old->first, old->second));
+    }
+    const bool known = old != before.end() && old->first == name;
+    if (!known) {
+      on.print(text("+ {}: {}", name, value));
+    } else if (old->second != value) {
+      on.print(text("  {}: {} -> {}", name, old->second, value));
+    }
+    if (known) ++old;
+  }
+  for (; old != before.end(); ++old) on.print(text("- {}: {}", old->first, old->second));
+  return {};
+}
+
+Result<void> counters(Interpreter& on, const Arguments& /*none*/) {
+  client::WatchCost old;
+  client::WatchCost now;
+  for (const auto& [no, client] : on.world().clients()) {
+    old += client->old_traffic();
+    now += client->new_traffic();
+  }
+  on.print(text("{:<16}{:>12}{:>12}", "", "v2 polls", "v3 streams"));
+  const auto row = [&](std::string_view name, std::uint64_t a, std::uint64_t b) {
+    on.print(text("{:<16}{:>12}{:>12}", name, a, b));
+  };
+  row("connections", old.connections, now.connections);
+  row("opened", old.opened, now.opened);
+  row("requests", old.requests, now.requests);
+  row("bytes sent", old.bytes_sent, now.bytes_sent);
+  row("bytes received", old.bytes_received, now.bytes_received);
+  row("events", old.events, now.events);
+  row("lost events", old.lost, now.lost);
+  return {};
+}
+
+constexpr std::array kLookCommands{
+    CommandRow{.name = "why",
+               .usage = "[N | ACTION]",
+               .help = "explains a step by the conditions that decided it, or an action that may "
+                       "not happen by "
+                       "what it waits for",
+               .example = "why 42",
+               .act = why},
+    CommandRow{.name = "show",
+               .usage = "[me | story [N] | [PARTY] [ASPECT]]",
+               .help = "shows the state of the cluster, a member or a client; or the last N things "
+                       "that happened, in plain sentences; or (me) one way to do the task of a lab",
+               .example = "show n2 log",
+               .usual = "20",
+               .act = show},
+    CommandRow{.name = "print",
+               .usage = "EXPR",
+               .help = "prints what an expression is",
+               .example = "print n1.applied - n2.applied",
+               .act = print},
+    CommandRow{.name = "history",
+               .usage = "[N]",
+               .help = "lists the last N steps",
+               .example = "history 10",
+               .usual = "20",
+               .act = history},
+    CommandRow{.name = "diff",
+               .usage = "[N]",
+               .help = "shows what the last N steps changed",
+               .example = "diff 5",
+               .usual = "1",
+               .act = diff},
+    CommandRow{
+        .name = "counters",
+        .help = "compares what v2's polls and v3's streams have cost: requests, bytes, connections",
+        .example = "counters",
+        .act = counters},
+};
+
+}  // namespace
+
+std::span<const CommandRow> look_commands() {
+  return kLookCommands;
+}
+
+}  // namespace orrery::lang

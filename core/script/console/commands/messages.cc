@@ -1,0 +1,187 @@
+// Commands about messages on their way, and about what is held where it is.
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/text.h"
+#include "script/console/fault_actions.h"
+#include "script/console/commands/name_lookup.h"
+#include "script/console/commands/command_groups.h"
+#include "script/console/show/settled.h"
+
+namespace orrery::lang {
+
+namespace {
+
+using server::Address;
+using server::Channel;
+
+// Messages travel one way, and are counted from 1.
+Result<void> is_one_message(const Arguments& arguments) {
+  if (!arguments.has("LINK")) return {};
+  if (link_of(arguments.text("LINK")).both_ways) {
+    return fail_at(arguments.find("LINK")->place, "expected one direction (n1->n2)");
+  }
+  if (arguments.count("#K", 1) > 0) return {};
+  return fail_at(arguments.find("#K")->place, "expected #1, #2, ...");
+}
+
+bool has_type(const server::Payload& payload, std::string_view type) {
+  if (type.empty()) return true;
+  constexpr std::string_view kOwn = "Msg:";
+  const auto* own = get_if<server::ProgramMessage>(&payload);
+  if (own != nullptr) return type.starts_with(kOwn) && own->type == type.substr(kOwn.size());
+  const auto* message = get_if<raftpb::Message>(&payload);
+  return message != nullptr && raftpb::to_text(message->type) == type;
+}
+
+// The k-th message of the link, of its type if one is named: over its channels, in the order in which they are due.
+Result<sim::MessageId> find_message(const sim::World& world, const Arguments& arguments) {
+  const Link link = link_of(arguments.text("LINK"));
+  const std::string type = arguments.text("TYPE");
+  const auto ends = ends_of(world, link);
+  if (!ends) return fail(ends.error());
+  std::vector<std::pair<Nanos, sim::MessageId>> found;
+  for (const auto& [id, channel] : world.network().channels()) {
+    if (id.from != ends->from || id.to != ends->to) continue;
+    for (const sim::InFlight& message : channel.queue) {
+      if (!has_type(message.payload, type)) continue;
+      found.emplace_back(message.due, sim::MessageId{id.from, id.to, id.channel, message.number});
+    }
+  }
+  std::ranges::sort(found);
+  const std::uint64_t ordinal = arguments.count("#K", 1);
+  if (ordinal <= found.size()) return found[ordinal - 1].second;
+  return fail(Errc::WrongUse,
+              text("{} message{} {}on the way from {} to {}", found.size(),
+                   found.size() == 1 ? " is" : "s are", type.empty() ? "" : "of type " + type + " ",
+                   link.from, link.to));
+}
+
+// The channels that a link's messages of this type use.
+std::vector<Channel> channels_of(const Ends& ends, std::string_view type) {
+  if (ends.from.kind == Address::Kind::Client || ends.to.kind == Address::Kind::Client) {
+    return {Channel::Calls};
+  }
+  if (type == "MsgApp") return {Channel::Append};
+  if (type == "MsgSnap") return {Channel::Snapshot};
+  if (!type.empty()) return {Channel::General};
+  return {Channel::Append, Channel::General, Channel::Snapshot};
+}
+
+Result<HeldParts> channels_held(const sim::World& world, const Arguments& arguments) {
+  const auto ends = ends_of(world, link_of(arguments.text("LINK")));
+  if (!ends) return fail(ends.error());
+  HeldParts out;
+  for (const Channel channel : channels_of(*ends, arguments.text("TYPE"))) {
+    out.emplace_back(sim::ChannelId{ends->from, ends->to, channel});
+  }
+  return out;
+}
+
+// "apply", "handler" (every one there is), "stream-send#1" (its three cases), "stream-send#1.event".
+Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments) {
+  const std::string name = arguments.text("MEMBER");
+  const std::string wanted = arguments.text("LANE");
+  const auto member = member_of(world, name);
+  if (!member) return fail(member.error());
+  if (!world.member(*member).up()) return fail(Errc::WrongUse, name + " is not up");
+  HeldParts out;
+  std::string known;
+  for (const server::LaneId& lane : server::lanes(world.member(*member))) {
+    const std::string one = server::to_text(lane);
+    known += (known.empty() ? "" : ", ") + one;
+    const bool whole =
+        one == wanted || one.starts_with(wanted + "#") || one.starts_with(wanted + ".");
+    if (whole) out.emplace_back(sim::RunLane{*member, lane});
+  }
+  if (!out.empty()) return out;
+  return fail(Errc::WrongUse, text("{} has no lane {}; it has {}", name, wanted, known));
+}
+
+// What the arguments name; without any, all that is held.
+Result<HeldParts> named_or_all(const sim::World& world, const Arguments& arguments) {
+  if (arguments.has("LANE")) return lanes_held(world, arguments);
+  if (arguments.has("LINK")) return channels_held(world, arguments);
+  return all_held(world);
+}
+
+template <class Action>
+Result<Actions> on_message(const sim::World& world, const Arguments& arguments) {
+  const auto id = find_message(world, arguments);
+  if (!id) return fail(id.error());
+  return Actions{{Action{*id}}};
+}
+
+Result<Actions> delay(const sim::World& world, const Arguments& arguments) {
+  const auto id = find_message(world, arguments);
+  if (!id) return fail(id.error());
+  return Actions{{sim::Delay{*id, arguments.duration("DURATION").value_or(Nanos(0))}}};
+}
+
+// Holds what runs, or lets go what is held.
+template <class Action>
+Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
+  constexpr bool kHolds = std::is_same_v<Action, sim::Hold>;
+  const auto wanted = named_or_all(world, arguments);
+  if (!wanted) return fail(wanted.error());
+  const HeldParts held = all_held(world);
+  Actions out{.all = {}, .already = kHolds ? "that is held already" : "nothing of that is held"};
+  for (const auto& what : *wanted) {
+    const bool is_held = std::ranges::count(held, what) > 0;
+    if (is_held != kHolds) out.all.emplace_back(Action{what});
+  }
+  return out;
+}
+
+constexpr std::array kMessageCommands{
+    CommandRow{.name = "deliver",
+               .usage = "LINK [TYPE] [#K]",
+               .help = "delivers a message now",
+               .example = "deliver n1->n2 MsgApp #2",
+               .usual = "#1",
+               .actions = on_message<sim::Deliver>,
+               .check = is_one_message},
+    CommandRow{.name = "drop",
+               .usage = "LINK [TYPE] [#K]",
+               .help = "loses a message",
+               .example = "drop n1->n2 MsgHeartbeat",
+               .usual = "#1",
+               .actions = on_message<sim::Drop>,
+               .check = is_one_message},
+    CommandRow{.name = "duplicate",
+               .alias = "dup",
+               .usage = "LINK [TYPE] [#K]",
+               .help = "puts a copy of a message behind it",
+               .example = "duplicate n1->n2 MsgApp",
+               .usual = "#1",
+               .actions = on_message<sim::Duplicate>,
+               .check = is_one_message},
+    CommandRow{.name = "delay",
+               .usage = "LINK [TYPE] [#K] DURATION",
+               .help = "makes a message take longer",
+               .example = "delay n1->n2 MsgApp 50ms",
+               .usual = "#1",
+               .actions = delay,
+               .check = is_one_message},
+    CommandRow{.name = "hold",
+               .usage = "(LINK [TYPE] | MEMBER LANE)",
+               .help = "keeps the messages of a link or a lane of a member where they are",
+               .example = "hold n2 apply",
+               .actions = on_parts<sim::Hold>,
+               .check = is_one_message},
+    CommandRow{.name = "release",
+               .usage = "[LINK [TYPE] | MEMBER LANE]",
+               .help = "lets go what is held; without arguments everything",
+               .example = "release n2 apply",
+               .actions = on_parts<sim::LetGo>,
+               .check = is_one_message},
+};
+
+}  // namespace
+
+std::span<const CommandRow> message_commands() {
+  return kMessageCommands;
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,140 @@
+// Commands that try what else could happen: they look for a moment, or for the one from which there is no way back.
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "script/console/commands/command_groups.h"
+#include "script/console/state_exploration.h"
+#include "script/console/interpreter.h"
+#include "script/console/replay_searches.h"
+#include "script/console/show/describe.h"
+#include "sim/narration/step_granularity.h"
+#include "sim/narration/why/why.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// The run that there is stays as it was: the moment lies on a branch of its own.
+Result<void> find(Interpreter& on, const Arguments& arguments) {
+  Reach reach;
+  reach.states = arguments.count("COUNT", reach.states);
+  reach.crashes = static_cast<std::uint32_t>(arguments.count("N", 0));
+  const Expression wanted = arguments.expression("CONDITION");
+  const Result<Explored> explored = explore(on.world(), wanted, reach, on.patience());
+  if (!explored) return fail(explored.error());
+  const Explored& found = *explored;
+  if (!found.is_found) {
+    return found.is_whole
+               ? fail(Errc::Expectation, text("no order of what can happen next leads to {}: all "
+                                              "{} states were looked at",
+                                              to_text(wanted), found.states))
+               : fail(Errc::Budget,
+                      text("{} is not among the nearest {} states", to_text(wanted), found.states));
+  }
+  on.note(text("found after {} steps, among {} states", found.actions.size(), found.states));
+  const auto begun = found.actions.empty() ? Result<void>() : on.start_branch({});
+  if (!begun) return begun;
+  return on.perform_aloud(Actions{.all = found.actions});
+}
+
+constexpr std::uint64_t kFutures = 20;
+constexpr std::size_t kPlaces = 24;
+
+// How many futures of a place end so, as a bar.
+Result<void> futures(Interpreter& on, const Arguments& arguments) {
+  const Expression bad = arguments.expression("CONDITION");
+  const std::uint64_t count = arguments.count("N", kFutures);
+  const auto found = fates_of(on.timeline(), bad, kPlaces, count, on.patience());
+  if (!found) return fail(found.error());
+  const std::vector<Fate>& fates = *found;
+  // Where most was lost since the place before.
+  std::size_t steepest = 0;
+  for (std::size_t i = 1; i < fates.size(); ++i) {
+    const auto fall = [&](std::size_t at) {
+      return static_cast<std::int64_t>(fates[at].ends_so) -
+             static_cast<std::int64_t>(fates[at - 1].ends_so);
+    };
+    if (fall(i) > 0 && (steepest == 0 || fall(i) > fall(steepest))) steepest = i;
+  }
+  on.print(text("{:>8}  of {} futures so many end with {}", "step", count, to_text(bad)));
+  for (std::size_t i = 0; i < fates.size(); ++i) {
+    const std::string bar(fates[i].ends_so * 40 / count, '#');
+    on.print(text("{:>8} {:>3} {}{}", fates[i].step, fates[i].ends_so, bar,
+                  i == steepest && i != 0 ? "  <- most was decided here" : ""));
+  }
+  return {};
+}
+
+// The same moment as it would have been: what was done by hand since then is done again as far as it can be.
+Result<void> without(Interpreter& on, const Arguments& arguments) {
+  const std::size_t position = on.timeline().position();
+  const std::size_t step = arguments.count("N", position);
+  const std::size_t length = on.timeline().branches()[on.timeline().branch()].length();
+  if (step == 0 || step > length) {
+    return fail(Errc::WrongUse, text("there are the steps 1 to {}", length));
+  }
+  const sim::World before = on.world_at(step - 1);
+  const sim::Action left_out = on.timeline().action_before(step);
+  if (!story::is_fault(left_out)) {
+    return fail(Errc::WrongUse, text("step {} is no fault that could be left out: {}", step,
+                                     describe(before, left_out)));
+  }
+  // Who has gone back asks about the moment of the fault.
+  if (step > position) {
+    const auto there = on.go_to(step);
+    if (!there) return there;
+  }
+  std::vector<sim::Action> actions = story::without(on.timeline(), step, before);
+  const auto gone = on.go_to(step - 1);
+  if (!gone) return gone;
+  const std::string name = text("without-{}", step);
+  const auto& branches = on.timeline().branches();
+  const bool is_taken =
+      std::ranges::any_of(branches, [&](const sim::Branch& branch) { return branch.name == name; });
+  const auto begun = on.start_branch(is_taken ? std::string() : name);
+  if (!begun) return begun;
+  for (const sim::Action& action : actions) {
+    const auto done = on.perform(action);
+    if (!done) return done;
+  }
+  if (!actions.empty()) return {};
+  // Nothing has happened since the fault: on to what comes instead of it.
+  for (std::size_t left = story::look_ahead(on.world(), story::Rank::Story, on.programs()).steps();
+       left > 0; --left) {
+    const auto done = on.perform(*on.world().next());
+    if (!done) return done;
+  }
+  return {};
+}
+
+constexpr std::array kSearchCommands{
+    CommandRow{.name = "find",
+               .usage = "CONDITION [crashes N] [among COUNT]",
+               .help = "tries every order of what can happen next, and goes to the nearest moment "
+                       "in which a condition holds, on a branch; members may die N times on the "
+                       "way; it looks at 20000 states if it is not told how many",
+               .example = "find n2.commit > n1.commit crashes 1",
+               .act = find},
+    CommandRow{.name = "futures",
+               .usage = "CONDITION [of N]",
+               .help = "plays on from earlier steps of the run, N times from each in other orders, "
+                       "with all faults mended, and shows how many of these futures end with the "
+                       "condition: the curve to the point of no return",
+               .example = "futures leader.version(\"hello\") == 0",
+               .act = futures},
+    CommandRow{.name = "without",
+               .usage = "[N]",
+               .help = "plays this moment as it would be without a fault (a crash, a cut, a hold, "
+                       "a lost message), the last step if no other is named, on a branch",
+               .example = "without 133",
+               .act = without},
+};
+
+}  // namespace
+
+std::span<const CommandRow> search_commands() {
+  return kSearchCommands;
+}
+
+}  // namespace orrery::lang

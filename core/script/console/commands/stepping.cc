@@ -1,0 +1,312 @@
+// Commands that turn the crank.
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "script/console/commands/command_groups.h"
+#include "script/console/interpreter.h"
+#include "script/console/show/describe.h"
+#include "script/console/show/settled.h"
+#include "script/console/show/show_story.h"
+#include "script/console/client_submission.h"
+#include "script/language/expression/evaluate.h"
+#include "script/language/parser.h"
+#include "script/language/text/duration.h"
+#include "script/language/text/scanner.h"
+#include "sim/narration/step_granularity.h"
+#include "sim/narration/naming.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// How long settle waits: beyond a client's deadline and some elections.
+constexpr Nanos kSettleTime = seconds(30);
+
+// How long until waits where it is not told: longer than any lease or pause that a script has a use for.
+constexpr Nanos kUntilTime = seconds(3600);
+
+bool is_tick(const sim::Action& action) {
+  const auto* lane = get_if<sim::RunLane>(&action);
+  return lane != nullptr && lane->lane.kind == server::LaneKind::Node;
+}
+
+// The first action of this party's own that needs no time and is no tick.
+std::optional<sim::Action> next_at(const sim::World& world, const server::Address& party) {
+  for (const sim::EnabledAction& enabled : world.enabled()) {
+    if (enabled.due > world.now()) break;
+    if (enabled.held || is_tick(enabled.action)) continue;
+    const auto* lane = get_if<sim::RunLane>(&enabled.action);
+    if (lane != nullptr && server::member_address(lane->member) == party) return enabled.action;
+  }
+  return std::nullopt;
+}
+
+// What still belongs to an event in this party, or to a round; to a phase nothing does.
+std::optional<sim::Action> what_follows(const sim::World& world, const Arguments& arguments,
+                                        const server::Address& party) {
+  if (arguments.has("event")) return next_at(world, party);
+  const bool is_due = arguments.has("round") && world.next_due() <= world.now();
+  return is_due ? world.next() : std::nullopt;
+}
+
+// Of both: false = nothing will happen by itself.
+Result<bool> step_aloud(Interpreter& on, const Arguments& arguments) {
+  auto next = on.world().next();
+  if (!next) return false;
+  const server::Address party = place_of_action(*next);
+  while (next) {
+    const auto done = on.perform_aloud(*next);
+    if (!done) return fail(done.error());
+    next = on.break_met() ? std::nullopt : what_follows(on.world(), arguments, party);
+  }
+  return true;
+}
+
+// On to the next thing that a person would tell; the smaller steps before it are not printed.
+Result<bool> step_story(Interpreter& on) {
+  const story::Press press = story::look_ahead(on.world(), story::Rank::Story, on.programs());
+  if (press.end() == story::Press::End::Idle || press.steps() == 0) return false;
+  const std::uint64_t end = on.world().steps() + press.steps() + press.replies();
+  const auto goal = parse_claim(text("steps >= {}", end));
+  if (!goal) return fail(goal.error());
+  const auto stop = on.advance(Interpreter::Holds{*goal}, std::nullopt);
+  if (!stop) return fail(stop.error());
+  if (on.world().steps() != end) return true;  // a breakpoint came first
+  if (press.end() != story::Press::End::Told) {
+    on.note(text("{} smaller steps, and nothing to tell", press.steps()));
+    return true;
+  }
+  on.say(Piece::Kind::Output,
+         story_lines({on.timeline().position(), on.world().now(), press.telling()}));
+  return true;
+}
+
+Result<void> step(Interpreter& on, const Arguments& arguments) {
+  const std::uint64_t count = arguments.count("N", 1);
+  for (std::uint64_t i = 0; i < count && !on.break_met(); ++i) {
+    const auto heard = on.hear_programs();
+    if (!heard) return heard;
+    const auto stepped = arguments.has("story") ? step_story(on) : step_aloud(on, arguments);
+    if (!stepped) return fail(stepped.error());
+    if (!*stepped) {
+      on.note(arguments.has("story") ? "nothing but heartbeats will happen by itself"
+                                     : "nothing will happen by itself");
+      return {};
+    }
+  }
+  return {};
+}
+
+Result<void> perform(Interpreter& on, const Arguments& arguments) {
+  if (arguments.has("N")) {
+    const auto enabled = on.world().enabled();
+    const std::uint64_t number = arguments.count("N", 1);
+    if (number > enabled.size()) {
+      return fail(Errc::WrongUse,
+                  text("only {} actions are enabled; `enabled` lists them", enabled.size()));
+    }
+    return on.perform_aloud(enabled[number - 1].action);
+  }
+  const auto action = parse_any_action(action_text(arguments.text("ACTION")), on.world());
+  if (!action) return fail(action.error());
+  return on.perform_aloud(*action);
+}
+
+Result<void> next(Interpreter& on, const Arguments& /*none*/) {
+  const auto action = on.world().next();
+  on.print(action
+               ? text("{}  {}", clock_text(*on.world().next_due()), describe(on.world(), *action))
+               : "nothing will happen by itself");
+  return {};
+}
+
+Result<void> enabled(Interpreter& on, const Arguments& arguments) {
+  std::size_t number = 0;
+  for (const sim::EnabledAction& one : on.world().enabled()) {
+    on.print(text("{:>4} {}  {}{}", ++number, clock_text(one.due), describe(on.world(), one.action),
+                  one.held ? " [held]" : ""));
+  }
+  if (!arguments.is_on("--why-not")) return {};
+  for (const sim::BlockedAction& one : on.world().blocked()) {
+    on.print(text("     not        {}: {}", one.subject,
+                  one.reasons.empty() ? "nothing to do" : to_text(one.reasons.back())));
+  }
+  return {};
+}
+
+Result<void> run(Interpreter& on, const Arguments& arguments) {
+  const Nanos duration = arguments.duration("DURATION").value_or(Nanos(0));
+  const std::uint64_t before = on.world().steps();
+  const Nanos until = on.world().now() + on.idle().value() + duration.value();
+  const auto stop = on.advance(Interpreter::Never{}, until);
+  if (!stop) return fail(stop.error());
+  if (*stop == Interpreter::Stop::Budget) return on.out_of_budget("run " + duration_text(duration));
+  const std::uint64_t steps = on.world().steps() - before;
+  const auto due = on.world().next_due();
+  if (steps == 0) on.stay_idle(until - on.world().now().value());
+  on.note(text("{}, the clock shows {}{}", story::count_words(steps, "step"),
+               clock_text(on.world().now()),
+               steps == 0 && due ? "; the next step is due at " + clock_text(*due) : ""));
+  return {};
+}
+
+// `repeat 3 repeat 3 quietly ...`: how many more lines stand in this one, each in the one before.
+int lines_within(const std::string& line) {
+  const SourceLine source{.file = {}, .number = 1, .text = line};
+  Scanner scanner(source);
+  int lines = 0;
+  for (; scanner.peek() == "repeat" || scanner.peek() == "quietly"; ++lines) {
+    if (scanner.skip() == "repeat") scanner.skip();
+  }
+  return lines;
+}
+
+// The line inside this one, in its place.
+Result<void> is_a_line(const Arguments& arguments) {
+  constexpr int kMost = 20;
+  const Capture& line = *arguments.find("TEXT");
+  if (lines_within(line.text) > kMost) {
+    return fail_at(line.place, text("expected at most {} lines within one another", kMost));
+  }
+  SourceLine inner = line_at(line.place, line.text);
+  std::ranges::replace(inner.text, '%', '1');
+  const auto command = parse_command(inner);
+  if (!command) return fail(command.error());
+  return {};
+}
+
+Result<void> repeat(Interpreter& on, const Arguments& arguments) {
+  return on.repeat(arguments.count("COUNT", 1), *arguments.find("TEXT"));
+}
+
+Result<void> quietly(Interpreter& on, const Arguments& arguments) {
+  return on.quietly(*arguments.find("TEXT"));
+}
+
+// Settled, and where an election is to be seen through, settled again after each tick in which somebody asks for votes.
+Result<Interpreter::Stop> settled(Interpreter& on, bool elects) {
+  using Stop = Interpreter::Stop;
+  const Nanos until = on.world().now() + kSettleTime.value();
+  auto stop = on.advance(Interpreter::Settled{}, until);
+  while (elects && stop && *stop == Stop::Reached && why_electing(on.world())) {
+    const Nanos tick = on.world().now() + on.world().config().settings.raft.tick.value();
+    stop = on.advance(Interpreter::Never{}, std::min(tick, until));
+    if (!stop || *stop != Stop::TimeUp || tick >= until) return stop;
+    stop = on.advance(Interpreter::Settled{}, until);
+  }
+  return stop;
+}
+
+Result<void> settle(Interpreter& on, const Arguments& arguments) {
+  using Stop = Interpreter::Stop;
+  const std::uint64_t before = on.world().steps();
+  const auto stop = settled(on, arguments.has("election"));
+  if (!stop) return fail(stop.error());
+  if (*stop == Stop::TimeUp || *stop == Stop::NothingLeft || *stop == Stop::Budget) {
+    return fail(Errc::Budget,
+                text("not settled within {}: {}", duration_text(kSettleTime),
+                     why_unsettled(on.world()).value_or(why_electing(on.world()).value_or(""))));
+  }
+  on.note(text("settled after {}, the clock shows {}",
+               story::count_words(on.world().steps() - before, "step"),
+               clock_text(on.world().now())));
+  return {};
+}
+
+Result<void> until(Interpreter& on, const Arguments& arguments) {
+  using Stop = Interpreter::Stop;
+  const Expression goal = arguments.expression("CONDITION");
+  const bool is_told = arguments.has("DURATION");
+  const Nanos within = arguments.duration("DURATION").value_or(kUntilTime);
+  const std::uint64_t before = on.world().steps();
+  const auto stop = on.advance(Interpreter::Holds{goal}, on.world().now() + within.value());
+  if (!stop) return fail(stop.error());
+  if (*stop == Stop::Reached || *stop == Stop::Break) {
+    on.note(text("{}: after {}, the clock shows {}", to_text(goal),
+                 story::count_words(on.world().steps() - before, "step"),
+                 clock_text(on.world().now())));
+    return {};
+  }
+  const WorldTerms terms = on.terms(goal);
+  const auto truth = holds(goal, terms);
+  const std::string why = truth ? "" : " (" + truth.error().detail + ")";
+  if (*stop == Stop::Budget) return on.out_of_budget("until " + to_text(goal) + why);
+  const std::string when =
+      *stop == Stop::TimeUp ? "within " + duration_text(within) : "and nothing is left";
+  const std::string what = text("it did not come to {} {}{}", to_text(goal), when, why);
+  if (is_told || *stop == Stop::NothingLeft) return fail(Errc::Expectation, what);
+  return fail(Errc::Budget,
+              text("{}{}; \"within\" lets it wait longer", what, Interpreter::sides(goal, terms)));
+}
+
+constexpr std::array kEnabledFlags{
+    FlagRow{"why-not", '\0', "", "", "also what may not happen, and what it waits for"},
+};
+
+constexpr std::array kCrankCommands{
+    CommandRow{.name = "step",
+               .usage = "[phase | event | round | story] [N]",
+               .help = "lets the next N actions happen: a phase is one action, an event all that "
+                       "one cause makes a member do, a round all that needs no time to pass, a "
+                       "story all up to the next thing worth telling",
+               .example = "step event 3",
+               .usual = "phase|1",
+               .act = step},
+    CommandRow{.name = "perform",
+               .alias = "do",
+               .usage = "(N | ACTION)",
+               .help = "lets one of the enabled actions happen, by its number or its text",
+               .example = "perform 2",
+               .act = perform},
+    CommandRow{.name = "next",
+               .help = "shows the action that the default schedule takes next",
+               .example = "next",
+               .act = next},
+    CommandRow{.name = "enabled",
+               .flags = kEnabledFlags,
+               .help = "lists what may happen next",
+               .example = "enabled --why-not",
+               .act = enabled},
+    CommandRow{.name = "run",
+               .usage = "DURATION",
+               .help = "lets this much virtual time pass",
+               .example = "run 2s",
+               .act = run},
+    CommandRow{
+        .name = "repeat",
+        .usage = "COUNT TEXT",
+        .help = "does a line again and again, % being the number of the turn; prints what the last "
+                "turn printed",
+        .example = "repeat 1001 put hello %",
+        .act = repeat,
+        .check = is_a_line},
+    CommandRow{.name = "quietly",
+               .usage = "TEXT",
+               .help = "does a line and shows neither the line nor what it prints, only its errors",
+               .example = "quietly run 200ms",
+               .act = quietly,
+               .check = is_a_line},
+    CommandRow{
+        .name = "settle",
+        .usage = "[election]",
+        .help =
+            "runs until every call is answered, every member has applied what is committed, and "
+            "nothing but heartbeats is in flight; election: and nobody asks for votes any more",
+        .example = "settle",
+        .act = settle},
+    CommandRow{.name = "until",
+               .usage = "CONDITION [within DURATION]",
+               .help = "runs until a condition holds, for an hour of virtual time at most if it is "
+                       "not told how long",
+               .example = "until n1.role == candidate within 3s",
+               .act = until},
+};
+
+}  // namespace
+
+std::span<const CommandRow> crank_commands() {
+  return kCrankCommands;
+}
+
+}  // namespace orrery::lang

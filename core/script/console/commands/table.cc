@@ -1,0 +1,35 @@
+// The whole table of commands, in the order of help and manual.
+#include <vector>
+
+#include "script/console/commands/command_groups.h"
+
+namespace orrery::lang {
+
+namespace {
+
+std::vector<CommandRow> all_commands() {
+  std::vector<CommandRow> out;
+  const auto add = [&](Group group, std::initializer_list<std::span<const CommandRow>> files) {
+    for (const std::span<const CommandRow> rows : files) {
+      for (const CommandRow& row : rows) out.emplace_back(row).group = group;
+    }
+  };
+  add(Group::Client, {key_commands(), watch_commands(), service_commands(), program_commands()});
+  add(Group::Crank, {crank_commands()});
+  add(Group::Fault, {message_commands(), fault_commands(), moment_commands()});
+  add(Group::Time, {time_commands(), search_commands()});
+  add(Group::Look, {look_commands()});
+  add(Group::Claim, {claim_commands()});
+  add(Group::Session, {session_commands()});
+  add(Group::Lab, {lab_commands()});
+  return out;
+}
+
+}  // namespace
+
+std::span<const CommandRow> command_table() {
+  static const std::vector<CommandRow> kAll = all_commands();
+  return kAll;
+}
+
+}  // namespace orrery::lang

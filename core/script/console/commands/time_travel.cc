@@ -1,0 +1,109 @@
+// Commands about time and branches. They only look: acting in the past begins a branch.
+#include <array>
+
+#include "base/text.h"
+#include "script/console/commands/command_groups.h"
+#include "script/console/interpreter.h"
+
+namespace orrery::lang {
+
+namespace {
+
+std::size_t length_of_branch(const sim::Timeline& timeline) {
+  return timeline.branches()[timeline.branch()].length();
+}
+
+Result<void> back(Interpreter& on, const Arguments& arguments) {
+  const std::uint64_t count = arguments.count("N", 1);
+  const std::size_t position = on.timeline().position();
+  if (count > position) {
+    return fail(Errc::WrongUse, text("there are only {} steps before this place", position));
+  }
+  return on.go_to(position - count);
+}
+
+Result<void> forward(Interpreter& on, const Arguments& arguments) {
+  const std::uint64_t count = arguments.count("N", 1);
+  const std::size_t position = on.timeline().position();
+  const std::size_t left = length_of_branch(on.timeline()) - position;
+  if (count > left) {
+    return fail(Errc::WrongUse,
+                text("there are only {} steps after this place; `step` makes new ones", left));
+  }
+  return on.go_to(position + count);
+}
+
+Result<void> jump(Interpreter& on, const Arguments& arguments) {
+  if (arguments.has("COUNT")) return on.go_to(arguments.count("COUNT", 0));
+  return on.go_to_mark(arguments.text("NAME"));
+}
+
+Result<void> mark(Interpreter& on, const Arguments& arguments) {
+  on.mark(arguments.text("NAME"));
+  return {};
+}
+
+Result<void> branch(Interpreter& on, const Arguments& arguments) {
+  return on.start_branch(arguments.text("NAME"));
+}
+
+Result<void> switch_branch(Interpreter& on, const Arguments& arguments) {
+  return on.switch_to(arguments.text("NAME"));
+}
+
+Result<void> branches(Interpreter& on, const Arguments& /*none*/) {
+  const auto& all = on.timeline().branches();
+  for (sim::BranchNo no = 0; no < all.size(); ++no) {
+    const sim::Branch& one = all[no];
+    const std::string origin =
+        one.parent == no ? "" : text(", from {} at step {}", all[one.parent].name, one.fork);
+    on.print(text("{} {}: {} steps{}", no == on.timeline().branch() ? "*" : " ", one.name,
+                  one.length(), origin));
+  }
+  return {};
+}
+
+constexpr std::array kTimeCommands{
+    CommandRow{.name = "back",
+               .usage = "[N]",
+               .help = "takes the last N steps back",
+               .example = "back 3",
+               .usual = "1",
+               .act = back},
+    CommandRow{.name = "forward",
+               .usage = "[N]",
+               .help = "goes forward again over steps that were taken back",
+               .example = "forward 3",
+               .usual = "1",
+               .act = forward},
+    CommandRow{.name = "jump",
+               .usage = "(COUNT | NAME)",
+               .help = "goes to a step or to a mark",
+               .example = "jump 120",
+               .act = jump},
+    CommandRow{.name = "mark",
+               .usage = "NAME",
+               .help = "gives the step at the cursor a name",
+               .example = "mark before-election",
+               .act = mark},
+    CommandRow{.name = "branch",
+               .usage = "[NAME]",
+               .help = "begins a branch at the cursor",
+               .example = "branch what-if",
+               .act = branch},
+    CommandRow{.name = "switch",
+               .usage = "NAME",
+               .help = "goes to another branch",
+               .example = "switch main",
+               .act = switch_branch},
+    CommandRow{
+        .name = "branches", .help = "lists the branches", .example = "branches", .act = branches},
+};
+
+}  // namespace
+
+std::span<const CommandRow> time_commands() {
+  return kTimeCommands;
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,393 @@
+#include "script/console/interpreter.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/overloaded.h"
+#include "base/text.h"
+#include "script/console/password_hashing.h"
+#include "script/console/show/describe.h"
+#include "script/console/show/settled.h"
+#include "script/console/show/world_terms.h"
+#include "script/console/client_submission.h"
+#include "datadir/disk_archive.h"
+#include "script/etcdctl/etcdctl.h"
+#include "script/language/expression/evaluate.h"
+#include "script/language/parser.h"
+#include "script/language/text/duration.h"
+#include "sim/look_up.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// The most actions that one command makes happen.
+constexpr std::uint64_t kBudget = 2'000'000;
+// So many actions between two looks up.
+constexpr std::uint64_t kUnseen = 16;
+
+// Has it come to what it waits for?
+bool rests(const client::Client& client, const client::Program& program) {
+  const auto is_open = [&](std::uint64_t watch) {
+    const client::Watch* found = client.watches().find(watch);
+    return found != nullptr && found->state == client::Watch::State::Open;
+  };
+  return visit(
+      Overloaded{
+          [&](const client::LockHold& hold) {
+            if (hold.phase == client::LockHold::Phase::Held) return true;
+            return hold.phase == client::LockHold::Phase::WatchOwner && is_open(hold.awaited);
+          },
+          [&](const client::Observe& observe) { return is_open(observe.watch); },
+          [&](const client::ListWatch& list) { return !list.listing && is_open(list.watch); },
+          [&](const client::KeepAlive&) { return !program.lines.empty(); },
+          [&](const client::Monkey& monkey) { return monkey.deeds == 0 && monkey.done > 0; },
+          [&](const client::Transfer&) { return false; }},
+      program.work);
+}
+
+}  // namespace
+
+std::string output_of(const Outcome& outcome) {
+  std::string out;
+  for (const Piece& piece : outcome.pieces) {
+    if (piece.kind == Piece::Kind::Output || piece.kind == Piece::Kind::Error) out += piece.text;
+  }
+  return out;
+}
+
+Interpreter::Interpreter() = default;
+Interpreter::Interpreter(sim::Timeline timeline) : timeline_(std::move(timeline)) {}
+Interpreter::Interpreter(const Interpreter& other) = default;
+Interpreter::Interpreter(Interpreter&& other) noexcept = default;
+Interpreter& Interpreter::operator=(const Interpreter& other) = default;
+Interpreter& Interpreter::operator=(Interpreter&& other) noexcept = default;
+Interpreter::~Interpreter() = default;
+
+Outcome Interpreter::execute(const Command& command) {
+  return execute(command, to_text(command.body));
+}
+
+Outcome Interpreter::execute(const Command& command, std::string line) {
+  outcome_ = {};
+  break_met_ = false;
+  begin_line(std::move(line));
+  auto done = carry_out(command.body);
+  if (!done && !place_of(done.error())) {
+    done = fail_at(command.place, done.error().detail, done.error().code);
+  }
+  return take_outcome(done);
+}
+
+void Interpreter::begin_line(std::string line) {
+  line_ = std::move(line);
+  line_marked_ = false;
+}
+
+Outcome Interpreter::take_outcome(const Result<void>& done) {
+  if (!done) outcome_.error = done.error();
+  return std::move(outcome_);
+}
+
+Result<void> Interpreter::carry_out(const CommandBody& typed) {
+  const auto act_on = [&](const auto& body) { return act(body); };
+  if (!may_hold_password(typed)) return visit(act_on, typed);
+  const auto hidden = without_passwords(typed, world());
+  if (!hidden) return fail(hidden.error());
+  if (*hidden != typed) line_ = to_text(*hidden);
+  return visit(act_on, *hidden);
+}
+
+void Interpreter::adopt(sim::Timeline timeline) {
+  timeline_ = std::move(timeline);
+  ++timelines_;
+  end_live_line();
+  claims_.clear();
+  conditions_.clear();
+  marks_.clear();
+  violations_ = 0;
+  ledger_ = {};
+  last_ = std::monostate();
+}
+
+// Only a line that became an action is marked, and that action has just been performed.
+void Interpreter::mark_line(sim::BranchNo before) {
+  if (line_marked_) return;
+  const sim::BranchNo now = timeline_.branch();
+  if (now != before) note(text("a new branch: {}", timeline_.branches()[now].name));
+  timeline_.mark_last(line_);
+  line_marked_ = true;
+}
+
+Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::string>* notes) {
+  if (look_up_ != nullptr && world().steps() % kUnseen == 0 && !look_up_(whose_)) return stopped();
+  // The client that it may tell something. So may its own command: reading again hands over what had arrived.
+  const server::Address party = place_of_action(action);
+  const std::uint32_t told = party.kind == server::Address::Kind::Client ? party.no : 0;
+  const auto* found = told == 0 ? nullptr : sim::find_client(world(), told);
+  const client::Client before = found == nullptr ? client::Client() : *found;
+  const std::vector<server::Status> statuses_before = statuses();
+  const sim::BranchNo branch = timeline_.branch();
+  const auto done = timeline_.perform(action, notes);
+  if (!done) return done;
+  mark_line(branch);
+  if (live_line_ == timeline_.branch()) {
+    const auto& told_now = world().told();
+    told_.insert(told_.end(), told_now.begin(), told_now.end());
+  }
+  const auto* now = told == 0 ? nullptr : sim::find_client(world(), told);
+  if (now != nullptr) print_arrivals(before, *now);
+  print_panics(statuses_before);
+  if (const auto watched = watch_claims(); !watched) return watched;
+  return carry_out_conditions(hear_programs(notes));
+}
+
+Result<void> Interpreter::hear_programs(std::vector<std::string>* notes) {
+  while (const std::uint32_t no = world().awaited_program()) {
+    const auto reply = programs_.ask(world(), no);
+    if (!reply) return fail(reply.error());
+    const auto done = perform(*reply, notes);
+    if (!done) return done;
+  }
+  return {};
+}
+
+std::vector<server::Status> Interpreter::statuses() const {
+  std::vector<server::Status> out;
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    out.push_back(world().member(no).status());
+  }
+  return out;
+}
+
+void Interpreter::print_panics(const std::vector<server::Status>& before) {
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    const server::Member& member = world().member(no);
+    if (member.status() != server::Status::Panicked || before[no - 1] == member.status()) continue;
+    // What a program did wrong is a sentence of its own.
+    const std::string head = member.program() == nullptr ? text("n{} panicked: ", no) : "";
+    say(Piece::Kind::Error, text("{}{}\n", head, member.panic_text()));
+  }
+}
+
+void Interpreter::say_printed(const Printed& printed) {
+  say(Piece::Kind::Output, printed.out);
+  say(Piece::Kind::Error, printed.err);
+  outcome_.exit_status = printed.exit_status;
+}
+
+// `before`: null when the watch is new.
+void Interpreter::print_watch(const client::Watch* before, const client::Watch& after) {
+  if (after.program != 0) return;
+  for (std::size_t i = before == nullptr ? 0 : before->responses.size(); i < after.responses.size();
+       ++i) {
+    say_printed(print_response(after, after.responses[i]));
+  }
+  const bool broke = after.state == client::Watch::State::Resuming;
+  if (!broke || before == nullptr || before->state == after.state) return;
+  note(text("{}: the connection to n{} broke; it resumes at n{} from revision {}", after.name,
+            before->via, after.via, after.next_revision));
+}
+
+void Interpreter::print_arrivals(const client::Client& before, const client::Client& after) {
+  for (const auto& [number, open] : before.open_calls()) {
+    if (after.open_calls().contains(number)) continue;
+    const client::Call& call = *after.calls().find(number);
+    if (call.program == 0) say_printed(print_call(call));
+  }
+  using client::Poll;
+  using client::Watch;
+  difference(before.watches(), after.watches(),
+             [&](std::uint64_t, const Watch* old, const Watch* watch) {
+               if (watch != nullptr) print_watch(old, *watch);
+             });
+  for (const auto& [number, program] : after.programs()) {
+    const client::Program* old = before.programs().find(number);
+    print_program(program, old == nullptr ? 0 : old->lines.size());
+  }
+  difference(before.polls(), after.polls(), [&](std::uint64_t, const Poll* old, const Poll* poll) {
+    if (poll == nullptr) return;
+    for (std::size_t i = old == nullptr ? 0 : old->answers.size(); i < poll->answers.size(); ++i) {
+      print(legacy::body_text(poll->answers[i]));
+    }
+  });
+}
+
+bool Interpreter::reached_point(const AtPoint& goal) {
+  const auto next = world().next();
+  const auto* lane = next ? get_if<sim::RunLane>(&*next) : nullptr;
+  if (lane == nullptr || lane->member != goal.member) return false;
+  return server::is_at(world().member(goal.member), lane->lane, goal.point,
+                       world().config().settings);
+}
+
+bool Interpreter::reached(const Goal& goal) {
+  if (holds_alternative<Settled>(goal)) return !why_unsettled(world());
+  if (const auto* call = get_if<Answered>(&goal)) {
+    return !sim::find_client(world(), call->client)->open_calls().contains(call->call);
+  }
+  if (const auto* decided = get_if<WatchDecided>(&goal)) {
+    const client::Watch* watch = find_watch(world(), decided->name).watch;
+    if (watch == nullptr) return true;
+    const bool open = watch->state == client::Watch::State::Open;
+    return decided->ended ? !open : watch->state != client::Watch::State::Opening;
+  }
+  if (const auto* program = get_if<ProgramRests>(&goal)) {
+    const FoundProgram found = find_program(world(), program->name);
+    if (found.program == nullptr || found.program->over) return true;
+    return !program->ended && rests(*sim::find_client(world(), found.client), *found.program);
+  }
+  if (const auto* wanted = get_if<Holds>(&goal)) {
+    return holds(wanted->goal, terms(wanted->goal)).value_or(false);
+  }
+  if (const auto* point = get_if<AtPoint>(&goal)) return reached_point(*point);
+  return false;
+}
+
+// etcdctl's own programs print bare lines, as on a terminal of their own; the others say who speaks.
+void Interpreter::print_program(const client::Program& program, std::size_t known) {
+  const bool bare = holds_alternative<client::LockHold>(program.work) ||
+                    holds_alternative<client::Observe>(program.work) ||
+                    holds_alternative<client::KeepAlive>(program.work);
+  for (std::size_t i = known; i < program.lines.size(); ++i) {
+    const client::ProgramLine& line = program.lines[i];
+    say(line.is_error ? Piece::Kind::Error : Piece::Kind::Output,
+        (bare ? "" : program.name + ": ") + line.text + "\n");
+  }
+  if (program.over && known < program.lines.size()) outcome_.exit_status = program.status;
+}
+
+Result<Interpreter::Stop> Interpreter::advance(const Goal& goal, std::optional<Nanos> until) {
+  for (std::uint64_t steps = 0; !reached(goal); ++steps) {
+    const auto heard = hear_programs();
+    if (!heard) return fail(heard.error());
+    const auto next = world().next();
+    if (!next) return Stop::NothingLeft;
+    if (until && *world().next_due() > *until) return Stop::TimeUp;
+    if (steps == kBudget) return Stop::Budget;
+    const auto done = perform(*next);
+    if (!done) return fail(done.error());
+    if (break_met_) return Stop::Break;
+  }
+  return Stop::Reached;
+}
+
+tl::unexpected<Error> Interpreter::stopped() const {
+  return fail(Errc::Budget, text("stopped at step {}, the clock shows {}", timeline_.position(),
+                                 clock_text(world().now())));
+}
+
+tl::unexpected<Error> Interpreter::out_of_budget(std::string_view what) const {
+  return fail(Errc::Budget, text("{}: not in {} steps; the clock shows {}", what, kBudget,
+                                 clock_text(world().now())));
+}
+
+// "   123 1.204567s  run n1 raft (wal-sync)", what it did below it.
+Result<void> Interpreter::perform_aloud(const sim::Action& action) {
+  const std::string what = describe(world(), action);
+  std::vector<std::string> notes;
+  const std::size_t at = outcome_.pieces.size();
+  const auto done = perform(action, &notes);
+  std::string lines = text("{:>6} {}  {}\n", timeline_.position(), clock_text(world().now()), what);
+  for (const std::string& one : notes) lines += text("{:>18}- {}\n", "", one);
+  // Before what it made clients print.
+  const bool happened = done || break_met_ || outcome_.pieces.size() > at;
+  if (happened) {
+    outcome_.pieces.insert(outcome_.pieces.begin() + static_cast<std::ptrdiff_t>(at),
+                           Piece{Piece::Kind::Output, std::move(lines)});
+  }
+  return done;
+}
+
+Result<void> Interpreter::perform_aloud(const Result<Actions>& actions) {
+  if (!actions) return fail(actions.error());
+  if (!actions->told.empty()) note(actions->told);
+  if (actions->all.empty() && !actions->already.empty()) note(actions->already);
+  for (const sim::Action& action : actions->all) {
+    auto done = perform_aloud(action);
+    if (!done) return done;
+  }
+  return {};
+}
+
+Result<void> Interpreter::act(const PlainCommand& command) {
+  const CommandRow& row = *command.row;
+  if (row.act != nullptr) {
+    const auto begun = as_begun(command.arguments);
+    return begun ? row.act(*this, *begun) : fail(begun.error());
+  }
+  if (row.begin != nullptr) return begin(command);
+  check(row.actions != nullptr, "a row of the table has a function");
+  return perform_aloud(row.actions(world(), command.arguments));
+}
+
+Result<Expression> Interpreter::as_begun(const Expression& expression) const {
+  const bool asks = std::ranges::any_of(expression.nodes, [](const ExpressionNode& node) {
+    return holds_alternative<AtStart>(node.what);
+  });
+  if (!asks) return expression;
+  if (!task_) return fail(Errc::WrongUse, "{...} is of the moment when a task began, and none has");
+  return lang::as_begun(expression, WorldTerms(*task_));
+}
+
+Result<Arguments> Interpreter::as_begun(const Arguments& arguments) const {
+  std::vector<Capture> captures = arguments.captures();
+  for (Capture& one : captures) {
+    auto begun = as_begun(one.expression);
+    if (!begun) return fail(begun.error());
+    one.expression = std::move(*begun);
+  }
+  return Arguments(arguments.place(), std::move(captures), arguments.block());
+}
+
+// A line that stands in another one.
+Result<void> Interpreter::perform_line(const Capture& at, std::string line) {
+  const auto command = parse_command(line_at(at.place, line));
+  if (!command) return fail(command.error());
+  begin_line(std::move(line));
+  return carry_out(command->body);
+}
+
+Result<void> Interpreter::repeat(std::uint64_t count, const Capture& line) {
+  const Outcome before = outcome_;
+  for (std::uint64_t turn = 1; turn <= count; ++turn) {
+    if (look_up_ != nullptr && !look_up_(whose_)) return stopped();
+    outcome_ = before;
+    std::string one = line.text;
+    for (std::size_t at = one.find('%'); at != std::string::npos; at = one.find('%', at)) {
+      one.replace(at, 1, std::to_string(turn));
+    }
+    if (const auto done = perform_line(line, std::move(one)); !done) return done;
+  }
+  return {};
+}
+
+Result<void> Interpreter::quietly(const Capture& line) {
+  auto done = perform_line(line, line.text);
+  outcome_.quiet = true;
+  outcome_.hush();
+  return done;
+}
+
+Outcome Interpreter::install(const LoadMember& load, const disk::Disk& disk) {
+  outcome_ = {};
+  begin_line(text("load {} {}", load.member, word_text(load.folder)));
+  return take_outcome(start_from(load, disk));
+}
+
+Result<void> Interpreter::start_from(const LoadMember& load, const disk::Disk& disk) {
+  const std::uint32_t no = member_number(world(), load.member);
+  if (no == 0) return fail(Errc::WrongUse, text("there is no member {}", load.member));
+  const auto installed = perform(sim::Install{.member = no, .archive = datadir::Archive(disk)});
+  if (!installed) return installed;
+  const auto started = perform(sim::Restart{.member = no});
+  if (!started) return started;
+  if (!world().member(no).up()) return {};
+  const server::Running& run = world().member(no).running();
+  note(text("{} starts from {}: revision {}, consistent index {}", load.member, load.folder,
+            run.store.current_revision(), run.consistent.value()));
+  return {};
+}
+
+}  // namespace orrery::lang

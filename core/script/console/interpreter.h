@@ -1,0 +1,317 @@
+// Interpreter: carries out commands on a timeline: the one way in which people, scripts and tests drive a world.
+//   used by: lab (scripts, labs), cli (console), gui's session    uses: parser.h's ClientCommand, sim, client_submission.h
+//   ideas:   a command becomes actions, performed one by one through one function, perform(), which marks the line in
+//            the timeline, prints what reaches clients, and looks at the claims. A call runs the default schedule until
+//            its answer is there, unless it ends in "&"; answers and watch responses print when they arrive, whatever
+//            command made them.
+//   files:   interpreter.cc (dispatch, perform, advance), interpret_client.cc (etcdctl's commands), timeline_positions.cc,
+//            user_invariants.cc, live_timeline.cc, lab_questions.cc. Other commands' functions stand beside their rows in
+//            commands/.
+//   invariant: the timeline's commands are exactly the lines that became actions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/containers/one_of.h"
+#include "base/containers/ordered_map.h"
+#include "base/progress_callback.h"
+#include "script/console/fault_actions.h"
+#include "script/console/conditional_faults.h"
+#include "script/console/violation_log.h"
+#include "script/console/command_outcome.h"
+#include "script/console/show/world_terms.h"
+#include "script/language/command.h"
+#include "script/language/completion.h"
+#include "server/crash_points.h"
+#include "sim/external_nodes.h"
+#include "sim/timeline.h"
+
+namespace orrery::lang {
+
+struct Printed;  // script/etcdctl/etcdctl.h
+
+// An always claim, or a breakpoint (its name is its number).
+struct WatchedClaim {
+  std::string name;
+  Expression claim;
+  bool is_break = false;
+  std::optional<bool> light = {};               // as of the last step; none = cannot be said now
+  std::uint64_t hits = 0;                       // how often a breakpoint's condition became true
+  std::optional<std::uint64_t> broken_at = {};  // the first step after which it did not hold
+  std::uint64_t stops_from = 1;                 // the hit from which on a breakpoint stops
+};
+
+// A question as its reader sees it, and what he answered.
+struct Asked {
+  Ask ask;
+  std::optional<std::string> answer;
+};
+
+// The choice that the answer names, from 1; 0 = none.
+std::uint32_t choice_of(const Ask& ask, std::string_view answer);
+// Of a question that is revealed: all of its points, or how many of them.
+bool is_right(const Ask& ask, std::string_view answer);
+std::uint32_t points_for(const Ask& ask, std::string_view answer);
+
+class Interpreter {
+ public:
+  // Declared here, compiled once: timeline, ledger and outcome hang on them.
+  Interpreter();
+  explicit Interpreter(sim::Timeline timeline);
+  Interpreter(const Interpreter& other);
+  Interpreter(Interpreter&& other) noexcept;
+  Interpreter& operator=(const Interpreter& other);
+  Interpreter& operator=(Interpreter&& other) noexcept;
+  ~Interpreter();
+
+  // A ContractViolation is Orrery's own defect: the timeline has rebuilt the world before the step.
+  Outcome execute(const Command& command);
+  // The same; `line` is what to remember it by.
+  Outcome execute(const Command& command, std::string line);
+
+  const sim::Timeline& timeline() const { return timeline_; }
+
+  const sim::World& world() const { return timeline_.world(); }
+
+  // What `load` does with a run that was read and replayed: marks and claims of the old one go.
+  void adopt(sim::Timeline timeline);
+  // Another number after each adopt(): what was learnt of the timeline before is of no use then.
+  std::uint64_t timelines() const { return timelines_; }
+
+  // -- callers from outside (net/server/stepped_server.h): let in on one branch, the live line
+  // From here on the current branch; in the past, a new one at the cursor.
+  Result<void> begin_live_line();
+  void end_live_line();
+
+  // None = nobody is let in, or the timeline is another one now.
+  std::optional<sim::BranchNo> live_line() const { return live_line_; }
+
+  // The world at the tip of the live line. requires: there is one
+  sim::World live_world() const;
+  // Performs at the tip of the live line; a cursor elsewhere stays where it is.
+  Outcome let_in(const sim::Action& action, std::string line);
+  // What the steps of the live line have told callers since the last time.
+  std::vector<client::GuestNews> take_told();
+
+  // What `load n1 FOLDER` does with the disk that was read: the member gets it and starts.
+  Outcome install(const LoadMember& load, const disk::Disk& disk);
+
+  const std::vector<WatchedClaim>& claims() const { return claims_; }
+
+  // What the built-in claims say at the cursor; and how many steps must be looked at for it.
+  Report report(bool at_rest) { return ledger_.report(timeline_, at_rest); }
+
+  std::size_t steps_to_look_at() const { return ledger_.steps_to_look_at(timeline_); }
+
+  // Of always claims.
+  std::uint64_t violations() const { return violations_; }
+
+  // For Tab.
+  CompletionNames names() const;
+
+  // Whoever waits for a command may look up every few actions of it. False = it ends here, with an error (Budget).
+  using LookUp = bool (*)(void* whose);
+  void set_look_up(LookUp look_up, void* whose) {
+    look_up_ = look_up;
+    whose_ = whose;
+  }
+  // Whoever starts the programs that play members (cluster --program).
+  void set_programs(sim::Programs programs) { programs_ = programs; }
+  const sim::Programs& programs() const { return programs_; }
+  // The same for searches, which perform no action of the run.
+  Patience patience() {
+    const auto go_on = [](void* self, std::uint64_t /*done*/, std::uint64_t /*all*/) {
+      const auto& on = *static_cast<const Interpreter*>(self);
+      return on.look_up_ == nullptr || on.look_up_(on.whose_);
+    };
+    return {.go_on = go_on, .whose = this};
+  }
+
+  // -- what the functions of commands work with (core/script/console/commands), while execute() is at work
+
+  // What advance() waits for.
+  struct Settled {};
+  struct Answered {
+    std::uint32_t client = 0;
+    std::uint64_t call = 0;
+  };
+  struct WatchDecided {
+    std::string name;
+    bool ended = false;  // otherwise: created
+  };
+  struct ProgramRests {  // it has come to what it waits for, or is over
+    std::string name;
+    bool ended = false;  // it must be over
+  };
+  struct Holds {
+    Expression goal;
+  };
+  struct Never {};
+  struct AtPoint {
+    std::uint32_t member = 0;
+    server::CrashPoint point;
+  };
+  using Goal = OneOf<Settled, Answered, WatchDecided, ProgramRests, Holds, Never, AtPoint>;
+
+  enum class Stop : std::uint8_t { Reached, NothingLeft, TimeUp, Budget, Break };
+
+  // What golden tests compare; what only people read.
+  void print(std::string line) { say(Piece::Kind::Output, std::move(line) + "\n"); }
+  void note(std::string line) { say(Piece::Kind::Note, std::move(line) + "\n"); }
+  void say(Piece::Kind kind, std::string lines) { outcome_.add(kind, std::move(lines)); }
+  void demand(Demand what) { outcome_.demand = std::move(what); }
+
+  // Performs; prints only what reaches clients. `notes` receives sentences about what happened.
+  Result<void> perform(const sim::Action& action, std::vector<std::string>* notes = nullptr);
+  // Performs, and prints what happened.
+  Result<void> perform_aloud(const sim::Action& action);
+  Result<void> perform_aloud(const Result<Actions>& actions);
+  // Members that are programs answer what waits for them; so it is before any next action.
+  Result<void> hear_programs(std::vector<std::string>* notes = nullptr);
+  // The default schedule until the goal is reached or the time is up.
+  Result<Stop> advance(const Goal& goal, std::optional<Nanos> until);
+  // The clock moves with steps alone: what was run without one counts for the next `run`.
+  Nanos idle() const { return idle_at_ == timeline_.position() ? idle_ : Nanos(0); }
+  void stay_idle(Nanos time) {
+    idle_ = time;
+    idle_at_ = timeline_.position();
+  }
+  tl::unexpected<Error> out_of_budget(std::string_view what) const;
+  tl::unexpected<Error> stopped() const;  // by whoever looked up
+  // By the step just made: whoever makes more of them stops.
+  bool break_met() const { return break_met_; }
+  // Each turn is a line of its own in the timeline; % in it is the number of the turn.
+  Result<void> repeat(std::uint64_t count, const Capture& line);
+  // The line is the timeline's as if it stood alone, and only its errors are shown.
+  Result<void> quietly(const Capture& line);
+
+  // -- interpret_client.cc
+  // A client's command: by default the crank turns until its answer is there. requires: its row says what it begins
+  Result<void> begin(const PlainCommand& command);
+  // The last that was begun here; null = it was none.
+  const client::Call* last_call() const;
+
+  // A fault that waits for its moment, however the world gets there.
+  void await(Condition condition) { conditions_.add(std::move(condition)); }
+
+  // -- timeline_positions.cc
+  Result<void> go_to(std::size_t position);
+  Result<void> switch_to(const std::string& branch);
+  Result<void> start_branch(const std::string& name);  // empty = chosen
+  void mark(const std::string& name);
+  Result<void> go_to_mark(const std::string& name);
+  sim::World world_at(std::size_t position) { return timeline_.world_at(position); }
+
+  // -- user_invariants.cc
+  // What an expression is about: the world at the cursor, and, if it asks for them, the claims that broke.
+  WorldTerms terms(const Expression& asking) { return WorldTerms(world(), broken_claims(asking)); }
+  // The two sides of a comparison that failed (": 3 against 4"), so that a reader sees by how much.
+  static std::string sides(const Expression& claim, const WorldTerms& terms);
+  // Errors: Expectation, in these words and its own, unless it holds at the cursor.
+  Result<void> require(const Expression& claim, std::string_view otherwise);
+  Result<void> add_claim(std::string name, Expression claim);
+  void add_breakpoint(Expression condition, std::uint64_t stops_from);
+  Result<void> forget_claim(const std::string& name);
+  Violations found_violations() { return ledger_.violations(timeline_); }
+
+  // What the last call printed, or the watch or program of this name, at the cursor's place of the timeline.
+  std::string last_output(std::string_view watch) const;
+
+  // -- lab_questions.cc: what a lab's script asks
+  // The last one asked.
+  const std::optional<Asked>& asked() const { return asked_; }
+  void put_question(Ask ask);
+  // Errors: nothing was asked, or that is no choice.
+  Result<void> answer(const std::string& words);
+  // Finds the answer in the world, and tells it beside what was answered.
+  Result<void> reveal();
+  // {EXPR} in a text is what it comes to now; braces around anything else stay.
+  Result<std::string> filled(std::string_view words);
+  // Here a task begins: what stands in braces in an expression is of this moment from now on.
+  void begin_task(std::string words) {
+    task_ = world();
+    task_words_ = std::move(words);
+  }
+
+  // What the last task asks for; empty = there was none.
+  const std::string& task_words() const { return task_words_; }
+
+  Result<Expression> as_begun(const Expression& expression) const;
+  Result<Arguments> as_begun(const Arguments& arguments) const;
+
+ private:
+  // -- commands/session.cc
+  Result<void> act(const Cluster& cluster);
+
+  // -- lab_questions.cc
+  Result<void> act(const Say& written);
+  Result<void> act(const Ask& written);
+  void tell_answer();
+  Result<void> reveal_choice(Ask& ask);
+  Result<void> reveal_sought(Ask& ask);
+
+  // -- interpreter.cc
+  Result<void> act(const PlainCommand& command);
+  // What is performed from here on is remembered by this line.
+  void begin_line(std::string line);
+  Outcome take_outcome(const Result<void>& done);
+  Result<void> carry_out(const CommandBody& typed);
+  Result<void> perform_line(const Capture& at, std::string line);
+  // Unless what came before has failed.
+  Result<void> carry_out_conditions(Result<void> before);
+  bool reached(const Goal& goal);
+  bool reached_point(const AtPoint& goal);
+  void mark_line(sim::BranchNo before);
+  void say_printed(const Printed& printed);
+  void print_watch(const client::Watch* before, const client::Watch& after);
+  void print_arrivals(const client::Client& before, const client::Client& after);
+  void print_panics(const std::vector<server::Status>& before);
+  std::vector<server::Status> statuses() const;
+  Result<void> start_from(const LoadMember& load, const disk::Disk& disk);
+
+  // -- interpret_client.cc
+  void remember(const sim::Submit& submit);
+  Result<void> await(const client::ClientCommand& command);
+  void print_program(const client::Program& program, std::size_t known);
+
+  // -- user_invariants.cc
+  Result<void> watch_claims();
+  // What the term `violations` counts, if the expression asks for it: always claims that broke (as "always"), and the
+  // names of the built-in checks that found something.
+  std::vector<std::string> broken_claims(const Expression& asking);
+  // The lights at a new place, without stopping for them.
+  void relight();
+
+  sim::Timeline timeline_;
+  std::vector<WatchedClaim> claims_;
+  std::uint64_t violations_ = 0;  // always claims that broke
+  std::uint64_t timelines_ = 0;
+  Ledger ledger_;
+  Conditions conditions_;
+  std::uint64_t next_break_ = 1;
+  Nanos idle_;                                                          // see idle()
+  std::optional<std::size_t> idle_at_;                                  // at this step of the run
+  bool break_met_ = false;                                              // by the step just made
+  OrderedMap<std::string, std::pair<std::string, std::size_t>> marks_;  // name: branch, position
+  std::optional<sim::BranchNo> live_line_;
+  std::vector<client::GuestNews> told_;  // by steps of the live line
+  std::optional<Asked> asked_;           // the last question
+  std::optional<sim::World> task_;       // where the last task began
+  std::string task_words_;
+  OneOf<std::monostate, Answered, std::string> last_;  // the last call, or the last watch
+  LookUp look_up_ = nullptr;
+  void* whose_ = nullptr;
+  sim::Programs programs_;
+
+  // Of the command at hand:
+  Outcome outcome_;
+  std::string line_;
+  bool line_marked_ = false;
+};
+
+}  // namespace orrery::lang

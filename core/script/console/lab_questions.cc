@@ -1,0 +1,225 @@
+// What a lab's script asks, as the world has it: texts with its numbers, and answers that it proves.
+#include <algorithm>
+#include <charconv>
+#include <iterator>
+#include <set>
+
+#include "base/seeded_random.h"
+#include "base/text.h"
+#include "script/console/interpreter.h"
+#include "script/language/expression/evaluate.h"
+#include "script/language/text/duration.h"
+#include "script/language/text/ascii.h"
+#include "script/language/text/source_location.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// As it stands in a sentence: names and texts without quotes.
+std::string answer_words(const Value& value, bool is_duration) {
+  if (is_duration) return duration_text(Nanos(get<std::int64_t>(value.held)));
+  if (const auto* words = get_if<std::string>(&value.held)) {
+    return words->empty() ? "none" : *words;
+  }
+  const auto* list = get_if<std::vector<Value>>(&value.held);
+  if (list == nullptr) return to_text(value);
+  std::string out;
+  for (const Value& item : *list) out += (out.empty() ? "" : ", ") + answer_words(item, false);
+  return out;
+}
+
+// No letter says which is right: where it stands follows the world's seed.
+void shuffle(Ask& ask, std::uint64_t seed) {
+  const Digest hash = digest_bytes(ask.question);
+  for (std::size_t i = ask.choices.size(); i > 1; --i) {
+    const std::size_t other = below(draw(seed, Purpose::ClientChoice, hash, i), i);
+    std::swap(ask.choices[i - 1], ask.choices[other]);
+    std::swap(ask.conditions[i - 1], ask.conditions[other]);
+  }
+}
+
+// "n2", "N2", "\"n2\""; "1, 4", "4 1": who types means the same.
+std::set<std::string> items_of(std::string_view words) {
+  std::set<std::string> out;
+  std::string item;
+  for (const char c : std::string(words) + " ") {
+    const bool is_between = c == ' ' || c == ',' || c == '"' || c == '\'';
+    if (!is_between) item += lower_case(c);
+    if (is_between && !item.empty()) out.insert(std::exchange(item, {}));
+  }
+  return out;
+}
+
+constexpr std::string_view kKeptBack =
+    "Who has the whole lab knows the answer: `orrery grade` tells it there.";
+
+std::string right_answer(const Ask& ask) {
+  return ask.sought.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
+}
+
+}  // namespace
+
+// "2", or as it was shown: "2) n1 leads". Then the words count, wherever they stand here.
+std::uint32_t choice_of(const Ask& ask, std::string_view answer) {
+  constexpr std::string_view kBetween = ") ";
+  std::uint32_t choice = 0;
+  const auto read = std::from_chars(answer.data(), answer.data() + answer.size(), choice);
+  if (read.ec != std::errc{}) return 0;
+  answer.remove_prefix(static_cast<std::size_t>(read.ptr - answer.data()));
+  if (answer.starts_with(kBetween)) {
+    const auto said = std::ranges::find(ask.choices, answer.substr(kBetween.size()));
+    if (said != ask.choices.end()) {
+      return static_cast<std::uint32_t>(said - ask.choices.begin()) + 1;
+    }
+  } else if (!answer.empty()) {
+    return 0;
+  }
+  return choice <= ask.choices.size() ? choice : 0;
+}
+
+bool is_right(const Ask& ask, std::string_view answer) {
+  return points_for(ask, answer) == ask.points;
+}
+
+std::uint32_t points_for(const Ask& ask, std::string_view answer) {
+  if (ask.sought.empty()) {
+    return ask.right != 0 && choice_of(ask, answer) == ask.right ? ask.points : 0;
+  }
+  const std::set<std::string> given = items_of(answer);
+  std::vector<std::string> mistakes;
+  std::ranges::set_symmetric_difference(given, items_of(ask.found), std::back_inserter(mistakes));
+  if (!ask.is_revealed() || given.empty()) return 0;
+  return ask.points - std::min(static_cast<std::uint32_t>(mistakes.size()), ask.points);
+}
+
+Result<std::string> Interpreter::filled(std::string_view words) {
+  std::string out;
+  while (!words.empty()) {
+    const std::size_t open = std::min(words.find('{'), words.size());
+    const std::size_t close = std::min(words.find('}', open), words.size());
+    out += words.substr(0, open);
+    words.remove_prefix(open);
+    if (words.empty()) break;
+    const std::size_t size = close - open;
+    const auto filling = size < 2 || size == words.size()
+                             ? fail(Errc::Syntax, "no braces")
+                             : parse_filling(words.substr(1, size - 1));
+    if (!filling) {
+      out += words.front();
+      words.remove_prefix(1);
+      continue;
+    }
+    const auto value = evaluate(filling->expression, terms(filling->expression));
+    if (!value) return fail(value.error());
+    out += answer_words(*value, filling->is_duration);
+    words.remove_prefix(size + 1);
+  }
+  return out;
+}
+
+Result<void> Interpreter::act(const Say& written) {
+  const auto words = filled(written.words);
+  if (!words) return fail(words.error());
+  say(Piece::Kind::Say, *words + "\n");
+  return {};
+}
+
+Result<void> Interpreter::act(const Ask& written) {
+  Ask ask = written;
+  std::vector<std::string*> texts{&ask.question};
+  for (std::string& choice : ask.choices) texts.push_back(&choice);
+  // Why it is so, is told of the moment that shows it.
+  if (ask.is_revealed()) texts.push_back(&ask.explanation);
+  for (std::string* one : texts) {
+    auto words = filled(*one);
+    if (!words) return fail(words.error());
+    *one = std::move(*words);
+  }
+  // What stands in braces there is of this moment.
+  std::vector<Expression*> judges{&ask.sought};
+  for (Expression& condition : ask.conditions) judges.push_back(&condition);
+  for (Expression* one : judges) {
+    auto begun = lang::as_begun(*one, WorldTerms(world()));
+    if (!begun) return fail(begun.error());
+    *one = std::move(*begun);
+  }
+  if (!ask.conditions.empty()) shuffle(ask, world().config().seed);
+  put_question(std::move(ask));
+  return {};
+}
+
+void Interpreter::put_question(Ask ask) {
+  asked_ = Asked{.ask = ask, .answer = {}};
+  outcome_.demand = std::move(ask);
+}
+
+Result<void> Interpreter::answer(const std::string& words) {
+  if (!asked_) return fail(Errc::WrongUse, "no question has been asked");
+  const Ask& ask = asked_->ask;
+  if (ask.sought.empty() && choice_of(ask, words) == 0) {
+    return fail(Errc::WrongUse, text("the choices are 1 to {}", ask.choices.size()));
+  }
+  asked_->answer = words;
+  if (ask.is_revealed()) {
+    tell_answer();
+  } else {
+    say(Piece::Kind::Say, "We will see.\n");
+  }
+  return {};
+}
+
+void Interpreter::tell_answer() {
+  const Ask& ask = asked_->ask;
+  if (!ask.is_revealed()) {
+    say(Piece::Kind::Say, std::string(kKeptBack) + "\n");
+    return;
+  }
+  const std::string answer = right_answer(ask);
+  const std::string verdict = !asked_->answer                  ? "The answer is " + answer
+                              : is_right(ask, *asked_->answer) ? "Right: " + answer
+                                                               : "Not so. It is " + answer;
+  say(Piece::Kind::Say, verdict + "\n");
+  say(Piece::Kind::Say, ask.explanation.empty() ? "" : ask.explanation + "\n");
+}
+
+Result<void> Interpreter::reveal() {
+  if (!asked_) return fail(Errc::WrongUse, "no question has been asked");
+  Ask& ask = asked_->ask;
+  if (!ask.is_revealed()) {
+    const auto why = filled(ask.explanation);
+    if (!why) return fail(why.error());
+    ask.explanation = *why;
+    const auto found = ask.sought.empty() ? reveal_choice(ask) : reveal_sought(ask);
+    if (!found) return found;
+  }
+  tell_answer();
+  return {};
+}
+
+Result<void> Interpreter::reveal_sought(Ask& ask) {
+  const auto value = evaluate(ask.sought, terms(ask.sought));
+  if (!value)
+    return fail(Errc::Expectation,
+                text("cannot say {}: {}", to_text(ask.sought), value.error().detail));
+  const auto filling = parse_filling(to_text(ask.sought));
+  ask.found = answer_words(*value, filling && filling->is_duration);
+  return {};
+}
+
+// Exactly one of them holds, or the question is no good.
+Result<void> Interpreter::reveal_choice(Ask& ask) {
+  std::string both;
+  if (ask.conditions.empty()) return {};
+  for (std::size_t i = 0; i < ask.choices.size(); ++i) {
+    const auto truth = holds(ask.conditions[i], terms(ask.conditions[i]));
+    if (!truth || !*truth) continue;
+    both += text("{}\"{}\"", both.empty() ? "" : " and ", ask.choices[i]);
+    if (ask.right != 0) return fail(Errc::Expectation, "more than one choice is right: " + both);
+    ask.right = static_cast<std::uint32_t>(i + 1);
+  }
+  if (ask.right != 0) return {};
+  return fail(Errc::Expectation, "no choice of the last question is right here");
+}
+
+}  // namespace orrery::lang

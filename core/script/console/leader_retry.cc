@@ -1,0 +1,38 @@
+#include "script/console/leader_retry.h"
+
+#include <algorithm>
+
+#include "script/console/show/settled.h"
+#include "script/console/show/world_terms.h"
+
+namespace orrery::lang {
+
+namespace {
+
+constexpr int kGrpcUnavailable = 14;
+
+// Each endpoint is asked once. One that had no leader, or lost it, says so.
+bool lacked_leader(const client::CallPart& part) {
+  if (part.answer.error) return grpc_code(part.answer.error->code) == kGrpcUnavailable;
+  const auto* answer = get_if<rpc::MaintenanceResponse>(&part.answer.response);
+  const auto* status = get_if<rpc::StatusResponse>(answer);
+  return status != nullptr && status->leader == NodeId(0);
+}
+
+}  // namespace
+
+std::optional<OnceMore> once_more(const Interpreter& on, const CommandBody& done) {
+  const Arguments* settle = arguments_of(done, "settle");
+  if (settle != nullptr && !settle->has("election") && why_electing(on.world())) {
+    return OnceMore{.lines = {"settle election"}, .instead_of = {}};
+  }
+  const bool asks_endpoints = arguments_of(done, "endpoint") != nullptr;
+  const client::Call* call = asks_endpoints ? on.last_call() : nullptr;
+  const bool is_too_early = call != nullptr && call->answer &&
+                            std::ranges::any_of(call->parts, lacked_leader) &&
+                            may_elect(on.world());
+  if (!is_too_early) return std::nullopt;
+  return OnceMore{.lines = {"settle", to_text(done)}, .instead_of = on.last_output({})};
+}
+
+}  // namespace orrery::lang

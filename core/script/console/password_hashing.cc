@@ -1,0 +1,157 @@
+#include "script/console/password_hashing.h"
+
+#include <optional>
+#include <utility>
+
+#include "auth/bcrypt.h"
+#include "base/seeded_random.h"
+#include "base/text.h"
+#include "script/language/command_table.h"
+#include "sim/look_up.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// The hash that some member holds for this user, if the password is the one behind it.
+std::string stored_hash(const sim::World& world, const std::string& user,
+                        const std::string& password) {
+  for (const server::Running* run : sim::all_running(world)) {
+    const rpc::UserRow* row = run->auth.users().find(user);
+    if (row == nullptr || !auth::password_matches(row->password.view(), password)) continue;
+    return std::string(row->password.view());
+  }
+  return {};
+}
+
+Result<std::string> hidden_word(const sim::World& world, const std::string& user,
+                                const std::string& password) {
+  std::string known = stored_hash(world, user, password);
+  if (!known.empty()) return known;
+  const sim::WorldConfig& config = world.config();
+  const std::uint64_t salt =
+      draw(config.seed, Purpose::PasswordSalt, digest_bytes(user), std::uint64_t{0});
+  return auth::hash_password(password, config.settings.users.bcrypt_cost, salt);
+}
+
+Result<std::string> hidden(const sim::World& world, const std::string& user,
+                           const std::string& password) {
+  if (auth::is_hash(password)) return password;
+  return hidden_word(world, user, password);
+}
+
+// What is to be said in the request's place. Whoever logs in may say more than bcrypt hears, unlike who chooses a
+// password.
+Result<rpc::Request> without(rpc::AuthenticateRequest login, const sim::World& world) {
+  const auto hash =
+      hidden_word(world, login.name, login.password.substr(0, auth::kLongestPassword));
+  if (!hash) return fail(hash.error());
+  login.password = *hash;
+  return rpc::Request(rpc::AuthRequest(std::move(login)));
+}
+
+// A hash that a caller brings with it counts for nothing, as with etcd: it would be a password that nobody ever chose.
+template <class M>
+  requires requires(M& message) { message.hashed_password; }
+Result<rpc::Request> without(M message, const sim::World& world) {
+  message.hashed_password.clear();
+  if (!message.password.empty()) {
+    const auto hash = hidden_word(world, message.name, message.password);
+    if (!hash) return fail(hash.error());
+    message.password.clear();
+    message.hashed_password = base64(*hash);
+  }
+  return rpc::Request(rpc::AuthRequest(std::move(message)));
+}
+
+}  // namespace
+
+Result<rpc::Request> without_passwords(const rpc::Request& request, const sim::World& world) {
+  const auto* auth = get_if<rpc::AuthRequest>(&request);
+  if (auth == nullptr) return request;
+  if (world.config().version == server::Version::V3_4) {
+    // In a world a stored hash stands for its password. From outside it is a word like any other, and never the right
+    // one: whoever has read it in a file must not be let in by it.
+    const auto* login = get_if<rpc::AuthenticateRequest>(auth);
+    const bool shows_hash = login != nullptr && auth::is_hash(login->password);
+    return shows_hash ? without(*login, world) : Result<rpc::Request>(request);
+  }
+  return visit(
+      [&](const auto& message) -> Result<rpc::Request> {
+        if constexpr (requires { without(message, world); }) return without(message, world);
+        return request;
+      },
+      *auth);
+}
+
+namespace {
+
+// "name:password": the name, and what stands behind the colon.
+std::optional<client::Login> login_in(const Arguments& arguments, std::string_view place) {
+  const std::string word = arguments.text(place);
+  const std::size_t colon = word.find(':');
+  if (colon == std::string::npos) return std::nullopt;
+  return client::Login{.name = word.substr(0, colon), .password = word.substr(colon + 1)};
+}
+
+// The place of the password that `user add` and `user passwd` are told, and whose it is.
+struct Chosen {
+  std::string name;
+  std::string_view place;
+  std::string password;
+};
+
+std::optional<Chosen> chosen_in(const Arguments& said) {
+  const std::string user = said.text("USER");
+  if (said.has("passwd")) return Chosen{user, "VALUE", said.text("VALUE")};
+  if (!said.has("add") || said.is_on("--no-password")) return std::nullopt;
+  constexpr std::string_view kFlag = "--new-user-password";
+  if (said.has(kFlag)) return Chosen{user, kFlag, said.text(kFlag)};
+  const auto login = login_in(said, "USER");
+  return login ? std::optional(Chosen{login->name, kFlag, login->password}) : std::nullopt;
+}
+
+Result<void> hide_login(const sim::World& world, Arguments& said) {
+  const auto login = login_in(said, "--user");
+  if (!login) return {};
+  const auto hash = hidden(world, login->name, login->password.substr(0, auth::kLongestPassword));
+  if (!hash) return fail(hash.error());
+  said.set("--user", login->name + ":" + *hash);
+  return {};
+}
+
+Result<void> hide_chosen(const sim::World& world, Arguments& said) {
+  const auto chosen = chosen_in(said);
+  if (!chosen || chosen->password.empty()) return {};
+  const auto hash = hidden(world, chosen->name, chosen->password);
+  if (!hash) return fail(hash.error());
+  said.set("USER", chosen->name);
+  said.set(chosen->place, *hash);
+  return {};
+}
+
+}  // namespace
+
+bool may_hold_password(const CommandBody& body) {
+  const auto* typed = get_if<PlainCommand>(&body);
+  return typed != nullptr && (typed->arguments.has("--user") || typed->row->name == "user");
+}
+
+Result<CommandBody> without_passwords(const CommandBody& body, const sim::World& world) {
+  if (!may_hold_password(body) || world.config().version == server::Version::V3_4) return body;
+  PlainCommand out = get<PlainCommand>(body);
+  const bool chooses = out.row->name == "user";
+  auto done = hide_login(world, out.arguments);
+  if (done && chooses) done = hide_chosen(world, out.arguments);
+  if (!done) return fail(done.error());
+  return CommandBody(std::move(out));
+}
+
+bool names_a_password(std::string_view line) {
+  for (const std::string_view sign : {"--user", "user add", "user passwd", "--new-user-password"}) {
+    if (line.find(sign) != std::string_view::npos) return true;
+  }
+  return false;
+}
+
+}  // namespace orrery::lang

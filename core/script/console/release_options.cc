@@ -1,0 +1,81 @@
+#include "script/console/release_options.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+
+namespace orrery::lang {
+
+using server::NamedRelease;
+using server::Preset;
+using server::QuirkSet;
+
+namespace {
+
+Result<NamedRelease> release_named(const std::string& release, const std::string& preset,
+                                   const Preset& named, const QuirkSet& wanted) {
+  if (!release.empty()) {
+    const auto found = server::find_release(release);
+    if (!found || preset.empty() || found->release.line == named.release.line) return found;
+    return fail(Errc::WrongUse, text("--preset {} is {}, --as says {}", preset,
+                                     server::to_text(named.release.line), release));
+  }
+  if (!preset.empty()) return NamedRelease{.release = named.release, .told = {}};
+  const auto version = server::fitting_version(wanted);
+  if (!version) return fail(version.error());
+  return NamedRelease{.release = {.line = *version}, .told = {}};
+}
+
+// Of what is not wanted exactly, the line.
+NamedRelease whole_line(NamedRelease named) {
+  const server::Release line{.line = named.release.line, .patch = {}};
+  // "v3.6.0" is what people call the line.
+  const bool is_line = named.release.patch.value_or(0) == 0;
+  if (!is_line && named.told.empty() &&
+      server::release_of(named.release) != server::release_of(line)) {
+    named.told = text("{} plays as {}; with --exact it is that patch release",
+                      server::word_of(named.release), server::release_of(line));
+  }
+  named.release = line;
+  return named;
+}
+
+}  // namespace
+
+Result<Binaries> binaries_of(const std::string& release, const std::string& preset,
+                             const std::string& quirks, std::uint32_t members, bool exact) {
+  auto named = server::preset_of(preset.empty() ? "fixed" : preset, members);
+  if (!named) return fail(named.error());
+  const auto wanted =
+      server::parse_quirks(quirks.empty() ? "none" : quirks).and_then(server::with_needs);
+  if (!wanted) return fail(wanted.error());
+  auto found = release_named(release, preset, *named, *wanted);
+  if (!found) return fail(found.error());
+  if (!exact) found = whole_line(std::move(*found));
+  Binaries out{.release = found->release, .quirks = {}, .told = std::move(found->told)};
+  for (QuirkSet& one : named->members) {
+    one.add(*wanted);
+    const auto whole = server::with_needs(one);
+    if (!whole) return fail(whole.error());
+    const auto fits = server::check_fits(*whole, out.release.line);
+    if (!fits) return fail(fits.error());
+    one = *whole;
+  }
+  const bool any =
+      std::ranges::any_of(named->members, [](const QuirkSet& q) { return !q.empty(); });
+  if (any) out.quirks = std::move(named->members);
+  return out;
+}
+
+std::string quirks_text(const std::vector<QuirkSet>& quirks) {
+  if (quirks.empty()) return {};
+  const bool same = std::ranges::all_of(quirks, [&](const QuirkSet& q) { return q == quirks[0]; });
+  if (same) return ", quirks " + server::to_text(quirks[0]);
+  std::string out;
+  for (std::size_t i = 0; i < quirks.size(); ++i) {
+    out += text(", n{}: {}", i + 1, quirks[i].empty() ? "none" : server::to_text(quirks[i]));
+  }
+  return out;
+}
+
+}  // namespace orrery::lang

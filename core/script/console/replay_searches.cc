@@ -1,0 +1,168 @@
+#include "script/console/replay_searches.h"
+
+#include <algorithm>
+#include <optional>
+#include <ranges>
+
+#include "base/seeded_random.h"
+#include "base/text.h"
+#include "script/console/show/describe.h"
+#include "script/console/show/settled.h"
+#include "script/console/show/world_terms.h"
+#include "script/language/expression/evaluate.h"
+
+namespace orrery::lang {
+
+namespace {
+
+constexpr std::uint64_t kMostSteps = 100'000;  // for one end
+constexpr Nanos kTimeToEnd = seconds(10);
+
+void restart_all(sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!world.member(no).up()) (void)world.perform(sim::Restart{.member = no});
+  }
+}
+
+// By the default schedule; in another future something that is due a little later may go first.
+std::optional<sim::Action> next_in(const sim::World& world, std::uint64_t future, std::uint64_t i) {
+  constexpr std::uint64_t kNear = 4;
+  const std::uint64_t dice = draw(future, Purpose::Schedule, 1, i);
+  if (future == 0 || below(dice, 3) != 0) return world.next();
+  std::uint64_t skip = below(mix(dice), kNear);
+  for (const auto& [key, on] : world.agenda()) {
+    if (!world.held().contains(key.subject) && skip-- == 0) return action_of(world, key.subject);
+  }
+  return world.next();
+}
+
+// Whether it is so once all is mended and nothing is left to do.
+bool ends_so(sim::World world, const Expression& wanted, std::uint64_t future = 0) {
+  set_free(world);
+  restart_all(world);
+  const Nanos until = world.now() + kTimeToEnd.value();
+  for (std::uint64_t i = 0; i < kMostSteps; ++i) {
+    if (leader_number(world) != 0 && !why_unsettled(world)) break;
+    const auto next = next_in(world, future, i);
+    if (!next || *world.next_due() > until || !world.perform(*next)) break;
+  }
+  return holds(wanted, WorldTerms(world)).value_or(false);
+}
+
+bool power_cut_leaves(sim::World world, const Expression& wanted) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (world.member(no).up()) (void)world.perform(sim::Crash{.member = no, .survivors = {}});
+  }
+  return ends_so(std::move(world), wanted);
+}
+
+// Where each line of the run began, the last one first.
+std::vector<std::size_t> line_positions(const sim::Timeline& timeline) {
+  std::vector<std::size_t> out;
+  std::size_t end = timeline.position();
+  for (sim::BranchNo at = timeline.branch();; at = timeline.branches()[at].parent) {
+    const sim::Branch& branch = timeline.branches()[at];
+    for (const sim::CommandMark& mark : std::views::reverse(branch.commands)) {
+      if (mark.at < end) out.push_back(mark.at);
+    }
+    if (branch.parent == at) return out;
+    end = std::min(end, branch.fork);
+  }
+}
+
+// "run n1 handler#3 (apply-wait)" and "run n2 handler#4 (apply-wait)" are the same kind; so are the messages of a type.
+std::string kind_of(const std::string& described) {
+  std::string out;
+  bool is_number = false;
+  for (const char c : described) {
+    is_number = c == '#' || (is_number && c >= '0' && c <= '9');
+    if (!is_number) out += c;
+  }
+  const std::size_t open = std::min(out.find('('), out.size());
+  const std::string inside = out.substr(open, out.find_first_of(" )", open) - open);
+  if (out.starts_with("run ")) return out.substr(std::min(out.find(' ', 4), out.size() - 1) + 1);
+  const std::string first = out.substr(0, out.find(' '));
+  return inside.size() < 2 ? first : first + " " + inside.substr(1);
+}
+
+tl::unexpected<Error> not_awaited() {
+  return fail(Errc::Budget, "stopped before the answer was found");
+}
+
+}  // namespace
+
+void set_free(sim::World& world) {
+  for (std::uint32_t a = 1; a <= world.member_count(); ++a) {
+    for (std::uint32_t b = 1; b <= world.member_count(); ++b) {
+      const auto from = server::member_address(a);
+      const auto to = server::member_address(b);
+      if (world.network().is_cut(from, to)) (void)world.perform(sim::Mend{from, to});
+    }
+  }
+  for (const auto& what : all_held(world)) (void)world.perform(sim::LetGo{what});
+}
+
+// The lines of the run are looked at from the last one backwards; what decided lies between two of them.
+Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
+                                  const Patience& patience) {
+  std::size_t lost = timeline.position();
+  if (!ends_so(timeline.world_at(lost), bad)) {
+    return fail(Errc::Expectation, text("this run does not end with {}", to_text(bad)));
+  }
+  for (const std::size_t line : line_positions(timeline)) {
+    if (line >= lost) continue;
+    if (!patience.lasts(0, 0)) return not_awaited();
+    if (ends_so(timeline.world_at(line), bad)) {
+      lost = line;
+      continue;
+    }
+    std::size_t saved = line;
+    while (saved + 1 < lost) {
+      if (!patience.lasts(0, 0)) return not_awaited();
+      const std::size_t middle = saved + (lost - saved) / 2;
+      (ends_so(timeline.world_at(middle), bad) ? lost : saved) = middle;
+    }
+    return lost;
+  }
+  return fail(Errc::Expectation, text("no step decided it: {} from the beginning", to_text(bad)));
+}
+
+Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t from,
+                                           const Expression& wanted, const Patience& patience) {
+  std::vector<CrashKind> out;
+  for (std::size_t step = from + 1; step <= timeline.position(); ++step) {
+    if (!patience.lasts(step - from, timeline.position() - from)) return not_awaited();
+    const sim::World before = timeline.world_at(step - 1);
+    std::string name = kind_of(describe(before, timeline.action_before(step)));
+    auto known = std::ranges::find(out, name, &CrashKind::name);
+    if (known == out.end()) {
+      out.push_back({.name = std::move(name), .step = step, .is_lost = false});
+      known = out.end() - 1;
+    }
+    if (known->is_lost || power_cut_leaves(timeline.world_at(step), wanted)) continue;
+    known->is_lost = true;
+    known->step = step;
+  }
+  return out;
+}
+
+Result<std::vector<Fate>> fates_of(sim::Timeline timeline, const Expression& bad,
+                                   std::size_t places, std::uint64_t count,
+                                   const Patience& patience) {
+  std::vector<Fate> out;
+  const std::size_t last = timeline.position();
+  const std::size_t between =
+      std::max<std::size_t>(1, (last + places - 1) / std::max<std::size_t>(places, 1));
+  for (std::size_t step = 0;; step = std::min(step + between, last)) {
+    const sim::World world = timeline.world_at(step);
+    Fate fate{.step = step, .ends_so = 0};
+    for (std::uint64_t future = 1; future <= count; ++future) {
+      if (!patience.lasts(step, last)) return not_awaited();
+      fate.ends_so += ends_so(world, bad, future) ? 1U : 0U;
+    }
+    out.push_back(fate);
+    if (step == last) return out;
+  }
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,53 @@
+// Searches: questions that a run answers only when it is played on from many of its steps.
+//   used by: commands (blame, sweep, futures), course/crash_sweep.cc    uses: show (settled, describe), lang/expression
+//   ideas:   from a step on all is mended, and the default schedule goes on: nobody does anything more to the cluster.
+//            What it ends with then could still be had at that step.
+//   invariant: the run itself is not changed.
+//   errors:  Budget, when nobody waits for the answer any more
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "base/progress_callback.h"
+#include "script/language/expression/expression.h"
+#include "sim/timeline.h"
+
+namespace orrery::lang {
+
+// Mends all links, and lets go whatever is held.
+void set_free(sim::World& world);
+
+// The step that decided: from the one before, it would still have ended without `bad`. Errors: Expectation, when it
+// does not end so, or would have from every line of the run on.
+Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
+                                  const Patience& patience = {});
+
+// What a power cut of all machines after a step of this kind leaves, once they are back.
+struct CrashKind {
+  std::string name;  // "raft (wal-sync)"
+  std::size_t step =
+      0;  // the first of them after which the condition is false; none: the first of them
+  bool is_lost = false;  // after at least one of them it is false
+};
+
+// Of the steps behind `from`, up to the cursor, in the order in which they came first.
+Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t from,
+                                           const Expression& wanted, const Patience& patience = {});
+
+// How the futures of one step end.
+struct Fate {
+  std::size_t step = 0;
+  std::uint64_t ends_so = 0;  // of so many as were asked for
+};
+
+// From so many places of the run, from its first step to the cursor: with all mended, `count` times, each in another
+// order of what is due at about the same time.
+Result<std::vector<Fate>> fates_of(sim::Timeline timeline, const Expression& bad,
+                                   std::size_t places, std::uint64_t count,
+                                   const Patience& patience = {});
+
+}  // namespace orrery::lang

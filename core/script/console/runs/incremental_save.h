@@ -1,0 +1,43 @@
+// RunFollower: a saved run that grows with its timeline, a few steps at a time.
+//   used by: run_file.cc (record)    uses: saved_run.h, sim
+//   ideas:   each step is performed once, on a world of its own, whenever there is time for it. Another branch is
+//            followed from its beginning.
+//   requires: one RunFollower for one timeline
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <optional>
+
+#include "script/console/runs/saved_run.h"
+#include "sim/timeline.h"
+
+namespace orrery::lang {
+
+class RunFollower {
+ public:
+  RunFollower() = default;
+  // Ends before a step that brings a larger disk.
+  explicit RunFollower(std::uint64_t largest_disk) : largest_disk_(largest_disk) {}
+
+  // Looks at up to `most` more steps of the current branch. True = there are no more.
+  bool follow(const sim::Timeline& timeline, std::size_t most);
+  std::size_t position() const { return position_; }
+  // A disk was larger than it may be: the run ends before it.
+  bool has_given_up() const { return has_given_up_; }
+  // All that was looked at.
+  SavedRun run() const;
+
+ private:
+  void begin(const sim::Timeline& timeline);
+
+  std::optional<sim::World> world_;  // none = nothing was looked at yet
+  sim::BranchNo branch_ = 0;
+  std::size_t position_ = 0;
+  std::uint64_t largest_disk_ = std::numeric_limits<std::uint64_t>::max();  // units: bytes
+  bool has_given_up_ = false;
+  RunRecorder recorder_;
+};
+
+}  // namespace orrery::lang

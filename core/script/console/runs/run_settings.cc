@@ -1,0 +1,240 @@
+#include "script/console/runs/run_settings.h"
+
+#include <algorithm>
+#include <concepts>
+#include <iterator>
+#include <string>
+#include <utility>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "script/language/text/scanner.h"
+#include "script/language/text/source_location.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// The settings by their names in a saved run, in the order in which they stand there.
+template <class AnySettings, class F>
+void each_setting(AnySettings& of, F&& f) {
+  f("quota-backend-bytes", of.store.quota_bytes);
+  f("snapshot-count", of.snapshots.count);
+  f("snapshot-catchup-entries", of.snapshots.catch_up_entries);
+  f("max-txn-ops", of.calls.max_txn_ops);
+  f("max-request-bytes", of.calls.max_request_bytes);
+  f("max-wals", of.disk.max_wals);
+  f("max-snapshots", of.disk.max_snapshots);
+  f("max-learners", of.members.max_learners);
+  f("tick", of.raft.tick);
+  f("request-timeout", of.calls.request_timeout);
+  f("auto-compact-period", of.compaction.every);
+  f("link-latency", of.network.link_latency);
+  f("link-jitter", of.network.link_jitter);
+  f("call-latency", of.network.call_latency);
+  f("fsync-latency", of.disk.fsync_latency);
+  f("snapshot-timeout", of.snapshots.timeout);
+  f("compact-hash-check-time", of.checks.compactions_every);
+  f("watch-progress-notify-interval", of.watches.progress_interval);
+  f("backend-batch-interval", of.store.commit_interval);
+  f("compaction-sleep-interval", of.compaction.sleep);
+  f("corrupt-check-time", of.checks.every);
+  f("warning-apply-duration", of.calls.apply_warning);
+  f("election-ticks", of.raft.election_ticks);
+  f("token-ttl", of.users.token_ttl);
+  f("bcrypt-cost", of.users.bcrypt_cost);
+  f("auto-compact-revisions", of.compaction.keep_revisions);
+  f("keeps-checkpoints", of.leases.keeps_checkpoints);
+  f("jwt-tokens", of.users.jwt_tokens);
+  f("strict-reconfig", of.members.strict_reconfig);
+  f("flips-pre-vote", of.raft.flips_pre_vote);
+  f("stock-details", of.later.stock_details);
+  f("guards-renewals", of.later.guards_renewals);
+  f("others-outside", of.members.others_outside);
+  f("asks-fewer", of.later.asks_fewer);
+  f("drops-ended-lanes", of.later.drops_ended_lanes);
+  f("believes-log", of.later.believes_log);
+  f("confirms-renewals", of.later.confirms_renewals);
+  f("reopens-streams", of.later.reopens_streams);
+  f("lease-checkpoints", of.leases.checkpoints);
+  f("initial-corrupt-check", of.checks.at_start);
+}
+
+// Whole numbers all: a time in nanoseconds, a switch as 0 or 1.
+template <std::integral Number>
+std::string number_text(Number number) {
+  return std::to_string(number);
+}
+
+std::string number_text(Nanos time) {
+  return std::to_string(time.value());
+}
+
+template <std::integral Number>
+bool read_number(std::string_view digits, Number& out) {
+  const auto number = whole_number<Number>(digits);
+  if (number) out = *number;
+  return number.has_value();
+}
+
+bool read_number(std::string_view digits, bool& out) {
+  if (digits != "0" && digits != "1") return false;
+  out = digits == "1";
+  return true;
+}
+
+bool read_number(std::string_view digits, Nanos& out) {
+  std::int64_t nanos = 0;
+  if (!read_number(digits, nanos)) return false;
+  out = Nanos(nanos);
+  return true;
+}
+
+// False = no setting has this name, or the value is no number.
+bool take_number(server::Settings& settings, const Setting& setting) {
+  bool is_taken = setting.name == "compaction-batch-limit" &&
+                  read_number(setting.value, settings.compaction.batch);
+  each_setting(settings, [&](std::string_view name, auto& value) {
+    if (setting.name == name) is_taken = read_number(setting.value, value);
+  });
+  return is_taken;
+}
+
+// What is as always is not said.
+void add_unusual(const server::Settings& settings, std::vector<Setting>& out) {
+  const server::Settings usual;
+  std::vector<std::string> numbers;
+  each_setting(usual, [&](const char* /*name*/, const auto& value) {
+    numbers.push_back(number_text(value));
+  });
+  std::size_t i = 0;
+  each_setting(settings, [&](const char* name, const auto& value) {
+    std::string number = number_text(value);
+    if (number != numbers[i++]) out.push_back({name, std::move(number)});
+  });
+}
+
+// NAME PEER-URL CLIENT-URL, each quoted if it is empty.
+Result<void> take_place(sim::WorldConfig& config, const std::string& value) {
+  const auto read = all_words({.file = "place", .number = 1, .text = value});
+  if (!read) return fail(read.error());
+  const std::vector<Word>& words = *read;
+  if (words.size() != 3) return fail(Errc::Syntax, text("cannot read the place {}", value));
+  config.places.push_back(
+      {.name = words[0].text, .peer_url = words[1].text, .client_url = words[2].text});
+  return {};
+}
+
+// n2 NAME,NAME
+Result<void> take_quirks(sim::WorldConfig& config, const std::string& value) {
+  const std::size_t blank = std::min(value.find(' '), value.size());
+  const std::string digits = value.substr(0, blank);
+  std::uint32_t no = 0;
+  const bool named = digits.starts_with('n') && read_number(digits.substr(1), no);
+  if (!named || no == 0 || no > 9 || blank == value.size()) {
+    return fail(Errc::Syntax, text("cannot read the quirks {}", value));
+  }
+  const auto quirks = server::parse_quirks(std::string_view(value).substr(blank + 1));
+  if (!quirks) return fail(quirks.error());
+  if (config.quirks.size() < config.members) config.quirks.resize(config.members);
+  if (no > config.quirks.size()) {
+    return fail(Errc::Syntax, text("the quirks {} are of no member", value));
+  }
+  config.quirks[no - 1] = *quirks;
+  return {};
+}
+
+Result<void> take_setting(sim::WorldConfig& config, const Setting& setting) {
+  if (take_number(config.settings, setting)) return {};
+  if (setting.name == "place") return take_place(config, setting.value);
+  if (setting.name == "quirk") return take_quirks(config, setting.value);
+  if (setting.name == "token") {
+    config.token = setting.value;
+    return {};
+  }
+  if (setting.name == "program") {
+    config.program = setting.value;
+    return {};
+  }
+  if (setting.name == "seed" && read_number(setting.value, config.seed)) return {};
+  const bool has_members = setting.name == "members" && read_number(setting.value, config.members);
+  if (has_members && config.members >= 1 && config.members <= 9) return {};
+  if (setting.name == "version") {
+    const auto named = server::find_release(setting.value);
+    if (named && named->told.empty() && setting.value.starts_with('v')) {
+      config.version = named->release.line;
+      config.patch = named->release.patch;
+      return {};
+    }
+  }
+  return fail(Errc::Syntax, text("cannot read the setting {} {}", setting.name, setting.value));
+}
+
+// n2 AHEAD: the settings behind it are those of the world in which the member ran.
+Result<void> take_world(sim::WorldConfig& config, const std::string& value) {
+  const std::size_t blank = std::min(value.find(' '), value.size());
+  sim::WorldConfig world;
+  const bool is_read = value.starts_with('n') &&
+                       read_number(value.substr(1, blank - 1), world.joins_as) &&
+                       blank < value.size() && read_number(value.substr(blank + 1), world.ahead);
+  // The first of each stand in their order, and later starts of a member behind them.
+  const auto known = static_cast<std::uint32_t>(config.worlds.size());
+  const bool is_next = world.joins_as == known + 1 || known >= config.members;
+  if (!is_read || !is_next || world.joins_as < 1 || world.joins_as > config.members) {
+    return fail(Errc::Syntax, text("cannot read the setting world {}", value));
+  }
+  config.worlds.push_back(std::move(world));
+  return {};
+}
+
+Result<void> check_worlds(const sim::WorldConfig& config) {
+  const bool is_whole = config.worlds.empty() || config.worlds.size() >= config.members;
+  const bool is_each_alone = std::ranges::all_of(
+      config.worlds, [](const sim::WorldConfig& world) { return world.members == 1; });
+  if (is_whole && is_each_alone) return {};
+  return fail(Errc::Syntax, "a joined run has a world for each member, with this member alone");
+}
+
+}  // namespace
+
+std::vector<Setting> settings_of(const sim::WorldConfig& config) {
+  std::vector<Setting> out{{"seed", std::to_string(config.seed)},
+                           {"members", std::to_string(config.members)},
+                           {"version", server::word_of(config.release())}};
+  add_unusual(config.settings, out);
+  for (const server::PeerPlace& place : config.places) {
+    out.push_back({"place", word_text(place.name) + " " + word_text(place.peer_url) + " " +
+                                word_text(place.client_url)});
+  }
+  if (!config.token.empty()) out.push_back({"token", config.token});
+  if (!config.program.empty()) out.push_back({"program", config.program});
+  const std::int64_t batch = config.settings.compaction.batch;
+  if (batch != server::Settings().compaction.batch) {
+    out.push_back({"compaction-batch-limit", number_text(batch)});
+  }
+  for (std::size_t i = 0; i < config.quirks.size(); ++i) {
+    if (config.quirks[i].empty()) continue;
+    out.push_back({"quirk", text("n{} {}", i + 1, server::to_text(config.quirks[i]))});
+  }
+  for (const sim::WorldConfig& world : config.worlds) {
+    out.push_back({"world", text("n{} {}", world.joins_as, world.ahead.value())});
+    std::ranges::move(settings_of(world), std::back_inserter(out));
+  }
+  return out;
+}
+
+Result<sim::WorldConfig> config_of(std::string_view file, const SavedRun& run) {
+  sim::WorldConfig config;
+  Result<void> taken;
+  for (const Setting& setting : run.configuration) {
+    taken = setting.name == "world"
+                ? take_world(config, setting.value)
+                : take_setting(config.worlds.empty() ? config : config.worlds.back(), setting);
+    if (!taken) break;
+  }
+  if (taken) taken = check_worlds(config);
+  if (!taken) return fail_at({.file = std::string(file)}, taken.error().detail);
+  return config;
+}
+
+}  // namespace orrery::lang

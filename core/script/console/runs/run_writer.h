@@ -1,0 +1,37 @@
+// GrowingRun: the text of a saved run, piece by piece while the run goes on.
+//   used by: net/server/live_world.h    uses: saved_run.h, sim
+//   ideas:   what is said once stays as it is, so the pieces can be put at the end of a file; whoever stops the
+//            program in the middle keeps what was written until then. Steps of the default schedule are counted, and
+//            said at the next occasion.
+//   invariant: read_run of all pieces is the run that LiveWorld::saved() gives, but for the lengths of its stretches.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "sim/world.h"
+
+namespace orrery::lang {
+
+class GrowingRun {
+ public:
+  GrowingRun(const sim::WorldConfig& config, const std::string& command);
+
+  // One that the default schedule has taken.
+  void step(const sim::World& after);
+  // The steps so far, up to this world: before an action from outside.
+  void say_steps(const sim::World& now);
+  // An action from outside, after which the world is this. requires: say_steps
+  void action(const sim::Action& action, const sim::World& after);
+  // What there is to say since the last time, up to this world.
+  std::string take(const sim::World& now);
+  // The last line.
+  std::string end() const;
+
+ private:
+  std::string text_;
+  std::uint64_t actions_ = 0;
+  std::uint64_t steps_ = 0;  // not said yet
+};
+
+}  // namespace orrery::lang

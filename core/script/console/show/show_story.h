@@ -1,0 +1,19 @@
+// ShowStory: what has happened in plain sentences, a line each, as `show story` and `step story` print it.
+//   used by: commands/look.cc, commands/crank.cc    uses: story
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "sim/timeline.h"
+#include "sim/narration/branch_summary.h"
+
+namespace orrery::lang {
+
+// "    41 1.204567s  n3 leads term 2: 2 of 3 voted for it.", and what became true besides below it.
+std::string story_lines(const story::Told& told);
+
+// The last so many things that are worth a stop, up to the cursor.
+std::string show_story(const sim::Timeline& timeline, std::size_t count);
+
+}  // namespace orrery::lang

@@ -1,0 +1,22 @@
+// WatchTerms: the expression language's terms about clients, and about what they follow keys with.
+//   used by: world_terms.cc    uses: sim, value.h
+//   ideas:   a watch, a v2 poll, and a program that watches (an agent, an informer) are asked alike: what has it heard?
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "script/language/expression/value.h"
+#include "sim/world.h"
+
+namespace orrery::lang {
+
+// calls, answers, error, told: of a client, and for the last one a key
+Result<Value> client_term(const sim::World& world, std::string_view name,
+                          const std::vector<Value>& arguments);
+// events, revision, revisions, values, canceled, pool: of a watch, a poll or a program; holds, token: of a lock or a
+// candidacy
+Result<Value> watch_term(const sim::World& world, std::string_view name, std::string_view which);
+
+}  // namespace orrery::lang

@@ -1,0 +1,141 @@
+#include "script/console/state_exploration.h"
+
+#include <algorithm>
+#include <deque>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "base/text.h"
+#include "sim/invariants/run_invariants.h"
+#include "sim/invariants/world_checks.h"
+#include "script/console/show/world_terms.h"
+#include "script/language/expression/evaluate.h"
+#include "sim/world_content.h"
+
+namespace orrery::lang {
+namespace {
+
+// How a state was reached: by this action from that one.
+struct Origin {
+  std::size_t from = 0;
+  sim::Action action;
+};
+
+struct Frontier {
+  std::size_t no = 0;
+  sim::World world;
+  sim::WorldContent content;
+  checks::WorldChecks checks;       // only where the condition asks for violations
+  std::vector<std::string> broken;  // claims, on the way here
+  std::uint32_t crashes = 0;
+};
+
+class Explorer {
+ public:
+  Explorer(const Expression& wanted, const Reach& reach, const Patience& patience)
+      : wanted_(wanted),
+        reach_(reach),
+        patience_(patience),
+        looks_at_claims_(has_term(wanted, "violations")) {}
+
+  Result<Explored> from(const sim::World& world) {
+    origins_.emplace_back();
+    Frontier first{.no = 0,
+                   .world = world,
+                   .content = sim::content_of(world),
+                   .checks = {},
+                   .broken = {},
+                   .crashes = 0};
+    seen_.insert(first.content.digest());
+    if (is_wanted(first)) return found(0);
+    frontier_.push_back(std::move(first));
+    while (!frontier_.empty() && seen_.size() < reach_.states) {
+      if (!patience_.lasts(seen_.size(), reach_.states)) {
+        return fail(Errc::Budget, text("stopped after {} states", seen_.size()));
+      }
+      const Frontier here = std::move(frontier_.front());
+      frontier_.pop_front();
+      for (const sim::Action& action : choices(here)) {
+        if (const auto at = follow(here, action)) return found(*at);
+      }
+    }
+    return Explored{
+        .is_found = false, .is_whole = frontier_.empty(), .states = seen_.size(), .actions = {}};
+  }
+
+ private:
+  // What may be next, the default schedule's choice first.
+  std::vector<sim::Action> choices(const Frontier& here) const {
+    std::vector<sim::Action> out;
+    const auto first = here.world.next_due();
+    if (!first) return out;
+    for (const sim::EnabledAction& one : here.world.enabled()) {
+      if (!one.held && one.due <= *first + reach_.moment.value()) out.push_back(one.action);
+    }
+    for (std::uint32_t no = 1; here.crashes < reach_.crashes && no <= here.world.member_count();
+         ++no) {
+      if (here.world.member(no).up()) out.emplace_back(sim::Crash{.member = no, .survivors = {}});
+      if (!here.world.member(no).up()) out.emplace_back(sim::Restart{.member = no});
+    }
+    return out;
+  }
+
+  bool is_wanted(const Frontier& here) const {
+    return holds(wanted_, WorldTerms(here.world, here.broken)).value_or(false);
+  }
+
+  // The number of the state, if it is the wanted one.
+  std::optional<std::size_t> follow(const Frontier& here, const sim::Action& action) {
+    sim::World world = here.world;
+    if (!world.perform(action)) return std::nullopt;
+    sim::WorldContent content = sim::content_of(world, here.world, here.content);
+    if (!seen_.insert(content.digest()).second) return std::nullopt;
+    Frontier next{.no = origins_.size(),
+                  .world = std::move(world),
+                  .content = std::move(content),
+                  .checks = here.checks,
+                  .broken = here.broken,
+                  .crashes = here.crashes};
+    if (holds_alternative<sim::Crash>(action)) ++next.crashes;
+    origins_.push_back({.from = here.no, .action = action});
+    if (looks_at_claims_) look_at_claims(here, next);
+    if (is_wanted(next)) return next.no;
+    frontier_.push_back(std::move(next));
+    return std::nullopt;
+  }
+
+  static void look_at_claims(const Frontier& before, Frontier& now) {
+    for (const Violation& one : now.checks.observe(before.world, now.world)) {
+      now.broken.push_back(one.claim);
+    }
+    for (const Violation& one : checks::panic_violations(now.world)) {
+      if (std::ranges::find(now.broken, one.claim) == now.broken.end())
+        now.broken.push_back(one.claim);
+    }
+  }
+
+  Explored found(std::size_t at) const {
+    Explored out{.is_found = true, .is_whole = false, .states = seen_.size(), .actions = {}};
+    for (; at != 0; at = origins_[at].from) out.actions.push_back(origins_[at].action);
+    std::ranges::reverse(out.actions);
+    return out;
+  }
+
+  const Expression& wanted_;
+  const Reach& reach_;
+  const Patience& patience_;
+  bool looks_at_claims_;
+  std::set<Digest> seen_;
+  std::vector<Origin> origins_;  // by the state's number; the first is the beginning
+  std::deque<Frontier> frontier_;
+};
+
+}  // namespace
+
+Result<Explored> explore(const sim::World& from, const Expression& wanted, const Reach& reach,
+                         const Patience& patience) {
+  return Explorer(wanted, reach, patience).from(from);
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,77 @@
+// The interpreter's places: positions, branches and marks of its timeline, and the names that Tab offers.
+#include "base/text.h"
+#include "script/console/interpreter.h"
+#include "script/console/show/describe.h"
+#include "script/console/show/world_terms.h"
+#include "script/language/text/duration.h"
+
+namespace orrery::lang {
+
+Result<void> Interpreter::go_to(std::size_t position) {
+  const auto gone = timeline_.jump(position);
+  if (!gone) return gone;
+  relight();
+  const std::size_t length = timeline_.branches()[timeline_.branch()].length();
+  note(text("step {} of {}, the clock shows {}", position, length, clock_text(world().now())));
+  return {};
+}
+
+Result<void> Interpreter::switch_to(const std::string& branch) {
+  const auto switched = timeline_.switch_to(branch);
+  if (!switched) return switched;
+  relight();
+  note(text("branch {}, step {}", branch, timeline_.position()));
+  return {};
+}
+
+Result<void> Interpreter::start_branch(const std::string& name) {
+  const auto begun = timeline_.start_branch(name);
+  if (!begun) return begun;
+  note(text("a new branch: {}", timeline_.branches()[timeline_.branch()].name));
+  return {};
+}
+
+void Interpreter::mark(const std::string& name) {
+  marks_.put(name, {timeline_.branches()[timeline_.branch()].name, timeline_.position()});
+  note(text("{} is step {}", name, timeline_.position()));
+}
+
+Result<void> Interpreter::go_to_mark(const std::string& name) {
+  const auto* mark = marks_.find(name);
+  if (mark == nullptr) return fail(Errc::WrongUse, text("there is no mark {}", name));
+  if (timeline_.branches()[timeline_.branch()].name != mark->first) {
+    const auto switched = timeline_.switch_to(mark->first);
+    if (!switched) return switched;
+  }
+  return go_to(mark->second);
+}
+
+CompletionNames Interpreter::names() const {
+  CompletionNames out;
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    out.members.push_back(member_text(no));
+  }
+  out.clients.emplace_back("c1");
+  for (const auto& [no, client] : world().clients()) {
+    if (no != 1) out.clients.push_back(text("c{}", no));
+    for (const auto& [stream, watch] : client->watches()) out.watches.push_back(watch.name);
+    for (const auto& [poll, state] : client->polls()) out.watches.push_back(state.name);
+  }
+  for (const sim::Branch& branch : timeline_.branches()) out.branches.push_back(branch.name);
+  for (const auto& [name, place] : marks_) out.marks.push_back(name);
+  for (const WatchedClaim& one : claims_) out.claims.push_back(one.name);
+  for (std::size_t kind = 0; kind < server::kLaneKinds; ++kind) {
+    out.lanes.emplace_back(server::to_text(static_cast<server::LaneKind>(kind)));
+  }
+  out.timers = {"tick", "commit", "sync-watchers", "sync-victims", "compact"};
+  out.points = server::crash_point_names();
+  out.aspects = member_aspects();
+  for (const std::string& one : cluster_aspects()) out.aspects.push_back(one);
+  out.types = {"MsgApp",     "MsgAppResp",   "MsgHeartbeat",     "MsgHeartbeatResp",
+               "MsgPreVote", "MsgVoteResp",  "MsgPreVoteResp",   "MsgVote",
+               "MsgProp",    "MsgReadIndex", "MsgReadIndexResp", "MsgSnap"};
+  out.versions = {"v3.4.23", "v3.5.29", "v3.6.0"};
+  return out;
+}
+
+}  // namespace orrery::lang

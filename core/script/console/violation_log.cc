@@ -1,0 +1,93 @@
+#include "script/console/violation_log.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "sim/invariants/run_invariants.h"
+#include "script/console/show/settled.h"
+#include "sim/branches.h"
+#include "sim/replay.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// A state is kept every so many steps, and at the place last asked about.
+constexpr std::size_t kEvery = 128;
+
+// But for those that are members no more.
+bool all_up(const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!world.member(no).up() && !checks::was_removed(world.member(no))) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+// What was seen of actions that are not this branch's is no state of it; what lies behind the cursor stays one.
+std::map<std::size_t, Ledger::State>::const_iterator Ledger::nearest(
+    const sim::Timeline& timeline) const {
+  const std::size_t common =
+      std::min(sim::common_past(timeline, branch_, timeline.branch()), timeline.position());
+  const auto after = states_.upper_bound(common);
+  return after == states_.begin() ? states_.end() : std::prev(after);
+}
+
+std::size_t Ledger::steps_to_look_at(const sim::Timeline& timeline) const {
+  const auto from = nearest(timeline);
+  return timeline.position() - (from == states_.end() ? 0 : from->first);
+}
+
+const Ledger::State& Ledger::walk(const sim::Timeline& timeline) {
+  if (states_.empty()) {
+    states_.emplace(0, State{.world = sim::World(timeline.config()), .checks = {}, .found = {}});
+  }
+  if (branch_ != timeline.branch()) {
+    states_.erase(states_.upper_bound(sim::common_past(timeline, branch_, timeline.branch())),
+                  states_.end());
+    branch_ = timeline.branch();
+  }
+  const auto from = nearest(timeline);
+  std::size_t at = from->first;
+  if (at == timeline.position()) return from->second;
+  State state = from->second;
+  if (asked_ % kEvery != 0) states_.erase(asked_);
+  while (at < timeline.position()) {
+    const sim::World before = state.world;
+    sim::walk_on(timeline, at, state.world);
+    ++at;
+    for (Violation& one : state.checks.observe(before, state.world)) {
+      state.found.push_back({at, std::move(one)});
+    }
+    if (at % kEvery == 0) states_.insert_or_assign(at, state);
+  }
+  asked_ = at;
+  return states_.insert_or_assign(at, std::move(state)).first->second;
+}
+
+Report Ledger::report(const sim::Timeline& timeline, bool at_rest) {
+  const State& state = walk(timeline);
+  Report out{.steps = state.found, .standing = state.checks.standing(state.world), .at_rest = {}};
+  out.settled = at_rest && all_up(state.world) && !why_unsettled(state.world);
+  if (!out.settled) return out;
+  out.at_rest = checks::state_violations(state.world);
+  for (Violation& one : state.checks.run_violations(state.world, judged_from(state.world))) {
+    out.at_rest.push_back(std::move(one));
+  }
+  return out;
+}
+
+Violations Ledger::violations(const sim::Timeline& timeline) {
+  const Report found = report(timeline, true);
+  Violations out;
+  for (const Finding& one : found.steps) out.push_back(one.what);
+  out.insert(out.end(), found.at_rest.begin(), found.at_rest.end());
+  for (const auto judge : {checks::panic_violations, checks::progress_violations}) {
+    for (Violation& one : judge(timeline.world())) out.push_back(std::move(one));
+  }
+  return out;
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,114 @@
+#include "script/etcdctl/etcdctl.h"
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "script/etcdctl/formats.h"
+#include "script/language/text/scanner.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// The exit status of a call that was never made, and of an ended lease.
+constexpr int kBadConnection = 2;
+
+Printed failure(std::string_view words, int exit_status) {
+  return {.err = text("Error: {}\n", words), .exit_status = exit_status};
+}
+
+Printed no_format(std::string_view name) {
+  return failure(text("{} not supported as output format", name), 4);
+}
+
+// What etcdctl's lease commands put around a refusal.
+std::string refusal(const client::Call& call) {
+  const std::string& detail = call.answer->error->detail;
+  if (asks_for<rpc::LeaseRequest, rpc::LeaseGrantRequest>(call)) {
+    return text("failed to grant lease ({})", detail);
+  }
+  const bool revokes = asks_for<rpc::LeaseRequest, rpc::LeaseRevokeRequest>(call);
+  return revokes ? text("failed to revoke lease ({})", detail) : detail;
+}
+
+// Of "snapshot save FILE".
+std::string file_in(const std::string& line) {
+  const auto words = all_words({.file = {}, .number = 1, .text = line});
+  return words && words->size() > 2 ? words->at(2).text : "";
+}
+
+bool has_expired(const rpc::Response& response) {
+  const auto* lease = get_if<rpc::LeaseResponse>(&response);
+  const auto* renewed = lease == nullptr ? nullptr : get_if<rpc::LeaseKeepAliveResponse>(lease);
+  return renewed != nullptr && renewed->ttl <= 0;
+}
+
+Printed formatted(const client::Call& call, const rpc::Response& response) {
+  switch (call.style.write_out) {
+    case WriteOut::Simple: return {.out = simple_text(call, response)};
+    case WriteOut::Json: return {.out = json_text(response) + "\n"};
+    case WriteOut::Fields: {
+      const auto lines = fields_text(call, response);
+      return lines ? Printed{.out = *lines} : no_format("fields");
+    }
+    case WriteOut::Table: break;
+  }
+  // etcdctl draws tables of members and endpoints alone.
+  if (!asks_for<rpc::ClusterRequest, rpc::MemberListRequest>(call)) return no_format("table");
+  return {.out = table_text(headings_of(call), table_rows(call, response))};
+}
+
+std::string formatted(const rpc::WatchResponse& response, const PrintStyle& style) {
+  switch (style.write_out) {
+    case WriteOut::Simple: return simple_text(response, style);
+    case WriteOut::Json: return json_text(response) + "\n";
+    case WriteOut::Fields: return fields_text(response);
+    case WriteOut::Table: break;
+  }
+  return {};
+}
+
+std::string cancel_words(const rpc::WatchResponse& response) {
+  if (response.compact_revision != 0) return std::string(wire_text(Errc::Compacted));
+  if (!response.cancel_reason.empty()) return response.cancel_reason;
+  return std::string(wire_text(Errc::FutureRev));
+}
+
+}  // namespace
+
+bool is_refused_create(const rpc::WatchResponse& response) {
+  return response.watch_id == -1 && response.created && response.canceled;
+}
+
+Printed print_call(const client::Call& call) {
+  check(call.answer.has_value(), "the call has its answer");
+  const std::optional<Error>& error = call.answer->error;
+  if (call.login_failed) return failure(error->detail, kBadConnection);
+  if (call.each) return print_parts(call);
+  if (error) return failure(refusal(call), 1);
+  if (const auto* compaction = get_if<rpc::CompactionRequest>(&call.request)) {
+    return {.out = text("compacted revision {}\n", compaction->revision)};
+  }
+  if (asks_for<rpc::MaintenanceRequest, rpc::SnapshotRequest>(call)) {
+    return {.out = text("Snapshot saved at {}\n", file_in(call.line))};
+  }
+  if (has_expired(call.answer->response) && call.line.find(" --once") != std::string::npos) {
+    return failure(wire_text(Errc::LeaseNotFound), kBadConnection);
+  }
+  return formatted(call, call.answer->response);
+}
+
+Printed print_response(const client::Watch& watch, const rpc::WatchResponse& response) {
+  Printed printed;
+  if (response.created && !response.canceled) return printed;
+  const bool is_progress = response.events.empty() && !response.canceled;
+  if (is_progress) printed.out = text("progress notify: {}\n", response.header.revision);
+  printed.out += formatted(response, watch.style);
+  if (response.canceled) {
+    printed.err = text("watch was canceled ({})\nError: watch is canceled by the server\n",
+                       cancel_words(response));
+    printed.exit_status = 5;
+  }
+  return printed;
+}
+
+}  // namespace orrery::lang

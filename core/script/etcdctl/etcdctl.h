@@ -1,0 +1,37 @@
+// etcdctl's printers: the very bytes that etcdctl 3.4.23 writes for an answer.
+//   used by: interpreter, cli, gui's console      uses: client
+//   ideas:   what is printed depends on what was asked, and on how etcdctl was told to print it: a call of the world's
+//            knows both. One function per format; JSON fields stand in the order of etcd's Go structs, zero ones are
+//            left out as encoding/json does with omitempty; keys and values are base64. `compaction` prints the same
+//            words in every format.    also in: print_endpoints.cc
+//   from: etcd etcdctl/ctlv3/command (printer.go, printer_simple.go, printer_json.go, printer_fields.go,
+//         watch_command.go); the bytes recorded from etcdctl 3.4.23
+#pragma once
+
+#include <string>
+
+#include "sim/client/client.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::lang {
+
+using client::PrintStyle;
+using client::WriteOut;
+
+struct Printed {
+  std::string out = {};  // standard output, whole lines
+  std::string err = {};  // standard error, whole lines
+  int exit_status = 0;   // etcdctl's: 0, 1 an error, 5 a watch the server ended
+
+  friend bool operator==(const Printed&, const Printed&) = default;
+};
+
+// What etcdctl prints and returns for a call's answer. An error's detail is etcd's own words. requires: call.answer
+Printed print_call(const client::Call& call);
+// What a running `watch` prints for one response. A created one prints nothing; a canceled one ends the command with
+// exit status 5.
+Printed print_response(const client::Watch& watch, const rpc::WatchResponse& response);
+// What `snapshot status` prints for a file's bytes.
+Printed print_snapshot_status(BytesView bytes, const PrintStyle& style);
+
+}  // namespace orrery::lang

@@ -1,0 +1,143 @@
+// etcdctl -w json: Go's encoding/json over etcd's structs. The messages' own lists of fields do for it: they have
+// etcd's names and Go's order.
+// from: etcd etcdctl/ctlv3/command/printer_json.go, clientv3/lease.go (its own structs)
+#include <array>
+
+#include "base/digest.h"
+#include "base/json_string.h"
+#include "base/text.h"
+#include "script/etcdctl/formats.h"
+
+namespace orrery::lang {
+
+namespace {
+
+template <class T>
+concept IsStrong = requires { typename T::rep; };
+template <class T>
+concept IsNumber = std::is_enum_v<T> || std::is_integral_v<T> || IsStrong<T>;
+
+template <class T>
+std::string json_of(const T& value);
+std::string json_of(const rpc::ResponseOp& op);
+
+// An object under construction.
+class JsonFields {
+ public:
+  // With omitempty, as every field but a struct has it.
+  template <class T>
+  void operator()(const char* name, const T& value) {
+    if constexpr (IsNumber<T>) {
+      if (value == T{}) return;
+    } else if constexpr (!HasFields<T>) {
+      if (value.empty()) return;
+    }
+    add(name, json_of(value));
+  }
+
+  template <class T>
+  void operator()(const char* name, const std::optional<T>& value) {
+    if (value) (*this)(name, *value);
+  }
+
+  JsonFields& add(std::string_view name, std::string_view json) {
+    body_ += text("{}\"{}\":{}", body_.empty() ? "" : ",", name, json);
+    return *this;
+  }
+
+  std::string object() const { return "{" + body_ + "}"; }
+
+ private:
+  std::string body_;
+};
+
+template <class Message>
+JsonFields json_fields(const Message& message) {
+  JsonFields out;
+  message.fields(out);
+  return out;
+}
+
+std::string json_of(std::monostate /*nothing*/) {
+  return "null";
+}
+
+// clientv3's own structs: the header's fields stand among the others, and nothing is left out.
+std::string json_of(const rpc::LeaseGrantResponse& r) {
+  return json_fields(r.header)
+      .add("ID", json_of(r.id))
+      .add("TTL", json_of(r.ttl))
+      .add("Error", json_of(r.error))
+      .object();
+}
+
+std::string json_of(const rpc::LeaseKeepAliveResponse& r) {
+  return json_fields(r.header).add("ID", json_of(r.id)).add("TTL", json_of(r.ttl)).object();
+}
+
+std::string json_of(const rpc::LeaseTimeToLiveResponse& r) {
+  return json_fields(r.header)
+      .add("id", json_of(r.id))
+      .add("ttl", json_of(r.ttl))
+      .add("granted-ttl", json_of(r.granted_ttl))
+      .add("keys", r.keys.empty() ? "null" : json_of(r.keys))
+      .object();
+}
+
+std::string json_of(const rpc::LeaseLeasesResponse& r) {
+  std::string ids;
+  for (const rpc::LeaseStatus& lease : r.leases) {
+    ids += text("{}{{\"id\":{}}}", ids.empty() ? "" : ",", lease.id.value());
+  }
+  return json_fields(r.header).add("leases", "[" + ids + "]").object();
+}
+
+template <class T>
+std::string json_of(const T& value) {
+  if constexpr (std::is_same_v<T, Blob>) {
+    return text("\"{}\"", base64(value.view()));
+  } else if constexpr (std::is_same_v<T, std::string>) {
+    return json_string(value, JsonEscapes::Go);
+  } else if constexpr (std::is_enum_v<T>) {
+    return text("{}", static_cast<int>(value));
+  } else if constexpr (std::is_integral_v<T>) {
+    return text("{}", value);
+  } else if constexpr (IsStrong<T>) {
+    return text("{}", value.value());
+  } else if constexpr (kIsChoice<T>) {
+    return visit([](const auto& held) { return json_of(held); }, value);
+  } else if constexpr (StdRange<T>) {
+    std::string out;
+    for (const auto& item : value) out += (out.empty() ? "" : ",") + json_of(item);
+    return "[" + out + "]";
+  } else {
+    return json_fields(value).object();
+  }
+}
+
+// Go names the field by the kind of response.
+std::string json_of(const rpc::ResponseOp& op) {
+  constexpr std::array kKinds{"", "Range", "Put", "DeleteRange", "Txn"};
+  if (holds_alternative<std::monostate>(op.response)) return R"({"Response":null})";
+  return text(R"({{"Response":{{"Response{}":{}}}}})", kKinds.at(op.response.index()),
+              json_of(op.response));
+}
+
+}  // namespace
+
+std::string json_text(const rpc::Response& response) {
+  return json_of(response);
+}
+
+std::string json_text(const rpc::WatchResponse& response) {
+  const bool refused = is_refused_create(response);
+  return JsonFields()
+      .add("Header", refused ? "{}" : json_of(response.header))
+      .add("Events", refused ? "null" : json_of(response.events))
+      .add("CompactRevision", json_of(response.compact_revision))
+      .add("Canceled", json_of(response.canceled))
+      .add("Created", json_of(!refused && response.created))
+      .object();
+}
+
+}  // namespace orrery::lang

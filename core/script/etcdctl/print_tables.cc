@@ -1,0 +1,96 @@
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+#include "base/text.h"
+#include "base/utf8.h"
+#include "script/etcdctl/text_table.h"
+
+namespace orrery::lang {
+
+namespace {
+
+std::string upper(std::string word) {
+  for (char& c : word) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  return word;
+}
+
+// How many columns of a terminal a word takes.
+std::size_t width_of(std::string_view word) {
+  struct Span {
+    std::uint32_t first, last;
+  };
+  constexpr std::array kNone{Span{0x300, 0x36f}, Span{0x200b, 0x200f}, Span{0xfe00, 0xfe0f}};
+  constexpr std::array kTwo{Span{0x1100, 0x115f},   Span{0x2e80, 0xa4cf},  Span{0xac00, 0xd7a3},
+                            Span{0xf900, 0xfaff},   Span{0xff00, 0xff60},  Span{0x1f300, 0x1f64f},
+                            Span{0x1f900, 0x1f9ff}, Span{0x20000, 0x3fffd}};
+  const auto is_in = [](const auto& spans, std::uint32_t code) {
+    return std::ranges::any_of(
+        spans, [&](const Span& one) { return code >= one.first && code <= one.last; });
+  };
+  std::size_t out = 0;
+  while (!word.empty()) {
+    const Rune rune = first_rune(word);
+    out += is_in(kNone, rune.code) ? 0U : is_in(kTwo, rune.code) ? 2U : 1U;
+    word.remove_prefix(std::max<std::size_t>(rune.length, 1));
+  }
+  return out;
+}
+
+std::string centred(const std::string& word, std::size_t width) {
+  const std::size_t gap = width - width_of(word);
+  const std::size_t left = gap / 2;
+  return std::string(left, ' ') + word + std::string(gap - left, ' ');
+}
+
+std::string right(const std::string& word, std::size_t width) {
+  return std::string(width - width_of(word), ' ') + word;
+}
+
+template <class Place>
+std::string row_text(const TableRow& row, const std::vector<std::size_t>& widths, Place&& place) {
+  std::string out = "|";
+  for (std::size_t i = 0; i < widths.size(); ++i) {
+    out += " " + place(i < row.size() ? row[i] : std::string(), widths[i]) + " |";
+  }
+  return out + "\n";
+}
+
+}  // namespace
+
+std::string table_text(const TableRow& headings, const std::vector<TableRow>& rows) {
+  std::vector<std::size_t> widths;
+  for (std::size_t i = 0; i < headings.size(); ++i) {
+    std::size_t width = width_of(headings[i]);
+    for (const TableRow& row : rows) {
+      if (i < row.size()) width = std::max(width, width_of(row[i]));
+    }
+    widths.push_back(width);
+  }
+  std::string rule = "+";
+  for (const std::size_t width : widths) rule += std::string(width + 2, '-') + "+";
+  rule += "\n";
+  TableRow capitals;
+  for (const std::string& heading : headings) capitals.push_back(upper(heading));
+  std::string out = rule + row_text(capitals, widths, centred) + rule;
+  for (const TableRow& row : rows) out += row_text(row, widths, right);
+  return rows.empty() ? out : out + rule;
+}
+
+std::string size_text(std::int64_t bytes) {
+  static constexpr std::array<std::string_view, 5> kUnits{"B", "kB", "MB", "GB", "TB"};
+  std::size_t unit = 0;
+  std::int64_t tenths = 0;  // of the unit, rounded
+  for (std::int64_t base = 1; bytes / base >= 1000 && unit + 1 < kUnits.size(); ++unit) {
+    base *= 1000;
+    tenths = (bytes * 10 + base / 2) / base;
+  }
+  if (unit == 0) return text("{} B", bytes);
+  if (tenths < 100) return text("{}.{} {}", tenths / 10, tenths % 10, kUnits.at(unit));
+  // Halves go to the even number, as Go prints them.
+  const bool up = tenths % 10 > 5 || (tenths % 10 == 5 && tenths / 10 % 2 == 1);
+  return text("{} {}", tenths / 10 + (up ? 1 : 0), kUnits.at(unit));
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,76 @@
+// Arguments: what the matcher found on a line, for the function that carries the command out.
+//   used by: the functions of commands (core/script/console/commands)      uses: expression.h, source_location.h
+//   ideas:   each capture is the usage line's own word or placeholder with what stood there; values have
+//            been tested by the placeholder, so taking a number cannot fail.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/strong_types.h"
+#include "script/language/expression/expression.h"
+#include "script/language/text/source_location.h"
+
+namespace orrery::lang {
+
+struct Capture {
+  std::string name;  // of the placeholder, the fixed word or the flag ("--prefix")
+  std::string text;  // what stood there
+  TextPlace place;
+  Expression expression;  // EXPR only
+};
+
+class Arguments {
+ public:
+  Arguments() = default;
+
+  Arguments(TextPlace command, std::vector<Capture> captures, std::vector<SourceLine> block)
+      : command_(std::move(command)), captures_(std::move(captures)), block_(std::move(block)) {}
+
+  // Of the command's first word.
+  const TextPlace& place() const { return command_; }
+
+  const std::vector<SourceLine>& block() const { return block_; }
+  // The same up to the first blank line.
+  std::vector<SourceLine> lines_below() const;
+
+  // Everything that was found, in the order of the line.
+  const std::vector<Capture>& captures() const { return captures_; }
+
+  bool has(std::string_view name) const { return find(name) != nullptr; }
+
+  // Null when the line did not say it. The last one wins, as it does for etcdctl's flags.
+  const Capture* find(std::string_view name) const;
+  // Empty when the line did not say it.
+  std::string text(std::string_view name) const;
+  // Every one, in order.
+  std::vector<std::string> texts(std::string_view name) const;
+  // A switch: said, and not said to be false.
+  bool is_on(std::string_view flag) const;
+  // requires: the placeholder is a number's
+  std::int64_t integer(std::string_view name, std::int64_t otherwise) const;
+  std::uint64_t count(std::string_view name, std::uint64_t otherwise) const;
+  std::int64_t hexadecimal(std::string_view name, std::int64_t otherwise) const;
+  std::optional<Nanos> duration(std::string_view name) const;
+  // requires: the usage line requires it
+  Expression expression(std::string_view name) const;
+
+  // As if the line had said so, or had not.
+  void set(std::string_view name, std::string text);
+  void leave_out(std::string_view name);
+  // Each word becomes what `other` makes of its name and text.
+  template <class Other>
+  void change(Other&& other) {
+    for (Capture& one : captures_) one.text = other(one.name, one.text);
+  }
+
+ private:
+  TextPlace command_;
+  std::vector<Capture> captures_;
+  std::vector<SourceLine> block_;  // the lines after the command's own, see Block
+};
+
+}  // namespace orrery::lang

@@ -1,0 +1,100 @@
+// Command: one line of the command language, parsed.
+//   used by: whoever turns the crank (cli, lab, gui), saved runs      uses: arguments.h
+//   ideas:   what a person types, a button does, a script says are all this. A command is a row of the table
+//            and its arguments, and the row's function carries it out. Only what others than that function read has a
+//            struct of its own: Cluster, Say and Ask.
+//   invariant: to_text(command) is a line that parses back to an equal command, so every act can be echoed.
+//   grammar: docs/language.md      next: command_table.h, parser.h    in: command_text.cc
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/containers/one_of.h"
+#include "script/language/arguments.h"
+#include "script/language/text/scanner.h"
+#include "script/language/text/source_location.h"
+
+namespace orrery::lang {
+
+struct CommandRow;
+
+struct PlainCommand {
+  const CommandRow* row = nullptr;  // of command_table(); null only before it is parsed
+  Arguments arguments;
+
+  // They say the same.
+  friend bool operator==(const PlainCommand& a, const PlainCommand& b);
+};
+
+// Begins a new world.
+struct Cluster {
+  std::uint32_t members = 3;
+  std::uint64_t seed = 1;
+  std::string version;  // "v3.6.0"; empty = the default
+  std::string preset;   // "v3.4.23", "mixed-3.2-3.3": a release with its defects; empty = none
+  std::string quirks;   // names with commas between; empty = none
+  bool exact = false;   // that very patch release, not its line alone
+
+  // etcd's own flags; 0 = as etcd has it.
+  std::int64_t quota_bytes = 0;
+  std::uint64_t snapshot_count = 0;
+  std::uint64_t catch_up_entries = 0;
+  std::int64_t compaction_batch = 0;
+  Nanos election_timeout;
+  Nanos compact_hash_check;  // pause between comparisons
+  bool lease_checkpoints = false;
+  std::string program = {};  // the words that start whoever plays the members; empty = etcd
+
+  friend bool operator==(const Cluster&, const Cluster&) = default;
+};
+
+struct Say {
+  std::string words;
+
+  friend bool operator==(const Say&, const Say&) = default;
+};
+
+// A prediction question: asked before the world shows what is so. `+` marks the right choice; where `*` and `?` stand
+// instead, the command `reveal` finds it in the world.
+struct Ask {
+  std::string question;
+  std::vector<std::string> choices;
+  std::uint32_t right = 1;  // the right choice, from 1; 0 = not revealed yet
+  std::string explanation;
+  std::vector<Expression> conditions =
+      {};                  // `*`: of each choice; the one that holds at `reveal` is right
+  Expression sought = {};  // `?`: what it comes to at `reveal` is the answer; there are no choices
+  std::string found = {};  // that, once it is revealed; a list has blanks between
+  std::uint32_t points = 1;  // what a right answer is worth; each mistake in a list costs one
+
+  bool is_revealed() const { return sought.empty() ? right != 0 : !found.empty(); }
+
+  friend bool operator==(const Ask&, const Ask&) = default;
+};
+
+using CommandKinds = Kinds<PlainCommand, Cluster, Say, Ask>;
+using CommandBody = Choice<CommandKinds, false>;
+
+struct Command {
+  TextPlace place;  // of its first word
+  CommandBody body;
+
+  // The place is no part of the meaning.
+  friend bool operator==(const Command& a, const Command& b) { return a.body == b.body; }
+};
+
+// What a plain command of this name says; null = it is another command.
+const Arguments* arguments_of(const CommandBody& body, std::string_view name);
+
+// The line (for txn, ask and expect output: lines) that parses to this body.
+std::string to_text(const CommandBody& body);
+// Each argument in its usual form ("007" is 7, "1000ms" is 1s), then flags in the row's order. What is usual is left
+// out.
+std::string to_text(const PlainCommand& command);
+
+}  // namespace orrery::lang
+
+extern template class orrery::Choice<orrery::lang::CommandKinds, false>;

@@ -1,0 +1,53 @@
+// What is common to all rows.
+#include "script/language/command_table.h"
+
+#include <array>
+
+namespace orrery::lang {
+namespace {
+
+constexpr std::array kClientFlags{
+    FlagRow{"write-out", 'w', "", "simple json fields table", "how the answer is printed",
+            "simple"},
+    FlagRow{"hex", '\0', "", "", "print bytes as \\x68\\x65"},
+    FlagRow{"endpoints", '\0', "ENDPOINTS", "", "whom to call"},
+    FlagRow{"via", '\0', "MEMBER", "", "the same"},
+    FlagRow{"user", '\0', "USER", "", "call as this user (NAME:PASSWORD)"},
+    FlagRow{"client", '\0', "CLIENT", "", "who calls (also: a line's beginning \"as c2:\")"},
+    FlagRow{"background", '\0', "", "", "only begin the call (also: \"&\" at the line's end)"},
+};
+
+}  // namespace
+
+std::string_view to_text(Group group) {
+  switch (group) {
+    case Group::Client: return "Client";
+    case Group::Crank: return "Turning the crank";
+    case Group::Fault: return "Messages and faults";
+    case Group::Time: return "Time and branches";
+    case Group::Look: return "Looking";
+    case Group::Claim: return "Claims";
+    case Group::Session: return "Session";
+    case Group::Lab: return "Lab";
+  }
+  return {};
+}
+
+const CommandRow* find_command(std::string_view name) {
+  for (const CommandRow& row : command_table()) {
+    if (row.name == name || (!row.alias.empty() && row.alias == name)) return &row;
+  }
+  return nullptr;
+}
+
+std::span<const FlagRow> client_flags() {
+  return kClientFlags;
+}
+
+std::vector<FlagRow> flags_of(const CommandRow& row) {
+  std::vector<FlagRow> out(row.flags.begin(), row.flags.end());
+  if (row.is_call) out.insert(out.end(), kClientFlags.begin(), kClientFlags.end());
+  return out;
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,92 @@
+// The table of commands: one row feeds parser, help, completion, the manual and the window's menu.
+//   used by: parser.cc, help.cc, completion.cc, core/script/console/commands (most rows), the window's menu
+//   uses:    grammar.h, arguments.h, command.h
+//   to add a command: write a function and its row in the file of console/commands that has its group, for example
+//                CommandRow{.name = "back", .usage = "[N]", .help = "takes N steps back", .example = "back 3",
+//                           .usual = "1", .act = back},
+//            and let the test write the manual's tables: docs/contributing.md. Nothing else knows the list of commands.
+//   invariant: every example parses, and its text parses back to the same.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "sim/client/commands.h"
+#include "script/language/arguments.h"
+#include "script/language/command.h"
+
+namespace orrery::sim {
+class World;
+}  // namespace orrery::sim
+
+namespace orrery::lang {
+
+class Interpreter;  // script/console/interpreter.h
+struct Actions;     // script/console/fault_actions.h
+
+enum class Group : std::uint8_t { Client, Crank, Fault, Time, Look, Claim, Session, Lab };
+
+std::string_view to_text(Group group);
+
+struct FlagRow {
+  std::string_view name;     // without its dashes
+  char letter;               // '\0' = none
+  std::string_view value;    // the placeholder of its value; empty = a switch
+  std::string_view choices;  // instead: the words it may have, separated by blanks
+  std::string_view help;
+  std::string_view usual = {};  // the value that says nothing new
+  // The words of the usage line that it belongs to: beside others it says nothing, nor beside a --FLAG named !--FLAG.
+  std::string_view of = {};
+  int place = 0;  // in the written line: -1 before all words, 1 behind the other flags
+
+  bool is_switch() const { return value.empty() && choices.empty(); }
+};
+
+// Lines that follow the command's own line and belong to it.
+enum class Block : std::uint8_t {
+  None,
+  Txn,     // three sections of lines, each ended by an empty line: only after a bare `txn`
+  Ask,     // lines beginning with - + = until an empty line
+  Output,  // lines until an empty line
+};
+
+struct CommandRow {
+  std::string_view name;
+  std::string_view alias = {};  // empty = none
+  Group group = Group::Client;  // of the file that the row stands in: command_table() says it
+  std::string_view usage = {};  // its arguments, without the name: see grammar.h
+  std::span<const FlagRow> flags = {};
+  Block block = Block::None;
+  std::string_view help;
+  std::string_view example;     // may have several lines
+  std::string_view usual = {};  // what says nothing new when it is said, with | between: "phase|1"
+
+  // One of these four carries it out.
+  Result<void> (*act)(Interpreter& on, const Arguments& arguments) = nullptr;
+  // What is to happen in a world, whoever owns it: also in one that runs by itself (orrery serve).
+  Result<Actions> (*actions)(const sim::World& world, const Arguments& arguments) = nullptr;
+  // What a client of the world is to begin: etcdctl's commands, and those like them. Who asks whom, and the line that
+  // it is remembered by, are added to it (script/console/client_submission.h). Its errors are found when the line is read.
+  Result<client::ClientCommand> (*begin)(const Arguments& arguments) = nullptr;
+  // Makes the struct of a command that has one (command.h).
+  Result<CommandBody> (*build)(const Arguments& arguments) = nullptr;
+
+  // What the usage line cannot say of the arguments; asked when the line is read.
+  Result<void> (*check)(const Arguments& arguments) = nullptr;
+  bool is_call = false;  // takes client_flags() too
+};
+
+// Every command, group by group. In script/console/commands/table.cc: its rows name functions of the interpreter, which
+// lang does not know.
+std::span<const CommandRow> command_table();
+// By name or alias; null when there is none.
+const CommandRow* find_command(std::string_view name);
+
+// Flags that every call has: who calls whom, and how the answer is printed.
+std::span<const FlagRow> client_flags();
+// All that a command takes: its own, then those.
+std::vector<FlagRow> flags_of(const CommandRow& row);
+
+}  // namespace orrery::lang

@@ -1,0 +1,190 @@
+// Commands back to the lines that parse to them.
+#include "base/assert.h"
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "script/language/command.h"
+#include "script/language/command_table.h"
+#include "script/language/text/duration.h"
+#include "script/language/text/placeholders.h"
+#include "script/language/txn_text.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// -- a row and its arguments
+
+// Takes " phase" or " 1" out of " phase 1", as the row's usual words "phase|1" have it.
+void leave_out(std::string& words, std::string_view usual) {
+  for (const std::string_view word : words_in(usual, "|")) {
+    const std::string one = " " + std::string(word);
+    const std::size_t at = (words + " ").find(one + " ");
+    if (at != std::string::npos) words.erase(at, one.size());
+  }
+}
+
+// Is it a placeholder's, or a fixed word that stands for itself?
+std::string argument_text(const Capture& one) {
+  if (!one.expression.empty()) return to_text(one.expression);
+  if (one.name == one.text) return one.text;
+  const auto written = placeholder(one.name).written;
+  if (written == nullptr) return one.text;
+  const std::string out = written(one.text);
+  return out.starts_with('-') ? quoted(out) : out;  // a number below zero is no flag
+}
+
+// What is behind all flags, since it has the rest of the line: what a lock does while it is held.
+bool stands_last(const CommandRow& row, const Capture& one) {
+  return row.is_call && one.name == "TEXT";
+}
+
+std::string words_text(const CommandRow& row, const Arguments& arguments) {
+  std::string out;
+  for (const Capture& one : arguments.captures()) {
+    if (one.name.starts_with("--") || stands_last(row, one)) continue;
+    out += " " + argument_text(one);
+  }
+  leave_out(out, row.usual);
+  return out;
+}
+
+std::string value_text(const FlagRow& flag, const std::string& value) {
+  if (flag.value == "TEXT") return word_text(value);
+  // Durations stay as they were typed.
+  const auto written =
+      flag.value.empty() || flag.value == "DURATION" ? nullptr : placeholder(flag.value).written;
+  return written == nullptr ? value : written(value);
+}
+
+// "timetolive" of `lease timetolive 2a --keys`
+bool belongs_here(const FlagRow& flag, const Arguments& arguments) {
+  for (const std::string_view word : words_in(flag.of)) {
+    if (word.starts_with('!') && arguments.is_on(word.substr(1))) return false;
+    if (arguments.has(word)) return true;
+  }
+  return flag.of.empty();
+}
+
+std::string flags_text(const CommandRow& row, const Arguments& arguments, int place) {
+  std::string out;
+  for (const FlagRow& flag : row.flags) {
+    const std::string name = text("--{}", flag.name);
+    const Capture* said = arguments.find(name);
+    if (said == nullptr || flag.place != place || flag.name == "cluster") continue;
+    if (!belongs_here(flag, arguments)) continue;
+    const std::string value = flag.is_switch() ? "" : value_text(flag, said->text);
+    if (flag.is_switch() && arguments.is_on(name)) out += " " + name;
+    if (!flag.is_switch() && value != flag.usual) out += text(" {}={}", name, value);
+  }
+  return out;
+}
+
+// What every call may say besides, and at its end a text, what a transaction does, and "&".
+std::string call_text(const CommandRow& row, const Arguments& arguments) {
+  std::string out;
+  const std::string format = arguments.text("--write-out");
+  if (!format.empty() && format != "simple") out += " -w " + format;
+  if (arguments.is_on("--hex")) out += " --hex";
+  if (arguments.is_on("--cluster")) out += " --cluster";
+  const std::string via = arguments.text(arguments.has("--endpoints") ? "--endpoints" : "--via");
+  if (!via.empty()) out += " --endpoints=" + via;
+  const std::string user = arguments.text("--user");
+  if (!user.empty()) out += " --user=" + word_text(user);
+  if (arguments.has("--client")) out += " --client=" + arguments.text("--client");
+  if (row.block == Block::Txn) out += " if " + to_text(parse_txn(arguments).value_or(TxnParts()));
+  if (const std::string last = arguments.text("TEXT"); !last.empty()) out += " " + last;
+  return arguments.is_on("--background") ? out + " &" : out;
+}
+
+// -- commands with a struct of their own
+
+std::string word_flag(std::string_view name, const std::string& value) {
+  return value.empty() ? "" : text(" --{}={}", name, value);
+}
+
+std::string switch_flag(std::string_view name, bool on) {
+  return on ? text(" --{}", name) : "";
+}
+
+template <class Number>
+std::string number_flag(std::string_view name, Number value) {
+  return value != 0 ? text(" --{}={}", name, value) : "";
+}
+
+std::string duration_flag(std::string_view name, Nanos value) {
+  return value != Nanos(0) ? text(" --{}={}", name, duration_text(value)) : "";
+}
+
+struct BodyText {
+  std::string operator()(const Cluster& cluster) const {
+    std::string out = text("cluster {}", cluster.members);
+    if (cluster.seed != 1) out += text(" --seed={}", cluster.seed);
+    out += word_flag("as", cluster.version) + word_flag("preset", cluster.preset) +
+           word_flag("quirk", cluster.quirks) + switch_flag("exact", cluster.exact);
+    return out + number_flag("quota-backend-bytes", cluster.quota_bytes) +
+           number_flag("snapshot-count", cluster.snapshot_count) +
+           number_flag("snapshot-catchup-entries", cluster.catch_up_entries) +
+           number_flag("compaction-batch-limit", cluster.compaction_batch) +
+           duration_flag("election-timeout", cluster.election_timeout) +
+           duration_flag("compact-hash-check-time", cluster.compact_hash_check) +
+           switch_flag("experimental-enable-lease-checkpoint", cluster.lease_checkpoints) +
+           (cluster.program.empty() ? "" : " --program=" + word_text(cluster.program));
+  }
+
+  std::string operator()(const Say& say) const {
+    return say.words.empty() ? "say" : "say " + say.words;
+  }
+
+  std::string operator()(const Ask& ask) const {
+    std::string out = "ask " + ask.question;
+    for (std::size_t i = 0; i < ask.choices.size(); ++i) {
+      out += i < ask.conditions.size()
+                 ? text("\n* {} | {}", ask.choices[i], to_text(ask.conditions[i]))
+                 : text("\n{} {}",
+                        ask.right == 0       ? '*'
+                        : i + 1 == ask.right ? '+'
+                                             : '-',
+                        ask.choices[i]);
+    }
+    if (!ask.sought.empty()) out += "\n? " + to_text(ask.sought);
+    for (const SourceLine& line : lines_of("", ask.explanation)) out += "\n= " + line.text;
+    return out;
+  }
+
+  std::string operator()(const PlainCommand& command) const { return to_text(command); }
+};
+
+}  // namespace
+
+std::string to_text(const PlainCommand& command) {
+  check(command.row != nullptr, "a plain command is one of the table");
+  const CommandRow& row = *command.row;
+  const Arguments& arguments = command.arguments;
+  const bool is_txn = row.block == Block::Txn;
+  std::string out = std::string(row.name) + flags_text(row, arguments, -1);
+  if (!is_txn) {
+    out +=
+        words_text(row, arguments) + flags_text(row, arguments, 0) + flags_text(row, arguments, 1);
+  }
+  if (row.is_call) return out + call_text(row, arguments);
+  for (const SourceLine& line : arguments.lines_below()) out += "\n" + line.text;
+  return out;
+}
+
+std::string to_text(const CommandBody& body) {
+  return visit(BodyText{}, body);
+}
+
+bool operator==(const PlainCommand& a, const PlainCommand& b) {
+  if (a.row != b.row || a.row == nullptr) return a.row == b.row;
+  return to_text(a) == to_text(b);
+}
+
+const Arguments* arguments_of(const CommandBody& body, std::string_view name) {
+  const auto* plain = get_if<PlainCommand>(&body);
+  return plain != nullptr && plain->row->name == name ? &plain->arguments : nullptr;
+}
+
+}  // namespace orrery::lang
+
+template class orrery::Choice<orrery::lang::CommandKinds, false>;

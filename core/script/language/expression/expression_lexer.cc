@@ -1,0 +1,68 @@
+#include "script/language/expression/expression_lexer.h"
+
+#include <array>
+#include <string_view>
+
+#include "script/language/text/ascii.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// A name, or a link when an arrow and a name follow at once.
+Token name_at(std::string_view line, std::size_t at) {
+  std::size_t end = at + name_length(line.substr(at));
+  const std::size_t arrow = line.substr(end, 3) == "<->" ? 3 : line.substr(end, 2) == "->" ? 2 : 0;
+  const std::size_t other = arrow == 0 ? 0 : name_length(line.substr(end + arrow));
+  if (other > 0) end += arrow + other;
+  const TokenKind kind = other > 0 ? TokenKind::Link : TokenKind::Name;
+  return {.kind = kind, .text = std::string(line.substr(at, end - at)), .offset = at, .end = end};
+}
+
+Token number_at(std::string_view line, std::size_t at) {
+  std::size_t end = at;
+  while (end < line.size() && is_digit(line[end])) ++end;
+  const std::size_t digits = end;
+  end += name_length(line.substr(end));
+  return {.kind = end > digits ? TokenKind::Duration : TokenKind::Number,
+          .text = std::string(line.substr(at, end - at)),
+          .offset = at,
+          .end = end};
+}
+
+// The scanner's quoting rules, for a text that a bracket or a comma may follow at once.
+Token text_at(const SourceLine& line, std::size_t at) {
+  const auto part = quoted_part(line, at);
+  if (!part) return {.kind = TokenKind::Bad, .text = part.error().detail, .offset = at, .end = at};
+  return {
+      .kind = TokenKind::Text, .text = *part, .offset = at, .end = behind_quotes(line.text, at)};
+}
+
+Token symbol_at(std::string_view line, std::size_t at) {
+  static constexpr std::array<std::string_view, 18> kSymbols{
+      "==", "!=", "<=", ">=", "<", ">", "+", "-", "(", ")", "[", "]", ",", ".", ":", "@", "{", "}"};
+  for (const std::string_view symbol : kSymbols) {
+    if (line.substr(at, symbol.size()) == symbol) {
+      return {.kind = TokenKind::Symbol,
+              .text = std::string(symbol),
+              .offset = at,
+              .end = at + symbol.size()};
+    }
+  }
+  return {.kind = TokenKind::Bad, .text = {}, .offset = at, .end = at};
+}
+
+}  // namespace
+
+Token next_token(const SourceLine& line, std::size_t offset) {
+  const Scanner scanner(line, offset);
+  const std::size_t at = scanner.offset();
+  if (scanner.at_end()) return {.kind = TokenKind::End, .text = {}, .offset = at, .end = at};
+  const char c = line.text[at];
+  if (is_letter(c) || c == '_') return name_at(line.text, at);
+  if (is_digit(c)) return number_at(line.text, at);
+  if (is_quote(c)) return text_at(line, at);
+  return symbol_at(line.text, at);
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,386 @@
+// The expression grammar by recursive descent, one function per rule of docs/language.md; a name without
+// arguments stays a StateTerm until the checker says what it is.
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "script/language/expression/expression.h"
+#include "script/language/expression/expression_check.h"
+#include "script/language/expression/expression_lexer.h"
+#include "script/language/expression/expression_terms.h"
+#include "script/language/text/duration.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// So that neither "((((..." nor "1 + 1 + ..." can fill the stack.
+constexpr int kDepthMax = 100;
+constexpr std::size_t kNodesMax = 1000;
+
+class ExpressionParser {
+ public:
+  explicit ExpressionParser(const Scanner& scanner)
+      : line_(scanner.line()), token_(next_token(line_, scanner.offset())) {}
+
+  // root = ["eventually" "within" DURATION [":"]] or
+  Result<NodeIndex> root() {
+    const std::size_t at = token_.offset;
+    if (!take("eventually")) return disjunction();
+    if (!take("within")) return expected("\"within\" and a duration");
+    const auto within = parse_duration(token_.text);
+    if (token_.kind != TokenKind::Duration || !within) return expected("a duration (3s)");
+    advance();
+    take(":");
+    const auto body = disjunction();
+    if (!body) return body;
+    return add(Eventually{.within = *within, .body = *body}, at);
+  }
+
+  Expression result() { return std::move(out_); }
+
+  // Where the expression ends and something else may begin.
+  std::size_t offset() const { return token_.offset; }
+
+ private:
+  void advance() { token_ = next_token(line_, token_.end); }
+
+  // A word of the grammar or a symbol; not a text that says the same.
+  bool is(std::string_view word) const {
+    return (token_.kind == TokenKind::Name || token_.kind == TokenKind::Symbol) &&
+           token_.text == word;
+  }
+
+  bool take(std::string_view word) {
+    const bool found = is(word);
+    if (found) advance();
+    return found;
+  }
+
+  NodeIndex add(decltype(ExpressionNode::what) what, std::size_t offset) {
+    out_.nodes.push_back(
+        {.what = std::move(what), .column = static_cast<std::uint32_t>(offset + 1)});
+    return out_.root();
+  }
+
+  tl::unexpected<Error> expected(std::string_view what) const {
+    if (token_.kind == TokenKind::Bad && !token_.text.empty()) {
+      return fail(Errc::Syntax, token_.text);
+    }
+    const std::string found =
+        token_.kind == TokenKind::End
+            ? "the end of the line"
+            : excerpt(
+                  std::string_view(line_.text)
+                      .substr(token_.offset, std::max<std::size_t>(1, token_.end - token_.offset)));
+    return fail_at(line_.place(token_.offset), text("expected {}, found {}", what, found));
+  }
+
+  // or = and {"or" and}
+  Result<NodeIndex> disjunction() {
+    const Deeper deeper(depth_);
+    if (depth_ > kDepthMax) return expected("less nesting");
+    auto left = conjunction();
+    while (left && is("or")) left = binary(BinaryOp::Or, *left, &ExpressionParser::conjunction);
+    return left;
+  }
+
+  // and = not {"and" not}
+  Result<NodeIndex> conjunction() {
+    auto left = negation();
+    while (left && is("and")) left = binary(BinaryOp::And, *left, &ExpressionParser::negation);
+    return left;
+  }
+
+  Result<NodeIndex> binary(BinaryOp op, NodeIndex left,
+                           Result<NodeIndex> (ExpressionParser::*rule)()) {
+    const std::size_t at = token_.offset;
+    if (out_.nodes.size() > kNodesMax) return expected("a shorter expression");
+    advance();
+    const auto right = (this->*rule)();
+    if (!right) return right;
+    return add(Binary{.op = op, .left = left, .right = *right}, at);
+  }
+
+  // not = "not" not | ("all" | "any") NAME ["in" sum] ":" or | comparison
+  Result<NodeIndex> negation() {
+    const Deeper deeper(depth_);
+    const std::size_t at = token_.offset;
+    if (depth_ > kDepthMax) return expected("less nesting");
+    if (take("not")) {
+      const auto operand = negation();
+      if (!operand) return operand;
+      return add(Unary{.op = UnaryOp::Not, .operand = *operand}, at);
+    }
+    if (is("all") || is("any")) return quantified();
+    return comparison();
+  }
+
+  Result<NodeIndex> quantified() {
+    const std::size_t at = token_.offset;
+    Quantified node{.quantity = is("all") ? Quantity::All : Quantity::Any,
+                    .variable = {},
+                    .over = {},
+                    .body = 0};
+    advance();
+    if (token_.kind != TokenKind::Name || is_reserved(token_.text)) {
+      return expected("a name for what is looked at (m)");
+    }
+    node.variable = token_.text;
+    advance();
+    if (take("in")) {
+      const auto over = sum();
+      if (!over) return over;
+      node.over = *over;
+    }
+    if (!take(":")) return expected(node.over ? "\":\"" : R"(":" or "in")");
+    const auto body = disjunction();
+    if (!body) return body;
+    node.body = *body;
+    return add(std::move(node), at);
+  }
+
+  std::optional<BinaryOp> comparison_op() const {
+    for (const BinaryOp op :
+         {BinaryOp::Equal, BinaryOp::NotEqual, BinaryOp::Less, BinaryOp::LessEqual,
+          BinaryOp::Greater, BinaryOp::GreaterEqual, BinaryOp::In}) {
+      if (is(symbol_of(op))) return op;
+    }
+    return std::nullopt;
+  }
+
+  // comparison = sum [("==" | "!=" | "<" | "<=" | ">" | ">=" | "in") sum]
+  Result<NodeIndex> comparison() {
+    auto left = sum();
+    if (!left) return left;
+    const auto op = comparison_op();
+    if (!op && token_.kind == TokenKind::Bad && line_.text[token_.offset] == '=') {
+      return expected("== between what is compared");
+    }
+    if (!op) return left;
+    left = binary(*op, *left, &ExpressionParser::sum);
+    if (left && comparison_op()) return expected("\"and\" between two comparisons");
+    return left;
+  }
+
+  // sum = operand {("+" | "-") operand}
+  Result<NodeIndex> sum() {
+    auto left = operand();
+    while (left && (is("+") || is("-"))) {
+      const BinaryOp op = is("+") ? BinaryOp::Add : BinaryOp::Subtract;
+      left = binary(op, *left, &ExpressionParser::operand);
+    }
+    return left;
+  }
+
+  // operand = ["-"] primary {"." NAME [arguments]} ["@" primary]
+  Result<NodeIndex> operand() {
+    const std::size_t at = token_.offset;
+    const bool is_negated = take("-");
+    auto node = primary();
+    for (int depth = 0; node && is("."); ++depth) {
+      if (depth == kDepthMax) return expected("fewer terms in a row");
+      node = member_of(*node);
+    }
+    if (node && is("@")) node = at_revision(*node);
+    if (!node || !is_negated) return node;
+    return add(Unary{.op = UnaryOp::Negate, .operand = *node}, at);
+  }
+
+  Result<NodeIndex> member_of(NodeIndex subject) {
+    advance();
+    const std::size_t at = token_.offset;
+    if (token_.kind != TokenKind::Name) return expected("a term after the dot (n1.applied)");
+    StateTerm node{.name = token_.text, .arguments = {subject}};
+    advance();
+    const auto more = arguments();
+    if (!more) return fail(more.error());
+    node.arguments.insert(node.arguments.end(), more->begin(), more->end());
+    return add(std::move(node), at);
+  }
+
+  Result<NodeIndex> at_revision(NodeIndex node) {
+    if (!holds_alternative<StateTerm>(out_.nodes[node].what)) {
+      return expected("@ only after a term (hashkv(n1)@7)");
+    }
+    advance();
+    // The term is the last node; it goes behind its new argument.
+    ExpressionNode term = std::move(out_.nodes.back());
+    out_.nodes.pop_back();
+    const auto revision = primary();
+    if (!revision) return revision;
+    get<StateTerm>(term.what).arguments.push_back(*revision);
+    out_.nodes.push_back(std::move(term));
+    return out_.root();
+  }
+
+  // arguments = ["(" [or {"," or}] ")"]
+  Result<std::vector<NodeIndex>> arguments() {
+    if (!take("(")) return std::vector<NodeIndex>{};
+    return items(")");
+  }
+
+  // requires: the opening bracket is taken
+  Result<std::vector<NodeIndex>> items(std::string_view close) {
+    std::vector<NodeIndex> out;
+    if (take(close)) return out;
+    while (true) {
+      const auto item = disjunction();
+      if (!item) return fail(item.error());
+      out.push_back(*item);
+      if (take(close)) return out;
+      if (!take(",")) return expected(text("\",\" or {}", quoted(close)));
+    }
+  }
+
+  // primary = NUMBER | DURATION | TEXT | LINK | "true" | "false" | NAME arguments | "(" or ")" | "{" or "}" | list
+  Result<NodeIndex> primary() {
+    const Token token = token_;
+    switch (token.kind) {
+      case TokenKind::Number: return number();
+      case TokenKind::Duration: return duration();
+      case TokenKind::Text: return literal({.value = Value(token.text)});
+      case TokenKind::Link: return literal({.value = Value(token.text), .is_word = true});
+      case TokenKind::Name: return name();
+      case TokenKind::Symbol:
+        if (token.text == "(" || token.text == "[" || token.text == "{") return bracket();
+        break;
+      case TokenKind::End:
+      case TokenKind::Bad: break;
+    }
+    return expected("a term (n1.applied), a number, a text or \"(\"");
+  }
+
+  Result<NodeIndex> literal(Literal value) {
+    const std::size_t at = token_.offset;
+    advance();
+    return add(std::move(value), at);
+  }
+
+  Result<NodeIndex> number() {
+    const auto number = whole_number<std::int64_t>(token_.text);
+    if (!number) return expected("a number below 9223372036854775808");
+    return literal({.value = Value(*number)});
+  }
+
+  // "1m30s" is one token: letters and digits.
+  Result<NodeIndex> duration() {
+    const auto nanos = parse_duration(token_.text);
+    if (!nanos) return expected("a number, or a duration (3s, 150ms)");
+    return literal({.value = Value(nanos->value()), .is_duration = true});
+  }
+
+  Result<NodeIndex> name() {
+    const Token token = token_;
+    if (token.text == "true" || token.text == "false") {
+      return literal({.value = Value(token.text == "true")});
+    }
+    if (is_reserved(token.text) && token.text != "none") return expected("a term (n1.applied)");
+    advance();
+    auto more = arguments();
+    if (!more) return fail(more.error());
+    // value("hello") asks the leader.
+    const auto* first = more->empty() ? nullptr : get_if<Literal>(&out_.nodes[more->front()].what);
+    if (first != nullptr && !first->is_word && is_of_key(token.text)) {
+      more->insert(more->begin(), add(StateTerm{.name = "leader", .arguments = {}}, token.offset));
+    }
+    return add(StateTerm{.name = token.text, .arguments = std::move(*more)}, token.offset);
+  }
+
+  Result<NodeIndex> bracket() {
+    const std::size_t at = token_.offset;
+    if (take("[")) {
+      auto list = items("]");
+      if (!list) return fail(list.error());
+      return add(ListOf{.items = std::move(*list)}, at);
+    }
+    const bool is_start = is("{");
+    advance();
+    const auto inner = disjunction();
+    if (!inner) return inner;
+    const std::string_view close = is_start ? "}" : ")";
+    if (!take(close)) return expected(quoted(close));
+    return is_start ? add(AtStart{.of = *inner}, at) : inner;
+  }
+
+  // Counts how deep the descent is.
+  class Deeper {
+   public:
+    explicit Deeper(int& depth) : depth_(++depth) {}
+
+    Deeper(const Deeper&) = delete;
+    Deeper& operator=(const Deeper&) = delete;
+
+    ~Deeper() { --depth_; }
+
+   private:
+    int& depth_;
+  };
+
+  const SourceLine& line_;
+  Token token_;
+  Expression out_;
+  int depth_ = 0;
+};
+
+Result<Expression> parse_wanting(Scanner& scanner, std::optional<Type> wanted, Temporal temporal) {
+  ExpressionParser parser(scanner);
+  const auto root = parser.root();
+  if (!root) return fail(root.error());
+  Expression expression = parser.result();
+  const auto checked = check_expression(expression, scanner.line(), wanted, temporal);
+  if (!checked) return fail(checked.error());
+  scanner.jump(parser.offset());
+  return expression;
+}
+
+}  // namespace
+
+Result<Expression> parse_claim(Scanner& scanner, Temporal temporal) {
+  return parse_wanting(scanner, Type{Kind::Boolean}, temporal);
+}
+
+Result<Expression> parse_any(Scanner& scanner) {
+  return parse_wanting(scanner, std::nullopt, Temporal::Forbidden);
+}
+
+Result<Expression> parse_claim(std::string_view text, Temporal temporal) {
+  const SourceLine line{.file = "expression", .number = 1, .text = std::string(text)};
+  Scanner scanner(line);
+  auto expression = parse_claim(scanner, temporal);
+  if (expression && !scanner.at_end()) {
+    return fail_at(scanner.place(), "expected the end of the expression, found " + scanner.found());
+  }
+  return expression;
+}
+
+Result<Filling> parse_filling(std::string_view text) {
+  const SourceLine line{.file = "expression", .number = 1, .text = std::string(text)};
+  ExpressionParser parser((Scanner(line)));
+  const auto root = parser.root();
+  if (!root) return fail(root.error());
+  Expression expression = parser.result();
+  const auto type = check_expression(expression, line, std::nullopt, Temporal::Forbidden);
+  if (!type) return fail(type.error());
+  if (parser.offset() < line.text.size()) {
+    return fail_at(line.place(parser.offset()), "expected the end of the expression");
+  }
+  return Filling{.expression = std::move(expression), .is_duration = type->kind == Kind::Duration};
+}
+
+bool has_term(const Expression& expression, std::string_view name) {
+  return std::ranges::any_of(expression.nodes, [&](const ExpressionNode& node) {
+    const auto* term = get_if<StateTerm>(&node.what);
+    return term != nullptr && term->name == name;
+  });
+}
+
+std::optional<Nanos> eventually_within(const Expression& expression) {
+  if (expression.empty()) return std::nullopt;
+  const auto* node = get_if<Eventually>(&expression.nodes.back().what);
+  return node == nullptr ? std::nullopt : std::optional(node->within);
+}
+
+}  // namespace orrery::lang

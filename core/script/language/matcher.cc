@@ -1,0 +1,308 @@
+#include "script/language/matcher.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "script/language/text/placeholders.h"
+#include "script/language/text/ascii.h"
+
+namespace orrery::lang {
+
+namespace {
+
+bool is_text_kind(std::string_view name) {
+  return name == "TEXT" || name == "ACTION" || name == "TXN";
+}
+
+std::string either(const std::vector<std::string>& parts) {
+  std::string out;
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    if (i > 0) out += i + 1 == parts.size() ? " or " : ", ";
+    out += parts[i];
+  }
+  return out;
+}
+
+// etcdctl takes the words of its flags in any case.
+bool is_same_word(std::string_view a, std::string_view b) {
+  return std::ranges::equal(a, b, {}, lower_case, lower_case);
+}
+
+// Can the flag have this value? A fixed word takes the table's spelling.
+bool take_form(const FlagRow& row, const Expected& wanted, std::string& value) {
+  if (!row.value.empty()) return placeholder(row.value).fits(value);
+  for (const std::string& one : wanted.words) {
+    if (!is_same_word(one, value)) continue;
+    value = one;
+    return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+bool is_expression(std::string_view name) {
+  return name == "EXPR" || name == "CONDITION" || name == "CLAIM";
+}
+
+std::string to_text(const Expected& expected) {
+  std::vector<std::string> parts = expected.words;
+  for (const std::string& name : expected.placeholders) {
+    parts.emplace_back(placeholder(name).expected);
+  }
+  return parts.empty() ? "the end of the line" : either(parts);
+}
+
+Matcher::Matcher(Scanner& scanner, const CommandRow& row)
+    : scanner_(scanner), row_(row), flags_(flags_of(row)) {}
+
+std::vector<std::string> Matcher::flag_names() const {
+  std::vector<std::string> out;
+  for (const FlagRow& one : flags_) out.push_back("--" + std::string(one.name));
+  return out;
+}
+
+void Matcher::capture(std::string name, std::string text, TextPlace place, Expression expression) {
+  captures_.push_back({std::move(name), std::move(text), std::move(place), std::move(expression)});
+}
+
+Result<std::vector<Capture>> Matcher::match() {
+  auto done = sequence(parse_usage(row_.usage)).and_then([&] { return flags(); });
+  if (!done) return fail(done.error());
+  if (!scanner_.at_end()) return unexpected_here();
+  return captures_;
+}
+
+Result<void> Matcher::sequence(const Pattern& pattern) {
+  const auto is_option = [](const UsageElement& one) { return one.kind == ElementKind::Optional; };
+  for (auto at = pattern.begin(); at != pattern.end();) {
+    const auto end = std::find_if_not(at, pattern.end(), is_option);
+    auto done = end == at ? flags().and_then([&] { return element(*at); }) : options({at, end});
+    if (!done) return done;
+    at = end == at ? at + 1 : end;
+  }
+  return {};
+}
+
+// Whichever comes next on the line. Their captures stand as the usage line has them, so both orders are one command.
+Result<void> Matcher::options(std::span<const UsageElement> row) {
+  std::vector<std::vector<Capture>> found(row.size());
+  std::vector<bool> is_taken(row.size());
+  while (true) {
+    auto done = flags();
+    if (!done) return done;
+    std::size_t next = 0;
+    while (next < row.size() && (is_taken[next] || !starts(row[next]))) ++next;
+    if (next == row.size()) break;
+    const auto before = static_cast<std::ptrdiff_t>(captures_.size());
+    done = branch(row[next]);
+    if (!done) return done;
+    is_taken[next] = true;
+    found[next].assign(std::make_move_iterator(captures_.begin() + before),
+                       std::make_move_iterator(captures_.end()));
+    captures_.erase(captures_.begin() + before, captures_.end());
+  }
+  for (std::size_t i = 0; i < row.size(); ++i) {
+    if (!is_taken[i]) note(row[i]);
+    std::ranges::move(found[i], std::back_inserter(captures_));
+  }
+  return {};
+}
+
+Result<void> Matcher::element(const UsageElement& element) {
+  switch (element.kind) {
+    case ElementKind::Word:
+      note(element);
+      if (!starts(element)) return unexpected_here();
+      capture(element.text, element.text, scanner_.place());
+      scanner_.skip();
+      return {};
+    case ElementKind::Placeholder: return placeholder_value(element);
+    case ElementKind::Optional: return options({&element, 1});
+    case ElementKind::Choice:
+      if (starts(element)) return branch(element);
+      note(element);
+      return unexpected_here();
+    case ElementKind::Repeat: {
+      auto done = sequence(element.branches.front());
+      while (done && starts(element)) done = sequence(element.branches.front());
+      if (done) note(element);
+      return done;
+    }
+  }
+  return {};
+}
+
+Result<void> Matcher::branch(const UsageElement& element) {
+  for (const Pattern& one : element.branches) {
+    if (starts(one.front())) return sequence(one);
+  }
+  return unexpected_here();
+}
+
+Result<void> Matcher::placeholder_value(const UsageElement& element) {
+  note(element);
+  if (scanner_.at_end() && element.text != "TEXT") return unexpected_here();
+  if (is_expression(element.text)) return expression(element);
+  if (is_text_kind(element.text)) return whole_rest(element);
+  if (element.text == "GROUPS") return groups(element);
+  const TextPlace place = scanner_.place();
+  const std::size_t before = scanner_.offset();
+  auto word = scanner_.word();
+  if (!word) return fail(word.error());
+  if (!placeholder(element.text).fits(word->text)) {
+    scanner_.jump(before);
+    return unexpected_here();
+  }
+  capture(element.text, std::move(word->text), place);
+  return {};
+}
+
+Result<void> Matcher::whole_rest(const UsageElement& element) {
+  const TextPlace place = scanner_.place();
+  std::string rest = scanner_.rest();
+  if (row_.is_call && rest.ends_with(" &")) {
+    rest.resize(rest.size() - 2);
+    capture("--background", "true", place);
+  }
+  capture(element.text, std::move(rest), place);
+  return {};
+}
+
+// Names and bars to the end of the line.
+Result<void> Matcher::groups(const UsageElement& element) {
+  const TextPlace place = scanner_.place();
+  std::string all;
+  bool name_next = true;
+  while (!scanner_.at_end()) {
+    const std::string word(scanner_.peek());
+    if (word == "|" ? name_next : !is_name(word)) return unexpected_here();
+    name_next = word == "|";
+    all += (all.empty() ? "" : " ") + word;
+    scanner_.skip();
+    note(element);
+  }
+  if (name_next) return unexpected_here();
+  capture(element.text, all, place);
+  return {};
+}
+
+Result<void> Matcher::expression(const UsageElement& element) {
+  const TextPlace place = scanner_.place();
+  const std::size_t begin = scanner_.offset();
+  auto parsed = element.text == "EXPR"    ? parse_any(scanner_)
+                : element.text == "CLAIM" ? parse_claim(scanner_, Temporal::AllowedAtRoot)
+                                          : parse_claim(scanner_);
+  if (!parsed) return fail(parsed.error());
+  capture(element.text, scanner_.line().text.substr(begin, scanner_.offset() - begin), place,
+          std::move(*parsed));
+  return {};
+}
+
+// "&" at the end of a call's line.
+bool Matcher::ends_in_background() {
+  Scanner ahead = scanner_;
+  if (!row_.is_call || !ahead.take("&") || !ahead.at_end()) return false;
+  capture("--background", "true", scanner_.place());
+  scanner_.skip();
+  return true;
+}
+
+Result<void> Matcher::flags() {
+  if (ends_in_background()) return {};
+  if (flags_.empty()) return {};
+  while (!flags_ended_ && scanner_.peek().size() > 1 && scanner_.peek().front() == '-') {
+    const auto word = scanner_.word();
+    if (!word) return fail(word.error());
+    if (word->text == "--") {
+      flags_ended_ = true;
+      return {};
+    }
+    auto done = flag(*word);
+    if (!done) return done;
+    if (ends_in_background()) return {};
+  }
+  return {};
+}
+
+// "--name", "--name=value", "-w value", "-w=value", "-wvalue".
+Result<void> Matcher::flag(const Word& word) {
+  const bool is_long = word.text.starts_with("--");
+  std::size_t name_end = is_long ? word.text.find('=') : 2;
+  name_end = std::min(name_end, word.text.size());
+  const std::string name = is_long ? word.text.substr(2, name_end - 2) : "";
+  const auto row = is_long ? std::ranges::find(flags_, std::string_view(name), &FlagRow::name)
+                           : std::ranges::find(flags_, word.text[1], &FlagRow::letter);
+  if (row == flags_.end()) {
+    return fail_at(
+        scanner_.line().place(word.offset),
+        text("unknown flag {}; expected {}", word.text.substr(0, name_end), either(flag_names())));
+  }
+  if (name_end < word.text.size() && word.text[name_end] == '=') ++name_end;
+  return flag_value(*row, word, name_end);
+}
+
+Result<void> Matcher::flag_value(const FlagRow& row, const Word& word, std::size_t value_at) {
+  Capture said{.name = "--" + std::string(row.name),
+               .text = word.text.substr(value_at),
+               .place = scanner_.line().place(word.offset + value_at),
+               .expression = {}};
+  const bool is_joined = value_at < word.text.size() || word.text.ends_with('=');
+  if (!is_joined && row.is_switch()) said.text = "true";
+  Expected wanted;
+  if (row.is_switch()) wanted.words = {"true", "false"};
+  for (const std::string_view one : words_in(row.choices)) wanted.words.emplace_back(one);
+  if (!row.value.empty()) wanted.placeholders.emplace_back(row.value);
+  if (!is_joined && !row.is_switch()) {
+    expected_ = wanted;
+    expected_at_ = scanner_.offset();
+    said.place = scanner_.place();
+    if (scanner_.at_end()) return unexpected_here();
+    auto value = scanner_.word();
+    if (!value) return fail(value.error());
+    said.text = std::move(value->text);
+  }
+  if (!take_form(row, wanted, said.text)) {
+    return fail_at(said.place, text("expected {} for {}, found {}", to_text(wanted), said.name,
+                                    excerpt(said.text)));
+  }
+  captures_.push_back(std::move(said));
+  return {};
+}
+
+bool Matcher::starts(const UsageElement& element) const {
+  if (scanner_.at_end()) return false;
+  switch (element.kind) {
+    case ElementKind::Word: return scanner_.peek() == element.text;
+    case ElementKind::Placeholder: return placeholder(element.text).fits(scanner_.peek());
+    case ElementKind::Optional:
+    case ElementKind::Choice:
+    case ElementKind::Repeat:
+      return std::ranges::any_of(element.branches,
+                                 [&](const Pattern& one) { return starts(one.front()); });
+  }
+  return false;
+}
+
+void Matcher::note(const UsageElement& element) {
+  if (scanner_.offset() != expected_at_) {
+    expected_ = {};
+    expected_at_ = scanner_.offset();
+  }
+  if (element.kind == ElementKind::Word) expected_.words.push_back(element.text);
+  if (element.kind == ElementKind::Placeholder) expected_.placeholders.push_back(element.text);
+  for (const Pattern& one : element.branches) note(one.front());
+}
+
+tl::unexpected<Error> Matcher::unexpected_here() const {
+  const bool stale = scanner_.offset() != expected_at_;
+  return fail_at(scanner_.place(), text("expected {}, found {}",
+                                        to_text(stale ? Expected{} : expected_), scanner_.found()));
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,72 @@
+// Matcher: a line against the usage and the flags of its command.
+//   used by: parser.cc, completion.cc      uses: grammar.h, placeholders.h, scanner.h
+//   ideas:   a part in [brackets] is taken when the next word can begin it: no backtracking, so an error has one
+//            place. Several of them in a row may be said in any order, and mean the same. What could have stood at the
+//            place of an error is remembered: it is its "expected ..." and, with the line cut at the cursor, the list
+//            of completions. Flags may stand between any two arguments, until "--".
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "script/language/arguments.h"
+#include "script/language/grammar.h"
+#include "script/language/command_table.h"
+#include "script/language/text/scanner.h"
+
+namespace orrery::lang {
+
+// What could stand at the furthest place the matcher reached.
+struct Expected {
+  std::vector<std::string> words;         // fixed words
+  std::vector<std::string> placeholders;  // names of placeholders
+};
+
+class Matcher {
+ public:
+  // requires: the scanner stands behind the command's name and outlives the matcher
+  Matcher(Scanner& scanner, const CommandRow& row);
+
+  // The captures of the whole line, or an error at the first word that does not fit.
+  Result<std::vector<Capture>> match();
+
+  const Expected& expected() const { return expected_; }
+  // "--prefix", "--rev", ...
+  std::vector<std::string> flag_names() const;
+
+ private:
+  Result<void> sequence(const Pattern& pattern);
+  Result<void> element(const UsageElement& element);
+  Result<void> options(std::span<const UsageElement> row);
+  Result<void> branch(const UsageElement& element);
+  Result<void> placeholder_value(const UsageElement& element);
+  Result<void> whole_rest(const UsageElement& element);
+  Result<void> groups(const UsageElement& element);
+  Result<void> expression(const UsageElement& element);
+  bool ends_in_background();
+  Result<void> flags();
+  Result<void> flag(const Word& word);
+  Result<void> flag_value(const FlagRow& row, const Word& word, std::size_t value_at);
+
+  // Can the element begin with the word that stands next?
+  bool starts(const UsageElement& element) const;
+  void note(const UsageElement& element);
+  void capture(std::string name, std::string text, TextPlace place, Expression expression = {});
+  tl::unexpected<Error> unexpected_here() const;
+
+  Scanner& scanner_;
+  const CommandRow& row_;
+  std::vector<FlagRow> flags_;
+  bool flags_ended_ = false;  // "--" stood on the line
+  std::vector<Capture> captures_;
+  Expected expected_;
+  std::size_t expected_at_ = 0;  // the offset that expected_ is about
+};
+
+// Of a placeholder: EXPR, CONDITION or CLAIM.
+bool is_expression(std::string_view name);
+// "a, b or c"; placeholders by their explanation.
+std::string to_text(const Expected& expected);
+
+}  // namespace orrery::lang

@@ -1,0 +1,196 @@
+#include "script/language/parser.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "script/language/matcher.h"
+#include "script/language/text/placeholders.h"
+#include "script/language/text/scanner.h"
+#include "script/language/txn_text.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// "as c2:" before a client command; empty when it is not there.
+Result<std::string> client_prefix(Scanner& scanner) {
+  if (!scanner.take("as")) return std::string();
+  std::string client(scanner.peek());
+  if (!client.ends_with(':') || !is_name(client.substr(0, client.size() - 1))) {
+    return fail_at(scanner.place(),
+                   text("expected a client and a colon (c2:), found {}", scanner.found()));
+  }
+  scanner.skip();
+  client.pop_back();
+  return client;
+}
+
+// "wacth" is near "watch".
+std::string unknown_command(std::string_view name) {
+  std::string out = text("expected a command (try help), found {}", excerpt(name));
+  if (name.size() > 30) return out;
+  for (const CommandRow& row : command_table()) {
+    if (letters_apart(row.name, name) <= 2) return out + text("; did you mean {}?", row.name);
+  }
+  return out;
+}
+
+struct Head {
+  const CommandRow* row = nullptr;
+  std::string client;
+  TextPlace place;
+};
+
+Result<Head> parse_head(Scanner& scanner) {
+  Head head;
+  head.place = scanner.place();
+  auto client = client_prefix(scanner);
+  if (!client) return fail(client.error());
+  head.client = std::move(*client);
+  const TextPlace at = scanner.place();
+  const std::string name(scanner.peek());
+  head.row = find_command(name);
+  if (head.row == nullptr) {
+    return fail_at(at, scanner.at_end() ? "expected a command, found the end of the line"
+                                        : unknown_command(name));
+  }
+  if (!head.client.empty() && !head.row->is_call) {
+    return fail_at(at, text("expected a client's command (put, get, ...) after \"as\", found {}",
+                            excerpt(name)));
+  }
+  scanner.skip();
+  return head;
+}
+
+Result<CommandBody> body_of(const CommandRow& row, Arguments arguments) {
+  if (row.check != nullptr) {
+    const auto checked = row.check(arguments);
+    if (!checked) return fail(checked.error());
+  }
+  if (row.build != nullptr) return row.build(arguments);
+  if (row.begin != nullptr && row.act == nullptr) {
+    const auto begun = row.begin(arguments);
+    if (!begun) return fail(begun.error());
+  }
+  return PlainCommand{.row = &row, .arguments = std::move(arguments)};
+}
+
+// A client's flag that takes no value: "--hex", "-i".
+bool is_switch(std::string_view word) {
+  const auto has = [&](std::span<const FlagRow> rows) {
+    return std::ranges::any_of(rows, [&](const FlagRow& row) {
+      const bool is_named = word.starts_with("--") ? word.substr(2) == row.name
+                                                   : word.substr(1) == std::string{row.letter};
+      return is_named && row.is_switch();
+    });
+  };
+  return has(client_flags()) || std::ranges::any_of(command_table(), [&](const CommandRow& row) {
+           return row.group == Group::Client && has(row.flags);
+         });
+}
+
+// As etcdctl takes them: its own name first, and flags before the command. Both are moved out of the way.
+SourceLine in_order(const SourceLine& line) {
+  Scanner scanner(line);
+  scanner.take("etcdctl");
+  const std::size_t begin = scanner.offset();
+  while (scanner.peek().size() > 1 && scanner.peek().front() == '-') {
+    const std::string_view flag = scanner.skip();
+    const bool is_short = !flag.starts_with("--");
+    const bool joined = flag.find('=') != std::string_view::npos || is_switch(flag) ||
+                        (is_short && flag.size() > 2);  // -wtable
+    if (!joined) scanner.skip();
+  }
+  const std::size_t name = scanner.offset();
+  if (begin == name) return line.part(begin);
+  const std::size_t end = name + scanner.peek().size();
+  SourceLine out = line;
+  out.text = line.text.substr(name, end - name) + " " + line.text.substr(begin, name - begin) +
+             line.text.substr(end);
+  return out;
+}
+
+bool is_as_etcdctl(const SourceLine& line) {
+  const Scanner scanner(line);
+  return scanner.peek() == "etcdctl" || scanner.peek().starts_with("--");
+}
+
+// What is left begins with no flag and is not called etcdctl, or the line is an error as it stands.
+SourceLine ordered(const SourceLine& line) {
+  const SourceLine out = is_as_etcdctl(line) ? in_order(line) : line;
+  return is_as_etcdctl(out) ? line : out;
+}
+
+}  // namespace
+
+bool is_empty_line(const SourceLine& line) {
+  return Scanner(line).at_end();
+}
+
+const CommandRow* row_of(const SourceLine& line) {
+  const SourceLine own = ordered(line);
+  Scanner scanner(own);
+  const auto head = parse_head(scanner);
+  return head ? head->row : nullptr;
+}
+
+Block block_of(const SourceLine& line) {
+  const SourceLine own = ordered(line);
+  Scanner scanner(own);
+  const auto head = parse_head(scanner);
+  if (!head) return Block::None;
+  const bool says_output = scanner.peek() == "output";
+  if (head->row->block == Block::Output && !says_output) return Block::None;
+  if (head->row->block != Block::Txn) return head->row->block;
+  while (!scanner.at_end()) {
+    if (scanner.skip() == "if") return Block::None;
+  }
+  return Block::Txn;
+}
+
+bool OwnLines::is_whole() const {
+  return section_ >= (block_ == Block::None ? 0 : block_ == Block::Txn ? kTxnSections : 1);
+}
+
+void OwnLines::take(SourceLine line) {
+  section_ =
+      block_ == Block::Txn ? section_behind(section_, line) : section_ + (line.is_blank() ? 1 : 0);
+  all_.push_back(std::move(line));
+}
+
+Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLine>& block) {
+  const SourceLine own = ordered(line);
+  Scanner scanner(own);
+  const auto head = parse_head(scanner);
+  if (!head) return fail(head.error());
+  auto captures = Matcher(scanner, *head->row).match();
+  if (!captures) return fail(captures.error());
+  if (!head->client.empty()) {
+    captures->insert(
+        captures->begin(),
+        Capture{.name = "--client", .text = head->client, .place = head->place, .expression = {}});
+  }
+  auto body = body_of(*head->row, Arguments(head->place, std::move(*captures), block));
+  if (!body) return fail(body.error());
+  return Command{.place = head->place, .body = std::move(*body)};
+}
+
+Result<Command> parse_command_text(std::string_view file, std::string_view text) {
+  const std::vector<SourceLine> lines = lines_of(file, text);
+  const auto first = std::ranges::find_if_not(lines, is_empty_line);
+  if (first == lines.end()) {
+    return fail_at({.file = std::string(file)}, "expected a command, found nothing");
+  }
+  const Block block = block_of(*first);
+  const std::vector<SourceLine> rest(first + 1, lines.end());
+  const auto stray = std::ranges::find_if_not(rest, is_empty_line);
+  if (block == Block::None && stray != rest.end()) {
+    return fail_at(stray->place(0), "expected one command alone");
+  }
+  return parse_command(*first, block == Block::None ? std::vector<SourceLine>{} : rest);
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,45 @@
+// Parser: lines of the command language to commands.
+//   used by: script.cc, cli's console, the debugger, labs      uses: command_table.h, matcher.h
+//   ideas:   command = ["as" CLIENT ":"] NAME arguments; the row of the table says the rest. Some commands own
+//            the lines after them (command_table.h, Block); whoever reads lines one at a time asks block_of().
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "script/language/command.h"
+#include "script/language/command_table.h"
+#include "script/language/text/source_location.h"
+
+namespace orrery::lang {
+
+// Nothing but blanks or a comment.
+bool is_empty_line(const SourceLine& line);
+
+// The row of the line's command; null where there is none.
+const CommandRow* row_of(const SourceLine& line);
+// The block that the line's command owns; None for a line that cannot be read.
+Block block_of(const SourceLine& line);
+
+// The lines behind the command's own, as they come, until the block is whole.
+class OwnLines {
+ public:
+  explicit OwnLines(Block block) : block_(block) {}
+
+  bool is_whole() const;
+  void take(SourceLine line);
+
+  const std::vector<SourceLine>& all() const { return all_; }
+
+ private:
+  Block block_;
+  std::size_t section_ = 0;  // in which the next line stands
+  std::vector<SourceLine> all_;
+};
+
+// requires: not is_empty_line(line); the block is whole, or the file ended
+Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLine>& block = {});
+// One command alone in a text, block and all: what a button or a lab holds.
+Result<Command> parse_command_text(std::string_view file, std::string_view text);
+
+}  // namespace orrery::lang

@@ -1,0 +1,209 @@
+#include "script/language/script.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "script/language/unicode_lookalikes.h"
+#include "script/language/parser.h"
+#include "script/language/text/encoding.h"
+
+namespace orrery::lang {
+
+namespace {
+
+constexpr std::string_view kDivider = "----";
+
+bool is_comment(const SourceLine& line) {
+  return !line.is_blank() && is_empty_line(line);
+}
+
+// Blanks behind it are nobody's intention, and text processors join its dashes.
+bool is_divider(std::string_view line) {
+  const std::string_view seen = line.substr(0, line.find_last_not_of(" \t") + 1);
+  return seen == kDivider || has_joined_dashes(seen);
+}
+
+bool is_divider(const SourceLine& line) {
+  return is_divider(line.text);
+}
+
+class ScriptReader {
+ public:
+  ScriptReader(std::string_view file, std::string_view text)
+      : script_{.file = std::string(file), .blocks = {}, .end_comments = {}},
+        lines_(lines_of(file, text)) {}
+
+  Result<Script> read() {
+    std::vector<std::string> comments;
+    while (!at_end()) {
+      if (is_comment(here())) {
+        comments.push_back(take().text);
+      } else if (here().is_blank()) {
+        take();
+      } else {
+        auto block = read_block();
+        if (!block) return fail(block.error());
+        block->comments = std::exchange(comments, {});
+        script_.blocks.push_back(std::move(*block));
+      }
+    }
+    script_.end_comments = std::move(comments);
+    return std::move(script_);
+  }
+
+ private:
+  bool at_end() const { return at_ == lines_.size(); }
+
+  const SourceLine& here() const { return lines_[at_]; }
+
+  const SourceLine& take() { return lines_[at_++]; }
+
+  Result<ScriptBlock> read_block() {
+    ScriptBlock block;
+    while (!at_end() && !here().is_blank() && !is_divider(here())) {
+      if (is_comment(here())) {
+        block.source.push_back(take().text);
+        continue;
+      }
+      auto command = read_command(block);
+      if (!command) return fail(command.error());
+      block.commands.push_back(std::move(*command));
+    }
+    if (at_end() || !is_divider(here())) return block;
+    if (block.commands.empty()) {
+      return fail_at(here().place(0), "expected commands above this line");
+    }
+    take();
+    block.has_expectation = true;
+    auto done =
+        !at_end() && is_divider(here()) ? read_long_expectation(block) : read_expectation(block);
+    if (!done) return fail(done.error());
+    return block;
+  }
+
+  // A command and the lines that belong to it.
+  Result<Command> read_command(ScriptBlock& block) {
+    const SourceLine& line = take();
+    block.source.push_back(line.text);
+    const Block kind = block_of(line);
+    OwnLines own(kind);
+    while (!at_end() && !is_divider(here()) && !own.is_whole()) {
+      // The empty line that ends ask and expect output also ends the script's block: it stays.
+      if (kind != Block::Txn && here().is_blank()) break;
+      block.source.push_back(here().text);
+      own.take(take());
+    }
+    auto command = parse_command(line, own.all());
+    return command ? command : as_pasted(line, own.all(), std::move(command));
+  }
+
+  // A line from a web page or a PDF, whose blanks and quotes only look like a keyboard's.
+  static Result<Command> as_pasted(SourceLine line, const std::vector<SourceLine>& own,
+                                   Result<Command> otherwise) {
+    line.text = as_it_looks(line.text).text;
+    auto command = parse_command(line, own);
+    return command ? command : otherwise;
+  }
+
+  Result<void> read_expectation(ScriptBlock& block) {
+    block.expected_line = at_end() ? 0 : here().number;
+    while (!at_end() && !here().is_blank()) block.expected.push_back(take().text);
+    return {};
+  }
+
+  // Between two pairs of dividers.
+  Result<void> read_long_expectation(ScriptBlock& block) {
+    const TextPlace start = take().place(0);
+    block.expected_line = at_end() ? 0 : here().number;
+    while (at_ + 1 < lines_.size()) {
+      if (is_divider(lines_[at_]) && is_divider(lines_[at_ + 1])) {
+        at_ += 2;
+        return {};
+      }
+      block.expected.push_back(take().text);
+    }
+    return fail_at(start, "expected two lines of ---- at the end of this output");
+  }
+
+  Script script_;
+  std::vector<SourceLine> lines_;
+  std::size_t at_ = 0;
+};
+
+void add_line(std::string& out, std::string_view line) {
+  out += line;
+  out += '\n';
+}
+
+// Which letter a byte of an old code page means is anybody's guess.
+tl::unexpected<Error> no_text(std::string_view file, std::string_view text, std::size_t at) {
+  const std::string_view before = text.substr(0, at);
+  const std::size_t line_begin = before.rfind('\n') + 1;
+  const TextPlace place{.file = std::string(file),
+                        .line = static_cast<std::uint32_t>(1 + std::ranges::count(before, '\n')),
+                        .column = static_cast<std::uint32_t>(at - line_begin + 1)};
+  const std::string byte =
+      orrery::text("\\x{:02x}", static_cast<unsigned>(static_cast<unsigned char>(text[at])));
+  return fail_at(place, orrery::text("expected UTF-8 text, found the byte {0}: save the file as "
+                                     "UTF-8, or write \"{0}\" for the byte itself",
+                                     byte));
+}
+
+std::string shown(const std::vector<std::string>& lines, std::size_t i) {
+  return i < lines.size() ? quoted(lines[i]) : "the end of the output";
+}
+
+}  // namespace
+
+Result<Script> read_script(std::string_view file, std::string_view bytes) {
+  if (bytes.size() > kLongestScript) {
+    return fail(Errc::WrongUse,
+                orrery::text("{}: longer than {} MB, the most that a script may have", file,
+                             kLongestScript / 1'000'000));
+  }
+  if (bytes.starts_with("orrery 1")) {
+    return fail(Errc::WrongUse, orrery::text("{}: a saved run, no script: `orrery replay` performs "
+                                             "it anew, and `load` in a console goes on with it",
+                                             file));
+  }
+  const std::string text = utf8_text(bytes);
+  if (const auto foreign = foreign_byte(text)) return no_text(file, text, *foreign);
+  return ScriptReader(file, text).read();
+}
+
+std::string to_text(const Script& script) {
+  std::string out;
+  for (const ScriptBlock& block : script.blocks) {
+    if (!out.empty()) out += '\n';
+    for (const std::string& line : block.comments) add_line(out, line);
+    for (const std::string& line : block.source) add_line(out, line);
+    if (!block.has_expectation) continue;
+    const auto ends_it = [](const std::string& line) { return words_in(line, " \t").empty(); };
+    const bool is_long = std::ranges::any_of(block.expected, ends_it) ||
+                         (!block.expected.empty() && is_divider(block.expected.front()));
+    add_line(out, kDivider);
+    if (is_long) add_line(out, kDivider);
+    for (const std::string& line : block.expected) add_line(out, line);
+    if (is_long) out += "----\n----\n";
+  }
+  if (!out.empty() && !script.end_comments.empty()) out += '\n';
+  for (const std::string& line : script.end_comments) add_line(out, line);
+  return out;
+}
+
+Result<void> compare_output(std::string_view file, const ScriptBlock& block,
+                            std::string_view output) {
+  if (!block.has_expectation) return {};
+  const std::vector<std::string> lines = line_texts(output);
+  if (lines == block.expected) return {};
+  const auto differ = std::ranges::mismatch(lines, block.expected);
+  const auto i = static_cast<std::size_t>(differ.in1 - lines.begin());
+  const TextPlace place{.file = std::string(file),
+                        .line = block.expected_line + static_cast<std::uint32_t>(i),
+                        .column = 1};
+  return fail_at(place, text("expected {}, found {}", shown(block.expected, i), shown(lines, i)),
+                 Errc::Expectation);
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,43 @@
+// LinePattern: what grep looks for, as far as etcd's pages need it: characters, ".", [a-z], [^,], and * + ? behind
+//              them; ^ and $.
+//   used by: pipe_filters.cc      uses: nothing
+//   ideas:   the longest match of the first place that has one. What each part takes is found part by part, so time
+//            grows with the line's length times the pattern's, whatever they say.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace orrery::lang {
+
+class LinePattern {
+ public:
+  // None: it has a sign that is not known here: ( ) { } |
+  static std::optional<LinePattern> parse(std::string_view text);
+
+  // Begin and length of the first match at or behind `from`.
+  std::optional<std::pair<std::size_t, std::size_t>> find(std::string_view line,
+                                                          std::size_t from = 0) const;
+
+ private:
+  struct Part {
+    std::string characters;  // that fit; or, of [^...], that don't
+    bool is_negated = false;
+    bool may_be_none = false;
+    bool may_repeat = false;
+
+    bool fits(char c) const { return (characters.find(c) != std::string::npos) != is_negated; }
+  };
+
+  std::optional<std::size_t> longest_at(std::string_view line, std::size_t at) const;
+
+  std::vector<Part> parts_;
+  bool from_begin_ = false;
+  bool to_end_ = false;
+};
+
+}  // namespace orrery::lang

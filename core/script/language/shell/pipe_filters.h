@@ -1,0 +1,30 @@
+// Filters: what etcd's pages do with a command's answer: `$(etcdctl ... | grep -o '"revision":[0-9]*')`.
+//   used by: cli (console)      uses: grep_pattern.h, scanner.h
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "script/language/text/source_location.h"
+
+namespace orrery::lang {
+
+// A command within a line, whose answer stands in its place.
+struct Inner {
+  std::size_t begin = 0;
+  std::size_t length = 0;  // with its $( ) or ` `
+  SourceLine command;
+  bool is_quoted = false;  // it stands between "..."
+};
+// The first one; none = there is none.
+std::optional<Inner> inner_command(const SourceLine& line);
+
+// Of "a | b | c": the command, and the programs that its answer goes through.
+std::vector<SourceLine> pipeline_of(const SourceLine& line);
+// The answer behind grep (-o, -v), cut (-d, -f), head or tail (-n), or awk '{print $2}'.
+Result<std::string> filtered(const std::string& answer, const SourceLine& program);
+
+}  // namespace orrery::lang

@@ -1,0 +1,47 @@
+// Shell: what people type and paste at the prompt, as lines of the command language.
+//   used by: cli (console)      uses: unicode_lookalikes.h, shell_text.h, known_programs.h, parser.h
+//   ideas:   etcd's pages are written for a shell: prompts, variables, comments, lines that go on behind "\", addresses
+//            of machines that nobody here has. All of it is taken as it stands there, and what a page shows as printed
+//            is no command. Other lines are the language's own.
+//   note:    scripts are not for a shell: there a "$" is a "$".
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "script/language/text/source_location.h"
+#include "script/language/shell/known_programs.h"
+
+namespace orrery::lang {
+
+class Shell {
+ public:
+  // Begins it with a prompt, a variable or a program? Otherwise it is the language's own.
+  static bool is_for_shell(const SourceLine& line);
+  // One that ends in "\", or within quotes, goes on in the next.
+  static bool is_whole(const SourceLine& line);
+
+  // `members`: how many there are. requires: the line is whole, or the input is over
+  Result<Understood> read(const SourceLine& line, std::uint32_t members);
+  // The last answer: a page shows the same, and no line of it is a command.
+  void take_printed(std::string_view output);
+
+ private:
+  void take_own(SourceLine line, Understood& out);
+  Result<void> take(const SourceLine& command, Understood& out);
+  Result<SourceLine> expanded(const SourceLine& line) const;
+  std::optional<std::string> value_of(std::string_view name) const;
+
+  Variables variables_;
+  Machines machines_{0};
+  std::vector<std::string> printed_;  // the last answer, line by line
+  std::uint32_t members_ = 0;
+  bool after_prompt_ =
+      false;  // the last command stood behind "$ ": what follows may be what it printed
+};
+
+}  // namespace orrery::lang

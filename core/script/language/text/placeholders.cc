@@ -1,0 +1,187 @@
+#include "script/language/text/placeholders.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+
+#include "base/assert.h"
+#include "base/strings/split.h"
+#include "script/language/text/duration.h"
+#include "script/language/text/scanner.h"
+#include "script/language/text/ascii.h"
+
+namespace orrery::lang {
+
+namespace {
+
+bool is_anything(std::string_view /*word*/) {
+  return true;
+}
+
+bool is_duration(std::string_view word) {
+  return parse_duration(word).has_value();
+}
+
+// "Msg:vote?" is what a member of one's own calls it.
+bool is_message_type(std::string_view word) {
+  return word.starts_with("Msg:") || (word.starts_with("Msg") && is_name(word));
+}
+
+bool is_ordinal(std::string_view word) {
+  return word.starts_with('#') && is_count(word.substr(1));
+}
+
+bool is_positive(std::string_view word) {
+  return is_count(word) && word != "0";
+}
+
+bool is_percentage(std::string_view word) {
+  return is_count(word.ends_with('%') ? word.substr(0, word.size() - 1) : word);
+}
+
+bool is_claim_name(std::string_view word) {
+  return word.ends_with(':') && is_name(word.substr(0, word.size() - 1));
+}
+
+// "apply", "handler#7", "stream-send#3.control"
+bool is_lane(std::string_view word) {
+  return is_name(word.substr(0, word.find('#')));
+}
+
+bool is_integer(std::string_view word) {
+  return whole_number<std::int64_t>(word).has_value();
+}
+
+bool is_hex(std::string_view word) {
+  return whole_number(word, 16).value_or(UINT64_MAX) <= INT64_MAX;
+}
+
+bool is_id(std::string_view word) {
+  return whole_number(word, 16).has_value();
+}
+
+// "auth_ops_skip_ci_save,compact_drops_tombstone_at_rev"
+bool is_names(std::string_view word) {
+  return !word.empty() && std::ranges::all_of(word, [](char c) {
+    return is_letter(c) || is_digit(c) || c == '_' || c == ',' || c == '-';
+  });
+}
+
+// "n2", "127.0.0.1:2379", "http://[::1]:2379", several with commas.
+bool is_endpoints(std::string_view word) {
+  constexpr std::string_view kSigns = ":.,/-_[]";
+  return !word.empty() && std::ranges::all_of(word, [&](char c) {
+    return is_letter(c) || is_digit(c) || kSigns.find(c) != std::string_view::npos;
+  });
+}
+
+// -- how they are written
+
+std::string decimal(std::string_view digits) {
+  const bool is_negative = digits.starts_with('-');
+  if (is_negative) digits.remove_prefix(1);
+  digits.remove_prefix(std::min(digits.find_first_not_of('0'), digits.size() - 1));
+  return (is_negative && digits != "0" ? "-" : "") + std::string(digits);
+}
+
+// "2A" is 2a.
+std::string hexadecimal(std::string_view digits) {
+  std::string out = decimal(digits);
+  std::ranges::transform(out, out.begin(), lower_case);
+  return out;
+}
+
+std::string ordinal(std::string_view word) {
+  return "#" + decimal(word.substr(1));
+}
+
+std::string percentage(std::string_view word) {
+  return decimal(word.substr(0, word.find('%')));
+}
+
+std::string duration(std::string_view word) {
+  return duration_text(parse_duration(word).value_or(Nanos(0)));
+}
+
+constexpr std::array<Placeholder, 43> kPlaceholders{{
+    {"KEY", "a key", is_anything, word_text},
+    {"RANGE_END", "a range end", is_anything, word_text},
+    {"VALUE", "a value", is_anything, word_text},
+    {"REVISION", "a revision (a whole number)", is_integer, decimal},
+    {"LIMIT", "a whole number", is_integer, decimal},
+    {"LEASE", "a lease id in hexadecimal", is_hex, hexadecimal},
+    {"TTL", "seconds (a whole number)", is_integer, decimal},
+    {"USER", "a user", is_anything, word_text},
+    {"ROLE", "a role", is_anything, word_text},
+    {"ID", "a member id in hexadecimal", is_id, hexadecimal},
+    {"URLS", "peer URLs, with commas between", is_anything, word_text},
+    {"WATCH", "the name of a watch (w1)", is_name},
+    {"CLIENT", "the name of a client (c1)", is_name},
+    {"MEMBER", "a member (n1, n2, ...)", is_member_name},
+    {"ENDPOINTS", "members or their addresses, with commas between (n1,n2)", is_endpoints},
+    {"AMOUNT", "an amount (a whole number)", is_integer, decimal},
+    {"PARTY", "a member or a client (n1, c1)", is_name},
+    {"LINK", "a link (n1->n2, n1<->n2)", is_link},
+    {"TYPE", "a type of message (MsgApp)", is_message_type},
+    {"#K", "which of them (#1, #2, ...)", is_ordinal, ordinal},
+    {"LANE", "a lane (raft, apply, handler#3, ...)", is_lane},
+    {"ASPECT", "what to look at (raft, log, wal, watch, ...)", is_name},
+    {"COMMAND", "a command", is_name},
+    {"TXN", "compares, then, requests, else, requests", is_anything},
+    {"TIMER", "a timer (tick, ...)", is_name},
+    {"POINT", "a crash point (raftBeforeSave, ...)", is_name},
+    {"GROUPS", "groups of members (n1 | n2 n3)", is_name},
+    {"N", "a positive number", is_positive, decimal},
+    {"COUNT", "a whole number", is_count, decimal},
+    {"PERCENT", "a percentage (150 or 150%)", is_percentage, percentage},
+    {"DURATION", "a duration (2s, 150ms)", is_duration, duration},
+    {"NAME", "a name", is_name},
+    {"NAME:", "a name and a colon (safe:)", is_claim_name},
+    {"FILE", "a file name", is_anything, word_text},
+    {"FOLDER", "a folder", is_anything, word_text},
+    {"VERSION", "a version (v3.6.0)", is_name},
+    {"PRESET", "a release with its defects (v3.4.23, mixed-3.2-3.3, fixed)", is_name},
+    {"QUIRKS", "names of defects, with commas between, or none", is_names},
+    {"EXPR", "an expression", is_anything},
+    {"CONDITION", "a condition (n1.applied == 3)", is_anything},
+    {"CLAIM", "a condition, or eventually within 3s: and a condition", is_anything},
+    {"ACTION", "an action as the list of enabled ones prints it", is_anything},
+    {"TEXT", "a text", is_anything},
+}};
+
+}  // namespace
+
+std::span<const Placeholder> placeholders() {
+  return kPlaceholders;
+}
+
+const Placeholder& placeholder(std::string_view name) {
+  const auto found =
+      std::ranges::find_if(kPlaceholders, [&](const Placeholder& one) { return one.name == name; });
+  check(found != kPlaceholders.end(), "a usage line names only known placeholders");
+  return *found;
+}
+
+bool is_count(std::string_view word) {
+  return whole_number(word).has_value();
+}
+
+bool is_member_name(std::string_view word) {
+  return word.size() > 1 && word.size() < 10 && word.front() == 'n' && word[1] != '0' &&
+         std::all_of(word.begin() + 1, word.end(), is_digit);
+}
+
+bool is_name(std::string_view word) {
+  return !word.empty() && is_letter(word.front()) && std::ranges::all_of(word, [](char c) {
+    return is_letter(c) || is_digit(c) || c == '-' || c == '_' || c == '.';
+  });
+}
+
+bool is_link(std::string_view word) {
+  const std::size_t arrow = word.find("->");
+  if (arrow == std::string_view::npos || arrow == 0) return false;
+  const std::size_t from = word[arrow - 1] == '<' ? arrow - 1 : arrow;
+  return is_name(word.substr(0, from)) && is_name(word.substr(arrow + 2));
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,290 @@
+#include "script/language/txn_text.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+#include "base/text.h"
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "script/language/parser.h"
+#include "script/language/command_table.h"
+#include "script/language/text/scanner.h"
+
+namespace orrery::lang {
+
+namespace {
+
+constexpr std::array<std::pair<std::string_view, rpc::CompareTarget>, 9> kTargets{
+    {{"version", rpc::CompareTarget::Version},
+     {"ver", rpc::CompareTarget::Version},
+     {"create", rpc::CompareTarget::Create},
+     {"c", rpc::CompareTarget::Create},
+     {"mod", rpc::CompareTarget::Mod},
+     {"m", rpc::CompareTarget::Mod},
+     {"value", rpc::CompareTarget::Value},
+     {"val", rpc::CompareTarget::Value},
+     {"lease", rpc::CompareTarget::Lease}}};
+
+constexpr std::array<std::pair<std::string_view, rpc::CompareResult>, 4> kResults{
+    {{"=", rpc::CompareResult::Equal},
+     {"!=", rpc::CompareResult::NotEqual},
+     {">", rpc::CompareResult::Greater},
+     {"<", rpc::CompareResult::Less}}};
+
+template <class Table, class Value>
+std::string_view name_of(const Table& table, Value value) {
+  for (const auto& [name, one] : table) {
+    if (one == value) return name;
+  }
+  return {};
+}
+
+tl::unexpected<Error> no_comparison(const TextPlace& place, const std::string& found) {
+  return fail_at(place, R"(expected a comparison like value("key") = "text", found )" + found);
+}
+
+// The line's text with the parenthesis as a blank, so that the scanner's quoting applies to the key.
+SourceLine opened(const SourceLine& line, std::size_t open) {
+  SourceLine out = line;
+  out.text[open] = ' ';
+  std::size_t at = open;
+  while (at < out.text.size() && out.text[at] != ')') {
+    at = is_quote(out.text[at]) ? behind_quotes(out.text, at) : at + 1;
+  }
+  if (at < out.text.size()) out.text[at] = ' ';
+  return out;
+}
+
+// The words of ("key") op "value", found before they are judged.
+Result<std::array<Word, 3>> compare_words(const SourceLine& line, std::size_t open) {
+  const SourceLine plain = opened(line, open);
+  Scanner scanner(plain, open);
+  std::array<Word, 3> out;
+  for (Word& word : out) {
+    if (scanner.at_end()) return no_comparison(scanner.place(), scanner.found());
+    auto read = scanner.word();
+    if (!read) return fail(read.error());
+    word = std::move(*read);
+  }
+  if (scanner.at_end()) return out;
+  return fail_at(scanner.place(), "expected the end of the comparison, found " + scanner.found());
+}
+
+// value("k") = "v", with target and operator as etcdctl names them; quotes may be left out.
+Result<rpc::Compare> parse_compare(const SourceLine& line) {
+  const std::size_t begin = Scanner(line).offset();
+  const std::size_t open = line.text.find('(', begin);
+  const std::string_view name = std::string_view(line.text).substr(begin, open - begin);
+  if (open == std::string::npos) return no_comparison(line.place(begin), excerpt(name));
+  const auto words = compare_words(line, open);
+  if (!words) return fail(words.error());
+  const auto& [key, op, value] = *words;
+  rpc::Compare compare;
+  compare.key = Blob(key.text);
+  const auto target =
+      std::ranges::find(kTargets, name, &std::pair<std::string_view, rpc::CompareTarget>::first);
+  if (target == kTargets.end()) {
+    return fail_at(line.place(begin),
+                   text("expected version, create, mod, value or lease, found {}", excerpt(name)));
+  }
+  const auto result =
+      std::ranges::find(kResults, op.text, &std::pair<std::string_view, rpc::CompareResult>::first);
+  if (result == kResults.end()) {
+    return fail_at(line.place(op.offset),
+                   text("expected =, !=, > or <, found {}", excerpt(op.text)));
+  }
+  compare.target = target->second;
+  compare.result = result->second;
+  if (compare.target == rpc::CompareTarget::Value) {
+    compare.value = Blob(value.text);
+    return compare;
+  }
+  const int base = compare.target == rpc::CompareTarget::Lease ? 16 : 10;
+  const auto number = whole_number<std::int64_t>(value.text, base);
+  if (!number) {
+    return fail_at(line.place(value.offset),
+                   text("expected a number, found {}", excerpt(value.text)));
+  }
+  compare.number = *number;
+  return compare;
+}
+
+// Only these are read at all: a line within a line within a line ... would fill the stack.
+bool may_be_op(const SourceLine& line) {
+  const CommandRow* row = row_of(line);
+  return row == nullptr || row->name == "put" || row->name == "get" || row->name == "del";
+}
+
+// Who asks whom, and how the answer is printed, is the transaction's own affair.
+bool says_how(const Arguments& arguments) {
+  return std::ranges::any_of(client_flags(), [&](const FlagRow& flag) {
+    const std::string said = arguments.text("--" + std::string(flag.name));
+    return !said.empty() && said != "false" && said != flag.usual;
+  });
+}
+
+Result<PlainCommand> parse_op(const SourceLine& line) {
+  if (!may_be_op(line)) {
+    return fail_at(Scanner(line).place(), "expected put, get or del inside txn");
+  }
+  auto command = parse_command(line);
+  if (!command) return fail(command.error());
+  auto& op = get<PlainCommand>(command->body);
+  if (says_how(op.arguments)) {
+    return fail_at(command->place, "expected no client, endpoints or output format inside txn");
+  }
+  return std::move(op);
+}
+
+// A piece of a line. Its errors are to name their column, which only one that cannot be read needs: blanks in the place
+// of all that stands before each piece would take the square of the line's length.
+struct Part {
+  std::size_t begin = 0;  // in the whole line
+  SourceLine line;
+};
+
+// Sections of the one-line form: words in quotes never divide.
+struct Divided {
+  std::vector<Part> parts;
+  std::optional<std::size_t> stop;  // behind the word that ended the last part; none = the line did
+};
+
+// requires: separators are words between blanks, except ";", which also ends a word
+Divided divide(const SourceLine& line, std::size_t offset, std::string_view separator,
+               std::string_view stop_word) {
+  Divided out;
+  const std::string& text = line.text;
+  std::size_t begin = offset;
+  const auto part = [&](std::size_t end) {
+    out.parts.push_back({begin, {line.file, line.number, text.substr(begin, end - begin)}});
+  };
+  for (std::size_t i = offset; i < text.size(); ++i) {
+    if (is_quote(text[i])) {
+      i = behind_quotes(text, i) - 1;
+      continue;
+    }
+    const bool word_begins = i == offset || text[i - 1] == ' ' || text[i - 1] == '\t';
+    const auto is_word = [&](std::string_view word) {
+      const std::size_t end = i + word.size();
+      return word_begins && !word.empty() && text.compare(i, word.size(), word) == 0 &&
+             (end == text.size() || text[end] == ' ');
+    };
+    if (is_word(stop_word)) {
+      part(i);
+      out.stop = i + stop_word.size();
+      return out;
+    }
+    if (separator == ";" ? text[i] == ';' : is_word(separator)) {
+      part(i);
+      begin = i + separator.size();
+    }
+  }
+  part(text.size());
+  return out;
+}
+
+// The section that the line names, in etcdctl's words.
+std::optional<std::size_t> heading(const SourceLine& line) {
+  constexpr std::array<std::string_view, kTxnSections> kWords{"compares:", "success requests",
+                                                              "failure requests"};
+  std::string_view words = line.text;
+  words.remove_prefix(std::min(words.find_first_not_of("# \t"), words.size()));
+  words = words.substr(0, words.find_last_not_of(" \t") + 1);
+  if (!words.ends_with(':')) return std::nullopt;
+  const auto found =
+      std::ranges::find_if(kWords, [&](std::string_view one) { return words.starts_with(one); });
+  if (found == kWords.end()) return std::nullopt;
+  return static_cast<std::size_t>(found - kWords.begin());
+}
+
+// Reads each line that isn't blank into the list.
+template <class Read, class T>
+Result<void> add_all(const std::vector<Part>& parts, Read&& read, std::vector<T>& to) {
+  for (const Part& part : parts) {
+    if (part.line.is_blank()) continue;
+    auto one = read(part.line);
+    if (!one)
+      return fail(part.begin == 0
+                      ? one.error()
+                      : read(line_at(part.line.place(part.begin), part.line.text)).error());
+    to.push_back(std::move(*one));
+  }
+  return {};
+}
+
+using Sections = std::array<std::vector<Part>, kTxnSections>;
+
+Result<TxnParts> parts_of(const Sections& sections) {
+  TxnParts parts;
+  auto done = add_all(sections[0], parse_compare, parts.compares);
+  if (done) done = add_all(sections[1], parse_op, parts.success);
+  if (done) done = add_all(sections[2], parse_op, parts.failure);
+  if (!done) return fail(done.error());
+  return parts;
+}
+
+Result<TxnParts> parse_block(const std::vector<SourceLine>& lines) {
+  Sections sections;
+  std::size_t section = 0;
+  for (const SourceLine& line : lines) {
+    const bool is_content = !line.is_blank() && !heading(line);
+    if (is_content && section < sections.size()) sections.at(section).push_back({0, line});
+    section = section_behind(section, line);
+  }
+  return parts_of(sections);
+}
+
+// What follows the word "if"; `place` is where it begins.
+Result<TxnParts> parse_line(const std::string& text, const TextPlace& place) {
+  const SourceLine line = line_at(place, text);
+  const Divided compares = divide(line, place.column - 1, "and", "then");
+  if (!compares.stop) {
+    return fail_at(line.place(line.text.size()),
+                   "expected \"then\" and requests (put, get, del), found the end of the line");
+  }
+  const Divided success = divide(line, *compares.stop, ";", "else");
+  const Divided failure = divide(line, success.stop.value_or(line.text.size()), ";", "");
+  return parts_of({compares.parts, success.parts, failure.parts});
+}
+
+std::string ops_text(const std::vector<PlainCommand>& ops) {
+  std::string out;
+  for (const PlainCommand& op : ops) {
+    out += (out.empty() ? " " : "; ") + to_text(op);
+  }
+  return out;
+}
+
+}  // namespace
+
+std::size_t section_behind(std::size_t section, const SourceLine& line) {
+  return line.is_blank() ? section + 1 : heading(line).value_or(section);
+}
+
+Result<TxnParts> parse_txn(const Arguments& arguments) {
+  const Capture* line = arguments.find("TXN");
+  return line == nullptr ? parse_block(arguments.block()) : parse_line(line->text, line->place);
+}
+
+std::string to_text(const rpc::Compare& compare) {
+  const bool is_value = compare.target == rpc::CompareTarget::Value;
+  const std::string number = compare.target == rpc::CompareTarget::Lease
+                                 ? text("{:x}", compare.number)
+                                 : text("{}", compare.number);
+  return text("{}({}) {} {}", name_of(kTargets, compare.target), quoted(compare.key.view()),
+              name_of(kResults, compare.result),
+              is_value ? quoted(compare.value.view()) : quoted(number));
+}
+
+std::string to_text(const TxnParts& parts) {
+  std::string out;
+  for (const rpc::Compare& compare : parts.compares) {
+    out += (out.empty() ? "" : "and ") + to_text(compare) + " ";
+  }
+  out += "then" + ops_text(parts.success);
+  return parts.failure.empty() ? out : out + " else" + ops_text(parts.failure);
+}
+
+}  // namespace orrery::lang

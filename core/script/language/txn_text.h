@@ -1,0 +1,42 @@
+// Transactions as text: etcdctl's three sections, and the same on one line.
+//   used by: command_text.cc, script/console/commands/client_keys.cc      uses: command.h
+//   ideas:   txn               txn if mod("k") > "0" and ver("k") = "1" then put k v; get k else get k
+//            mod("k") > "0"
+//            ver("k") = "1"
+//
+//            put k v
+//            get k
+//
+//            get k
+//
+//   from: etcd etcdctl/ctlv3/command/txn_command.go (ParseCompare)
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "script/language/command.h"
+#include "script/language/text/source_location.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::lang {
+
+struct TxnParts {
+  std::vector<rpc::Compare> compares;
+  std::vector<PlainCommand> success;  // put, get and del
+  std::vector<PlainCommand> failure;
+};
+
+constexpr std::size_t kTxnSections = 3;
+// The section in which the line after this one stands. An empty line ends one; what etcdctl prints above each of them
+// ("compares:") begins it, so that a whole conversation can be pasted.
+std::size_t section_behind(std::size_t section, const SourceLine& line);
+// Of the command txn, in either form.
+Result<TxnParts> parse_txn(const Arguments& arguments);
+// What follows the word "if".
+std::string to_text(const TxnParts& parts);
+// value("k") = "v"
+std::string to_text(const rpc::Compare& compare);
+
+}  // namespace orrery::lang

@@ -1,0 +1,337 @@
+// The text forms of actions, and reading them back.
+#include "sim/action.h"
+
+#include <array>
+#include <optional>
+#include <vector>
+
+#include "base/overloaded.h"
+#include "base/text.h"
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "datadir/disk_archive.h"
+
+namespace orrery::sim {
+namespace {
+
+using server::Address;
+using server::Channel;
+using server::LaneId;
+using server::LaneKind;
+
+std::optional<Address> read_address(std::string_view word) {
+  if (word.size() < 2 || (word[0] != 'n' && word[0] != 'c')) return std::nullopt;
+  const auto no = whole_number<std::uint32_t>(word.substr(1));
+  if (!no || *no == 0) return std::nullopt;
+  return word[0] == 'n' ? server::member_address(*no) : server::client_address(*no);
+}
+
+// "n2", or "c1": the number.
+std::optional<std::uint32_t> read_party(std::string_view word,
+                                        Address::Kind kind = Address::Kind::Member) {
+  const auto address = read_address(word);
+  return address && address->kind == kind ? std::optional(address->no) : std::nullopt;
+}
+
+// "5000000ns"
+std::optional<Nanos> read_time(std::string_view word) {
+  if (!word.ends_with("ns")) return std::nullopt;
+  const auto count = whole_number<std::int64_t>(word.substr(0, word.size() - 2));
+  return count && *count >= 0 ? std::optional(Nanos(*count)) : std::nullopt;
+}
+
+// What stands before the sign, and behind it: nothing, where there is none.
+std::pair<std::string_view, std::string_view> parted_at(std::string_view word,
+                                                        std::string_view sign) {
+  const std::size_t at = word.find(sign);
+  if (at == std::string_view::npos) return {word, ""};
+  return {word.substr(0, at), word.substr(at + sign.size())};
+}
+
+std::optional<std::pair<Address, Address>> read_link(std::string_view word) {
+  const auto from = read_address(parted_at(word, "->").first);
+  const auto to = read_address(parted_at(word, "->").second);
+  if (!from || !to) return std::nullopt;
+  return std::pair(*from, *to);
+}
+
+std::optional<Channel> read_channel(std::string_view word) {
+  for (const Channel channel :
+       {Channel::Append, Channel::General, Channel::Snapshot, Channel::Calls}) {
+    if (word == server::to_text(channel)) return channel;
+  }
+  return std::nullopt;
+}
+
+// "n1->n2", "append#17"
+std::optional<MessageId> read_message(std::string_view between, std::string_view name) {
+  const auto link = read_link(between);
+  const auto channel = read_channel(parted_at(name, "#").first);
+  const auto number = whole_number(parted_at(name, "#").second);
+  if (!link || !channel || !number) return std::nullopt;
+  return MessageId{link->first, link->second, *channel, *number};
+}
+
+// "n1", "stream-send#3.control"
+std::optional<RunLane> read_lane(std::string_view whose, std::string_view word) {
+  const auto member = read_party(whose);
+  const auto [name, choice] = parted_at(word, ".");
+  const auto [kind_name, digits] = parted_at(name, "#");
+  const auto no = whole_number(kind_name == name ? "0" : digits);
+  if (!member || !no) return std::nullopt;
+  LaneId lane{.no = *no};
+  if (choice == "control") lane.choice = 1;
+  if (choice == "response") lane.choice = 2;
+  if (choice == "progress") lane.choice = 3;
+  for (std::uint8_t kind = 0; kind < server::kLaneKinds; ++kind) {
+    lane.kind = static_cast<LaneKind>(kind);
+    if (server::to_text(lane.kind) == kind_name) return RunLane{.member = *member, .lane = lane};
+  }
+  return std::nullopt;
+}
+
+// A line whose verb is known.
+struct ActionLine {
+  std::string_view all;
+  std::vector<std::string_view> words;
+  std::string_view form;  // what is expected
+
+  std::size_t size() const { return words.size(); }
+  // Behind the last one they are empty.
+  std::string_view operator[](std::size_t i) const { return i < size() ? words[i] : ""; }
+
+  Result<Action> bad() const {
+    return fail(Errc::Syntax, text("cannot read the action {}: expected {}", excerpt(all), form));
+  }
+};
+
+template <class A>
+Result<Action> read_message_action(const ActionLine& line) {
+  const auto message = read_message(line[1], line[2]);
+  return line.size() == 3 && message ? Action(A{*message}) : line.bad();
+}
+
+template <class A>
+Result<Action> read_link_action(const ActionLine& line) {
+  const auto link = read_link(line[1]);
+  return line.size() == 2 && link ? Action(A{link->first, link->second}) : line.bad();
+}
+
+Result<Action> read_run(const ActionLine& line) {
+  const auto lane = read_lane(line[1], line[2]);
+  return line.size() == 3 && lane ? Action(*lane) : line.bad();
+}
+
+Result<Action> read_crash(const ActionLine& line) {
+  const auto member = read_party(line[1]);
+  if (!member) return line.bad();
+  if (line.size() == 2) return Action(Crash{.member = *member, .survivors = {}});
+  if (line[2] != "keep" || line.size() < 4) return line.bad();
+  const auto at = static_cast<std::size_t>(line[3].data() - line.all.data());
+  const auto survivors = disk::parse_survivors(line.all.substr(at));
+  if (!survivors) return fail(survivors.error());
+  return Action(Crash{.member = *member, .survivors = *survivors});
+}
+
+Result<Action> read_restart(const ActionLine& line) {
+  const auto member = read_party(line[1]);
+  if (!member) return line.bad();
+  Restart out{.member = *member};
+  std::size_t at = 2;
+  if (at + 1 < line.size() && line[at] == "as") {
+    const auto as = server::find_release(line[at + 1]);
+    if (!as || !line[at + 1].starts_with('v')) return line.bad();
+    out.as = as->release.line;
+    out.patch = as->release.patch;
+    at += 2;
+  }
+  if (at + 1 < line.size() && line[at] == "quirks") {
+    const auto quirks = server::parse_quirks(line[at + 1]);
+    if (!quirks) return fail(quirks.error());
+    out.quirks = *quirks;
+    at += 2;
+  }
+  return at == line.size() ? Action(out) : line.bad();
+}
+
+Result<Action> read_join(const ActionLine& line) {
+  const auto member = read_party(line[1]);
+  return line.size() == 2 && member ? Action(Join{.member = *member}) : line.bad();
+}
+
+Result<Action> read_clock(const ActionLine& line) {
+  const auto member = read_party(line[1]);
+  const auto pace = whole_number<std::uint32_t>(line[2]);
+  if (line.size() != 3 || !member || !pace) return line.bad();
+  return Action(SetClock{.member = *member, .pace = *pace});
+}
+
+Result<Action> read_wait(const ActionLine& line) {
+  const auto until = read_time(line[1]);
+  const auto member = line.size() == 2 ? std::optional(0U) : read_party(line[2]);
+  if (line.size() > 3 || !until || !member) return line.bad();
+  return Action(Wait{.until = *until, .member = *member});
+}
+
+Result<Action> read_install(const ActionLine& line) {
+  const auto member = read_party(line[1]);
+  if (line.size() != 3 || !member) return line.bad();
+  const auto packed = datadir::unbase64(line[2]);
+  if (!packed) return fail(packed.error());
+  auto archive = datadir::Archive::of(*packed);
+  if (!archive) return fail(archive.error());
+  return Action(Install{.member = *member, .archive = std::move(*archive)});
+}
+
+Result<Action> read_timeout(const ActionLine& line) {
+  const auto client = read_party(line[1], Address::Kind::Client);
+  const auto [name, digits] = parted_at(line[2], "#");
+  const auto call = whole_number(digits);
+  if (line.size() != 3 || !client || name != "call" || !call) return line.bad();
+  return Action(ClientTimeout{.client = *client, .call = *call});
+}
+
+Result<Action> read_wake(const ActionLine& line) {
+  const auto client = read_party(line[1], Address::Kind::Client);
+  const auto [name, digits] = parted_at(line[2], "#");
+  const auto number = whole_number(digits);
+  if (line.size() != 3 || !client || !number) return line.bad();
+  using Kind = client::TimerId::Kind;
+  for (const Kind kind : {Kind::Program, Kind::Watch, Kind::Call}) {
+    if (client::to_text(kind) != name) continue;
+    return Action(ClientWake{.client = *client, .timer = {.kind = kind, .no = *number}});
+  }
+  return line.bad();
+}
+
+template <class A>
+Result<Action> read_hold(const ActionLine& line) {
+  if (line.size() != 3) return line.bad();
+  if (const auto lane = read_lane(line[1], line[2])) return Action(A{*lane});
+  const auto link = read_link(line[1]);
+  const auto channel = read_channel(line[2]);
+  return link && channel ? Action(A{ChannelId{link->first, link->second, *channel}}) : line.bad();
+}
+
+Result<Action> read_delay(const ActionLine& line) {
+  const auto message = read_message(line[1], line[2]);
+  const auto by = read_time(line[3]);
+  return line.size() == 4 && message && by ? Action(Delay{*message, *by}) : line.bad();
+}
+
+struct Verb {
+  std::string_view name;
+  Result<Action> (*read)(const ActionLine& line);
+  std::string_view form;
+};
+
+constexpr std::string_view kOfMessage =
+    "VERB FROM->TO CHANNEL#NUMBER, e.g. deliver n1->n2 append#3";
+constexpr std::string_view kOfLink = "VERB FROM->TO, e.g. cut n1->n2";
+constexpr std::string_view kOfHeld =
+    "VERB FROM->TO CHANNEL or VERB MEMBER LANE, e.g. hold n1 apply";
+
+constexpr auto kVerbs = std::to_array<Verb>({
+    {"deliver", read_message_action<Deliver>, kOfMessage},
+    {"drop", read_message_action<Drop>, kOfMessage},
+    {"duplicate", read_message_action<Duplicate>, kOfMessage},
+    {"run", read_run, "run MEMBER LANE, e.g. run n1 apply"},
+    {"timeout", read_timeout, "timeout CLIENT call#NUMBER, e.g. timeout c1 call#2"},
+    {"wake", read_wake, "wake CLIENT KIND#NUMBER, e.g. wake c1 program#2"},
+    {"crash", read_crash, "crash MEMBER [keep SURVIVORS], e.g. crash n2 keep torn:3"},
+    {"restart", read_restart,
+     "restart MEMBER [as VERSION] [quirks NAMES], e.g. restart n2 as v3.5 quirks none"},
+    {"join", read_join, "join MEMBER"},
+    {"install", read_install, "install MEMBER BASE64"},
+    {"cut", read_link_action<Cut>, kOfLink},
+    {"mend", read_link_action<Mend>, kOfLink},
+    {"hold", read_hold<Hold>, kOfHeld},
+    {"release", read_hold<LetGo>, kOfHeld},
+    {"delay", read_delay,
+     "delay FROM->TO CHANNEL#NUMBER NANOSECONDSns, e.g. delay n1->n2 append#3 5000000ns"},
+    {"clock", read_clock, "clock MEMBER PERCENT, e.g. clock n2 150"},
+    {"wait", read_wait, "wait NANOSECONDSns [MEMBER], e.g. wait 1500000000ns"},
+});
+
+std::string subject_text(const OneOf<ChannelId, RunLane>& what) {
+  if (const auto* channel = get_if<ChannelId>(&what)) return to_text(*channel);
+  const auto& lane = get<RunLane>(what);
+  return text("n{} {}", lane.member, server::to_text(lane.lane));
+}
+
+}  // namespace
+
+std::string to_text(const ChannelId& channel) {
+  return text("{}->{} {}", server::to_text(channel.from), server::to_text(channel.to),
+              server::to_text(channel.channel));
+}
+
+std::string to_text(const MessageId& message) {
+  return text("{}->{} {}#{}", server::to_text(message.from), server::to_text(message.to),
+              server::to_text(message.channel), message.number);
+}
+
+std::string to_text(const Action& action) {
+  return visit(
+      Overloaded{
+          [](const Deliver& a) { return "deliver " + to_text(a.message); },
+          [](const Drop& a) { return "drop " + to_text(a.message); },
+          [](const Duplicate& a) { return "duplicate " + to_text(a.message); },
+          [](const RunLane& a) { return text("run n{} {}", a.member, server::to_text(a.lane)); },
+          [](const Submit& a) { return text("c{} {}", a.client, client::line_of(a.command)); },
+          [](const ClientTimeout& a) { return text("timeout c{} call#{}", a.client, a.call); },
+          [](const ClientWake& a) {
+            return text("wake c{} {}#{}", a.client, client::to_text(a.timer.kind), a.timer.no);
+          },
+          [](const Crash& a) {
+            return text("crash n{} keep {}", a.member, disk::to_text(a.survivors));
+          },
+          [](const Restart& a) {
+            std::string out = text("restart n{}", a.member);
+            if (a.as) out += " as " + server::word_of({.line = *a.as, .patch = a.patch});
+            if (!a.quirks) return out;
+            const std::string names = server::to_text(*a.quirks);
+            return out + " quirks " + (names.empty() ? "none" : names);
+          },
+          [](const Join& a) { return text("join n{}", a.member); },
+          [](const Install& a) {
+            return text("install n{} {}", a.member, base64(a.archive.packed()));
+          },
+          [](const Cut& a) {
+            return text("cut {}->{}", server::to_text(a.from), server::to_text(a.to));
+          },
+          [](const Hold& a) { return "hold " + subject_text(a.what); },
+          [](const LetGo& a) { return "release " + subject_text(a.what); },
+          [](const Delay& a) { return text("delay {} {}ns", to_text(a.message), a.by.value()); },
+          [](const Wait& a) {
+            const std::string whose = a.member == 0 ? "" : text(" n{}", a.member);
+            return text("wait {}ns{}", a.until.value(), whose);
+          },
+          [](const Arrive& a) { return to_text(a); },
+          [](const Reply& a) { return to_text(a); },
+          [](const SetClock& a) { return text("clock n{} {}", a.member, a.pace); },
+          [](const Mend& a) {
+            return text("mend {}->{}", server::to_text(a.from), server::to_text(a.to));
+          }},
+      action);
+}
+
+Result<Action> parse_action(std::string_view line) {
+  ActionLine read{.all = line,
+                  .words = words_in(line, " "),
+                  .form =
+                      "deliver, drop, duplicate, delay, hold, release, run, timeout, wake, crash, "
+                      "restart, install, cut, mend, clock or wait"};
+  if (read[0] == "arrive") return parse_arrival(line);
+  if (read[0] == "reply") return parse_reply(line);
+  for (const Verb& verb : kVerbs) {
+    if (verb.name != read[0]) continue;
+    read.form = verb.form;
+    return verb.read(read);
+  }
+  return read.bad();
+}
+
+}  // namespace orrery::sim
+
+template class orrery::Choice<orrery::sim::ActionKinds>;

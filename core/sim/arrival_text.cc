@@ -1,0 +1,223 @@
+// What members of other processes say, as a line of a saved run: "arrive n1 SENDER CHANNEL KIND WORDS".
+#include <array>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "base/overloaded.h"
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "datadir/disk_archive.h"
+#include "datadir/dump.h"
+#include "disk/disk.h"
+#include "proto/codec.h"
+#include "proto/raftpb.h"
+#include "proto/rpc/methods.h"
+#include "proto/rpc/rpc.h"
+#include "sim/action.h"
+
+namespace orrery::sim {
+namespace {
+
+using server::Payload;
+using Words = std::vector<std::string_view>;
+
+constexpr std::size_t kHead = 5;  // words before those of the kind
+
+// No bytes are a word, too.
+std::string coded(BytesView bytes) {
+  return bytes.empty() ? "-" : base64(bytes);
+}
+
+Result<Bytes> decoded(std::string_view word) {
+  return word == "-" ? Result<Bytes>(Bytes()) : datadir::unbase64(word);
+}
+
+// -- the answers that members give each other
+
+struct AnswerKind {
+  std::string_view name;
+  std::optional<Bytes> (*encode)(const rpc::Response& response);
+  Result<rpc::Response> (*decode)(BytesView bytes);
+};
+
+template <class Service, class Answer>
+constexpr AnswerKind answer_kind(std::string_view name) {
+  return {.name = name,
+          .encode = [](const rpc::Response& response) -> std::optional<Bytes> {
+            const auto* answer = get_if<Answer>(get_if<Service>(&response));
+            if (answer == nullptr) return std::nullopt;
+            return rpc::encode(*answer);
+          },
+          .decode = [](BytesView bytes) -> Result<rpc::Response> {
+            auto answer = rpc::decode<Answer>(bytes);
+            if (!answer) return fail(answer.error());
+            return rpc::Response(Service(std::move(*answer)));
+          }};
+}
+
+constexpr std::array kAnswers{
+    answer_kind<rpc::LeaseResponse, rpc::LeaseKeepAliveResponse>("renewal"),
+    answer_kind<rpc::LeaseResponse, rpc::LeaseTimeToLiveResponse>("time"),
+    answer_kind<rpc::ClusterResponse, rpc::MemberPromoteResponse>("promotion"),
+    answer_kind<rpc::MaintenanceResponse, rpc::StatusResponse>("status"),
+    answer_kind<rpc::MaintenanceResponse, rpc::HashKVResponse>("hash")};
+
+std::string text_of(const server::CallAnswer& answer) {
+  if (answer.error) return text("answer {} error {}", answer.call, coded(answer.error->detail));
+  for (const AnswerKind& kind : kAnswers) {
+    if (const auto bytes = kind.encode(answer.response)) {
+      return text("answer {} {} {}", answer.call, kind.name, coded(*bytes));
+    }
+  }
+  return text("answer {} nothing", answer.call);
+}
+
+// The code is that of the words.
+Error error_of(std::string words) {
+  for (int code = 0; code < static_cast<int>(Errc::Unmapped); ++code) {
+    const auto one = static_cast<Errc>(code);
+    if (wire_text(one) == words) return {.code = one, .detail = std::move(words)};
+  }
+  return {.code = Errc::Unmapped, .detail = std::move(words)};
+}
+
+std::string text_of(const server::CallRequest& request) {
+  const rpc::Method* method = rpc::method_of(request.request);
+  if (method == nullptr) return text("ask {} nothing", request.call);
+  return text("ask {} {} {}", request.call, method->path, coded(method->encode(request.request)));
+}
+
+std::string text_of(const Shared<server::SnapshotPost>& post) {
+  Bytes db;
+  for (const Blob& block : post->db) {
+    db.append(block.view());
+    db.append(disk::kBlockBytes - block.size(), '\0');
+  }
+  return text("snapshot {} {} {}", post->transfer, coded(raftpb::encode(post->message)), coded(db));
+}
+
+std::string text_of(const Payload& payload) {
+  return visit(Overloaded{[](const raftpb::Message& message) {
+                            return "message " + coded(raftpb::encode(message));
+                          },
+                          [](const server::ConnectionReset&) { return std::string("lost"); },
+                          [](const server::ConnectionMade&) { return std::string("connected"); },
+                          [](const server::RemovedNotice& notice) {
+                            return text("removed {:x}", notice.member.value());
+                          },
+                          [](const server::SnapshotReply& reply) {
+                            return text("got {} {}", reply.transfer, reply.ok ? "ok" : "failed");
+                          },
+                          [](const Shared<server::SnapshotPost>& post) { return text_of(post); },
+                          [](const server::CallRequest& request) { return text_of(request); },
+                          [](const server::CallAnswer& answer) { return text_of(answer); },
+                          [](const auto&) { return std::string("nothing"); }},
+               payload);
+}
+
+// -- and back
+
+tl::unexpected<Error> unreadable(std::string_view why) {
+  return fail(Errc::Syntax, text("cannot read what arrives: {}", why));
+}
+
+Result<Payload> read_answer(std::uint64_t call, const Words& words) {
+  const auto bytes = decoded(words[kHead + 2]);
+  if (!bytes) return fail(bytes.error());
+  server::CallAnswer out{.call = call, .error = {}, .response = {}};
+  if (words[kHead + 1] == "error") {
+    out.error = error_of(*bytes);
+    return Payload(std::move(out));
+  }
+  for (const AnswerKind& kind : kAnswers) {
+    if (kind.name != words[kHead + 1]) continue;
+    auto response = kind.decode(*bytes);
+    if (!response) return fail(response.error());
+    out.response = std::move(*response);
+    return Payload(std::move(out));
+  }
+  return unreadable("no such answer");
+}
+
+Result<Payload> read_request(std::uint64_t call, const Words& words) {
+  const rpc::Method* method = rpc::find_method(words[kHead + 1]);
+  if (method == nullptr || method->decode == nullptr) return unreadable("no such method");
+  const auto bytes = decoded(words[kHead + 2]);
+  if (!bytes) return fail(bytes.error());
+  auto request = method->decode(*bytes);
+  if (!request) return fail(request.error());
+  return Payload(server::CallRequest{.call = call, .request = std::move(*request), .token = {}});
+}
+
+Result<Payload> read_snapshot(std::uint64_t transfer, const Words& words) {
+  const auto message = decoded(words[kHead + 1]);
+  const auto db = decoded(words[kHead + 2]);
+  if (!message || !db) return unreadable("the snapshot is no base64");
+  auto read = raftpb::decode<raftpb::Message>(*message);
+  if (!read) return fail(read.error());
+  return Payload(Shared<server::SnapshotPost>(server::SnapshotPost{
+      .transfer = transfer, .message = std::move(*read), .db = datadir::blocks_of(*db)}));
+}
+
+// KIND NUMBER WORD WORD
+Result<Payload> read_numbered(const Words& words) {
+  const std::string_view kind = words[kHead - 1];
+  const auto number = words.size() > kHead ? whole_number(words[kHead]) : std::nullopt;
+  if (!number) return unreadable("a number is missing");
+  if (kind == "got" && words.size() == kHead + 2) {
+    return Payload(server::SnapshotReply{.transfer = *number, .ok = words.back() == "ok"});
+  }
+  if (words.size() != kHead + 3) return unreadable("it has too few words, or too many");
+  if (kind == "answer") return read_answer(*number, words);
+  if (kind == "ask") return read_request(*number, words);
+  if (kind == "snapshot") return read_snapshot(*number, words);
+  return unreadable("no such kind");
+}
+
+Result<Payload> read_payload(const Words& words) {
+  const std::string_view kind = words[kHead - 1];
+  if (kind == "lost") return Payload(server::ConnectionReset{});
+  if (kind == "connected") return Payload(server::ConnectionMade{});
+  if (kind != "message" && kind != "removed") return read_numbered(words);
+  if (words.size() != kHead + 1) return unreadable("it has too few words, or too many");
+  if (kind == "removed") {
+    const auto id = whole_number(words.back(), 16);
+    if (!id) return unreadable("no id");
+    return Payload(server::RemovedNotice{NodeId(*id)});
+  }
+  const auto bytes = decoded(words.back());
+  if (!bytes) return fail(bytes.error());
+  auto message = raftpb::decode<raftpb::Message>(*bytes);
+  if (!message) return fail(message.error());
+  return Payload(std::move(*message));
+}
+
+}  // namespace
+
+std::string to_text(const Arrive& arrival) {
+  return text("arrive n{} {:x} {} {}", arrival.member, arrival.sender.value(),
+              server::to_text(arrival.channel), text_of(*arrival.payload));
+}
+
+Result<Action> parse_arrival(std::string_view line) {
+  const Words words = words_in(line, " ");
+  if (words.size() < kHead || !words[1].starts_with('n')) return unreadable("words are missing");
+  const auto member = whole_number(words[1].substr(1));
+  const auto sender = whole_number(words[2], 16);
+  if (!member || !sender) return unreadable("who speaks with whom?");
+  Arrive out{.sender = NodeId(*sender),
+             .member = static_cast<std::uint32_t>(*member),
+             .channel = server::Channel::General,
+             .payload = {}};
+  for (const auto channel :
+       {server::Channel::Append, server::Channel::Snapshot, server::Channel::Calls}) {
+    if (server::to_text(channel) == words[3]) out.channel = channel;
+  }
+  auto payload = read_payload(words);
+  if (!payload) return fail(payload.error());
+  out.payload = Shared<Payload>(std::move(*payload));
+  return Action(std::move(out));
+}
+
+}  // namespace orrery::sim

@@ -1,0 +1,150 @@
+// Calls, watches and polls of a client: what it asked and what it has been told so far.
+//   used by: client.h; lang (prints answers), check (reads histories)    uses: server/packet.h, login.h
+//   invariant: a call's times and answer, once set, never change.    in: streams.cc, v2_watch.cc
+//   from: etcd clientv3 watch.go (watcherStream: nextRev), retry.go
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/containers/sequence.h"
+#include "base/field_reflection.h"
+#include "sim/client/login.h"
+#include "sim/client/print_style.h"
+#include "v2watch/messages.h"
+#include "proto/rpc/rpc.h"
+#include "server/packet.h"
+
+namespace orrery::client {
+
+// One endpoint's answer, where several are asked.
+struct CallPart {
+  std::uint32_t via = 0;
+  Nanos took;
+  server::CallAnswer answer;
+
+  ORRERY_FIELDS(via, took, answer);
+  friend bool operator==(const CallPart&, const CallPart&) = default;
+};
+
+struct Call {
+  std::string line;
+  rpc::Request request;
+  std::uint32_t via = 0;  // the member asked last
+  bool fixed_via = false;
+  // The endpoints it may go to; empty = all that the client knows
+  std::vector<std::uint32_t> among;
+  bool each = false;  // asks them all, one after the other: `parts` are the answers
+  std::vector<CallPart> parts;
+  Nanos asked;                 // when the question under way was sent
+  std::uint32_t attempts = 1;  // endpoints tried
+  // To be asked first, one by one: what etcdctl does around the call itself.
+  std::vector<rpc::Request> asides;
+  std::vector<rpc::AlarmMember> alarms;  // that were taken back one by one
+  Login login = {};
+  bool logging_in = false;       // Authenticate is under way
+  std::string token;             // of the last Authenticate
+  bool login_failed = false;     // the answer is the refusal of the login
+  std::uint64_t watches_on = 0;  // the watch that the token is for; 0 = none
+  std::uint64_t program = 0;     // the program that asks; 0 = a person
+  Nanos invoked;
+  Nanos deadline;
+  std::optional<Nanos> returned;
+  std::optional<server::CallAnswer> answer;  // set together with `returned`
+  Sequence<Blob> chunks;                     // what a snapshot's stream has brought so far
+  PrintStyle style;
+
+  ORRERY_FIELDS(line, request, via, fixed_via, among, each, parts, asked, attempts, asides, alarms,
+                login, logging_in, token, login_failed, watches_on, program, invoked, deadline,
+                returned, answer, chunks);
+  friend bool operator==(const Call&, const Call&) = default;
+};
+
+struct Watch {
+  // Resuming: its connection broke; it will ask for what it has not seen.
+  // Leaving: canceled while its creation was under way.
+  enum class State : std::uint8_t { Opening, Open, Resuming, Leaving, Canceled };
+  std::string line;
+  std::string name;           // empty = a program's
+  std::uint64_t stream = 0;   // several watches may share one
+  std::uint64_t program = 0;  // the program that is told; 0 = a person
+  std::uint32_t via = 0;
+  bool fixed_via = false;
+  std::uint32_t attempts = 1;      // endpoints tried since the last response
+  std::uint64_t resumed = 0;       // how often
+  std::int64_t next_revision = 0;  // the first not seen yet; 0 = none has been seen
+  Login login;
+  rpc::WatchCreateRequest request;
+  State state = State::Opening;
+  bool canceling = false;     // while Open: its cancel was sent
+  std::uint64_t asked = 0;    // its creation is under way on its stream, as the nth; 0 = it is not
+  std::int64_t watch_id = 0;  // from the created response
+  Sequence<rpc::WatchResponse> responses;
+  std::uint64_t events = 0;  // delivered so far
+  bool paused = false;
+  Sequence<rpc::WatchResponse> unread;  // arrived while paused
+  std::uint64_t held_bytes = 0;         // of the stream, arrived and not read
+  std::uint64_t read_bytes = 0;         // read, credit not yet given
+  std::uint32_t window = 65'535;        // of the connection that it opens
+  std::uint32_t frame = 0;              // likewise the largest, as BeginWatch has it
+  PrintStyle style;
+
+  ORRERY_FIELDS(line, name, stream, program, via, fixed_via, attempts, resumed, next_revision,
+                login, request, state, canceling, asked, watch_id, responses, events, paused,
+                unread, held_bytes, read_bytes, window, frame);
+  friend bool operator==(const Watch&, const Watch&) = default;
+};
+std::string_view to_text(Watch::State state);
+
+// To a member, for watch streams.
+struct WatchConnection {
+  bool open = false;
+  std::uint64_t taken = 0;        // bytes whose credit is not given yet
+  std::uint32_t window = 65'535;  // of its streams, as the watch that opened it had it
+  std::uint32_t frame = 0;        // likewise
+
+  ORRERY_FIELDS(open, taken, window, frame);
+  friend bool operator==(const WatchConnection&, const WatchConnection&) = default;
+};
+
+// What a generation of watching has cost a client.
+struct WatchCost {
+  std::uint64_t connections = 0;  // open now
+  std::uint64_t opened = 0;       // ever
+  std::uint64_t requests = 0;
+  std::uint64_t bytes_sent = 0;
+  std::uint64_t bytes_received = 0;
+  std::uint64_t events = 0;
+  std::uint64_t lost = 0;  // revisions or indexes that it wanted and that are gone
+
+  WatchCost& operator+=(const WatchCost& other);
+
+  ORRERY_FIELDS(connections, opened, requests, bytes_sent, bytes_received, events, lost);
+  friend bool operator==(const WatchCost&, const WatchCost&) = default;
+};
+
+struct Poll {
+  enum class State : std::uint8_t { Waiting, Closed, Broken };
+  std::string line;
+  std::string name;
+  std::uint32_t via = 0;
+  std::uint32_t attempts = 1;  // endpoints tried since the last answer
+  Blob key;
+  bool recursive = false;
+  State state = State::Waiting;
+  std::int64_t next_index = 0;  // wanted next; 0 = what comes
+  Sequence<legacy::OldAnswer> answers;
+  std::uint64_t events = 0;
+  std::uint64_t lost = 0;     // indexes that the ring had forgotten
+  std::uint64_t rereads = 0;  // of everything, after error 401
+
+  ORRERY_FIELDS(line, name, via, attempts, key, recursive, state, next_index, answers, events, lost,
+                rereads);
+  friend bool operator==(const Poll&, const Poll&) = default;
+};
+std::string_view to_text(Poll::State state);
+
+}  // namespace orrery::client

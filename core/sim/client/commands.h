@@ -1,0 +1,112 @@
+// Commands: what a person asks a client to do, as values that stand in actions.
+//   used by: client.h, sim (Submit), lang (makes them from lines)    uses: program.h, proto    in: client.cc
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/blob.h"
+#include "base/containers/one_of.h"
+#include "base/field_reflection.h"
+#include "sim/client/external_clients.h"
+#include "sim/client/login.h"
+#include "sim/client/print_style.h"
+#include "sim/client/program.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::client {
+
+// What a person asks a client to do. `line` is the command as typed, for people and for saved runs.
+struct BeginCall {
+  std::string line;
+  std::uint32_t via = 0;  // member to ask; 0 = the endpoints in their order, from n1
+  rpc::Request request;
+  Login login = {};
+  // Several endpoints; empty = all members the client began with
+  std::vector<std::uint32_t> among = {};
+  bool each = false;  // asks every one of `among` for itself
+  PrintStyle style = {};
+
+  ORRERY_FIELDS(line, via, request, login, among, each);
+  friend bool operator==(const BeginCall&, const BeginCall&) = default;
+};
+
+struct BeginWatch {
+  std::string line;
+  std::uint32_t via = 0;
+  std::string name;  // the handle, e.g. "w1"; unique per world
+  rpc::WatchCreateRequest request;
+  Login login = {};
+  // If this opens the connection: bytes it takes unasked on a stream; 0 = the default
+  std::uint32_t window = 0;
+  std::uint32_t frame = 0;  // likewise the largest frame
+  std::string shares = {};  // another watch of this client, whose stream it uses too
+  PrintStyle style = {};
+
+  ORRERY_FIELDS(line, via, name, request, login, window, frame, shares);
+  friend bool operator==(const BeginWatch&, const BeginWatch&) = default;
+};
+
+struct CancelWatch {
+  std::string line;
+  std::string name;
+
+  ORRERY_FIELDS(line, name);
+  friend bool operator==(const CancelWatch&, const CancelWatch&) = default;
+};
+
+// Asks the server how far a watch's stream has come.
+struct AskProgress {
+  std::string line;
+  std::string name;
+
+  ORRERY_FIELDS(line, name);
+  friend bool operator==(const AskProgress&, const AskProgress&) = default;
+};
+
+// The program behind a watch stops reading, or reads again: credit is given for what is read only.
+struct PauseWatch {
+  std::string line;
+  std::string name;
+  bool paused = true;
+
+  ORRERY_FIELDS(line, name, paused);
+  friend bool operator==(const PauseWatch&, const PauseWatch&) = default;
+};
+
+// A watcher as of etcd v2: long polls, one after the other, on a connection of its own.
+struct BeginPoll {
+  std::string line;
+  std::uint32_t via = 0;
+  std::string name;  // unique per world, among watches too
+  Blob key;
+  bool recursive = false;
+  std::int64_t after = 0;  // the first index wanted is the one behind it; 0 = what comes next
+
+  ORRERY_FIELDS(line, via, name, key, recursive, after);
+  friend bool operator==(const BeginPoll&, const BeginPoll&) = default;
+};
+
+// A program of its own: it calls, watches and sleeps until it is done or canceled by its name.
+struct BeginProgram {
+  std::string line;
+  std::uint32_t via = 0;
+  std::string name;  // unique per world, among watches too
+  Login login = {};
+  Work work;
+
+  ORRERY_FIELDS(line, via, name, login, work);
+  friend bool operator==(const BeginProgram&, const BeginProgram&) = default;
+};
+
+using ClientCommand = OneOf<BeginCall, BeginWatch, CancelWatch, AskProgress, PauseWatch, BeginPoll,
+                            BeginProgram, GuestCommand>;
+// The command as one line, without its client.
+std::string line_of(const ClientCommand& command);
+// The name that a watch, poll or program to be begun wants; null = the command begins none.
+const std::string* new_watch_name(const ClientCommand& command);
+
+}  // namespace orrery::client

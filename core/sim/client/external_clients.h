@@ -1,0 +1,146 @@
+// Guests: callers from outside the world, let in by the front door: what they have asked, and what they are told.
+//   used by: client.h (a client has the guests of one connection), sim (hands on what they are told), door
+//   ideas:   a guest's program lives outside: its requests, credit and farewells come as commands (actions, so they are
+//            recorded), its answers leave as `GuestNews` with the step that brought them, and nothing of a call that
+//            is answered stays behind. A guest talks to one member and is never moved to another: that is the affair of
+//            the program outside.    also in: external_client_text.cc
+//   text:    guest 17 n1 ask /etcdserverpb.KV/Put BASE64 [TOKEN]     a unary call
+//            guest 18 n1 watch BASE64 [TOKEN]                        a request on a watch stream; the first opens it
+//            guest 18 read 16389                                     the program has read so many bytes of the stream
+//            guest 18 end                                            it no longer waits, or closes the stream
+//            guest left                                              the connection is closed: its client leaves
+//   from: grpc-go internal/transport flowcontrol.go (inFlow): credit for what was read
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/containers/one_of.h"
+#include "base/containers/ordered_map.h"
+#include "base/field_reflection.h"
+#include "base/result.h"
+#include "proto/rpc/rpc.h"
+#include "server/packet.h"
+#include "server/effects.h"
+
+namespace orrery::client {
+
+// The door's number for a call or stream; never used twice.
+using Ticket = std::uint64_t;
+
+struct GuestAsk {
+  Ticket ticket = 0;
+  std::uint32_t via = 1;  // the member at whose endpoint the guest stands
+  rpc::Request request;
+  std::string token;
+
+  ORRERY_FIELDS(ticket, via, request, token);
+  friend bool operator==(const GuestAsk&, const GuestAsk&) = default;
+};
+
+struct GuestWatch {
+  Ticket ticket = 0;
+  std::uint32_t via = 1;
+  rpc::WatchRequest request;
+  std::string token;  // counts when the stream opens
+
+  ORRERY_FIELDS(ticket, via, request, token);
+  friend bool operator==(const GuestWatch&, const GuestWatch&) = default;
+};
+
+struct GuestRead {
+  Ticket ticket = 0;
+  std::uint64_t bytes = 0;
+
+  ORRERY_FIELDS(ticket, bytes);
+  friend bool operator==(const GuestRead&, const GuestRead&) = default;
+};
+
+struct GuestEnd {
+  Ticket ticket = 0;
+
+  ORRERY_FIELDS(ticket);
+  friend bool operator==(const GuestEnd&, const GuestEnd&) = default;
+};
+
+// The world's affair, not the client's: sim/client_disconnect.cc.
+struct GuestLeft {
+  template <class F>
+  void fields(F&& /*f*/) const {}
+  friend bool operator==(const GuestLeft&, const GuestLeft&) = default;
+};
+
+using GuestCommand = OneOf<GuestAsk, GuestWatch, GuestRead, GuestEnd, GuestLeft>;
+// One line, as above.
+std::string to_text(const GuestCommand& command);
+// The inverse. Errors: Syntax.
+Result<GuestCommand> parse_guest(std::string_view line);
+
+// What a step had to say to somebody outside.
+struct GuestNews {
+  Ticket ticket = 0;
+  OneOf<rpc::Response, rpc::WatchResponse> what = {};  // meaningless with an error
+  std::optional<Error> error = {};
+  bool is_last = true;  // nothing follows on this ticket
+  // Of a watch response's last frame: to be read before there is new credit
+  std::uint64_t bytes = 0;
+
+  ORRERY_FIELDS(ticket, what, error, is_last, bytes);
+  friend bool operator==(const GuestNews&, const GuestNews&) = default;
+};
+
+class Guests {
+ public:
+  // What is waiting for an answer.
+  struct Call {
+    std::uint32_t via = 0;
+    rpc::Request request;
+    Nanos asked;
+
+    ORRERY_FIELDS(via, request, asked);
+    friend bool operator==(const Call&, const Call&) = default;
+  };
+
+  struct Stream {
+    std::uint32_t via = 0;
+    std::uint64_t responses = 0;  // so far
+    std::uint64_t unread = 0;     // bytes that have come and that the program has not read
+
+    ORRERY_FIELDS(via, responses, unread);
+    friend bool operator==(const Stream&, const Stream&) = default;
+  };
+
+  bool empty() const { return calls_.empty() && streams_.empty() && taken_.empty(); }
+
+  const OrderedMap<Ticket, Call>& calls() const { return calls_; }
+
+  const OrderedMap<Ticket, Stream>& streams() const { return streams_; }
+
+  void submit(server::Step& step, std::uint32_t client, const GuestCommand& command);
+  // A packet that is none of a guest's is left to the client. `told` gets what there is to say outside.
+  bool receive(server::Step& step, const server::Packet& packet, std::vector<GuestNews>& told);
+
+  // Whoever stands at n1's endpoint stands at this member's.
+  void stand_at(std::uint32_t member);
+
+  ORRERY_FIELDS(calls_, streams_, taken_);
+  friend bool operator==(const Guests&, const Guests&) = default;
+
+ private:
+  void begin(server::Step& step, std::uint32_t client, const GuestAsk& ask);
+  void begin(server::Step& step, std::uint32_t client, const GuestWatch& watch);
+  void begin(server::Step& step, std::uint32_t client, const GuestRead& read);
+  void begin(server::Step& step, std::uint32_t client, const GuestEnd& end);
+  void begin(server::Step& /*step*/, std::uint32_t /*client*/, const GuestLeft& /*left*/) {}
+  void take_bytes(server::Step& step, const server::Packet& packet, std::uint64_t bytes);
+  void lose(std::uint32_t via, std::vector<GuestNews>& told);
+
+  OrderedMap<Ticket, Call> calls_;
+  OrderedMap<Ticket, Stream> streams_;
+  // By member: bytes of its connection for which no credit was given
+  OrderedMap<std::uint32_t, std::uint64_t> taken_;
+};
+
+}  // namespace orrery::client

@@ -1,0 +1,50 @@
+// WorldConfig: all that decides how a world begins.
+//   used by: world.h, saved runs    uses: server
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/strong_types.h"
+#include "server/member.h"
+#include "compat/release.h"
+#include "server/settings.h"
+
+namespace orrery::sim {
+
+struct WorldConfig {
+  std::uint64_t seed = 1;
+  std::uint32_t members = 3;
+  server::Version version = server::Version::V3_6;
+  std::optional<int> patch =
+      {};  // of the version; none = as worlds of before (compat/patch_rules.h)
+  server::Settings settings;
+  std::vector<server::PeerPlace> places;      // n1 first; who has none has the usual one
+  std::string token;                          // of the cluster; empty = the usual one
+  std::vector<server::QuirkSet> quirks = {};  // n1 first; who has none has no defect of etcd's
+  std::string program = {};  // the words that start whoever plays the members; empty = etcd
+
+  // -- of members that ran in processes of their own (merged_cluster.h)
+  std::vector<WorldConfig> worlds = {};  // not empty: this world shows those as one cluster
+  std::uint32_t joins_as = 0;  // of such a world: the number that its member has in the common one
+  Nanos ahead = {};            // how much more the common clock shows than its own
+
+  server::Release release() const { return {.line = version, .patch = patch}; }
+
+  template <class F>
+  void fields(F&& f) const {
+    f("seed", seed), f("members", members), f("version", version), f("timing", settings);
+    if (!places.empty()) f("places", places);
+    if (!token.empty()) f("token", token);
+    if (!quirks.empty()) f("quirks", quirks);
+    if (!worlds.empty()) f("worlds", worlds);
+    if (joins_as != 0) f("joins_as", joins_as), f("ahead", ahead);
+    if (patch) f("patch", *patch);
+    if (!program.empty()) f("program", program);
+  }
+  friend bool operator==(const WorldConfig&, const WorldConfig&) = default;
+};
+
+}  // namespace orrery::sim

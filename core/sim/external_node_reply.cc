@@ -1,0 +1,99 @@
+// A program's answer: how it is asked for, its text form, and what it does to the world.
+#include <charconv>
+
+#include "base/json.h"
+#include "base/json_string.h"
+#include "base/text.h"
+#include "server/program.h"
+#include "sim/external_nodes.h"
+#include "sim/world.h"
+
+namespace orrery::sim {
+namespace {
+
+tl::unexpected<Error> no_reply(std::string_view why) {
+  return fail(Errc::Syntax, text("cannot read a program's answer: {}", why));
+}
+
+}  // namespace
+
+Result<Reply> Programs::ask(const World& world, std::uint32_t member) const {
+  if (answer != nullptr) return answer(whose, world, member);
+  return fail(Errc::WrongUse,
+              text("n{} waits for the answer of `{}`, and programs aren't started here", member,
+                   world.config().program));
+}
+
+Result<void> Programs::settle(World& world) const {
+  while (const std::uint32_t no = world.awaited_program()) {
+    const auto reply = ask(world, no);
+    if (!reply) return fail(reply.error());
+    const auto done = world.perform(*reply);
+    if (!done) return done;
+  }
+  return {};
+}
+
+// What can be taken for a list stands as it was said.
+std::string to_text(const Reply& reply) {
+  const std::string head = text("reply n{} ", reply.member);
+  const bool is_plain =
+      reply.said.starts_with('[') && reply.trouble.empty() && reply.beside.empty();
+  if (is_plain) return head + reply.said;
+  std::string out;
+  for (const auto& [name, words] :
+       {std::pair("said", &reply.said), {"trouble", &reply.trouble}, {"beside", &reply.beside}}) {
+    if (!words->empty())
+      out += text("{}\"{}\": {}", out.empty() ? "" : ", ", name, json_string(*words));
+  }
+  return head + "{" + out + "}";
+}
+
+Result<Action> parse_reply(std::string_view line) {
+  constexpr std::string_view kVerb = "reply n";
+  Reply out;
+  if (!line.starts_with(kVerb)) return no_reply("whose is it?");
+  line.remove_prefix(kVerb.size());
+  const auto read = std::from_chars(line.data(), line.data() + line.size(), out.member);
+  const auto digits = static_cast<std::size_t>(read.ptr - line.data());
+  if (read.ec != std::errc() || digits + 1 >= line.size()) return no_reply("whose is it, or what?");
+  line.remove_prefix(digits + 1);
+  if (line.starts_with('[')) {
+    out.said = line;
+    return Action(std::move(out));
+  }
+  const Json parts = parse_json(line);
+  if (!parts.is_object()) return no_reply("neither a list nor an object");
+  out.said = json_words(parts, "said");
+  out.trouble = json_words(parts, "trouble");
+  out.beside = json_words(parts, "beside");
+  return Action(std::move(out));
+}
+
+std::uint32_t World::awaited_program() const {
+  if (config_.program.empty()) return 0;
+  for (const auto& member : members_) {
+    if (member->up() && member->program()->awaits_answer()) return member->no();
+  }
+  return 0;
+}
+
+Result<void> World::act(Effects& effects, const Reply& action) {
+  const std::uint32_t no = action.member;
+  const bool is_program = !config_.program.empty() && no >= 1 && no <= members_.size();
+  if (!is_program || !member(no).up() || !member(no).program()->awaits_answer()) {
+    return fail(Errc::WrongUse, text("n{} has no event that waits for an answer", no));
+  }
+  server::Step step = step_of(effects, no);
+  if (!action.beside.empty()) step.note(text("n{} wrote beside it: {}", no, quoted(action.beside)));
+  try {
+    server::take_answer(step, edit_member(no), action.said, action.trouble);
+  } catch (const server::MemberPanic& panic) {
+    panicked(no, panic.text);
+  }
+  flush(step);
+  refresh_member(no);
+  return {};
+}
+
+}  // namespace orrery::sim

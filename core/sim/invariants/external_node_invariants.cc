@@ -1,0 +1,156 @@
+#include "sim/invariants/external_node_invariants.h"
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include "base/text.h"
+#include "tools/linearizability/checker.h"
+#include "sim/invariants/world_checks.h"
+#include "raft/invariants/raft_invariants.h"
+
+namespace orrery::checks {
+namespace {
+
+using Kind = Operation::Kind;
+
+// What was asked, as the judge of histories reads it. Nothing = it has nothing to do with keys.
+std::optional<Operation> asked_in(const rpc::Request& request) {
+  const auto words = [](const Blob& bytes) { return std::string(bytes.view()); };
+  if (const auto* put = get_if<rpc::PutRequest>(&request)) {
+    return Operation{.kind = Kind::Write, .key = words(put->key), .value = words(put->value)};
+  }
+  if (const auto* get = get_if<rpc::RangeRequest>(&request)) {
+    return Operation{.kind = Kind::Read, .key = words(get->key)};
+  }
+  if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&request)) {
+    return Operation{.kind = Kind::Write, .key = words(gone->key)};
+  }
+  const auto* txn = get_if<rpc::TxnRequest>(&request);
+  if (txn == nullptr || txn->compare.size() != 1 || txn->success.size() != 1) return std::nullopt;
+  const auto* put = get_if<rpc::PutRequest>(&txn->success.front().request);
+  if (put == nullptr) return std::nullopt;
+  Operation out{.kind = Kind::Swap, .key = words(put->key), .value = words(put->value)};
+  const rpc::Compare& compare = txn->compare.front();
+  if (compare.target == rpc::CompareTarget::Value) out.expected = words(compare.value);
+  return out;
+}
+
+// What a program refuses it never does. Whoever hears nothing, or of a lost connection, can't know.
+bool is_refused(const client::Call& call) {
+  return call.answer && call.answer->error && call.answer->error->code == Errc::Unmapped;
+}
+
+void take_answer(Operation& out, const rpc::Response& response) {
+  if (const auto* found = get_if<rpc::RangeResponse>(&response)) {
+    if (!found->kvs.empty()) out.value = std::string(found->kvs.front().value.view());
+  }
+  if (const auto* txn = get_if<rpc::TxnResponse>(&response)) out.swapped = txn->succeeded;
+}
+
+// Only their order counts; what was asked at the moment of an answer was asked before it.
+void number_moments(std::vector<Operation>& operations,
+                    const std::vector<const client::Call*>& calls) {
+  struct Moment {
+    Nanos time;
+    bool is_return;
+    std::size_t operation;
+  };
+  std::vector<Moment> all;
+  for (std::size_t i = 0; i < calls.size(); ++i) {
+    all.push_back({calls[i]->invoked, false, i});
+    const bool is_known = calls[i]->answer && !calls[i]->answer->error;
+    if (is_known) all.push_back({*calls[i]->returned, true, i});
+  }
+  std::ranges::stable_sort(all, {},
+                           [](const Moment& one) { return std::pair(one.time, one.is_return); });
+  for (std::size_t at = 0; at < all.size(); ++at) {
+    Operation& one = operations[all[at].operation];
+    (all[at].is_return ? one.returned : one.invoked) = at + 1;
+  }
+}
+
+// Who wrote a program knows its members by their names: "n1", and no identity.
+void name_members(Violations& all, const sim::World& world) {
+  for (Violation& one : all) {
+    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+      const std::string identity = text("{:x}", world.member(no).id().value());
+      for (std::size_t at = 0; (at = one.sentence.find(identity, at)) != std::string::npos;)
+        one.sentence.replace(at, identity.size(), text("n{}", no));
+    }
+  }
+}
+
+}  // namespace
+
+// What programs show of themselves, and what they do. They have no store of etcd's.
+Violations WorldChecks::observe_programs(const Past& before, const sim::World& after) {
+  Violations out;
+  const auto collect = [&](const Violations& more) {
+    out.insert(out.end(), more.begin(), more.end());
+  };
+  for (const MemberPast& then : before.members()) {
+    const server::Member& now = after.member(then.no);
+    if (!now.up()) continue;
+    const raft::RaftPast was = then.is_same_life(now) ? then.raft : raft::RaftPast{};
+    if (then.is_same_life(now)) collect(raft::step_violations(was, now.running().raft));
+    collect(record_.observe(was, now.running().raft));
+    collect(programs_.observe(now));
+  }
+  name_members(out, after);
+  return out;
+}
+
+Violations ProgramRecord::observe(const server::Member& now) {
+  Violations out;
+  const server::ProgramState* program = now.program();
+  if (program == nullptr || program->applied.empty()) return out;
+  auto& [start, count] = seen_.at_or_new(now.no());
+  if (start != now.restarts()) start = now.restarts(), count = 0;
+  for (; count < program->applied.size(); ++count) {
+    const server::ProgramApplied& entry = program->applied[count];
+    const auto* known = entries_.find(entry.index);
+    if (known == nullptr) {
+      entries_.put(entry.index, std::pair(now.no(), entry.value));
+    } else if (known->second != entry.value) {
+      out.push_back({"State Machine Safety",
+                     text("n{} carries out {} as entry {}, and n{} carried out {}", now.no(),
+                          entry.value, entry.index, known->first, known->second)});
+    }
+  }
+  return out;
+}
+
+Violations order_of_answers(const sim::World& world) {
+  History history;
+  std::vector<const client::Call*> calls;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      auto operation = is_refused(call) ? std::nullopt : asked_in(call.request);
+      const bool is_known = call.answer && !call.answer->error;
+      // A question without an answer has changed nothing.
+      if (!operation || (!is_known && operation->kind == Kind::Read)) continue;
+      operation->process = no;
+      operation->moments = Moments::Events;
+      if (is_known) take_answer(*operation, call.answer->response);
+      history.operations.push_back(std::move(*operation));
+      calls.push_back(&call);
+    }
+  }
+  number_moments(history.operations, calls);
+  std::ranges::sort(history.operations, {}, &Operation::invoked);
+  Violations out;
+  const HistoryVerdict verdict =
+      judge(history, {.bytes = std::size_t{1} << 26U, .tries = 2'000'000});
+  if (verdict.order != Order::None) return out;
+  for (const KeyVerdict& key : verdict.keys) {
+    for (const Misfit& misfit : key.misfits) {
+      if (!out.empty()) break;
+      out.push_back({"LinearizableReads", text("{}: c{} {}: {}", key.key, misfit.operation.process,
+                                               what_text(misfit.operation), reason_text(misfit))});
+    }
+  }
+  return out;
+}
+
+}  // namespace orrery::checks

@@ -1,0 +1,120 @@
+#include "sim/invariants/lease_expiry.h"
+
+#include "base/text.h"
+#include "sim/invariants/service_invariants.h"
+#include "sim/look_up.h"
+
+namespace orrery::checks {
+namespace {
+
+using server::Member;
+using sim::World;
+
+constexpr std::int64_t kMillisecond = 1'000'000;
+
+// Whoever leads and has applied an entry of its own term has applied all that was ever committed. Where nobody has come
+// so far, members that are down or behind may still have the lease.
+bool is_surely_gone(const World& world, LeaseId lease) {
+  bool one_knows_all = false;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Running* run = sim::find_running(world, no);
+    if (run == nullptr) continue;
+    if (run->lessor.find(lease) != nullptr) return false;
+    if (run->lessor.is_primary() && run->applied_term == run->raft.term()) one_knows_all = true;
+  }
+  return one_knows_all;
+}
+
+// One of them was replaced and has not heard of it: it knows no newer leases, and says so to whoever asks. etcd's does,
+// too, for an election timeout at most.
+bool have_two_primaries(const World& world) {
+  std::uint32_t count = 0;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    count += member.up() && member.running().lessor.is_primary() ? 1U : 0U;
+  }
+  return count > 1;
+}
+
+void judge_renewal(const World& world, const client::Call& call, Violations& out) {
+  const auto* renewal =
+      get_if<rpc::LeaseKeepAliveRequest>(get_if<rpc::LeaseRequest>(&call.request));
+  if (renewal == nullptr || !call.answer || call.answer->error) return;
+  const auto& response = get<rpc::LeaseResponse>(call.answer->response);
+  const std::int64_t ttl = get<rpc::LeaseKeepAliveResponse>(response).ttl;
+  const bool may_live = ttl > 0 && !is_surely_gone(world, renewal->id);
+  if (ttl <= 0 && have_two_primaries(world)) return;
+  if (may_live || was_revoked_by_a_client(world, renewal->id)) return;
+  Violations found =
+      early_end_violations(renewal->id, world.now(), promises_of(world, renewal->id));
+  out.insert(out.end(), found.begin(), found.end());
+}
+
+// The member whose lessor counts; null = nobody's.
+const Member* primary_of(const World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (member.up() && member.running().lessor.is_primary()) return &member;
+  }
+  return nullptr;
+}
+
+}  // namespace
+
+void judge_renewals(const Past& before, const World& after, Violations& out) {
+  for (const auto& [no, calls] : before.calls()) {
+    if (calls.empty()) continue;
+    const client::Client& client = **after.clients().find(no);
+    if (client.open_calls().same_root(calls)) continue;
+    for (const auto& [number, open] : calls) {
+      if (client.open_calls().contains(number)) continue;
+      const client::Call* call = client.calls().find(number);
+      if (call != nullptr) judge_renewal(after, *call, out);
+    }
+  }
+}
+
+Violations overdue_violations(const World& world, const Member& member) {
+  const lease::Lessor& lessor = member.running().lessor;
+  if (!lessor.is_primary()) return {};
+  Violations out;
+  const Nanos now = world.clock_of(member.no());
+  const std::int64_t patience = 3 * world.config().settings.leases.retry.value();
+  for (const auto& [id, lease] : lessor.leases()) {
+    if (!lease.expiry || *lease.expiry + patience >= now) continue;
+    out.push_back(
+        {"LeaseEnds",
+         text("n{}: lease {:x} was over at {} ms and is still there at {} ms", member.no(),
+              id.value(), lease.expiry->value() / kMillisecond, now.value() / kMillisecond)});
+  }
+  return out;
+}
+
+void LeaseEnds::observe(const Past& before, const World& after, Violations& out) {
+  const server::Settings& settings = after.config().settings;
+  if (!settings.leases.checkpoints) return;
+  const Member* primary = primary_of(after);
+  if (primary == nullptr) return;
+  const MemberPast* then = before.find(primary->no());
+  const bool is_new = then != nullptr && !then->counts_leases;
+  const Nanos now = after.now();
+  const std::int64_t pause = now - counted_;
+  counted_ = now;
+  if (then == nullptr) return;  // it is as it was
+  // Twice the election timeout: the promotion adds one, and the log takes its time.
+  const std::int64_t more = settings.leases.checkpoint_interval.value() + pause +
+                            2 * settings.raft.election_timeout().value();
+  for (const auto& [id, lease] : primary->running().lessor.leases()) {
+    const Nanos* known = ends_.find(id);
+    if (is_new && known != nullptr && *lease.expiry > *known + more) {
+      out.push_back({"LeaseEnds",
+                     text("n{} leads now and gives lease {:x} until {} s, where {} s was its end: "
+                          "what was left of it is forgotten",
+                          primary->no(), id.value(), lease.expiry->value() / 1000 / kMillisecond,
+                          known->value() / 1000 / kMillisecond)});
+    }
+    if (known == nullptr || *known != *lease.expiry) ends_.put(id, *lease.expiry);
+  }
+}
+
+}  // namespace orrery::checks

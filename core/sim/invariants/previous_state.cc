@@ -1,0 +1,128 @@
+#include "sim/invariants/previous_state.h"
+
+#include <algorithm>
+
+#include "sim/look_up.h"
+
+namespace orrery::checks {
+namespace {
+
+using server::CompactLane;
+using server::Member;
+using server::Running;
+
+}  // namespace
+
+// After every step, so that text() would be felt.
+Gauges gauges_of(const Member& member) {
+  const Running& run = member.running();
+  return {.member = "n" + std::to_string(member.no()),
+          .term = run.raft.term().value(),
+          .commit = run.raft.log().committed().value(),
+          .applied = run.applied.value(),
+          .consistent_index = run.consistent.value(),
+          .revision = run.store.current_revision(),
+          .compact_revision = run.store.compact_revision(),
+          .starts = member.restarts()};
+}
+
+bool is_at_rest(const Running& run) {
+  return run.apply.phase == server::ApplyLane::Phase::Begin && run.batch_tx.free();
+}
+
+MemberPast::MemberPast(const Member& member, bool compacts)
+    : no(member.no()),
+      up(member.up()),
+      panicked(member.status() == server::Status::Panicked),
+      restarts(member.restarts()) {
+  if (!up) return;
+  const Running& run = member.running();
+  raft = run.raft;
+  gauges = gauges_of(member);
+  at_rest = is_at_rest(run);
+  store_is_free = run.batch_tx.free();
+  commits = run.backend.is_committing();
+  applies = run.apply.phase;
+  auth_revision = run.auth.revision();
+  counts_leases = run.lessor.is_primary();
+  leases = run.lessor.leases();
+  if (applies == server::ApplyLane::Phase::TakeTx && run.auth.enabled()) {
+    permissions = {.users = run.auth.users(), .roles = run.auth.roles()};
+  }
+  if (compacts && store_is_free && run.compact.phase == CompactLane::Phase::Batch &&
+      !run.compact.jobs.empty()) {
+    compacted = {
+        .revision = run.compact.jobs.front().revision, .backend = run.backend, .store = run.store};
+  }
+}
+
+// A member's own step changes nobody else, but for connections that break when it dies: no claim is about those.
+// A client changes members only where a program of its restarts them.
+Past::Past(const sim::World& before, const sim::Action& action)
+    : member_count_(before.member_count()), is_alarmed_(checks::is_alarmed(before)) {
+  const auto* lane = get_if<sim::RunLane>(&action);
+  const auto* deliver = get_if<sim::Deliver>(&action);
+  if (lane != nullptr) {
+    const bool compacts = lane->lane.kind == server::LaneKind::Compact;
+    if (lane->member - 1 < member_count_) {
+      members_.emplace_back(before.member(lane->member), compacts);
+    }
+    return;
+  }
+  if (const auto* reply = get_if<sim::Reply>(&action)) {
+    if (reply->member - 1 < member_count_)
+      members_.emplace_back(before.member(reply->member), false);
+    return;
+  }
+  const std::uint32_t client = sim::client_reached_by(action);  // 0 = any may take part
+  if (client == 0 && deliver != nullptr) {
+    const std::uint32_t no = deliver->message.to.no;
+    if (no - 1 < member_count_) members_.emplace_back(before.member(no), false);
+    return;
+  }
+  bool has_programs = client == 0;
+  for (const auto& [no, one] : before.clients()) {
+    if (client != 0 && no != client) continue;
+    calls_.emplace_back(no, one->open_calls());
+    has_programs = has_programs || !one->programs().empty();
+  }
+  if (!has_programs) return;
+  members_.reserve(member_count_);
+  for (std::uint32_t no = 1; no <= member_count_; ++no) members_.emplace_back(before.member(no));
+}
+
+Past::Past(const sim::World& before, const sim::World& after)
+    : member_count_(before.member_count()), is_alarmed_(checks::is_alarmed(before)) {
+  for (std::uint32_t no = 1; no <= member_count_; ++no) {
+    if (!after.shares_member(before, no)) members_.emplace_back(before.member(no));
+  }
+  for (const auto& [no, client] : before.clients()) {
+    const auto* now = after.clients().find(no);
+    if (now != nullptr && !now->same_box(client)) calls_.emplace_back(no, client->open_calls());
+  }
+}
+
+const MemberPast* Past::find(std::uint32_t no) const {
+  const auto found = std::ranges::find(members_, no, &MemberPast::no);
+  return found == members_.end() ? nullptr : &*found;
+}
+
+bool is_alarmed(const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (member.up() && member.running().alarms.any(rpc::AlarmType::Corrupt)) return true;
+  }
+  return false;
+}
+
+bool has_compared_no_keys(const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!world.member(no).up()) continue;
+    const server::Running& run = world.member(no).running();
+    const std::int64_t compared = run.corruption.own.revision;
+    if (compared != 0 && run.store.index().keep(compared, {}).empty()) return true;
+  }
+  return false;
+}
+
+}  // namespace orrery::checks

@@ -1,0 +1,66 @@
+#include "sim/invariants/run_invariants.h"
+
+#include "base/text.h"
+#include "sim/invariants/member_invariants.h"
+#include "sim/look_up.h"
+
+namespace orrery::checks {
+namespace {
+
+using server::Member;
+using sim::World;
+
+constexpr std::int64_t kPatience = 20;  // units: election timeouts
+
+bool somebody_leads(const World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (member.up() && member.running().raft.is_leader()) return true;
+  }
+  return false;
+}
+
+// By the configuration of whoever has applied most.
+bool is_majority_up(const World& world) {
+  const server::Running* furthest = sim::find_furthest(world);
+  if (furthest == nullptr) return false;
+  std::size_t up = 0;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    const rpc::Member* known = furthest->membership.find(member.id());
+    up += member.up() && known != nullptr && !known->is_learner ? 1U : 0U;
+  }
+  return up > furthest->membership.voters() / 2;
+}
+
+}  // namespace
+
+Violations panic_violations(const World& world) {
+  Violations out;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (member.status() != server::Status::Panicked || was_removed(member)) continue;
+    out.push_back({"NobodyPanics", text("n{}: {}", no, member.panic_text())});
+  }
+  return out;
+}
+
+Violations progress_violations(const World& world) {
+  // What a program will do nobody knows who doesn't ask it.
+  if (!world.config().program.empty()) return {};
+  const bool is_left_alone =
+      world.network().cuts().empty() && world.held().empty() && world.clocks().empty();
+  if (!is_left_alone || somebody_leads(world) || !is_majority_up(world)) return {};
+  World later = world;
+  const Nanos patience = world.config().settings.raft.election_timeout();
+  const Nanos end = world.now() + kPatience * patience.value();
+  while (later.now() < end) {
+    const auto next = later.next();
+    if (!next || !later.perform(*next)) break;
+    if (somebody_leads(later)) return {};
+  }
+  return {{"Progress", text("nobody leads, and nobody will within {} s, though a majority is up",
+                            (end - world.now()) / 1'000'000'000)}};
+}
+
+}  // namespace orrery::checks

@@ -1,0 +1,379 @@
+#include "sim/invariants/world_checks.h"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "base/text.h"
+#include "sim/invariants/acknowledged_writes.h"
+#include "sim/invariants/lease_expiry.h"
+#include "sim/invariants/index_order.h"
+#include "mvcc/store.h"
+#include "raft/invariants/raft_invariants.h"
+#include "watch/invariants.h"
+
+namespace orrery::checks {
+namespace {
+
+using server::Member;
+using sim::World;
+
+void add(Violations& out, Violations more) {
+  out.insert(out.end(), std::make_move_iterator(more.begin()), std::make_move_iterator(more.end()));
+}
+
+void add_for(Violations& out, const Member& member, Violations more) {
+  for (Violation& violation : more) {
+    out.push_back({violation.claim, text("n{}: {}", member.no(), violation.sentence)});
+  }
+}
+
+std::vector<mvccpb::Event> events_of(const Member& member, std::int64_t from) {
+  const auto& run = member.running();
+  const auto events = run.store.events_in(run.backend, from, run.store.current_revision() + 1);
+  return events ? *events : std::vector<mvccpb::Event>{};
+}
+
+// How many revisions are read at once: a store may be larger than the memory.
+constexpr std::int64_t kStretch = 50;
+
+RevisionChain chain_of(const Member& member) {
+  RevisionChain chain;
+  const auto& run = member.running();
+  const std::int64_t compacted = run.store.compact_revision();
+  const std::int64_t last = run.store.current_revision();
+  if (compacted > 1) chain.begin_at(compacted, 0);
+  for (std::int64_t from = std::max<std::int64_t>(compacted + 1, 1); from <= last;
+       from += kStretch) {
+    const auto events = run.store.events_in(run.backend, from, std::min(from + kStretch, last + 1));
+    if (!events) break;
+    for (std::size_t i = 0; i < events->size();) {
+      std::size_t end = i;
+      const std::int64_t revision = (*events)[i].kv.mod_revision;
+      while (end < events->size() && (*events)[end].kv.mod_revision == revision) ++end;
+      // A defect may have lost what happened there.
+      while (chain.last_revision() + 1 < revision) chain.append({});
+      chain.append(std::span(*events).subspan(i, end - i));
+      i = end;
+    }
+  }
+  return chain;
+}
+
+// Members compared only where both know the history from the same revision on.
+Violations equal_histories(const World& world) {
+  std::map<std::int64_t, std::vector<const Member*>> by_start;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (member.up()) by_start[member.running().store.compact_revision()].push_back(&member);
+  }
+  Violations out;
+  for (const auto& [start, members] : by_start) {
+    if (members.size() < 2) continue;
+    std::vector<MemberHistory> histories;
+    for (const Member* one : members) histories.push_back({text("n{}", one->no()), chain_of(*one)});
+    add(out, agreement_violations(histories));
+  }
+  return out;
+}
+
+// etcd's own hash: members with the same revision and compaction have the same rows.
+Violations equal_hashes(const World& world) {
+  std::map<std::pair<std::int64_t, std::int64_t>, std::vector<const Member*>> by_state;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (!member.up() || !member.running().batch_tx.free()) continue;
+    const auto& run = member.running();
+    if (!run.compact.jobs.empty()) continue;
+    by_state[{run.store.current_revision(), run.store.compact_revision()}].push_back(&member);
+  }
+  Violations out;
+  for (const auto& [at, members] : by_state) {
+    if (members.size() < 2) continue;
+    const Member* first = nullptr;
+    std::uint32_t expected = 0;
+    for (const Member* one : members) {
+      const auto hash = one->running().store.hash_kv(one->running().backend, 0);
+      if (!hash) continue;
+      if (first == nullptr) {
+        first = one;
+        expected = hash->hash;
+      }
+      if (hash->hash == expected) continue;
+      out.push_back(
+          {"HashesAgree", text("n{} and n{} are both at revision {}, but their stores hash "
+                               "to {} and {}",
+                               first->no(), one->no(), at.first, expected, hash->hash)});
+    }
+  }
+  return out;
+}
+
+// A long value is remembered by its digest: the history of a large store takes little room.
+mvccpb::KeyValue remembered(mvccpb::KeyValue kv) {
+  constexpr std::size_t kShort = 32;  // more than what stands for a long one
+  if (kv.value.size() > kShort) {
+    kv.value = Blob(text("{:016x} {}", kv.value.digest(), kv.value.size()));
+  }
+  return kv;
+}
+
+mvccpb::Event remembered(mvccpb::Event event) {
+  event.kv = remembered(std::move(event.kv));
+  if (event.prev_kv) event.prev_kv = remembered(*std::move(event.prev_kv));
+  return event;
+}
+
+// What the events say about a key at a revision; nothing = absent.
+const mvccpb::KeyValue* state_at(const std::vector<mvccpb::Event>& events, BytesView key,
+                                 std::int64_t revision) {
+  const mvccpb::KeyValue* found = nullptr;
+  for (const mvccpb::Event& event : events) {
+    if (event.kv.mod_revision > revision) break;
+    if (event.kv.key.view() != key) continue;
+    found = event.type == mvccpb::EventType::Delete ? nullptr : &event.kv;
+  }
+  return found;
+}
+
+std::int64_t revision_of(const rpc::Response& response) {
+  const rpc::ResponseHeader* header = rpc::header_of(response);
+  return header == nullptr ? 0 : header->revision;
+}
+
+std::vector<AcknowledgedWrite> acknowledged_writes(const World& world, std::int64_t from) {
+  std::vector<AcknowledgedWrite> out;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      if (!call.answer || call.answer->error) continue;
+      if (revision_of(call.answer->response) < from) continue;
+      auto events = events_told_of(call.request, call.answer->response);
+      if (events.empty()) continue;
+      out.push_back({text("`{}` of c{}", call.line, no), std::move(events)});
+    }
+  }
+  return out;
+}
+
+// requires: each write has events
+std::int64_t first_revision_of(const std::vector<AcknowledgedWrite>& writes) {
+  std::int64_t out = std::numeric_limits<std::int64_t>::max();
+  for (const AcknowledgedWrite& write : writes) {
+    out = std::min(out, write.events.front().kv.mod_revision);
+  }
+  return out;
+}
+
+// The highest revision that anybody had been told of before this moment.
+std::int64_t told_before(const World& world, Nanos moment) {
+  std::int64_t told = 1;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      if (!call.returned || *call.returned >= moment || !call.answer || call.answer->error) {
+        continue;
+      }
+      told = std::max(told, revision_of(call.answer->response));
+    }
+  }
+  return told;
+}
+
+// A single-key read, against the history: linearizable reads are no older than what anybody knew when they began.
+void judge_read(const World& world, const std::vector<mvccpb::Event>& events,
+                const client::Call& call, Violations& out) {
+  const auto* range = get_if<rpc::RangeRequest>(&call.request);
+  if (range == nullptr || !range->range_end.empty() || range->revision != 0) return;
+  if (!call.answer || call.answer->error) return;
+  const auto& response = get<rpc::RangeResponse>(call.answer->response);
+  const std::int64_t revision = response.header.revision;
+  const std::int64_t told = told_before(world, call.invoked);
+  if (!range->serializable && revision < told) {
+    out.push_back({"LinearizableReads",
+                   text("`{}` answered with revision {}, but {} was known before it began",
+                        call.line, revision, told)});
+  }
+  if (range->count_only || range->keys_only) return;
+  const mvccpb::KeyValue* expected = state_at(events, range->key.view(), revision);
+  const bool equal = expected == nullptr
+                         ? response.kvs.empty()
+                         : response.kvs.size() == 1 && remembered(response.kvs[0]) == *expected;
+  if (!equal) {
+    out.push_back({"ReadsTellTheTruth",
+                   text("`{}` answered what was not so at revision {}", call.line, revision)});
+  }
+}
+
+// What a watch was told, without what only its resumption explains: after one it may have another id. Etcd's client
+// resumes a watch that has seen nothing at the revision of its creation: what happened there comes too, and it may be
+// compacted by then.
+Transcript transcript_of(const client::Watch& watch) {
+  Transcript out{rpc::WatchRequest(watch.request)};
+  if (watch.responses.empty()) return out;
+  const bool again = watch.resumed > 0;
+  const rpc::WatchResponse& first = *watch.responses.begin();
+  for (rpc::WatchResponse response : watch.responses) {
+    if (again && response.compact_revision > watch.next_revision) continue;
+    if (response.watch_id >= 0) response.watch_id = first.watch_id;
+    const bool had_events = !response.events.empty();
+    for (mvccpb::Event& event : response.events) event = remembered(std::move(event));
+    if (again && watch.request.start_revision == 0) {
+      std::erase_if(response.events, [&](const mvccpb::Event& event) {
+        return event.kv.mod_revision <= first.header.revision;
+      });
+    }
+    if (!had_events || !response.events.empty()) out.emplace_back(std::move(response));
+  }
+  return out;
+}
+
+void judge_watches(const World& world, const WatchHistory& history, Violations& out) {
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [stream, watch] : client->watches()) {
+      for (const WatchRecord& record : watches_of(transcript_of(watch), watch.name)) {
+        add(out, watch_violations(record, history));
+      }
+    }
+  }
+}
+
+bool has_somebody_asked(const World& world) {
+  for (const auto& [no, client] : world.clients()) {
+    if (!client->calls().empty() || !client->watches().empty()) return true;
+  }
+  return false;
+}
+
+// Who votes and who learns: the member's own list against Raft's configuration.
+Violations list_violations(const Member& member) {
+  const raft::ClusterConfig& config = member.running().raft.cluster();
+  Violations out;
+  const auto judge = [&](NodeId id, bool of_raft, bool of_list, std::string_view what) {
+    if (of_raft == of_list) return;
+    out.push_back({"MemberEq", text("n{}: {:x} is {} by {} alone", member.no(), id.value(), what,
+                                    of_raft ? "Raft's configuration" : "the list of members")});
+  };
+  const server::Membership& list = member.running().membership;
+  for (const NodeId id : config.members()) {
+    judge(id, true, list.find(id) != nullptr, "a member");
+  }
+  for (const auto& [id, one] : list.members()) {
+    judge(id, config.is_member(id), true, "a member");
+    if (config.is_member(id)) judge(id, config.is_learner(id), one.is_learner, "a learner");
+  }
+  return out;
+}
+
+// The first member has just been told that somebody's data are wrong. Are there two that differ?
+Violations alarm_violations(const Past& before, const World& after) {
+  if (before.is_alarmed() || !is_alarmed(after) || has_compared_no_keys(after)) return {};
+  if (!equal_histories(after).empty() || !equal_hashes(after).empty()) return {};
+  return {{"AlarmIsTrue", "an alarm says that data are corrupt, and no two members differ"}};
+}
+
+}  // namespace
+
+Violations WorldChecks::observe(const World& before, const World& after) {
+  return observe(Past(before, after), after);
+}
+
+Violations WorldChecks::observe(const Past& before, const World& after) {
+  if (!after.config().program.empty()) return observe_programs(before, after);
+  Violations out;
+  for (std::uint32_t no = 1; no <= after.member_count(); ++no) {
+    const MemberPast* then = before.find(no);
+    if (then == nullptr && !before.has_joined_since(no)) continue;
+    const Member& now = after.member(no);
+    if (!now.up()) continue;
+    const Gauges gauges = gauges_of(now);
+    if (then != nullptr && then->is_same_life(now)) {
+      add_for(out, now, raft::step_violations(then->raft, now.running().raft));
+      add_for(out, now, gauge_step_violations(then->gauges, gauges));
+      add_for(out, now, record_.observe(then->raft, now.running().raft));
+    } else {
+      add_for(out, now, record_.observe(raft::RaftPast{}, now.running().raft));
+    }
+    add_for(out, now, gauge_violations(gauges));
+    add(out, stores_.observe(then, now));
+    remember(now);
+  }
+  add(out, services_.observe(before, after));
+  add(out, alarm_violations(before, after));
+  return out;
+}
+
+Violations WorldChecks::standing(const World& world) const {
+  Violations out = stores_.standing(world);
+  add(out, services_.standing(world));
+  return out;
+}
+
+// The first member to reach a revision says what happened in it; the others are compared with it by their chains. One
+// that starts from a disk brings all that is on it, read in stretches: it may be larger than the memory.
+void WorldChecks::remember(const Member& member) {
+  const auto& run = member.running();
+  const std::int64_t revision = run.store.current_revision();
+  while (known_revision_ < revision) {
+    const std::int64_t last = std::min(known_revision_ + kStretch, revision);
+    const auto events = run.store.events_in(run.backend, known_revision_ + 1, last + 1);
+    if (events) {
+      for (const mvccpb::Event& event : *events) history_.push_back(remembered(event));
+    }
+    known_revision_ = last;
+  }
+}
+
+Violations state_violations(const World& world) {
+  Violations out;
+  std::vector<const raft::Raft*> rafts;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (!member.up()) continue;
+    const auto& run = member.running();
+    rafts.push_back(&run.raft);
+    if (member.program() != nullptr) continue;
+    add_for(out, member, raft::violations(run.raft));
+    add_for(out, member, watch::violations(run.watches, run.store.current_revision()));
+    if (run.batch_tx.free()) add_for(out, member, mvcc::violations(run.store, run.backend));
+    if (run.batch_tx.free()) add(out, lease_violations(member));
+  }
+  add(out, raft::cluster_violations(rafts));
+  if (!world.config().program.empty()) return out;
+  add(out, equal_histories(world));
+  add(out, equal_hashes(world));
+  add(out, order_violations(world));
+  for (std::string& sentence : sim::agenda_violations(world)) {
+    out.push_back({"AgendaMatchesState", std::move(sentence)});
+  }
+  return out;
+}
+
+Violations WorldChecks::run_violations(const World& world, Index least) const {
+  if (!world.config().program.empty()) return order_of_answers(world);
+  Violations out;
+  std::int64_t compacted = 0;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (!member.up()) continue;
+    compacted = std::max(compacted, member.running().store.compact_revision());
+    if (member.running().applied < least) continue;
+    add(out, overdue_violations(world, member));
+    add(out, list_violations(member));
+    const auto writes = acknowledged_writes(
+        world, std::max<std::int64_t>(member.running().store.compact_revision() + 1, 1));
+    if (writes.empty()) continue;
+    const std::int64_t from = first_revision_of(writes);
+    const FinalHistory history{text("n{}", no), from, events_of(member, from)};
+    add(out, durability_violations(writes, std::span(&history, 1)));
+  }
+  if (!has_somebody_asked(world)) return out;
+  const std::vector<mvccpb::Event> events(history_.begin(), history_.end());
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) judge_read(world, events, call, out);
+  }
+  judge_watches(world, {.events = events, .compact_revision = compacted}, out);
+  return out;
+}
+
+}  // namespace orrery::checks

@@ -1,0 +1,104 @@
+// Joined: members that ran in worlds of their own, each in another process, as one cluster.
+//   used by: world.cc (a world whose configuration names such worlds)    uses: world.h
+//   ideas:   each member stays in the world it ran in, with its clock, its random numbers, its id and its numbers for
+//            the others. An action is carried out there, so that it does what it did. After each step the common world
+//            shows what the member's own one has come to, under common numbers.
+//            What one of them sends another is in flight from then on. That it has arrived is an action (Arrive), or,
+//            where no record says when, a step of the default schedule.
+//            A process that was started again is another world; Join goes on to it.
+//   invariant: a member's world is as its own actions alone make it, whatever happens to the others.
+//   note:    clients have one number everywhere, since nothing hangs on it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/containers/ordered_map.h"
+#include "base/containers/sequence.h"
+#include "base/containers/copy_on_write.h"
+#include "base/guards.h"
+#include "base/result.h"
+#include "sim/world.h"
+
+namespace orrery::sim {
+
+struct Joined {
+  std::vector<Shared<World>> worlds;                 // as the configuration has them
+  std::vector<std::size_t> current;                  // by member, n1 first: which of them it is in
+  OrderedMap<ChannelId, Sequence<InFlight>> on_way;  // sent, and not arrived; common numbers
+  std::vector<NodeId> strangers;  // members that no world has: numbered behind the others
+
+  ORRERY_FIELDS(worlds, current, on_way, strangers);
+  friend bool operator==(const Joined&, const Joined&) = default;
+
+  // -- what World calls
+
+  // requires: a configuration with worlds, for the members from n1 on
+  static void begin(World& common);
+  // Does the action concern the links alone, which are the common world's own?
+  static bool is_of_links(const Action& action);
+  static Result<void> perform(World& common, const Action& action, const Guards& guards,
+                              std::vector<std::string>* notes);
+  static Nanos clock_of(const World& common, std::uint32_t member, Nanos moment);
+
+  // An action of the member's own record, as it is called here.
+  static Action common_action(const World& common, std::uint32_t member, Action own);
+
+ private:
+  // What a member's world was before a step, as far as the common one follows it by the difference.
+  struct Before {
+    explicit Before(const World& world);
+
+    OrderedMap<ChannelId, ChannelState> channels;
+    OrderedMap<AgendaKey, bool> agenda;
+    OrderedMap<std::uint32_t, Shared<client::Client>> clients;
+    std::size_t peers;
+    std::uint64_t installs;
+    std::uint64_t restarts;
+  };
+
+  const World& world_of(std::uint32_t member) const { return *worlds[current[member - 1]]; }
+
+  static const raftpb::Message* message_in(const server::Payload& payload);
+  static Nanos clock_of(const World& own, Nanos moment);
+
+  // -- merged_cluster_view.cc: numbers
+  NodeId id_of(std::uint32_t no) const;
+  // 0 = nobody has heard of it.
+  std::uint32_t number_of(NodeId id) const;
+  std::uint32_t common_number(std::uint32_t member, std::uint32_t own) const;
+  // 0 = the member has not heard of it.
+  std::uint32_t own_number(std::uint32_t member, std::uint32_t common) const;
+  // The member in whose world the channel ends, or begins where it leads to a client. 0 = none.
+  std::uint32_t holder_of(const ChannelId& common) const;
+  ChannelId common_channel(std::uint32_t member, ChannelId own) const;
+  ChannelId own_channel(std::uint32_t member, ChannelId common) const;
+
+  // -- merged_cluster_view.cc: what is shown
+  void show(World& common, std::uint32_t no, const Before& before);
+  void show_plan(World& common, std::uint32_t no);
+  void show_member(World& common, std::uint32_t no) const;
+  void show_row(World& common, std::uint32_t member, AgendaKey own, bool is_there) const;
+  void show_channel(World& common, const ChannelId& id) const;
+  void send(World& common, std::uint32_t member, std::vector<std::string>* notes);
+
+  // -- merged_cluster.cc
+  Result<void> perform_in(World& common, std::uint32_t no, const Action& own, const Guards& guards,
+                          std::vector<std::string>* notes);
+  Result<void> arrive(World& common, const Arrive& action, const Guards& guards,
+                      std::vector<std::string>* notes);
+  Result<void> deliver(World& common, const Deliver& action, const Guards& guards,
+                       std::vector<std::string>* notes);
+  Result<void> drop(World& common, const Drop& action, const Guards& guards);
+  Result<void> submit(World& common, const Submit& action, const Guards& guards,
+                      std::vector<std::string>* notes);
+  Result<void> crash(World& common, const Crash& action, const Guards& guards,
+                     std::vector<std::string>* notes);
+  Result<void> go_on(World& common, std::uint32_t member);
+  Result<void> wait(World& common, const Wait& action, const Guards& guards);
+  void wake_up(World& common, std::uint32_t member, const Guards& guards);
+};
+
+}  // namespace orrery::sim

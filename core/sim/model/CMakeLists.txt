@@ -1,0 +1,4 @@
+orrery_library(model
+  SOURCES
+    kv_model.cc request_validation.cc
+  USES base proto)

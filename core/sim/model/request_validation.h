@@ -1,0 +1,17 @@
+// refuse(): the requests that are wrong in themselves, whatever the state.
+//   used by: kv_model.cc
+//   from: etcd server/etcdserver/api/v3rpc/key.go (checkRangeRequest, checkPutRequest, checkTxnRequest)
+#pragma once
+
+#include <cstddef>
+#include <optional>
+
+#include "base/result.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::model {
+
+// Nothing = the request may go on to the state.
+std::optional<Errc> refuse(const rpc::Request& request, std::size_t max_txn_ops);
+
+}  // namespace orrery::model

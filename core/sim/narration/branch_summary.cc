@@ -1,0 +1,259 @@
+#include "sim/narration/branch_summary.h"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <iterator>
+#include <utility>
+
+#include "base/assert.h"
+#include "sim/branches.h"
+#include "sim/look_up.h"
+#include "sim/replay.h"
+#include "sim/narration/recent_sentences.h"
+#include "sim/narration/naming.h"
+
+namespace orrery::story {
+namespace {
+
+constexpr std::size_t kWorldEvery = 1024;  // units: steps between two worlds that are kept
+
+bool is_fault(const sim::Action& action) {
+  return !holds_alternative<sim::Deliver>(action) && !holds_alternative<sim::RunLane>(action) &&
+         !holds_alternative<sim::Submit>(action) &&
+         !holds_alternative<sim::ClientTimeout>(action) &&
+         !holds_alternative<sim::ClientWake>(action);
+}
+
+// Whose calls may have moved; 0 = nobody's.
+std::uint32_t client_in(const sim::Action& action) {
+  const auto* submit = get_if<sim::Submit>(&action);
+  return submit != nullptr ? submit->client : sim::client_reached_by(action);
+}
+
+// Does this step cut or mend another link for the same line as the step before?
+bool goes_on(const sim::Timeline& timeline, std::size_t position) {
+  if (position < 2) return false;
+  const sim::Action& last = timeline.action_before(position - 1);
+  const sim::Action& action = timeline.action_before(position);
+  const bool is_alike =
+      (holds_alternative<sim::Cut>(last) && holds_alternative<sim::Cut>(action)) ||
+      (holds_alternative<sim::Mend>(last) && holds_alternative<sim::Mend>(action));
+  return is_alike && !sim::begins_line(timeline, position);
+}
+
+void forget(std::vector<Landmark>& marks, std::size_t position) {
+  while (!marks.empty() && marks.back().position > position) marks.pop_back();
+}
+
+// A person's own, not one that a program or a login makes.
+bool is_own_question(const client::Call& call) {
+  return call.program == 0 && call.watches_on == 0;
+}
+
+struct PromiseRow {
+  std::string_view claim;
+  std::string_view words;
+};
+
+constexpr auto kPromises = std::to_array<PromiseRow>({
+    {"Election Safety", "a term has one leader at most"},
+    {"Log Matching", "logs that share an entry are alike up to it"},
+    {"Leader Completeness", "a new leader has all that was committed"},
+    {"State Machine Safety", "all members carry out the same entries"},
+    {"AcknowledgedWriteSurvives", "a write that was answered stays"},
+    {"MembersAgree", "members come to a revision by the same changes"},
+    {"StateEq", "the same entries lead to the same revision"},
+    {"HashesAgree", "stores at one revision are equal"},
+    {"RevMonotone", "a revision never goes back"},
+    {"CiCoupled", "a store's file knows how far it goes"},
+    {"AuthRevEq", "members know the same users"},
+    {"NothingWithoutPermission", "nobody does what no role allows"},
+    {"LinearizableReads", "a read sees all that was written before it"},
+    {"ReadsTellTheTruth", "a read answers what was so"},
+    {"LeaseNeverEarly", "a lease lasts as long as promised"},
+    {"LeaseKeysGone", "a lease's keys go with it"},
+    {"OneHolder", "a lock has one holder"},
+    {"WatchOrdered", "a watch hears events in order"},
+    {"WatchUnique", "a watch hears each event once"},
+    {"WatchAtomic", "a watch hears a revision whole"},
+    {"WatchReliable", "a watch misses nothing in between"},
+    {"WatchResumable", "a watch misses nothing where it goes on"},
+    {"WatchComplete", "a watch hears every event"},
+    {"WatchBookmarkable", "\"nothing new\" means that nothing is new"},
+    {"WatchFilter", "a watch hears only what it asked for"},
+    {"WatchPrevKv", "a watch hears what was before"},
+    {"WatchTrue", "a watch hears only what happened"},
+    {"WatchFramed", "a watch begins, goes on and ends, in this order"},
+    {"NobodyPanics", "no member stops by itself"},
+    {"Progress", "the cluster comes to rest"},
+});
+
+}  // namespace
+
+// Of another branch only the beginning that both share stays.
+bool Chronicle::follow(const sim::Timeline& timeline, std::size_t most) {
+  if (!world_) {
+    world_ = sim::World(timeline.config());
+    worlds_.emplace(0, *world_);
+    branch_ = timeline.branch();
+  }
+  if (branch_ != timeline.branch()) {
+    forget_after(sim::common_past(timeline, branch_, timeline.branch()));
+    branch_ = timeline.branch();
+  }
+  const std::size_t length = timeline.branches()[branch_].length();
+  for (; most > 0 && ranks_.size() < length; --most) {
+    const std::size_t next = ranks_.size() + 1;
+    const sim::Action& action = timeline.action_before(next);
+    const bool is_there = next == timeline.position() || sim::reads_large_store(*world_, action);
+    if (is_there) {
+      sim::World behind = *world_;
+      sim::walk_on(timeline, next - 1, behind);
+      worlds_.insert_or_assign(next, std::move(behind));
+    }
+    look_at(action);
+    if (goes_on(timeline, next)) join_last_faults();
+    if (is_there && next % kWorldEvery != 0) worlds_.erase(next);
+  }
+  if (ranks_.size() < length) return false;
+  // Equal to ours, and memory is shared from here on.
+  if (timeline.position() == length) world_ = timeline.world();
+  return true;
+}
+
+void Chronicle::forget_after(std::size_t position) {
+  if (position >= ranks_.size()) return;
+  const auto kept = std::prev(worlds_.upper_bound(position));
+  const std::size_t at = kept->first;
+  world_ = kept->second;
+  worlds_.erase(std::next(kept), worlds_.end());
+  ranks_.resize(at);
+  forget(landmarks_, at);
+  forget(faults_, at);
+  if (!faults_.empty() && faults_.back().goes_on && faults_.back().position == at) {
+    faults_.back().goes_on = false;
+    ranks_.back() = Rank::Landmark;
+  }
+  std::erase_if(calls_, [&](const Bar& bar) { return bar.from > at; });
+  open_.clear();
+  for (std::size_t i = 0; i < calls_.size(); ++i) {
+    Bar& bar = calls_[i];
+    if (bar.to <= at && bar.to != 0) continue;
+    bar.to = 0;
+    bar.tone = Tone::Neutral;
+    open_.emplace(std::pair(bar.client, bar.call), i);
+  }
+}
+
+void Chronicle::look_at(const sim::Action& action) {
+  const sim::World before = *world_;
+  if (const auto there = worlds_.find(ranks_.size() + 1); there != worlds_.end()) {
+    world_ = there->second;
+  } else {
+    const auto done = world_->perform(action);
+    check(done.has_value(), "a recorded action can be performed again");
+  }
+  const Telling told = tell(before, action, *world_);
+  ranks_.push_back(told.said.rank);
+  const std::size_t position = ranks_.size();
+  const auto keep = [&](const Sentence& one, std::vector<Landmark>& marks) {
+    if (one.rank != Rank::Landmark) return;
+    marks.push_back({position, one.kind, one.tone, one.label, one.text});
+  };
+  keep(told.said, is_fault(action) ? faults_ : landmarks_);
+  for (const Sentence& one : told.more) keep(one, landmarks_);
+  if (const std::uint32_t client = client_in(action); client != 0) follow_calls(before, client);
+  if (position % kWorldEvery == 0) worlds_.insert_or_assign(position, *world_);
+}
+
+// Nobody stops within a fault.
+void Chronicle::join_last_faults() {
+  if (faults_.size() < 2) return;
+  Landmark& last = faults_[faults_.size() - 2];
+  if (last.position + 1 != ranks_.size() || faults_.back().position != ranks_.size()) return;
+  last.goes_on = true;
+  ranks_[ranks_.size() - 2] = Rank::Detail;
+}
+
+std::vector<Landmark> Chronicle::faults() const {
+  std::vector<Landmark> out;
+  std::ranges::copy_if(faults_, std::back_inserter(out), std::not_fn(&Landmark::goes_on));
+  return out;
+}
+
+void Chronicle::follow_calls(const sim::World& before, std::uint32_t client) {
+  const client::Client nobody;
+  const auto* known = sim::find_client(before, client);
+  const client::Client& was = known == nullptr ? nobody : *known;
+  const auto* stayed = sim::find_client(*world_, client);
+  const client::Client& is = stayed == nullptr ? nobody : *stayed;
+  const auto open = [&](std::uint64_t call, const rpc::Request& request) {
+    open_.emplace(std::pair(client, call), calls_.size());
+    calls_.push_back({.client = client,
+                      .call = call,
+                      .from = ranks_.size(),
+                      .to = 0,
+                      .tone = Tone::Neutral,
+                      .label = cut(request_words(request))});
+  };
+  difference(was.open_calls(), is.open_calls(),
+             [&](std::uint64_t number, const bool* then, const bool* now) {
+               const client::Call& call = *is.calls().find(number);
+               if (then == nullptr && is_own_question(call)) open(number, call.request);
+               if (now != nullptr) return;
+               const bool well = call.answer && !call.answer->error;
+               close_call(client, number, well ? Tone::Safe : Tone::Lost);
+             });
+  difference(was.guests().calls(), is.guests().calls(),
+             [&](std::uint64_t ticket, const auto* then, const auto* now) {
+               if (then == nullptr) open(ticket, now->request);
+               if (now != nullptr) return;
+               const bool well =
+                   std::ranges::any_of(world_->told(), [&](const client::GuestNews& told) {
+                     return told.ticket == ticket && !told.error;
+                   });
+               close_call(client, ticket, well ? Tone::Safe : Tone::Lost);
+             });
+}
+
+void Chronicle::close_call(std::uint32_t client, std::uint64_t call, Tone tone) {
+  const auto at = open_.find(std::pair(client, call));
+  if (at == open_.end()) return;
+  calls_[at->second].to = ranks_.size();
+  calls_[at->second].tone = tone;
+  open_.erase(at);
+}
+
+std::size_t Chronicle::stop_after(std::size_t position, Rank limit) const {
+  for (std::size_t at = position; at < ranks_.size(); ++at) {
+    if (ranks_[at] <= limit) return at + 1;
+  }
+  return std::max(position, ranks_.size());
+}
+
+std::size_t Chronicle::stop_before(std::size_t position, Rank limit) const {
+  for (std::size_t at = std::min(position, ranks_.size()); at > 1; --at) {
+    if (ranks_[at - 2] <= limit) return at - 1;
+  }
+  return 0;
+}
+
+std::vector<Told> last_told(const sim::Timeline& timeline, std::size_t count) {
+  return told_lately(timeline, {.from = 0, .most = count, .limit = Rank::Story});
+}
+
+Sentence broken_promise(const Violation& violation) {
+  const auto row = std::ranges::find(kPromises, violation.claim, &PromiseRow::claim);
+  const std::string words =
+      row == kPromises.end() ? violation.claim + " doesn't hold" : std::string(row->words);
+  return {.kind = "broken-promise",
+          .rank = Rank::Landmark,
+          .tone = Tone::Lost,
+          .text = "Broken promise: " + words + ".",
+          .why = violation.sentence,
+          .label = "broken promise",
+          .about = {}};
+}
+
+}  // namespace orrery::story

@@ -1,0 +1,20 @@
+// List words: several names as one part of a sentence.
+//   used by: why/, gui/scene (stage, inside)    uses: nothing
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+namespace orrery::story {
+
+// "n1", "n1 and n2", "n1, n2 and n3"
+inline std::string list_words(const std::vector<std::string>& names) {
+  std::string out;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    out += (i == 0 ? "" : i + 1 == names.size() ? " and " : ", ") + names[i];
+  }
+  return out;
+}
+
+}  // namespace orrery::story

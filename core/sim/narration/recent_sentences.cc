@@ -1,0 +1,57 @@
+#include "sim/narration/recent_sentences.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "sim/replay.h"
+
+namespace orrery::story {
+namespace {
+
+constexpr std::size_t kFirstLook = 256;  // steps
+
+bool matters(const Telling& telling, Rank limit) {
+  return telling.said.rank <= limit ||
+         std::ranges::any_of(telling.more, [&](const Sentence& one) { return one.rank <= limit; });
+}
+
+}  // namespace
+
+std::vector<Told> told_lately(const sim::Timeline& timeline, const Lookback& stretch) {
+  sim::Timeline own = timeline;  // its cursor may move
+  std::vector<Told> out;
+  std::size_t end = timeline.position();
+  // Twice as far back each time: a look begins with a way from the nearest world that is kept.
+  std::size_t at_once = kFirstLook;
+  while (end > stretch.from && out.size() < stretch.most) {
+    const std::size_t begin = end - std::min(end - stretch.from, at_once);
+    std::vector<Told> found;
+    sim::World world = own.world_at(begin);
+    for (std::size_t at = begin; at < end; ++at) {
+      const sim::World before = world;
+      const sim::Action& action = own.action_before(at + 1);
+      sim::walk_on(own, at, world);
+      Telling telling = tell(before, action, world);
+      if (!matters(telling, stretch.limit)) continue;
+      found.push_back({at + 1, world.now(), std::move(telling)});
+    }
+    out.insert(out.begin(), std::make_move_iterator(found.begin()),
+               std::make_move_iterator(found.end()));
+    end = begin;
+    at_once *= 2;
+  }
+  const std::size_t extra = out.size() - std::min(out.size(), stretch.most);
+  out.erase(out.begin(), out.begin() + static_cast<std::ptrdiff_t>(extra));
+  return out;
+}
+
+bool Reasons::are_new(std::string_view kind, std::size_t place) {
+  constexpr std::size_t kTimes = 2;
+  std::vector<std::size_t>& places = told_[kind];
+  if (std::ranges::find(places, place) != places.end()) return true;
+  if (places.size() >= kTimes) return false;
+  places.push_back(place);
+  return true;
+}
+
+}  // namespace orrery::story

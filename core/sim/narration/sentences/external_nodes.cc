@@ -1,0 +1,223 @@
+// Members that are somebody's programs: their sentences, and when each is true.
+#include <algorithm>
+
+#include "base/text.h"
+#include "server/program/told.h"
+#include "sim/narration/finders.h"
+#include "sim/narration/naming.h"
+
+namespace orrery::story {
+namespace {
+
+using server::ProgramState;
+
+const ProgramState* program_in(const sim::World& world, std::uint32_t no) {
+  return no >= 1 && no <= world.member_count() ? world.member(no).program() : nullptr;
+}
+
+bool program_stops(const StepScene& s, Values& v) {
+  if (s.act<sim::Reply>() == nullptr && s.lane == nullptr) return false;
+  if (s.was == nullptr || s.is != nullptr) return false;
+  v.set("trouble", s.after.member(s.member).panic_text());
+  return true;
+}
+
+bool program_leads(const StepScene& s, Values& /*v*/) {
+  const bool led = s.runs() && s.was->raft.is_leader() && s.was->raft.term() == s.is->raft.term();
+  return s.runs() && s.is->raft.is_leader() && !led;
+}
+
+bool program_leads_too(const StepScene& s, Values& v) {
+  if (!program_leads(s, v)) return false;
+  for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
+    const server::Running* other = sim::find_running(s.after, no);
+    if (no == s.member || other == nullptr || !other->raft.is_leader()) continue;
+    if (other->raft.term() != s.is->raft.term()) continue;
+    v.set_member("m", no);
+    return true;
+  }
+  return false;
+}
+
+bool program_votes(const StepScene& s, Values& v) {
+  if (!s.runs() || s.is->raft.vote() == NodeId(0)) return false;
+  v.set_member("m", s.after.number_of(s.is->raft.vote()));
+  return s.is->raft.vote() != s.was->raft.vote() || s.is->raft.term() != s.was->raft.term();
+}
+
+bool program_follows(const StepScene& s, Values& v) {
+  if (!s.runs() || s.is->raft.leader() == NodeId(0)) return false;
+  v.set_member("m", s.after.number_of(s.is->raft.leader()));
+  return s.is->raft.leader() != s.was->raft.leader();
+}
+
+bool program_carries_out(const StepScene& s, Values& v) {
+  const ProgramState* was = program_in(s.before, s.member);
+  const ProgramState* is = program_in(s.after, s.member);
+  if (!s.runs() || is->applied.size() <= was->applied.size()) return false;
+  v.set("last", is->applied.back().index);
+  v.set("what", cut(is->applied.back().value));
+  return true;
+}
+
+// Behind the time, an event is what it was.
+std::string_view without_time(std::string_view event) {
+  const std::size_t at = event.find("\"now\": ");
+  return at == std::string_view::npos ? event
+                                      : event.substr(std::min(event.find(',', at), event.size()));
+}
+
+// Heartbeats, however the program calls them: the same event again, and the same answer.
+bool program_repeats(const StepScene& s, Values& /*v*/) {
+  constexpr std::size_t kLookedAt = 12;
+  const ProgramState* was = program_in(s.before, s.member);
+  if (s.act<sim::Reply>() == nullptr || was == nullptr) return false;
+  const std::size_t now = was->answers.size();
+  for (std::size_t i = now; i > 0 && i + kLookedAt > now; --i) {
+    if (without_time(was->events[i - 1]) != without_time(was->events[now])) continue;
+    return was->answers[i - 1] == s.act<sim::Reply>()->said;
+  }
+  return false;
+}
+
+bool program_answers(const StepScene& s, Values& v) {
+  const ProgramState* was = program_in(s.before, s.member);
+  if (s.act<sim::Reply>() == nullptr || was == nullptr) return false;
+  const server::ToldEvent told = server::told_event(was->next_event());
+  const std::string said = server::first_message(s.act<sim::Reply>()->said);
+  if (told.on != "message" || said.empty()) return false;
+  v.set("m", told.who);
+  v.set("what", cut(told.what));
+  v.set("said", cut(said));
+  return true;
+}
+
+bool program_says(const StepScene& s, Values& v) {
+  const std::string said =
+      s.act<sim::Reply>() == nullptr ? "" : server::first_message(s.act<sim::Reply>()->said);
+  v.set("said", cut(said));
+  return !said.empty();
+}
+
+bool program_saved(const StepScene& s, Values& v) {
+  if (!s.on_lane(server::LaneKind::Disk)) return false;
+  const ProgramState* was = program_in(s.before, s.member);
+  if (was == nullptr) return false;
+  std::string keys;
+  for (std::uint64_t i = 0; i < was->writing; ++i) {
+    for (const server::ProgramSave& save : was->waiting[i].saves) {
+      if (keys.find(save.key) == std::string::npos) keys += (keys.empty() ? "" : ", ") + save.key;
+    }
+  }
+  v.set("what", cut(keys, 30));
+  return true;
+}
+
+bool program_timer(const StepScene& s, Values& v) {
+  if (!s.on_lane(server::LaneKind::Timer)) return false;
+  const ProgramState* is = program_in(s.after, s.member);
+  if (is == nullptr || !is->awaits_answer()) return false;
+  v.set("what", cut(server::told_event(is->events.back()).what));
+  return true;
+}
+
+bool program_gets(const StepScene& s, Values& v) {
+  const auto* message = s.arrived<server::ProgramMessage>();
+  if (message == nullptr || !s.runs()) return false;
+  v.set_member("m", s.message->from.no);
+  v.set("what", cut(message->type));
+  return true;
+}
+
+// Entries of a log have their numbers for keys: how many there are says enough.
+std::string words_on_disk(const ProgramState& program) {
+  std::string out;
+  std::size_t numbered = 0;
+  for (const auto& [key, value] : program.disk) {
+    const bool is_number = !key.empty() && key.front() >= '0' && key.front() <= '9';
+    if (!is_number) out += text("{}{} {}", out.empty() ? "" : ", ", cut(key), cut(value));
+    numbered += is_number ? 1U : 0U;
+  }
+  if (numbered > 0) {
+    out += (out.empty() ? "" : ", ") + count_words(numbered, "numbered key");
+  }
+  return out.empty() ? "Nothing is on its disk." : text("On its disk: {}.", out);
+}
+
+// What a power cut leaves is all that the program gets back.
+template <class Act>
+bool with_disk(const StepScene& s, Values& v) {
+  const ProgramState* is = program_in(s.after, s.member);
+  if (is == nullptr || s.act<Act>() == nullptr) return false;
+  v.set("disk", words_on_disk(*is));
+  return true;
+}
+
+constexpr std::string_view kSaysSo =
+    "The program says so, in its answer to what {n} has just heard.";
+
+}  // namespace
+
+bool tell_note(const StepScene& s, Values& v) {
+  constexpr std::size_t kMost = 80;
+  const sim::Reply* reply = s.act<sim::Reply>();
+  const ProgramState* is = program_in(s.after, s.member);
+  std::string words;
+  if (reply != nullptr && is != nullptr && reply->said.find("\"note\"") != std::string::npos) {
+    words = is->note;
+  } else if (reply != nullptr) {
+    words = reply->beside.substr(0, reply->beside.find('\n'));
+  }
+  v.set("note", words.empty() ? words : text("\"{}\"", cut(words, kMost)));
+  return !words.empty();
+}
+
+constexpr auto kProgramRows = std::to_array<Row>({
+    {"program-crashes", kMark, kLost, with_disk<sim::Crash>, "{n} crashes.",
+     "Its process was stopped. What it knew is gone, but for what it had saved.", "{disk}",
+     "{n} crashes"},
+    {"program-starts-again", kMark, kSafe, with_disk<sim::Restart>, "{n} starts again.",
+     "It was started again. Its `start` event has what the disk has kept, and it knows no more.",
+     "{disk}", "{n} starts"},
+    {"program-stops", kMark, kLost, program_stops, "{n} stops: its program did something wrong.",
+     "{trouble}", "{trouble}", "{n} stops"},
+    {"program-leads-too", kMark, kLost, program_leads_too,
+     "Two members lead term {term}: {m} and {n}.",
+     "Each of them believes that it has a majority. Somebody voted twice, or miscounted.",
+     "A term has one leader at most: two majorities always share a member.", "two leaders"},
+    {"program-leads", kMark, kSafe, program_leads, "{n} leads term {term}.", kSaysSo, "{note}",
+     "{n} leads term {term}"},
+    {"program-leads-no-more", kMark, kNeutral, stops_leading, "{n} leads no longer.", kSaysSo,
+     "{note}", "{n} leads no more"},
+    {"program-stands", kStory, kNeutral, stands, "{n} asks for votes in term {term}.", kSaysSo,
+     "{note}"},
+    {"program-votes", kStory, kNeutral, program_votes, "{n} votes for {m} in term {term}.", kSaysSo,
+     "{note}"},
+    {"program-commits", kStory, kSafe, commit_grows, "{n} takes {e} for certain.", kSaysSo,
+     "{note}"},
+    {"program-takes", kStory, kNeutral, log_grows, "{n} has {e} in its log.", kSaysSo, "{note}"},
+    {"program-follows", kStory, kNeutral, program_follows, "{n} follows {m} in term {term}.",
+     kSaysSo, "{note}"},
+    {"program-repeats", kQuiet, kNeutral, program_repeats, "{n} does what it did before.",
+     "It has heard the same before, and answered the same."},
+    {"program-carries-out", kStory, kSafe, program_carries_out,
+     "{n} carries out entry {last}: {what}.", "The program takes the entry for certain."},
+    {"program-notes", kStory, kNeutral, tell_note, "{n}: {note}",
+     "The program wants you to know it."},
+    {"program-answers", kStory, kNeutral, program_answers,
+     "{n} answers {m}'s \"{what}\" with \"{said}\".", "The program decided so when {n} heard {m}."},
+    {"program-says", kStory, kNeutral, program_says, "{n} says \"{said}\".",
+     "The program decided so when its time was over, or when it started."},
+    {"program-does", kDetail, kNeutral, is_act<sim::Reply>, "{n} has done what it wants to.",
+     "The program has answered what {n} heard."},
+    {"program-saved", kStorage, kSafe, program_saved, "{n} has {what} on disk.",
+     "The program asked for it; until then, what it says behind it has to wait.",
+     "What it says about that may leave now."},
+    {"program-timer", kDetail, kNeutral, program_timer, "{n}'s time is over: {what}.",
+     "The program had set this time itself."},
+    {"program-gets", kDetail, kNeutral, program_gets, "{n} gets {m}'s \"{what}\".",
+     "{m} sent it, and the message has arrived."},
+});
+constexpr RowTable kPrograms = kProgramRows;
+
+}  // namespace orrery::story

@@ -1,0 +1,96 @@
+#include "sim/narration/step_granularity.h"
+
+#include <algorithm>
+
+#include "base/assert.h"
+
+namespace orrery::story {
+namespace {
+
+bool is_heartbeat(const sim::World& world, const sim::ChannelId& channel) {
+  const sim::InFlight* first = world.network().front(channel);
+  const auto* message = first == nullptr ? nullptr : get_if<raftpb::Message>(&first->payload);
+  return message != nullptr && (message->type == raftpb::MessageType::Heartbeat ||
+                                message->type == raftpb::MessageType::HeartbeatResp);
+}
+
+// Is nothing to come but ticks and heartbeats? What is held back does not come.
+bool only_beats(const sim::World& world) {
+  return std::ranges::all_of(world.agenda(), [&](const auto& row) {
+    const sim::Subject& subject = row.first.subject;
+    if (world.held().contains(subject)) return true;
+    if (subject.kind == sim::Subject::Kind::Message) return is_heartbeat(world, subject.channel);
+    return subject.kind == sim::Subject::Kind::Lane && subject.lane.kind == server::LaneKind::Node;
+  });
+}
+
+// A member that hears from nobody stands for election before this is over.
+std::int64_t longest_patience(const sim::World& world) {
+  const server::RaftSettings& raft = world.config().settings.raft;
+  return 2 * raft.election_timeout().value() + raft.tick.value();
+}
+
+}  // namespace
+
+std::optional<sim::Action> Press::next(const sim::World& world) {
+  if (end_ != End::None) return std::nullopt;
+  if (!began_) began_ = world.now();
+  auto action = world.next();
+  const bool has_waited = world.now() - began_->value() > Nanos(longest_patience(world));
+  if (!action || (has_waited && only_beats(world))) {
+    end_ = End::Idle;
+  } else if (steps_ >= most_) {
+    end_ = End::Budget;
+  }
+  return end_ == End::None ? action : std::nullopt;
+}
+
+void Press::performed(const sim::World& before, const sim::Action& action,
+                      const sim::World& after) {
+  ++steps_;
+  telling_ = tell(before, action, after);
+  if (telling_.said.rank <= limit_) {
+    end_ = End::Told;
+  } else if (telling_.said.rank != Rank::Quiet) {
+    ++smaller_;
+  }
+}
+
+void Press::heard(const sim::World& before, const sim::Reply& reply, const sim::World& after) {
+  ++replies_;
+  Telling telling = tell(before, sim::Action(reply), after);
+  if (telling.said.rank < telling_.said.rank || end_ != End::Told) telling_ = std::move(telling);
+  if (telling_.said.rank <= limit_) end_ = End::Told;
+}
+
+namespace {
+
+// False = somebody can't be asked.
+bool hear_all(sim::World& world, const sim::Programs& programs, Press& press) {
+  while (const std::uint32_t no = world.awaited_program()) {
+    const auto reply = programs.ask(world, no);
+    const sim::World before = world;
+    if (!reply || !world.perform(*reply)) return false;
+    press.heard(before, *reply, world);
+  }
+  return true;
+}
+
+}  // namespace
+
+Press look_ahead(sim::World world, Rank limit, const sim::Programs& programs) {
+  Press press(limit);
+  while (const auto action = press.next(world)) {
+    const sim::World before = world;
+    try {
+      if (!world.perform(*action)) break;
+    } catch (const ContractViolation&) {
+      break;  // whoever performs it on the timeline reports it
+    }
+    press.performed(before, *action, world);
+    if (!hear_all(world, programs, press)) break;
+  }
+  return press;
+}
+
+}  // namespace orrery::story

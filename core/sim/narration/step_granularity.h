@@ -1,0 +1,67 @@
+// Press: how far one press of Step goes: over the default schedule's next actions, to the next thing worth telling.
+//   used by: console (step story), gui (Step, Play)    uses: narration.h
+//   use:     Press press;
+//            while (const auto action = press.next(world)) {
+//              const World before = world;
+//              perform *action;
+//              press.performed(before, *action, world);
+//            }
+//            press.telling(): what it came to; press.smaller(): how many steps ran along.
+//            Where members are somebody's programs, their answers belong to the step that they answer: heard().
+//   ideas:   a limit of Rank::Storage stops at each write and sync too, which is a step of the Storage view.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+
+#include "sim/external_nodes.h"
+#include "sim/narration/narration.h"
+
+namespace orrery::story {
+
+class Press {
+ public:
+  enum class End : std::uint8_t {
+    None,    // it goes on
+    Told,    // telling() has a sentence
+    Idle,    // nothing more will happen by itself but heartbeats
+    Budget,  // so many steps, and nothing to tell
+  };
+
+  explicit Press(Rank limit = Rank::Story, std::size_t most = 20'000)
+      : limit_(limit), most_(most) {}
+
+  // What to perform next; none = the press is over.
+  std::optional<sim::Action> next(const sim::World& world);
+  void performed(const sim::World& before, const sim::Action& action, const sim::World& after);
+  void heard(const sim::World& before, const sim::Reply& reply, const sim::World& after);
+
+  End end() const { return end_; }
+
+  // Of the last step.
+  const Telling& telling() const { return telling_; }
+
+  // Steps performed.
+  std::size_t steps() const { return steps_; }
+  // And what programs answered to them.
+  std::size_t replies() const { return replies_; }
+
+  // Those of them that ran along, heartbeats and ticks not counted.
+  std::size_t smaller() const { return smaller_; }
+
+ private:
+  Rank limit_;
+  std::size_t most_;
+  std::size_t steps_ = 0;
+  std::size_t replies_ = 0;
+  End end_ = End::None;
+  std::size_t smaller_ = 0;
+  std::optional<Nanos> began_;
+  Telling telling_;
+};
+
+// A press on a world of its own, for whoever wants to know before it is done.
+Press look_ahead(sim::World world, Rank limit = Rank::Story, const sim::Programs& programs = {});
+
+}  // namespace orrery::story

@@ -1,0 +1,191 @@
+#include "sim/narration/why/causal_chain.h"
+
+#include <algorithm>
+
+#include "sim/replay.h"
+#include "sim/narration/durable_entries.h"
+
+namespace orrery::story {
+namespace {
+
+using server::Running;
+
+constexpr std::size_t kNeighbours = 128;  // worlds that are made at once
+constexpr std::size_t kMostScanned = 20'000;
+
+std::uint32_t member_no(const server::Address& address) {
+  return address.kind == server::Address::Kind::Member ? address.no : 0;
+}
+
+bool is_held(const sim::World& world, const server::Address& from, const server::Address& to) {
+  for (const auto& [subject, one] : world.held()) {
+    const bool is_link = subject.kind == sim::Subject::Kind::Message &&
+                         subject.channel.from == from && subject.channel.to == to;
+    const bool is_lane =
+        subject.kind == sim::Subject::Kind::Lane && subject.owner == member_no(from);
+    if (is_link || is_lane) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+const sim::World& Trail::at(std::size_t position) {
+  const auto found = at_.find(position);
+  if (found != at_.end()) return found->second;
+  const std::size_t length = run_.branches()[run_.branch()].length();
+  std::size_t here = position - position % kNeighbours;
+  const std::size_t end = std::min(here + kNeighbours, length + 1);
+  sim::World world = run_.world_at(here);
+  at_.insert_or_assign(here, world);
+  for (; here + 1 < end; ++here) {
+    sim::walk_on(run_, here, world);
+    at_.insert_or_assign(here + 1, world);
+  }
+  return at_.at(position);
+}
+
+void Trail::append(Steps& steps, const Steps& more) {
+  steps.insert(steps.end(), more.begin(), more.end());
+}
+
+const Running* Trail::memory(std::size_t position, std::uint32_t member) {
+  return sim::find_running(at(position), member);
+}
+
+std::size_t Trail::logged(std::size_t position, std::uint32_t member, raft::EntryId entry) {
+  return earlier(position, member, [&](const Running& run) { return run.raft.log().has(entry); });
+}
+
+std::size_t Trail::committed(std::size_t position, std::uint32_t member, Index entry) {
+  return earlier(position, member,
+                 [&](const Running& run) { return run.raft.log().committed() >= entry; });
+}
+
+std::size_t Trail::compacted(std::size_t position, std::uint32_t member, std::int64_t revision) {
+  return earlier(position, member,
+                 [&](const Running& run) { return run.store.compact_revision() >= revision; });
+}
+
+std::size_t Trail::watched(std::size_t position, std::uint32_t member, watch::WatcherKey who) {
+  return earlier(position, member,
+                 [&](const Running& run) { return run.watches.find(who) != nullptr; });
+}
+
+std::size_t Trail::silence(const server::Address& from, const server::Address& to,
+                           std::size_t position) {
+  const auto is_down = [&](const sim::World& world) {
+    const std::uint32_t no = member_no(from);
+    return no != 0 && no <= world.member_count() && !world.member(no).up();
+  };
+  const auto is_cut = [&](const sim::World& world) { return world.network().is_cut(from, to); };
+  const auto holds = [&](const sim::World& world) { return is_held(world, from, to); };
+  if (is_down(at(position))) return since(position, is_down);
+  if (is_cut(at(position))) return since(position, is_cut);
+  return since(position, holds);
+}
+
+std::size_t Trail::either_silence(const server::Address& from, const server::Address& to,
+                                  std::size_t position) {
+  const std::size_t lost = silence(from, to, position);
+  return lost != 0 ? lost : silence(to, from, position);
+}
+
+std::size_t Trail::of_message(std::size_t position, const sim::MessageId& message) {
+  const sim::ChannelId id{message.from, message.to, message.channel};
+  return since(position - 1, [&](const sim::World& world) {
+    const sim::ChannelState* channel = world.network().channels().find(id);
+    return channel != nullptr && channel->sent >= message.number;
+  });
+}
+
+std::size_t Trail::last_message(std::size_t position, const server::Address& from,
+                                const server::Address& to) const {
+  const std::size_t first = position - std::min(position, kMostScanned);
+  for (std::size_t i = position - 1; i > first; --i) {
+    const auto* deliver = get_if<sim::Deliver>(&run_.action_before(i));
+    if (deliver != nullptr && deliver->message.from == from && deliver->message.to == to) return i;
+  }
+  return 0;
+}
+
+std::size_t Trail::of_act(std::size_t position) {
+  const std::size_t before = position - 1;
+  const StepScene s(at(before), action(position), at(position));
+  if (s.act<sim::Crash>() != nullptr) {
+    if (s.was == nullptr || end_on_disk(*s.was) == s.was->raft.log().last_index()) return 0;
+    return logged(position, s.member, s.was->raft.log().last_entry());
+  }
+  const auto cut = [&](const server::Address& from, const server::Address& to) {
+    return since(before, [&](const sim::World& world) { return world.network().is_cut(from, to); });
+  };
+  if (const auto* mend = s.act<sim::Mend>()) return cut(mend->from, mend->to);
+  if (s.act<sim::Submit>() != nullptr) {
+    const auto* call = s.client_is == nullptr ? nullptr : s.client_is->calls().last();
+    if (call == nullptr || call->second.via == 0) return 0;
+    return cut(server::client_address(s.client), server::member_address(call->second.via));
+  }
+  if (s.act<sim::Join>() != nullptr) {
+    const NodeId id = s.after.member(s.member).id();
+    return since(before, [&](const sim::World& world) {
+      return std::ranges::any_of(sim::all_running(world), [&](const Running* run) {
+        return run->membership.find(id) != nullptr;
+      });
+    });
+  }
+  if (s.act<sim::Restart>() != nullptr) {
+    return since(before, [&](const sim::World& world) {
+      return s.member <= world.member_count() && !world.member(s.member).up();
+    });
+  }
+  // A message is dropped, duplicated or delayed.
+  return s.payload == nullptr ? 0 : of_message(position, *s.message);
+}
+
+Trail::Steps Trail::of_arrival(std::size_t position, const sim::MessageId& message) {
+  const std::uint32_t no = member_no(message.to);
+  const sim::InFlight* flying = at(position - 1).network().find(message);
+  if (flying != nullptr && holds_alternative<server::RemovedNotice>(flying->payload)) {
+    const NodeId removed = get<server::RemovedNotice>(flying->payload).member;
+    return {earlier(position, message.from.no, [&](const Running& run) {
+      return !run.raft.cluster().is_voter(removed) && !run.raft.cluster().is_learner(removed);
+    })};
+  }
+  const std::size_t sent = of_message(position, message);
+  if (no == 0 && flying != nullptr) {
+    return {sent, of_news_for_client(position, flying->payload, message.to.no)};
+  }
+  if (no != 0 && memory(position - 1, no) == nullptr) {
+    return {sent, silence(message.to, message.from, position - 1)};
+  }
+  Steps out{sent};
+  append(out, of_lost_entries(position));
+  return out;
+}
+
+Trail::Steps Trail::of_step(std::size_t position) {
+  const sim::Action& act = action(position);
+  if (const auto* deliver = get_if<sim::Deliver>(&act))
+    return of_arrival(position, deliver->message);
+  if (const auto* reply = get_if<sim::Reply>(&act)) return of_reply(position, reply->member);
+  if (const auto* run = get_if<sim::RunLane>(&act)) {
+    const bool is_program = !at(position).config().program.empty();
+    return is_program ? Steps{of_program_lane(position, *run)} : of_lane(position, *run);
+  }
+  if (const auto* late = get_if<sim::ClientTimeout>(&act)) return of_client(position, *late);
+  if (const auto* wake = get_if<sim::ClientWake>(&act)) {
+    return {since(position - 1, [&](const sim::World& world) {
+      const client::Client* client = sim::find_client(world, wake->client);
+      return client != nullptr && client->timers().contains(wake->timer);
+    })};
+  }
+  return {of_act(position)};
+}
+
+std::vector<std::size_t> Trail::causes_of(std::size_t position) {
+  Steps out = position == 0 ? Steps{} : of_step(position);
+  std::erase(out, 0U);
+  return out;
+}
+
+}  // namespace orrery::story

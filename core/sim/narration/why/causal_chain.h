@@ -1,0 +1,133 @@
+// Trail: which earlier steps a step came of.
+//   used by: why.cc    uses: sim's Timeline, durable_entries.h, failure_reasons.h
+//   files:   causal_chain.cc (messages, people), causal_chain_clients.cc, causal_chain_lanes.cc (members' own work), causal_chain_external_nodes.cc
+//   ideas:   a message came of the step that sent it; a member's work came of the step since which the member had that
+//            to do: an entry in its log, a commit, a request. So the way back is narrow: what merely happened before
+//            is not on it. A thing is sought backwards in ever larger strides, so that a long past costs little.
+//   units:   positions, as the timeline counts them: the step that led there
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "sim/look_up.h"
+#include "sim/timeline.h"
+
+namespace orrery::story {
+
+// A fact about a member's memory; not so while it is down.
+template <class Fact>
+auto of_member(std::uint32_t no, Fact fact) {
+  return [no, fact](const sim::World& world) {
+    const server::Running* run = sim::find_running(world, no);
+    return run != nullptr && fact(*run);
+  };
+}
+
+class Trail {
+ public:
+  explicit Trail(const sim::Timeline& timeline) : run_(timeline) {}
+
+  // What the step came of; empty = of nothing in this world: somebody wanted it, or time has passed.
+  std::vector<std::size_t> causes_of(std::size_t position);
+
+  const sim::World& at(std::size_t position);
+  const sim::Action& action(std::size_t position) const { return run_.action_before(position); }
+
+ private:
+  using Steps = std::vector<std::size_t>;  // 0 stands for one that nobody knows
+
+  static void append(Steps& steps, const Steps& more);
+  const server::Running* memory(std::size_t position, std::uint32_t member);
+
+  // The step since which this is so, which never changes back. 0 = from the beginning, or it isn't so at `until`.
+  template <class Fact>
+  std::size_t since(std::size_t until, const Fact& fact);
+  // The same for what comes and goes: step by step, and only for a while.
+  template <class Fact>
+  std::size_t lately(std::size_t until, const Fact& fact);
+
+  // The step before `position` since which this is so of the member's memory.
+  template <class Fact>
+  std::size_t earlier(std::size_t position, std::uint32_t member, const Fact& fact) {
+    return since(position - 1, of_member(member, fact));
+  }
+  std::size_t logged(std::size_t position, std::uint32_t member, raft::EntryId entry);
+  std::size_t committed(std::size_t position, std::uint32_t member, Index entry);
+  std::size_t compacted(std::size_t position, std::uint32_t member, std::int64_t revision);
+  std::size_t watched(std::size_t position, std::uint32_t member, watch::WatcherKey who);
+  std::size_t called(std::size_t position, std::uint32_t client, std::uint64_t call);
+
+  // What keeps one from hearing the other at this place: a crash, a cut, a hold; 0 = nothing.
+  std::size_t silence(const server::Address& from, const server::Address& to, std::size_t position);
+  // The same, or else the other way round.
+  std::size_t either_silence(const server::Address& from, const server::Address& to,
+                             std::size_t position);
+
+  Steps of_step(std::size_t position);
+  Steps of_arrival(std::size_t position, const sim::MessageId& message);
+  std::size_t of_message(std::size_t position, const sim::MessageId& message);
+  std::size_t last_message(std::size_t position, const server::Address& from,
+                           const server::Address& to) const;
+  Steps of_lane(std::size_t position, const sim::RunLane& run);
+  std::size_t of_raft_lane(std::size_t position, std::uint32_t member);
+  std::size_t back_since(std::size_t position, std::uint32_t member, std::uint32_t other);
+  std::size_t ready_before(std::size_t position, std::uint32_t member);
+  std::size_t of_message_to_send(std::size_t position, std::uint32_t member,
+                                 const raftpb::Message& message);
+  Steps of_apply_lane(std::size_t position, std::uint32_t member);
+  std::size_t clock_set(std::size_t position, std::uint32_t leader, std::uint32_t member);
+  Steps of_tick(std::size_t position, std::uint32_t member);
+  Steps hindrances(std::size_t position, std::uint32_t member);
+  Steps of_handler(std::size_t position, std::uint32_t member, std::uint64_t no);
+  Steps of_watcher_behind(std::size_t position, std::uint32_t member);
+  Steps of_watch_lane(std::size_t position, const sim::RunLane& lane);
+  Steps of_client(std::size_t position, const sim::ClientTimeout& late);
+  std::size_t of_news_for_client(std::size_t position, const server::Payload& payload,
+                                 std::uint32_t client);
+  Steps of_lost_entries(std::size_t position);
+  std::size_t of_refusal(std::size_t position, std::uint32_t member, Errc why);
+  std::size_t stopped_reading(std::size_t position, std::uint32_t client);
+  std::size_t of_act(std::size_t position);
+  Steps of_reply(std::size_t position, std::uint32_t member);
+  Steps of_second_leader(std::size_t position, std::uint32_t member);
+  Steps of_two_votes(std::size_t position, std::uint32_t voter,
+                     std::pair<std::uint32_t, std::uint32_t> candidates);
+  std::size_t of_program_lane(std::size_t position, const sim::RunLane& run);
+
+  sim::Timeline run_;                     // its cursor may move
+  std::map<std::size_t, sim::World> at_;  // those looked at, and their neighbours
+};
+
+template <class Fact>
+std::size_t Trail::since(std::size_t until, const Fact& fact) {
+  if (!fact(at(until))) return 0;
+  std::size_t without = 0;
+  for (std::size_t stride = 1;; stride *= 2) {
+    without = until - std::min(until, stride);
+    if (!fact(at(without))) break;
+    if (without == 0) return 0;
+    until = without;
+  }
+  while (without + 1 < until) {
+    const std::size_t middle = without + (until - without) / 2;
+    (fact(at(middle)) ? until : without) = middle;
+  }
+  return until;
+}
+
+template <class Fact>
+std::size_t Trail::lately(std::size_t until, const Fact& fact) {
+  constexpr std::size_t kMostSteps = 4'000;
+  if (!fact(at(until))) return 0;
+  for (std::size_t i = 0; i < kMostSteps && until > 0; ++i, --until) {
+    if (!fact(at(until - 1))) return until;
+  }
+  return 0;
+}
+
+}  // namespace orrery::story

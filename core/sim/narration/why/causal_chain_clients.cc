@@ -1,0 +1,90 @@
+// What clients hear, and what they wait for in vain, came of.
+#include <algorithm>
+
+#include "sim/narration/durable_entries.h"
+#include "sim/narration/why/failure_reasons.h"
+#include "sim/narration/why/causal_chain.h"
+
+namespace orrery::story {
+
+std::size_t Trail::called(std::size_t position, std::uint32_t client, std::uint64_t call) {
+  return since(position - 1, [&](const sim::World& world) {
+    const client::Client* then = sim::find_client(world, client);
+    return then != nullptr && then->open_calls().contains(call);
+  });
+}
+
+Trail::Steps Trail::of_client(std::size_t position, const sim::ClientTimeout& late) {
+  const client::Client* client = sim::find_client(at(position - 1), late.client);
+  if (client == nullptr || !client->open_calls().contains(late.call)) return {};
+  Steps out{called(position, late.client, late.call)};
+  const client::Call* call = client->calls().find(late.call);
+  if (call == nullptr || call->via == 0) return out;
+  const std::size_t lost = either_silence(server::member_address(call->via),
+                                          server::client_address(late.client), position - 1);
+  append(out, lost != 0 ? Steps{lost} : hindrances(position - 1, call->via));
+  out.push_back(since(position - 1, [&](const sim::World& world) {
+    return is_request_lost(world, late.client, late.call);
+  }));
+  return out;
+}
+
+// Beside the step that sent it.
+std::size_t Trail::of_news_for_client(std::size_t position, const server::Payload& payload,
+                                      std::uint32_t client) {
+  if (holds_alternative<server::WatchAnswer>(payload)) return stopped_reading(position - 1, client);
+  if (!holds_alternative<server::ConnectionReset>(payload)) return 0;
+  // The question whose answer will never come.
+  const client::Client* was = sim::find_client(at(position - 1), client);
+  const client::Client* is = sim::find_client(at(position), client);
+  if (was == nullptr || is == nullptr) return 0;
+  for (const auto& [call, open] : was->open_calls()) {
+    if (!is->open_calls().contains(call)) return called(position, client, call);
+  }
+  return 0;
+}
+
+// Since when a member refuses such things; 0 = that came of the request alone.
+std::size_t Trail::of_refusal(std::size_t position, std::uint32_t member, Errc why) {
+  using server::Running;
+  if (why == Errc::NoSpace || why == Errc::CorruptCluster) {
+    const auto alarm = why == Errc::NoSpace ? rpc::AlarmType::NoSpace : rpc::AlarmType::Corrupt;
+    return earlier(position, member, [=](const Running& run) { return run.alarms.any(alarm); });
+  }
+  if (why == Errc::Compacted) {
+    return compacted(position, member, memory(position - 1, member)->store.compact_revision());
+  }
+  if (why != Errc::PermissionDenied && why != Errc::UserEmpty && why != Errc::AuthFailed) return 0;
+  return earlier(position, member, [](const Running& run) { return run.auth.enabled(); });
+}
+
+// Since when its program reads nothing; 0 = it reads.
+std::size_t Trail::stopped_reading(std::size_t position, std::uint32_t client) {
+  return since(position, [&](const sim::World& world) {
+    const client::Client* found = sim::find_client(world, client);
+    return found != nullptr &&
+           std::ranges::any_of(found->watches(), [](const auto& row) { return row.second.paused; });
+  });
+}
+
+// Where a leader's log takes the place of another one's: who had put those entries there, and what kept them from being
+// committed.
+Trail::Steps Trail::of_lost_entries(std::size_t position) {
+  const StepScene scene(at(position - 1), action(position), at(position));
+  const raftpb::Message* append_message = scene.arrived(raftpb::MessageType::App);
+  if (append_message == nullptr) return {};
+  const auto lost = taken_from(scene, *append_message).thrown_away;
+  if (!lost) return {};
+  const std::uint32_t member = scene.member;
+  const raft::Log& log = scene.was->raft.log();
+  const raft::EntryId entry{log.term_or_zero(lost->last), lost->last};
+  const std::size_t put = logged(position, member, entry);
+  const std::size_t given_up = earlier(position, member, [&](const server::Running& run) {
+    return run.raft.term() > entry.term || !run.raft.is_leader();
+  });
+  Steps out{put};
+  if (given_up > put) append(out, hindrances(given_up - 1, member));
+  return out;
+}
+
+}  // namespace orrery::story

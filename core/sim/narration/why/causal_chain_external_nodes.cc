@@ -1,0 +1,84 @@
+// Trail: what members that are somebody's programs did came of.
+#include <algorithm>
+#include <utility>
+
+#include "server/program/state.h"
+#include "sim/narration/why/causal_chain.h"
+
+namespace orrery::story {
+namespace {
+
+constexpr std::size_t kLookedAt = 4'000;  // steps in which somebody may have voted before
+
+auto leads(std::uint32_t no, Term term) {
+  return of_member(no, [=](const server::Running& run) {
+    return run.raft.is_leader() && run.raft.term() == term;
+  });
+}
+
+auto votes(std::uint32_t no, Term term, NodeId whom) {
+  return of_member(no, [=](const server::Running& run) {
+    return run.raft.vote() == whom && run.raft.term() == term;
+  });
+}
+
+}  // namespace
+
+// An answer came of what brought the event.
+Trail::Steps Trail::of_reply(std::size_t position, std::uint32_t member) {
+  const server::ProgramState* program = at(position - 1).member(member).program();
+  if (program == nullptr || !program->awaits_answer()) return {};
+  const std::uint64_t number = program->next_number();
+  Steps out{since(position - 1, [&](const sim::World& world) {
+    const server::ProgramState* then = world.member(member).program();
+    return then != nullptr && then->told >= number;
+  })};
+  append(out, of_second_leader(position, member));
+  return out;
+}
+
+// Where another member leads the same term: since when, and who has voted for both.
+Trail::Steps Trail::of_second_leader(std::size_t position, std::uint32_t member) {
+  const server::Running* now = memory(position, member);
+  if (now == nullptr || !now->raft.is_leader()) return {};
+  const Term term = now->raft.term();
+  if (leads(member, term)(at(position - 1))) return {};
+  Steps out;
+  const std::uint32_t members = at(position).member_count();
+  for (std::uint32_t other = 1; other <= members; ++other) {
+    if (other == member || !leads(other, term)(at(position))) continue;
+    out.push_back(lately(position, leads(other, term)));
+    for (std::uint32_t voter = 1; voter <= members; ++voter)
+      append(out, of_two_votes(position, voter, {other, member}));
+  }
+  return out;
+}
+
+// Both votes of a term, and the power cut between them; empty = it has voted once.
+Trail::Steps Trail::of_two_votes(std::size_t position, std::uint32_t voter,
+                                 std::pair<std::uint32_t, std::uint32_t> candidates) {
+  const sim::World& now = at(position);
+  const Term term = now.member(candidates.second).running().raft.term();
+  const auto for_first = votes(voter, term, now.member(candidates.first).id());
+  const std::size_t second =
+      lately(position, votes(voter, term, now.member(candidates.second).id()));
+  std::size_t crash = 0;
+  const std::size_t end = second - std::min(second, kLookedAt);
+  for (std::size_t before = second; before > end; --before) {
+    if (for_first(at(before))) return {lately(before, for_first), crash, second};
+    const auto* cut = get_if<sim::Crash>(&action(before));
+    if (cut != nullptr && cut->member == voter) crash = before;
+  }
+  return {};
+}
+
+// A timer, or a write, came of the answer that asked for it: the last one that is still so.
+std::size_t Trail::of_program_lane(std::size_t position, const sim::RunLane& run) {
+  return lately(position - 1, [&](const sim::World& world) {
+    const server::Slot* slot = world.member(run.member).find_slot(run.lane);
+    const server::Slot* now = at(position - 1).member(run.member).find_slot(run.lane);
+    return slot != nullptr && now != nullptr && *slot == *now;
+  });
+}
+
+}  // namespace orrery::story

@@ -1,0 +1,333 @@
+// What a member's own work came of, lane by lane.
+#include <algorithm>
+
+#include "sim/narration/finders.h"
+#include "sim/narration/why/failure_reasons.h"
+#include "sim/narration/why/causal_chain.h"
+
+namespace orrery::story {
+namespace {
+
+using raftpb::MessageType;
+using server::LaneKind;
+using server::Running;
+using RaftPhase = server::RaftLane::Phase;
+
+bool is_at_work(const Running& run) {
+  return run.raft_lane.phase != RaftPhase::TakeReady;
+}
+
+bool is_answer(MessageType type) {
+  return type == MessageType::AppResp || type == MessageType::HeartbeatResp ||
+         type == MessageType::VoteResp || type == MessageType::PreVoteResp ||
+         type == MessageType::ReadIndexResp;
+}
+
+}  // namespace
+
+// Whoever lacks so much was away: since when is it back?
+std::size_t Trail::back_since(std::size_t position, std::uint32_t member, std::uint32_t other) {
+  const auto is_up = [&](const sim::World& world) {
+    return sim::find_running(world, other) != nullptr;
+  };
+  const auto is_whole = [&](const sim::World& world) {
+    return !world.network().is_cut(server::member_address(member), server::member_address(other));
+  };
+  return std::max(since(position, is_up), since(position, is_whole));
+}
+
+// The step that took the Ready before the one at hand: what is at hand is newer.
+std::size_t Trail::ready_before(std::size_t position, std::uint32_t member) {
+  const auto at_work = of_member(member, is_at_work);
+  const auto at_rest = of_member(member, [](const Running& run) { return !is_at_work(run); });
+  std::size_t here = position - 1;
+  if (at_work(at(here))) here = lately(here, at_work);
+  if (here > 0) here = lately(here - 1, at_rest);
+  return here == 0 ? 0 : lately(here - 1, at_work);
+}
+
+std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member,
+                                      const raftpb::Message& message) {
+  const std::uint32_t to = at(position).number_of(message.to);
+  const auto answered = [&] {
+    return last_message(position, server::member_address(to), server::member_address(member));
+  };
+  if (message.type == MessageType::App && !message.entries.empty()) {
+    const raftpb::Entry& last = message.entries.back();
+    return logged(position, member, {last.term, last.index});
+  }
+  if (message.type == MessageType::App) {
+    // It tells of a commit that is new, or goes on with somebody who has answered.
+    const std::size_t commit = committed(position, member, message.commit);
+    return commit >= ready_before(position, member) ? commit : answered();
+  }
+  if (message.type == MessageType::Vote || message.type == MessageType::PreVote) {
+    return earlier(position, member, [&](const Running& run) {
+      return run.raft.role() == raft::RoleName::Candidate ||
+             run.raft.role() == raft::RoleName::PreCandidate;
+    });
+  }
+  if (message.type == MessageType::Snap) return back_since(position - 1, member, to);
+  if (is_answer(message.type)) return answered();
+  if (message.type == MessageType::Heartbeat) return 0;  // time has passed
+  // Whatever put it among those to be sent.
+  const std::size_t taken = lately(position - 1, of_member(member, is_at_work));
+  return lately(std::max<std::size_t>(taken, 1) - 1, of_member(member, [](const Running& run) {
+                  return !run.raft.state().messages.empty();
+                }));
+}
+
+// What is written and sent together came into memory before; what is sent after the write came of the disk.
+std::size_t Trail::of_raft_lane(std::size_t position, std::uint32_t member) {
+  const server::RaftLane& lane = memory(position - 1, member)->raft_lane;
+  const bool is_taken = lane.phase != RaftPhase::TakeReady;
+  const Running* after = memory(position, member);
+  if (!is_taken && after == nullptr) return 0;
+  const raft::Ready ready = is_taken ? *lane.ready : *after->raft_lane.ready;
+  const raftpb::HardState& saved = memory(position - 1, member)->raft.storage().hard_state();
+  const bool has_vote = ready.hard_state && (ready.hard_state->term != saved.term ||
+                                             ready.hard_state->vote != saved.vote);
+  if (lane.phase > RaftPhase::WalSync && (has_vote || !ready.entries.empty())) {
+    return lately(position - 1, of_member(member, [](const Running& run) {
+                    return run.raft_lane.phase > RaftPhase::WalSync;
+                  }));
+  }
+  if (!ready.entries.empty()) {
+    const raftpb::Entry& last = ready.entries.back();
+    return logged(position, member, {last.term, last.index});
+  }
+  if (has_vote) {
+    return earlier(position, member, [&](const Running& run) {
+      return run.raft.term() == ready.hard_state->term && run.raft.vote() == ready.hard_state->vote;
+    });
+  }
+  if (!ready.messages.empty()) return of_message_to_send(position, member, ready.messages.front());
+  if (ready.committed_entries.empty()) return 0;
+  return committed(position, member, ready.committed_entries.back().index);
+}
+
+Trail::Steps Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
+  const Running& was = *memory(position - 1, member);
+  const server::ApplyLane& lane = was.apply;
+  // Another member needs the whole store.
+  if (lane.jobs.empty()) {
+    return {
+        earlier(position, member, [](const Running& run) { return !run.snap_send.asked.empty(); })};
+  }
+  if (!lane.jobs.front()->snapshot.empty()) {
+    return {committed(position, member, lane.jobs.front()->snapshot.index)};
+  }
+  if (entry_in_hand(lane) == nullptr) return {};
+  const std::size_t commit = committed(position, member, entry_in_hand(lane)->index);
+  if (lane.phase == server::ApplyLane::Phase::Applied && lane.error) {
+    return {commit, of_refusal(position, member, lane.error->code)};
+  }
+  if (lane.phase != server::ApplyLane::Phase::SendWatch) return {commit};
+  const watch::WatcherKey who = lane.notify.sends.front().who;
+  if (was.watches.find(who) == nullptr) return {commit};
+  const Running* is = memory(position, member);
+  const watch::Watcher* now = is == nullptr ? nullptr : is->watches.find(who);
+  const server::StreamLane* stream = was.streams.find(who.stream.value());
+  const bool goes_aside = now != nullptr && now->place == watch::Place::Victim && stream != nullptr;
+  return {commit, watched(position, member, who),
+          goes_aside ? stopped_reading(position - 1, stream->client.no) : 0};
+}
+
+// What keeps the member from getting anything committed.
+Trail::Steps Trail::hindrances(std::size_t position, std::uint32_t member) {
+  const Running* run = memory(position, member);
+  if (run == nullptr) return {};
+  const auto here = server::member_address(member);
+  const std::uint32_t leader = at(position).number_of(run->raft.leader());
+  if (leader != 0 && leader != member) {
+    return {either_silence(server::member_address(leader), here, position)};
+  }
+  Steps out;
+  const auto& voters = run->raft.cluster().voters.ids();
+  for (const NodeId id : voters) {
+    const std::uint32_t no = at(position).number_of(id);
+    if (no == 0 || no == member) continue;
+    const std::size_t lost = either_silence(server::member_address(no), here, position);
+    if (lost != 0) out.push_back(lost);
+  }
+  // Whoever still reaches a majority isn't hindered by the rest.
+  return voters.size() - out.size() < raft::majority_of(voters.size()) ? out : Steps{};
+}
+
+// Its patience ended, or it counted who still answers.
+Trail::Steps Trail::of_tick(std::size_t position, std::uint32_t member) {
+  const Running* was = memory(position - 1, member);
+  const Running* is = memory(position, member);
+  if (was != nullptr && is == nullptr) {
+    return {earlier(position, member, [](const Running& run) {
+      return run.node.stop_at.has_value();  // it was removed
+    })};
+  }
+  if (was == nullptr || is == nullptr) return {};
+  const raft::RoleName role = was->raft.role();
+  if (role == raft::RoleName::Leader && !is->raft.is_leader()) {
+    return hindrances(position - 1, member);
+  }
+  // It stands again: the last time came to nothing.
+  const bool stood = role == raft::RoleName::Candidate || role == raft::RoleName::PreCandidate;
+  if (stood && is->raft.state().election_elapsed == 0) {
+    const Term term = was->raft.term();
+    Steps out{earlier(position, member, [&](const Running& run) {
+      return run.raft.role() == role && run.raft.term() == term;
+    })};
+    append(out, hindrances(position - 1, member));
+    return out;
+  }
+  if (role == is->raft.role()) return {};
+  const NodeId own = was->raft.id();
+  const auto has_none = of_member(member, [&](const Running& run) {
+    return run.raft.leader() == NodeId(0) || run.raft.leader() == own;
+  });
+  std::size_t with = position - 1;
+  if (has_none(at(with))) with = since(with, has_none);
+  if (with == 0) return {};
+  const Running* then = memory(has_none(at(with)) ? with - 1 : with, member);
+  const std::uint32_t leader = then == nullptr ? 0 : at(position).number_of(then->raft.leader());
+  if (leader == 0 || leader == member) return {};
+  const std::size_t silent =
+      silence(server::member_address(leader), server::member_address(member), position - 1);
+  return {silent != 0 ? silent : clock_set(position - 1, leader, member)};
+}
+
+// The step at which somebody set the leader's clock so slow that the member hears it too rarely.
+std::size_t Trail::clock_set(std::size_t position, std::uint32_t leader, std::uint32_t member) {
+  if (!beats_too_rarely(at(position), leader, member)) return 0;
+  const std::uint32_t pace = at(position).clocks().find(leader)->pace();
+  return since(position, [&](const sim::World& world) {
+    const sim::Clock* clock = world.clocks().find(leader);
+    return clock != nullptr && clock->pace() == pace;
+  });
+}
+
+Trail::Steps Trail::of_handler(std::size_t position, std::uint32_t member, std::uint64_t no) {
+  using Phase = server::HandlerLane::Phase;
+  const server::HandlerLane* handler = memory(position - 1, member)->handlers.find(no);
+  if (handler == nullptr) return {};
+  const Phase phase = handler->phase;
+  const bool is_woken = handler->woken;
+  Steps out{earlier(position, member, [&](const Running& run) {
+    const server::HandlerLane* then = run.handlers.find(no);
+    return then != nullptr && then->phase == phase && then->woken == is_woken;
+  })};
+  const auto* range = get_if<rpc::RangeRequest>(&handler->request);
+  const bool reads_alone = phase == Phase::Serve && range != nullptr && range->serializable;
+  if ((phase == Phase::WaitApply && !is_woken) || reads_alone) {
+    append(out, hindrances(position - 1, member));
+  }
+  const Running* after = memory(position, member);
+  const server::HandlerLane* is = after == nullptr ? nullptr : after->handlers.find(no);
+  const bool refuses = is != nullptr && is->error && !handler->error;
+  if (refuses) out.push_back(of_refusal(position, member, is->error->code));
+  return out;
+}
+
+Trail::Steps Trail::of_watch_lane(std::size_t position, const sim::RunLane& lane) {
+  const Running& run = *memory(position - 1, lane.member);
+  const server::StreamLane* stream = run.streams.find(lane.lane.no);
+  if (stream == nullptr) return {};
+  const auto here = server::member_address(lane.member);
+  std::int64_t revision = 0;
+  if (lane.lane.kind == LaneKind::StreamSend && !stream->stream.outbox.empty()) {
+    const rpc::WatchResponse& response = stream->stream.outbox.front();
+    if (response.compact_revision > 0) {
+      return {compacted(position, lane.member, response.compact_revision),
+              last_message(position, stream->client, here)};
+    }
+    if (!response.events.empty()) revision = response.events.back().kv.mod_revision;
+  }
+  if (revision == 0) return {last_message(position, stream->client, here)};
+  return {earlier(position, lane.member,
+                  [&](const Running& then) { return then.store.current_revision() >= revision; })};
+}
+
+// Whose turn it is now; or whoever comes next in a round that has just begun.
+Trail::Steps Trail::of_watcher_behind(std::size_t position, std::uint32_t member) {
+  const auto served = [](const Running& run) -> std::optional<watch::WatcherKey> {
+    const watch::SyncRound& round = run.sync.round;
+    if (!round.notices.empty()) return round.notices.front();
+    if (!round.sends.empty()) return round.sends.front().who;
+    if (!round.chosen.empty()) return round.chosen.front();
+    const watch::VictimRound& victims = run.victims.round;
+    if (!victims.to_try.empty()) return victims.to_try.begin()->first;
+    if (!victims.delivered.empty()) return victims.delivered.begin()->first;
+    return std::nullopt;
+  };
+  const Running* was = memory(position - 1, member);
+  const Running* is = memory(position, member);
+  auto who = served(*was);
+  if (!who && is != nullptr) who = served(*is);
+  const watch::Watcher* watcher = who ? was->watches.find(*who) : nullptr;
+  if (watcher == nullptr) return {};
+  const server::StreamLane* stream = was->streams.find(who->stream.value());
+  const std::uint32_t client = stream == nullptr ? 0 : stream->client.no;
+  const bool is_aside = watcher->place == watch::Place::Victim;
+  return {watched(position, member, *who), compacted(position, member, watcher->min_revision + 1),
+          is_aside ? stopped_reading(position - 1, client) : 0};
+}
+
+Trail::Steps Trail::of_lane(std::size_t position, const sim::RunLane& run) {
+  const std::uint32_t member = run.member;
+  const Running* was = memory(position - 1, member);
+  if (was == nullptr) return {};
+  const Running* is = memory(position, member);
+  switch (run.lane.kind) {
+    case LaneKind::Raft: return {of_raft_lane(position, member)};
+    case LaneKind::Apply: return of_apply_lane(position, member);
+    case LaneKind::Node: return of_tick(position, member);
+    case LaneKind::Handler: return of_handler(position, member, run.lane.no);
+    case LaneKind::StreamRecv:
+    case LaneKind::StreamSend: return of_watch_lane(position, run);
+    case LaneKind::Read: {
+      const auto& readers = was->read.round.empty() ? was->read.waiting : was->read.round;
+      if (readers.empty() || !was->handlers.contains(readers.front())) return {};
+      const std::uint64_t reader = readers.front();
+      Steps out{earlier(position, member,
+                        [&](const Running& then) { return then.handlers.contains(reader); })};
+      const bool waits = was->read.phase == server::ReadLane::Phase::WaitIndex;
+      if (waits || was->read.error) append(out, hindrances(position - 1, member));
+      return out;
+    }
+    case LaneKind::Lease: {
+      const auto& found = was->lease_lane.expired.empty() && is != nullptr
+                              ? is->lease_lane.expired
+                              : was->lease_lane.expired;
+      if (found.empty() || was->lessor.find(found.front()) == nullptr) return {};
+      const LeaseId lease = found.front();
+      const auto has_run_out = [&](const Running& then) {
+        return std::ranges::find(then.lease_lane.expired, lease) != then.lease_lane.expired.end();
+      };
+      const auto is_there = [&](const Running& then) { return then.lessor.find(lease) != nullptr; };
+      return {earlier(position, member, has_run_out), earlier(position, member, is_there)};
+    }
+    case LaneKind::Commit:
+      return {earlier(position, member, [&](const Running& then) {
+        return then.consistent_in_tx >= was->consistent_in_tx;
+      })};
+    case LaneKind::Compact: return {compacted(position, member, was->store.compact_revision())};
+    case LaneKind::SyncWatchers:
+    case LaneKind::SyncVictims: return of_watcher_behind(position, member);
+    case LaneKind::SnapReceive:
+      return {earlier(position, member,
+                      [](const Running& then) { return !then.snap_receive.queue.empty(); })};
+    case LaneKind::Snapshot:
+      return {earlier(position, member,
+                      [](const Running& then) { return !then.snapshot.jobs.empty(); })};
+    case LaneKind::Tokens:
+    case LaneKind::Compactor:
+    case LaneKind::SnapSend:
+    case LaneKind::Purge:
+    case LaneKind::Versions:
+    case LaneKind::Corruption:
+    case LaneKind::Disk:
+    case LaneKind::Timer:
+    case LaneKind::Transport: return {};  // time has passed, or nothing narrower than all before
+  }
+  return {};
+}
+
+}  // namespace orrery::story

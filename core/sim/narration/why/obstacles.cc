@@ -1,0 +1,235 @@
+// What stood in the way: a member that is down, a cut link, a majority that can't be reached.
+#include <algorithm>
+
+#include "datadir/entry_payload.h"
+#include "sim/look_up.h"
+#include "sim/narration/list_format.h"
+#include "sim/narration/why/failure_reasons.h"
+#include "sim/narration/naming.h"
+
+namespace orrery::story {
+namespace {
+
+using server::Address;
+
+constexpr std::string_view kReason = "reason-why";
+
+bool is_down(const sim::World& world, const Address& one) {
+  return one.kind == Address::Kind::Member && one.no <= world.member_count() &&
+         !world.member(one.no).up();
+}
+
+bool are_apart(const sim::World& world, const Address& a, const Address& b) {
+  return world.network().is_cut(a, b) || world.network().is_cut(b, a);
+}
+
+// What has to do with a call and is still under way between the client and whom it asked.
+template <class Message>
+bool is_on_its_way(const sim::World& world, const Address& from, const Address& to,
+                   std::uint64_t call) {
+  return std::ranges::any_of(world.network().channels(), [&](const auto& row) {
+    if (row.first.from != from || row.first.to != to) return false;
+    return std::ranges::any_of(row.second.queue, [&](const sim::InFlight& flying) {
+      const auto* message = get_if<Message>(&flying.payload);
+      return message != nullptr && message->call == call;
+    });
+  });
+}
+
+// Voters that a leader can't hear: they are down, or their link is cut.
+std::vector<std::string> out_of_reach(const sim::World& world, std::uint32_t leader) {
+  std::vector<std::string> out;
+  const Address here = server::member_address(leader);
+  for (const NodeId id : world.member(leader).running().raft.cluster().voters.ids()) {
+    const std::uint32_t no = world.number_of(id);
+    const Address there = server::member_address(no);
+    const bool is_silent = no == 0 || is_down(world, there) || are_apart(world, here, there);
+    if (no != leader && is_silent) out.push_back(no == 0 ? "another one" : server::to_text(there));
+  }
+  std::ranges::sort(out);
+  return out;
+}
+
+std::string without_majority(const sim::World& world, std::uint32_t leader) {
+  const std::vector<std::string> lost = out_of_reach(world, leader);
+  const std::size_t voters = world.member(leader).running().raft.cluster().voters.ids().size();
+  if (voters - std::min(voters, lost.size()) >= raft::majority_of(voters)) return {};
+  return text("n{} leads, but can't reach {}: without a majority nothing is committed.", leader,
+              list_words(lost));
+}
+
+// Why this member can neither write nor make sure what to read; empty = nothing is in its way.
+std::string trouble_of(const sim::World& world, std::uint32_t no) {
+  const std::uint32_t leader = world.number_of(world.member(no).running().raft.leader());
+  if (leader == 0) return text("n{} knows of no leader, and without one nothing is committed.", no);
+  const Address there = server::member_address(leader);
+  if (leader != no && is_down(world, there)) {
+    return text("n{} needs its leader for that, and n{} is down.", no, leader);
+  }
+  if (leader != no && are_apart(world, server::member_address(no), there)) {
+    return text("n{} needs its leader for that, and the link to n{} is cut.", no, leader);
+  }
+  const bool leads = world.member(leader).running().raft.is_leader();
+  return leads ? without_majority(world, leader) : std::string();
+}
+
+bool asks_for(const std::vector<raftpb::Entry>& entries, std::uint64_t request) {
+  return std::ranges::any_of(entries, [&](const raftpb::Entry& entry) {
+    if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return false;
+    const auto payload = datadir::decode_payload(entry.data.view());
+    return payload && payload->id == request;
+  });
+}
+
+// In its log, as far as it wasn't carried out, or in what it has yet to send.
+bool may_bring(const server::Running& run, std::uint64_t request) {
+  const raft::Log& log = run.raft.log();
+  for (Index at = log.last_index(); at > run.applied && at >= log.first_index(); --at) {
+    if (asks_for({log.at(at)}, request)) return true;
+  }
+  const auto carries = [&](const raftpb::Message& message) {
+    return asks_for(message.entries, request);
+  };
+  return std::ranges::any_of(run.raft.state().messages, carries) ||
+         std::ranges::any_of(run.raft_lane.ready->messages, carries);
+}
+
+bool is_under_way(const sim::World& world, std::uint64_t request) {
+  return std::ranges::any_of(world.network().channels(), [&](const auto& row) {
+    return std::ranges::any_of(row.second.queue, [&](const sim::InFlight& flying) {
+      const auto* message = get_if<raftpb::Message>(&flying.payload);
+      return message != nullptr && asks_for(message->entries, request);
+    });
+  });
+}
+
+// The handler that waits until what the call wants is carried out; null = none does.
+const server::HandlerLane* waiting_for(const sim::World& world, std::uint32_t client,
+                                       std::uint64_t call) {
+  const client::Client* found = sim::find_client(world, client);
+  const client::Call* asked = found == nullptr ? nullptr : found->calls().find(call);
+  const server::Running* run = asked == nullptr ? nullptr : sim::find_running(world, asked->via);
+  if (run == nullptr) return nullptr;
+  for (const auto& [no, handler] : run->handlers) {
+    const bool is_its = handler.client == server::client_address(client) && handler.call == call;
+    const bool waits = handler.phase == server::HandlerLane::Phase::WaitApply && !handler.woken;
+    if (is_its && waits && !handler.change) return &handler;
+  }
+  return nullptr;
+}
+
+// Why no answer has come to a client that waits no longer.
+std::string trouble_of_call(const sim::World& world, std::uint32_t client, std::uint64_t number) {
+  const client::Call* call = sim::find_client(world, client)->calls().find(number);
+  if (call == nullptr || call->via == 0 || call->via > world.member_count()) return {};
+  const Address here = server::client_address(client);
+  const Address there = server::member_address(call->via);
+  if (is_down(world, there)) return text("n{} is down: nobody there could answer.", call->via);
+  if (are_apart(world, here, there)) {
+    return text("The link between c{} and n{} is cut, so no answer could come.", client, call->via);
+  }
+  if (is_on_its_way<server::CallRequest>(world, here, there, number)) {
+    return text("Its request is still on its way to n{}.", call->via);
+  }
+  if (is_on_its_way<server::CallAnswer>(world, there, here, number)) {
+    return text("n{} has answered, but the answer is still on its way.", call->via);
+  }
+  if (is_request_lost(world, client, number)) {
+    return text("What c{} wants is in no log any more, so n{} waits for it in vain.", client,
+                call->via);
+  }
+  return trouble_of(world, call->via);
+}
+
+bool tell_trouble(const StepScene& s, const std::string& words, Values& v) {
+  v.set(kReason, words);
+  for (std::uint32_t no = 1; no <= s.before.member_count(); ++no) {
+    const bool is_named = words.find(text("n{} ", no)) != std::string::npos ||
+                          words.find(text("n{}:", no)) != std::string::npos;
+    if (is_named) v.about().members.push_back(no);
+  }
+  return !words.empty();
+}
+
+std::string obstacle(const StepScene& s) {
+  if (const auto* late = get_if<sim::ClientTimeout>(&s.action)) {
+    return trouble_of_call(s.before, late->client, late->call);
+  }
+  const bool is_answer =
+      s.arrived<server::CallAnswer>() != nullptr && s.message->from.kind == Address::Kind::Member;
+  if (!is_answer || is_down(s.before, s.message->from)) return {};
+  return trouble_of(s.before, s.message->from.no);
+}
+
+}  // namespace
+
+// Nothing is claimed while somebody is down whose disk may have it.
+bool is_request_lost(const sim::World& world, std::uint32_t client, std::uint64_t call) {
+  const server::HandlerLane* handler = waiting_for(world, client, call);
+  if (handler == nullptr || is_under_way(world, handler->request_id)) return false;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!world.member(no).up()) return false;
+    if (may_bring(world.member(no).running(), handler->request_id)) return false;
+  }
+  return true;
+}
+
+bool names_obstacle(const StepScene& s, Values& v) {
+  return tell_trouble(s, obstacle(s), v);
+}
+
+bool names_trouble(const StepScene& s, Values& v) {
+  if (!s.runs() || s.lane == nullptr) return false;
+  const server::HandlerLane* handler =
+      s.on_lane(server::LaneKind::Handler) ? s.is->handlers.find(s.lane->no) : nullptr;
+  const std::optional<Error>& error = handler != nullptr ? handler->error : s.was->read.error;
+  const bool is_late =
+      error && (error->code == Errc::Timeout || error->code == Errc::TimeoutConnectionLost);
+  return is_late && tell_trouble(s, trouble_of(s.before, s.member), v);
+}
+
+bool names_silent(const StepScene& s, Values& v) {
+  if (s.was == nullptr || s.was->raft.progress() == nullptr) return false;
+  std::vector<std::string> silent;
+  for (const auto& [id, progress] : *s.was->raft.progress()) {
+    const bool counts = id != s.was->raft.id() && s.was->raft.cluster().is_voter(id);
+    const std::uint32_t no = number_of(s.before, id);
+    if (!counts || progress.recent_active || no == 0) continue;
+    silent.push_back(text("n{}", no));
+    v.about().members.push_back(no);
+  }
+  if (silent.empty()) return false;
+  std::ranges::sort(silent);
+  v.set("silent", list_words(silent) + (silent.size() == 1 ? " hasn't" : " haven't"));
+  return true;
+}
+
+bool beats_too_rarely(const sim::World& world, std::uint32_t leader, std::uint32_t member) {
+  const server::Running* leads = sim::find_running(world, leader);
+  const server::Running* waits = sim::find_running(world, member);
+  if (leads == nullptr || waits == nullptr) return false;
+  const auto pace_of = [&](std::uint32_t no) {
+    const sim::Clock* clock = world.clocks().find(no);
+    return clock == nullptr ? sim::kRightPace : clock->pace();
+  };
+  const auto beat = static_cast<std::uint32_t>(leads->raft.state().config.heartbeat_ticks);
+  const auto patience = static_cast<std::uint32_t>(waits->raft.state().randomized_election_timeout);
+  return pace_of(leader) < sim::kRightPace && beat * pace_of(member) >= patience * pace_of(leader);
+}
+
+bool names_lost_leader(const StepScene& s, Values& v) {
+  const std::uint32_t leader = s.was == nullptr ? 0 : s.before.number_of(s.was->raft.leader());
+  if (leader == 0 || leader == s.member) return false;
+  const Address there = server::member_address(leader);
+  std::string_view how = "has been silent";
+  if (beats_too_rarely(s.before, leader, s.member)) how = "is heard too rarely: its clock is slow";
+  if (are_apart(s.before, server::member_address(s.member), there)) {
+    how = "can't be reached: the link is cut";
+  }
+  if (is_down(s.before, there)) how = "is down";
+  v.set("lost", text("n{} led, and {}", leader, how));
+  v.about().members.push_back(leader);
+  return true;
+}
+
+}  // namespace orrery::story

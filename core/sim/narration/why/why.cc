@@ -1,0 +1,180 @@
+#include "sim/narration/why/why.h"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <set>
+
+#include "base/text.h"
+#include "sim/narration/why/direct_cause.h"
+#include "sim/narration/why/causal_chain.h"
+#include "sim/narration/naming.h"
+
+namespace orrery::story {
+namespace {
+
+constexpr std::size_t kMostLookedAt = 40;  // steps on the way back
+constexpr std::size_t kMostTold = 5;       // the step itself counted
+
+struct Found {
+  Cause cause;
+  int weight = 0;  // the lightest are left out first
+};
+
+Telling telling_at(Trail& trail, std::size_t position) {
+  return tell(trail.at(position - 1), trail.action(position), trail.at(position));
+}
+
+// What a person would name of all that went on between.
+constexpr std::array<std::string_view, 4> kTelling{"leader-takes", "lease-run-out",
+                                                   "out-of-space-too", "watch-lost-past"};
+// That each entry on the way was committed says little.
+constexpr std::string_view kPlain = "committed";
+
+int weight_of(const Sentence& said, const sim::Action& action, bool is_nearest) {
+  if (is_nearest) return 4;
+  if (is_act_of_people(action)) return 3;
+  const bool tells = std::ranges::find(kTelling, said.kind) != kTelling.end();
+  return (said.rank == Rank::Landmark && said.kind != kPlain) || tells ? 2 : 1;
+}
+
+// A network is cut link by link: what it came to is told of the last one.
+std::size_t end_of_cut(const Trail& trail, std::size_t position, std::size_t before) {
+  const auto cuts = [&](std::size_t at) { return holds_alternative<sim::Cut>(trail.action(at)); };
+  while (cuts(position) && position + 1 < before && cuts(position + 1)) ++position;
+  return position;
+}
+
+// The newest first.
+std::vector<Found> way_back(Trail& trail, std::size_t position) {
+  std::vector<Found> out;
+  std::set<std::size_t> ahead;
+  const auto add = [&](std::size_t from) {
+    for (const std::size_t one : trail.causes_of(from)) {
+      if (one < from) ahead.insert(end_of_cut(trail, one, from));
+    }
+  };
+  add(position);
+  const std::set<std::size_t> nearest = ahead;
+  for (std::size_t i = 0; i < kMostLookedAt && !ahead.empty(); ++i) {
+    const std::size_t at = *ahead.rbegin();
+    ahead.erase(at);
+    const Sentence said = telling_at(trail, at).said;
+    const bool is_new =
+        std::ranges::none_of(out, [&](const Found& one) { return one.cause.text == said.text; });
+    if (said.rank <= Rank::Story && is_new) {
+      out.push_back({.cause = {.position = at, .text = said.text, .about = said.about},
+                     .weight = weight_of(said, trail.action(at), nearest.contains(at))});
+    }
+    add(at);
+  }
+  return out;
+}
+
+// What weighs most; of what weighs the same, the newest.
+void choose(std::vector<Found>& found, std::size_t most) {
+  while (found.size() > most) {
+    const auto lightest =
+        std::ranges::min_element(found.rbegin(), found.rend(), {}, &Found::weight);
+    found.erase(std::next(lightest).base());
+  }
+}
+
+std::string what_if_words(const sim::Action& action) {
+  if (const auto* crash = get_if<sim::Crash>(&action)) {
+    return text("What if n{} hadn't crashed?", crash->member);
+  }
+  if (holds_alternative<sim::Cut>(action)) return "What if the network had stayed whole?";
+  if (holds_alternative<sim::Hold>(action)) return "What if nothing had been held back?";
+  if (holds_alternative<sim::Drop>(action)) return "What if that hadn't been lost?";
+  if (holds_alternative<sim::Delay>(action)) return "What if that had been in time?";
+  const auto* pause = sim::submitted<client::PauseWatch>(action);
+  if (pause != nullptr && pause->paused) {
+    return text("What if c{} had gone on reading?", get<sim::Submit>(action).client);
+  }
+  const auto* clock = get_if<sim::SetClock>(&action);
+  if (clock != nullptr && clock->pace != 100) {
+    return text("What if n{}'s clock had been left alone?", clock->member);
+  }
+  return {};
+}
+
+// A network is cut link by link: all of it is one fault.
+std::size_t first_of_cut(const sim::Timeline& timeline, std::size_t position) {
+  const auto cuts = [&](std::size_t at) {
+    return holds_alternative<sim::Cut>(timeline.action_before(at));
+  };
+  if (!cuts(position)) return position;
+  while (position > 1 && cuts(position - 1)) --position;
+  return position;
+}
+
+}  // namespace
+
+bool is_fault(const sim::Action& action) {
+  return !what_if_words(action).empty();
+}
+
+Answer why(const sim::Timeline& timeline, std::size_t position) {
+  if (position == 0)
+    return {
+        .text = "This is the beginning: nothing has happened yet.", .causes = {}, .what_if = {}};
+  Trail trail(timeline);
+  const StepScene scene(trail.at(position - 1), trail.action(position), trail.at(position));
+  const std::vector<Spoken> said = spoken_of(scene);
+  if (said.empty()) return {};
+  Reason reason = because(scene, said.front());
+  Answer out{.text = std::move(reason.text), .causes = {}, .what_if = {}};
+  std::vector<Found> found = way_back(trail, position);
+  choose(found, kMostTold - 1);
+  for (auto one = found.rbegin(); one != found.rend(); ++one) {
+    out.causes.push_back(std::move(one->cause));
+  }
+  out.causes.push_back({.position = position,
+                        .text = telling_at(trail, position).said.text,
+                        .about = std::move(reason.about)});
+  // Of a crash nothing else has to be left out.
+  const bool is_crash = holds_alternative<sim::Crash>(trail.action(position));
+  for (const Cause& one : out.causes) {
+    if (is_crash && one.position != position) continue;
+    const std::string words = what_if_words(trail.action(one.position));
+    WhatIf other{.words = words, .line = text("without {}", first_of_cut(timeline, one.position))};
+    if (!words.empty() && std::ranges::find(out.what_if, other) == out.what_if.end()) {
+      out.what_if.push_back(std::move(other));
+    }
+  }
+  return out;
+}
+
+std::vector<sim::Action> without(const sim::Timeline& timeline, std::size_t step,
+                                 sim::World before) {
+  std::vector<sim::Action> out;
+  const auto perform = [&](const sim::Action& action) {
+    sim::World after = before;
+    if (!after.perform(action)) return false;
+    before = std::move(after);
+    out.push_back(action);
+    return true;
+  };
+  // What is due up to then, and the clock.
+  const auto go_on = [&](Nanos until) {
+    while (before.next_due() && *before.next_due() <= until && perform(*before.next())) {
+    }
+    if (before.now() < until) perform(sim::Wait{.until = until});
+  };
+  Trail trail(timeline);
+  std::size_t at = step + 1;
+  if (holds_alternative<sim::Cut>(trail.action(step))) {
+    while (at <= timeline.position() && holds_alternative<sim::Cut>(trail.action(at))) ++at;
+  }
+  for (; at <= timeline.position(); ++at) {
+    const sim::Action& action = trail.action(at);
+    if (!is_act_of_people(action) || holds_alternative<sim::Wait>(action)) continue;
+    go_on(trail.at(at).now());
+    perform(action);
+  }
+  go_on(timeline.world().now());
+  return out;
+}
+
+}  // namespace orrery::story

@@ -1,0 +1,98 @@
+#include "tools/anonymize/anonymize_command.h"
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "script/console/client_submission.h"
+#include "tools/anonymize/message_fields.h"
+#include "script/language/parser.h"
+#include "script/language/command_table.h"
+#include "script/language/txn_text.h"
+
+namespace orrery::lab {
+namespace {
+
+// What stands at this place of a client's command.
+std::optional<Datum> datum_at(const lang::CommandRow& row, std::string_view place) {
+  if (place == "KEY" || place == "RANGE_END") return Datum::Key;
+  if (place == "VALUE") return row.name == "user" ? Datum::Secret : Datum::Value;
+  if (place == "USER" || place == "ROLE" || place == "--user") return Datum::Name;
+  if (place == "--new-user-password") return Datum::Secret;
+  return std::nullopt;
+}
+
+class Line {
+ public:
+  explicit Line(StandIns& words) : words_(words) {}
+
+  void change(lang::PlainCommand& command) {
+    lang::Arguments& said = command.arguments;
+    // The end that the prefix stands for: whoever names it means the same keys.
+    if (said.is_on("--prefix")) (void)words_(Datum::Key, rpc::prefix_end(said.text("KEY")));
+    said.change([&](std::string_view place, const std::string& word) {
+      const auto datum = datum_at(*command.row, place);
+      if (place == "TEXT") return words_.in_words(word);
+      if (!datum) return word;
+      return datum == Datum::Name ? login(word) : words_(*datum, word);
+    });
+    if (command.row->block == lang::Block::Txn) change_txn(said);
+  }
+
+ private:
+  void change_txn(lang::Arguments& said) {
+    auto parts = lang::parse_txn(said);
+    if (!parts) return;
+    for (rpc::Compare& compare : parts->compares) MessageTexts(words_).replace(compare);
+    for (auto* ops : {&parts->success, &parts->failure}) {
+      for (lang::PlainCommand& op : *ops) change(op);
+    }
+    said.set("TXN", lang::to_text(*parts));
+  }
+
+  // "name" or "name:password"
+  std::string login(const std::string& user) {
+    const std::size_t colon = user.find(':');
+    const std::string name = words_(Datum::Name, user.substr(0, colon));
+    if (colon == std::string::npos) return name;
+    return name + ":" + words_(Datum::Secret, user.substr(colon + 1));
+  }
+
+  StandIns& words_;
+};
+
+// Where a file lies is nobody's affair.
+std::string without_folders(const std::string& line) {
+  std::string out;
+  for (const std::string_view word : words_in(line)) {
+    out += text(" {}", word.substr(word.find_last_of('/') + 1));
+  }
+  return out;
+}
+
+}  // namespace
+
+Result<std::string> disguised_call(StandIns& words, const std::string& line) {
+  const auto command = lang::parse_command_text("", line);
+  if (!command) return fail(command.error());
+  if (lang::arguments_of(command->body, "transfer") != nullptr) {
+    return fail(Errc::WrongUse, "transfer counts with values, so they can't be replaced");
+  }
+  auto out = get<lang::PlainCommand>(command->body);
+  Line(words).change(out);
+  return lang::to_text(lang::CommandBody(std::move(out)));
+}
+
+Result<std::string> disguised_line(StandIns& words, const std::string& line) {
+  const auto command = lang::parse_command_text("", line);
+  if (command && lang::is_submission(command->body)) return disguised_call(words, line);
+  const std::size_t name = std::min(line.find_first_of(" \n"), line.size());
+  const std::string verb = line.substr(0, name);
+  std::string rest = words.in_words(line.substr(name));
+  if (verb == "load" || verb == "open" || verb == "eject") rest = without_folders(rest);
+  return verb + rest;
+}
+
+}  // namespace orrery::lab

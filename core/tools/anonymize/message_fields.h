@@ -1,0 +1,97 @@
+// MessageTexts: gives what a request, a row or a packet says of somebody's data to StandIns, and takes what comes back.
+//   used by: anonymize_disk.cc, anonymize_run.cc    uses: pseudonyms.h, proto
+//   ideas:   a message's own list of fields names what is data; whatever has another name stays.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/blob.h"
+#include "base/containers/one_of.h"
+#include "base/text.h"
+#include "tools/anonymize/pseudonyms.h"
+#include "proto/codec.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::lab {
+
+// What a field of this name holds; none = nobody's data.
+inline std::optional<Datum> datum_in(std::string_view field) {
+  if (field == "key" || field == "range_end") return Datum::Key;
+  if (field == "value") return Datum::Value;
+  if (field == "name" || field == "user" || field == "role" || field == "roles" ||
+      field == "username") {
+    return Datum::Name;
+  }
+  if (field == "password" || field == "simple_token") return Datum::Secret;
+  return std::nullopt;
+}
+
+class MessageTexts {
+ public:
+  explicit MessageTexts(StandIns& words) : words_(words) {}
+
+  template <class Message>
+  void replace(Message& message) {
+    if constexpr (kIsChoice<Message>) {
+      visit([this](auto& held) { this->replace(held); }, message);
+    } else if constexpr (requires { message.fields(*this); }) {
+      message.fields(*this);
+    }
+  }
+
+  // Members' names and addresses.
+  void replace(rpc::ClusterRequest& /*members*/) {}
+
+  // For fields(), which shows a message's parts as constant. The messages here are not.
+  template <class Field>
+  void operator()(std::string_view name, const Field& field) {
+    change(name, const_cast<Field&>(field));  // NOLINT
+  }
+
+ private:
+  void change(std::string_view name, Blob& text) {
+    const auto kind = datum_in(name);
+    if (kind && !text.empty()) text = Blob(words_(*kind, text.view()));
+  }
+
+  void change(std::string_view name, std::string& text) {
+    if (text.empty()) return;
+    if (name == "hashedPassword") {
+      text = base64(words_(Datum::Secret, from_base64(text).value_or("")));
+    } else if (const auto kind = datum_in(name)) {
+      text = words_(*kind, text);
+    }
+  }
+
+  template <class Part>
+  void change(std::string_view name, std::vector<Part>& parts) {
+    for (Part& part : parts) change(name, part);
+  }
+
+  template <class Part>
+  void change(std::string_view name, std::optional<Part>& part) {
+    if (part) change(name, *part);
+  }
+
+  template <class Part>
+  void change(std::string_view /*name*/, Part& part) {
+    replace(part);
+  }
+
+  StandIns& words_;
+};
+
+// The same for a message's bytes. Errors: no such message, or one with fields that would be lost.
+template <class Message>
+Result<Bytes> disguised_bytes(StandIns& words, BytesView bytes) {
+  auto message = wire::decode<Message>(bytes);
+  if (!message) return fail(message.error());
+  if (wire::encode(*message) != bytes) return fail(Errc::WrongUse, "it has fields of its own");
+  MessageTexts(words).replace(*message);
+  return wire::encode(*message);
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,164 @@
+#include "tools/bug_catalog/museum_page.h"
+
+#include <string_view>
+#include <vector>
+
+#include "base/text.h"
+#include "base/strings/split.h"
+#include "platform/files.h"
+#include "compat/bug_switches.h"
+
+namespace orrery::lab {
+namespace {
+
+using server::QuirkRow;
+
+struct Exhibit {
+  std::string name;   // "A1-lost-delete"
+  std::string title;  // its first comment
+  std::string look;   // what to look at
+};
+
+Result<Exhibit> read_exhibit(const std::string& folder, const std::string& file) {
+  const auto bytes = host::read_file(folder + "/" + file);
+  if (!bytes) return fail(bytes.error());
+  Exhibit out{.name = file.substr(0, file.rfind('.')), .title = {}, .look = {}};
+  constexpr std::string_view kLook = "Look at: ";
+  for (std::string_view line : lines_in(*bytes)) {
+    if (!line.starts_with("# ")) break;
+    line.remove_prefix(2);
+    std::string& part = out.look.empty() && !line.starts_with(kLook) ? out.title : out.look;
+    const std::string words(line.starts_with(kLook) ? line.substr(kLook.size()) : line);
+    part += (part.empty() ? "" : " ") + words;
+  }
+  if (!out.title.empty() && !out.look.empty()) return out;
+  return fail(Errc::Syntax, text("{}/{}: expected a title and \"Look at: ...\" in its first lines",
+                                 folder, file));
+}
+
+Result<std::vector<Exhibit>> exhibits(const std::string& folder) {
+  std::vector<Exhibit> out;
+  for (const std::string& file : host::names_in(folder)) {
+    if (!file.ends_with(".crank") || file.ends_with("-fixed.crank")) continue;
+    auto one = read_exhibit(folder, file);
+    if (!one) return fail(one.error());
+    out.push_back(std::move(*one));
+  }
+  return out;
+}
+
+// "#19188", "PR #22377": etcd's issues and changes share their numbers.
+std::string linked(std::string_view words) {
+  const std::size_t mark = words.find('#');
+  return text("[{}](https://github.com/etcd-io/etcd/issues/{})", words, words.substr(mark + 1));
+}
+
+std::string defect_row(const QuirkRow& row) {
+  return text("| {} | `{}` | {} | {} | {} | {} | {} | {} |\n", row.card, row.name,
+              linked(row.issue), linked(row.fix), server::to_text(row.severity), row.affected,
+              row.claim.empty() ? "-" : text("`{}`", row.claim), row.sentence);
+}
+
+std::string preset_row(std::string_view name) {
+  const auto preset = server::preset_of(name, 3);
+  std::string out = text("| `{}` | {} | ", name, server::to_text(preset->release.line));
+  std::string known;
+  for (std::size_t i = 0; i < preset->members.size(); ++i) {
+    std::string cards;
+    for (const QuirkRow* row : server::quirks_by_card()) {
+      if (!preset->members[i].has(row->quirk) || cards.ends_with(row->card)) continue;
+      cards += (cards.empty() ? "" : " ") + std::string(row->card);
+    }
+    if (i > 0 && cards == known) continue;
+    out +=
+        text("{}{}", i == 0 ? "" : text("; from n{} on: ", i + 1), cards.empty() ? "none" : cards);
+    known = cards;
+  }
+  return out + " |\n";
+}
+
+constexpr std::string_view kHead = R"(# The museum of defects
+
+Defects that etcd has had. Each is a switch of a single member: `cluster 3 --quirk NAME`, `restart n2 --quirk NAME`.
+[Claims](claims.md) explains the claims that they break.
+
+`orrery quirks --page tests/golden/museum > docs/museum.md` makes this page from the scripts
+and `core/cluster/compat/bug_table.cc`; a test compares them.
+
+## Defects
+
+| card | quirk | issue | fix | severity | releases | claim that breaks | what it does |
+| --- | --- | --- | --- | --- | --- | --- | --- |
+)";
+
+constexpr std::string_view kScripts = R"(
+## Scripts
+
+Each script in `tests/golden/museum` has a twin, `NAME-fixed.crank`: the same story without the defect.
+`orrery play FILE` plays one; `show violations` names the claims that broke.
+
+| script | what happens | look at |
+| --- | --- | --- |
+)";
+
+constexpr std::string_view kReports = R"(
+## Reports
+
+What users have reported of etcd or the hunter has found, and what has no switch: rules that surprise, and mistakes.
+Each script in `tests/golden/museum/reports` plays one; most follow the test that etcd has for the report.
+
+| script | what happens | look at |
+| --- | --- | --- |
+)";
+
+constexpr std::string_view kFound = R"(
+## Found by chance
+
+How soon `orrery hunt` meets each defect by random schedules: processor time on one core, for one hunt from seed 1 on.
+Then the steps of the run that breaks the claim, before and after `--shrink`, and the lines of the script that it
+writes. `tests/bench/defects.py build/bin/orrery --hunts 1 --into tests/golden/museum/found.md` measures it.
+
+)";
+
+constexpr std::string_view kReleases = R"(
+## Releases
+
+`cluster 3 --preset NAME` is a release with those of the defects above that it had. Any release of 3.4, 3.5 and
+3.6 will do.
+
+| preset | line | defects |
+| --- | --- | --- |
+)";
+
+std::string exhibit_rows(const std::vector<Exhibit>& scripts) {
+  std::string out;
+  for (const Exhibit& one : scripts) {
+    out += text("| `{}` | {} | {} |\n", one.name, one.title, one.look);
+  }
+  return out;
+}
+
+}  // namespace
+
+Result<std::string> museum_page(const std::string& folder) {
+  const auto scripts = exhibits(folder);
+  if (!scripts) return fail(scripts.error());
+  const auto reports = exhibits(folder + "/reports");
+  if (!reports) return fail(reports.error());
+  const auto found = host::read_file(folder + "/found.md");
+  std::string out(kHead);
+  for (const QuirkRow* row : server::quirks_by_card()) out += defect_row(*row);
+  out += kScripts;
+  out += exhibit_rows(*scripts);
+  out += kReports;
+  out += exhibit_rows(*reports);
+  if (found) {
+    out += kFound;
+    out += *found;
+  }
+  out += kReleases;
+  for (const std::string_view name : server::preset_names()) out += preset_row(name);
+  return out;
+}
+
+}  // namespace orrery::lab

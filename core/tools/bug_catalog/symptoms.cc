@@ -1,0 +1,170 @@
+#include "tools/bug_catalog/symptoms.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "script/language/text/ascii.h"
+
+namespace orrery::lab {
+namespace {
+
+using server::Quirk;
+using server::QuirkRow;
+
+constexpr std::array kSymptoms{
+    SymptomRow{Symptom::Differ, "differ", "members answer differently, or are at other revisions"},
+    SymptomRow{Symptom::Lost, "lost", "a key or a write is gone, though it was answered with OK"},
+    SymptomRow{Symptom::Back, "back", "something that was deleted is there again"},
+    SymptomRow{Symptom::Watch, "watch", "a watch misses events, repeats them, or hears wrong ones"},
+    SymptomRow{Symptom::Stale, "stale", "a read gives an old value"},
+    SymptomRow{Symptom::Lease, "lease", "a lease ends too early, or never"},
+    SymptomRow{Symptom::Stops, "stops", "a member ends by itself, or does not start"},
+    SymptomRow{Symptom::Stuck, "stuck", "nobody leads, or calls hang until their time is over"},
+    SymptomRow{Symptom::Members, "members", "the list of members is wrong, or a learner stays one"},
+    SymptomRow{Symptom::Alarm, "alarm", "an alarm says that data are corrupt"},
+};
+
+enum class Size : std::uint8_t { Any, Alone, Several };
+
+// What a defect cannot do without.
+constexpr unsigned kAuth = 1;
+constexpr unsigned kCompaction = 2;
+constexpr unsigned kRestart = 4;
+
+// What a defect looks like.
+struct Signs {
+  Quirk quirk = {};
+  std::array<std::optional<Symptom>, 2> seen = {};
+  Size size = Size::Any;
+  unsigned needs = 0;
+};
+
+using enum Quirk;
+using enum Symptom;
+using enum Size;
+
+constexpr std::array kSigns{
+    Signs{RestoreIgnoresLoneTombstone, {Watch}, Any, kCompaction | kRestart},
+    Signs{AuthOpsSkipCiSave, {Differ, Lost}, Several, kAuth | kRestart},
+    Signs{LeaseRevokeWithoutRootToken, {Differ, Lease}, Several, kAuth},
+    Signs{ApplyChecksLeasePerm, {Differ, Lease}, Several, kAuth},
+    Signs{CompactDropsTombstoneAtRev, {Watch}, Any, kCompaction},
+    Signs{RestoreIgnoresScheduledCompact, {Differ, Lost}, Any, kCompaction | kRestart},
+    Signs{CompactStopsAtGenerationEndingAtRev, {Lost, Stops}, Any, kCompaction},
+    Signs{WatchMinrevStaleWhenSynced, {Watch}, Several},
+    Signs{WatchRestoreLowersMinrev, {Watch}, Several},
+    Signs{ProgressForFutureWatch, {Watch}},
+    Signs{WatchSyncMarksUncancelledCompacted, {Watch}, Any, kCompaction},
+    Signs{ProgressBypassesEventChannel, {Watch}},
+    Signs{ProgressDeferredToNextEvent, {Watch}},
+    Signs{WatchAcceptsRevMinusOne, {Watch}},
+    Signs{StoreHashAfterInterruptedCompaction, {Alarm}, Several, kCompaction | kRestart},
+    Signs{CiHookUsesApplyingEntry, {Differ, Lost}, Any, kRestart},
+    Signs{DefragCommitSkipsHook, {Differ}, Any, kRestart},
+    Signs{CiNotMovedOnFailedApply, {Stops}, Any, kAuth | kRestart},
+    Signs{CiNotMovedOnTxlessApply, {Stops}, Any, kRestart},
+    Signs{RaftEmitsUnstableCommitted, {Lost}, Alone, kRestart},
+    Signs{TxnStripRangesOnNonproposer, {Differ, Lost}, Several},
+    Signs{AuthCacheNotRebuiltOnRestart, {Differ, Lost}, Several, kAuth | kRestart},
+    Signs{AuthCacheNotRebuiltOnSnapshot, {Differ, Lost}, Several, kAuth},
+    Signs{ReadindexReusesRequestId, {Stale}, Several},
+    Signs{ReadindexBeforeTermCommit, {Stale}, Several},
+    Signs{ReadindexDroppedUntilTimeout, {Stuck}, Several},
+    Signs{RevokeWithoutLeadershipCheck, {Lease, Lost}, Several},
+    Signs{LeaseRenewBeforeApplied, {Lease}, Several},
+    Signs{LeaseRenewNoRecheck, {Lease}},
+    Signs{LeaseCheckpointFirstLeaderOnly, {Lease}, Several},
+    Signs{AuthRecoverKeepsTokenProviderOff, {Lease}, Several, kAuth},
+    Signs{DefragReusesTmpFile, {Back, Differ}, Any, kRestart},
+    Signs{WalHardstateBeforeSnapshot, {Stops}, Several, kRestart},
+    Signs{CampaignWithUnappliedConf, {Differ, Lost}, Several},
+    Signs{PrevoteIgnoresLowerTermSilently, {Stuck}, Several},
+    Signs{LearnerRefusesVote, {Stuck}, Several},
+    Signs{MemberUpdateNotOverwritten, {Members}, Several},
+    Signs{MemberUpdateClearsLearner, {Members}, Several},
+    Signs{DefragUnlockedVsSnapshot, {Differ, Stops}, Several},
+    Signs{SnapdbCleanupRacesApply, {Stops}, Several},
+    Signs{TxnEndBeforePanic, {Differ, Lost}, Any, kRestart},
+    Signs{LeaseRevokeUnsorted, {Differ, Alarm}, Several},
+    Signs{AcceptMsgForOtherId, {Stops}, Several},
+};
+
+static_assert(kSigns.size() == server::kQuirks, "each defect has its signs");
+
+bool fits(const Signs& one, const Complaint& complaint) {
+  // What is needed, and surely not there, speaks against it.
+  const auto lacks = [&](unsigned what, const std::optional<bool>& there) {
+    return (one.needs & what) != 0 && there == false;
+  };
+  const bool looks_like =
+      !complaint.seen || one.seen[0] == complaint.seen || one.seen[1] == complaint.seen;
+  const bool lacks_peers = one.size == Several && complaint.alone == true;
+  const bool has_peers = one.size == Alone && complaint.alone == false;
+  return looks_like && !lacks_peers && !has_peers && !lacks(kAuth, complaint.auth) &&
+         !lacks(kCompaction, complaint.compacted) && !lacks(kRestart, complaint.restarted);
+}
+
+// "B7-..." of card B7: the first by name that names the quirk, or else the card's first.
+std::string script_for(const QuirkRow& row, const std::string& folder) {
+  std::string first;
+  for (const std::string& name : host::names_in(folder)) {
+    const bool is_of_card = name.starts_with(row.card) && name.size() > row.card.size() &&
+                            !lang::is_digit(name[row.card.size()]);
+    if (!is_of_card || !name.ends_with(".crank") || name.ends_with("-fixed.crank")) continue;
+    const std::string file = text("{}/{}", folder, name);
+    const auto bytes = host::read_file(file);
+    if (bytes && bytes->find(row.name) != std::string::npos) return file;
+    if (first.empty()) first = file;
+  }
+  return first;
+}
+
+}  // namespace
+
+std::span<const SymptomRow> symptom_table() {
+  return kSymptoms;
+}
+
+Result<Symptom> parse_symptom(std::string_view word) {
+  std::string known;
+  for (std::size_t i = 0; i < kSymptoms.size(); ++i) {
+    if (word == kSymptoms.at(i).name || word == std::to_string(i + 1)) {
+      return kSymptoms.at(i).symptom;
+    }
+    known += (known.empty() ? "" : ", ") + std::string(kSymptoms.at(i).name);
+  }
+  return fail(Errc::WrongUse,
+              text("expected one of {}, or its number; found {}", known, quoted(word)));
+}
+
+std::string museum_folder() {
+  return host::share_folder() + "/tests/golden/museum";
+}
+
+Result<std::vector<SuspectedQuirk>> suspects_of(const Complaint& complaint) {
+  server::QuirkSet had;
+  if (!complaint.release.empty()) {
+    const bool is_number = complaint.release.find_first_not_of("v.0123456789") == std::string::npos;
+    const auto preset = server::preset_of(complaint.release, 1);
+    if (!is_number || !preset) {
+      return fail(Errc::WrongUse, text("expected a release of 3.4 to 3.7, such as v3.5.9; "
+                                       "found {}",
+                                       quoted(complaint.release)));
+    }
+    had = preset->members.front();
+  }
+  const std::string folder = museum_folder();
+  std::vector<SuspectedQuirk> out;
+  for (const QuirkRow* row : server::quirks_by_card()) {
+    const auto one = std::ranges::find(kSigns, row->quirk, &Signs::quirk);
+    const bool is_older = !complaint.release.empty() && !had.has(row->quirk);
+    if (is_older || !fits(*one, complaint)) continue;
+    out.push_back({.row = row, .script = script_for(*row, folder)});
+  }
+  return out;
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,73 @@
+// Symptoms: which of etcd's defects look like what somebody sees.
+//   used by: cli (orrery symptoms), gui (SymptomsPage)    uses: compat/bug_switches.h, host
+//   ideas:   six questions, each of which may stay open. A defect fits if nothing that was said speaks against it: what
+//            it needs (users, a compaction, a restart, other members) and the releases that had it.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "compat/bug_switches.h"
+
+namespace orrery::lab {
+
+enum class Symptom : std::uint8_t {
+  Differ,
+  Lost,
+  Back,
+  Watch,
+  Stale,
+  Lease,
+  Stops,
+  Stuck,
+  Members,
+  Alarm,
+};
+
+struct SymptomRow {
+  Symptom symptom = {};
+  std::string_view name;   // "differ"
+  std::string_view words;  // what is seen, in a sentence
+};
+
+std::span<const SymptomRow> symptom_table();
+// By its name, or its number in the table from 1 on. Errors: WrongUse, listing them.
+Result<Symptom> parse_symptom(std::string_view word);
+
+// What is asked; the answers to the first ones tell most.
+inline constexpr std::array kComplaintQuestions{
+    "What do you see?",
+    "Which release of etcd?",
+    "How many members has the cluster?",
+    "Was a member restarted, or did one crash, before it began?",
+    "Is authentication on?",
+    "Is the store compacted now and then? Kubernetes does so."};
+
+// What is known; nothing = nobody knows.
+struct Complaint {
+  std::optional<Symptom> seen = {};
+  std::string release = {};  // "v3.5.9"; empty = not known
+  std::optional<bool> auth = {};
+  std::optional<bool> compacted = {};
+  std::optional<bool> restarted = {};
+  std::optional<bool> alone = {};  // one member
+};
+
+struct SuspectedQuirk {
+  const server::QuirkRow* row = nullptr;
+  std::string script;  // a path; empty = none is at hand
+};
+
+// Errors: a release that is none of 3.4 to 3.7.
+Result<std::vector<SuspectedQuirk>> suspects_of(const Complaint& complaint);
+
+// The museum's scripts beside the labs.
+std::string museum_folder();
+
+}  // namespace orrery::lab

@@ -1,0 +1,112 @@
+#include "tools/diagnose/agreement_groups.h"
+
+#include <algorithm>
+#include <array>
+#include <numeric>
+#include <utility>
+
+#include "tools/diagnose/key_states.h"
+
+namespace orrery::datadir {
+namespace {
+
+// A leader's entry is one of its kind in its term, agreed on or not.
+bool is_conflict(const Survey& a, const Survey& b, Index at) {
+  if (a.log.mark(at).term == b.log.mark(at).term) return true;
+  return std::min(committed(a), committed(b)) >= at;
+}
+
+std::optional<Index> first_conflict(const Survey& a, const Survey& b) {
+  if (a.log.entries.empty() || b.log.entries.empty()) return std::nullopt;
+  const Index last = std::min(a.log.last, b.log.last);
+  for (Index at = std::max(a.log.first, b.log.first); at <= last; ++at) {
+    if (a.log.mark(at) == b.log.mark(at)) continue;
+    return is_conflict(a, b, at) ? std::optional(at) : std::nullopt;
+  }
+  return std::nullopt;
+}
+
+// Of a key that a compaction may have taken with all its rows nothing is known.
+bool is_known(const Survey& one, const KeyState* state, std::int64_t at) {
+  return state != nullptr || one.store.compacted <= at;
+}
+
+const KeyState* find(const KeyStates& states, BytesView key) {
+  const auto found = states.find(key);
+  return found == states.end() ? nullptr : &found->second;
+}
+
+bool is_there(const KeyState* state) {
+  return state != nullptr && !state->is_deleted;
+}
+
+// Whoever fits several sides has not come to where they part.
+void seat(std::span<const Survey> members, std::size_t who, Camps& camps) {
+  Which fitting;
+  for (std::size_t i = 0; i < camps.sides.size(); ++i) {
+    if (!parting_of(members[camps.sides[i].front()], members[who])) fitting.push_back(i);
+  }
+  if (fitting.size() == 1) camps.sides[fitting.front()].push_back(who);
+  if (fitting.size() > 1) camps.behind.push_back(who);
+  if (fitting.empty()) camps.sides.push_back({who});
+}
+
+}  // namespace
+
+std::int64_t difference_of_stores(const Survey& a, const Survey& b) {
+  const std::int64_t at = std::min(a.store.revision, b.store.revision);
+  const std::array<const Survey*, 2> both{&a, &b};
+  const UnlikeRows unlike = unlike_rows(both, at);
+  if (unlike.first != 0) return unlike.first;
+  const KeyStates of_a = states_of(a, unlike.keys, at);
+  const KeyStates of_b = states_of(b, unlike.keys, at);
+  std::int64_t out = 0;
+  for (const Bytes& key : unlike.keys) {
+    const KeyState* const in_a = find(of_a, key);
+    const KeyState* const in_b = find(of_b, key);
+    if (!is_known(a, in_a, at) || !is_known(b, in_b, at)) continue;
+    if (!is_there(in_a) && !is_there(in_b)) continue;
+    if (is_there(in_a) && is_there(in_b) && *in_a == *in_b) continue;
+    const std::int64_t revision =
+        std::max(in_a == nullptr ? 0 : in_a->revision, in_b == nullptr ? 0 : in_b->revision);
+    if (out == 0 || revision < out) out = revision;
+  }
+  return out;
+}
+
+std::optional<Parting> parting_of(const Survey& a, const Survey& b) {
+  const auto entry = first_conflict(a, b);
+  const std::int64_t revision = difference_of_stores(a, b);
+  if (!entry && revision == 0) return std::nullopt;
+  return Parting{.entry = entry.value_or(Index(0)),
+                 .is_in_one_term = entry && a.log.mark(*entry).term == b.log.mark(*entry).term,
+                 .revision = revision};
+}
+
+Camps camps_of(std::span<const Survey> members) {
+  Which order(members.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::stable_sort(order, std::greater(),
+                           [&](std::size_t i) { return committed(members[i]); });
+  // Those that found a side come first: who is behind may fit the first one alone as long as there is no other.
+  Which founders;
+  for (const std::size_t who : order) {
+    const bool is_new = std::ranges::all_of(founders, [&](std::size_t founder) {
+      return parting_of(members[founder], members[who]).has_value();
+    });
+    if (is_new) founders.push_back(who);
+  }
+  Camps out;
+  for (const std::size_t who : founders) out.sides.push_back({who});
+  for (const std::size_t who : order) {
+    if (!is_among(founders, who)) seat(members, who, out);
+  }
+  if (out.sides.size() > 1) {
+    std::ranges::stable_sort(out.sides, std::less(), [](const auto& side) { return side.front(); });
+    out.parting = parting_of(members[out.sides[0].front()], members[out.sides[1].front()])
+                      .value_or(Parting());
+  }
+  return out;
+}
+
+}  // namespace orrery::datadir

@@ -1,0 +1,96 @@
+// Survey: what one member's data directory holds, be it whole, torn or damaged.
+//   used by: agreement_groups.h, diagnosis.h, lab (open)    uses: member_identity.h, backend, wal
+//   ideas:   nothing here is an error: what cannot be read is said, and everything else is read all the same. The
+//            directory's bytes are only looked at.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "backend/page_file.h"
+#include "datadir/member_identity.h"
+#include "disk/disk.h"
+#include "proto/raftpb.h"
+
+namespace orrery::datadir {
+
+// Enough of an entry to tell it from another.
+struct EntryMark {
+  Term term = {};
+  raftpb::EntryType type = raftpb::EntryType::Normal;
+  std::uint64_t digest = 0;  // of what it asks for
+
+  friend bool operator==(const EntryMark&, const EntryMark&) = default;
+};
+
+struct LogSurvey {
+  Index first = {};  // of the entries that are there; 0 = there are none
+  Index last = {};
+  std::vector<EntryMark> entries = {};  // from `first` to `last`
+  Term last_term = {};                  // of the last entry
+  Index commit = {};     // as the last hard state has it: what is committed may be further
+  std::string end = {};  // how it ends, where that is not as it should be: "in a torn record ..."
+  // No start mends it: a record that was right once isn't any more.
+  bool is_damaged = false;
+  // The file ends within a record. etcd reserves a log's room ahead, so no member leaves it so: it was cut later.
+  bool is_cut = false;
+  Index forced = {};  // the first entry by which --force-new-cluster made others leave; 0 = none
+
+  // requires: first <= at <= last
+  const EntryMark& mark(Index at) const { return entries[at.value() - first.value()]; }
+};
+
+struct AlarmRow {
+  NodeId member = {};
+  std::string kind = {};  // "NOSPACE"
+
+  friend bool operator==(const AlarmRow&, const AlarmRow&) = default;
+};
+
+struct StoreSurvey {
+  backend::PageFile file = {};  // requires for use: is_readable
+  bool is_readable = false;     // no fault keeps it from being opened
+  std::uint64_t bytes = 0;      // of the file
+  std::uint64_t faults = 0;     // pages that are not as they should be
+  std::string fault = {};       // the first of them
+  std::int64_t revision = 1;    // of the last change
+  std::int64_t compacted = 0;   // 0 = never
+  Index applied = {};           // the consistent index
+  std::uint64_t auth_revision = 0;
+  std::string version = {};  // the cluster's, "3.4.0"; empty = it says none
+  std::vector<AlarmRow> alarms = {};
+  std::vector<NodeId> members = {};
+  std::vector<NodeId> removed = {};  // who was a member once
+};
+
+struct Survey {
+  std::string name = {};      // what the member is called here: "n3"
+  std::string path = {};      // of the directory, as the user has named it; empty = nobody has
+  std::string stranger = {};  // why it is no member's directory; empty = it is one
+  Identity identity = {};
+  LogSurvey log = {};
+  StoreSurvey store = {};
+  disk::Disk disk = {};  // what was looked at
+
+  const std::string& path_or_name() const { return path.empty() ? name : path; }
+};
+
+// Members by their places in a list of surveys.
+using Which = std::vector<std::size_t>;
+
+template <class T>
+bool is_among(const std::vector<T>& all, const T& one) {
+  return std::ranges::find(all, one) != all.end();
+}
+
+// How far the member knows its entries to be agreed on.
+Index committed(const Survey& one);
+
+// The log's entries of these indexes, without those that a later leader has replaced.
+std::vector<raftpb::Entry> entries_between(const disk::Disk& disk, Index from, Index to);
+
+Survey survey(std::string name, const disk::Disk& disk);
+
+}  // namespace orrery::datadir

@@ -1,0 +1,118 @@
+#include "tools/diagnose/divergence_report.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "base/text.h"
+#include "tools/diagnose/repair_advice.h"
+#include "tools/diagnose/log_changes.h"
+
+namespace orrery::datadir {
+namespace {
+
+std::string sides_words(std::span<const Survey> members, const Camps& camps) {
+  if (camps.sides.size() == 2) {
+    const Which& a = camps.sides[0];
+    const Which& b = camps.sides[1];
+    if (a.size() == 1 && b.size() == 1) return names_of(members, {a[0], b[0]}) + " have parted";
+    const bool is_first_alone = a.size() <= b.size();
+    const Which& fewer = is_first_alone ? a : b;
+    return text("{} {} parted from {}", names_of(members, fewer),
+                fewer.size() == 1 ? "has" : "have", names_of(members, is_first_alone ? b : a));
+  }
+  Which all;
+  for (const Which& side : camps.sides) all.push_back(side.front());
+  return names_of(members, all) + " have parted from each other";
+}
+
+// Who was made a cluster of its own, by the trace in its log.
+Which forced(std::span<const Survey> members, const Camps& camps) {
+  Which out;
+  for (const Which& side : camps.sides) {
+    for (const std::size_t who : side) {
+      if (members[who].log.forced != Index(0)) out.push_back(who);
+    }
+  }
+  return out;
+}
+
+std::string cause_in_logs(std::span<const Survey> members, const Camps& camps) {
+  const Which alone = forced(members, camps);
+  const Survey& a = members[camps.sides[0].front()];
+  const Survey& b = members[camps.sides[1].front()];
+  if (!alone.empty()) {
+    const bool is_one = alone.size() == 1;
+    return text("{} {} started with --force-new-cluster, at entry {}: since then {}.",
+                names_of(members, alone), is_one ? "was" : "were each",
+                members[alone.front()].log.forced.value(),
+                is_one ? "it is a cluster of its own, and the others went on without it"
+                       : "each is a cluster of its own");
+  }
+  const Index at = camps.parting.entry;
+  if (camps.parting.is_in_one_term) {
+    return text(
+        "Both are of term {}: two leaders in one term, which no healthy cluster has. A "
+        "member that had voted no longer knew it, as after a start from an older copy of "
+        "its directory.",
+        a.log.mark(at).term.value());
+  }
+  return text(
+      "They are of terms {} and {}, and both were agreed on: a member that had confirmed "
+      "the one no longer had it when the other came, as after a disk that didn't keep what "
+      "it had confirmed, a log that was cut, or a start from an older copy.",
+      a.log.mark(at).term.value(), b.log.mark(at).term.value());
+}
+
+std::string why_of_logs(std::span<const Survey> members, const Camps& camps) {
+  const Survey& a = members[camps.sides[0].front()];
+  const Survey& b = members[camps.sides[1].front()];
+  const Index at = camps.parting.entry;
+  const bool is_first = at == a.log.first || at == b.log.first;
+  const std::string before =
+      is_first ? text("What lies before entry {} isn't in both logs any more. ", at.value())
+               : text("Up to entry {} they have the same. ", at.value() - 1);
+  return text("{}Entry {} of {} {}, that of {} {}. {}", before, at.value(), a.name,
+              entry_words(a, at), b.name, entry_words(b, at), cause_in_logs(members, camps));
+}
+
+std::string why_of_stores(std::span<const Survey> members, const Camps& camps,
+                          const std::optional<KeyWitness>& witness) {
+  const Survey& a = members[camps.sides[0].front()];
+  const Survey& b = members[camps.sides[1].front()];
+  const Index from = std::max(a.log.first, b.log.first);
+  const Index to = std::min(a.log.last, b.log.last);
+  std::string out =
+      from > to || from == Index(0)
+          ? "Their logs have no entry in common that could tell why. "
+          : text("Their logs are the same, entries {} to {}. ", from.value(), to.value());
+  if (witness) {
+    return out +
+           text(
+               "{}'s store is the wrong one: {}. Something else than the log has changed it: a "
+               "bit that flipped, a file of another time, a defect of etcd's.",
+               members[camps.sides[witness->wrong].front()].name, witness->words);
+  }
+  return out +
+         "A store was changed by something else than the log, or has missed some of it: a bit "
+         "that flipped, a file of another time, a defect of etcd's. Which of them is wrong "
+         "can't be told from the logs.";
+}
+
+}  // namespace
+
+Story story_of(std::span<const Survey> members, const Camps& camps,
+               const std::optional<KeyWitness>& witness) {
+  const Parting& parting = camps.parting;
+  const bool is_in_logs = parting.entry != Index(0);
+  Story out{
+      .words =
+          sides_words(members, camps) + (is_in_logs ? text(" at entry {}", parting.entry.value())
+                                                    : text(" at revision {}", parting.revision)),
+      .why = is_in_logs ? why_of_logs(members, camps) : why_of_stores(members, camps, witness)};
+  if (camps.behind.empty()) return out;
+  const bool is_one = camps.behind.size() == 1;
+  out.words += text("; {} {} only behind", names_of(members, camps.behind), is_one ? "is" : "are");
+  return out;
+}
+
+}  // namespace orrery::datadir

@@ -1,0 +1,167 @@
+#include "tools/diagnose/identity_check.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "datadir/entry_payload.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::datadir {
+namespace {
+
+// The one that is in the others' list and has no directory here; 0 = several could be it.
+NodeId missing_member(std::span<const Survey> others) {
+  NodeId out;
+  for (const Survey& one : others) {
+    if (has_anothers_log(one)) continue;
+    for (const MemberInfo& info : one.identity.members) {
+      const bool is_here = std::ranges::any_of(
+          others, [&](const Survey& other) { return other.identity.node == info.id; });
+      if (is_here || info.id == out) continue;
+      if (out != NodeId(0)) return NodeId(0);
+      out = info.id;
+    }
+  }
+  return out;
+}
+
+std::string as_far_as(const Survey& one) {
+  return text("{} has entries up to {}", one.path_or_name(), committed(one).value());
+}
+
+// What two copies of one member's directory are to each other.
+Strangers copies(std::span<const Survey> members, std::size_t a, std::size_t b) {
+  const Survey& one = members[a];
+  const Survey& other = members[b];
+  Strangers out{
+      .words = text("{} and {} are the same member", one.name, other.name),
+      .why = text("Both directories are those of member {:x}. ", one.identity.node.value()),
+      .advice = keep_copies_of(members)};
+  const auto parted = parting_of(one, other);
+  if (parted) {
+    const std::string where = parted->entry != Index(0) ? text("entry {}", parted->entry.value())
+                                                        : text("revision {}", parted->revision);
+    out.why += text("Each was started since they were copied: from {} on they differ.", where);
+    out.camps = {.sides = {{a}, {b}}, .parting = *parted};
+  } else if (committed(one) == committed(other)) {
+    out.why += "They hold the same.";
+  } else {
+    const bool is_first_older = committed(one) < committed(other);
+    const Survey& older = is_first_older ? one : other;
+    out.why += text("{} is the older copy: {}, {}, and the same so far.", older.path_or_name(),
+                    as_far_as(older), as_far_as(is_first_older ? other : one));
+  }
+  out.advice.what =
+      "Start only one of them, and never both: etcd would take them for one member that forgets "
+      "what it has confirmed. If one stands where another member's directory was, that member has "
+      "no data of its own: remove it from the cluster and add it anew, with an empty directory.";
+  out.advice.rests_on = text("both logs name member {:x}.", one.identity.node.value());
+  out.advice.wrong_if = "one of them was only copied to be looked at: then leave it where it is.";
+  return out;
+}
+
+// Did both stores begin in the same way? Then they were made of one.
+Strangers clusters(std::span<const Survey> members, std::size_t a, std::size_t b) {
+  Strangers out{.words = "the directories are of different clusters"};
+  for (const Survey& one : members) {
+    if (!one.stranger.empty()) continue;
+    out.why +=
+        text("{}{} of {:x}", out.why.empty() ? "" : ", ", one.path_or_name(), one.identity.cluster);
+  }
+  out.why += ".";
+  const Survey& one = members[a];
+  const Survey& other = members[b];
+  if (!one.store.is_readable || !other.store.is_readable) return out;
+  constexpr std::int64_t kFirst = 2;  // the revision of the first change ever
+  const std::int64_t differs = difference_of_stores(one, other);
+  const std::int64_t known = std::max({one.store.compacted, other.store.compacted, kFirst});
+  const std::int64_t last = std::min(one.store.revision, other.store.revision);
+  if (last < known || (differs != 0 && differs <= known)) return out;
+  out.why += text(
+      " Yet {} and {} have the same keys up to revision {}: both were made of one snapshot, or of "
+      "each other's copy, and each is a cluster of its own since.",
+      one.path_or_name(), other.path_or_name(), differs == 0 ? last : differs - 1);
+  out.camps = {.sides = {{a}, {b}}, .parting = {.revision = differs}};
+  out.advice = keep_copies_of(members);
+  out.advice.what =
+      "Keep both, and let clients write to one of them alone. Choose it with those who wrote the "
+      "keys that differ; what only the other has is to be written anew there.";
+  out.advice.rests_on =
+      "both stores begin in the same way, and no log says which of them was meant.";
+  out.advice.wrong_if = "one of them is only a trial: then nothing in it is missed.";
+  return out;
+}
+
+// An entry changes the store once at most, and only one that asks for something.
+bool has_more_than_its_log(const Survey& one) {
+  const bool has_all = one.log.first == Index(1) && one.log.last >= one.store.applied;
+  if (!has_all || !one.store.is_readable || one.store.applied == Index(0)) return false;
+  std::int64_t most = 1;
+  for (Index at(1); at <= one.store.applied; ++at) {
+    const EntryMark& mark = one.log.mark(at);
+    const bool asks = mark.type == raftpb::EntryType::Normal && mark.digest >> 32U != 0;
+    if (asks) ++most;
+  }
+  return one.store.revision > most;
+}
+
+// Puts that nothing can have refused: each has brought the store to a new revision.
+std::int64_t sure_changes(const Survey& one, Index from, Index to) {
+  if (one.store.auth_revision > 1 || !one.store.alarms.empty()) return 0;
+  std::int64_t out = 0;
+  for (const raftpb::Entry& entry : entries_between(one.disk, from, to)) {
+    if (entry.type != raftpb::EntryType::Normal || entry.data.view().empty()) continue;
+    const auto payload = decode_payload(entry.data.view());
+    const auto* put = payload ? get_if<rpc::PutRequest>(&payload->request) : nullptr;
+    if (put != nullptr && put->lease == LeaseId(0) && !put->ignore_lease && !put->ignore_value)
+      ++out;
+  }
+  return out;
+}
+
+}  // namespace
+
+bool has_anothers_log(const Survey& one) {
+  const auto& known = one.identity.members;
+  if (!one.stranger.empty() || one.store.members.empty() || known.empty()) return false;
+  return std::ranges::none_of(known, [&](const MemberInfo& info) {
+    return is_among(one.store.members, info.id) || is_among(one.store.removed, info.id);
+  });
+}
+
+Survey with_own_store_alone(const Survey& one, std::span<const Survey> others) {
+  Survey out = one;
+  out.log = {};
+  out.identity.node = missing_member(others);
+  for (const Survey& other : others) {
+    if (has_anothers_log(other) || !other.stranger.empty()) continue;
+    out.identity.cluster = other.identity.cluster;
+    out.identity.members = other.identity.members;
+  }
+  return out;
+}
+
+bool was_restored_beside(const Survey& one, const Survey& other) {
+  if (!has_more_than_its_log(one) || other.store.applied <= one.store.applied) return false;
+  const bool are_alike = other.log.first == Index(1) && other.log.last >= other.store.applied &&
+                         other.log.mark(one.store.applied) == one.log.mark(one.store.applied);
+  return are_alike && other.store.revision - one.store.revision <
+                          sure_changes(other, one.store.applied + 1, other.store.applied);
+}
+
+std::optional<Strangers> strangers_in(std::span<const Survey> members) {
+  for (std::size_t b = 0; b < members.size(); ++b) {
+    if (!members[b].stranger.empty()) continue;
+    for (std::size_t a = 0; a < b; ++a) {
+      if (!members[a].stranger.empty()) continue;
+      const Identity& one = members[a].identity;
+      const Identity& other = members[b].identity;
+      if (one.cluster != other.cluster) return clusters(members, a, b);
+      if (one.node == other.node) return copies(members, a, b);
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace orrery::datadir

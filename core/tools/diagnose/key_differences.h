@@ -1,0 +1,40 @@
+// KeyTable: the keys that differ between members that have parted, a column a member.
+//   used by: diagnosis.h, repair_advice.h, lab (open)    uses: agreement_groups.h, key_states.h, log_changes.h
+//   ideas:   what a member has agreed on and its store lacks still is in its log, and counts. Where the logs don't part
+//            and the stores do, each is held against its own log.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "tools/diagnose/agreement_groups.h"
+#include "tools/diagnose/directory_scan.h"
+
+namespace orrery::datadir {
+
+struct KeyRow {
+  Bytes key = {};
+  std::vector<std::string> cells = {};  // "\"a\" at 387", by member
+};
+
+struct KeyTable {
+  std::vector<std::string> members = {};
+  std::vector<KeyRow> rows = {};  // the first of them
+  std::size_t differing = 0;      // in value or in being there
+  std::size_t rewritten = 0;  // have the same value, written at another revision, lease or version
+};
+
+KeyTable key_table(std::span<const Survey> members, const Camps& camps);
+
+// The one side whose store doesn't hold what its own log has put there. That tells even of two which is wrong.
+struct KeyWitness {
+  std::string words =
+      {};  // "entry 10 of its own log puts \"a\" = \"1\", and its store has \"2\" at 3"
+  std::size_t wrong = 0;  // of camps.sides
+};
+
+std::optional<KeyWitness> witness_of(std::span<const Survey> members, const Camps& camps);
+
+}  // namespace orrery::datadir

@@ -1,0 +1,35 @@
+// LogChanges: what entries of the log ask for, key by key and in words.
+//   used by: key_differences.h, diagnosis.h, repair_advice.h    uses: entry_payload.h, directory_scan.h
+//   ideas:   an entry tells what was asked, not what came of it: of a transaction nobody knows the branch without the
+//            store that it met.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "tools/diagnose/directory_scan.h"
+
+namespace orrery::datadir {
+
+struct LogChange {
+  enum class Kind : std::uint8_t { Put, Delete, Perhaps };  // Perhaps: by a transaction
+
+  Index entry = {};
+  Kind kind = Kind::Put;
+  Bytes key = {};
+  Bytes range_end = {};  // as etcd has it; empty = the key alone
+  Bytes value = {};
+
+  bool is_of(BytesView asked) const;
+};
+
+// requires: `entries` as entries_between() gives them
+std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries);
+
+// "puts \"a\""; what stands behind "entry 14 of n1".
+std::string words_of(const raftpb::Entry& entry);
+// The same of an entry in a member's log; empty = it has none there.
+std::string entry_words(const Survey& one, Index at);
+
+}  // namespace orrery::datadir

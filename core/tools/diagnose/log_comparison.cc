@@ -1,0 +1,44 @@
+#include "tools/diagnose/log_comparison.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "tools/diagnose/log_changes.h"
+
+namespace orrery::datadir {
+namespace {
+
+constexpr std::uint64_t kBefore = 3;
+constexpr std::uint64_t kBehind = 3;  // with the first that differs
+
+std::vector<StripCell> cells_of(const Survey& one, Index parting) {
+  std::vector<StripCell> out;
+  if (one.log.first == Index(0) || one.log.entries.empty()) return out;
+  const std::uint64_t from = parting.value() - std::min(parting.value() - 1, kBefore);
+  const std::uint64_t to = parting.value() + kBehind - 1;
+  for (Index at(std::max(from, one.log.first.value())); at <= std::min(one.log.last, Index(to));
+       ++at) {
+    out.push_back({.entry = at,
+                   .term = one.log.mark(at).term,
+                   .words = at == parting ? entry_words(one, at) : ""});
+  }
+  return out;
+}
+
+}  // namespace
+
+Strips strips_of(std::span<const Survey> members, const Camps& camps) {
+  Strips out{.parting = camps.parting.entry, .members = {}};
+  for (std::size_t i = 0; i < members.size(); ++i) {
+    const Survey& one = members[i];
+    const bool is_behind = is_among(camps.behind, i);
+    out.members.push_back(
+        {.name = one.name,
+         .path = one.path,
+         .cells = out.parting == Index(0) ? std::vector<StripCell>() : cells_of(one, out.parting),
+         .end = is_behind ? "only behind" : text("committed to {}", committed(one).value())});
+  }
+  return out;
+}
+
+}  // namespace orrery::datadir

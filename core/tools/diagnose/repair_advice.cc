@@ -1,0 +1,255 @@
+#include "tools/diagnose/repair_advice.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+
+namespace orrery::datadir {
+namespace {
+
+// As a shell takes it for one word.
+std::string shell_word(std::string_view word) {
+  constexpr std::string_view kPlain =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=:,./@%";
+  if (!word.empty() && word.find_first_not_of(kPlain) == word.npos) return std::string(word);
+  std::string out = "'";
+  for (const char one : word) out += one == '\'' ? std::string("'\\''") : std::string(1, one);
+  return out + "'";
+}
+
+// Without a slash at its end: other names are made from it.
+std::string path_of(const Survey& one) {
+  std::string_view path = one.path_or_name();
+  while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
+  return shell_word(path);
+}
+
+class Adviser {
+ public:
+  Adviser(std::span<const Survey> members, const Camps& camps, const std::vector<Suspect>& suspects)
+      : members_(members), camps_(camps), suspects_(suspects) {
+    for (const Suspect& one : suspects) {
+      if (!is_among(out_, one.who)) out_.push_back(one.who);
+    }
+    for (std::size_t i = 0; i < members.size(); ++i) {
+      if (!is_among(out_, i)) rest_.push_back(i);
+    }
+  }
+
+  Advice advise() {
+    if (!suspects_.empty() && suspects_.front().was_removed) return leave_out(suspects_.front());
+    const Which* const largest = largest_side();
+    if (!suspects_.empty() && voters({}) == 1) return go_back();
+    if (!suspects_.empty()) return has_majority(rest_) ? replace_suspects() : look_further();
+    if (largest == nullptr || camps_.sides.size() < 2) return {};
+    return has_majority(*largest) ? go_on_with(*largest) : keep_all();
+  }
+
+ private:
+  const Which* largest_side() const {
+    const auto found = std::ranges::max_element(camps_.sides, {}, &Which::size);
+    return found == camps_.sides.end() ? nullptr : &*found;
+  }
+
+  // How many have a vote, as these know it; none = as any of them does.
+  std::size_t voters(const Which& side) const {
+    std::size_t out = 0;
+    for (std::size_t i = 0; i < members_.size(); ++i) {
+      if (!side.empty() && !is_among(side, i)) continue;
+      const auto& known = members_[i].identity.members;
+      const auto count = std::ranges::count(known, false, &MemberInfo::is_learner);
+      out = std::max(out, static_cast<std::size_t>(count));
+    }
+    return std::max(out, members_.size());
+  }
+
+  bool has_majority(const Which& side) const { return side.size() > voters(side) / 2; }
+
+  const MemberInfo* known(std::size_t who) const {
+    for (const Survey& one : members_) {
+      for (const MemberInfo& info : one.identity.members) {
+        if (info.id == members_[who].identity.node) return &info;
+      }
+    }
+    return nullptr;
+  }
+
+  std::string endpoint_of(const Which& side) const {
+    const MemberInfo* const info = known(side.front());
+    return info == nullptr || info->client_urls.empty() ? "ENDPOINT" : info->client_urls.front();
+  }
+
+  // Every piece of advice begins with keeping the directories.
+  Advice begin_with(std::string what) const {
+    Advice out = keep_copies_of(members_);
+    out.what = std::move(what);
+    return out;
+  }
+
+  void add_anew(Advice& out, std::size_t who, const Which& side) const {
+    const MemberInfo* const info = known(who);
+    const std::string name = info == nullptr || info->name.empty() ? "NAME" : info->name;
+    const std::string url =
+        info == nullptr || info->peer_urls.empty() ? "URL" : joined(info->peer_urls, ",");
+    out.commands.push_back(text("mv -T {0} {0}.old", path_of(members_[who])));
+    out.commands.push_back(text("etcdctl --endpoints={} member add {} --peer-urls={}",
+                                endpoint_of(side), shell_word(name), shell_word(url)));
+    out.commands.push_back(
+        text("start {} as before, but with --initial-cluster-state=existing", shell_word(name)));
+  }
+
+  void replace(Advice& out, std::size_t who, const Which& side) const {
+    out.commands.push_back(text("etcdctl --endpoints={} member remove {:x}", endpoint_of(side),
+                                members_[who].identity.node.value()));
+    add_anew(out, who, side);
+  }
+
+  Advice replace_suspects() const {
+    Advice out = begin_with(text("Replace {}: start {} first, without it.",
+                                 names_of(members_, out_), names_of(members_, rest_)));
+    for (const std::size_t who : out_) replace(out, who, rest_);
+    for (const Suspect& one : suspects_) {
+      out.rests_on +=
+          text("{}{}: {}", out.rests_on.empty() ? "" : "; ", members_[one.who].name, one.why);
+    }
+    out.rests_on += text(". {} hold the same and are a majority.", names_of(members_, rest_));
+    const std::string& wrong_if = suspects_.front().wrong_if;
+    out.wrong_if =
+        !wrong_if.empty()
+            ? wrong_if
+            : "these are copies that were damaged on their way here, and the member's own "
+              "directory isn't: compare their checksums.";
+    return out;
+  }
+
+  Advice look_further() const {
+    Advice out =
+        begin_with(text("Remove nobody yet. Open the other members' directories, too: {} of {} "
+                        "known to be sound are no majority.",
+                        rest_.size(), voters(rest_)));
+    out.rests_on = "a cluster that loses another member now takes no writes any more.";
+    out.wrong_if = "the members that aren't here run and agree: `orrery monitor --once` asks them.";
+    return out;
+  }
+
+  Advice go_back() const {
+    Advice out = begin_with(
+        "There is no other member to have the data from: go on from the last snapshot, "
+        "or from its store alone, if that is sound.");
+    out.rests_on = "it was the only member.";
+    out.wrong_if = "there were others: open their directories, too.";
+    return out;
+  }
+
+  Advice leave_out(const Suspect& suspect) const {
+    const std::string& name = members_[suspect.who].name;
+    Advice out =
+        begin_with(text("Leave {} out: etcd wouldn't let it in with this directory. To have it "
+                        "back, add it anew.",
+                        name));
+    add_anew(out, suspect.who, rest_);
+    out.rests_on = text("{} {}.", name, suspect.why);
+    out.wrong_if = text(
+        "{}'s directories are older than its removal was undone; `etcdctl member "
+        "list` says who belongs to the cluster today.",
+        names_of(members_, rest_));
+    return out;
+  }
+
+  // The others' writes were confirmed, too.
+  Advice go_on_with(const Which& side) const {
+    Which others;
+    for (const Which& one : camps_.sides) {
+      if (&one != &side) others.insert(others.end(), one.begin(), one.end());
+    }
+    const bool is_in_logs = camps_.parting.entry != Index(0);
+    Advice out = begin_with(
+        text("{} can go on: they are a majority and hold the same. Leave {} stopped, look "
+             "through the keys that differ with those who wrote them, and write anew "
+             "what only {} has. Only then replace it.",
+             names_of(members_, side), names_of(members_, others), names_of(members_, others)));
+    out.commands.emplace_back("# once the keys that differ have been looked through:");
+    for (const std::size_t who : others) replace(out, who, side);
+    out.rests_on = text(
+        "the number of members alone{}.",
+        is_in_logs ? text(": what either side has was agreed on and told to clients, so one of "
+                          "{} has forgotten what it had confirmed, and nothing speaks against "
+                          "{}. Look at their disks, and where their directories come from",
+                          names_of(members_, side), names_of(members_, others))
+                   : "; no log says which store is right");
+    out.wrong_if = text(
+        "{} got their data from one faulty copy, or {} has what must not be lost: "
+        "then its directory is the one to begin anew from.",
+        names_of(members_, side), names_of(members_, others));
+    return out;
+  }
+
+  Advice keep_all() const {
+    std::string names;
+    for (const Which& side : camps_.sides) {
+      names += (names.empty() ? "" : " or ") + members_[side.front()].name;
+    }
+    const bool are_all_here = members_.size() >= voters({});
+    Advice out = begin_with(
+        text("Keep all copies, and start none of them beside another. Nobody can tell "
+             "from these directories whether {} is right: ask those who wrote the "
+             "keys that differ{}. Then start the one that is chosen, alone if need be "
+             "with --force-new-cluster, and add the others anew, with empty "
+             "directories.",
+             names, are_all_here ? "" : ", and open the other members' directories, too"));
+    out.rests_on = "each side has what the other lacks, and none is a majority.";
+    out.wrong_if = are_all_here ? "one of them was only tried out, and no client has used it."
+                                : "a further member's directory agrees with one of them.";
+    return out;
+  }
+
+  std::span<const Survey> members_;
+  const Camps& camps_;                    // not state: for one piece of advice
+  const std::vector<Suspect>& suspects_;  // not state: for one piece of advice
+  Which out_;
+  Which rest_;
+};
+
+}  // namespace
+
+std::string names_of(std::span<const Survey> members, const Which& which) {
+  Which sorted = which;
+  std::ranges::sort(sorted);
+  std::string out;
+  for (std::size_t i = 0; i < sorted.size(); ++i) {
+    if (i > 0) out += i + 1 == sorted.size() ? " and " : ", ";
+    out += members[sorted[i]].name;
+  }
+  return out;
+}
+
+Advice keep_copies_of(std::span<const Survey> members) {
+  std::string all;
+  for (const Survey& one : members) all += (all.empty() ? "" : " ") + path_of(one);
+  Advice out;
+  out.commands = {text(
+      R"(for d in {}; do [ -e "$d.kept" ] || cp -a "$d" "$d.kept"; done   # with all members stopped)",
+      all)};
+  out.undo = text(
+      "for d in {}; do [ ! -e \"$d\" ] || mv -T \"$d\" \"$d.undone\" && cp -a \"$d.kept\" \"$d\"; "
+      "done   # with all members stopped",
+      all);
+  return out;
+}
+
+Advice advice_of(std::span<const Survey> members, const Camps& camps,
+                 const std::vector<Suspect>& suspects) {
+  return Adviser(members, camps, suspects).advise();
+}
+
+std::string to_text(const Advice& advice) {
+  if (advice.what.empty()) return {};
+  std::string out = text("What to do: {}\n", advice.what);
+  for (const std::string& command : advice.commands) out += text("    {}\n", command);
+  out += text("  This rests on: {}\n", advice.rests_on);
+  out += text("  It would be wrong if {}\n", advice.wrong_if);
+  return out + text("  To undo it: {}\n", advice.undo);
+}
+
+}  // namespace orrery::datadir

@@ -1,0 +1,52 @@
+// Formats: a run in the words of other tools, and its tables for a spreadsheet.
+//   used by: cli (orrery export)    uses: run_trace.h, branch_summary.h
+//   ideas:   whoever offers a choice lists formats(); whatever was typed or stored stays text in all of them. Each asks
+//            its Patience at every step or row: a long run takes seconds.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "base/progress_callback.h"
+#include "sim/timeline.h"
+#include "tools/export/run_trace.h"
+
+namespace orrery::story {
+
+struct Format {
+  std::string_view name;    // "shiviz"
+  std::string_view ending;  // of its files: "log"
+  std::string_view words;   // "a log for ShiViz: who knew of what"
+  // Nothing = nobody waited for the end.
+  std::optional<std::string> (*write)(const sim::Timeline& timeline,
+                                      const Patience& patience) = nullptr;
+};
+
+std::span<const Format> formats();
+// Null = there is none of this name.
+const Format* find_format(std::string_view name);
+
+// Two lines an event: its text; its host and vector clock. Heartbeats are left out.
+// from: bitbucket.org/bestchai/shiviz (log parsing: the default expression)
+std::string to_shiviz(const RunTrace& trace, const Patience& patience);
+// What the log of to_shiviz is read with.
+inline constexpr std::string_view kShivizExpression =
+    R"((?<event>.*)\n(?<host>\S*) (?<clock>{.*}))";
+
+// Members and clients as processes, lanes as threads, messages as spans from one to the other.
+// from: the Trace Event Format, which ui.perfetto.dev and chrome://tracing read
+std::string to_perfetto(const RunTrace& trace, const Patience& patience);
+
+// A sequence diagram of the end of the run: as much as Mermaid takes.
+// from: mermaid.js.org/syntax/sequenceDiagram.html
+std::string to_mermaid(const RunTrace& trace, const Patience& patience);
+
+// An object a step.
+std::string to_json_lines(const RunTrace& trace, const Patience& patience);
+
+// Members as lanes, messages as arrows from left to right, as SVG.
+std::string to_svg(const RunTrace& trace, const Patience& patience);
+
+}  // namespace orrery::story

@@ -1,0 +1,124 @@
+#include "tools/export/run_trace.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "sim/replay.h"
+#include "sim/narration/step_context.h"
+
+namespace orrery::story {
+namespace {
+
+using server::Address;
+
+// No. 0 = it happened to a link, to time, or outside.
+Address party_of(const StepScene& s) {
+  if (s.client != 0) return server::client_address(s.client);
+  const bool is_outside = s.act<sim::Arrive>() != nullptr || s.act<sim::Reply>() != nullptr;
+  return server::member_address(is_outside ? 0 : s.member);
+}
+
+std::string part_of(const StepScene& s) {
+  if (s.lane != nullptr) return server::to_text(*s.lane);
+  return s.is_arrival() ? "network" : "";
+}
+
+// An installed disk is as long as its files: here its name is enough.
+std::string action_text(const sim::Action& action) {
+  if (const auto* install = get_if<sim::Install>(&action)) {
+    return "load " + server::to_text(server::member_address(install->member));
+  }
+  return sim::to_text(action);
+}
+
+class Tracer {
+ public:
+  RunTrace trace(const sim::Timeline& timeline, const Patience& patience) {
+    sim::World world(timeline.config());
+    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+      parties_.insert(server::member_address(no));
+    }
+    for (std::size_t at = 1; at <= timeline.position(); ++at) {
+      if (!patience.lasts(at, timeline.position())) break;
+      const sim::World before = world;
+      const sim::Action& action = timeline.action_before(at);
+      sim::walk_on(timeline, at - 1, world);
+      look(before, action, world, at);
+    }
+    add_flying(world);
+    out_.end = world.now();
+    out_.parties.assign(parties_.begin(), parties_.end());
+    // Who asks stands before who answers.
+    std::ranges::stable_partition(
+        out_.parties, [](const Address& one) { return one.kind == Address::Kind::Client; });
+    return std::move(out_);
+  }
+
+ private:
+  void look(const sim::World& before, const sim::Action& action, const sim::World& after,
+            std::size_t at) {
+    const StepScene scene(before, action, after);
+    const Telling telling = tell(before, action, after);
+    TracedStep step{.position = at,
+                    .when = after.now(),
+                    .at = party_of(scene),
+                    .part = part_of(scene),
+                    .action = action_text(action),
+                    .text = telling.said.text,
+                    .rank = telling.said.rank};
+    if (scene.is_arrival()) step.heard = add_letter(before, *scene.message, at, step.rank);
+    if (scene.act<sim::Drop>() != nullptr &&
+        add_letter(before, *scene.message, at, step.rank) >= 0) {
+      out_.letters.back().is_dropped = true;
+    }
+    if (step.at.no != 0) parties_.insert(step.at);
+    out_.steps.push_back(std::move(step));
+    note_sent(before, after, at);
+  }
+
+  int add_letter(const sim::World& before, const sim::MessageId& id, std::size_t came, Rank rank) {
+    const sim::InFlight* const letter = before.network().find(id);
+    if (letter == nullptr) return -1;
+    const auto sent = sent_.find(id);
+    out_.letters.push_back({.id = id,
+                            .words = carries(before, letter->payload),
+                            .sent = sent == sent_.end() ? 0 : sent->second,
+                            .came = came,
+                            .is_quiet = rank == Rank::Quiet});
+    parties_.insert({id.from, id.to});
+    return static_cast<int>(out_.letters.size()) - 1;
+  }
+
+  void add_flying(const sim::World& world) {
+    for (const auto& [channel, state] : world.network().channels()) {
+      for (const sim::InFlight& one : state.queue) {
+        add_letter(world, {channel.from, channel.to, channel.channel, one.number}, 0, Rank::Detail);
+      }
+    }
+  }
+
+  void note_sent(const sim::World& before, const sim::World& after, std::size_t at) {
+    const auto note = [&](const sim::ChannelId& id, const sim::ChannelState* then,
+                          const sim::ChannelState* now) {
+      if (now == nullptr) return;
+      for (std::uint64_t no = then == nullptr ? 1 : then->sent + 1; no <= now->sent; ++no) {
+        sent_[sim::MessageId{id.from, id.to, id.channel, no}] = at;
+      }
+    };
+    difference(before.network().channels(), after.network().channels(), note);
+  }
+
+  std::map<sim::MessageId, std::size_t> sent_;
+  std::set<Address> parties_;
+  RunTrace out_;
+};
+
+}  // namespace
+
+RunTrace trace_of(const sim::Timeline& timeline, const Patience& patience) {
+  return Tracer().trace(timeline, patience);
+}
+
+}  // namespace orrery::story

@@ -1,0 +1,49 @@
+// RunTrace: a run as other tools want it: who did what when, and which message went from whom to whom.
+//   used by: formats.h    uses: sim (Timeline), story.h
+//   ideas:   the run is performed anew, and each step is asked what it sent, heard and came to.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "base/progress_callback.h"
+#include "server/packet.h"
+#include "sim/timeline.h"
+#include "sim/narration/narration.h"
+
+namespace orrery::story {
+
+struct TracedStep {
+  std::size_t position = 0;
+  Nanos when = {};
+  server::Address at = {};  // no = 0: it happened to a link or to time
+  std::string part =
+      {};  // of a member: its lane, "apply"; "network" where a message arrived; else empty
+  std::string action = {};  // as saved runs have it
+  std::string text = {};    // the sentence; may be empty
+  Rank rank = Rank::Quiet;
+  int heard = -1;  // the letter that arrived; -1 = none
+};
+
+// A message that arrived, was dropped, or is on its way still. What a crash or a cut has swallowed is left out.
+struct TracedLetter {
+  sim::MessageId id = {};
+  std::string words = {};   // "hello = world2"
+  std::size_t sent = 0;     // the step that sent it; 0 = it was there from the beginning
+  std::size_t came = 0;     // 0 = not yet
+  bool is_dropped = false;  // in the step `came`
+  bool is_quiet = false;    // a heartbeat or its answer
+};
+
+struct RunTrace {
+  std::vector<server::Address> parties = {};  // clients, then members
+  std::vector<TracedStep> steps = {};
+  std::vector<TracedLetter> letters = {};  // by arrival; then those on their way
+  Nanos end = {};
+};
+
+// Up to the timeline's cursor, or until nobody waits any more.
+RunTrace trace_of(const sim::Timeline& timeline, const Patience& patience = {});
+
+}  // namespace orrery::story

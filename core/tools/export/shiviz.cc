@@ -1,0 +1,59 @@
+// Vector clocks: each event counts at its host, and a message brings along what its sender knew.
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "base/json_string.h"
+#include "base/text.h"
+#include "tools/export/formats.h"
+
+namespace orrery::story {
+namespace {
+
+using VectorClock = std::map<std::string, std::uint64_t>;
+
+std::string clock_json(const VectorClock& clock) {
+  std::string out = "{";
+  for (const auto& [host, count] : clock) {
+    out += text("{}{}:{}", out.size() > 1 ? ", " : "", json_string(host), count);
+  }
+  return out + "}";
+}
+
+// One line of text, whatever keys and values hold.
+std::string one_line(std::string words) {
+  std::ranges::replace_if(words, [](char c) { return c == '\n' || c == '\r'; }, ' ');
+  return words;
+}
+
+}  // namespace
+
+std::string to_shiviz(const RunTrace& trace, const Patience& patience) {
+  std::map<std::string, VectorClock> clocks;
+  std::map<std::size_t, VectorClock> sent;  // by letter's sending step
+  for (const TracedLetter& one : trace.letters) {
+    if (!one.is_quiet && one.came != 0) sent[one.sent];
+  }
+  std::string out;
+  for (const TracedStep& step : trace.steps) {
+    if (!patience.lasts(step.position, trace.steps.size())) break;
+    if (step.at.no == 0) continue;
+    const std::string host = server::to_text(step.at);
+    VectorClock& clock = clocks[host];
+    if (step.rank != Rank::Quiet) {
+      if (step.heard >= 0) {
+        const auto& letter = trace.letters[static_cast<std::size_t>(step.heard)];
+        for (const auto& [other, count] : sent[letter.sent]) {
+          clock[other] = std::max(clock[other], count);
+        }
+      }
+      ++clock[host];
+      out += text("{}\n{} {}\n", one_line(step.text.empty() ? step.action : step.text), host,
+                  clock_json(clock));
+    }
+    if (const auto letter = sent.find(step.position); letter != sent.end()) letter->second = clock;
+  }
+  return out;
+}
+
+}  // namespace orrery::story

@@ -1,0 +1,20 @@
+// Tables: what a run holds at its cursor, and what led there, as CSV.
+//   used by: formats.cc    uses: csv.h, branch_summary.h
+#pragma once
+
+#include <string>
+
+#include "base/progress_callback.h"
+#include "sim/timeline.h"
+#include "tools/export/run_trace.h"
+
+namespace orrery::story {
+
+std::string steps_table(const RunTrace& trace, const Patience& patience);
+std::string members_table(const sim::Timeline& timeline, const Patience& patience);
+// Of the member that is furthest.
+std::string keys_table(const sim::Timeline& timeline, const Patience& patience);
+std::string changes_table(const sim::Timeline& timeline, const Patience& patience);
+std::string calls_table(const sim::Timeline& timeline, const Patience& patience);
+
+}  // namespace orrery::story

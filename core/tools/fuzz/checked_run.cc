@@ -1,0 +1,117 @@
+#include "tools/fuzz/checked_run.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "sim/invariants/member_invariants.h"
+#include "sim/invariants/run_invariants.h"
+#include "script/console/show/settled.h"
+#include "script/console/show/world_terms.h"
+#include "script/language/expression/evaluate.h"
+
+namespace orrery::hunt {
+namespace {
+
+// For coming to rest. units: steps
+constexpr std::uint64_t kRestBudget = 60'000;
+constexpr std::uint64_t kElections =
+    1'500;  // between two looks ahead at whether anybody will ever lead
+
+// The member that has just ended itself, and not because it was removed; 0 = none.
+std::uint32_t newly_panicked(const checks::Past& before, const sim::World& after) {
+  for (std::uint32_t no = 1; no <= after.member_count(); ++no) {
+    if (after.member(no).status() != server::Status::Panicked) continue;
+    const checks::MemberPast* then = before.find(no);
+    const bool is_new = then == nullptr ? before.has_joined_since(no) : !then->panicked;
+    if (is_new && !checks::was_removed(after.member(no))) return no;
+  }
+  return 0;
+}
+
+}  // namespace
+
+bool is_act(const sim::Action& action) {
+  return !holds_alternative<sim::Deliver>(action) && !holds_alternative<sim::RunLane>(action) &&
+         !holds_alternative<sim::ClientTimeout>(action) && !holds_alternative<sim::Reply>(action) &&
+         !holds_alternative<sim::ClientWake>(action);
+}
+
+bool Trial::perform(const sim::Action& action) {
+  if (!perform_one(action)) return false;
+  hear_programs();
+  return true;
+}
+
+void Trial::hear_programs() {
+  while (const std::uint32_t no = found_ ? 0 : world_.awaited_program()) {
+    const auto reply = claims_.programs.ask(world_, no);
+    if (!reply) return judge({{"NobodyPanics", text("n{}: {}", no, reply.error().detail)}});
+    perform_one(*reply);
+  }
+}
+
+bool Trial::perform_one(const sim::Action& action) {
+  const checks::Past before(world_, action);
+  if (!world_.perform(action)) return false;
+  actions_.push_back(action);
+  judge(checks_.observe(before, world_));
+  const std::uint32_t panicked = newly_panicked(before, world_);
+  if (panicked != 0) {
+    judge({{"NobodyPanics", text("n{}: {}", panicked, world_.member(panicked).panic_text())}});
+  }
+  if (!claims_.own.empty()) judge_own_claims();
+  return true;
+}
+
+void Trial::judge_own_claims() {
+  const lang::WorldTerms terms(world_);
+  for (const lang::Expression& claim : claims_.own) {
+    const auto truth = lang::holds(claim, terms);
+    if (truth && !*truth) judge({{kOwnClaim, text("{} does not hold", lang::to_text(claim))}});
+  }
+}
+
+void Trial::look() {
+  if (found_) return;
+  judge(checks::state_violations(world_));
+  found_at_rest_ = found_.has_value();
+}
+
+void Trial::come_to_rest() {
+  // Nobody knows what a program still has in mind.
+  if (!config_.program.empty()) {
+    judge(checks_.run_violations(world_));
+    found_at_rest_ = found_.has_value();
+    return;
+  }
+  for (std::uint64_t i = 0; i < kRestBudget && !found_; ++i) {
+    if (lang::leader_number(world_) != 0 && !lang::why_unsettled(world_)) {
+      judge(checks::state_violations(world_));
+      judge(checks_.run_violations(world_, lang::judged_from(world_)));
+      found_at_rest_ = found_.has_value();
+      return;
+    }
+    if (i % kElections == kElections - 1) judge(checks::progress_violations(world_));
+    const auto next = world_.next();
+    if (!next || found_) break;
+    perform(*next);
+  }
+  if (found_) {
+    found_at_rest_ = found_->claim == "Progress";
+    return;
+  }
+  // Nobody can lead without a majority, either: a shorter run that lacks one is no shorter run of this.
+  judge({{"Progress", text("not at rest after {} more steps: {}", kRestBudget,
+                           lang::why_unsettled(world_).value_or("nobody leads"))}});
+}
+
+void Trial::judge(Violations violations) {
+  if (found_) return;
+  const auto first = std::ranges::find_if(violations, [&](const Violation& one) {
+    return claims_.alone.empty() || one.claim == claims_.alone;
+  });
+  if (first != violations.end()) found_ = std::move(*first);
+}
+
+}  // namespace orrery::hunt

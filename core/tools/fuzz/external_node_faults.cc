@@ -1,0 +1,107 @@
+// How members that are somebody's programs are hunted: short runs in which timers meet, what was just saved or said is
+// followed by a power cut, and messages come late, twice or never.
+#include <algorithm>
+#include <array>
+#include <optional>
+
+#include "base/text.h"
+#include "tools/fuzz/fuzzer.h"
+
+namespace orrery::hunt {
+namespace {
+
+using server::Member;
+using server::ProgramState;
+using sim::Action;
+
+constexpr std::uint64_t kAskedKeys = 2;
+// Who hears little of a leader stands for election. units: of 10 messages, by seed
+constexpr std::array<std::uint64_t, 3> kLostOfLeader{8, 1, 4};
+constexpr std::uint64_t kAsGood = 4;  // rows of the agenda that are as good as the next one
+
+bool leads(const sim::World& world, const server::Address& who) {
+  const bool is_member =
+      who.kind == server::Address::Kind::Member && who.no <= world.member_count();
+  return is_member && world.member(who.no).up() && world.member(who.no).running().raft.is_leader();
+}
+
+// It has just promised something, or is about to.
+bool has_just_promised(const Member& member) {
+  const ProgramState* program = member.program();
+  if (program == nullptr || !member.up() || program->answers.empty()) return false;
+  const std::string& said = program->answers.back();
+  return said.find("\"save\"") != std::string::npos || said.find("\"send\"") != std::string::npos;
+}
+
+// The timer of another member that runs out next: who is asked for a vote then asks, too.
+std::optional<Action> next_timer(const sim::World& world, std::uint32_t but) {
+  for (const auto& [row, on] : world.agenda()) {
+    const bool is_timer = row.subject.kind == sim::Subject::Kind::Lane &&
+                          row.subject.lane.kind == server::LaneKind::Timer;
+    if (is_timer && row.subject.owner != but) return sim::action_of(world, row.subject);
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+void Hunter::ask_programs() {
+  const std::uint64_t key = pick(kAskedKeys);
+  const std::string who = text("c{}", 1 + pick(3));
+  const std::string where = text("--endpoints=n{}", some_member());
+  const std::uint64_t dice = pick(10);
+  if (dice < 4) return ask(text("{} put k{} {} {}", who, key, ++values_, where));
+  if (dice < 8) return ask(text("{} get k{} {}", who, key, where));
+  if (dice < 9) return ask(text("{} del k{} {}", who, key, where));
+  ask(text(R"({} txn {} if value("k{}") = "{}" then put k{} {})", who, where, key, values_, key,
+           values_ + 1));
+  ++values_;
+}
+
+void Hunter::step_programs() {
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    const Member& member = world().member(no);
+    if (member.up()) continue;
+    // Mostly at once: what it has forgotten shows while the others still remember.
+    if (pick(10) < 7 || pick(30) == 0) return perform(sim::Restart{.member = no});
+  }
+  if (hot_ != 0 && world().member(hot_).up() && has_just_promised(world().member(hot_)) &&
+      pick(7) == 0) {
+    return perform(sim::Crash{.member = hot_, .survivors = {}});
+  }
+  const std::uint64_t dice = pick(1000);
+  if (dice < 8) return crash(some_member());
+  if (dice < 30) return ask_programs();
+  if (dice < 36) return cut_or_mend();
+  const auto next = world().next();
+  if (!next) return ask_programs();
+  Action chosen = *next;
+  std::uint64_t skip = pick(3) == 0 ? pick(kAsGood) : 0;
+  for (const auto& [row, on] : world().agenda()) {
+    if (world().held().contains(row.subject)) continue;
+    chosen = sim::action_of(world(), row.subject);
+    if (skip-- == 0) break;
+  }
+  if (met_ != 0 && pick(2) == 0) {
+    const auto timer = next_timer(world(), met_);
+    if (timer) chosen = *timer;
+  }
+  const auto* deliver = get_if<sim::Deliver>(&chosen);
+  const bool is_letter = deliver != nullptr && deliver->message.channel == server::Channel::General;
+  const std::uint64_t lost =
+      is_letter && leads(world(), deliver->message.from) ? kLostOfLeader[seed_ % 3] : 1;
+  if (is_letter && pick(10) < lost) {
+    return perform(sim::Drop{deliver->message});
+  }
+  if (is_letter && pick(40) == 0) return perform(sim::Duplicate{deliver->message});
+  const auto* lane = get_if<sim::RunLane>(&chosen);
+  const bool is_timer = lane != nullptr && lane->lane.kind == server::LaneKind::Timer;
+  met_ = is_timer && !leads(world(), server::member_address(lane->member)) ? lane->member : 0;
+  hot_ = deliver != nullptr && deliver->message.to.kind == server::Address::Kind::Member
+             ? deliver->message.to.no
+         : lane != nullptr ? lane->member
+                           : 0;
+  perform(chosen);
+}
+
+}  // namespace orrery::hunt

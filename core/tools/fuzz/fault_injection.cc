@@ -1,0 +1,396 @@
+// What the hunter does to members, links and clocks.
+#include <algorithm>
+#include <array>
+
+#include "sim/invariants/member_invariants.h"
+#include "script/console/show/settled.h"
+#include "tools/fuzz/fuzzer.h"
+#include "sim/look_up.h"
+
+namespace orrery::hunt {
+namespace {
+
+using server::LaneKind;
+using server::Member;
+using sim::ChannelId;
+
+// A member with a slow disk, one that is busy, a reader who stops.
+constexpr std::array kStalling{LaneKind::Raft,    LaneKind::Raft,     LaneKind::Raft,
+                               LaneKind::Apply,   LaneKind::Apply,    LaneKind::Commit,
+                               LaneKind::Lease,   LaneKind::Snapshot, LaneKind::SnapReceive,
+                               LaneKind::Compact, LaneKind::Node,     LaneKind::SyncWatchers};
+// Shorter than an election, longer, and longer than a lease. units: steps
+constexpr std::array<std::uint64_t, 4> kPatience{100, 800, 4'000, 12'000};
+
+// It is about to have another file.
+bool gets_snapshot(const Member& member) {
+  return !member.running().snap_receive.queue.empty();
+}
+
+// How soon one that is in the middle of something dies of it. units: steps, about
+struct Dangers {
+  std::uint64_t compacting = 0;
+  std::uint64_t copied = 0;    // its file
+  std::uint64_t replaced = 0;  // its store, by a snapshot
+};
+constexpr Dangers kUsual{.compacting = 40, .copied = 100, .replaced = 60};
+constexpr Dangers kGreat{.compacting = 40, .copied = 12, .replaced = 8};
+
+// 0 = it is in danger of nothing.
+std::uint64_t danger(const server::Running& run, const Dangers& dangers) {
+  if (!run.compact.jobs.empty()) return dangers.compacting;
+  if (run.batch_tx.owner == LaneKind::Handler) return dangers.copied;
+  if (run.raft.log().unstable().has_snapshot()) return dangers.replaced;
+  return 0;
+}
+constexpr std::array<std::uint32_t, 4> kPaces{0, 50, 150, 300};  // units: percent
+
+constexpr Nanos kCatchUp = seconds(3);
+
+// Until all who were added have joined.
+constexpr std::uint64_t kRounds = 10;
+constexpr std::uint64_t kRound = 1'500;  // longer than a client waits. units: steps
+
+}  // namespace
+
+void Hunter::strike() {
+  static constexpr std::array kBlows{
+      Deed{Habit::Crashes, 4, &Hunter::crash_somebody}, Deed{Habit::Cuts, 6, &Hunter::cut_or_mend},
+      Deed{Habit::Stalls, 4, &Hunter::stall}, Deed{Habit::Delays, 6, &Hunter::delay},
+      Deed{Habit::Clocks, 1, &Hunter::turn_clock}};
+  const Deed* blow = choose(kBlows, 0);
+  if (blow == nullptr) return follow();
+  (this->*blow->act)();
+}
+
+// Whoever is down comes back soon, and so does whoever lacks what no log has any more; whoever is in the middle of
+// something is in danger.
+bool Hunter::tempted() {
+  if (!world().held().empty() && pick(patience_) == 0) {
+    let_go();
+    return true;
+  }
+  if (adds_members_ && pick(300) == 0 && is_somebody_awaited()) {
+    let_in();
+    return true;
+  }
+  if (is_aimed_ && (stops_a_call() || stops_an_election())) return true;
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    if (tempted_by(world().member(no))) return true;
+  }
+  if (world().network().cuts().empty() || pick(50) != 0 || !needs_snapshot()) return false;
+  mend_all();
+  return true;
+}
+
+bool Hunter::tempted_by(const Member& member) {
+  if (!member.up()) {
+    if (!is_missing(member.no()) || pick(is_soon_back() ? 60 : 400) != 0) return false;
+    restart_one();
+    return true;
+  }
+  if (habits_.has(Habit::Defrags) && gets_snapshot(member) && pick(60) == 0) {
+    defragment(member.no());
+    return true;
+  }
+  return habits_.has(Habit::Crashes) && endangers(member);
+}
+
+bool Hunter::endangers(const Member& member) {
+  if (is_aimed_ && has_new_file(member) && pick(30) == 0) {
+    copied_ = 0;
+    crash(member.no());
+    return true;
+  }
+  const Dangers& all = is_dangerous_ ? kGreat : kUsual;
+  const std::uint64_t rare = has_news_of_votes(member.no()) ? 10 : danger(member.running(), all);
+  if (rare == 0 || is_spared() || pick(rare) != 0) return false;
+  died_at_ = steps();
+  crash(member.no());
+  return true;
+}
+
+// What the new file lacks, or has too much, shows when it is read.
+bool Hunter::has_new_file(const Member& member) {
+  const bool copies = member.running().batch_tx.owner == LaneKind::Handler;
+  if (copies) copied_ = member.no();
+  return !copies && copied_ == member.no();
+}
+
+// What died in the middle of something is to do it once more, and to come to its end.
+bool Hunter::is_spared() const {
+  constexpr std::uint64_t kSpared = 800;
+  return is_aimed_ && died_at_ != 0 && steps() < died_at_ + kSpared;
+}
+
+// Where the log is short, absences are long: who comes back gets a snapshot.
+bool Hunter::is_soon_back() const {
+  const bool may_be_left = !is_aimed_ || habits_.has(Habit::Cuts);
+  return !leaves_behind() || !may_be_left;
+}
+
+// Of what stands still in the middle, the world around it goes on.
+bool Hunter::stops_a_call() {
+  if (!habits_.has(Habit::Stalls) || !world().held().empty()) return false;
+  const Member& member = world().member(some_member());
+  if (!member.up() || member.running().handlers.empty() || pick(40) != 0) return false;
+  patience_ = kPatience[pick(kPatience.size())];
+  const server::LaneId call{.kind = LaneKind::Handler,
+                            .no = member.running().handlers.last()->first};
+  perform(sim::Hold{sim::RunLane{.member = member.no(), .lane = call}});
+  return true;
+}
+
+// Whoever asks for votes is cut off before it has them.
+bool Hunter::stops_an_election() {
+  if (!habits_.has(Habit::Cuts) || !world().network().cuts().empty()) return false;
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    const server::Running* run = sim::find_running(world(), no);
+    const bool asks = run != nullptr && run->raft.role() == raft::RoleName::Candidate;
+    if (!asks || pick(12) != 0) continue;
+    cut_off(no);
+    return true;
+  }
+  return false;
+}
+
+// It leads, and somebody who has a vote by now has not heard of it.
+bool Hunter::has_news_of_votes(std::uint32_t leader) const {
+  if (!adds_members_) return false;
+  const raft::Raft& raft = world().member(leader).running().raft;
+  if (!raft.is_leader()) return false;
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    const Member& member = world().member(no);
+    if (!member.up() || !raft.cluster().is_voter(member.id())) continue;
+    if (member.running().raft.cluster().is_learner(member.id())) return true;
+  }
+  return false;
+}
+
+// Somebody's log ends before everything that the leader's has still.
+bool Hunter::needs_snapshot() const {
+  const std::uint32_t leader = lang::leader_number(world());
+  if (leader == 0) return false;
+  const raft::Log& known = world().member(leader).running().raft.log();
+  return std::ranges::any_of(sim::all_running(world()), [&](const server::Running* run) {
+    return run->raft.log().last_index() < known.first_index();
+  });
+}
+
+void Hunter::crash_somebody() {
+  // Where danger does it, chance need not.
+  if (is_aimed_ && is_dangerous_ && pick(4) != 0) return follow();
+  crash(some_member());
+}
+
+void Hunter::crash(std::uint32_t member) {
+  disk::Survivors survivors;
+  // Mostly a process dies, which has written what it has written; now and then the power fails.
+  const std::uint64_t dice = is_aimed_ && pick(2) == 0 ? 1 : pick(3);
+  if (dice == 1) survivors.writes = disk::KeepAll{};
+  if (dice == 2) {
+    survivors.writes = disk::KeepTorn{.pieces = static_cast<std::uint32_t>(pick(8))};
+  }
+  perform(sim::Crash{.member = member, .survivors = survivors});
+}
+
+// Who was removed ends itself, and would again. Of one that was down meanwhile somebody else may take the place.
+bool Hunter::is_missing(std::uint32_t member) const {
+  const Member& one = world().member(member);
+  return !one.up() && member != lost_ && !checks::was_removed(one) && !is_replaced(one);
+}
+
+// In worlds without an aim whoever was removed is started all the same.
+bool Hunter::is_replaced(const Member& member) const {
+  if (!adds_members_ || !is_aimed_) return false;
+  return std::ranges::any_of(sim::all_running(world()), [&](const server::Running* other) {
+    return other->membership.removed().contains(member.id());
+  });
+}
+
+void Hunter::restart_one() {
+  // What a member has brought back with it shows when it has heard of the others' newest writes.
+  constexpr std::uint64_t kCaughtUp = 120;  // units: steps
+  if (is_aimed_) next_look_ = std::min<std::uint64_t>(next_look_, steps() + kCaughtUp);
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    if (is_missing(no)) return perform(sim::Restart{.member = no});
+  }
+}
+
+// Whoever was away for long gets a snapshot.
+bool Hunter::leaves_behind() const {
+  return world().config().settings.snapshots.count != 0;
+}
+
+// One member is cut off from another, or from all, or everything is mended.
+void Hunter::cut_or_mend() {
+  const std::uint32_t count = world().member_count();
+  if (!world().network().cuts().empty() || count == 1) {
+    if (leaves_behind() && pick(4) != 0) return;
+    return mend_all();
+  }
+  const std::uint32_t one = some_member();
+  const auto at = server::member_address(one);
+  if (!leaves_behind() && pick(3) != 0)
+    return perform(sim::Cut{at, server::member_address(one % count + 1)});
+  if (is_aimed_ && count > 3 && pick(2) == 0) return cut_in_two();
+  cut_off(one);
+}
+
+void Hunter::cut_off(std::uint32_t member) {
+  const auto at = server::member_address(member);
+  for (std::uint32_t no = 1; no <= world().member_count() && !found(); ++no) {
+    if (no == member) continue;
+    perform(sim::Cut{at, server::member_address(no)});
+    if (!found()) perform(sim::Cut{server::member_address(no), at});
+  }
+}
+
+// Each member on one of two sides.
+void Hunter::cut_in_two() {
+  const std::uint64_t sides = pick(std::uint64_t{1} << world().member_count());
+  for (std::uint32_t a = 1; a <= world().member_count(); ++a) {
+    for (std::uint32_t b = 1; b <= world().member_count() && !found(); ++b) {
+      if ((sides >> (a - 1) & 1U) == (sides >> (b - 1) & 1U)) continue;
+      perform(sim::Cut{server::member_address(a), server::member_address(b)});
+    }
+  }
+}
+
+void Hunter::stall() {
+  if (!world().held().empty() && pick(4) != 0) return follow();  // it has its time
+  patience_ = kPatience[pick(kPatience.size())];
+  const std::uint32_t leader = lang::leader_number(world());
+  const std::uint32_t one = leader != 0 && pick(2) == 0 ? leader : some_member();
+  if (world().member_count() == 1 || pick(4) != 0) {
+    return perform(sim::Hold{sim::RunLane{.member = one, .lane = some_lane(one)}});
+  }
+  const std::uint32_t other = one % world().member_count() + 1;
+  perform(sim::Hold{ChannelId{server::member_address(one), server::member_address(other),
+                              pick(2) == 0 ? server::Channel::Append : server::Channel::General}});
+}
+
+// Now and then the call that came last, and not what all of them need.
+server::LaneId Hunter::some_lane(std::uint32_t member) {
+  const Member& one = world().member(member);
+  const bool is_called = is_aimed_ && one.up() && !one.running().handlers.empty();
+  if (is_called && pick(4) == 0) {
+    return {.kind = LaneKind::Handler, .no = one.running().handlers.last()->first};
+  }
+  return {.kind = kStalling[pick(kStalling.size())]};
+}
+
+// What is on its way on some channel, and all behind it, comes later: by less than a tick, or by more than an election.
+void Hunter::delay() {
+  const auto& channels = world().network().channels();
+  if (channels.empty()) return;
+  std::uint64_t skip = pick(channels.size());
+  for (const auto& [id, channel] : channels) {
+    if (skip-- != 0) continue;
+    if (channel.queue.empty()) return follow();
+    const sim::MessageId message{id.from, id.to, id.channel, channel.queue.front().number};
+    const std::uint64_t most = pick(4) == 0 ? 3'000 : 80;
+    return perform(
+        sim::Delay{.message = message, .by = millis(1 + static_cast<std::int64_t>(pick(most)))});
+  }
+}
+
+void Hunter::turn_clock() {
+  const std::uint32_t one = some_member();
+  const sim::Clock* clock = world().clocks().find(one);
+  const bool is_right = clock == nullptr || clock->pace() == sim::kRightPace;
+  perform(sim::SetClock{.member = one,
+                        .pace = is_right ? kPaces[pick(kPaces.size())] : sim::kRightPace});
+}
+
+void Hunter::mend_all() {
+  while (!found() && !world().network().cuts().empty()) {
+    const auto link = world().network().cuts().begin()->first;
+    perform(sim::Mend{link.first, link.second});
+  }
+}
+
+// Whatever stands still goes on.
+void Hunter::let_go() {
+  while (!found() && !world().held().empty()) {
+    const sim::Subject subject = world().held().begin()->first;
+    if (subject.kind == sim::Subject::Kind::Message) {
+      perform(sim::LetGo{subject.channel});
+    } else {
+      perform(sim::LetGo{sim::RunLane{.member = subject.owner, .lane = subject.lane}});
+    }
+  }
+}
+
+// Somebody was added to the cluster and has not started yet.
+bool Hunter::is_somebody_awaited() const {
+  const server::Running* run = is_aimed_ ? sim::find_furthest(world()) : somebody();
+  if (run == nullptr) return false;
+  return std::ranges::any_of(run->membership.list(),
+                             [](const rpc::Member& one) { return one.name.empty(); });
+}
+
+// In the place of one that was removed, or as the next.
+void Hunter::let_in() {
+  const std::uint32_t count = world().member_count();
+  for (std::uint32_t no = 1; no <= count + 1 && !found(); ++no) {
+    if (no <= count && (world().member(no).up() || is_missing(no))) continue;
+    perform(sim::Join{.member = no});
+  }
+}
+
+// A majority goes on without the one that led.
+void Hunter::lose_leader() {
+  const std::uint32_t leader = lang::leader_number(world());
+  if (!is_aimed_ || !habits_.has(Habit::Crashes) || leader == 0 || is_somebody_awaited()) return;
+  if (world().member(leader).running().membership.voters() < 3) return;
+  if (!has_news_of_votes(leader) && pick(4) != 0) return;
+  crash(leader);
+  lost_ = leader;
+}
+
+// Faults end, and all members start. False = a claim has broken by it.
+bool Hunter::set_right() {
+  lose_leader();
+  mend_all();
+  let_go();
+  for (std::uint32_t no = 1; no <= world().member_count() && !found(); ++no) {
+    const sim::Clock* clock = world().clocks().find(no);
+    if (clock != nullptr && clock->pace() != sim::kRightPace) {
+      perform(sim::SetClock{.member = no, .pace = sim::kRightPace});
+    }
+    if (!found() && is_missing(no)) perform(sim::Restart{.member = no});
+  }
+  if (adds_members_) let_all_in();
+  catch_up();
+  // Somebody may have been asked for since, by a request that was held up.
+  if (adds_members_) let_all_in();
+  return !found();
+}
+
+// What stood still needs a while, such as the end of a lease that is over.
+void Hunter::catch_up() {
+  const Nanos until = world().now() + kCatchUp.value();
+  while (!found()) {
+    const auto due = world().next_due();
+    if (!due || *due > until) return;
+    perform(*world().next());
+  }
+}
+
+// Also those whose request is still on its way.
+void Hunter::let_all_in() {
+  for (std::uint64_t round = 0; round < kRounds && !found(); ++round) {
+    if (is_somebody_awaited()) {
+      let_in();
+    } else if (round > 0 && !lang::why_unsettled(world())) {
+      return;
+    }
+    for (std::uint64_t i = 0; i < kRound && !found(); ++i) {
+      const auto next = world().next();
+      if (next) perform(*next);
+    }
+  }
+}
+
+}  // namespace orrery::hunt

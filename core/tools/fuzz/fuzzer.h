@@ -1,0 +1,186 @@
+// Hunt: a random schedule, all claims looked at after each of its steps, until one breaks or the budget is spent.
+//   used by: cli (hunt), tests/tools/fuzz    uses: swarm_features.h, checked_run.h, lang (lines to actions)
+//   ideas:   a seed says everything: how many members, how large a compaction's batch, how long the log, what clients
+//            ask, who dies and comes back, which links are cut, and whose turn it is. Clients' acts are lines of the
+//            command language, so the run can be saved, replayed and read. Chances lean towards where things go wrong:
+//            a compaction at the newest revision, a crash while one is going on, watches that share a stream, begin in
+//            the future or ask how far they have come.
+//   files:   fuzzer.cc (whose turn it is), fault_injection.cc (what happens to the cluster), kv_operations.cc (keys and watches), service_operations.cc
+//            (leases, users, members), external_node_faults.cc (all of it for members that are programs)
+//   invariant: the same options and seed give the same actions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+#include "base/violation.h"
+#include "script/console/show/world_terms.h"
+#include "tools/fuzz/swarm_features.h"
+#include "tools/fuzz/checked_run.h"
+#include "sim/timeline.h"
+
+namespace orrery::hunt {
+
+struct Aim;
+
+struct HuntOptions {
+  // As `cluster` takes them: lang/binaries.h.
+  std::string release;
+  std::string preset;
+  std::string quirks;
+  std::uint32_t members = 0;      // 0 = one or three, as the seed says
+  std::uint64_t budget = 20'000;  // units: steps; many short worlds find more than a few long ones
+  std::optional<Habits> only;     // these all the time; none = a choice that changes
+  Claims claims;
+  std::string program =
+      {};             // the words that start the members, which are somebody's own; empty = etcd
+  bool calm = false;  // what is due first comes first, and no monkey plays along
+  bool aims = true;   // every other world has one of its own: focus.h
+  const Aim* aim = nullptr;  // this one whatever the seed says; not in the number of members
+};
+
+// Errors: what binaries_of says.
+Result<sim::WorldConfig> config_of(const HuntOptions& options, std::uint64_t seed);
+
+// The script line that begins such a world.
+std::string cluster_line(const HuntOptions& options, const sim::WorldConfig& config);
+
+// So often clients act and fate strikes. units: of 1000 steps
+struct Tempo {
+  std::uint64_t acts = 0;
+  std::uint64_t blows = 0;
+};
+
+class Hunter {
+ public:
+  // Of the options only the habits, the claims and the calm matter from here on.
+  Hunter(const sim::WorldConfig& config, std::uint64_t seed, const HuntOptions& options = {});
+
+  // So many steps more, or until a claim breaks.
+  void play(std::uint64_t more);
+  // Faults end, members start, all comes to rest, and the claims about whole runs are looked at.
+  void finish();
+
+  const Trial& trial() const { return trial_; }
+  const std::optional<Violation>& found() const { return trial_.found(); }
+  std::size_t steps() const { return trial_.actions().size(); }
+  const sim::World& world() const { return trial_.world(); }
+  // The run as a timeline, to be saved; each act of a client's or of fate's under a line of its own.
+  sim::Timeline timeline() const;
+
+ private:
+  // What is done now and then, if it is a habit now.
+  struct Deed {
+    Habit habit;
+    std::uint64_t weight;
+    void (Hunter::*act)();
+  };
+
+  std::uint64_t pick(std::uint64_t bound);
+  std::uint32_t some_member();
+  const server::Running* somebody() const;
+  void perform(const sim::Action& action);
+  // A line of a client's: "c1 put k1 7". What cannot be asked now is left out.
+  void ask(const std::string& line);
+  // By weight; of `otherwise` as well, for which null is returned.
+  const Deed* choose(std::span<const Deed> deeds, std::uint64_t otherwise);
+
+  void step();
+  void look();
+  void change_habits();
+  void follow();
+  // "cancel", "pause", "resume": if it is there and not over.
+  void tell_program(std::string_view name, std::string_view what);
+  const sim::AgendaKey* favourite();
+
+  // fault_injection.cc
+  void strike();
+  bool tempted();
+  bool tempted_by(const server::Member& member);
+  bool endangers(const server::Member& member);
+  bool has_new_file(const server::Member& member);
+  bool is_spared() const;
+  bool is_soon_back() const;
+  bool stops_a_call();
+  bool stops_an_election();
+  void crash_somebody();
+  void crash(std::uint32_t member);
+  bool is_missing(std::uint32_t member) const;
+  bool is_replaced(const server::Member& member) const;
+  void restart_one();
+  bool leaves_behind() const;
+  bool needs_snapshot() const;
+  bool has_news_of_votes(std::uint32_t leader) const;
+  void cut_or_mend();
+  void cut_off(std::uint32_t member);
+  void cut_in_two();
+  void stall();
+  server::LaneId some_lane(std::uint32_t member);
+  void delay();
+  void turn_clock();
+  void mend_all();
+  void let_go();
+  bool is_somebody_awaited() const;
+  void let_in();
+  void let_all_in();
+  void catch_up();
+  void lose_leader();
+  bool set_right();
+
+  // external_node_faults.cc
+  void step_programs();
+  void ask_programs();
+
+  // kv_operations.cc
+  void act();
+  std::uint64_t some_key();
+  void read_or_write();
+  void compact();
+  lang::FoundWatch find_watch(std::uint64_t number) const;
+  lang::FoundWatch some_watch();
+  std::int64_t some_start();
+  void watch();
+  void nudge_a_watch();
+  void resume_all();
+
+  // service_operations.cc
+  std::string login();
+  std::string some_flags();
+  std::string some_lease();
+  void use_leases();
+  void keep_alive(const std::string& lease);
+  void change_roles();
+  void change_users();
+  void change_members();
+  void move_leader();
+  void defragment();
+  void defragment(std::uint32_t member);
+
+  std::uint64_t seed_;
+  std::optional<Habits> only_;
+  bool calm_;
+  bool is_aimed_ = false;
+  bool is_dangerous_ = false;  // whoever copies its file or gets another's store mostly dies of it
+  Trial trial_;
+  Habits habits_;
+  Tempo tempo_;
+  std::uint64_t habits_end_ = 0;  // at this step both change
+  std::uint64_t next_look_ = 0;   // at this step stores are compared
+  std::uint64_t favour_ = 0;      // another number, another ranking
+  std::uint64_t patience_ = 0;    // how long what stands still does so, about. units: steps
+  std::uint64_t died_at_ = 0;     // somebody, in the middle of something; 0 = nobody. units: steps
+  std::uint32_t copied_ = 0;      // the member whose file was copied last, while it runs; 0 = none
+  std::uint32_t lost_ = 0;        // the member that is never started again; 0 = none
+  bool adds_members_ = false;
+  std::uint64_t draws_ = 0;
+  std::uint64_t values_ = 0;
+  std::uint64_t watches_ = 0;
+  std::uint32_t met_ = 0;  // the program whose timer has just run out; 0 = none
+  std::uint32_t hot_ = 0;  // the program that has just saved or said something; 0 = none
+};
+
+}  // namespace orrery::hunt

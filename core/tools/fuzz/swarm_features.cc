@@ -1,0 +1,38 @@
+#include "tools/fuzz/swarm_features.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+
+namespace orrery::hunt {
+namespace {
+
+// In the order of Habit.
+constexpr std::array<std::string_view, kHabits> kNames{
+    "crashes", "cuts",  "stalls",    "delays", "clocks",  "favours", "compactions",
+    "watches", "roles", "passwords", "leases", "members", "leaders", "defrags"};
+
+}  // namespace
+
+std::string_view to_text(Habit habit) {
+  return kNames[static_cast<std::size_t>(habit)];
+}
+
+Result<Habits> parse_habits(std::string_view words) {
+  if (words == "all") return Habits::all();
+  Habits out;
+  if (words == "none") return out;
+  for (const std::string& word : split_list(words)) {
+    const auto name = std::ranges::find(kNames, word);
+    if (name == kNames.end()) {
+      return fail(Errc::WrongUse,
+                  text("--only {}: expected all, none, or some of {}", quoted(word),
+                       joined(std::vector<std::string>(kNames.begin(), kNames.end()), ", ")));
+    }
+    out.add(static_cast<Habit>(name - kNames.begin()));
+  }
+  return out;
+}
+
+}  // namespace orrery::hunt

@@ -1,0 +1,147 @@
+#include "tools/importer/find_data_dirs.h"
+
+#include <array>
+#include <fcntl.h>
+#include <optional>
+#include <string_view>
+#include <unistd.h>
+#include <utility>
+
+#include "base/text.h"
+#include "platform/file_descriptor.h"
+#include "platform/files.h"
+#include "platform/archive/read_data_dir.h"
+#include "platform/archive/unpack.h"
+
+namespace orrery::lab {
+namespace {
+
+// A backup may have a folder for the day, one for the host, and the host's own /var/lib/etcd.
+constexpr int kDeepestFolder = 6;
+// Somebody may open his whole disk.
+constexpr int kMostFolders = 5'000;
+
+// bbolt's magic number stands in the first page's meta, behind the page's head.
+bool is_database(const std::string& path) {
+  constexpr std::string_view kMagic = "\xed\xda\x0c\xed";
+  constexpr off_t kAt = 16;
+  if (!host::file_exists(path)) return false;
+  const host::Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  std::array<char, kMagic.size()> found{};
+  const bool has_it = file.is_open() && ::pread(file.number(), found.data(), found.size(), kAt) ==
+                                            static_cast<ssize_t>(found.size());
+  return has_it && std::string_view(found.data(), found.size()) == kMagic;
+}
+
+// The member that a path is, if it is one.
+std::optional<MemberPlace> member_at(const std::string& path) {
+  const bool has_log = host::folder_exists(path + "/member/wal") ||
+                       (host::folder_exists(path + "/wal") && host::folder_exists(path + "/snap"));
+  if (has_log) return MemberPlace{.path = path, .shown = path};
+  if (!host::folder_exists(path)) {
+    if (!is_database(path)) return std::nullopt;
+    return MemberPlace{.path = path, .shown = path, .is_database = true};
+  }
+  for (const char* const inner : {"/member/snap/db", "/snap/db"}) {
+    if (is_database(path + inner))
+      return MemberPlace{.path = path, .shown = path, .lacks_log = true};
+  }
+  return std::nullopt;
+}
+
+class Seeker {
+ public:
+  // Directories, or where there are none snapshots.
+  std::vector<MemberPlace> members_in(const std::string& folder) {
+    seek(folder, 0);
+    return directories_.empty() ? std::move(databases_) : std::move(directories_);
+  }
+
+ private:
+  void seek(const std::string& folder, int depth) {
+    if (depth == kDeepestFolder || ++folders_ > kMostFolders) return;
+    for (const std::string& name : host::names_in(folder)) {
+      const std::string path = text("{}{}{}", folder, folder.ends_with('/') ? "" : "/", name);
+      auto member = member_at(path);
+      if (member) {
+        (member->is_database ? databases_ : directories_).push_back(std::move(*member));
+      } else if (host::folder_exists(path)) {
+        seek(path, depth + 1);
+      }
+    }
+  }
+
+  std::vector<MemberPlace> directories_;
+  std::vector<MemberPlace> databases_;
+  int folders_ = 0;
+};
+
+std::vector<MemberPlace> members_at(const std::string& path) {
+  auto own = member_at(path);
+  if (own) return {std::move(*own)};
+  return Seeker().members_in(path);
+}
+
+Result<void> take_unpacked(const std::string& path, MemberPlaces& out, const Patience& patience) {
+  auto unpacked = host::unpack(path, patience);
+  if (!unpacked) return fail(unpacked.error());
+  const std::string& folder = (*unpacked)->folder();
+  auto members = members_at(folder);
+  if (members.empty()) {
+    return fail(Errc::WrongUse,
+                text("{}: neither a data directory (member/wal) nor a snapshot is in it", path));
+  }
+  for (MemberPlace& one : members) {
+    one.shown = path + one.shown.substr(folder.size());
+    out.members.push_back(std::move(one));
+  }
+  out.unpacked.push_back(std::move(*unpacked));
+  return {};
+}
+
+// Logs belong to the directories that lack one, in their order.
+Result<void> give_logs(const std::vector<std::string>& logs, std::vector<MemberPlace>& members) {
+  std::size_t given = 0;
+  for (MemberPlace& one : members) {
+    if (!one.lacks_log || given == logs.size()) continue;
+    one.log = logs[given++];
+    one.lacks_log = false;
+  }
+  if (given == logs.size()) return {};
+  return fail(
+      Errc::WrongUse,
+      text("{}: a log alone; open the data directory that it belongs to, too", logs[given]));
+}
+
+}  // namespace
+
+bool holds_members(const std::string& path) {
+  return host::is_packed(path) || !members_at(path).empty();
+}
+
+Result<MemberPlaces> places_of(const std::vector<std::string>& paths, const Patience& patience) {
+  MemberPlaces out;
+  std::vector<std::string> logs;
+  for (const std::string& path : paths) {
+    if (host::is_packed(path)) {
+      if (const auto taken = take_unpacked(path, out, patience); !taken) return fail(taken.error());
+      continue;
+    }
+    auto members = members_at(path);
+    if (members.empty() && host::is_log_folder(path)) {
+      logs.push_back(path);
+    } else if (members.empty()) {
+      const bool is_there = host::folder_exists(path) || host::file_exists(path);
+      return fail(Errc::WrongUse,
+                  is_there ? text("{}: neither a data directory (it has no member/wal) nor a "
+                                  "snapshot",
+                                  path)
+                           : text("{}: there is no such file or folder", path));
+    }
+    for (MemberPlace& one : members) out.members.push_back(std::move(one));
+  }
+  if (const auto given = give_logs(logs, out.members); !given) return fail(given.error());
+  return out;
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,250 @@
+#include "tools/importer/import_cluster.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "base/text.h"
+#include "datadir/restore.h"
+#include "datadir/snapshot_file.h"
+#include "script/etcdctl/text_table.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
+#include "platform/archive/lazy_file_copy.h"
+#include "platform/archive/read_data_dir.h"
+#include "tools/importer/find_data_dirs.h"
+
+namespace orrery::lab {
+namespace {
+
+constexpr std::size_t kMostMembers = 9;
+
+// The store alone: it becomes a cluster of one.
+Result<disk::Disk> disk_of_store(const MemberPlace& place) {
+  std::string path = place.path;
+  for (const char* const inner : {"/member/snap/db", "/snap/db"}) {
+    if (!place.is_database && host::file_exists(place.path + inner)) path = place.path + inner;
+  }
+  const auto bytes = host::read_file(path, host::kMostStored);
+  if (!bytes) return fail(bytes.error());
+  datadir::RestoreOptions options;
+  options.name = "n1";
+  options.cluster = {{.name = "n1", .url = "http://127.0.0.1:2380"}};
+  // A file copied out of a data directory has no hash to be checked.
+  options.skip_hash_check = bytes->size() % 512 == 0;
+  auto disk = datadir::restore_snapshot(*bytes, options);
+  if (!disk) return fail(disk.error().code, text("{}: {}", place.shown, disk.error().detail));
+  return disk;
+}
+
+bool is_read_whole(const MemberPlace& place) {
+  return place.is_database || place.lacks_log;
+}
+
+const datadir::MemberInfo* self_of(const datadir::Survey& survey) {
+  const auto& members = survey.identity.members;
+  const auto found = std::ranges::find(members, survey.identity.node, &datadir::MemberInfo::id);
+  return found == members.end() ? nullptr : &*found;
+}
+
+std::string own_name(const FoundMember& member) {
+  const datadir::MemberInfo* const self = self_of(member.survey);
+  return self == nullptr ? std::string() : self->name;
+}
+
+server::Version version_of(std::string_view version) {
+  if (version.starts_with("3.4")) return server::Version::V3_4;
+  return version.starts_with("3.5") ? server::Version::V3_5 : server::Version::V3_6;
+}
+
+// Who is called so in etcd stands where one looks for him: infra0, infra1, infra2 are n1, n2, n3.
+void put_in_order(std::vector<FoundMember>& members) {
+  std::ranges::stable_sort(members, {}, own_name);
+  for (std::size_t i = 0; i < members.size(); ++i) members[i].survey.name = text("n{}", i + 1);
+}
+
+sim::WorldConfig config_of(const std::vector<FoundMember>& members) {
+  sim::WorldConfig out;
+  out.members = static_cast<std::uint32_t>(members.size());
+  for (const FoundMember& one : members) {
+    if (one.survey.store.version.empty()) continue;
+    out.version = version_of(one.survey.store.version);
+    break;
+  }
+  if (members.size() == 1) return out;
+  for (const FoundMember& one : members) {
+    const datadir::MemberInfo* const self = self_of(one.survey);
+    server::PeerPlace place;
+    if (self != nullptr) {
+      place = {.name = self->name,
+               .peer_url = self->peer_urls.empty() ? std::string() : self->peer_urls.front(),
+               .client_url = joined(self->client_urls, ",")};
+    }
+    out.places.push_back(std::move(place));
+  }
+  return out;
+}
+
+std::string said_size(std::uint64_t bytes) {
+  return lang::size_text(static_cast<std::int64_t>(bytes));
+}
+
+std::string table_of(const std::vector<FoundMember>& members) {
+  std::vector<lang::TableRow> rows;
+  for (const FoundMember& one : members) {
+    const datadir::StoreSurvey& store = one.survey.store;
+    const datadir::LogSurvey& log = one.survey.log;
+    rows.push_back({one.survey.name, one.path, own_name(one),
+                    store.is_readable ? std::to_string(store.revision) : "?",
+                    store.is_readable ? std::to_string(store.applied.value()) : "?",
+                    std::to_string(log.last.value()), std::to_string(log.last_term.value()),
+                    std::to_string(store.auth_revision), said_size(store.bytes)});
+  }
+  return lang::table_text({"member", "path", "name", "revision", "applied", "last entry", "term",
+                           "auth revision", "db size"},
+                          rows);
+}
+
+std::string keys_text(const datadir::KeyTable& keys) {
+  std::string out;
+  if (keys.differing > 0) {
+    std::vector<lang::TableRow> rows;
+    for (const datadir::KeyRow& one : keys.rows) {
+      lang::TableRow row{quoted(one.key)};
+      row.insert(row.end(), one.cells.begin(), one.cells.end());
+      rows.push_back(std::move(row));
+    }
+    lang::TableRow heads{"key"};
+    heads.insert(heads.end(), keys.members.begin(), keys.members.end());
+    const bool is_all = rows.size() == keys.differing;
+    out = text("Keys that differ: {}{}\n{}", keys.differing,
+               is_all ? "" : text("; the first {}", rows.size()), lang::table_text(heads, rows));
+  }
+  if (keys.rewritten == 0) return out;
+  return out + text("{} key{} the same value, written at another revision or with another lease\n",
+                    keys.rewritten, keys.rewritten == 1 ? " has" : "s have");
+}
+
+Result<FoundMember> read_member(const MemberPlace& place, const Patience& patience) {
+  auto disk = is_read_whole(place)
+                  ? disk_of_store(place)
+                  : host::read_dir(place.path, host::Kept::InCopies, patience, place.log);
+  if (!disk) return fail(disk.error());
+  FoundMember out{.path = place.shown, .disk = std::move(*disk), .survey = {}};
+  out.survey = datadir::survey("", out.disk);
+  out.survey.path = place.shown;
+  return out;
+}
+
+Result<void> are_few(const std::vector<MemberPlace>& members) {
+  if (members.size() <= kMostMembers) return {};
+  return fail(Errc::WrongUse, text("{} directories: a cluster here has at most {} members",
+                                   members.size(), kMostMembers));
+}
+
+datadir::SurveyFinding lacks_log(const MemberPlace& place) {
+  return {
+      .words = place.shown + " has no log",
+      .why = text("{} has no log (member/wal): it goes on from its keys alone. If etcd ran with "
+                  "--wal-dir, open that folder, too.",
+                  place.shown)};
+}
+
+// Of directories the disk for temporary files gets copies, where it has room. A snapshot is read, and becomes a disk.
+Result<void> fits_into_memory(const std::vector<MemberPlace>& members, std::uint64_t free_memory) {
+  std::uint64_t copied = 0;
+  std::uint64_t needed = 0;
+  std::vector<std::string> names;
+  for (const MemberPlace& one : members) {
+    names.push_back(one.shown);
+    const std::uint64_t bytes = host::bytes_on_disk(one.path);
+    if (is_read_whole(one)) {
+      needed += 2 * bytes;
+    } else {
+      copied += bytes + (one.log.empty() ? 0 : host::bytes_on_disk(one.log));
+    }
+  }
+  const bool has_room = host::has_room_for_copies(copied);
+  if (!has_room) needed += copied;
+  if (needed <= free_memory) return {};
+  return fail(Errc::WrongUse,
+              text("{}: to open {} takes {} of memory, and {} are free{}", joined(names, ", "),
+                   names.size() == 1 ? "it" : "them", said_size(needed), said_size(free_memory),
+                   has_room ? "" : "; TMPDIR may name a disk with room for a copy"));
+}
+
+std::uint64_t revisions_in(const datadir::StoreSurvey& store) {
+  std::uint64_t out = 0;
+  const auto& root = store.file.root_of(backend::Bucket::Key);
+  if (!root) return out;
+  for (auto at = backend::TreeCursor::seek(store.file, *root, ""); at.valid(); at.next()) ++out;
+  return out;
+}
+
+// A member has an index of its revisions in memory, as etcd has.
+Result<void> index_fits(const std::vector<FoundMember>& members, std::uint64_t free_memory) {
+  constexpr std::uint64_t kBytesOfOne = 500;
+  std::uint64_t revisions = 0;
+  for (const FoundMember& one : members) revisions += revisions_in(one.survey.store);
+  if (revisions * kBytesOfOne <= free_memory) return {};
+  return fail(Errc::WrongUse,
+              text("{} revisions of keys: their index takes about {} of memory, and {} are free",
+                   revisions, said_size(revisions * kBytesOfOne), said_size(free_memory)));
+}
+
+}  // namespace
+
+Result<FoundCluster> find_members(const std::vector<std::string>& paths, const Patience& patience,
+                                  std::uint64_t free_memory) {
+  const auto places = places_of(paths, patience);
+  if (!places) return fail(places.error());
+  if (const auto few = are_few(places->members); !few) return fail(few.error());
+  if (const auto fits = fits_into_memory(places->members, free_memory); !fits) {
+    return fail(fits.error());
+  }
+  FoundCluster out;
+  for (const MemberPlace& place : places->members) {
+    auto member = read_member(place, patience);
+    if (!member) return fail(member.error());
+    out.members.push_back(std::move(*member));
+  }
+  if (const auto fits = index_fits(out.members, free_memory); !fits) return fail(fits.error());
+  put_in_order(out.members);
+  std::vector<datadir::Survey> surveys;
+  for (const FoundMember& one : out.members) surveys.push_back(one.survey);
+  out.account = datadir::account_of(surveys);
+  for (const MemberPlace& place : places->members) {
+    if (place.lacks_log) out.account.findings.push_back(lacks_log(place));
+  }
+  out.table = table_of(out.members);
+  // Their pages are memory that the members will want.
+  surveys.clear();
+  for (FoundMember& one : out.members) {
+    one.survey.store.file = {};
+    one.survey.log.entries = {};
+  }
+  const auto is_stranger = [](const FoundMember& one) { return !one.survey.stranger.empty(); };
+  if (std::ranges::all_of(out.members, is_stranger)) {
+    const FoundMember& first = out.members.front();
+    return fail(Errc::Corrupt, text("{}: {}", first.path, first.survey.stranger));
+  }
+  std::erase_if(out.members, is_stranger);
+  if (out.account.refusal) {
+    out.refusal =
+        text("{} {} Open them one at a time.", out.account.headline, out.account.refusal->why);
+  }
+  out.config = config_of(out.members);
+  return out;
+}
+
+std::string to_text(const FoundCluster& found) {
+  const datadir::Account& account = found.account;
+  std::string out = account.headline + "\n";
+  for (const datadir::SurveyFinding& one : account.findings) {
+    const bool is_only = account.findings.size() == 1;
+    out += is_only ? text("  {}\n", one.why) : text("  {}. {}\n", one.words, one.why);
+  }
+  return out + keys_text(account.keys) + datadir::to_text(account.advice) + found.table;
+}
+
+}  // namespace orrery::lab

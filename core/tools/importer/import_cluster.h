@@ -1,0 +1,41 @@
+// Members: data directories and snapshots of the host's, opened as one cluster that goes on from there.
+//   used by: session.h (open), cli    uses: find_data_dirs.h, datadir (survey), host
+//   ideas:   files are read once and never written. What differs between the members is found before they start, since
+//            a start mends some of it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "base/progress_callback.h"
+#include "tools/diagnose/diagnosis.h"
+#include "disk/disk.h"
+#include "platform/sandbox/free_memory.h"
+#include "sim/world.h"
+
+namespace orrery::lab {
+
+struct FoundMember {
+  std::string path = {};
+  disk::Disk disk = {};
+  datadir::Survey survey = {};
+};
+
+struct FoundCluster {
+  std::vector<FoundMember> members = {};  // n1 first; only those that can be started, or tried
+  datadir::Account account = {};
+  std::string table = {};    // a row a directory
+  std::string refusal = {};  // why they can't be started beside each other; empty = they can
+  sim::WorldConfig config = {};
+};
+
+// Errors: nothing of the kind, a file that can't be read, or more in them than fits into the memory.
+Result<FoundCluster> find_members(const std::vector<std::string>& paths,
+                                  const Patience& patience = {},
+                                  std::uint64_t free_memory = host::free_memory());
+
+// All of it as text: the headline, the story, the keys, what to do, the table.
+std::string to_text(const FoundCluster& found);
+
+}  // namespace orrery::lab

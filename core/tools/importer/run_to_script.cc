@@ -1,0 +1,73 @@
+#include "tools/importer/run_to_script.h"
+
+#include <vector>
+
+#include "base/text.h"
+#include "script/console/runs/run_file.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
+#include "script/language/command.h"
+
+namespace orrery::lab {
+namespace {
+
+bool is_load(const lang::RecordedCommand& command) {
+  return command.text.starts_with("load n") && !command.actions.empty();
+}
+
+std::string cluster_line(const sim::WorldConfig& config) {
+  return text("cluster {} --seed {} --as {}.0\n\n", config.members, config.seed,
+              server::to_text(config.version));
+}
+
+}  // namespace
+
+std::vector<const sim::Install*> installs_of(const sim::Timeline& timeline) {
+  std::vector<const sim::Install*> out;
+  const std::size_t length = timeline.branches()[timeline.branch()].length();
+  for (std::size_t at = 1; at <= length; ++at) {
+    const auto* install = get_if<sim::Install>(&timeline.action_before(at));
+    if (install != nullptr) out.push_back(install);
+  }
+  return out;
+}
+
+Result<void> write_script(const sim::Timeline& timeline, const std::string& file,
+                          const Patience& patience) {
+  const std::vector<lang::RecordedCommand> commands = lang::record(timeline, patience).commands;
+  if (!patience.lasts(0, 0)) return fail(Errc::Budget, text("{}: saving was stopped", file));
+  const std::vector<const sim::Install*> installs = installs_of(timeline);
+  // "my.disks" of "some/where/my.crank", and where that is.
+  const std::string where = host::folder_of(file);
+  const std::string name = file.substr(where.size());
+  const std::string disks = name.substr(0, name.rfind('.')) + ".disks";
+  std::vector<std::string> folders;
+  for (std::size_t i = 0; i < installs.size(); ++i) {
+    const bool is_first = i < timeline.config().members;
+    folders.push_back(text("{}/n{}{}", disks, installs[i]->member,
+                           is_first ? std::string() : text("-{}", i + 1)));
+    const std::string folder = where + folders.back();
+    const disk::Disk& disk = installs[i]->archive.disk();
+    const auto done = host::folder_exists(folder + "/member") ? host::replace_data_dir(disk, folder)
+                                                              : host::write_data_dir(disk, folder);
+    if (!done) return done;
+  }
+  // Members that were opened together are opened together again.
+  std::size_t opened = 0;
+  while (opened < commands.size() && opened < installs.size() && is_load(commands[opened]))
+    ++opened;
+  std::string out;
+  for (std::size_t i = 0; i < opened; ++i) out += " " + lang::word_text(folders[i]);
+  out = opened == 0 ? cluster_line(timeline.config()) : text("open{}\n\n", out);
+  std::size_t next = opened;
+  for (std::size_t i = opened; i < commands.size(); ++i) {
+    const bool is_another = is_load(commands[i]) && next < installs.size();
+    out += is_another ? text("load n{} {}", installs[next]->member, lang::word_text(folders[next]))
+                      : commands[i].text;
+    out += "\n";
+    if (is_another) ++next;
+  }
+  return host::write_file(file, out, {.is_private = !installs.empty()});
+}
+
+}  // namespace orrery::lab

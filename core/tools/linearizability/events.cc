@@ -1,0 +1,227 @@
+#include "tools/linearizability/events.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/text.h"
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+
+namespace orrery::checks {
+namespace {
+
+constexpr std::string_view kBlanks = " \t\r";
+
+std::string in_small_letters(std::string_view word) {
+  std::string out(word);
+  for (char& c : out) {
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    if (c == '_') c = '-';
+  }
+  return out;
+}
+
+std::optional<ClientEvent::Type> type_of(std::string_view word) {
+  constexpr std::array<std::string_view, 4> kTypes{"invoke", "ok", "fail", "info"};
+  word.remove_prefix(std::min(word.find_first_not_of(" :"), word.size()));
+  word = word.substr(0, word.find_last_not_of(' ') + 1);
+  const std::string small = in_small_letters(word);
+  const auto found = std::ranges::find(kTypes, small);
+  if (found == kTypes.end()) return std::nullopt;
+  return static_cast<ClientEvent::Type>(found - kTypes.begin());
+}
+
+std::string_view last_word(std::string_view text) {
+  const std::size_t end = text.find_last_not_of(kBlanks);
+  if (end == std::string_view::npos) return {};
+  text = text.substr(0, end + 1);
+  const std::size_t blank = text.find_last_of(kBlanks);
+  return blank == std::string_view::npos ? text : text.substr(blank + 1);
+}
+
+// "INFO  jepsen.util - ": the first logs have no reasons, and repeat the values of a swap that saw another one.
+bool is_early_log(std::string_view line) {
+  constexpr std::string_view kLevel = "INFO";
+  if (!line.starts_with(kLevel)) return false;
+  line.remove_prefix(kLevel.size());
+  line.remove_prefix(std::min(line.find_first_not_of(kBlanks), line.size()));
+  return line.starts_with("jepsen.util");
+}
+
+// 3 :invoke :read nil, behind whatever a log writes before it. A log has other lines, too, in anybody's words.
+Result<std::optional<ClientEvent>> event_of_line(std::string_view line) {
+  for (std::size_t at = line.find(':'); at != std::string_view::npos; at = line.find(':', at + 1)) {
+    const std::size_t end = std::min(line.find_first_of(kBlanks, at), line.size());
+    const auto type = type_of(line.substr(at, end - at));
+    const auto process = whole_number<std::int64_t>(last_word(line.substr(0, at)));
+    if (!type || !process || at == 0 || kBlanks.find(line[at - 1]) == std::string_view::npos) {
+      continue;
+    }
+    EdnReader rest(line.substr(end));
+    if (rest.peek() != ':') continue;
+    const auto what = rest.read();
+    if (!what) return fail(what.error());
+    ClientEvent out{.type = *type, .process = *process, .what = in_small_letters(what->text)};
+    if (rest.peek() == '\0') return out;
+    auto value = rest.read();
+    if (!value) return fail(value.error().code, "its value can't be read");
+    out.value = std::move(*value);
+    out.saw_another = is_early_log(line) && *type == ClientEvent::Type::Fail &&
+                      out.value.is_pair() && rest.peek() == '\0';
+    return out;
+  }
+  return std::nullopt;
+}
+
+// {:process 3, :type :invoke, :f :read, :value nil}
+Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
+  const Edn* const type = map.find("type");
+  const Edn* const what = map.find("f");
+  const Edn* const value = map.find("value");
+  if (type == nullptr || (what == nullptr && value == nullptr)) return std::nullopt;
+  ClientEvent out;
+  // A history of one client may leave it unnamed.
+  const Edn* const process = map.find("process");
+  if (process != nullptr && process->kind != Edn::Kind::Nil) {
+    // What the nemesis does is no client's.
+    if (process->text.find("nemesis") != std::string::npos) return std::nullopt;
+    const auto number = whole_number<std::int64_t>(process->text);
+    if (!number) {
+      return fail(Errc::Corrupt,
+                  text("expected the number of a process, found {}", excerpt(to_text(*process))));
+    }
+    out.process = *number;
+  }
+  const auto known = type_of(type->text);
+  if (!known) {
+    return fail(Errc::Corrupt, text("expected :invoke, :ok, :fail or :info, found :{}",
+                                    type->text.substr(0, kExcerpt)));
+  }
+  out.type = *known;
+  out.what = what == nullptr || what->kind == Edn::Kind::Nil ? "txn" : in_small_letters(what->text);
+  if (out.what.starts_with(':')) out.what.erase(0, 1);
+  if (value != nullptr) out.value = *value;
+  if (const Edn* const key = map.find("key")) out.key = to_text(*key);
+  return out;
+}
+
+// [3 :invoke :read nil], as the first histories had it.
+Edn map_of_list(Edn list) {
+  constexpr std::array kNames{"process", "type", "f", "value"};
+  Edn out{.kind = Edn::Kind::Map, .text = {}, .items = {}};
+  for (std::size_t i = 0; i < std::min(kNames.size(), list.items.size()); ++i) {
+    out.items.push_back({.kind = Edn::Kind::Keyword, .text = kNames.at(i), .items = {}});
+    out.items.push_back(std::move(list.items[i]));
+  }
+  return out;
+}
+
+// What porcupine's own model of keys and values numbers: 0 get, 1 put, 2 append.
+std::string name_of_op(const Edn& op) {
+  constexpr std::array kNames{"get", "put", "append"};
+  const auto number = op.text.starts_with('-') ? std::nullopt : whole_number<std::int64_t>(op.text);
+  const bool is_known = number && *number < std::ssize(kNames);
+  return is_known ? kNames[static_cast<std::size_t>(*number)] : in_small_letters(op.text);
+}
+
+struct TimedEvent {
+  std::int64_t time = 0;
+  ClientEvent event = {};
+};
+
+std::int64_t number_at(const Edn& map, std::string_view key, std::int64_t otherwise) {
+  const Edn* const found = map.find(key);
+  return found == nullptr ? otherwise : whole_number<std::int64_t>(found->text).value_or(otherwise);
+}
+
+// An operation's call and its return.
+Result<void> append_timed(std::vector<TimedEvent>& all, const Edn& operation) {
+  constexpr std::int64_t kNever = -1;
+  const Edn* const input = operation.find("input");
+  const Edn* const op = input == nullptr ? nullptr : input->find("op");
+  const std::int64_t call = number_at(operation, "call", kNever);
+  const std::int64_t end = number_at(operation, "return", kNever);
+  if (op == nullptr || call == kNever) {
+    return fail(Errc::Corrupt,
+                "an operation of porcupine's can be judged if its Input has an Op (get, put, "
+                "append or 0, 1, 2), a Key and a Value, and its Output a Value");
+  }
+  ClientEvent event{.process = number_at(operation, "clientid", 0), .what = name_of_op(*op)};
+  if (const Edn* const key = input->find("key")) event.key = to_text(*key);
+  if (const Edn* const value = input->find("value")) event.value = *value;
+  all.push_back({.time = call, .event = event});
+  if (end == kNever) return {};
+  const Edn* const output = operation.find("output");
+  const Edn* const told = output == nullptr ? nullptr : output->find("value");
+  event.type = ClientEvent::Type::Ok;
+  event.value = told == nullptr ? Edn() : *told;
+  all.push_back({.time = end, .event = std::move(event)});
+  return {};
+}
+
+}  // namespace
+
+// {"ClientId":0,"Input":{"Op":1,"Key":"a","Value":"x"},"Call":10,"Output":{"Value":""},"Return":20}, and all behind it.
+Result<void> EventReader::take_timed(Edn one) {
+  std::vector<TimedEvent> all;
+  while (true) {
+    const auto taken = append_timed(all, one);
+    if (!taken) return taken;
+    if (reader_.peek() != '{') break;
+    auto read = reader_.read();
+    if (!read) return fail(read.error());
+    one = std::move(*read);
+  }
+  // At one moment whoever asks is before whoever is told: they overlap. It is taken from the end.
+  std::ranges::stable_sort(all, [](const TimedEvent& a, const TimedEvent& b) {
+    return std::pair(a.time, a.event.type) > std::pair(b.time, b.event.type);
+  });
+  for (TimedEvent& timed : all) timed_.push_back(std::move(timed.event));
+  return {};
+}
+
+Result<std::optional<ClientEvent>> EventReader::next() {
+  while (timed_.empty()) {
+    if (reader_.peek() == '\0') {
+      if (list_end_ != '\0') return reader_.ends_early(text("expected {}", list_end_));
+      return std::nullopt;
+    }
+    auto found = read_next();
+    if (!found || *found) return found;
+  }
+  ClientEvent out = std::move(timed_.back());
+  timed_.pop_back();
+  return out;
+}
+
+// Nothing = what stood there was no event.
+Result<std::optional<ClientEvent>> EventReader::read_next() {
+  const char next = reader_.peek();
+  const bool is_in_list = list_end_ != '\0';
+  const bool ends_list = is_in_list && next == list_end_;
+  if (ends_list || (!is_in_list && reader_.begins_list_of_maps())) {
+    list_end_ = ends_list ? '\0' : next == '[' ? ']' : ')';
+    reader_.take();
+    return std::nullopt;
+  }
+  const std::size_t line = reader_.line();
+  Result<std::optional<ClientEvent>> out = std::nullopt;
+  if (is_in_list || next == '{' || next == '#' || reader_.begins_numbered_list()) {
+    auto form = reader_.read();
+    if (!form) return fail(form.error());
+    if (form->kind == Edn::Kind::List) form = map_of_list(std::move(*form));
+    if (form->find("call") != nullptr && form->find("input") != nullptr) {
+      const auto taken = take_timed(std::move(*form));
+      return taken ? out : Result<std::optional<ClientEvent>>(fail(taken.error()));
+    }
+    out = event_of_map(*form);
+  } else {
+    out = event_of_line(reader_.rest_of_line());
+  }
+  if (!out) odd_line_ = line;
+  if (out && *out) (*out)->line = line;
+  return out;
+}
+
+}  // namespace orrery::checks

@@ -1,0 +1,298 @@
+#include "tools/linearizability/history.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "base/text.h"
+#include "base/strings/excerpt.h"
+#include "tools/linearizability/events.h"
+#include "tools/linearizability/value_types.h"
+
+namespace orrery::checks {
+namespace {
+
+using Kind = Operation::Kind;
+
+constexpr const char* kHeld = "held";
+
+// So a list grows as a text does.
+std::string item_text(const Edn& item) {
+  return to_text(item) + kItem;
+}
+
+// What begins as nothing of its kind.
+std::optional<std::string> initial_of(const HistoryShape& shape) {
+  if (shape.appends_to_lists) return std::string(1, kItem);
+  return shape.begins_with_texts ? std::optional<std::string>("") : std::nullopt;
+}
+
+class Reader {
+ public:
+  explicit Reader(const HistoryShape& shape) : shape_(shape) {}
+
+  Result<void> take(const ClientEvent& event, std::size_t moment) {
+    if (event.type == ClientEvent::Type::Invoke) return begin(event, moment);
+    const auto open = open_.find(event.process);
+    if (open == open_.end()) {
+      // What nobody asked for is told by whoever makes the faults.
+      if (event.type == ClientEvent::Type::Info) return {};
+      return fail(Errc::Corrupt,
+                  text("process {} is answered and has asked nothing", event.process));
+    }
+    const std::size_t at = open->second;
+    open_.erase(open);
+    if (event.type == ClientEvent::Type::Ok) return answer(all_[at], event, moment);
+    if (event.type == ClientEvent::Type::Fail) refuse(all_[at], event, moment);
+    return {};
+  }
+
+  History finish(bool is_by_line) {
+    History out;
+    // A read without an answer says nothing.
+    std::erase_if(all_, [](const Operation& one) {
+      const bool changes_nothing =
+          one.kind == Kind::Read || (one.kind == Kind::Transaction && one.steps.empty());
+      return one.invoked == 0 || (changes_nothing && one.returned == 0);
+    });
+    out.operations = std::move(all_);
+    for (Operation& one : out.operations)
+      one.moments = is_by_line ? Moments::Lines : Moments::Events;
+    out.initial = initial_of(shape_);
+    return out;
+  }
+
+ private:
+  std::optional<std::string> value_of(const Edn& value) const {
+    if (value.kind == Edn::Kind::Nil) return initial_of(shape_);
+    const bool is_list = value.kind == Edn::Kind::List;
+    if (is_list && shape_.appends_to_lists) {
+      std::string out(1, kItem);
+      for (const Edn& item : value.items) out += item_text(item);
+      return out;
+    }
+    return value.items.empty() && !is_list ? value.text : to_text(value);
+  }
+
+  // What a function of one key asks for. False = it is none that can be judged.
+  bool fill(Operation& one, const std::string& what, const Edn& value) const {
+    if (what == "read" || what == "get" || what == "r") {
+      one.kind = Kind::Read;
+    } else if (what == "write" || what == "put" || what == "w") {
+      one.kind = Kind::Write;
+      one.value = value_of(value);
+    } else if (what == "delete") {
+      one.kind = Kind::Write;
+      one.value = value_of({});
+    } else if (what == "append") {
+      one.kind = Kind::Append;
+      one.value = shape_.appends_to_lists ? item_text(value) : value_of(value).value_or("");
+    } else if (what == "acquire" || what == "release") {
+      one.kind = Kind::Swap;
+      (what == "acquire" ? one.value : one.expected) = kHeld;
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  Result<std::vector<Operation>> steps_of(const Edn& transaction, bool is_answered) const {
+    std::vector<Operation> out;
+    for (const Edn& step : transaction.items) {
+      Operation one;
+      const bool is_whole = step.kind == Edn::Kind::List && step.items.size() >= 2;
+      const Edn value = is_whole && step.items.size() > 2 ? step.items[2] : Edn();
+      if (!is_whole || !fill(one, step.items[0].text, value)) {
+        return fail(Errc::Corrupt, text("a transaction can be judged if its steps are like "
+                                        "[:r KEY VALUE], [:w KEY VALUE] or [:append KEY VALUE], "
+                                        "found {}",
+                                        excerpt(to_text(step))));
+      }
+      one.key = to_text(step.items[1]);
+      if (one.kind == Kind::Read) one.value = value_of(value);
+      // What was read is known from the answer alone.
+      if (is_answered || one.kind != Kind::Read) out.push_back(std::move(one));
+    }
+    return out;
+  }
+
+  Result<void> begin(const ClientEvent& event, std::size_t moment) {
+    if (open_.contains(event.process)) {
+      return fail(Errc::Corrupt,
+                  text("process {} asks again before it was answered", event.process));
+    }
+    const Parts parts = parts_of(event, shape_);
+    Operation one{.key = parts.key, .process = event.process, .invoked = moment};
+    if (event.what == "txn") {
+      one.kind = Kind::Transaction;
+      auto steps = steps_of(event.value, false);
+      if (!steps) return fail(steps.error());
+      one.steps = std::move(*steps);
+    } else if (is_swap(event) && parts.value.is_pair()) {
+      one.kind = Kind::Swap;
+      one.expected = value_of(parts.value.items[0]);
+      one.value = value_of(parts.value.items[1]);
+    } else if (!fill(one, event.what, parts.value)) {
+      return fail(Errc::Corrupt,
+                  text("can't judge {}: expected read, write, cas, get, put, append, delete, "
+                       "acquire, release or txn",
+                       excerpt(event.what)));
+    }
+    open_.emplace(event.process, all_.size());
+    all_.push_back(std::move(one));
+    return {};
+  }
+
+  Result<void> answer(Operation& one, const ClientEvent& event, std::size_t moment) const {
+    one.returned = moment;
+    if (one.kind == Kind::Transaction) {
+      auto steps = steps_of(event.value, true);
+      if (!steps) return fail(steps.error());
+      one.steps = std::move(*steps);
+      return {};
+    }
+    const Parts parts = parts_of(event, shape_);
+    one.version = parts.version;
+    if (one.kind == Kind::Read) one.value = value_of(parts.value);
+    return {};
+  }
+
+  // What failed has not happened, whatever the reason.
+  static void refuse(Operation& one, const ClientEvent& event, std::size_t moment) {
+    if (event.saw_another && one.kind == Kind::Swap) {
+      one.returned = moment;
+      one.swapped = false;
+    } else {
+      one.invoked = 0;
+    }
+  }
+
+  HistoryShape shape_;
+  std::vector<Operation> all_;                // invoked at 0: it has not happened
+  std::map<std::int64_t, std::size_t> open_;  // by process, which of all_
+};
+
+tl::unexpected<Error> fail_in(std::string_view file, std::size_t line, const Error& error) {
+  return fail(error.code, text("{}:{}: {}", file, line, error.detail));
+}
+
+// What the first reading finds out.
+struct Overview {
+  HistoryShape shape = {};
+  std::size_t events = 0;
+  bool is_by_line = true;  // no two events stand on one line
+};
+
+Result<Overview> look_through(std::string_view file, std::string_view bytes) {
+  Overview out;
+  ShapeFinder finder;
+  EventReader reader(bytes);
+  for (std::size_t last = 0;;) {
+    const auto event = reader.next();
+    if (!event) return fail_in(file, reader.line(), event.error());
+    if (!*event) break;
+    finder.see(**event);
+    ++out.events;
+    out.is_by_line = out.is_by_line && (*event)->line > last;
+    last = (*event)->line;
+  }
+  out.shape = finder.shape();
+  return out;
+}
+
+}  // namespace
+
+Result<History> read_history(std::string_view file, std::string_view bytes) {
+  if (const std::size_t zero = bytes.find('\0'); zero != std::string_view::npos) {
+    return fail(Errc::WrongUse, text("{}: no text: byte {} is zero", file, zero + 1));
+  }
+  const auto overview = look_through(file, bytes);
+  if (!overview) return fail(overview.error());
+  // Where only faults were made, every client is content.
+  const bool has_faults = bytes.find("nemesis") != std::string_view::npos;
+  if (overview->events == 0 && !has_faults) {
+    return fail(Errc::WrongUse,
+                text("{}: no history of clients' operations: expected lines like "
+                     "\"INFO  jepsen.util - 3 :invoke :read nil\" or "
+                     "{{:process 0, :type :invoke, :f :get, :key \"a\", :value nil}}",
+                     file));
+  }
+  if (overview->shape.is_odd) {
+    return fail_in(
+        file, overview->shape.odd_line,
+        {Errc::WrongUse, "can't judge this: many values are read where single ones are written"});
+  }
+  Reader reader(overview->shape);
+  EventReader events(bytes);
+  for (std::size_t moment = 1; moment <= overview->events; ++moment) {
+    const auto event = events.next();
+    if (!event || !*event) break;
+    const std::size_t line = (*event)->line == 0 ? moment : (*event)->line;
+    const auto taken = reader.take(**event, overview->is_by_line ? line : moment);
+    if (!taken) return fail_in(file, line, taken.error());
+  }
+  return reader.finish(overview->is_by_line);
+}
+
+namespace {
+
+constexpr std::size_t kMostShown = 60;
+
+// "[1 2]" of a list, "2" of what is to stand in one.
+std::string list_text(std::string_view items) {
+  items.remove_suffix(1);
+  const bool is_item = items.find(kItem) != 0 && !items.empty();
+  if (is_item) return value_text(std::string(items));
+  std::string out(items.substr(std::min<std::size_t>(items.size(), 1)));
+  std::ranges::replace(out, kItem, ' ');
+  const bool is_long = out.size() > kMostShown;
+  return text("[{}{}]", is_long ? "... " : "",
+              is_long ? std::string_view(out).substr(out.size() - kMostShown) : out);
+}
+
+}  // namespace
+
+std::string what_text(const Operation& one) {
+  const auto at = [&](const char* word) {
+    return one.key.empty() ? std::string() : text(" {} key {}", word, excerpt(one.key));
+  };
+  switch (one.kind) {
+    case Kind::Read: return text("reads {}{}", value_text(one.value), at("from"));
+    case Kind::Write: return text("writes {}{}", value_text(one.value), at("to"));
+    case Kind::Append: return text("appends {}{}", value_text(one.value), at("to"));
+    case Kind::Swap: break;
+    case Kind::Transaction: {
+      constexpr std::size_t kMostSteps = 4;
+      std::vector<std::string> steps;
+      for (const Operation& step : one.steps) {
+        if (steps.size() < kMostSteps) steps.push_back(what_text(step));
+      }
+      const std::size_t more = one.steps.size() - steps.size();
+      if (more > 0) return text("{} and {} more at once", joined(steps, ", "), more);
+      return joined(steps, ", ") + (steps.size() > 1 ? " at once" : "");
+    }
+  }
+  return text("{} {} for {}{}", one.swapped ? "swaps" : "can't swap", value_text(one.expected),
+              value_text(one.value), at("in"));
+}
+
+std::string value_text(const std::optional<std::string>& value) {
+  if (!value) return "nil";
+  if (value->ends_with(kItem)) return list_text(*value);
+  const bool is_number =
+      !value->empty() && value->find_first_not_of("0123456789-") == std::string::npos;
+  if (is_number) return *value;
+  const bool is_long = value->size() > kMostShown;
+  return quoted(is_long ? "..." + value->substr(value->size() - kMostShown) : *value);
+}
+
+std::string to_text(const Operation& one) {
+  const bool is_run = one.moments == Moments::Steps;
+  const char* const unit = is_run ? "step" : one.moments == Moments::Lines ? "line" : "event";
+  const std::string place = one.returned == 0
+                                ? text("{} {}, no answer", unit, one.invoked)
+                                : text("{}s {} to {}", unit, one.invoked, one.returned);
+  return text("{}{} {} ({})", is_run ? "c" : "process ", one.process, what_text(one), place);
+}
+
+}  // namespace orrery::checks

@@ -1,0 +1,104 @@
+// OrderSearch: operations of one key, or of keys that transactions join, tried in every order that their times allow.
+//   used by: checker.cc    uses: values.h, visited_states.h
+//   ideas:   invocations and returns stand in a list by time. Whatever was invoked before the first return may come
+//            next: it is taken out, its effect is had, and the list is begun anew. A return whose operation still
+//            stands there means that the last choice was wrong. What changes nothing is had as soon as it fits: later
+//            it would do no better.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/linearizability/checker.h"
+#include "tools/linearizability/visited_states.h"
+#include "tools/linearizability/values.h"
+
+namespace orrery::checks {
+
+// What one operation is taken for, apart from what the history says.
+struct Reading {
+  bool is_answer_known = true;            // false: it may have been told anything ...
+  std::vector<HeldValue> ruled_out = {};  // ... but that there was one of these values
+};
+
+class OrderSearch {
+ public:
+  // `until`: whatever returns later is taken as open; 0 = the whole history. `readings`: by operation, or empty.
+  OrderSearch(const std::vector<Operation>& operations, const HeldValue& initial, std::size_t until,
+              const std::vector<Reading>& readings, const HistoryBudget& budget);
+
+  Order find();
+  // The most operations that were put in order.
+  std::size_t ordered() const { return ordered_; }
+  // After Order::NotKnown.
+  Shortage shortage() const { return shortage_; }
+  // After Order::Exists: the value that the operation met in the order found; nothing = it is not in there.
+  std::optional<HeldValue> met(std::size_t operation) const;
+
+ private:
+  struct Event {
+    std::size_t operation = 0;
+    bool is_return = false;
+    std::size_t before = 0;  // places in events_; 0 = the head
+    std::size_t after = 0;   // 0 = the end
+  };
+
+  struct Choice {
+    std::size_t event = 0;
+    std::size_t changes = 0;  // so many were made before it
+    bool is_free = true;      // another one might do better
+  };
+
+  struct Change {
+    std::size_t key = 0;
+    std::size_t value = 0;  // what was there before
+  };
+
+  void list_events(std::size_t until);
+  void number_keys(const HeldValue& initial);
+  void find_twins();
+  bool waits_for_twin(std::size_t operation) const;
+  bool is_known(std::size_t operation) const;
+  bool only_looks(std::size_t operation) const;
+  bool is_ruled_out(std::size_t operation, std::size_t value) const;
+  bool has_budget();
+  std::optional<std::size_t> effect(const Operation& step, std::size_t value, bool is_known);
+  bool have_effect(std::size_t operation);
+  void have_looks();
+  void set(std::size_t key, std::size_t value);
+  void take_back(std::size_t changes);
+  void choose(std::size_t event, std::size_t changes, bool is_free);
+  bool try_next(std::size_t event);
+  std::optional<std::size_t> undo();
+  void unlink(std::size_t event);
+  void relink(std::size_t event);
+  void flip(std::size_t operation);
+
+  const std::vector<Operation>& operations_;
+  const std::vector<Reading>& readings_;
+  const HistoryBudget& budget_;
+  std::vector<Event> events_;           // [0] is the head
+  std::vector<std::size_t> return_of_;  // by operation, its place in events_; 0 = it is open
+  // By operation: the one before it that is open too and asks for the same. Either could take the other's place, so
+  // only the first is tried. Itself = there is none.
+  std::vector<std::size_t> twin_of_;
+  std::vector<bool> done_;
+  bool counts_changes_;                 // answers tell how often
+  std::vector<std::size_t> keys_;       // of all steps of all operations, one behind the other
+  std::vector<std::size_t> first_key_;  // by operation, its place in keys_
+  std::vector<std::size_t> there_;      // by key, the number of its value
+  std::vector<Change> changes_;
+  std::vector<Choice> choices_;
+  HistoryValues values_;
+  Tried tried_;
+  Print now_;  // what is done, and what is there
+  std::uint64_t tries_ = 0;
+  Shortage shortage_ = Shortage::None;
+  std::size_t ordered_ = 0;
+  std::size_t returns_left_ = 0;
+};
+
+}  // namespace orrery::checks

@@ -1,0 +1,64 @@
+// HistoryShape: what the values of a history are made of, which no single line of it tells.
+//   used by: history.cc    uses: events.h
+//   ideas:   of several independent registers a value is [key value]; of one that counts its changes [version value];
+//            of both [key [version value]]. What is asked tells them apart: a version is asked for as nil, a key is
+//            named.
+//   from: jepsen.independent/tuple; jepsen.etcd.register/VersionedRegister
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "tools/linearizability/events.h"
+
+namespace orrery::checks {
+
+struct HistoryShape {
+  bool has_keys = false;
+  bool has_versions = false;
+  bool appends_to_lists = false;   // else to texts
+  bool begins_with_texts = false;  // a key is an empty text, or list, before anybody wrote
+  // Many values are read where single ones are written: no register answers so.
+  bool is_odd = false;
+  std::size_t odd_line = 0;  // the first such answer's
+};
+
+// A value taken apart.
+struct Parts {
+  std::string key = {};
+  std::optional<std::int64_t> version = {};
+  Edn value = {};
+};
+
+Parts parts_of(const ClientEvent& event, const HistoryShape& shape);
+bool is_swap(const ClientEvent& event);
+
+class ShapeFinder {
+ public:
+  void see(const ClientEvent& event);
+  HistoryShape shape() const;
+
+ private:
+  void see_transaction(const ClientEvent& event);
+  void see_question(const ClientEvent& event);
+  void see_answer(const ClientEvent& event);
+
+  std::map<std::int64_t, bool> asked_by_key_;  // by process
+  std::size_t asked_with_key_ = 0;
+  std::size_t asked_without_ = 0;
+  std::size_t versions_asked_ = 0;
+  std::size_t single_writes_ = 0;
+  std::size_t many_writes_ = 0;
+  std::size_t appends_ = 0;
+  std::size_t reads_ = 0;
+  std::size_t pairs_read_ = 0;  // with a number or nothing in front
+  std::size_t many_read_ = 0;
+  std::size_t first_many_ = 0;  // its line
+  bool has_texts_ = false;
+  bool has_list_appends_ = false;
+};
+
+}  // namespace orrery::checks

@@ -1,0 +1,109 @@
+#include "tools/node_runner/determinism_check.h"
+
+#include <algorithm>
+
+#include "base/json.h"
+#include "base/json_string.h"
+#include "base/text.h"
+
+namespace orrery::programs {
+namespace {
+
+bool is_send(const Json& effect) {
+  return effect.is_object() && effect.contains("send") && effect.contains("to");
+}
+
+// One letter for each reader; neighbours in the order of the readers.
+Json in_order(const Json& effects) {
+  Json out = Json::array();
+  std::size_t begin = 0;
+  const auto sort = [&] {
+    std::stable_sort(out.begin() + static_cast<std::ptrdiff_t>(begin), out.end(),
+                     [](const Json& a, const Json& b) { return a["to"] < b["to"]; });
+  };
+  for (const Json& effect : effects) {
+    if (!is_send(effect)) {
+      sort();
+      out.push_back(effect);
+      begin = out.size();
+      continue;
+    }
+    const Json& to = effect["to"];
+    for (const Json& one : to.is_array() ? to : Json::array({to})) {
+      out.push_back({{"send", effect["send"]}, {"to", one}});
+    }
+  }
+  sort();
+  return out;
+}
+
+// Whatever stood in a list is in one order.
+Json sorted(const Json& value) {
+  if (!value.is_structured()) return value;
+  Json out = value;
+  for (Json& one : out) one = sorted(one);
+  if (out.is_array()) std::sort(out.begin(), out.end());
+  return out;
+}
+
+// Also in words: "n3 waits 170 ms" and "n3 waits 181 ms" say the same.
+Json without_numbers(const Json& value) {
+  if (value.is_number()) return 0;
+  if (value.is_string()) {
+    std::string words;
+    for (const char one : value.get_ref<const std::string&>()) {
+      const bool is_digit = one >= '0' && one <= '9';
+      if (!is_digit || words.empty() || words.back() != '0') words += is_digit ? '0' : one;
+    }
+    return words;
+  }
+  Json out = value;
+  if (value.is_structured()) {
+    for (Json& one : out) one = without_numbers(one);
+  }
+  return out;
+}
+
+// What people usually have done when answers differ in this way.
+std::string usual_cause(const Json& before, const Json& now) {
+  if (sorted(before) == sorted(now)) {
+    return "It's the same in another order: a set or a map was gone through. Sort what comes out "
+           "of it";
+  }
+  if (without_numbers(before) == without_numbers(now)) {
+    return "Only a number has changed: a random one, one from another clock than `now`, or one "
+           "that was counted on from before `start`";
+  }
+  return "What has changed? A random number, a clock, a set that is gone through, or something "
+         "from before `start`";
+}
+
+std::string shown(const Json& effects, std::size_t at) {
+  constexpr std::size_t kShown = 200;
+  if (at >= effects.size()) return "nothing more";
+  const std::string whole = json_text(effects[at]);
+  return whole.size() <= kShown ? whole : valid_utf8(whole.substr(0, kShown)) + "...";
+}
+
+}  // namespace
+
+std::string difference(const std::string& before, const std::string& now) {
+  if (before == now) return {};
+  const Json a = parse_json(before);
+  const Json b = parse_json(now);
+  if (!a.is_array() || !b.is_array()) {
+    return text("first it said {}, now {}. {}", before, now, usual_cause(a, b));
+  }
+  const Json first = in_order(a);
+  const Json second = in_order(b);
+  for (std::size_t i = 0; i < std::max(first.size(), second.size()); ++i) {
+    const bool is_same = i < first.size() && i < second.size() && first[i] == second[i];
+    if (!is_same) {
+      return text("first it said {}, now {}. {}", shown(first, i), shown(second, i),
+                  usual_cause(first, second));
+    }
+  }
+  return {};
+}
+
+}  // namespace orrery::programs

@@ -1,0 +1,16 @@
+// The commands of interaction scripts, one function each.
+//   used by: script.cc              uses: environment.h, datadriven.h
+//   from: etcd raft rafttest/interaction_env_handler_*.go
+#pragma once
+
+#include <string>
+
+#include "tools/raft_script/datadriven.h"
+#include "tools/raft_script/environment.h"
+
+namespace orrery::raft::script {
+
+// Performs one command; what it prints, "ok" if nothing, its error's text last.
+std::string perform(Environment& environment, const Directive& directive);
+
+}  // namespace orrery::raft::script

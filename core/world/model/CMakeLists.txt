@@ -1,3 +1,0 @@
-orrery_library(model
-  SOURCES model.cc refuse.cc
-  USES base proto)

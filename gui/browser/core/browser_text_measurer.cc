@@ -1,0 +1,24 @@
+#include "gui/browser/core/browser_text_measurer.h"
+
+namespace orrery::browser {
+
+extern "C" {
+__attribute__((import_module("page"), import_name("width"))) double page_width(
+    const char* words, std::size_t size, int pixels, int weight, int mono);
+__attribute__((import_module("page"), import_name("height"))) double page_height(int pixels,
+                                                                                 int weight,
+                                                                                 int mono);
+}
+
+double BrowserRuler::width(std::string_view words, pictures::Face face) const {
+  const pictures::Font type = pictures::type_of(face);
+  return page_width(words.data(), words.size(), type.pixels * percent_ / 100, type.weight,
+                    type.mono ? 1 : 0);
+}
+
+double BrowserRuler::height(pictures::Face face) const {
+  const pictures::Font type = pictures::type_of(face);
+  return page_height(type.pixels * percent_ / 100, type.weight, type.mono ? 1 : 0);
+}
+
+}  // namespace orrery::browser

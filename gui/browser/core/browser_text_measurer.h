@@ -1,0 +1,20 @@
+// BrowserRuler: the browser measures words, with the fonts that it paints them with.
+//   used by: requests.cc    uses: gui/scene (Ruler), page/core.js
+#pragma once
+
+#include "gui/scene/base/text_measurer.h"
+
+namespace orrery::browser {
+
+class BrowserRuler : public pictures::Ruler {
+ public:
+  explicit BrowserRuler(int percent) : percent_(percent) {}
+
+  double width(std::string_view words, pictures::Face face) const override;
+  double height(pictures::Face face) const override;
+
+ private:
+  int percent_;
+};
+
+}  // namespace orrery::browser

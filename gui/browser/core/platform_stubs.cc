@@ -1,0 +1,148 @@
+// What the core asks of its host, in a browser: files are texts that the page has put here, and nothing is ever written
+// anywhere else.
+#include <map>
+#include <set>
+
+#include "base/text.h"
+#include "gui/browser/core/page_files.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
+#include "platform/archive/read_data_dir.h"
+#include "platform/archive/unpack.h"
+#include "platform/user_directories.h"
+#include "platform/sandbox/free_memory.h"
+#include "tools/importer/import_cluster.h"
+#include "tools/node_runner/node_process_pool.h"
+
+namespace orrery {
+namespace browser {
+
+std::map<std::string, std::string>& page_files() {
+  static std::map<std::string, std::string> all;
+  return all;
+}
+
+namespace {
+
+// Those of members that were written and may be loaded again.
+std::map<std::string, disk::Disk>& disks() {
+  static std::map<std::string, disk::Disk> all;
+  return all;
+}
+
+tl::unexpected<Error> missing(const std::string& path) {
+  return fail(Errc::WrongUse, text("{}: the page has no such file", path));
+}
+
+}  // namespace
+}  // namespace browser
+
+namespace host {
+
+Result<std::string> read_file(const std::string& path, std::uint64_t /*most*/) {
+  const auto found = browser::page_files().find(path);
+  if (found == browser::page_files().end()) return browser::missing(path);
+  return found->second;
+}
+
+Result<std::string> read_unpacked(const std::string& path, std::uint64_t most) {
+  return read_file(path, most);
+}
+
+Result<void> write_file(const std::string& path, std::string_view bytes, const Writing& /*how*/) {
+  browser::page_files()[path] = bytes;
+  return {};
+}
+
+bool file_exists(const std::string& path) {
+  return browser::page_files().contains(path);
+}
+
+bool folder_exists(const std::string& path) {
+  return browser::disks().contains(path) || !names_in(path).empty();
+}
+
+std::vector<std::string> names_in(const std::string& folder) {
+  const std::string parent = folder + "/";
+  std::set<std::string> out;
+  for (auto at = browser::page_files().lower_bound(parent);
+       at != browser::page_files().end() && at->first.starts_with(parent); ++at) {
+    out.insert(at->first.substr(parent.size(), at->first.find('/', parent.size()) - parent.size()));
+  }
+  return {out.begin(), out.end()};
+}
+
+std::string folder_of(const std::string& path) {
+  return path.substr(0, path.rfind('/') + 1);
+}
+
+Result<void> write_data_dir(const disk::Disk& disk, const std::string& folder) {
+  browser::disks().insert_or_assign(folder, disk);
+  return {};
+}
+
+Result<void> replace_data_dir(const disk::Disk& disk, const std::string& folder) {
+  return write_data_dir(disk, folder);
+}
+
+Result<disk::Disk> read_dir(const std::string& folder, Kept /*kept*/, const Patience& /*patience*/,
+                            const std::string& /*log*/) {
+  const auto found = browser::disks().find(folder);
+  if (found == browser::disks().end()) return browser::missing(folder);
+  return found->second;
+}
+
+std::string data_home() {
+  return {};
+}
+
+std::string keys_folder() {
+  return {};
+}
+
+std::string share_folder() {
+  return {};
+}
+
+Result<void> make_folder(const std::string& /*path*/) {
+  return {};
+}
+
+std::uint64_t free_memory() {
+  return std::uint64_t{1} << 30U;
+}
+
+}  // namespace host
+
+namespace programs {
+
+struct Company::Players {};
+
+Company::Company() = default;
+
+// A page starts none; what they once said is played again.
+sim::Programs Company::programs() const {
+  return {};
+}
+
+}  // namespace programs
+
+namespace lab {
+
+bool holds_members(const std::string& /*path*/) {
+  return false;
+}
+
+Result<FoundCluster> find_members(const std::vector<std::string>& paths, const Patience&,
+                                  std::uint64_t /*free_memory*/) {
+  return fail(Errc::WrongUse, text("{}: a page opens scripts and saved runs; the window opens "
+                                   "data directories, too",
+                                   paths.empty() ? "" : paths.front()));
+}
+
+std::string to_text(const FoundCluster& /*found*/) {
+  return {};
+}
+
+}  // namespace lab
+}  // namespace orrery

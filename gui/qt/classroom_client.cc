@@ -1,0 +1,240 @@
+#include "gui/qt/classroom_client.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <string_view>
+#include <unistd.h>
+
+#include <QGuiApplication>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QScreen>
+
+#include "script/console/runs/run_file.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "platform/sandbox/filesystem_jail.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr int kTellAfter = 300;  // units: milliseconds
+constexpr int kKeepAfter = 2000;
+
+const QString kPlace = u"seat.json"_s;
+const QString kRun = u"last.orrery"_s;  // where no lab is open
+
+QString role_of(const server::Member& member) {
+  if (!member.up()) return u"down"_s;
+  return member.running().raft.is_leader() ? u"leader"_s : u"follower"_s;
+}
+
+QJsonArray members_in(const sim::World& world) {
+  QJsonArray out;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Member& member = world.member(no);
+    const auto term = member.up() ? member.running().raft.term().value() : 0;
+    out << QJsonObject{{u"is"_s, role_of(member)}, {u"term"_s, static_cast<qint64>(term)}};
+  }
+  return out;
+}
+
+QJsonArray flags(const std::vector<bool>& all) {
+  QJsonArray out;
+  for (const bool one : all) out << one;
+  return out;
+}
+
+std::vector<bool> flags_in(const QJsonValue& value) {
+  std::vector<bool> out;
+  for (const QJsonValue& one : value.toArray()) out.push_back(one.toBool());
+  return out;
+}
+
+bool is_untouched(const sim::Timeline& run) {
+  return run.position() == 0 && run.branches().size() == 1;
+}
+
+}  // namespace
+
+std::string seat_in(int argc, char** argv) {
+  constexpr std::string_view kOption = "--seat";
+  for (int i = 1; i + 1 < argc; ++i) {
+    if (kOption == argv[i]) return argv[i + 1];
+  }
+  return {};
+}
+
+Result<void> enclose(const std::string& folder) {
+  std::vector<std::string> readable = host::system_folders();
+  readable.push_back(host::share_folder());
+  const std::string cookie = qgetenv("XAUTHORITY").toStdString();
+  if (!cookie.empty()) readable.push_back(cookie);
+  return host::stay_within(folder, readable);
+}
+
+Seat::Seat(MainWindow* window, Session* session, QString folder, int input)
+    : QObject(window),
+      window_(window),
+      session_(session),
+      folder_(std::move(folder)),
+      input_(input, QSocketNotifier::Read) {
+  soon_.setSingleShot(true);
+  later_.setSingleShot(true);
+  connect(&soon_, &QTimer::timeout, this, &Seat::tell);
+  connect(&later_, &QTimer::timeout, this, &Seat::keep);
+  connect(&input_, &QSocketNotifier::activated, this, &Seat::hear);
+  connect(session_, &Session::cursor_moved, this, &Seat::note_change);
+  connect(session_, &Session::lab_changed, this, [this] {
+    // The reader has opened something else himself.
+    if (!is_opening_ && is_visiting_) {
+      is_visiting_ = false;
+      window_->notices().dismiss(Notice::Topic::Visit);
+    }
+    note_change();
+  });
+}
+
+void Seat::begin() {
+  const QScreen* screen = QGuiApplication::primaryScreen();
+  connect(screen, &QScreen::geometryChanged, this, &Seat::fill_screen);
+  fill_screen();
+  window_->activateWindow();
+  open_kept();
+  tell();
+}
+
+// No window manager does it, nor gives the window the keyboard.
+void Seat::fill_screen() {
+  window_->setGeometry(QGuiApplication::primaryScreen()->geometry());
+}
+
+void Seat::note_change() {
+  if (!soon_.isActive()) soon_.start(kTellAfter);
+  if (!later_.isActive()) later_.start(kKeepAfter);
+}
+
+// -- what the class hears
+
+QJsonObject Seat::shown() const {
+  const OpenLab& lab = session_->lab();
+  QJsonObject out{{u"visits"_s, is_visiting_}};
+  if (window_->view() != WindowView::Start) out[u"members"_s] = members_in(session_->world());
+  if (!lab.has_points) return out;
+  const std::uint32_t waiting = lab.waits_for_answer() ? 1 : 0;
+  out[u"lab"_s] = lab.name;
+  out[u"number"_s] = lab.number;
+  out[u"part"_s] = static_cast<int>(lab.part() + 1);
+  out[u"done"_s] = flags(lab.done);
+  out[u"over"_s] = lab.is_over();
+  out[u"wrong"_s] = static_cast<int>(lab.asked - lab.right - waiting);
+  return out;
+}
+
+void Seat::tell() {
+  const QJsonObject now = shown();
+  if (now == told_) return;
+  told_ = now;
+  const QByteArray line = QJsonDocument(now).toJson(QJsonDocument::Compact) + '\n';
+  std::fwrite(line.constData(), 1, static_cast<std::size_t>(line.size()), stdout);
+  std::fflush(stdout);
+}
+
+// -- what the class says
+
+void Seat::hear() {
+  std::array<char, 4096> bytes{};
+  const ssize_t count = ::read(static_cast<int>(input_.socket()), bytes.data(), bytes.size());
+  if (count <= 0) {
+    input_.setEnabled(false);
+    keep();
+    window_->close();
+    return;
+  }
+  heard_.append(bytes.data(), count);
+  for (qsizetype end = heard_.indexOf('\n'); end >= 0; end = heard_.indexOf('\n')) {
+    const QString line = QString::fromUtf8(heard_.first(end));
+    heard_.remove(0, end + 1);
+    do_line(line);
+  }
+}
+
+void Seat::do_line(const QString& line) {
+  const QString file = path(line.section(u' ', 1));
+  if (line.startsWith(u"save "_s)) save(file);
+  if (line.startsWith(u"visit "_s)) visit(file);
+}
+
+void Seat::save(const QString& file) {
+  const std::string run = lang::to_text(lang::record(session_->timeline()));
+  const auto saved = host::write_file(file.toStdString(), run);
+  if (!saved) window_->notices().complain(saved.error());
+}
+
+void Seat::visit(const QString& file) {
+  keep();
+  session_->stop();
+  if (session_->is_busy()) {
+    QTimer::singleShot(kTellAfter, this, [this, file] { visit(file); });
+    return;
+  }
+  is_opening_ = true;
+  const bool is_open = window_->open(file);
+  is_opening_ = false;
+  if (!is_open) return;
+  is_visiting_ = true;
+  window_->show_view(WindowView::Story);
+  window_->notices().tell({.topic = Notice::Topic::Visit,
+                           .words = phrase("This is your teacher's run. Yours is kept."),
+                           .act = phrase("Back to mine"),
+                           .on_act = [this] { open_kept(); }});
+  tell();
+}
+
+// -- what is found again
+
+void Seat::keep() {
+  if (is_visiting_) return;
+  if (session_->is_busy()) return later_.start(kKeepAfter);
+  QElapsedTimer taken;
+  taken.start();
+  session_->keep_record();
+  const LeftLab lab = session_->left_lab();
+  const bool has_run = lab.title.isEmpty() && !is_untouched(session_->timeline());
+  if (has_run) save(path(kRun));
+  const QJsonObject place{{u"lab"_s, lab.title},
+                          {u"part"_s, static_cast<int>(lab.part)},
+                          {u"told"_s, lab.was_told},
+                          {u"acted"_s, lab.has_acted},
+                          {u"done"_s, flags(lab.done)},
+                          {u"run"_s, has_run},
+                          {u"view"_s, static_cast<int>(window_->view())}};
+  host::write_file(path(kPlace).toStdString(), QJsonDocument(place).toJson().toStdString());
+  // A long run is written less often.
+  later_.setInterval(std::max(kKeepAfter, static_cast<int>(20 * taken.elapsed())));
+}
+
+void Seat::open_kept() {
+  is_visiting_ = false;
+  const std::string bytes = host::read_file(path(kPlace).toStdString()).value_or("");
+  const QJsonObject place = QJsonDocument::fromJson(QByteArray::fromStdString(bytes)).object();
+  const LeftLab lab{.title = place[u"lab"_s].toString(),
+                    .part = static_cast<std::size_t>(std::max(0, place[u"part"_s].toInt())),
+                    .was_told = place[u"told"_s].toBool(),
+                    .has_acted = place[u"acted"_s].toBool(),
+                    .done = flags_in(place[u"done"_s])};
+  Result<void> opened;
+  if (!lab.title.isEmpty()) opened = session_->return_to(lab);
+  if (place[u"run"_s].toBool()) opened = session_->open(path(kRun), Crank::Reader);
+  const int view = place[u"view"_s].toInt();
+  const bool is_view = view >= 0 && view < static_cast<int>(kViewNames.size());
+  if (is_view) window_->show_view(static_cast<WindowView>(view));
+  if (!opened) window_->notices().complain(opened.error());
+}
+
+}  // namespace orrery::gui

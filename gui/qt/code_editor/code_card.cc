@@ -1,0 +1,188 @@
+#include "gui/qt/code_editor/code_card.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QDesktopServices>
+#include <QDir>
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QUrl>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/code_editor/code_editor.h"
+#include "gui/qt/controls/flow_layout.h"
+#include "gui/qt/controls/code_label.h"
+#include "gui/qt/controls/text_size.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+QStringList files_to_write(const QString& lab_folder) {
+  return QDir(lab_folder + u"/hand-out"_s).entryList({u"*.cc"_s}, QDir::Files, QDir::Name);
+}
+
+CodeCard::CodeCard(const Theme* theme, const QString& lab_folder, const QString& name,
+                   QWidget* parent)
+    : Surface(theme, kBoard, parent),
+      lab_(lab_folder),
+      name_(name),
+      program_(QCoreApplication::applicationDirPath() + u"/orrery"_s),
+      title_(new WrappedLabel(theme, Face::Name, Ink::Text, this,
+                              phrase("Write a function: %1").arg(name))),
+      points_(new Label(theme, Face::Name, Ink::Text, this)),
+      place_(new WrappedLabel(theme, Face::Label, Ink::Muted, this)),
+      state_(new WrappedLabel(theme, Face::Body, Ink::Muted, this)),
+      lost_(new_column(nullptr, 6)),
+      open_(new Button(theme, Button::Kind::Plain, Icon::Folder, phrase("Open in your editor"),
+                       this)),
+      edit_(new Button(theme, Button::Kind::Primary, Icon::None, phrase("Write it here"), this)),
+      check_(new Button(theme, Button::Kind::Plain, Icon::Check, phrase("Check it"), this)) {
+  auto* column = new_column(this, 8, {24, 16, 24, 16});
+  auto* head = new QHBoxLayout;
+  head->addWidget(title_, 1);
+  head->addWidget(points_, 0, Qt::AlignTop);
+  column->addLayout(head);
+  for (Label* one : {place_, state_}) {
+    one->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    column->addWidget(one);
+  }
+  state_->setText(
+      phrase("The file says what the function must do. It runs in a whole cluster, in place of "
+             "Orrery's own."));
+  column->addLayout(lost_);
+  auto* ways = new Flow(nullptr, 12, 8);
+  add_all(ways, {edit_, open_, check_});
+  column->addLayout(ways);
+  place_->hide();
+  connect(edit_, &QAbstractButton::clicked, this, &CodeCard::edit);
+  connect(open_, &QAbstractButton::clicked, this, [this] {
+    if (file().isEmpty()) return;
+    // Where there is none, ours.
+    if (!QDesktopServices::openUrl(QUrl::fromLocalFile(file()))) edit();
+  });
+  connect(check_, &QAbstractButton::clicked, this, &CodeCard::check);
+  connect(&process_, &QProcess::finished, this, &CodeCard::on_end);
+  connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+    if (error != QProcess::FailedToStart) return;
+    check_->set_words(Icon::Check, phrase("Check it"));
+    state_->setText(phrase("%1 can't be started; it does the checking.").arg(program_));
+  });
+}
+
+// Who leaves does not wait for it.
+CodeCard::~CodeCard() {
+  process_.disconnect();
+  if (!is_checking()) return;
+  process_.kill();
+  process_.waitForFinished(1'000);
+}
+
+QString CodeCard::file() {
+  const QString home = q(host::data_home());
+  const QString lab = lab_.section(u'/', -1);
+  const QString folder = home.isEmpty() ? QString() : home + u"/orrery/code/"_s + lab;
+  const QString file = folder + u'/' + name_;
+  const bool is_there =
+      !folder.isEmpty() &&
+      (QFile::exists(file) ||
+       (QDir().mkpath(folder) && QFile::copy(lab_ + u"/hand-out/"_s + name_, file)));
+  if (!is_there) {
+    state_->setText(
+        phrase("There is no place for your file: HOME names none that can be written."));
+    return {};
+  }
+  QFile::setPermissions(file, QFile::permissions(file) | QFile::WriteOwner);
+  place_->setText(file);
+  place_->show();
+  return file;
+}
+
+void CodeCard::edit() {
+  const QString written = file();
+  if (written.isEmpty()) return;
+  const QString text = q(host::read_file(lab_.toStdString() + "/lab.md").value_or(""));
+  auto* editor = new CodeEditor(theme_, written, code_task_of(text), window());
+  editor->setAttribute(Qt::WA_DeleteOnClose);
+  connect(editor, &CodeEditor::check_wanted, this, [this] {
+    if (!is_checking()) check();
+  });
+  editor->open();
+}
+
+// The same button ends it.
+void CodeCard::check() {
+  if (is_checking()) return process_.kill();
+  const QString written = file();
+  if (written.isEmpty()) return;
+  clear_reasons();
+  points_->setText({});
+  state_->setText(phrase("It is compiled and run. This takes some seconds."));
+  check_->set_words(Icon::Pause, phrase("Stop"));
+  process_.start(program_, {u"grade"_s, lab_, written, u"--json"_s});
+}
+
+void CodeCard::on_end() {
+  check_->set_words(Icon::Check, phrase("Check it again"));
+  const QByteArray said = process_.readAllStandardOutput();
+  if (process_.exitStatus() == QProcess::CrashExit) {
+    return state_->setText(phrase("The checking was stopped."));
+  }
+  if (said.startsWith('{')) return show_grade(said);
+  // What the compiler says, with the line.
+  state_->setText(QString::fromUtf8(process_.readAllStandardError()).trimmed());
+}
+
+void CodeCard::show_grade(const QByteArray& json) {
+  const QJsonObject grade = QJsonDocument::fromJson(json).object();
+  const int points = grade[u"points"_s].toInt();
+  const int most = grade[u"of"_s].toInt();
+  points_->setText(phrase("%1 of %2").arg(points).arg(most));
+  state_->setText(points == most ? phrase("Every rule holds, in every run.")
+                                 : phrase("What does not hold yet:"));
+  for (const QJsonValue& one : grade[u"lost"_s].toArray()) {
+    const QString rule = one[u"rule"_s].toString();
+    const QString why = one[u"why"_s].toString();
+    add_reason(rule.isEmpty() ? why : rule + u": "_s + why, one[u"run"_s].toString(),
+               one[u"see"_s].toString());
+  }
+}
+
+void CodeCard::add_reason(const QString& said, const QString& run, const QString& see) {
+  auto* words = new MarkedLabel(theme_, Face::Body, Ink::Text, this);
+  words->setTextInteractionFlags(Qt::TextSelectableByMouse);
+  words->say(said);
+  reasons_ << words->words();
+  lost_->addWidget(words);
+  shown_.push_back(words);
+  if (!run.isEmpty()) {
+    auto* watch = new Button(theme_, Button::Kind::Link, Icon::Play, phrase("Watch it"), this);
+    connect(watch, &QAbstractButton::clicked, this,
+            [this, run, said] { Q_EMIT watch_wanted(run, said); });
+    lost_->addWidget(watch, 0, Qt::AlignLeft);
+    shown_.push_back(watch);
+    watch_.push_back(watch);
+  }
+  if (see.isEmpty()) return;
+  auto* way = new Button(theme_, Button::Kind::Link, Icon::Copy,
+                         phrase("Copy the line that shows it"), this);
+  way->setToolTip(see);
+  connect(way, &QAbstractButton::clicked, this, [this, see] {
+    QApplication::clipboard()->setText(see);
+    state_->setText(phrase("Copied, for a terminal: %1").arg(see));
+  });
+  lost_->addWidget(way, 0, Qt::AlignLeft);
+  shown_.push_back(way);
+}
+
+void CodeCard::clear_reasons() {
+  discard_all(shown_);
+  watch_.clear();
+  reasons_.clear();
+}
+
+}  // namespace orrery::gui

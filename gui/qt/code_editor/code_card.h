@@ -1,0 +1,70 @@
+// CodeCard: a function that a lab asks its reader to write: the file, and what its points are.
+//   used by: ResultPage    uses: the program orrery (grade LAB FILE.cc --json), controls
+//   ideas:   the grading compiles and runs what somebody has written, so it is done by a program of its own, and the
+//            window lives on. The reader's file is a copy of what the lab hands out.
+#pragma once
+
+#include <QProcess>
+#include <QStringList>
+#include <QVBoxLayout>
+#include <QWidget>
+
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+#include "gui/qt/controls/surface.h"
+
+namespace orrery::gui {
+
+// The files that the lab's folder hands out: "vote.cc".
+QStringList files_to_write(const QString& lab_folder);
+
+class CodeCard : public Surface {
+  Q_OBJECT
+
+ public:
+  // `name`: "vote.cc"
+  CodeCard(const Theme* theme, const QString& lab_folder, const QString& name, QWidget* parent);
+  ~CodeCard() override;
+
+  // Made when first asked for. Empty = there is no place for it, and the card says why.
+  QString file();
+  QString state() const { return state_->text(); }
+  const QStringList& reasons() const { return reasons_; }
+  Button* open_button() { return open_; }
+  Button* check_button() { return check_; }
+  // In a window of our own, beside the task.
+  void edit();
+  const std::vector<Button*>& watch_buttons() const { return watch_; }
+  bool is_checking() const { return process_.state() != QProcess::NotRunning; }
+  // Instead of the one beside this program.
+  void set_program(const QString& program) { program_ = program; }
+
+ Q_SIGNALS:
+  // The run that shows a lost point, and why it is lost.
+  void watch_wanted(const QString& run, const QString& why);
+
+ private:
+  void check();
+  void on_end();
+  void show_grade(const QByteArray& json);
+  void add_reason(const QString& words, const QString& run, const QString& see);
+  void clear_reasons();
+
+  QString lab_;
+  QString name_;
+  QString program_;
+  QProcess process_;
+  Label* title_;
+  Label* points_;
+  Label* place_;
+  Label* state_;
+  QVBoxLayout* lost_;
+  std::vector<QWidget*> shown_;
+  QStringList reasons_;
+  std::vector<Button*> watch_;
+  Button* open_;
+  Button* edit_;
+  Button* check_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,280 @@
+// What the window can be told: the menus View and Help, and how menus are made of commands.
+#include <algorithm>
+
+#include <QApplication>
+#include <QMenuBar>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/base/panel_help.h"
+#include "gui/scene/views/view_registry.h"
+#include "gui/qt/dock/debugger_view.h"
+#include "gui/qt/main_window.h"
+#include "gui/qt/panels/choice_menu.h"
+#include "gui/qt/panels/console_panel.h"
+#include "gui/qt/panels/inspector_panel.h"
+#include "gui/qt/panels/next_steps_panel.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+using Menu = WindowCommand::Menu;
+
+struct MenuRow {
+  Menu menu;
+  const char* words;
+};
+
+constexpr std::array kMenus{MenuRow{Menu::File, "&File"}, MenuRow{Menu::Run, "&Run"},
+                            MenuRow{Menu::Faults, "Fa&ults"}, MenuRow{Menu::View, "&View"},
+                            MenuRow{Menu::Help, "&Help"}};
+
+struct LayoutWords {
+  Layout layout;
+  const char* words;
+  const char* key;
+};
+
+constexpr std::array kLayouts{LayoutWords{Layout::Start, "Layout Start", "Ctrl+1"},
+                              LayoutWords{Layout::Raft, "Layout Raft", "Ctrl+2"},
+                              LayoutWords{Layout::Watch, "Layout Watch", "Ctrl+3"},
+                              LayoutWords{Layout::Storage, "Layout Storage", "Ctrl+4"},
+                              LayoutWords{Layout::Services, "Layout Auth and leases", "Ctrl+5"},
+                              LayoutWords{Layout::Hunt, "Layout Bug hunt", "Ctrl+6"}};
+
+struct PanelWords {
+  const char* name;
+  const char* words;
+};
+
+// Those that are no pictures.
+constexpr std::array kOtherPanels{
+    PanelWords{"cluster", "Cluster"},     PanelWords{"landmarks", "Landmarks"},
+    PanelWords{"timeline", "Timeline"},   PanelWords{"next-steps", "Next steps"},
+    PanelWords{"console", "Console"},     PanelWords{"lab", "Lab"},
+    PanelWords{"inspector", "Inspector"}, PanelWords{"source", "Source"},
+    PanelWords{"checks", "Claims"}};
+
+}  // namespace
+
+void MainWindow::make_commands() {
+  make_goals();
+  add_file_commands();
+  add_run_commands();
+  add_fault_commands();
+  add_view_commands();
+  add_panel_commands();
+  add_help_commands();
+}
+
+// The key is told, not bound: letters act through keys.cc, never inside a text field.
+void MainWindow::fill_menu(QMenu* menu, Menu which) {
+  std::map<QString, QMenu*> groups;
+  for (const WindowCommand& command : commands_) {
+    if (command.menu != which) continue;
+    if (command.words.isEmpty()) {
+      menu->addSeparator();
+      continue;
+    }
+    QMenu* place = menu;
+    if (!command.group.isEmpty()) {
+      QMenu*& group = groups[command.group];
+      if (group == nullptr) group = menu->addMenu(command.group);
+      place = group;
+    }
+    const QString key = command.keys.isEmpty() ? QString() : QString(u"\t"_s + command.keys[0]);
+    const auto act = [this, which, what = command.act] {
+      leave_start_for(which);
+      what();
+    };
+    QAction* action = place->addAction(command.words + key, this, act);
+    if (command.more != nullptr) action->setMenu(command.more);
+  }
+}
+
+// What happens to the cluster shall be seen.
+void MainWindow::leave_start_for(Menu which) {
+  const bool acts = which == Menu::Run || which == Menu::Faults;
+  if (acts && (!has_cluster() || view_ == WindowView::Result)) show_view(WindowView::Story);
+}
+
+void MainWindow::make_menus() {
+  for (const MenuRow& row : kMenus) {
+    QMenu* menu = menuBar()->addMenu(phrase(row.words));
+    fill_menu(menu, row.menu);
+    if (row.menu == Menu::Run) add_every_command(menu);
+    if (row.menu == Menu::File) fill_recent(menu);
+    if (row.menu != Menu::Faults) continue;
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fill_faults(menu); });
+  }
+}
+
+// What can be done to whom depends on the moment.
+void MainWindow::fill_faults(QMenu* menu) {
+  menu->clear();
+  for (QMenu* old : menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly)) old->deleteLater();
+  add_choices(*menu, fault_choices(session_->world()), theme_,
+              [this](const pictures::Choice& choice) {
+                leave_start_for(Menu::Faults);
+                session_->take(choice);
+              });
+  menu->addSeparator();
+  fill_menu(menu, Menu::Faults);
+}
+
+void MainWindow::add_view_commands() {
+  const MenuPart view{commands_, Menu::View};
+  view.add("Story", {u"F5"_s}, [this] { show_view(WindowView::Story); });
+  view.add("Storage", {u"F6"_s}, [this] { show_view(WindowView::Storage); });
+  view.add("Engine", {u"F7"_s}, [this] { show_view(WindowView::Engine); });
+  view.add("Lecture", {u"F11"_s}, [this] {
+    show_view(view_ == WindowView::Lecture ? before_lecture_ : WindowView::Lecture);
+  });
+  view.add_line();
+  view.add("Find\u2026", {u"Ctrl+F"_s, u"/"_s}, [this] {
+    if (!tools_->isVisibleTo(this)) show_view(WindowView::Story);
+    tools_->search()->begin();
+  });
+  const auto look_again = [this](int by) {
+    if (!session_->look_again(by)) notices_->tell({.words = phrase("Nothing else was looked at.")});
+  };
+  view.add("What was looked at before", {u"Alt+Left"_s}, [look_again] { look_again(-1); });
+  view.add("What was looked at after that", {u"Alt+Right"_s}, [look_again] { look_again(1); });
+  view.add("Why?", {u"Y"_s}, [this] {
+    if (view_ != WindowView::Engine) {
+      if (view_ != WindowView::Story) show_view(WindowView::Story);
+      return story().show_why();
+    }
+    look_at(u"inspector"_s);
+    engine().inspector()->show_why();
+  });
+  view.add("Two branches side by side", {u"Shift+F"_s}, [this] { show_branches(); });
+  view.add_line();
+  view.add("Light", {}, [this] { set_theme(Theme(Theme::Mode::Light, theme_.scale())); });
+  view.add("Dark", {}, [this] { set_theme(Theme(Theme::Mode::Dark, theme_.scale())); });
+  view.add("Larger text", {u"Ctrl++"_s, u"Ctrl+="_s},
+           [this] { set_theme(Theme(theme_.mode(), theme_.scale() + 10)); });
+  view.add("Smaller text", {u"Ctrl+-"_s},
+           [this] { set_theme(Theme(theme_.mode(), theme_.scale() - 10)); });
+  view.add("Nothing moves: changes are ringed", {}, [this] { set_motion(Motion::Rings); });
+  view.add("Messages travel", {}, [this] { set_motion(Motion::Moves); });
+  view.add_line();
+}
+
+void MainWindow::add_panel_commands() {
+  const MenuPart layouts{commands_, Menu::View, phrase("Layouts of Engine")};
+  for (const LayoutWords& row : kLayouts) {
+    layouts.add(row.words, {q(row.key)}, [this, layout = row.layout] {
+      if (view_ != WindowView::Engine) show_view(WindowView::Engine);
+      engine().set_layout(layout);
+      follow_question();
+    });
+  }
+  const MenuPart panels{commands_, Menu::View, phrase("Panels")};
+  const auto panel = [&](const QString& name, const char* title) {
+    panels.add(title, {}, [this, name] {
+      show_view(WindowView::Engine);
+      engine().raise_panel(name);
+    });
+  };
+  for (const PictureRow& row : picture_rows()) panel(q(row.name), row.title);
+  for (const auto& [name, title] : kOtherPanels) panel(q(name), title);
+  panels.add("The next panel gets the keyboard", {u"Ctrl+F6"_s}, [this] {
+    if (view_ == WindowView::Engine) engine().focus_next_panel();
+  });
+}
+
+void MainWindow::add_help_commands() {
+  const MenuPart help{commands_, Menu::Help};
+  help.add("First lab", {}, [this] { open_lab(u"1"_s, 0); });
+  help.add("Keys", {u"?"_s}, [this] { show_keys(); });
+  help.add("What has the keyboard", {u"F1"_s}, [this] { explain_focus(); });
+  help.add("What am I looking at", {u"Shift+F1"_s}, [this] { tour_->begin(parts_on_screen()); });
+  help.add("Type a command", {u"Ctrl+G"_s}, [this] {
+    show_view(WindowView::Engine);
+    engine().type_in_console({});
+  });
+  help.add("Commands of the console", {}, [this] {
+    show_view(WindowView::Engine);
+    engine().raise_panel(u"console"_s);
+    session_->execute(u"help"_s);
+  });
+  help.add("About Orrery", {}, [this] {
+    notices_->tell(
+        {.words = phrase("Orrery is a working model of an etcd cluster that you crank by "
+                         "hand. Apache License 2.0.")});
+  });
+}
+
+// The one at hand beside the newest other.
+void MainWindow::show_branches() {
+  const sim::Timeline& timeline = session_->timeline();
+  const std::size_t count = timeline.branches().size();
+  if (count < 2) {
+    notices_->tell({.words = phrase("There is one branch. Go back, do something else there, and "
+                                    "there are two.")});
+    return;
+  }
+  const std::size_t other = timeline.branch() + 1 == count ? count - 2 : count - 1;
+  show_view(WindowView::Story);
+  story().show_fork(q(timeline.branches()[other].name));
+}
+
+std::vector<ScreenPart> MainWindow::parts_on_screen() {
+  std::vector<ScreenPart> out;
+  const auto part = [&out](QWidget* widget, const QString& name) {
+    out.push_back({.widget = widget, .words = q(part_words(name.toStdString()))});
+  };
+  if (view_ == WindowView::Start) {
+    for (QWidget* one : start().parts()) part(one, one->objectName());
+    return out;
+  }
+  if (view_ == WindowView::Symptoms) {
+    part(&symptoms(), u"symptoms"_s);
+    return out;
+  }
+  if (view_ == WindowView::History) {
+    part(history().panel(), u"history"_s);
+    return out;
+  }
+  if (view_ == WindowView::Parted) {
+    part(parted().logs(), u"parted"_s);
+    return out;
+  }
+  part(tools_, u"tools"_s);
+  if (view_ == WindowView::Engine) {
+    for (const QString& name : engine().panel_names()) part(engine().panel(name), name);
+    return out;
+  }
+  StoryPage& page = story();
+  part(page.stage(), u"stage"_s);
+  if (page.inside() != nullptr) part(page.inside(), page.inside()->shown());
+  part(page.line(), u"story-line"_s);
+  part(page.landmarks(), u"landmarks"_s);
+  part(page.inside_bar(), u"inside-bar"_s);
+  part(guide_, u"guide"_s);
+  return out;
+}
+
+void MainWindow::explain_focus() {
+  const std::vector<ScreenPart> all = parts_on_screen();
+  const QWidget* focus = QApplication::focusWidget();
+  std::vector<ScreenPart> parts = all;
+  std::erase_if(parts, [focus](const ScreenPart& part) {
+    return part.widget != focus && !part.widget->isAncestorOf(focus);
+  });
+  tour_->begin(parts.empty() ? all : parts);
+}
+
+// Of Engine alone; in the others a step is what the view is about.
+void MainWindow::change_detail(int by) {
+  if (view_ != WindowView::Engine) return;
+  const int detail =
+      std::clamp(static_cast<int>(engine_detail_) + by, 0, static_cast<int>(Detail::Engineer));
+  engine_detail_ = static_cast<Detail>(detail);
+  session_->set_detail(engine_detail_);
+}
+
+}  // namespace orrery::gui

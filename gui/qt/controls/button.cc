@@ -1,0 +1,252 @@
+#include "gui/qt/controls/button.h"
+
+#include <algorithm>
+
+#include <QButtonGroup>
+#include <QFontMetricsF>
+#include <QKeyEvent>
+
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/controls/text_size.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr double kCorner = 8;
+constexpr double kIconRoom = 22;  // the icon and the gap behind it
+constexpr double kArrowRoom = 18;
+
+double height_of(Button::Kind kind) {
+  switch (kind) {
+    case Button::Kind::Chip: return 32;
+    case Button::Kind::Part: return 30;
+    case Button::Kind::Link: return 24;
+    case Button::Kind::Plain:
+    case Button::Kind::Primary:
+    case Button::Kind::Dim: return 36;
+  }
+  return 36;
+}
+
+double margin_of(Button::Kind kind) {
+  if (kind == Button::Kind::Link) return 4;
+  return kind == Button::Kind::Chip ? 10 : 14;
+}
+
+}  // namespace
+
+double key_width(const Theme& theme, const QString& key) {
+  const QFontMetricsF metrics(theme.font(Face::Label));
+  return std::max(scaled(theme, 22), metrics.horizontalAdvance(key) + scaled(theme, 12));
+}
+
+double paint_key(QPainter& painter, const Theme& theme, QPointF right, const QString& key,
+                 const QColor& color) {
+  const double width = key_width(theme, key);
+  const double height = scaled(theme, 22);
+  const QRectF cap(right.x() - width, right.y() - height / 2, width, height);
+  QColor edge = color;
+  edge.setAlphaF(0.55F);
+  paint_box(painter, cap.adjusted(0.5, 0.5, -0.5, -0.5), 5, Qt::NoBrush, QPen(edge, 1));
+  painter.setPen(color);
+  painter.setFont(theme.font(Face::Label));
+  painter.drawText(cap, Qt::AlignCenter, key);
+  return cap.left();
+}
+
+// -- Pressable
+
+Pressable::Pressable(const Theme* theme, QWidget* parent) : QAbstractButton(parent), theme_(theme) {
+  setFocusPolicy(Qt::TabFocus);
+  setCursor(Qt::PointingHandCursor);
+}
+
+void Pressable::keyPressEvent(QKeyEvent* event) {
+  if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return click();
+  QAbstractButton::keyPressEvent(event);
+}
+
+void Pressable::enterEvent(QEnterEvent* event) {
+  update();
+  QAbstractButton::enterEvent(event);
+}
+
+void Pressable::leaveEvent(QEvent* event) {
+  update();
+  QAbstractButton::leaveEvent(event);
+}
+
+void Pressable::changeEvent(QEvent* event) {
+  if (is_new_look(event)) updateGeometry();
+  QAbstractButton::changeEvent(event);
+}
+
+// -- Button
+
+Button::Button(const Theme* theme, Kind kind, Icon icon, const QString& words, QWidget* parent)
+    : Pressable(theme, parent), kind_(kind), icon_(icon) {
+  setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+  set_words(icon, words);
+}
+
+void Button::set_words(Icon icon, const QString& words) {
+  icon_ = icon;
+  setText(words);
+  setAccessibleName(words);
+  updateGeometry();
+  update();
+}
+
+void Button::set_kind(Kind kind) {
+  if (kind_ == kind) return;
+  kind_ = kind;
+  updateGeometry();
+  update();
+}
+
+void Button::set_key(const QString& key) {
+  key_ = key;
+  updateGeometry();
+}
+
+void Button::set_opens(bool opens) {
+  opens_ = opens;
+  updateGeometry();
+}
+
+void Button::set_bare(bool bare) {
+  if (bare_ == bare) return;
+  bare_ = bare;
+  setToolTip(bare ? text() : QString());
+  updateGeometry();
+}
+
+void Button::set_room(int room) {
+  room_ = room;
+  updateGeometry();
+}
+
+QFont Button::words_font() const {
+  if (kind_ == Kind::Chip) return theme_->font(Face::Label);
+  const bool strong = kind_ == Kind::Primary || (kind_ == Kind::Part && isChecked());
+  return theme_->font(strong ? Face::BodyStrong : Face::BodyMedium);
+}
+
+double Button::words_width() const {
+  double width = 0;
+  if (icon_ != Icon::None) width += scaled(*theme_, bare_ ? 16 : kIconRoom);
+  if (opens_ && !bare_) width += scaled(*theme_, kArrowRoom);
+  if (bare_) return width;
+  // A part keeps its width when its words become strong.
+  const QFont font = kind_ == Kind::Part ? theme_->font(Face::BodyStrong) : words_font();
+  return width + QFontMetricsF(font).horizontalAdvance(text());
+}
+
+double Button::cap_width() const {
+  return key_.isEmpty() ? 0 : key_width(*theme_, key_) + scaled(*theme_, 10);
+}
+
+bool Button::wraps() const {
+  return room_ > 0 && words_width() + 2 * scaled(*theme_, margin_of(kind_)) > room_;
+}
+
+QSize Button::sizeHint() const {
+  const double around = cap_width() + 2 * scaled(*theme_, margin_of(kind_));
+  const int height = whole(*theme_, height_of(kind_));
+  if (!wraps()) return {static_cast<int>(words_width() + around + 0.999), height};
+  const QFontMetricsF metrics(words_font());
+  const QRectF page(0, 0, room_ - around, 10 * height);
+  const QRectF words = metrics.boundingRect(page, Qt::TextWordWrap, text());
+  return {room_, static_cast<int>(height + words.height() - metrics.lineSpacing() + 0.999)};
+}
+
+Button::Colors Button::colors() const {
+  const auto color = [this](Ink ink) { return theme_->color(ink); };
+  const bool hovered = underMouse() && isEnabled();
+  Colors out{color(Ink::Card), color(Ink::Line), color(Ink::Text)};
+  if (kind_ == Kind::Primary) out = {color(Ink::Accent), QColor(), color(Ink::OnAccent)};
+  if (kind_ == Kind::Dim) out.ink = color(Ink::Muted);
+  if (kind_ == Kind::Link) out = {QColor(), QColor(), color(Ink::Accent)};
+  if (kind_ == Kind::Part && !isChecked()) out = {QColor(), QColor(), color(Ink::Muted)};
+  if (kind_ == Kind::Chip && isChecked()) {
+    out = {color(Ink::SelectedTint), color(Ink::Accent), color(Ink::Accent)};
+  }
+  if (hovered && kind_ == Kind::Primary) out.fill = out.fill.lighter(112);
+  if (hovered && out.fill == color(Ink::Card)) out.fill = color(Ink::Page);
+  if (isDown() && kind_ != Kind::Link) out.fill = color(Ink::SelectedTint);
+  if (isDown()) out.ink = color(Ink::Text);
+  if (!isEnabled()) out.ink = color(Ink::Muted);
+  if (!isEnabled() && kind_ == Kind::Primary) out.fill = color(Ink::Faint);
+  return out;
+}
+
+void Button::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  const Colors shown = colors();
+  const QRectF all = inside_of(this, 0.5);
+  const double corner = kind_ == Kind::Part ? kCorner - 2 : kCorner;
+  paint_box(painter, all, corner, shown.fill.isValid() ? QBrush(shown.fill) : QBrush(Qt::NoBrush),
+            shown.edge.isValid() ? QPen(shown.edge, 1) : QPen(Qt::NoPen));
+  const double margin = scaled(*theme_, margin_of(kind_));
+  const bool at_left = !key_.isEmpty() || wraps();
+  const double left = at_left ? margin : (width() - words_width()) / 2;
+  paint_words(painter, shown, left);
+  if (!key_.isEmpty()) {
+    paint_key(painter, *theme_, {width() - margin + 4, height() / 2.0}, key_, shown.ink);
+  }
+  if (!hasFocus()) return;
+  paint_box(painter, all.adjusted(0.5, 0.5, -0.5, -0.5), corner, Qt::NoBrush,
+            QPen(theme_->color(Ink::Accent), 2));
+}
+
+void Button::paint_words(QPainter& painter, const Colors& shown, double left) const {
+  const double middle = height() / 2.0;
+  if (icon_ != Icon::None) {
+    const double size = scaled(*theme_, kind_ == Kind::Chip ? 14 : 16);
+    const QColor ink = kind_ == Kind::Chip && !isChecked() ? theme_->color(Ink::Muted) : shown.ink;
+    paint_icon(painter, icon_, square_at({left + scaled(*theme_, 8), middle}, size), ink);
+    left += scaled(*theme_, kIconRoom);
+  }
+  if (bare_) return;
+  painter.setFont(words_font());
+  painter.setPen(shown.ink);
+  if (wraps()) {
+    const QRectF page(left, 0, width() - 2 * left, height());
+    painter.drawText(page, Qt::AlignVCenter | Qt::TextWordWrap, text());
+    return;
+  }
+  const double wide = QFontMetricsF(words_font()).horizontalAdvance(text());
+  painter.drawText(QRectF(left, 0, wide + 2, height()), Qt::AlignVCenter | Qt::TextSingleLine,
+                   text());
+  if (!opens_) return;
+  const QPointF arrow(left + wide + scaled(*theme_, 12), middle);
+  paint_icon(painter, Icon::Down, square_at(arrow, scaled(*theme_, 12)), shown.ink);
+}
+
+// -- Switch
+
+Switch::Switch(const Theme* theme, const QStringList& names, QWidget* parent)
+    : Surface(theme, {Ink::Faint, Ink::Line, kCorner}, parent) {
+  auto* row = new_row(this, 0, {3, 3, 3, 3});
+  auto* group = new QButtonGroup(this);
+  for (const QString& name : names) {
+    auto* part = new Button(theme, Button::Kind::Part, Icon::None, name, this);
+    part->setCheckable(true);
+    group->addButton(part, static_cast<int>(parts_.size()));
+    row->addWidget(part);
+    parts_.push_back(part);
+  }
+  setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+  connect(group, &QButtonGroup::idClicked, this, &Switch::changed);
+}
+
+void Switch::choose(int part) {
+  if (part >= 0 && part < count()) this->part(part)->setChecked(true);
+}
+
+int Switch::chosen() const {
+  const auto on = std::ranges::find_if(parts_, [](const Button* one) { return one->isChecked(); });
+  return on == parts_.end() ? -1 : static_cast<int>(on - parts_.begin());
+}
+
+}  // namespace orrery::gui

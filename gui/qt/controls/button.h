@@ -1,0 +1,100 @@
+// Button: a push button of the window: an icon, words, the key that does the same; and the row of buttons of which one
+// is on.
+//   used by: every page    uses: icon.h, text_size.h
+//   ideas:   a click takes no focus, so that the stage keeps the keyboard; Tab comes to it, Enter presses it.
+#pragma once
+
+#include <QAbstractButton>
+#include <QStringList>
+#include <QWidget>
+
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/theme.h"
+#include "gui/qt/controls/surface.h"
+
+namespace orrery::gui {
+
+// What all buttons of the window have in common; each paints itself.
+class Pressable : public QAbstractButton {
+ protected:
+  Pressable(const Theme* theme, QWidget* parent);
+
+  void keyPressEvent(QKeyEvent* event) override;
+  void enterEvent(QEnterEvent* event) override;
+  void leaveEvent(QEvent* event) override;
+  void changeEvent(QEvent* event) override;
+
+  const Theme* theme_;
+};
+
+class Button : public Pressable {
+ public:
+  // Primary: the one to press next. Dim: it can be pressed, but something else comes first. Chip: small, one of a row.
+  // Link: words alone. Part: of a switch.
+  enum class Kind : std::uint8_t { Plain, Primary, Dim, Link, Chip, Part };
+
+  Button(const Theme* theme, Kind kind, Icon icon, const QString& words, QWidget* parent);
+
+  void set_words(Icon icon, const QString& words);
+  void set_kind(Kind kind);
+  // What stands in the cap at its right edge; empty = no cap.
+  void set_key(const QString& key);
+  // An arrow says that it opens something.
+  void set_opens(bool opens);
+  // Its icon alone, where there is no room for words.
+  void set_bare(bool bare);
+  // Words that need more than this go on in a second line. units: pixels; 0 = they have the room they need
+  void set_room(int room);
+
+  QSize sizeHint() const override;
+  QSize minimumSizeHint() const override { return sizeHint(); }
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  struct Colors {
+    QColor fill;
+    QColor edge;
+    QColor ink;
+  };
+  Colors colors() const;
+  QFont words_font() const;
+  double words_width() const;  // with the icon and the arrow
+  double cap_width() const;
+  bool wraps() const;
+  void paint_words(QPainter& painter, const Colors& colors, double left) const;
+
+  Kind kind_;
+  Icon icon_;
+  QString key_;
+  bool opens_ = false;
+  bool bare_ = false;
+  int room_ = 0;
+};
+
+// A key's cap, its right edge and middle given; returns its left edge.
+double paint_key(QPainter& painter, const Theme& theme, QPointF right, const QString& key,
+                 const QColor& color);
+double key_width(const Theme& theme, const QString& key);
+
+class Switch : public Surface {
+  Q_OBJECT
+
+ public:
+  Switch(const Theme* theme, const QStringList& names, QWidget* parent);
+
+  void choose(int part);
+  int chosen() const;
+  Button* part(int index) const { return parts_[static_cast<std::size_t>(index)]; }
+  int count() const { return static_cast<int>(parts_.size()); }
+
+ Q_SIGNALS:
+  // By a hand, not by choose().
+  void changed(int part);
+
+ private:
+  std::vector<Button*> parts_;
+};
+
+}  // namespace orrery::gui

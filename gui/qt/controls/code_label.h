@@ -1,0 +1,32 @@
+// MarkedLabel: a text with lines of code in it, each in the type for code.
+//   used by: the guide, the result page    uses: label.h, inline_code.h
+#pragma once
+
+#include "gui/qt/paint/inline_code.h"
+#include "gui/qt/controls/label.h"
+
+namespace orrery::gui {
+
+class MarkedLabel : public WrappedLabel {
+ public:
+  MarkedLabel(const Theme* theme, Face face, Ink ink, QWidget* parent, ShowCode code = as_code)
+      : WrappedLabel(theme, face, ink, parent), show_(code) {
+    setTextFormat(Qt::RichText);
+  }
+
+  void say(const QString& words) {
+    if (said_ == words) return;
+    said_ = words;
+    setText(as_html(words, show_));
+    setAccessibleName(without_marks(words));
+  }
+
+  // As it was written.
+  const QString& words() const { return said_; }
+
+ private:
+  ShowCode show_;
+  QString said_;
+};
+
+}  // namespace orrery::gui

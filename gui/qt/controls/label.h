@@ -1,0 +1,63 @@
+// Label: a text of the window in one of the theme's faces and inks, which follows the theme when it changes.
+//   used by: pages, the guide    uses: theme.h
+#pragma once
+
+#include <QEvent>
+#include <QLabel>
+
+#include "gui/qt/paint/theme.h"
+
+namespace orrery::gui {
+
+class Label : public QLabel {
+ public:
+  Label(const Theme* theme, Face face, Ink ink, QWidget* parent, const QString& words = {})
+      : QLabel(parent), theme_(theme), face_(face), ink_(ink) {
+    setTextFormat(Qt::PlainText);
+    setText(words);
+    restyle();
+  }
+
+  void set_ink(Ink ink) {
+    ink_ = ink;
+    restyle();
+  }
+
+  void set_face(Face face) {
+    face_ = face;
+    restyle();
+  }
+
+ protected:
+  void changeEvent(QEvent* event) override {
+    QLabel::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange && !restyling_) restyle();
+  }
+
+ private:
+  void restyle() {
+    restyling_ = true;
+    setFont(theme_->font(face_));
+    QPalette colors = palette();
+    colors.setColor(QPalette::WindowText, theme_->color(ink_));
+    colors.setColor(QPalette::Link, theme_->color(Ink::Accent));
+    setPalette(colors);
+    restyling_ = false;
+  }
+
+  const Theme* theme_;
+  Face face_;
+  Ink ink_;
+  bool restyling_ = false;
+};
+
+// It goes on in the next line where the room ends.
+class WrappedLabel : public Label {
+ public:
+  WrappedLabel(const Theme* theme, Face face, Ink ink, QWidget* parent, const QString& words = {})
+      : Label(theme, face, ink, parent, words) {
+    setWordWrap(true);
+  }
+};
+
+}  // namespace orrery::gui

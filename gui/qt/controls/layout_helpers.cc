@@ -1,0 +1,95 @@
+#include "gui/qt/controls/layout_helpers.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <QAccessible>
+#include <QMenu>
+#include <QScrollArea>
+#include <QScrollBar>
+
+namespace orrery::gui {
+namespace {
+
+class EventHook : public QObject {
+ public:
+  EventHook(QWidget* widget, std::vector<QEvent::Type> types, std::function<void()> act)
+      : QObject(widget), types_(std::move(types)), act_(std::move(act)) {}
+
+  bool eventFilter(QObject* /*watched*/, QEvent* event) override {
+    if (std::ranges::find(types_, event->type()) != types_.end()) act_();
+    return false;
+  }
+
+ private:
+  std::vector<QEvent::Type> types_;
+  std::function<void()> act_;
+};
+
+}  // namespace
+
+QVBoxLayout* new_column(QWidget* on, int spacing, QMargins margins) {
+  auto* column = new QVBoxLayout(on);
+  column->setContentsMargins(margins);
+  column->setSpacing(spacing);
+  return column;
+}
+
+QHBoxLayout* new_row(QWidget* on, int spacing, QMargins margins) {
+  auto* row = new QHBoxLayout(on);
+  row->setContentsMargins(margins);
+  row->setSpacing(spacing);
+  return row;
+}
+
+void add_all(QLayout* layout, std::initializer_list<QWidget*> widgets) {
+  for (QWidget* one : widgets) layout->addWidget(one);
+}
+
+void let_scroll(QScrollArea& area, QWidget* page) {
+  area.setFrameShape(QFrame::NoFrame);
+  area.setWidgetResizable(true);
+  area.setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  area.setWidget(page);
+}
+
+void let_scroll_on_ground(QScrollArea& area, QWidget* page) {
+  let_scroll(area, page);
+  area.viewport()->setAutoFillBackground(false);
+  page->setAutoFillBackground(false);  // which setWidget() has turned on
+  make_bars_thin(area);
+}
+
+void make_bars_thin(QWidget& widget) {
+  using namespace Qt::Literals::StringLiterals;
+  const QString look =
+      u"QScrollBar { background: transparent; border: none; }"
+      "QScrollBar:vertical { width: 10px; } QScrollBar:horizontal { height: 10px; }"
+      "QScrollBar::handle { background: palette(mid); border-radius: 3px; margin: 2px; }"
+      "QScrollBar::handle:vertical { min-height: 24px; }"
+      "QScrollBar::handle:horizontal { min-width: 24px; }"
+      "QScrollBar::add-line, QScrollBar::sub-line { width: 0; height: 0; }"
+      "QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }"_s;
+  for (QScrollBar* bar : widget.findChildren<QScrollBar*>()) bar->setStyleSheet(look);
+}
+
+QMenu* new_popup(QWidget* parent) {
+  auto* menu = new QMenu(parent);
+  menu->setAttribute(Qt::WA_DeleteOnClose);
+  return menu;
+}
+
+void announce(QWidget* widget) {
+  QAccessibleEvent heard(widget, QAccessible::Alert);
+  QAccessible::updateAccessibility(&heard);
+}
+
+bool is_new_look(const QEvent* event) {
+  return event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange;
+}
+
+void on_events(QWidget* widget, std::vector<QEvent::Type> types, std::function<void()> act) {
+  widget->installEventFilter(new EventHook(widget, std::move(types), std::move(act)));
+}
+
+}  // namespace orrery::gui

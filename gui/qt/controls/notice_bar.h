@@ -1,0 +1,56 @@
+// NoticeBar: one sentence over the page, for as long as it matters, with what can be done about it.
+//   used by: MainWindow    uses: button.h, label.h
+//   ideas:   what went wrong, who waits, what still goes on: all say it here, so that no dialog stands in the way. Its
+//            place is free anyway, beside the menus: it moves nothing and covers nothing. What has no room there can be
+//            read whole by a press.
+#pragma once
+
+#include <functional>
+
+#include <QWidget>
+
+#include "base/result.h"
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+
+namespace orrery::gui {
+
+struct Notice {
+  // Of equal topics the newer one takes the older one's place; a lower topic waits until a higher one is gone.
+  enum class Topic : std::uint8_t { Visit, Watched, Hint, Waiting, Trouble, Busy };
+  Topic topic = Topic::Hint;
+  QString words = {};
+  QString act = {};  // on a button; empty = none
+  std::function<void()> on_act = {};
+};
+
+class NoticeBar : public QWidget {
+ public:
+  NoticeBar(const Theme* theme, QWidget* parent);
+
+  void tell(Notice notice);
+  // What went wrong, behind a sentence on what was tried.
+  void complain(const Error& error, const QString& before = {});
+  void dismiss(Notice::Topic topic);
+  QString words() const { return notices_.empty() ? QString() : notices_.back().words; }
+  Button* act_button() { return act_; }
+  // Into this area of that widget.
+  void stand_in(QWidget* place, const QRect& area);
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  void show_first();
+  void fit();
+
+  const Theme* theme_;
+  std::vector<Notice> notices_;  // the one to be shown last
+  QString said_;                 // to screen readers
+  Label* words_;                 // as much of them as there is room for
+  Button* more_;
+  Button* act_;
+  Button* close_;
+};
+
+}  // namespace orrery::gui

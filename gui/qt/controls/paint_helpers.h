@@ -1,0 +1,28 @@
+// Strokes: what widgets that paint themselves are painted with, beside boxes: words and circles.
+//   used by: cards, buttons, pages    uses: theme.h
+#pragma once
+
+#include <QPainter>
+
+#include "gui/qt/paint/theme.h"
+
+namespace orrery::gui {
+
+// `flags`: as QPainter::drawText takes them. The painter keeps pen and font.
+inline void paint_text(QPainter& painter, const Theme& theme, Face face, Ink ink,
+                       const QRectF& area, int flags, const QString& words) {
+  painter.setPen(theme.color(ink));
+  painter.setFont(theme.font(face));
+  painter.drawText(area, flags, words);
+}
+
+// The painter keeps pen and brush, and smooths from here on.
+inline void paint_circle(QPainter& painter, QPointF centre, double radius, const QBrush& fill,
+                         const QPen& edge = Qt::NoPen) {
+  painter.setRenderHint(QPainter::Antialiasing);
+  painter.setPen(edge);
+  painter.setBrush(fill);
+  painter.drawEllipse(centre, radius, radius);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,19 @@
+#include "gui/qt/controls/save_dialog.h"
+
+#include <QFileDialog>
+
+namespace orrery::gui {
+
+void ask_where_to_save(QWidget* parent, const SaveWish& wish,
+                       const std::function<void(const QString&)>& save) {
+  auto* dialog = new QFileDialog(parent, wish.title);
+  dialog->setAttribute(Qt::WA_DeleteOnClose);
+  dialog->setAcceptMode(QFileDialog::AcceptSave);
+  dialog->setNameFilter(wish.kind);
+  dialog->setDefaultSuffix(wish.name.section(u'.', -1));
+  dialog->selectFile(wish.name);
+  QObject::connect(dialog, &QFileDialog::fileSelected, parent, save, Qt::QueuedConnection);
+  dialog->open();
+}
+
+}  // namespace orrery::gui

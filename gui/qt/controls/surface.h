@@ -1,0 +1,70 @@
+// Surface: a widget with a ground of its own, plain or as a card; and a page that scrolls, with room at its sides.
+//   used by: pages, cards, the guide    uses: theme.h, layout_helpers.h
+#pragma once
+
+#include <QPainter>
+#include <QScrollArea>
+
+#include "gui/qt/paint/theme.h"
+#include "gui/qt/controls/layout_helpers.h"
+
+namespace orrery::gui {
+
+// With round corners. The painter keeps pen and brush, and smooths from here on.
+void paint_box(QPainter& painter, const QRectF& area, double corner, const QBrush& fill,
+               const QPen& edge = Qt::NoPen);
+// So that a line around it is whole: half of its width.
+QRectF inside_of(const QWidget* widget, double by);
+
+struct Ground {
+  Ink fill = Ink::Card;
+  Ink edge = Ink::None;
+  double corner = 0;  // 0 = it fills the widget, and has no edge
+  Qt::PenStyle line = Qt::SolidLine;
+};
+
+inline constexpr Ground kBoard{.edge = Ink::Line, .corner = 10};
+
+class Surface : public QWidget {
+ public:
+  Surface(const Theme* theme, Ground ground, QWidget* parent)
+      : QWidget(parent), theme_(theme), ground_(ground) {}
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+  const Theme* theme_;
+
+ private:
+  Ground ground_;
+};
+
+class ScrollPage : public QScrollArea {
+ protected:
+  // Of what is on the page, and above and below it. units: pixels
+  struct Room {
+    double widest = 0;
+    int top = 0;
+    int bottom = 0;
+  };
+
+  ScrollPage(const Theme* theme, Room room, QWidget* parent);
+
+  // To the size of the window and the theme.
+  virtual void fit();
+  // What is on the page has at least this width. units: pixels at 100 %
+  bool has_room(double width) const;
+  void resizeEvent(QResizeEvent* event) override;
+  void changeEvent(QEvent* event) override;
+
+  const Theme* theme_;
+  QWidget* page_;
+  QVBoxLayout* column_;
+
+ private:
+  int side() const;
+
+  Room room_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,150 @@
+#include "gui/qt/dock/dock_geometry.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace orrery::gui {
+namespace {
+
+class PlanSurveyor {
+ public:
+  PlanSurveyor(int gap, const Least& least) : gap_(gap), least_(least) {}
+
+  void place(const Area& area, const QRect& at, std::vector<int>& way, PlanGeometry& out) const {
+    if (area.kind == Area::Kind::Stack) {
+      out.stacks.push_back({&area, at});
+      return;
+    }
+    const bool is_row = area.kind == Area::Kind::Row;
+    const std::vector<int> lengths = lengths_of(area, is_row ? at.width() : at.height());
+    int from = is_row ? at.left() : at.top();
+    for (std::size_t i = 0; i < area.parts.size(); ++i) {
+      const int length = lengths[i];
+      way.push_back(static_cast<int>(i));
+      place(area.parts[i], part_of(at, is_row, from, length), way, out);
+      way.pop_back();
+      from += length;
+      if (i + 1 == area.parts.size()) break;
+      out.seams.push_back({.way = way,
+                           .before = static_cast<int>(i),
+                           .is_upright = is_row,
+                           .at = part_of(at, is_row, from, gap_)});
+      from += gap_;
+    }
+  }
+
+  // By their shares, but none gets less than it needs while another has more than that.
+  std::vector<int> lengths_of(const Area& area, int room) const {
+    const bool is_row = area.kind == Area::Kind::Row;
+    const std::size_t count = area.parts.size();
+    const int all = std::max(0, room - gap_ * static_cast<int>(count - 1));
+    std::vector<int> needs;
+    for (const Area& part : area.parts) {
+      const QSize need = need_of(part);
+      needs.push_back(is_row ? need.width() : need.height());
+    }
+    const int needed = std::accumulate(needs.begin(), needs.end(), 0);
+    std::vector<double> lengths(count, 0);
+    if (needed >= all) {
+      for (std::size_t i = 0; i < count; ++i) {
+        lengths[i] = static_cast<double>(needs[i]) * all / std::max(1, needed);
+      }
+      return whole_pixels(lengths, all);
+    }
+    std::vector<bool> is_fixed(count, false);
+    for (bool changed = true; changed;) {
+      changed = false;
+      double left = all;
+      double shares = 0;
+      for (std::size_t i = 0; i < count; ++i) {
+        if (is_fixed[i]) left -= needs[i];
+        if (!is_fixed[i]) shares += area.parts[i].share;
+      }
+      for (std::size_t i = 0; i < count; ++i) {
+        lengths[i] = is_fixed[i] ? needs[i] : left * area.parts[i].share / shares;
+        if (is_fixed[i] || lengths[i] >= needs[i]) continue;
+        is_fixed[i] = true;
+        changed = true;
+      }
+    }
+    return whole_pixels(lengths, all);
+  }
+
+  QSize need_of(const Area& area) const {
+    if (area.kind == Area::Kind::Stack) return least_(area);
+    const bool is_row = area.kind == Area::Kind::Row;
+    const int gaps = gap_ * static_cast<int>(area.parts.size() - 1);
+    QSize out(is_row ? gaps : 0, is_row ? 0 : gaps);
+    for (const Area& part : area.parts) {
+      const QSize need = need_of(part);
+      out = is_row ? QSize(out.width() + need.width(), std::max(out.height(), need.height()))
+                   : QSize(std::max(out.width(), need.width()), out.height() + need.height());
+    }
+    return out;
+  }
+
+  static QRect part_of(const QRect& whole, bool is_row, int from, int length) {
+    return is_row ? QRect(from, whole.top(), length, whole.height())
+                  : QRect(whole.left(), from, whole.width(), length);
+  }
+
+ private:
+  // They add up to the whole, wherever the fractions fall.
+  static std::vector<int> whole_pixels(const std::vector<double>& lengths, int all) {
+    std::vector<int> out;
+    double end = 0;
+    int given = 0;
+    for (const double length : lengths) {
+      end += length;
+      const int to = std::min(all, static_cast<int>(end + 0.5));
+      out.push_back(to - given);
+      given = to;
+    }
+    return out;
+  }
+
+  int gap_;
+  const Least& least_;
+};
+
+}  // namespace
+
+PlanGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Least& least) {
+  PlanGeometry out;
+  std::vector<int> way;
+  PlanSurveyor(gap, least).place(root, room, way, out);
+  return out;
+}
+
+void move_seam(Area& root, const Seam& seam, int by, const QRect& room, int gap,
+               const Least& least) {
+  const PlanSurveyor surveyor(gap, least);
+  Area* area = &root;
+  QRect at = room;
+  for (const int part : seam.way) {
+    const bool is_row = area->kind == Area::Kind::Row;
+    const std::vector<int> lengths = surveyor.lengths_of(*area, is_row ? at.width() : at.height());
+    const int from = std::accumulate(lengths.begin(), lengths.begin() + part, 0) + part * gap;
+    at = PlanSurveyor::part_of(at, is_row, (is_row ? at.left() : at.top()) + from,
+                               lengths[static_cast<std::size_t>(part)]);
+    area = &area->parts[static_cast<std::size_t>(part)];
+  }
+  const bool is_row = area->kind == Area::Kind::Row;
+  std::vector<int> lengths = surveyor.lengths_of(*area, is_row ? at.width() : at.height());
+  const auto need = [&](std::size_t part) {
+    const QSize size = surveyor.need_of(area->parts[part]);
+    return is_row ? size.width() : size.height();
+  };
+  const auto before = static_cast<std::size_t>(seam.before);
+  const int least_by = std::min(0, need(before) - lengths[before]);
+  const int most_by = std::max(0, lengths[before + 1] - need(before + 1));
+  const int moved = std::clamp(by, least_by, most_by);
+  lengths[before] += moved;
+  lengths[before + 1] -= moved;
+  // All of them stand where they are seen now.
+  for (std::size_t i = 0; i < lengths.size(); ++i) {
+    area->parts[i].share = std::max(1, lengths[i]);
+  }
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,39 @@
+// PlanGeometry: the plan's stacks as rectangles, and the seams between them, which are dragged.
+//   used by: Desk, tests    uses: dock_layout.h
+//   ideas:   a function of plan and room: what has been dragged is kept as shares, so that another size of the window
+//            changes nothing for good.
+#pragma once
+
+#include <functional>
+
+#include "gui/qt/dock/dock_layout.h"
+
+namespace orrery::gui {
+
+struct PlacedStack {
+  const Area* stack;
+  QRect at;
+};
+
+// Between two parts of a row or column.
+struct Seam {
+  std::vector<int> way;  // from the root to the row or column: which part of each
+  int before = 0;        // the part on its left or above it
+  bool is_upright = true;
+  QRect at;
+};
+
+struct PlanGeometry {
+  std::vector<PlacedStack> stacks;  // as in stacks_in()
+  std::vector<Seam> seams;
+};
+
+// What a stack needs, to be of use.
+using Least = std::function<QSize(const Area& stack)>;
+
+PlanGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Least& least);
+// The seam moves by so many pixels, as far as its neighbours can give way.
+void move_seam(Area& root, const Seam& seam, int by, const QRect& room, int gap,
+               const Least& least);
+
+}  // namespace orrery::gui

@@ -1,0 +1,176 @@
+#include "gui/qt/dock/dock_layout.h"
+
+#include <algorithm>
+
+namespace orrery::gui {
+namespace {
+
+using Kind = Area::Kind;
+
+// From the root down to the stack that holds the panel; empty = none does.
+std::vector<Area*> way_to(Area& root, const QString& panel) {
+  if (root.kind == Kind::Stack) {
+    return root.panels.contains(panel) ? std::vector<Area*>{&root} : std::vector<Area*>{};
+  }
+  for (Area& part : root.parts) {
+    std::vector<Area*> way = way_to(part, panel);
+    if (way.empty()) continue;
+    way.insert(way.begin(), &root);
+    return way;
+  }
+  return {};
+}
+
+const QString& first_panel(const Area& area) {
+  return area.kind == Kind::Stack ? area.panels.front() : first_panel(area.parts.front());
+}
+
+int depth_of_first(const Area& area) {
+  return area.kind == Kind::Stack ? 0 : 1 + depth_of_first(area.parts.front());
+}
+
+// Of a panel that is alone in its stack: beside the neighbour before it, else the one behind it.
+Spot home_beside(const Area& parent, const Area& stack) {
+  const auto at = static_cast<std::size_t>(&stack - parent.parts.data());
+  const bool is_first = at == 0;
+  const Area& neighbour = parent.parts[is_first ? 1 : at - 1];
+  const bool is_row = parent.kind == Kind::Row;
+  const Side before = is_row ? Side::Left : Side::Above;
+  const Side behind = is_row ? Side::Right : Side::Below;
+  return {.panel = first_panel(neighbour),
+          .side = is_first ? before : behind,
+          .up = depth_of_first(neighbour),
+          .ratio = stack.share / neighbour.share};
+}
+
+void put_beside(Area& area, Area* parent, Area stack, const Spot& spot) {
+  const bool is_row = spot.side == Side::Left || spot.side == Side::Right;
+  const bool goes_first = spot.side == Side::Left || spot.side == Side::Above;
+  const Kind kind = is_row ? Kind::Row : Kind::Column;
+  if (parent != nullptr && parent->kind == kind) {
+    if (spot.ratio <= 0) area.share /= 2;
+    stack.share = area.share * (spot.ratio <= 0 ? 1 : spot.ratio);
+    const auto at = &area - parent->parts.data() + (goes_first ? 0 : 1);
+    parent->parts.insert(parent->parts.begin() + at, std::move(stack));
+    return;
+  }
+  Area both{.kind = kind, .share = area.share};
+  Area old = std::move(area);
+  old.share = 1;
+  stack.share = spot.ratio <= 0 ? 1 : spot.ratio;
+  both.parts.push_back(goes_first ? std::move(stack) : std::move(old));
+  both.parts.push_back(goes_first ? std::move(old) : std::move(stack));
+  area = std::move(both);
+}
+
+void collect(const Area& area, std::vector<const Area*>& out) {
+  if (area.kind == Kind::Stack) out.push_back(&area);
+  for (const Area& part : area.parts) collect(part, out);
+}
+
+}  // namespace
+
+Area stack_of(QStringList panels, double share) {
+  const QString front = panels.value(0);
+  return {.kind = Kind::Stack, .share = share, .panels = std::move(panels), .front = front};
+}
+
+Area row_of(std::vector<Area> parts, double share) {
+  return {.kind = Kind::Row, .share = share, .parts = std::move(parts)};
+}
+
+Area column_of(std::vector<Area> parts, double share) {
+  return {.kind = Kind::Column, .share = share, .parts = std::move(parts)};
+}
+
+void drop_what_is_empty(Area& area) {
+  if (area.kind == Kind::Stack) return;
+  for (Area& part : area.parts) drop_what_is_empty(part);
+  std::erase_if(area.parts,
+                [](const Area& part) { return part.kind == Kind::Stack && part.panels.isEmpty(); });
+  if (area.parts.size() > 1) return;
+  // What has one part left is that part.
+  Area only = area.parts.empty() ? Area{} : std::move(area.parts.front());
+  only.share = area.share;
+  area = std::move(only);
+}
+
+std::vector<const Area*> stacks_in(const Area& root) {
+  std::vector<const Area*> out;
+  collect(root, out);
+  return out;
+}
+
+const Area* find_stack(const Area& root, const QString& panel) {
+  const std::vector<const Area*> all = stacks_in(root);
+  const auto found =
+      std::ranges::find_if(all, [&](const Area* one) { return one->panels.contains(panel); });
+  return found == all.end() ? nullptr : *found;
+}
+
+void take_out(DeskPlan& plan, const QString& panel) {
+  plan.windows.erase(panel);
+  const std::vector<Area*> way = way_to(plan.root, panel);
+  if (way.empty()) return;
+  Area& stack = *way.back();
+  const qsizetype at = stack.panels.indexOf(panel);
+  if (stack.panels.size() > 1) {
+    plan.homes[panel] = {.panel = stack.panels[at == 0 ? 1 : at - 1],
+                         .side = at == 0 ? Side::Before : Side::Behind};
+  } else if (way.size() > 1) {
+    plan.homes[panel] = home_beside(*way[way.size() - 2], stack);
+  }
+  stack.panels.removeAt(at);
+  if (stack.front == panel) stack.front = stack.panels.value(std::max<qsizetype>(0, at - 1));
+  drop_what_is_empty(plan.root);
+}
+
+void put(DeskPlan& plan, const QString& panel, const Spot& spot) {
+  if (panel == spot.panel && find_stack(plan.root, panel) != nullptr) {
+    // Out of its own stack: another one of that stands for it.
+    const QStringList& stack = find_stack(plan.root, panel)->panels;
+    if (stack.size() < 2 || is_in_stack(spot.side)) return;
+    Spot other = spot;
+    other.panel = stack[stack.front() == panel ? 1 : 0];
+    return put(plan, panel, other);
+  }
+  take_out(plan, panel);
+  const std::vector<Area*> way = way_to(plan.root, spot.panel);
+  if (way.empty()) {
+    // Nothing is left to stand beside.
+    plan.root = stack_of({panel});
+  } else if (is_in_stack(spot.side)) {
+    Area& stack = *way.back();
+    stack.panels.insert(stack.panels.indexOf(spot.panel) + (spot.side == Side::Before ? 0 : 1),
+                        panel);
+    stack.front = panel;
+  } else {
+    const auto last = static_cast<int>(way.size()) - 1;
+    const auto at = static_cast<std::size_t>(std::clamp(last - spot.up, 0, last));
+    put_beside(*way[at], at == 0 ? nullptr : way[at - 1], stack_of({panel}), spot);
+  }
+  plan.homes.erase(panel);
+}
+
+void bring(DeskPlan& plan, const QString& panel, const QString& host) {
+  if (plan.windows.contains(panel)) return;
+  if (find_stack(plan.root, panel) == nullptr) {
+    const auto home = plan.homes.find(panel);
+    const bool has_home =
+        home != plan.homes.end() && find_stack(plan.root, home->second.panel) != nullptr;
+    const bool has_host = find_stack(plan.root, host) != nullptr;
+    const std::vector<const Area*> all = stacks_in(plan.root);
+    const Area* most =
+        *std::ranges::max_element(all, {}, [](const Area* stack) { return stack->panels.size(); });
+    const Spot beside{.panel = has_host ? host : most->panels.value(0)};
+    put(plan, panel, has_home ? Spot(home->second) : beside);
+  }
+  way_to(plan.root, panel).back()->front = panel;
+}
+
+void float_away(DeskPlan& plan, const QString& panel, const QRect& place) {
+  take_out(plan, panel);
+  plan.windows[panel] = place;
+}
+
+}  // namespace orrery::gui

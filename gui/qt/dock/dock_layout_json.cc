@@ -1,0 +1,144 @@
+// A plan as JSON. Whatever else stands where one is expected is refused as a whole: half of an old arrangement is worse
+// than none.
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <set>
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include "gui/qt/dock/dock_layout.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+using Kind = Area::Kind;
+
+constexpr int kDeepest = 12;  // rows in columns in rows
+constexpr double kMostShare = 1e6;
+constexpr int kFarthest = 100'000;  // of a window on its screen. units: pixels
+
+constexpr std::array kSides{"behind", "before", "left", "right", "above", "below"};
+
+QJsonObject write_area(const Area& area) {
+  QJsonObject out{{u"share"_s, area.share}};
+  if (area.kind == Kind::Stack) {
+    out[u"tabs"_s] = QJsonArray::fromStringList(area.panels);
+    out[u"front"_s] = area.front;
+    return out;
+  }
+  QJsonArray parts;
+  for (const Area& part : area.parts) parts.append(write_area(part));
+  out[area.kind == Kind::Row ? u"row"_s : u"column"_s] = parts;
+  return out;
+}
+
+class Reader {
+ public:
+  explicit Reader(const QStringList& known) : known_(known) {}
+
+  std::optional<DeskPlan> plan(const QJsonObject& object) {
+    DeskPlan out{.root = area(object[u"panels"_s].toObject(), 0)};
+    const QJsonObject windows = object[u"windows"_s].toObject();
+    for (auto at = windows.begin(); at != windows.end(); ++at) {
+      if (takes(at.key())) out.windows[at.key()] = rectangle(at.value().toArray());
+    }
+    const QJsonObject homes = object[u"homes"_s].toObject();
+    for (auto at = homes.begin(); at != homes.end(); ++at) {
+      if (known_.contains(at.key())) out.homes[at.key()] = spot(at.value().toObject());
+    }
+    // Emptied by panels that there are no more.
+    if (is_fine_) drop_what_is_empty(out.root);
+    if (!is_fine_ || stacks_in(out.root).empty()) return std::nullopt;
+    if (stacks_in(out.root).front()->panels.isEmpty()) return std::nullopt;
+    return out;
+  }
+
+ private:
+  bool takes(const QString& panel) { return known_.contains(panel) && seen_.insert(panel).second; }
+
+  double positive(const QJsonValue& value) {
+    const double number = value.toDouble(-1);
+    is_fine_ = is_fine_ && std::isfinite(number) && number > 0 && number < kMostShare;
+    return number;
+  }
+
+  Area area(const QJsonObject& object, int depth) {
+    Area out{.share = positive(object[u"share"_s])};
+    const bool is_stack = object.contains(u"tabs"_s);
+    const QString parts = object.contains(u"row"_s) ? u"row"_s : u"column"_s;
+    is_fine_ = is_fine_ && depth < kDeepest && (is_stack || object[parts].isArray());
+    if (!is_fine_) return out;
+    if (is_stack) {
+      for (const QJsonValue& name : object[u"tabs"_s].toArray()) {
+        if (takes(name.toString())) out.panels << name.toString();
+      }
+      const QString front = object[u"front"_s].toString();
+      out.front = out.panels.contains(front) ? front : out.panels.value(0);
+      return out;
+    }
+    out.kind = parts == u"row"_s ? Kind::Row : Kind::Column;
+    for (const QJsonValue& part : object[parts].toArray()) {
+      out.parts.push_back(area(part.toObject(), depth + 1));
+    }
+    return out;
+  }
+
+  QRect rectangle(const QJsonArray& numbers) {
+    std::array<int, 4> out{};
+    for (std::size_t i = 0; i < out.size(); ++i) {
+      out[i] = numbers[static_cast<qsizetype>(i)].toInt(kFarthest + 1);
+      is_fine_ = is_fine_ && std::abs(out[i]) <= kFarthest;
+    }
+    is_fine_ = is_fine_ && out[2] > 0 && out[3] > 0;
+    return {out[0], out[1], out[2], out[3]};
+  }
+
+  Spot spot(const QJsonObject& object) {
+    const std::string side = object[u"side"_s].toString().toStdString();
+    const auto found = std::ranges::find(kSides, side);
+    is_fine_ = is_fine_ && found != kSides.end();
+    const double ratio = object[u"ratio"_s].toDouble(-1);
+    is_fine_ = is_fine_ && std::isfinite(ratio) && ratio >= 0 && ratio < kMostShare;
+    return {.panel = object[u"panel"_s].toString(),
+            .side = static_cast<Side>(found - kSides.begin()),
+            .up = object[u"up"_s].toInt(),
+            .ratio = ratio};
+  }
+
+  const QStringList& known_;
+  std::set<QString> seen_;
+  bool is_fine_ = true;
+};
+
+}  // namespace
+
+QByteArray to_bytes(const DeskPlan& plan) {
+  QJsonObject windows;
+  for (const auto& [panel, at] : plan.windows) {
+    windows[panel] = QJsonArray{at.x(), at.y(), at.width(), at.height()};
+  }
+  QJsonObject homes;
+  for (const auto& [panel, spot] : plan.homes) {
+    homes[panel] =
+        QJsonObject{{u"panel"_s, spot.panel},
+                    {u"side"_s, QLatin1String(kSides[static_cast<std::size_t>(spot.side)])},
+                    {u"up"_s, spot.up},
+                    {u"ratio"_s, spot.ratio}};
+  }
+  return QJsonDocument(QJsonObject{{u"panels"_s, write_area(plan.root)},
+                                   {u"windows"_s, windows},
+                                   {u"homes"_s, homes}})
+      .toJson(QJsonDocument::Compact);
+}
+
+std::optional<DeskPlan> read_plan(const QByteArray& bytes, const QStringList& known) {
+  const QJsonDocument document = QJsonDocument::fromJson(bytes);
+  if (!document.isObject()) return std::nullopt;
+  return Reader(known).plan(document.object());
+}
+
+}  // namespace orrery::gui

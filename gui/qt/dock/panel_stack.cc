@@ -1,0 +1,300 @@
+#include "gui/qt/dock/panel_stack.h"
+
+#include <algorithm>
+
+#include <QApplication>
+#include <QContextMenuEvent>
+#include <QFontMetricsF>
+#include <QMenu>
+#include <QPainter>
+
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/paint_helpers.h"
+#include "gui/qt/controls/surface.h"
+#include "gui/qt/controls/text_size.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr double kHeadHeight = 36;
+constexpr double kCardCorner = 10;
+constexpr double kBesideWord = 11;  // so that words stand 22 apart
+constexpr double kSignSide = 24;
+constexpr double kSideWidth = 150;  // of the signs and words beside a panel without a head
+
+}  // namespace
+
+// -- CardSign
+
+CardSign::CardSign(const Theme* theme, Icon icon, QWidget* parent)
+    : Pressable(theme, parent), icon_(icon) {
+  unsetCursor();
+  setCheckable(icon == Icon::None);
+}
+
+QSize CardSign::sizeHint() const {
+  if (icon_ != Icon::None && text().isEmpty()) {
+    return {whole(*theme_, kSignSide), whole(*theme_, kSignSide)};
+  }
+  const QFontMetricsF metrics(theme_->font(Face::LabelStrong));
+  const double icon = icon_ == Icon::None ? 0 : scaled(*theme_, 14);
+  return {static_cast<int>(metrics.horizontalAdvance(text()) + icon +
+                           2 * scaled(*theme_, kBesideWord) + 1),
+          whole(*theme_, kHeadHeight)};
+}
+
+void CardSign::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  painter.setRenderHint(QPainter::Antialiasing);
+  const bool is_lit = underMouse() || isDown();
+  const bool is_sign = icon_ != Icon::None && text().isEmpty();
+  const bool is_front = isChecked() || is_alone_;
+  const QColor ink = theme_->color(is_front || is_lit ? Ink::Text : Ink::Muted);
+  if (is_sign && is_lit) paint_box(painter, rect(), 6, theme_->color(Ink::Faint));
+  if (is_sign) {
+    paint_icon(painter, icon_, square_at(QRectF(rect()).center(), scaled(*theme_, 12)), ink, 1.5);
+  } else {
+    const double beside = scaled(*theme_, kBesideWord);
+    QRectF words = QRectF(rect()).adjusted(beside, 0, -beside + 1, 0);
+    const QFont font = theme_->font(is_front ? Face::LabelStrong : Face::Label);
+    painter.setFont(font);
+    painter.setPen(ink);
+    painter.drawText(words, Qt::AlignVCenter | Qt::TextSingleLine,
+                     QFontMetricsF(font).elidedText(text(), Qt::ElideRight, words.width()));
+    if (icon_ != Icon::None) {
+      paint_icon(
+          painter, icon_,
+          square_at({words.right() - scaled(*theme_, 5), words.center().y()}, scaled(*theme_, 10)),
+          ink);
+    }
+    if (isChecked() && !is_alone_) {
+      const double thick = scaled(*theme_, 3);
+      painter.fillRect(QRectF(words.left(), height() - thick, words.width(), thick),
+                       theme_->color(Ink::Accent));
+    }
+  }
+  if (!hasFocus()) return;
+  paint_box(painter, inside_of(this, 2), 6, Qt::NoBrush, QPen(theme_->color(Ink::Accent), 2));
+}
+
+void CardSign::mousePressEvent(QMouseEvent* event) {
+  pressed_at_ = event->globalPosition().toPoint();
+  is_dragged_ = false;
+  QAbstractButton::mousePressEvent(event);
+}
+
+void CardSign::mouseMoveEvent(QMouseEvent* event) {
+  const QPoint at = event->globalPosition().toPoint();
+  const bool is_held = (event->buttons() & Qt::LeftButton) != 0 && isCheckable();
+  const bool is_far = (at - pressed_at_).manhattanLength() >= QApplication::startDragDistance();
+  is_dragged_ = is_dragged_ || (is_held && is_far);
+  if (!is_dragged_) return QAbstractButton::mouseMoveEvent(event);
+  setDown(false);
+  Q_EMIT dragged(at);
+}
+
+void CardSign::mouseReleaseEvent(QMouseEvent* event) {
+  if (!is_dragged_) return QAbstractButton::mouseReleaseEvent(event);
+  is_dragged_ = false;
+  Q_EMIT dropped(event->globalPosition().toPoint());
+}
+
+void CardSign::mouseDoubleClickEvent(QMouseEvent* event) {
+  if (isCheckable()) {
+    Q_EMIT pressed_twice();
+  } else {
+    QAbstractButton::mouseDoubleClickEvent(event);
+  }
+}
+
+// -- StackCard
+
+StackCard::StackCard(const Theme* theme, QWidget* parent)
+    : QWidget(parent),
+      theme_(theme),
+      more_(new CardSign(theme, Icon::Down, this)),
+      pin_(new CardSign(theme, Icon::Pin, this)),
+      cross_(new CardSign(theme, Icon::Cross, this)) {
+  cross_->setAccessibleName(phrase("Close"));
+  cross_->setToolTip(phrase("Close: the menu View, Panels opens it again"));
+  connect(more_, &QAbstractButton::clicked, this, &StackCard::show_hidden_tabs);
+  connect(pin_, &QAbstractButton::clicked, this, [this] { Q_EMIT pinned(front_); });
+  connect(cross_, &QAbstractButton::clicked, this, [this] { Q_EMIT closed(front_); });
+  on_events(this, {QEvent::Resize}, [this] { lay_out(); });
+}
+
+CardSign* StackCard::make_tab() {
+  auto* tab = new CardSign(theme_, Icon::None, this);
+  const auto panel = [this, place = static_cast<qsizetype>(tabs_.size())] {
+    return names_.value(place);
+  };
+  connect(tab, &QAbstractButton::clicked, this, [this, panel] { Q_EMIT chosen(panel()); });
+  connect(tab, &CardSign::pressed_twice, this, [this, panel] { Q_EMIT pinned(panel()); });
+  connect(tab, &CardSign::dragged, this,
+          [this, panel](QPoint place) { Q_EMIT dragged(panel(), place); });
+  connect(tab, &CardSign::dropped, this,
+          [this, panel](QPoint place) { Q_EMIT dropped(panel(), place); });
+  return tab;
+}
+
+void StackCard::show_stack(const Area& stack, const std::map<QString, PanelFace>& panels) {
+  names_ = stack.panels;
+  front_ = stack.front;
+  while (tabs_.size() < static_cast<std::size_t>(names_.size())) tabs_.push_back(make_tab());
+  const bool is_alone = names_.size() == 1;
+  for (std::size_t i = 0; i < tabs_.size(); ++i) {
+    const QString name = names_.value(static_cast<qsizetype>(i));
+    if (name.isEmpty()) continue;
+    const PanelFace& face = panels.at(name);
+    tabs_[i]->setText(face.title);
+    tabs_[i]->setAccessibleName(face.title);
+    tabs_[i]->set_alone(is_alone);
+    tabs_[i]->setChecked(name == front_);
+    if (face.widget == nullptr) continue;
+    if (face.widget->parentWidget() != this) face.widget->setParent(this);
+    if (name != front_) face.widget->hide();
+  }
+  const PanelFace& front = panels.at(front_);
+  content_ = front.widget;
+  note_ = front.note;
+  has_no_head_ = is_alone && front.has_no_head;
+  setWindowTitle(front.title);
+  const QString pin =
+      isWindow() ? phrase("Back into the window") : phrase("Into a window of its own");
+  pin_->setAccessibleName(pin);
+  pin_->setToolTip(pin);
+  lay_out();
+  if (content_ != nullptr) content_->show();
+}
+
+int StackCard::head_height() const {
+  return whole(*theme_, kHeadHeight);
+}
+
+CardSign* StackCard::tab(const QString& panel) const {
+  const qsizetype at = names_.indexOf(panel);
+  if (at < 0 || tabs_[static_cast<std::size_t>(at)]->isHidden()) return nullptr;
+  return tabs_[static_cast<std::size_t>(at)];
+}
+
+QString StackCard::tab_at(QPoint place) const {
+  for (const QString& name : names_) {
+    const CardSign* one = tab(name);
+    if (one != nullptr && one->geometry().contains(place)) return name;
+  }
+  return {};
+}
+
+// From the right: cross, pin, whose; then the names, as many as there is room for.
+void StackCard::lay_out() {
+  if (names_.isEmpty()) return;
+  // Another card may have taken it already.
+  if (content_ != nullptr && content_->parentWidget() != this) content_ = nullptr;
+  if (has_no_head_) return lay_out_side();
+  const int high = head_height();
+  const int side = pin_->sizeHint().width();
+  int right = width() - whole(*theme_, 6);
+  for (CardSign* sign : {cross_, pin_}) {
+    right -= side;
+    sign->setGeometry(right, (high - side) / 2, side, side);
+  }
+  const int left = whole(*theme_, 12 - kBesideWord);
+  const int front = tabs_[static_cast<std::size_t>(names_.indexOf(front_))]->sizeHint().width();
+  const QFontMetricsF metrics(theme_->font(Face::Label));
+  const int note = note_.isEmpty() ? 0 : static_cast<int>(metrics.horizontalAdvance(note_)) + 2;
+  const bool fits = note > 0 && left + front + note + whole(*theme_, 8) <= right;
+  note_at_ = fits ? QRect(right - note - whole(*theme_, 4), 0, note, high) : QRect();
+  place_tabs(left, fits ? note_at_.left() : right);
+  if (content_ != nullptr) {
+    content_->setGeometry(1, high, width() - 2, height() - high - whole(*theme_, 6));
+  }
+  update();
+}
+
+void StackCard::lay_out_side() {
+  const int wide = std::min(width() / 3, whole(*theme_, kSideWidth));
+  const int side = pin_->sizeHint().width();
+  const int edge = whole(*theme_, 6);
+  cross_->setGeometry(width() - edge - side, edge, side, side);
+  pin_->setGeometry(width() - edge - 2 * side, edge, side, side);
+  note_at_ = QRect(width() - wide - edge, edge + side, wide - edge, height() - side - 2 * edge);
+  for (CardSign* tab : tabs_) tab->hide();
+  more_->hide();
+  if (content_ != nullptr) {
+    const int high = std::min(height() - 2, content_->maximumHeight());
+    content_->setGeometry(1, (height() - high) / 2, width() - wide - 2, high);
+  }
+  update();
+}
+
+// The one that is seen always has a place.
+void StackCard::place_tabs(int from, int to) {
+  const auto front = static_cast<std::size_t>(names_.indexOf(front_));
+  const auto count = static_cast<std::size_t>(names_.size());
+  const auto wide = [this](std::size_t i) { return tabs_[i]->sizeHint().width(); };
+  int all = 0;
+  for (std::size_t i = 0; i < count; ++i) all += wide(i);
+  const bool fits_all = from + all <= to;
+  more_->setText(phrase("%1 more").arg(count));
+  // In little room it is an arrow alone, so that the front tab keeps its name.
+  const bool is_tight = !fits_all && from + wide(front) + more_->sizeHint().width() > to;
+  if (is_tight) more_->setText({});
+  const int end = fits_all ? to : to - more_->sizeHint().width();
+  int left = from;
+  std::size_t hidden = 0;
+  for (std::size_t i = 0; i < tabs_.size(); ++i) {
+    const int kept = i < front ? wide(front) : 0;
+    const bool is_seen = i == front || (i < count && left + wide(i) + kept <= end);
+    tabs_[i]->setVisible(is_seen);
+    if (i < count && !is_seen) ++hidden;
+    if (!is_seen) continue;
+    const int width = std::min(wide(i), std::max(0, (count == 1 ? to : end) - left));
+    tabs_[i]->setGeometry(left, 0, width, head_height());
+    left += width;
+  }
+  more_->setVisible(hidden > 0);
+  if (hidden == 0) return;
+  const QString words = phrase("%1 more").arg(hidden);
+  more_->setAccessibleName(words);
+  if (!is_tight) more_->setText(words);
+  more_->setGeometry(left, 0, std::min(more_->sizeHint().width(), to - left), head_height());
+}
+
+void StackCard::show_hidden_tabs() {
+  auto* menu = new_popup(this);
+  for (const QString& name : names_) {
+    if (tab(name) != nullptr) continue;
+    const QString title = tabs_[static_cast<std::size_t>(names_.indexOf(name))]->text();
+    menu->addAction(title, this, [this, name] { Q_EMIT chosen(name); });
+  }
+  menu->popup(more_->mapToGlobal(QPoint(0, more_->height())));
+}
+
+void StackCard::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  const double corner = isWindow() ? 0 : kCardCorner;
+  paint_box(painter, inside_of(this, 0.5), corner, theme_->color(Ink::Card),
+            QPen(theme_->color(Ink::Line), 1));
+  if (!has_no_head_) {
+    painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Ink::Line));
+  }
+  if (note_at_.isEmpty()) return;
+  const Qt::Alignment align = has_no_head_ ? Qt::AlignRight | Qt::AlignTop : Qt::AlignVCenter;
+  paint_text(painter, *theme_, Face::Label, Ink::Muted, note_at_, static_cast<int>(align), note_);
+}
+
+void StackCard::contextMenuEvent(QContextMenuEvent* event) {
+  const bool is_head = has_no_head_ || event->pos().y() < head_height();
+  if (!is_head) return QWidget::contextMenuEvent(event);
+  const QString panel = tab_at(event->pos());
+  Q_EMIT menu_wanted(panel.isEmpty() ? front_ : panel, event->globalPos());
+}
+
+// Of a window of its own.
+void StackCard::closeEvent(QCloseEvent* event) {
+  if (isWindow()) Q_EMIT closed(front_);
+  QWidget::closeEvent(event);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,376 @@
+// The menu File: what is opened and saved, and what somebody finds again next time.
+#include "platform/files.h"
+
+#include <algorithm>
+#include <initializer_list>
+
+#include <QApplication>
+#include <QClipboard>
+#include <QDragEnterEvent>
+#include <QFileInfo>
+#include <QMimeData>
+#include <QPainter>
+#include <QTemporaryDir>
+
+#include "base/text.h"
+#include "script/console/runs/run_file.h"
+#include "gui/qt/paint/painter.h"
+#include "gui/qt/paint/svg_device.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/timeline/imported_members.h"
+#include "gui/qt/controls/save_dialog.h"
+#include "gui/qt/lab_guide/lab_panel.h"
+#include "gui/qt/main_window.h"
+#include "gui/qt/open_dialog.h"
+#include "gui/qt/panels/console_panel.h"
+#include "platform/user_directories.h"
+#include "course/function_grader/failure_replay.h"
+#include "tools/importer/run_to_script.h"
+#include "tools/export/formats.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr qsizetype kRecentFiles = 8;
+
+// A picture as pixels and as a drawing.
+struct Print {
+  QImage pixels;
+  QByteArray drawing;
+};
+
+Print print_of(QWidget& widget) {
+  SvgDevice drawing(widget.size());
+  widget.render(&drawing);
+  return {widget.grab().toImage(), drawing.svg()};
+}
+
+Print print_of(const Picture& picture, const Theme& theme) {
+  const QSize size = q(picture.size).toSize();
+  SvgDevice drawing(size);
+  QImage pixels(size, QImage::Format_RGB32);
+  for (QPaintDevice* device : std::initializer_list<QPaintDevice*>{&drawing, &pixels}) {
+    QPainter painter(device);
+    const QRectF all(QPointF(), q(picture.size));
+    painter.fillRect(all, theme.color(Ink::Card));
+    paint(painter, picture, theme, all);
+  }
+  return {pixels, drawing.svg()};
+}
+
+}  // namespace
+
+void MainWindow::add_file_commands() {
+  const MenuPart file{commands_, WindowCommand::Menu::File};
+  file.add("Start page", {u"Ctrl+Home"_s}, [this] { show_view(WindowView::Start); });
+  file.add("New cluster", {u"Ctrl+N"_s}, [this] { new_cluster(); });
+  file.add("Open a run, a script, a snapshot, a history\u2026", {u"Ctrl+O"_s},
+           [this] { ask_what_to_open(); });
+  file.add("Open a lab or members' data directories\u2026", {u"Ctrl+Shift+O"_s},
+           [this] { ask_what_to_open(q(host::share_folder()) + u"/labs"_s); });
+  file.add("Labs", {u"Shift+L"_s}, [this] {
+    if (view_ != WindowView::Engine) return show_view(WindowView::Start);
+    engine().raise_panel(u"lab"_s);
+    engine().lab()->show_labs();
+  });
+  file.add_line();
+  file.add("Save run\u2026", {u"Ctrl+S"_s}, [this] { save_run(); });
+  file.add("Save as script\u2026", {}, [this] { save_script(); });
+  file.add("Save picture\u2026", {}, [this] { save_picture(); });
+  add_export_commands();
+  file.add("Share: copy the run", {}, [this] { copy_run(); });
+  file.add_line();
+  const MenuPart door{commands_, WindowCommand::Menu::File, phrase("Real clients")};
+  door.add("Open front door", {}, [this] { session_->execute(u"door open"_s); });
+  door.add("Move it here", {}, [this] { session_->execute(u"door here"_s); });
+  door.add("Close it", {}, [this] { session_->execute(u"door close"_s); });
+  file.add_line();
+  file.add("Quit", {u"Ctrl+Q"_s}, [this] { close(); });
+}
+
+// Above the first line of the menu.
+void MainWindow::fill_recent(QMenu* menu) {
+  auto* recent = new QMenu(phrase("Recent"), menu);
+  menu->insertMenu(menu->actions().value(4), recent);
+  connect(recent, &QMenu::aboutToShow, this, [this, recent] {
+    recent->clear();
+    for (const QString& file : recent_) {
+      const QString words = QString(file).replace(u"&"_s, u"&&"_s).replace(u"\n"_s, u", "_s);
+      recent->addAction(words, this, [this, file] { open_when_saved(file.split(u'\n')); });
+    }
+    if (recent_.isEmpty())
+      recent->addAction(phrase("Nothing has been opened yet"))->setEnabled(false);
+  });
+}
+
+void MainWindow::new_cluster() {
+  when_saved([this] {
+    session_->begin_anew();
+    show_view(WindowView::Story);
+  });
+}
+
+void MainWindow::open_when_saved(const QStringList& paths) {
+  when_saved([this, paths] { open(paths); });
+}
+
+bool MainWindow::open(const QString& path) {
+  return open(QStringList(path));
+}
+
+void MainWindow::note_opened(const QStringList& paths) {
+  QStringList full;
+  for (const QString& path : paths) full << QFileInfo(path).absoluteFilePath();
+  recent_.removeAll(full.join(u'\n'));
+  recent_.prepend(full.join(u'\n'));
+  recent_ = recent_.mid(0, kRecentFiles);
+}
+
+bool MainWindow::open_history(const QString& file) {
+  if (session_->is_busy()) return false;
+  if (const auto read = history().open(file); !read) {
+    notices_->complain(read.error(), phrase("This can't be opened. "));
+    return false;
+  }
+  notices_->dismiss(Notice::Topic::Trouble);
+  note_opened({file});
+  show_view(WindowView::History);
+  history().judge();
+  return true;
+}
+
+bool MainWindow::open(const QStringList& paths) {
+  if (paths.size() == 1 && holds_history(paths.front())) return open_history(paths.front());
+  const auto opened = session_->open(paths, Crank::Reader);
+  const QString named = paths.join(u'\n');
+  if (!opened) {
+    // What is gone is offered no longer.
+    const bool is_there =
+        std::ranges::all_of(paths, [](const QString& path) { return QFileInfo::exists(path); });
+    if (!is_there && recent_.removeAll(named) > 0) show_record();
+    notices_->complain(opened.error(), phrase("This can't be opened. "));
+    return false;
+  }
+  notices_->dismiss(Notice::Topic::Trouble);
+  if (session_->lab().number == 0) note_opened(paths);
+  show_record();
+  if (!has_cluster()) show_view(WindowView::Story);
+  tell_findings();
+  return true;
+}
+
+void MainWindow::tell_findings() {
+  if (session_->findings().isEmpty()) return;
+  const auto found = pictures::opened_in(session_->timeline());
+  if (found && !found->logs.members.empty()) {
+    parted().show_account(*found);
+    show_view(WindowView::Parted);
+    return notices_->tell({.words = session_->findings(),
+                           .act = phrase("How they parted"),
+                           .on_act = [this] { show_view(WindowView::Parted); }});
+  }
+  const bool is_one = session_->world().member_count() == 1;
+  notices_->tell({.words = session_->findings(),
+                  .act = is_one ? phrase("Show the member") : phrase("Compare the members"),
+                  .on_act = [this] { look_at(u"members"_s); }});
+}
+
+void MainWindow::open_lab(const QString& folder, std::size_t part) {
+  when_saved([this, folder, part] {
+    if (!open(folder)) return;
+    if (part > 0) session_->begin_part(part);
+    if (view_ == WindowView::Result) show_view(WindowView::Story);
+  });
+}
+
+void MainWindow::ask_what_to_open(const QString& folder) {
+  auto* dialog = new OpenDialog(this);
+  dialog->setAttribute(Qt::WA_DeleteOnClose);
+  if (!folder.isEmpty()) dialog->setDirectory(folder);
+  // Queued: what takes long lets events through, and with them the dialog's end, while it still answers.
+  connect(
+      dialog, &OpenDialog::chosen, this,
+      [this](const QStringList& paths) { open_when_saved(paths); }, Qt::QueuedConnection);
+  dialog->open();
+}
+
+// -- to keep and to send
+
+void MainWindow::save_run(const std::function<void()>& then) {
+  ask_where_to_save(this, {phrase("Save run"), u"my.orrery"_s, phrase("Runs (*.orrery)")},
+                    [this, then](const QString& file) {
+                      const QString line = u"save "_s + q(lang::word_text(file.toStdString()));
+                      if (session_->execute(line) && then) then();
+                    });
+}
+
+void MainWindow::save_script() {
+  const auto save = [this](const QString& file) {
+    if (session_->is_busy()) return;
+    Result<void> done;
+    session_->work(phrase("The script is written."), [&](const Patience& patience) {
+      done = lab::write_script(session_->timeline(), file.toStdString(), patience);
+    });
+    if (done || done.error().code == Errc::Budget) return;
+    notices_->complain(done.error());
+  };
+  ask_where_to_save(this, {phrase("Save as script"), u"my.crank"_s, phrase("Scripts (*.crank)")},
+                    save);
+}
+
+// As the window is when its menu has gone; a history by itself, with what is out of sight.
+void MainWindow::save_picture() {
+  const Print print =
+      view_ == WindowView::History ? print_of(history().whole(), theme_) : print_of(*this);
+  const auto save = [this, print](const QString& file) {
+    if (file.endsWith(u".svg"_s, Qt::CaseInsensitive)) {
+      write_out(file, print.drawing.toStdString());
+      return;
+    }
+    do_elsewhere(phrase("The picture is written."), [&]() -> Result<void> {
+      if (print.pixels.save(file)) return {};
+      return fail(Errc::Io, text("The picture could not be written to {}", file.toStdString()));
+    });
+  };
+  ask_where_to_save(
+      this, {phrase("Save picture"), u"orrery.png"_s, phrase("Pictures (*.png *.svg)")}, save);
+}
+
+void MainWindow::export_to(const QString& file, const story::Format& format) {
+  if (session_->is_busy()) return;
+  std::optional<std::string> bytes;
+  session_->work(phrase("The run is exported."), [&](const Patience& patience) {
+    bytes = format.write(session_->timeline(), patience);
+  });
+  if (bytes) write_out(file, *bytes);
+}
+
+void MainWindow::add_export_commands() {
+  const MenuPart exports{commands_, WindowCommand::Menu::File, phrase("Export")};
+  for (const story::Format& format : story::formats()) {
+    const auto act = [this, &format] {
+      const auto save = [this, &format](const QString& file) { export_to(file, format); };
+      const QString ending = q(format.ending);
+      ask_where_to_save(this,
+                        {phrase("Export"), q(format.name) + u'.' + ending,
+                         u"%1 (*.%2)"_s.arg(q(format.name), ending)},
+                        save);
+    };
+    exports.add(std::string(format.words).c_str(), {}, act);
+  }
+}
+
+void MainWindow::copy_run() {
+  if (session_->is_busy()) return;
+  std::string text;
+  session_->work(phrase("The run is copied."), [&](const Patience& patience) {
+    const lang::SavedRun run = lang::record(session_->timeline(), patience);
+    if (patience.lasts(0, 0)) text = lang::to_text(run);
+  });
+  if (text.empty()) return;
+  QApplication::clipboard()->setText(q(text));
+  notices_->tell(
+      {.words = phrase("The run is on the clipboard, %1 lines. Who saves it as a file that "
+                       "ends in .orrery can open it.")
+                    .arg(std::ranges::count(text, '\n'))});
+}
+
+// -- what is dropped on the window
+
+void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
+  if (event->mimeData()->hasUrls()) event->acceptProposedAction();
+}
+
+void MainWindow::dropEvent(QDropEvent* event) {
+  const QList<QUrl> urls = event->mimeData()->urls();
+  if (urls.isEmpty()) return;
+  event->acceptProposedAction();
+  QStringList paths;
+  for (const QUrl& url : urls) paths << (url.isLocalFile() ? url.toLocalFile() : url.toString());
+  open_when_saved(paths);
+}
+
+// -- what a crash of the program leaves
+
+void MainWindow::keep_run(const QString& folder) {
+  kept_ = new KeptRun(session_, folder, this);
+  const QStringList left = kept_->left_behind();
+  if (!left.isEmpty()) offer_left_run(left.front());
+}
+
+// It is written anew as this program's before the old one goes.
+void MainWindow::offer_left_run(const QString& file) {
+  notices_->tell(
+      {.words = phrase("Orrery ended before it was closed. The run it had open is kept."),
+       .act = phrase("Open it"),
+       .on_act = [this, file] {
+         const auto opened = session_->open(file);
+         if (!opened) return notices_->complain(opened.error(), phrase("This can't be opened. "));
+         kept_->write_now();
+         KeptRun::discard(file);
+         if (!has_cluster()) show_view(WindowView::Story);
+       }});
+}
+
+// -- the start page
+
+// To its end: what breaks is then said over the page, with the way to the moment.
+void MainWindow::play_script(const QString& path) {
+  if (!open(path)) return;
+  while (session_->continue_lab()) {
+  }
+}
+
+// Up to there both functions say the same, so that the stage shows what the student's has made.
+void MainWindow::watch_function(const QString& run, const QString& why) {
+  const auto bytes = host::read_file(run.toStdString());
+  if (!bytes) return notices_->complain(bytes.error());
+  const auto agreed = lab::code::agreed_part(run.toStdString(), *bytes);
+  if (!agreed) return notices_->complain(agreed.error());
+  const QTemporaryDir folder;
+  const QString file = folder.filePath(u"watched.orrery"_s);
+  const QString lab = q(session_->lab().source);
+  const auto written = host::write_file(file.toStdString(), lang::to_text(*agreed));
+  const auto opened = written ? session_->open(file) : fail(written.error());
+  if (!opened) return notices_->complain(opened.error());
+  show_view(WindowView::Story);
+  const auto& lines = session_->branch().commands;
+  const auto begin = std::ranges::find(lines, lab::code::kBegin, &sim::CommandMark::line);
+  if (begin != lines.end()) session_->scrub(begin->at);
+  watched_run_ = session_->runs();
+  notices_->tell(
+      {.topic = Notice::Topic::Watched,
+       .words = phrase("Where it stops, your function decides otherwise. Step shows what is "
+                       "right.") +
+                u'\n' + why,
+       .act = phrase("Back to your points"),
+       .on_act = [this, lab] {
+         if (session_->open(lab, Crank::Reader)) show_view(WindowView::Result);
+       }});
+  player_->play_until(session_->steps().marks().size());
+}
+
+void MainWindow::take_way(const QString& way) {
+  if (way == u"script"_s) return ask_what_to_open();
+  if (way == u"defect"_s) return open_lab(u"17"_s, 0);
+  if (way == u"symptoms"_s) return show_view(WindowView::Symptoms);
+  if (way == u"terminal"_s) {
+    notices_->tell(
+        {.words = phrase("In a terminal: orrery console is this cluster without a window, "
+                         "orrery help lists everything else.")});
+    return;
+  }
+  show_view(way == u"door"_s ? WindowView::Story : WindowView::Engine);
+  if (way == u"door"_s) {
+    if (!session_->execute(u"door open"_s)) return;
+    notices_->tell({.words = phrase("etcdctl --endpoints=%1 talks to this cluster now.")
+                                 .arg(session_->door_endpoints().join(u","_s))});
+  } else {
+    engine().console()->line()->setFocus();
+  }
+}
+
+}  // namespace orrery::gui

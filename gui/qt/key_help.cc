@@ -1,0 +1,82 @@
+// Help, Keys: every key with what it does, and where those are that have moved.
+#include <QDialog>
+#include <QTextBrowser>
+#include <QVBoxLayout>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/main_window.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct KeyWords {
+  const char* keys;
+  const char* words;
+};
+
+// Those that are no command of a menu.
+constexpr std::array kBesideMenus{
+    KeyWords{"Enter", "do what is chosen"},
+    KeyWords{"1 to 9", "choose a next thing"},
+    KeyWords{"X, R, T, K",
+             "crash, start again, let its time run out, cut or mend: the chosen member or link"},
+    KeyWords{"D, U, H", "lose, send twice, hold the chosen message"},
+    KeyWords{"A, B, C \u2026", "answer, while a question has the keyboard"},
+    KeyWords{"Up, Down", "choose on the stage; in a panel all four arrows"},
+    KeyWords{"Page Down, Page Up, B", "in a lecture: step, back, a black screen"},
+    KeyWords{"Ctrl+C", "in a panel: copy it as text"},
+    KeyWords{"Escape", "stop, leave, back to the cluster"}};
+
+struct MovedKey {
+  const char* key;
+  const char* did;
+  const char* now;
+};
+
+constexpr std::array kMoved{
+    MovedKey{"G", "Run to now: a condition typed in the console",
+             "G, then \u201ca condition of your own\u201d"},
+    MovedKey{"W", "Why?", "Y"}, MovedKey{"1 to 9", "did a next step at once", "1 to 9, then Enter"},
+    MovedKey{"T", "one tick of the member's clock", "Ctrl+G, then fire n1 tick"},
+    MovedKey{"F6", "the next panel gets the keyboard", "Ctrl+F6"}};
+
+QString table_row(const QString& keys, const QString& words) {
+  return u"<tr><td><b>%1</b>&nbsp;&nbsp;</td><td>%2</td></tr>"_s.arg(keys.toHtmlEscaped(),
+                                                                     words.toHtmlEscaped());
+}
+
+QString table_of(const QString& rows) {
+  return u"<table cellpadding=3>"_s + rows + u"</table>"_s;
+}
+
+QString moved_keys() {
+  QString rows;
+  for (const MovedKey& row : kMoved) {
+    rows += table_row(phrase(row.now), phrase(row.did) + phrase(" (was ") + q(row.key) + u")"_s);
+  }
+  return u"<h4>%1</h4>"_s.arg(phrase("Keys that have moved")) + table_of(rows);
+}
+
+}  // namespace
+
+void MainWindow::show_keys() {
+  auto* dialog = new QDialog(this);
+  dialog->setAttribute(Qt::WA_DeleteOnClose);
+  dialog->setWindowTitle(phrase("Keys"));
+  auto* column = new QVBoxLayout(dialog);
+  auto* text = new QTextBrowser(dialog);
+  column->addWidget(text);
+  QString rows;
+  for (const KeyWords& row : kBesideMenus) rows += table_row(phrase(row.keys), phrase(row.words));
+  for (const WindowCommand& command : commands_) {
+    if (!command.keys.isEmpty()) rows += table_row(command.keys.join(u", "_s), command.words);
+  }
+  text->setHtml(table_of(rows) + moved_keys());
+  dialog->resize(560, 620);
+  dialog->open();
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,112 @@
+#include "gui/qt/lab_guide/action_buttons.h"
+
+#include <algorithm>
+#include <array>
+
+#include <QRegularExpression>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/layout_helpers.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+// What a line does, with its first two arguments in it. Others stay lines to type.
+struct DeedWords {
+  const char* name;
+  int arguments;
+  const char* words;
+  Icon icon = Icon::None;
+};
+
+constexpr std::array kDeedWords{
+    DeedWords{"put", 2, "Write %1 = %2"},
+    DeedWords{"get", 1, "Read %1"},
+    DeedWords{"watch", 1, "Watch %1"},
+    DeedWords{"settle", 0, "Turn the crank until all is quiet", Icon::Play},
+    DeedWords{"step", 0, "One small step", Icon::Step},
+    DeedWords{"run", 1, "Let %1 pass", Icon::Play},
+    DeedWords{"campaign", 1, "%1 asks for votes", Icon::Flag},
+    DeedWords{"crash", 1, "Crash %1", Icon::Bolt},
+    DeedWords{"restart", 1, "Start %1 again", Icon::Restart},
+};
+
+// "FROM" stands for something that the reader has to find out.
+bool is_placeholder(const QString& word) {
+  return word == word.toUpper() && word != word.toLower();
+}
+
+OfferedDeed deed_of(const QString& line) {
+  const QStringList parts = line.split(u' ', Qt::SkipEmptyParts);
+  const auto row = std::ranges::find_if(
+      kDeedWords, [&](const DeedWords& one) { return parts.value(0) == QLatin1String(one.name); });
+  if (row == kDeedWords.end() || parts.size() <= row->arguments ||
+      std::ranges::any_of(parts, is_placeholder)) {
+    return {};
+  }
+  QString words = phrase(row->words);
+  for (int i = 1; i <= row->arguments; ++i) words = words.arg(parts[i]);
+  return {row->icon, words, line};
+}
+
+}  // namespace
+
+std::vector<OfferedDeed> deeds_in(const QString& text) {
+  static const QRegularExpression code(u"`([^`]+)`"_s);
+  std::vector<OfferedDeed> out;
+  for (auto at = code.globalMatch(text); at.hasNext();) {
+    OfferedDeed one = deed_of(at.next().captured(1));
+    if (!one.words.isEmpty() && std::ranges::find(out, one) == out.end()) out.push_back(one);
+  }
+  return out;
+}
+
+Deeds::Deeds(Session* session, const Theme* theme, QWidget* parent)
+    : QWidget(parent), session_(session), theme_(theme), column_(new_column(this, 4)) {
+  connect(session_, &Session::cursor_moved, this, &Deeds::mark_done);
+}
+
+void Deeds::mark_done() {
+  const auto& commands = session_->branch().commands;
+  for (std::size_t i = 0; i < buttons_.size(); ++i) {
+    const OfferedDeed& deed = shown_[i];
+    if (deed.icon != Icon::None || deed.is_draft) continue;
+    const bool is_done = std::ranges::any_of(commands, [&](const sim::CommandMark& one) {
+      return one.line == deed.line.toStdString() && one.at < session_->position();
+    });
+    buttons_[i]->set_words(is_done ? Icon::Check : Icon::None, deed.words);
+  }
+}
+
+void Deeds::show_deeds(const std::vector<OfferedDeed>& deeds) {
+  setVisible(!deeds.empty());
+  if (shown_ == deeds) return;
+  shown_ = deeds;
+  // One of them may be the button whose click this is.
+  for (QWidget* old : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+    column_->removeWidget(old);
+    old->hide();
+    old->deleteLater();
+  }
+  buttons_.clear();
+  for (const OfferedDeed& one : deeds) {
+    auto* button = new Button(theme_, Button::Kind::Plain, one.icon, one.words, this);
+    button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    connect(button, &QAbstractButton::clicked, session_, [this, one] {
+      session_->take({.words = one.words.toStdString(),
+                      .command = one.line.toStdString(),
+                      .is_draft = one.is_draft});
+    });
+    auto* line = new WrappedLabel(theme_, Face::Mono, Ink::Muted, this, one.line);
+    line->setIndent(12);
+    column_->addWidget(button);
+    column_->addWidget(line);
+    buttons_.push_back(button);
+  }
+  mark_done();
+}
+
+}  // namespace orrery::gui

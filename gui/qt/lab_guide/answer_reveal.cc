@@ -1,0 +1,174 @@
+#include "gui/qt/lab_guide/answer_reveal.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <QApplication>
+#include <QWidget>
+#include <QWindow>
+
+#include "script/console/interpreter.h"
+#include "gui/qt/paint/qt_strings.h"
+
+namespace orrery::gui {
+namespace {
+
+// Somebody who reads each word for the first time. units: milliseconds
+constexpr int kShortestStop = 1'100;
+constexpr int kLongestStop = 4'000;
+constexpr int kPerLetter = 35;
+constexpr std::size_t kMostProofStops = 8;
+// What nobody was asked about is watched for its own sake: an election whole.
+constexpr std::size_t kMostWatchedStops = 24;
+
+}  // namespace
+
+bool Answered::is_right() const {
+  return ask.choices.empty() ? lang::is_right(ask, typed) : answer == ask.right;
+}
+
+QString Answered::right_words() const {
+  const bool is_choice = ask.right != 0 && ask.right <= ask.choices.size();
+  return q(is_choice ? ask.choices[ask.right - 1] : ask.found);
+}
+
+QString Answered::words() const {
+  if (ask.choices.empty()) return q(typed);
+  return answer == 0 || answer > ask.choices.size() ? QString() : q(ask.choices[answer - 1]);
+}
+
+std::vector<std::size_t> stops_of_proof(const story::Chronicle& chronicle, std::size_t from,
+                                        std::size_t to, std::size_t most) {
+  std::vector<std::size_t> out;
+  for (const story::Rank rank : {story::Rank::Story, story::Rank::Landmark}) {
+    out.clear();
+    // A chronicle that isn't done yet ends before `to`, and stands still there.
+    for (std::size_t at = from; at < to;) {
+      const std::size_t next = chronicle.stop_after(at, rank);
+      if (next == at || next >= to) break;
+      out.push_back(next);
+      at = next;
+    }
+    if (out.size() < most) break;
+  }
+  if (out.size() >= most) {
+    out.erase(out.begin(), out.end() - static_cast<std::ptrdiff_t>(most - 1));
+  }
+  if (to > from) out.push_back(to);
+  return out;
+}
+
+Proof::Proof(Session* session, QWidget* guide) : QObject(guide), session_(session), guide_(guide) {
+  connect(&timer_, &QTimer::timeout, this, &Proof::turn);
+  connect(session_, &Session::lab_changed, this, &Proof::follow_lab);
+}
+
+bool Proof::is_done() const {
+  return answered_ && !is_playing() && !waits_for_deed_ && !session_->lab().answer;
+}
+
+void Proof::follow_lab() {
+  if (goes_on_) return;
+  const OpenLab& lab = session_->lab();
+  if (lab.waits_for_answer()) {
+    asked_at_ = session_->position();
+    asked_in_ = lab.part();
+  }
+  if (waits_for_deed_ && is_shown()) {
+    waits_for_deed_ = false;
+    told_ = lab.told;
+  }
+  if (lab.question && lab.answer) {
+    answered_ = Answered{.ask = *lab.question, .answer = *lab.answer, .typed = lab.typed};
+    waits_for_deed_ = false;
+    // Whoever answers may go on at once by himself.
+    QMetaObject::invokeMethod(this, [this] { begin(); }, Qt::QueuedConnection);
+  } else if (answered_ && is_past()) {
+    answered_.reset();
+    waits_for_deed_ = false;
+    finish();
+  }
+}
+
+// By the reader's deed, by the lab's own way, or by leaving it.
+bool Proof::is_shown() const {
+  const OpenLab& lab = session_->lab();
+  return lab.part() == asked_in_ && (lab.shows_way || (lab.task && lab.task->is_settled()));
+}
+
+// The lab has gone on from there.
+bool Proof::is_past() const {
+  const OpenLab& lab = session_->lab();
+  return waits_for_deed_ ? lab.part() != asked_in_ || lab.waits_for_answer() : lab.told != told_;
+}
+
+void Proof::begin() {
+  if (!session_->lab().answer || is_playing() || !guide_->isVisible()) return;
+  goes_on_ = true;
+  const bool done = session_->continue_lab();
+  goes_on_ = false;
+  const OpenLab& lab = session_->lab();
+  const std::size_t to = session_->position();
+  const std::size_t from = std::min(std::exchange(asked_at_, to), to);
+  told_ = lab.told;
+  stops_.clear();
+  if (done) show_way_from(from, kMostProofStops);
+  waits_for_deed_ = stops_.empty() && lab.task;
+  Q_EMIT changed();
+}
+
+void Proof::show_way_from(std::size_t from, std::size_t most) {
+  stops_ = stops_of_proof(session_->chronicle(), from, session_->position(), most);
+  next_ = 0;
+  if (stops_.size() < 2) return;
+  timer_.start();
+  qApp->installEventFilter(this);
+  turn();
+}
+
+void Proof::watch() {
+  if (is_playing()) return finish();
+  const OpenLab& lab = session_->lab();
+  const Stand from = session_->stand();
+  const std::size_t part = lab.part();
+  const QString said = lab.said;
+  if (!session_->continue_lab()) return;
+  const bool is_same_run = lab.part() == part && session_->stand().branch == from.branch;
+  if (!lab.has_points || !is_same_run || session_->position() <= from.position) return;
+  show_way_from(from.position, kMostWatchedStops);
+  if (timer_.isActive()) said_before_ = said;
+  Q_EMIT changed();
+}
+
+void Proof::turn() {
+  session_->scrub(stops_[next_]);
+  const story::Sentence& said = session_->told().telling.said;
+  const int letters = static_cast<int>(said.text.size() + said.why.size());
+  timer_.setInterval(std::clamp(letters * kPerLetter, kShortestStop, kLongestStop));
+  if (++next_ == stops_.size()) finish();
+}
+
+void Proof::finish() {
+  if (!timer_.isActive()) return;
+  timer_.stop();
+  qApp->removeEventFilter(this);
+  const bool is_watched = !std::exchange(said_before_, {}).isEmpty();
+  if (answered_ || is_watched) session_->scrub(stops_.back());
+  Q_EMIT changed();
+}
+
+// The press ends the show, and nothing else.
+bool Proof::eventFilter(QObject* watched, QEvent* event) {
+  if (event->type() != QEvent::KeyPress && event->type() != QEvent::MouseButtonPress) return false;
+  const auto is_in = [watched](const QWidget* window) {
+    return watched->isWidgetType() ? static_cast<QWidget*>(watched)->window() == window
+                                   : watched == window->windowHandle();
+  };
+  // A panel may have a window of its own, beside the main one.
+  const QWidget* beside = guide_->window()->parentWidget();
+  if (!is_in(guide_->window()) && (beside == nullptr || !is_in(beside->window()))) return false;
+  finish();
+  return true;
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,19 @@
+// FreePlay: what to begin with where no lab is open: the guide's column holds it until something is chosen.
+//   used by: Guide    uses: action_buttons.h
+#pragma once
+
+#include "gui/qt/lab_guide/action_buttons.h"
+
+namespace orrery::gui {
+
+class FreePlay : public QWidget {
+ public:
+  FreePlay(Session* session, const Theme* theme, QWidget* parent);
+
+  const Deeds& deeds() const { return *deeds_; }
+
+ private:
+  Deeds* deeds_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,101 @@
+#include "gui/qt/lab_guide/lab_panel.h"
+
+#include <utility>
+
+#include <QApplication>
+#include <QRegularExpression>
+#include <QTextBlock>
+#include <QTextBrowser>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/flow_layout.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+// The answers of the printed text are folded away in HTML that Markdown readers of the web know and Qt does not: here
+// the questions are asked by the scenario, so the printed answers are left out.
+QString for_reading(QString markdown) {
+  static const QRegularExpression details(u"<details>.*?</details>"_s,
+                                          QRegularExpression::DotMatchesEverythingOption);
+  return markdown.replace(details, phrase("*(The answer comes when the scenario asks.)*"));
+}
+
+// Qt's headings are made for pages; in a narrow column a step above the text is enough.
+void calm_headings(const QTextDocument& text) {
+  for (QTextBlock block = text.begin(); block.isValid(); block = block.next()) {
+    if (block.blockFormat().headingLevel() == 0) continue;
+    QTextCursor cursor(block);
+    cursor.select(QTextCursor::BlockUnderCursor);
+    QTextCharFormat format;
+    format.setProperty(QTextFormat::FontSizeAdjustment,
+                       block.blockFormat().headingLevel() == 1 ? 1 : 0);
+    cursor.mergeCharFormat(format);
+  }
+}
+
+}  // namespace
+
+LabPanel::LabPanel(Session* session, const Theme* theme, QWidget* parent)
+    : QWidget(parent),
+      session_(session),
+      guide_(new Guide(session, theme, this)),
+      text_(new QTextBrowser(this)),
+      labs_(new LabList(session, this)),
+      to_guide_(new Button(theme, Button::Kind::Link, Icon::Back, phrase("Back to the lab"), this)),
+      to_text_(new Button(theme, Button::Kind::Link, Icon::None, phrase("The whole text"), this)),
+      to_labs_(new Button(theme, Button::Kind::Link, Icon::None, phrase("Labs\u2026"), this)),
+      predicted_(new Label(theme, Face::Label, Ink::Muted, this)) {
+  add_all(new_column(this, 4, {6, 6, 6, 2}), {to_guide_, guide_, text_, labs_});
+  auto* ways = new Flow(nullptr, 8, 2);
+  add_all(ways, {to_text_, to_labs_, predicted_});
+  guide_->stand_in_panel(ways);
+  to_labs_->setToolTip(phrase("The list of labs (Shift+L)"));
+  text_->setOpenLinks(false);
+  text_->setFrameShape(QFrame::NoFrame);
+  text_->setAccessibleName(phrase("text of the lab"));
+  connect(to_guide_, &QAbstractButton::clicked, this, [this] { show_page(guide_); });
+  connect(to_text_, &QAbstractButton::clicked, this, [this] { show_page(text_); });
+  connect(to_labs_, &QAbstractButton::clicked, this, &LabPanel::show_labs);
+  connect(session_, &Session::lab_changed, this, &LabPanel::follow_lab);
+  follow_lab();
+}
+
+void LabPanel::show_labs() {
+  show_page(labs_);
+  if (labs_->list()->currentRow() < 0) labs_->list()->setCurrentRow(0);
+  labs_->list()->setFocus(Qt::ShortcutFocusReason);
+}
+
+// Who reads the text while he does a task goes on reading, until the lab says something new.
+void LabPanel::follow_lab() {
+  const OpenLab& lab = session_->lab();
+  const bool reads_on =
+      std::exchange(told_, lab.told) == lab.told && lab.task && !text_->isHidden();
+  if (lab.text != shown_text_) {
+    shown_text_ = lab.text;
+    text_->setMarkdown(for_reading(lab.text));
+    calm_headings(*text_->document());
+  } else if (reads_on) {
+    return;
+  }
+  to_text_->setVisible(!lab.text.isEmpty());
+  predicted_->setText(phrase("%1 of %2 predicted").arg(lab.right).arg(lab.asked));
+  predicted_->setVisible(lab.asked > 0);
+  show_page(lab.has_guide() ? static_cast<QWidget*>(guide_) : labs_);
+}
+
+// The keyboard doesn't fall to another panel, where it could land in a text field.
+void LabPanel::show_page(QWidget* page) {
+  const QWidget* focus = QApplication::focusWidget();
+  if (isAncestorOf(focus) && !page->isAncestorOf(focus)) setFocus();
+  guide_->set_wanted(page == guide_);
+  text_->setVisible(page == text_);
+  labs_->setVisible(page == labs_);
+  to_guide_->setVisible(page != guide_ && session_->lab().has_guide());
+  if (page == text_) text_->setFocus();
+}
+
+}  // namespace orrery::gui

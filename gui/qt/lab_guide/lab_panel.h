@@ -1,0 +1,42 @@
+// LabPanel: the lab among Engine's panels: its guide, or its whole text; while no lab speaks, the list of labs.
+//   used by: EngineView, MainWindow    uses: Guide, LabList
+#pragma once
+
+#include "gui/qt/lab_guide/guide.h"
+#include "gui/qt/lab_guide/lab_list.h"
+
+class QTextBrowser;
+
+namespace orrery::gui {
+
+class LabPanel : public QWidget {
+ public:
+  LabPanel(Session* session, const Theme* theme, QWidget* parent);
+
+  Guide& guide() { return *guide_; }
+  LabList* labs() { return labs_; }
+  QTextBrowser* text() { return text_; }
+  Button* labs_button() { return to_labs_; }
+  Button* text_button() { return to_text_; }
+  Button* back_button() { return to_guide_; }
+
+  // The list of labs, with the keyboard's focus. The lab that is open stays open until another is chosen.
+  void show_labs();
+
+ private:
+  void follow_lab();
+  void show_page(QWidget* page);
+
+  Session* session_;
+  Guide* guide_;
+  QTextBrowser* text_;
+  LabList* labs_;
+  Button* to_guide_;
+  Button* to_text_;
+  Button* to_labs_;
+  Label* predicted_;
+  QString shown_text_;
+  std::size_t told_ = 0;  // by the lab, when it was looked at last
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,226 @@
+#include "gui/qt/lab_guide/question.h"
+
+#include <algorithm>
+
+#include <QApplication>
+#include <QFontMetricsF>
+#include <QPainter>
+
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/paint_helpers.h"
+#include "gui/qt/controls/surface.h"
+#include "gui/qt/controls/text_size.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr double kLetterRoom = 46;  // units: pixels at 100 %
+
+Ink edge_of(Choosable::Mark mark) {
+  if (mark == Choosable::Mark::Taken) return Ink::Accent;
+  if (mark == Choosable::Mark::Right) return Ink::Good;
+  return mark == Choosable::Mark::Wrong ? Ink::Bad : Ink::Line;
+}
+
+Ink ground_of(Choosable::Mark mark) {
+  if (mark == Choosable::Mark::Taken) return Ink::SelectedTint;
+  if (mark == Choosable::Mark::Right) return Ink::AddedTint;
+  return mark == Choosable::Mark::Wrong ? Ink::RemovedTint : Ink::Card;
+}
+
+QString letter_of(std::uint32_t choice) {
+  return QChar(static_cast<char16_t>(u'A' + choice - 1));
+}
+
+}  // namespace
+
+// -- Choosable
+
+Choosable::Choosable(const Theme* theme, int number, const QString& words, QWidget* parent)
+    : Pressable(theme, parent), letter_(letter_of(static_cast<std::uint32_t>(number) + 1)) {
+  setText(without_marks(words));
+  setAccessibleName(letter_ + QStringLiteral(": ") + text());
+  QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+  policy.setHeightForWidth(true);
+  setSizePolicy(policy);
+}
+
+void Choosable::set_mark(Mark mark) {
+  mark_ = mark;
+  setEnabled(mark == Mark::Open);
+  update();
+}
+
+QRectF Choosable::words_area(int width) const {
+  const double left = scaled(*theme_, kLetterRoom);
+  const bool has_sign = mark_ == Mark::Right || mark_ == Mark::Wrong;
+  const double right = has_sign ? scaled(*theme_, 28) : 8;
+  const QRectF room(left, 0, std::max(40.0, width - left - right), 10'000);
+  return QFontMetricsF(theme_->font(Face::Body)).boundingRect(room, Qt::TextWordWrap, text());
+}
+
+int Choosable::heightForWidth(int width) const {
+  return std::max(whole(*theme_, 40),
+                  static_cast<int>(words_area(width).height()) + whole(*theme_, 18));
+}
+
+void Choosable::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  const bool focused = hasFocus() || (underMouse() && isEnabled());
+  paint_box(painter, inside_of(this, 1), 8,
+            theme_->color(isDown() ? Ink::SelectedTint : ground_of(mark_)),
+            QPen(theme_->color(focused ? Ink::Accent : edge_of(mark_)), focused ? 2 : 1));
+  const double middle = height() / 2.0;
+  paint_key(painter, *theme_, {scaled(*theme_, 34), middle}, letter_, theme_->color(Ink::Muted));
+  QRectF words = words_area(width());
+  words.moveTop(middle - words.height() / 2);
+  words.setWidth(words.width() + 1);  // measured to the pixel
+  paint_text(painter, *theme_, Face::Body, mark_ == Mark::Other ? Ink::Muted : Ink::Text, words,
+             Qt::TextWordWrap, text());
+  if (mark_ != Mark::Right && mark_ != Mark::Wrong) return;
+  const QPointF sign(width() - scaled(*theme_, 16), middle);
+  paint_icon(painter, mark_ == Mark::Right ? Icon::Check : Icon::Cross,
+             square_at(sign, scaled(*theme_, 14)), theme_->color(edge_of(mark_)), 2);
+}
+
+// -- Question
+
+QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent)
+    : QWidget(parent),
+      session_(session),
+      theme_(theme),
+      column_(new_column(this, 6, {16, 14, 16, 14})),
+      head_(new WrappedLabel(theme, Face::LabelStrong, Ink::Muted, this)),
+      words_(new MarkedLabel(theme, Face::BodyStrong, Ink::Text, this)),
+      below_(new MarkedLabel(theme, Face::Label, Ink::Muted, this)),
+      typed_(new QLineEdit(this)),
+      skip_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)) {
+  column_->addWidget(head_);
+  column_->addWidget(words_);
+  column_->addSpacing(4);
+  column_->addWidget(typed_);
+  column_->addWidget(below_);
+  column_->addWidget(skip_, 0, Qt::AlignLeft);
+  typed_->setAccessibleName(phrase("your answer"));
+  connect(typed_, &QLineEdit::returnPressed, this,
+          [this] { session_->answer_lab_in_words(typed_->text()); });
+  connect(skip_, &QAbstractButton::clicked, this, [this] { session_->answer_lab(0); });
+  setFocusPolicy(Qt::StrongFocus);
+  hide();
+}
+
+// Who wants to see it without a guess may, and knows what it costs.
+void QuestionCard::show_skip(bool is_open) {
+  const std::size_t worth = session_->lab().question_worth();
+  skip_->set_words(Icon::None, worth == 0   ? phrase("Show me, without a guess")
+                               : worth == 1 ? phrase("Show me (costs 1 point)")
+                                            : phrase("Show me (costs %1 points)").arg(worth));
+  skip_->setVisible(is_open);
+}
+
+void QuestionCard::make_choices(const lang::Ask& ask) {
+  discard_all(choices_);
+  for (std::size_t i = 0; i < ask.choices.size(); ++i) {
+    auto* one = new Choosable(theme_, static_cast<int>(i), q(ask.choices[i]), this);
+    connect(one, &QAbstractButton::clicked, this,
+            [this, i] { session_->answer_lab(static_cast<std::uint32_t>(i + 1)); });
+    column_->insertWidget(column_->indexOf(below_), one);
+    choices_.push_back(one);
+  }
+}
+
+void QuestionCard::show_ask(const lang::Ask& ask) {
+  words_->say(q(ask.question));
+  if (asked_ != ask) {
+    make_choices(ask);
+    typed_->clear();
+    typed_->setVisible(ask.choices.empty());
+  }
+  asked_ = ask;
+}
+
+void QuestionCard::refresh(const Proof& proof) {
+  using Mark = Choosable::Mark;
+  const OpenLab& lab = session_->lab();
+  const bool is_proven_now = proof.is_playing() && proof.answered();
+  const bool is_next = lab.question && !proof.is_playing();
+  setVisible(is_proven_now || is_next);
+  if (!is_proven_now && !is_next) {
+    asked_.reset();
+    return;
+  }
+  const lang::Ask ask = is_proven_now ? proof.answered()->ask : *lab.question;
+  const std::uint32_t taken = is_proven_now ? proof.answered()->answer : lab.answer.value_or(0);
+  show_ask(ask);
+  const bool is_open = lab.waits_for_answer() && !is_proven_now;
+  for (std::size_t i = 0; i < choices_.size(); ++i) {
+    const bool is_taken = i + 1 == taken;
+    const Mark result = i + 1 == ask.right ? Mark::Right : is_taken ? Mark::Wrong : Mark::Other;
+    const Mark watched = is_taken ? Mark::Taken : Mark::Other;
+    choices_[i]->set_mark(is_open ? Mark::Open : is_proven_now ? watched : result);
+  }
+  head_->setText(is_open         ? phrase("What do you expect?")
+                 : is_proven_now ? phrase("Watch: the cluster shows it")
+                                 : phrase("What it is"));
+  typed_->setEnabled(is_open);
+  show_skip(is_open);
+  const QString how = choices_.empty()
+                          ? phrase("Type it and press Enter. Then the cluster shows it.")
+                          : phrase("Choose by its letter or a click. Then the cluster shows it.");
+  below_->say(is_open         ? how
+              : is_proven_now ? phrase("Any key goes to the end.")
+                              : q(ask.explanation));
+  below_->set_face(is_open || is_proven_now ? Face::Label : Face::Body);
+}
+
+bool QuestionCard::has_keyboard() const {
+  const QWidget* focus = QApplication::focusWidget();
+  return session_->lab().waits_for_answer() && focus != nullptr &&
+         (focus == this || isAncestorOf(focus));
+}
+
+void QuestionCard::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  paint_box(painter, inside_of(this, 1), 10, theme_->color(Ink::Page),
+            has_keyboard() ? QPen(theme_->color(Ink::Accent), 2) : QPen(Qt::NoPen));
+}
+
+// -- Verdict
+
+VerdictCard::VerdictCard(const Theme* theme, QWidget* parent)
+    : QWidget(parent),
+      theme_(theme),
+      words_(new MarkedLabel(theme, Face::BodyStrong, Ink::Text, this)),
+      why_(new MarkedLabel(theme, Face::Body, Ink::Text, this)) {
+  auto* column = new_column(this, 4, {44, 12, 16, 12});
+  column->addWidget(words_);
+  column->addWidget(why_);
+  hide();
+}
+
+void VerdictCard::tell(const Answered& answered) {
+  is_right_ = answered.answer == 0 || answered.is_right();
+  const QString right = answered.right_words();
+  const bool is_typed = answered.ask.choices.empty();
+  words_->say(answered.answer == 0 ? phrase("It is %1").arg(right)
+              : is_right_          ? phrase("You were right: %1").arg(right)
+              : is_typed
+                  ? phrase("You expected %1. It is %2").arg(answered.words(), right)
+                  : phrase("You expected %1. It is %2: %3")
+                        .arg(letter_of(answered.answer), letter_of(answered.ask.right), right));
+  why_->say(q(answered.ask.explanation));
+  why_->setVisible(!why_->words().isEmpty());
+  update();
+}
+
+void VerdictCard::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  paint_box(painter, QRectF(rect()), 10,
+            theme_->color(is_right_ ? Ink::AddedTint : Ink::RemovedTint));
+  const QPointF sign(24, 12 + words_->fontMetrics().height() / 2.0);
+  paint_icon(painter, is_right_ ? Icon::Check : Icon::Cross, square_at(sign, scaled(*theme_, 16)),
+             theme_->color(is_right_ ? Ink::Good : Ink::Bad), 2.2);
+}
+
+}  // namespace orrery::gui

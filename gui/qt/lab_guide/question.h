@@ -1,0 +1,97 @@
+// QuestionCard: what a lab asks before the world shows it, answered by A, B, C or a click; and the verdict, once it
+// has.
+//   used by: Guide    uses: Session (lab), controls
+//   ideas:   while it has the keyboard, letters answer and do nothing else.
+#pragma once
+
+#include <vector>
+
+#include <QLineEdit>
+#include <QVBoxLayout>
+#include <QWidget>
+
+#include "gui/session/session.h"
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/code_label.h"
+#include "gui/qt/lab_guide/answer_reveal.h"
+
+namespace orrery::gui {
+
+// One choice: its letter in a cap, its words, and once answered whether it was right.
+class Choosable : public Pressable {
+  Q_OBJECT
+
+ public:
+  // Taken: the reader's, while the world shows who is right.
+  enum class Mark : std::uint8_t { Open, Taken, Right, Wrong, Other };
+
+  Choosable(const Theme* theme, int number, const QString& words, QWidget* parent);
+
+  void set_mark(Mark mark);
+  bool hasHeightForWidth() const override { return true; }
+  int heightForWidth(int width) const override;
+  QSize sizeHint() const override { return {200, heightForWidth(240)}; }
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  QRectF words_area(int width) const;
+
+  QString letter_;
+  Mark mark_ = Mark::Open;
+};
+
+class QuestionCard : public QWidget {
+ public:
+  QuestionCard(Session* session, const Theme* theme, QWidget* parent);
+
+  // Anew from the lab, or what is being proven; hidden when nothing is asked.
+  void refresh(const Proof& proof);
+  // It, or a choice of its, has the keyboard, and waits.
+  bool has_keyboard() const;
+  const std::vector<Choosable*>& choices() const { return choices_; }
+  QString words() const { return words_->words(); }
+  QString explanation() const { return below_->words(); }
+  Button* skip() { return skip_; }
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  void show_ask(const lang::Ask& ask);
+  void make_choices(const lang::Ask& ask);
+  void show_skip(bool is_open);
+
+  Session* session_;
+  const Theme* theme_;
+  QVBoxLayout* column_;
+  Label* head_;
+  MarkedLabel* words_;
+  MarkedLabel* below_;  // what to do, or why it is so
+  std::vector<Choosable*> choices_;
+  QLineEdit* typed_;  // where there are none
+  Button* skip_;
+  std::optional<lang::Ask> asked_;  // what it shows
+};
+
+// Who was right, and why it is so.
+class VerdictCard : public QWidget {
+ public:
+  VerdictCard(const Theme* theme, QWidget* parent);
+
+  void tell(const Answered& answered);
+  QString words() const { return words_->words(); }
+  QString explanation() const { return why_->words(); }
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  const Theme* theme_;
+  MarkedLabel* words_;
+  MarkedLabel* why_;
+  bool is_right_ = false;
+};
+
+}  // namespace orrery::gui

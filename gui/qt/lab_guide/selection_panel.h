@@ -1,0 +1,36 @@
+// HandPanel: what may happen to the chosen thing, to be taken with one click.
+//   used by: Guide    uses: PicturePanel, selection.h
+//   ideas:   is as high as what it holds, and not there when it holds nothing.
+#pragma once
+
+#include "gui/qt/panels/picture_panel.h"
+
+namespace orrery::gui {
+
+class HandPanel : public PicturePanel {
+  Q_OBJECT
+
+ public:
+  HandPanel(Session* session, const Theme* theme, QWidget* parent);
+
+  bool is_empty() const { return is_empty_; }
+  // As a click on the row. False = there is no such row.
+  bool act_on(int row) override;
+
+ Q_SIGNALS:
+  // There is something in it, or no more.
+  void changed();
+
+ protected:
+  void mousePressEvent(QMouseEvent* event) override;
+  void resizeEvent(QResizeEvent* event) override;
+
+ private:
+  void mark();
+  void fit();
+
+  bool posted_ = false;
+  bool is_empty_ = true;
+};
+
+}  // namespace orrery::gui

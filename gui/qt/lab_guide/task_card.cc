@@ -1,0 +1,93 @@
+#include "gui/qt/lab_guide/task_card.h"
+
+#include <QPainter>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/flow_layout.h"
+#include "gui/qt/controls/surface.h"
+#include "gui/qt/controls/text_size.h"
+
+namespace orrery::gui {
+namespace {
+
+// In the labs up to this one a task can be done by buttons.
+constexpr int kFirstSteps = 3;
+
+}  // namespace
+
+TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
+    : QWidget(parent),
+      session_(session),
+      theme_(theme),
+      head_(new WrappedLabel(theme, Face::LabelStrong, Ink::Muted, this)),
+      words_(new LabText(session, theme, Face::BodyStrong, this)),
+      deeds_(new Deeds(session, theme, this)),
+      expected_(new WrappedLabel(theme, Face::Label, Ink::Muted, this)),
+      state_(new WrappedLabel(theme, Face::Body, Ink::Text, this)),
+      closing_(new LabText(session, theme, Face::Body, this)),
+      to_done_(new Button(theme, Button::Kind::Link, Icon::Back, {}, this)),
+      again_(new Button(theme, Button::Kind::Link, Icon::Restart, phrase("Start this part again"),
+                        this)),
+      show_me_(new Button(theme, Button::Kind::Link, Icon::Play,
+                          phrase("Show me (takes the points)"), this)) {
+  auto* column = new_column(this, 8, {16, 14, 16, 12});
+  add_all(column, {head_, words_, expected_, deeds_, state_, closing_});
+  auto* ways = new Flow(nullptr, 4, 2);
+  add_all(ways, {to_done_, again_, show_me_});
+  column->addLayout(ways);
+  show_me_->setToolTip(phrase("It plays one way, and takes this part's points."));
+  connect(again_, &QAbstractButton::clicked, this, [this] { session_->begin_task_again(); });
+  connect(show_me_, &QAbstractButton::clicked, this, [this] { session_->show_way(); });
+  connect(to_done_, &QAbstractButton::clicked, this, [this] { session_->return_to_done(); });
+  hide();
+}
+
+QString TaskCard::state_words(const OpenLab& lab) const {
+  if (!lab.task) return {};
+  switch (lab.task->state) {
+    case TaskState::State::Free: return phrase("Nothing is checked here. Go on when you like.");
+    case TaskState::State::Done: return phrase("Done: this is what the task asks for.");
+    case TaskState::State::Undone:
+      return phrase("At step %1 it was done; here it is not.").arg(lab.task->done_at.position);
+    case TaskState::State::Open: break;
+  }
+  return lab.task->is_left ? phrase(
+                                 "Not done yet: this isn't what the task asks for. Go on "
+                                 "trying, or skip it.")
+                           : QString();
+}
+
+void TaskCard::refresh(const QString& expected) {
+  const OpenLab& lab = session_->lab();
+  setVisible(lab.task || (lab.shows_way && !lab.given.isEmpty()));
+  if (!lab.task && !lab.shows_way) return;
+  is_done_ = lab.task && lab.task->state == TaskState::State::Done;
+  head_->setText(lab.task ? phrase("Your turn") : phrase("One way to do it"));
+  words_->say(lab.given);
+  const bool is_first = lab.number != 0 && lab.number <= kFirstSteps && lab.task && !is_done_;
+  deeds_->show_deeds(is_first ? deeds_in(lab.given) : std::vector<OfferedDeed>());
+  expected_->setText(
+      expected.isEmpty()
+          ? QString()
+          : phrase("You expect: %1. Doing it shows it.").arg(without_marks(expected)));
+  expected_->setVisible(!expected.isEmpty());
+  state_->setText(state_words(lab));
+  state_->set_ink(is_done_ ? Ink::Good : Ink::Text);
+  state_->setVisible(!state_->text().isEmpty());
+  closing_->say(lab.task ? lab.task->closing : QString());
+  closing_->setVisible(!closing_->words().isEmpty());
+  const bool was_done = lab.task && lab.task->state == TaskState::State::Undone;
+  to_done_->setVisible(was_done);
+  if (was_done) {
+    to_done_->set_words(Icon::Back, phrase("Back to step %1").arg(lab.task->done_at.position));
+  }
+  show_me_->setVisible(lab.task && !is_done_);
+  update();
+}
+
+void TaskCard::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  paint_box(painter, inside_of(this, 1), 10, theme_->color(is_done_ ? Ink::AddedTint : Ink::Page));
+}
+
+}  // namespace orrery::gui

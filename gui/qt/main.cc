@@ -1,0 +1,268 @@
+// orrery-gui: the visual debugger.
+//   orrery-gui [PATH...]    a lab, a run, a script, a snapshot, a history, or members' data directories; without
+//              anything: the start page; --scenario PATH says the same
+//   orrery-gui --render OUT.png [PATH...] [--at STEP] [--part N]
+//              [--view start|story|storage|engine|lecture|result|symptoms] [--panel NAME] [--size WxH]
+//              [--theme light|dark] [--text PERCENT] [--select n2]
+//              [--layout start|raft|watch|storage|services|hunt]    of Engine
+//   orrery-gui --pictures FOLDER LAB    a picture after each part of the lab, and the same options
+//   orrery-gui --seat FOLDER [--room MB]    one window of `orrery classroom`
+//   exit status: 0 done, 2 wrong use, unreadable input or no display
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <cstdlib>
+#include <unistd.h>
+
+#include <QApplication>
+#include <QCommandLineParser>
+#include <QDir>
+#include <QScreen>
+#include <QTextStream>
+
+#include "base/allocator.h"
+#include "base/version_string.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/render.h"
+#include "gui/qt/classroom_client.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "platform/sandbox/seccomp_filter.h"
+#include "platform/disk_quota.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+constexpr int kWrongUse = 2;
+
+int complain(const QString& words) {
+  QTextStream(stderr) << "orrery-gui: " << words << "\n";
+  return kWrongUse;
+}
+
+void add_options(QCommandLineParser& parser) {
+  parser.setApplicationDescription(phrase("The visual debugger of Orrery."));
+  parser.addHelpOption();
+  parser.addVersionOption();
+  parser.addPositionalArgument(
+      u"path"_s,
+      phrase("a lab's name, number or folder, a *.crank or *.orrery file, a snapshot, a history of "
+             "clients' operations, or the data directories of one cluster's members"),
+      u"[PATH...]"_s);
+  parser.addOptions({
+      {u"render"_s, phrase("write a picture (*.png, *.svg) and end"), u"OUT.png"_s},
+      {u"pictures"_s, phrase("write a picture after each part of the lab, and end"), u"FOLDER"_s},
+      {u"scenario"_s, phrase("the lab (name, number or folder) or script to play"), u"FILE"_s},
+      {u"at"_s, phrase("the step to stand at"), u"STEP"_s},
+      {u"part"_s, phrase("the part of the lab to begin with, or to draw at its end"), u"N"_s},
+      {u"panel"_s, phrase("one panel instead of the window"), u"NAME"_s},
+      {u"view"_s, phrase("start, story, storage, engine, lecture, result or symptoms"), u"VIEW"_s},
+      {u"size"_s, phrase("in pixels"), u"WxH"_s, u"1280x800"_s},
+      {u"theme"_s, phrase("light or dark"), u"THEME"_s, u"light"_s},
+      {{u"text"_s, u"scale"_s}, phrase("size of the text, 80 to 200"), u"PERCENT"_s, u"100"_s},
+      {u"layout"_s, phrase("of Engine: start, raft, watch, storage, services or hunt"),
+       u"LAYOUT"_s},
+      {u"select"_s, phrase("a member"), u"MEMBER"_s},
+      {u"seat"_s, phrase("one window of `orrery classroom`, whose user has only this folder"),
+       u"FOLDER"_s},
+      {u"room"_s, phrase("how much that folder may hold"), u"MB"_s, u"100"_s},
+  });
+}
+
+// The place of a word in a list; nothing = it isn't there.
+template <std::size_t kCount>
+std::optional<std::size_t> place_in(const std::array<const char*, kCount>& names,
+                                    const QString& word) {
+  const auto at = std::ranges::find(names, word.toStdString());
+  if (at == names.end()) return std::nullopt;
+  return static_cast<std::size_t>(at - names.begin());
+}
+
+// Empty = it can be read.
+QString read_look(const QCommandLineParser& parser, RenderOrder& order) {
+  const QString theme = parser.value(u"theme"_s);
+  if (theme != u"light"_s && theme != u"dark"_s) return phrase("--theme: expected light or dark");
+  order.mode = theme == u"dark"_s ? Theme::Mode::Dark : Theme::Mode::Light;
+  bool fine = true;
+  bool one = true;
+  order.scale = parser.value(u"text"_s).toInt(&fine);
+  if (!fine || order.scale < 80 || order.scale > 200) {
+    return phrase("--text: expected a percentage from 80 to 200");
+  }
+  const QStringList size = parser.value(u"size"_s).split(QLatin1Char('x'));
+  order.size = size.size() == 2 ? QSize(size[0].toInt(&fine), size[1].toInt(&one)) : QSize();
+  if (!fine || !one || order.size.isEmpty()) {
+    return phrase("--size: expected WIDTHxHEIGHT, as 1280x800");
+  }
+  if (parser.isSet(u"view"_s)) {
+    const auto view = place_in(kViewNames, parser.value(u"view"_s));
+    if (!view)
+      return phrase("--view: expected start, story, storage, engine, lecture, result or symptoms");
+    order.view = static_cast<WindowView>(*view);
+  }
+  if (!parser.isSet(u"layout"_s)) return {};
+  const auto layout = place_in(kLayoutNames, parser.value(u"layout"_s));
+  if (!layout) return phrase("--layout: expected start, raft, watch, storage, services or hunt");
+  order.layout = static_cast<Layout>(*layout);
+  return {};
+}
+
+QString read_order(const QCommandLineParser& parser, RenderOrder& order) {
+  order.out = parser.value(u"render"_s);
+  order.scenario = parser.value(u"scenario"_s);
+  if (order.scenario.isEmpty()) order.scenario = parser.positionalArguments().join(u'\n');
+  order.panel = parser.value(u"panel"_s);
+  order.select = parser.value(u"select"_s);
+  bool fine = true;
+  if (parser.isSet(u"at"_s)) order.at = parser.value(u"at"_s).toULongLong(&fine);
+  if (!fine) return phrase("--at: expected a number of steps");
+  if (parser.isSet(u"part"_s)) order.stop = parser.value(u"part"_s).toULongLong(&fine);
+  if (!fine) return phrase("--part: expected a number");
+  return read_look(parser, order);
+}
+
+int render_to_file(const RenderOrder& order) {
+  if (order.out.endsWith(u".svg"_s, Qt::CaseInsensitive)) {
+    const auto drawing = render_drawing(order);
+    if (!drawing) return complain(q(drawing.error().detail));
+    const auto written = host::write_file(order.out.toStdString(), drawing->toStdString());
+    return written ? 0 : complain(q(written.error().detail));
+  }
+  const auto image = render(order);
+  if (!image) return complain(q(image.error().detail));
+  if (!image->save(order.out)) return complain(phrase("cannot write ") + order.out);
+  return 0;
+}
+
+int render_lab(const QCommandLineParser& parser, const RenderOrder& order) {
+  const QString folder = parser.value(u"pictures"_s);
+  if (!QDir().mkpath(folder)) return complain(phrase("cannot make the folder ") + folder);
+  const auto count = render_parts(order, folder);
+  if (!count) return complain(q(count.error().detail));
+  QTextStream(stdout) << phrase("%1 pictures of %2, one a part: %3\n")
+                             .arg(*count)
+                             .arg(order.scenario, QDir(folder).absolutePath());
+  return 0;
+}
+
+// Never larger than the screen.
+QSize fitting_size() {
+  const QSize room = QGuiApplication::primaryScreen()->availableSize();
+  return QSize(1440, 900).boundedTo(room);
+}
+
+// From here on nobody is talked to and nothing started; what the folder holds is limited.
+int open_seat(const QCommandLineParser& parser) {
+  bool fine = true;
+  const std::uint64_t room = parser.value(u"room"_s).toULongLong(&fine);
+  if (!fine || room == 0) return complain(phrase("--room: expected a number of megabytes"));
+  const QString folder = parser.value(u"seat"_s);
+  host::limit_room(folder.toStdString(), room * 1'000'000);
+  if (!host::stand_alone()) return complain(q(host::why_not_confined()));
+  Session session;
+  const Theme theme(Theme::Mode::Light);
+  apply_theme(theme);
+  MainWindow window(&session, theme);
+  window.remember_settings();
+  window.set_motion(Motion::Moves);
+  Seat seat(&window, &session, folder, STDIN_FILENO);
+  window.show();
+  seat.begin();
+  return QApplication::exec();
+}
+
+int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
+  Session session;
+  const Theme theme(order.mode, order.scale);
+  apply_theme(theme);
+  MainWindow window(&session, theme);
+  window.resize(fitting_size());
+  window.remember_settings();
+  // What is asked for now goes before what was kept.
+  if (parser.isSet(u"size"_s)) window.resize(order.size);
+  if (parser.isSet(u"theme"_s) || parser.isSet(u"text"_s)) {
+    window.set_theme(Theme(parser.isSet(u"theme"_s) ? order.mode : window.theme().mode(),
+                           parser.isSet(u"text"_s) ? order.scale : window.theme().scale()));
+  }
+  window.set_motion(Motion::Moves);
+  QStringList given = parser.positionalArguments();
+  if (given.isEmpty() && !order.scenario.isEmpty()) given << order.scenario;
+  // From a command line a wrong name ends the program, as everywhere.
+  if (!given.isEmpty() && !window.open(given)) return complain(window.notices().words());
+  const QString home = q(host::data_home());
+  if (!home.isEmpty()) window.keep_run(home + u"/orrery/open"_s);
+  if (order.stop && *order.stop > 0) session.begin_part(*order.stop - 1);
+  if (order.view) window.show_view(*order.view);
+  window.ask_before_losing();
+  window.show();
+  return QApplication::exec();
+}
+
+// Whoever wants a picture wants no words of Qt's.
+void say_nothing(QtMsgType, const QMessageLogContext&, const QString&) {}
+
+int complain_of_no_display(const QString& why) {
+  return complain(
+      phrase("there is no display (%1); --render OUT.png writes a picture of the window, "
+             "and in a terminal orrery console needs no display")
+          .arg(why));
+}
+
+// Qt gives up where nobody answers at the display, with many words and an abort.
+void say_what_matters(QtMsgType type, const QMessageLogContext&, const QString& words) {
+  if (type == QtFatalMsg) {
+    std::_Exit(complain_of_no_display(phrase("nobody answers at ") +
+                                      qEnvironmentVariable("DISPLAY", u"WAYLAND_DISPLAY"_s)));
+  }
+  const bool is_before_that = QCoreApplication::startingUp();
+  if (!is_before_that) QTextStream(stderr) << words << "\n";
+}
+
+bool wants_no_screen(int argc, char** argv) {
+  for (int i = 1; i < argc; ++i) {
+    const QByteArrayView word(argv[i]);
+    if (word.startsWith("--render") || word.startsWith("--pictures")) return true;
+    if (word.startsWith("--help") || word == QByteArrayView("-h")) return true;
+    if (word.startsWith("--version") || word == QByteArrayView("-v")) return true;
+  }
+  return false;
+}
+
+bool has_screen() {
+  return qEnvironmentVariableIsSet("DISPLAY") || qEnvironmentVariableIsSet("WAYLAND_DISPLAY");
+}
+
+}  // namespace
+}  // namespace orrery::gui
+
+int main(int argc, char** argv) {
+  using namespace orrery::gui;
+  orrery::ask_for_large_pages();
+  orrery::say_when_memory_ends();
+  const bool platform_chosen = qEnvironmentVariableIsSet("QT_QPA_PLATFORM");
+  if (wants_no_screen(argc, argv)) {
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    qInstallMessageHandler(say_nothing);
+  } else if (!platform_chosen && !has_screen()) {
+    return complain_of_no_display(phrase("DISPLAY is not set"));
+  } else {
+    qInstallMessageHandler(say_what_matters);
+  }
+  if (const std::string seat = seat_in(argc, argv); !seat.empty()) {
+    if (const auto kept = enclose(seat); !kept) return complain(q(kept.error().detail));
+  }
+  QApplication app(argc, argv);
+  QCoreApplication::setApplicationName(QStringLiteral("orrery-gui"));
+  QCoreApplication::setApplicationVersion(q(orrery::release()));
+  QCommandLineParser parser;
+  add_options(parser);
+  parser.process(app);
+  const bool wants_pictures = parser.isSet(u"pictures"_s);
+  if (!wants_pictures && parser.isSet(u"seat"_s)) return open_seat(parser);
+  RenderOrder order;
+  if (const QString wrong = read_order(parser, order); !wrong.isEmpty()) return complain(wrong);
+  if (wants_pictures) return render_lab(parser, order);
+  return parser.isSet(u"render"_s) ? render_to_file(order) : open_window(parser, order);
+}

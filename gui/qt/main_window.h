@@ -1,0 +1,244 @@
+// MainWindow: the one window: its pages, its menus, its keys, its files.
+//   used by: main.cc, --render, tests    uses: every page, Session, Player
+//   ideas:   every command of the window stands once, with its words and keys, in commands(): menus, keys and the list
+//            of keys are made from it. Pages do not know each other. What is not seen is not made.
+//   files:   main_window.cc (pages), commands.cc and run_commands.cc (what can be told), keys.cc (who hears a key),
+//            key_help.cc (the list of keys), files.cc (open, save, what is dropped), progress.cc (what takes long),
+//            notices.cc (what is said beside the menus), saved_settings.cc (settings, and what would be lost)
+#pragma once
+
+#include <optional>
+
+#include <QMainWindow>
+#include <QStackedWidget>
+
+#include "gui/session/autosave.h"
+#include "gui/session/player.h"
+#include "gui/qt/command.h"
+#include "gui/qt/controls/notice_bar.h"
+#include "gui/qt/dock/debugger_view.h"
+#include "gui/qt/lab_guide/guide.h"
+#include "gui/qt/reports/history_page.h"
+#include "gui/qt/reports/divergence_page.h"
+#include "gui/qt/pages/command_dialog.h"
+#include "gui/qt/pages/lecture_page.h"
+#include "gui/qt/pages/ui_tour.h"
+#include "gui/qt/pages/result_page.h"
+#include "gui/qt/pages/story_page.h"
+#include "gui/qt/pages/tool_bar.h"
+#include "gui/qt/start_page/start_page.h"
+#include "gui/qt/start_page/symptoms_page.h"
+#include "tools/export/formats.h"
+
+namespace orrery::gui {
+
+// Result: a lab's points. Symptoms: which defect it could be. History: somebody else's, which has no cluster.
+enum class WindowView : std::uint8_t {
+  Start,
+  Story,
+  Storage,
+  Engine,
+  Lecture,
+  Result,
+  Symptoms,
+  History,
+  Parted  // opened members that don't hold the same
+};
+
+// As the command line calls them, in the order of WindowView; to a history leads its file alone.
+inline constexpr std::array kViewNames{"start",   "story",  "storage", "engine",
+                                       "lecture", "result", "symptoms"};
+
+class MainWindow : public QMainWindow {
+ public:
+  MainWindow(Session* session, const Theme& theme);
+  ~MainWindow() override;
+
+  void show_view(WindowView view);
+  WindowView view() const { return view_; }
+  // Light and dark, and the size of the text.
+  void set_theme(const Theme& theme);
+  const Theme& theme() const { return theme_; }
+  void set_motion(Motion motion);
+
+  // Whatever the path names. What can't be opened is said over the page.
+  bool open(const QString& path);
+  // Several: the data directories of one cluster's members.
+  bool open(const QStringList& paths);
+  // In what the members differ whose directories are open.
+  void tell_findings();
+
+  // Made when first asked for.
+  StoryPage& story();
+  EngineView& engine();
+  LecturePage& lecture();
+  ResultPage& result();
+  StartPage& start();
+  SymptomsPage& symptoms();
+  HistoryPage& history();
+  PartedPage& parted();
+  // The one beside the stage; in Engine that of its panel.
+  Guide& guide();
+  ToolBar& tools() { return *tools_; }
+  NoticeBar& notices() { return *notices_; }
+  DraftDialog& draft() { return *draft_; }
+  PartsTour& tour() { return *tour_; }
+  Player& player() { return *player_; }
+  const std::vector<WindowCommand>& commands() const { return commands_; }
+
+  // Off for tests and pictures: nothing is read from or written to the reader's settings.
+  void remember_settings();
+  // Whoever opens something else, or quits, is asked what is to become of a run that isn't saved.
+  void ask_before_losing() { asks_ = true; }
+  // From here on the run is kept in this folder while the window is open; what a crash has left there is offered.
+  void keep_run(const QString& folder);
+
+ protected:
+  bool eventFilter(QObject* watched, QEvent* event) override;
+  void closeEvent(QCloseEvent* event) override;
+  void resizeEvent(QResizeEvent* event) override;
+  void dragEnterEvent(QDragEnterEvent* event) override;
+  void dropEvent(QDropEvent* event) override;
+
+ private:
+  // -- main_window.cc
+  void lay_out();
+  void dress_menu();
+  void connect_tools();
+  void connect_session();
+  void connect_guide(Guide& guide);
+  void place_guide();
+  void look_at(const QString& panel);
+  void follow_question();
+  void refresh_title();
+  QWidget* page_in_view();
+  QWidget* main_part();
+  bool tells_story() const { return view_ == WindowView::Story || view_ == WindowView::Storage; }
+  // A page on which no cluster is seen.
+  bool has_cluster() const {
+    return view_ != WindowView::Start && view_ != WindowView::Symptoms &&
+           view_ != WindowView::History && view_ != WindowView::Parted;
+  }
+
+  // -- notices.cc
+  void place_notices();
+  void follow_console();
+  void follow_callers();
+
+  // -- commands.cc
+  void make_commands();
+  void make_menus();
+  void fill_menu(QMenu* menu, WindowCommand::Menu which);
+  void fill_faults(QMenu* menu);
+  void leave_start_for(WindowCommand::Menu which);
+  void add_view_commands();
+  void add_panel_commands();
+  void add_help_commands();
+  void change_detail(int by);
+  void show_branches();
+  std::vector<ScreenPart> parts_on_screen();
+  void explain_focus();
+
+  // -- run_commands.cc
+  void add_run_commands();
+  void add_lab_commands();
+  void add_past_commands();
+  void add_fault_commands();
+  void make_goals();
+  void add_every_command(QMenu* menu);
+  void show_goals();
+  void draft_or_console(const QString& words, const QString& line);
+
+  // -- key_help.cc
+  void show_keys();
+
+  // -- keys.cc
+  bool is_typing() const;
+  bool on_key(const QKeyCombination& pressed);
+  // Whether they took it; none = a command may.
+  std::optional<bool> on_key_while_typing(int key, bool is_text);
+  std::optional<bool> on_plain_key(int key);
+  bool on_escape();
+  bool on_question_key(int key);
+  bool on_enter();
+  bool on_digit(int number);
+  bool on_choice_key(const QString& key);
+  bool on_lecture_key(int key);
+  void crash_before_selected();
+
+  // -- progress.cc
+  void look_up();
+  void rest();
+  bool do_elsewhere(const QString& words, const std::function<Result<void>()>& act);
+  void write_out(const QString& file, const std::string& bytes);
+
+  // -- saved_settings.cc
+  void when_saved(const std::function<void()>& then);
+  void note_lab();
+  void keep_labs() const;
+  void show_record();
+
+  // -- files.cc
+  void add_file_commands();
+  void new_cluster();
+  void open_when_saved(const QStringList& paths);
+  bool open_history(const QString& file);
+  void note_opened(const QStringList& paths);
+  // In that folder; empty = where something was opened last.
+  void ask_what_to_open(const QString& folder = {});
+  void save_run(const std::function<void()>& then = {});
+  void save_script();
+  void save_picture();
+  void add_export_commands();
+  void export_to(const QString& file, const story::Format& format);
+  void offer_left_run(const QString& file);
+  void copy_run();
+  // Plays the lab up to the part.
+  void open_lab(const QString& folder, std::size_t part);
+  void take_way(const QString& way);
+  void play_script(const QString& path);
+  // Plays the run of a student's function up to where it decides otherwise than it should.
+  void watch_function(const QString& run, const QString& why);
+  void fill_recent(QMenu* menu);
+
+  Session* session_;
+  Theme theme_;
+  Motion motion_ = Motion::None;
+  WindowView view_ = WindowView::Start;
+  WindowView before_lecture_ = WindowView::Story;
+  WindowView before_history_ = WindowView::Start;
+  Detail engine_detail_ = Detail::Engineer;
+  std::vector<WindowCommand> commands_;
+  Player* player_;
+  NoticeBar* notices_;
+  QStackedWidget* pages_;  // start, symptoms, desk, lecture
+  QWidget* desk_;          // tools, the views, the guide
+  QBoxLayout* beside_;     // the views and the guide
+  ToolBar* tools_;
+  QStackedWidget* views_;  // story, engine
+  Guide* guide_;
+  DraftDialog* draft_;
+  PartsTour* tour_;
+  QMenu* goals_ = nullptr;
+  StartPage* start_ = nullptr;
+  SymptomsPage* symptoms_ = nullptr;
+  StoryPage* story_ = nullptr;
+  EngineView* engine_ = nullptr;
+  QWidget* engine_page_ = nullptr;  // it, with the story line on top
+  LecturePage* lecture_ = nullptr;
+  ResultPage* result_ = nullptr;
+  HistoryPage* history_ = nullptr;
+  PartedPage* parted_ = nullptr;
+  QElapsedTimer busy_since_;
+  QByteArray engine_left_as_;
+  QStringList recent_;
+  QVariantMap played_;  // labs by their folder's name: parts that are done
+  QString last_lab_;
+  std::size_t last_part_ = 0;      // where it was left
+  std::uint64_t watched_run_ = 0;  // the session's, with a student's function in it
+  bool remembers_ = false;
+  bool asks_ = false;
+  KeptRun* kept_ = nullptr;
+};
+
+}  // namespace orrery::gui

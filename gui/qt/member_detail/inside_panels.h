@@ -1,0 +1,28 @@
+// InsidePanels: every panel that can take the stage's place, by name; pictures and lists alike.
+//   used by: inside_view.h, panel_list.h, tests    uses: view_registry.h, gui/qt/panels
+#pragma once
+
+#include <vector>
+
+#include <QWidget>
+
+#include "gui/session/session.h"
+
+namespace orrery::gui {
+
+inline constexpr const char* kAllPanels = "all-panels";
+
+struct InsidePanel {
+  const char* name;
+  const char* title;
+  bool of_one = false;  // member, the one that is shown
+};
+
+// In the order in which a reader would look for them.
+const std::vector<InsidePanel>& all_panels();
+// Also the list of them, kAllPanels. requires: a panel of this name
+const InsidePanel& inside_panel(const QString& name);
+QWidget* make_inside_panel(const QString& name, Session* session, const Theme* theme,
+                           QWidget* parent);
+
+}  // namespace orrery::gui

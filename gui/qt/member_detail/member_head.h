@@ -1,0 +1,50 @@
+// MemberHead: over a view of one member's inside: the way back, what is shown, and whose.
+//   used by: inside_view.h, storage_view.h    uses: Session, controls
+//   ideas:   where it is narrow, words go before what can be pressed.
+#pragma once
+
+#include <QHBoxLayout>
+#include <QWidget>
+
+#include "gui/session/session.h"
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+
+namespace orrery::gui {
+
+class MemberHead : public QWidget {
+  Q_OBJECT
+
+ public:
+  MemberHead(Session* session, const Theme* theme, QWidget* parent);
+
+  // Of one: the members can be chosen from.
+  void show_title(const QString& title, bool of_one);
+  // A control of the view's own, in the middle.
+  void add(QWidget* control);
+  Button* back() { return back_; }
+  Switch* members() { return members_; }
+
+  QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
+
+ Q_SIGNALS:
+  void left();
+
+ private:
+  void refresh();
+  void fit();
+  int wanted_width() const;
+
+  Session* session_;
+  const Theme* theme_;
+  QHBoxLayout* row_;
+  Button* back_;
+  Label* title_;
+  Label* inside_;
+  QWidget* control_ = nullptr;
+  Switch* members_ = nullptr;
+  QString words_;  // of the title, uncut
+  bool of_one_ = true;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,21 @@
+// Toggle: one question that is on or off: "If n1 crashed now".
+//   used by: storage_view.cc    uses: button.h, text_size.h
+#pragma once
+
+#include "gui/qt/controls/button.h"
+
+namespace orrery::gui {
+
+class Toggle : public Pressable {
+ public:
+  Toggle(const Theme* theme, QWidget* parent);
+
+  void set_words(const QString& words);
+  QSize sizeHint() const override;
+  QSize minimumSizeHint() const override { return sizeHint(); }
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,46 @@
+// DraftDialog: a line of the console that the reader may change before it is done.
+//   used by: MainWindow    uses: CommandLine, Session
+//   ideas:   a line that asks something ("show members", "get hello") is answered here; what other lines do is seen
+//            behind it.
+#pragma once
+
+#include <QDialog>
+#include <QPlainTextEdit>
+
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+#include "gui/qt/panels/console_panel.h"
+
+namespace orrery::gui {
+
+class DraftDialog : public QDialog {
+ public:
+  DraftDialog(Session* session, const Theme* theme, QWidget* parent);
+
+  // Where it opens, so that what it was taken from can still be read and clicked.
+  void open_over(const QWidget* place) { place_ = place; }
+  // Opens with what may be changed selected: what stands between the first word and the flags.
+  void begin(const QString& words, const QString& line);
+  CommandLine* line() { return line_; }
+  Button* act() { return act_; }
+  QString answer() const { return answer_->toPlainText(); }
+
+ private:
+  void send();
+  void show_answer(const QString& words);
+  void fit_line();
+  void name_act();
+  QString said(bool by_client) const;
+
+  Session* session_;
+  const QWidget* place_;
+  Label* words_;
+  CommandLine* line_;
+  Button* act_;
+  Label* trouble_;
+  QPlainTextEdit* answer_;
+  std::size_t stood_at_ = 0;  // before the line
+  std::size_t heard_ = 0;     // of the console's lines, then
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,34 @@
+// LecturePage: stage and sentence, nothing else, to be read from the last row.
+//   used by: MainWindow    uses: story_page.h (the stage), story_line.h
+//   ideas:   its text is twice as large as on a desk, whatever the reader's own size is.
+#pragma once
+
+#include <QWidget>
+
+#include "gui/qt/pages/story_line.h"
+#include "gui/qt/panels/picture_panel.h"
+
+namespace orrery::gui {
+
+class LecturePage : public QWidget {
+ public:
+  LecturePage(Session* session, const Theme& theme, QWidget* parent);
+
+  void set_theme(const Theme& theme);
+  // Nothing but black, so that all look at who speaks; and back.
+  void blank(bool is_blank);
+  bool is_blank() const { return is_blank_; }
+  PicturePanel* stage() { return stage_; }
+  StoryLine* line() { return line_; }
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  Theme theme_;
+  PicturePanel* stage_;
+  StoryLine* line_;
+  bool is_blank_ = false;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,219 @@
+#include "gui/qt/pages/result_page.h"
+
+#include <algorithm>
+
+#include <QPainter>
+
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/flow_layout.h"
+#include "gui/qt/controls/code_label.h"
+#include "gui/qt/controls/save_dialog.h"
+#include "gui/qt/controls/paint_helpers.h"
+#include "gui/qt/controls/text_size.h"
+#include "gui/qt/pages/result_text.h"
+#include "platform/files.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+constexpr int kSignRoom = 60;
+
+// How much of all points there is.
+class PointsBar : public QWidget {
+ public:
+  PointsBar(const Theme* theme, const lab::Grade* grade, QWidget* parent)
+      : QWidget(parent), theme_(theme), grade_(grade) {
+    setFixedHeight(10);
+  }
+
+ protected:
+  void paintEvent(QPaintEvent*) override {
+    QPainter painter(this);
+    paint_box(painter, QRectF(rect()), 5, theme_->color(Ink::Line));
+    if (grade_->points() == 0) return;
+    const double share =
+        static_cast<double>(grade_->points()) / static_cast<double>(grade_->most());
+    paint_box(painter, QRectF(0, 0, std::max(10.0, width() * share), height()), 5,
+              theme_->color(Ink::Good));
+  }
+
+ private:
+  const Theme* theme_;
+  const lab::Grade* grade_;
+};
+
+}  // namespace
+
+// -- PartResult
+
+PartResult::PartResult(const Theme* theme, std::size_t part, const lab::PartGrade& grade,
+                       QWidget* parent)
+    : Surface(theme, kBoard, parent),
+      is_whole_(grade.points == grade.most),
+      name_(new WrappedLabel(theme, Face::Name, Ink::Text, this)),
+      points_(new Label(theme, Face::Name, Ink::Text, this)) {
+  auto* column = new_column(this, 6, {kSignRoom, 16, 24, 16});
+  auto* row = new QHBoxLayout;
+  name_->setText(grade.name.empty() ? phrase("Part %1").arg(part + 1)
+                                    : with_capital(q(grade.name)));
+  points_->setText(phrase("%1 of %2").arg(grade.points).arg(grade.most));
+  row->addWidget(name_, 1);
+  row->addWidget(points_, 0, Qt::AlignTop);
+  column->addLayout(row);
+  const QString begin =
+      grade.points == 0 ? phrase("Begin this part") : phrase("Begin this part again");
+  for (const lab::LostPoint& lost : grade.lost) add_reason(part, lost, begin, column);
+}
+
+void PartResult::add_reason(std::size_t part, const lab::LostPoint& lost, const QString& begin,
+                            QVBoxLayout* column) {
+  auto* why = new MarkedLabel(theme_, Face::Body, Ink::Muted, this);
+  why->say(q(lost.why));
+  why->setTextInteractionFlags(Qt::TextSelectableByMouse);
+  column->addWidget(why);
+  reasons_ << why->words();
+  auto* way = new Button(theme_, Button::Kind::Link, Icon::Play,
+                         lost.step == 0 ? begin : phrase("Show me step %1").arg(lost.step), this);
+  connect(way, &QAbstractButton::clicked, this,
+          [this, part, step = lost.step] { Q_EMIT step_wanted(part, step); });
+  column->addWidget(way, 0, Qt::AlignLeft);
+  ways_.push_back(way);
+}
+
+void PartResult::paintEvent(QPaintEvent* event) {
+  Surface::paintEvent(event);
+  QPainter painter(this);
+  const QPointF centre(32, 16 + name_->fontMetrics().height() / 2.0);
+  paint_circle(painter, centre, 11, is_whole_ ? QBrush(theme_->color(Ink::Good)) : QBrush(),
+               is_whole_ ? QPen(Qt::NoPen) : QPen(theme_->color(Ink::Bad), 2));
+  paint_icon(painter, is_whole_ ? Icon::Check : Icon::Minus, square_at(centre, 13),
+             theme_->color(is_whole_ ? Ink::Card : Ink::Bad), 2);
+}
+
+// -- ResultPage
+
+ResultPage::ResultPage(Session* session, const Theme* theme, QWidget* parent)
+    : ScrollPage(theme, {.widest = 960, .top = 28, .bottom = 28}, parent),
+      session_(session),
+      lab_(new Label(theme, Face::BodyStrong, Ink::Muted, page_)),
+      headline_(new WrappedLabel(theme, Face::Headline, Ink::Text, page_)),
+      bar_(new PointsBar(theme, &grade_, page_)),
+      cards_(new_column(nullptr, 12)),
+      again_(new Button(theme, Button::Kind::Primary, Icon::Restart,
+                        phrase("Get the missing points"), page_)),
+      next_(new Button(theme, Button::Kind::Plain, Icon::Play, {}, page_)),
+      save_(new Button(theme, Button::Kind::Plain, Icon::Copy, phrase("Save as a page\u2026"),
+                       page_)),
+      note_(new WrappedLabel(theme, Face::Label, Ink::Muted, page_)) {
+  setFocusPolicy(Qt::StrongFocus);
+  setAccessibleName(phrase("your points"));
+  lay_out();
+  connect(again_, &QAbstractButton::clicked, this, [this] {
+    if (const auto open = missing(); !open.empty()) open_at(open.front(), 0);
+  });
+  connect(next_, &QAbstractButton::clicked, this, [this] {
+    if (const auto lab = lab_after(session_->lab())) Q_EMIT lab_wanted(q(lab->source));
+  });
+  connect(save_, &QAbstractButton::clicked, this, [this] {
+    ask_where_to_save(
+        this,
+        {phrase("Save as a page"), session_->lab().title + u".html"_s, phrase("Pages (*.html)")},
+        [this](const QString& file) { save_to(file); });
+  });
+}
+
+void ResultPage::lay_out() {
+  column_->setSpacing(8);
+  column_->addWidget(lab_);
+  column_->addWidget(headline_);
+  column_->addSpacing(4);
+  column_->addWidget(bar_);
+  column_->addSpacing(16);
+  column_->addLayout(cards_);
+  column_->addSpacing(16);
+  auto* foot = new Flow(nullptr, 16, 8);
+  add_all(foot, {again_, next_, save_});
+  column_->addLayout(foot);
+  column_->addWidget(note_);
+  column_->addStretch();
+  fit();
+}
+
+void ResultPage::look() {
+  const OpenLab& lab = session_->lab();
+  lab_->setText(lab.is_open() ? lab_words(lab) : QString());
+  headline_->setText(phrase("Checking what you did"));
+  discard_all(parts_);
+  const auto grade = session_->grade_lab();
+  show_grade(grade.value_or(lab::Grade()));
+  if (!grade) headline_->setText(q(grade.error().detail));
+  show_code(lab);
+}
+
+// What was said of a file stays as long as the lab does.
+void ResultPage::show_code(const OpenLab& lab) {
+  if (shown_lab_ != lab.title) {
+    discard_all(code_);
+    shown_lab_ = lab.title;
+    const QString folder = q(lab.source);
+    for (const QString& name : files_to_write(folder)) {
+      code_.push_back(new CodeCard(theme_, folder, name, page_));
+      connect(code_.back(), &CodeCard::watch_wanted, this, &ResultPage::run_wanted);
+    }
+  }
+  for (CodeCard* one : code_) cards_->addWidget(one);  // below the parts
+}
+
+void ResultPage::show_grade(const lab::Grade& grade) {
+  grade_ = grade;
+  headline_->setText(points_words(grade.points(), grade.most()));
+  for (std::size_t i = 0; i < grade.parts.size(); ++i) {
+    auto* one = new PartResult(theme_, i, grade.parts[i], page_);
+    connect(one, &PartResult::step_wanted, this, &ResultPage::open_at);
+    cards_->addWidget(one);
+    parts_.push_back(one);
+  }
+  const bool has_all = grade.points() == grade.most();
+  again_->setVisible(!has_all);
+  next_->set_kind(has_all ? Button::Kind::Primary : Button::Kind::Plain);
+  show_next();
+  save_->setVisible(grade.most() > 0);
+  note_->setText(
+      phrase("The same deeds give the same points, whoever checks them: orrery grade "
+             "says so in a terminal."));
+  note_->setVisible(grade.most() > 0);
+  bar_->update();
+}
+
+// What is there already is passed over.
+void ResultPage::open_at(std::size_t part, std::size_t step) {
+  const bool done =
+      step == 0 ? session_->begin_part(part, missing()) : session_->look_back(part, step);
+  if (done) Q_EMIT cluster_wanted();
+}
+
+std::vector<std::size_t> ResultPage::missing() const {
+  std::vector<std::size_t> out;
+  for (std::size_t i = 0; i < grade_.parts.size(); ++i) {
+    if (grade_.parts[i].points < grade_.parts[i].most) out.push_back(i);
+  }
+  return out;
+}
+
+void ResultPage::show_next() {
+  const auto lab = session_->lab().is_open() ? lab_after(session_->lab()) : std::nullopt;
+  next_->setVisible(lab.has_value());
+  if (lab) next_->set_words(Icon::Play, phrase("Next: %1").arg(lab_words(*lab)));
+}
+
+bool ResultPage::save_to(const QString& file) {
+  const QString page = result_as_page(session_->lab(), grade_);
+  const auto written = host::write_file(file.toStdString(), page.toStdString());
+  note_->setText(written ? phrase("The page is in %1.").arg(file) : q(written.error().detail));
+  return written.has_value();
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,97 @@
+// ResultPage: what a lab is worth so far: points for each part, and for each lost one why, and the way to that step.
+//   used by: MainWindow    uses: Session (grade_lab, look_back), lab (Grade)
+//   ideas:   it says what `orrery grade` says, word for word; a click on a lost point opens the reader's own run there.
+#pragma once
+
+#include <vector>
+
+#include <QVBoxLayout>
+
+#include "gui/session/session.h"
+#include "gui/qt/code_editor/code_card.h"
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+#include "gui/qt/controls/surface.h"
+
+namespace orrery::gui {
+
+// One part: its sign, its name, its points; below them what is missing.
+class PartResult : public Surface {
+  Q_OBJECT
+
+ public:
+  PartResult(const Theme* theme, std::size_t part, const lab::PartGrade& grade, QWidget* parent);
+
+  QString points() const { return points_->text(); }
+  const QStringList& reasons() const { return reasons_; }
+  // In the order of the reasons.
+  const std::vector<Button*>& ways() const { return ways_; }
+
+ Q_SIGNALS:
+  // 0 = from the part's beginning
+  void step_wanted(std::size_t part, std::size_t step);
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  void add_reason(std::size_t part, const lab::LostPoint& lost, const QString& begin,
+                  QVBoxLayout* column);
+
+  bool is_whole_;
+  Label* name_;
+  Label* points_;
+  QStringList reasons_;
+  std::vector<Button*> ways_;
+};
+
+class ResultPage : public ScrollPage {
+  Q_OBJECT
+
+ public:
+  ResultPage(Session* session, const Theme* theme, QWidget* parent);
+
+  // Grades anew.
+  void look();
+  QString headline() const { return headline_->text(); }
+  const std::vector<PartResult*>& parts() const { return parts_; }
+  const std::vector<CodeCard*>& code() const { return code_; }
+  // To the first part that lacks points, and from there to the others that do.
+  Button* again() { return again_; }
+  // Hidden behind the last lab.
+  Button* next() { return next_; }
+  Button* save() { return save_; }
+  // False = it can't be written, and the page says why.
+  bool save_to(const QString& file);
+
+ Q_SIGNALS:
+  // A part has been begun, or a run opened at a step: the cluster is to be seen.
+  void cluster_wanted();
+  void lab_wanted(const QString& folder);
+  // With the function that a student has written.
+  void run_wanted(const QString& run, const QString& why);
+
+ private:
+  void lay_out();
+  void show_grade(const lab::Grade& grade);
+  void show_code(const OpenLab& lab);
+  void open_at(std::size_t part, std::size_t step);
+  std::vector<std::size_t> missing() const;
+  void show_next();
+
+  Session* session_;
+  Label* lab_;
+  Label* headline_;
+  QWidget* bar_;
+  QVBoxLayout* cards_;
+  Button* again_;
+  Button* next_;
+  Button* save_;
+  Label* note_;
+  std::vector<PartResult*> parts_;
+  std::vector<CodeCard*> code_;
+  QString shown_lab_;  // whose they are
+  lab::Grade grade_;
+};
+
+}  // namespace orrery::gui

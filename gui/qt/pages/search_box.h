@@ -1,0 +1,60 @@
+// SearchBox: finds a key, an entry, a message, a member, and chooses it.
+//   used by: ToolBar    uses: find.h, Session
+//   ideas:   what is found hangs below the box: arrows and Enter, or a click; Escape leaves it.
+#pragma once
+
+#include <vector>
+
+#include <QLineEdit>
+#include <QListWidget>
+#include <QWidget>
+
+#include "gui/scene/queries/find.h"
+#include "gui/session/session.h"
+
+namespace orrery::gui {
+
+class SearchBox : public QWidget {
+  Q_OBJECT
+
+ public:
+  SearchBox(Session* session, const Theme* theme, QWidget* parent);
+
+  // Ctrl+F
+  void begin();
+  // Only the sign, until somebody searches.
+  void set_bare(bool bare);
+  int least_width() const;
+
+  QLineEdit* line() { return line_; }
+  QListWidget* list() { return list_; }
+
+ Q_SIGNALS:
+  void chosen();
+  void left();
+  // Where there was only its sign it needs room, until it has found something or is left.
+  void wants_room(bool wants);
+
+ protected:
+  bool eventFilter(QObject* watched, QEvent* event) override;
+  void paintEvent(QPaintEvent* event) override;
+  void resizeEvent(QResizeEvent* event) override;
+  void mousePressEvent(QMouseEvent* event) override;
+  QSize sizeHint() const override;
+
+ private:
+  void restyle();
+  void look();
+  void offer_step(const QString& wanted);
+  void take(int row);
+  void fold();
+
+  Session* session_;
+  const Theme* theme_;
+  QLineEdit* line_;
+  QListWidget* list_;  // over the window, below the box
+  std::vector<Found> found_;
+  bool bare_ = false;
+};
+
+}  // namespace orrery::gui

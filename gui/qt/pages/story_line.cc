@@ -1,0 +1,178 @@
+#include "gui/qt/pages/story_line.h"
+
+#include <QMenu>
+
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/queries/describe.h"
+#include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/controls/paint_helpers.h"
+#include "gui/qt/controls/text_size.h"
+#include "gui/qt/panels/refresh_coalescer.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+constexpr int kSide = 32;  // units: pixels, as on every page
+constexpr int kSign = 40;
+constexpr int kLectureSide = 72;
+constexpr int kMostSmaller = 20;  // lines of a menu
+
+struct ToneSign {
+  Icon icon;
+  Ink ink;
+  Ink ground;
+};
+
+ToneSign sign_of(story::Tone tone) {
+  if (tone == story::Tone::Safe) return {Icon::Check, Ink::Good, Ink::AddedTint};
+  if (tone == story::Tone::Lost) return {Icon::Warn, Ink::Bad, Ink::RemovedTint};
+  return {Icon::Flag, Ink::Muted, Ink::Faint};
+}
+
+// "MsgAppResp from n1, maybe_commit, raft.cc"
+QString source_words(const Why& why) {
+  if (why.deciding < 0) return why.exact;
+  const GuardRecord& guard = why.guards[static_cast<std::size_t>(why.deciding)];
+  return QStringList{why.exact, q(function_name(guard.function)),
+                     q(guard.file).section(QLatin1Char('/'), -1)}
+      .join(u", "_s);
+}
+
+}  // namespace
+
+StoryLine::StoryLine(Session* session, const Theme* theme, Form form, QWidget* parent)
+    : QWidget(parent),
+      session_(session),
+      theme_(theme),
+      form_(form),
+      sentence_(
+          new Label(theme, form == Form::Slim ? Face::Name : Face::Sentence, Ink::Text, this)),
+      reason_(
+          new WrappedLabel(theme, form == Form::Slim ? Face::Label : Face::Body, Ink::Muted, this)),
+      smaller_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
+      why_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Why?"), this)) {
+  sentence_->setWordWrap(form != Form::Slim);
+  sentence_->setAccessibleName(phrase("what has just happened"));
+  lay_out();
+  connect(smaller_, &QAbstractButton::clicked, this, &StoryLine::show_smaller);
+  connect(why_, &QAbstractButton::clicked, this, [this] {
+    // Over the panels of Engine there is one for it.
+    if (form_ == Form::Slim) {
+      session_->take({.words = {}, .look = "inspector"});
+    } else {
+      Q_EMIT why_wanted();
+    }
+  });
+  new Freshener(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
+  refresh();
+  on_events(this, {QEvent::PaletteChange}, [this] { fit(); });
+}
+
+void StoryLine::lay_out() {
+  auto* row = new QHBoxLayout(this);
+  row->setSpacing(16);
+  const auto direction = form_ == Form::Slim ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom;
+  auto* words = new QBoxLayout(direction);
+  words->setSpacing(form_ == Form::Slim ? 24 : 4);
+  if (form_ != Form::Slim) words->addStretch();
+  words->addWidget(sentence_);
+  words->addWidget(reason_, form_ == Form::Slim ? 1 : 0);
+  if (form_ != Form::Slim) words->addStretch();
+  row->addLayout(words, 1);
+  auto* more = new QBoxLayout(direction);
+  more->setSpacing(4);
+  if (form_ != Form::Slim) more->addStretch();
+  more->addWidget(why_, 0, Qt::AlignRight);
+  more->addWidget(smaller_, 0, Qt::AlignRight);
+  if (form_ != Form::Slim) more->addStretch();
+  row->addLayout(more);
+  smaller_->setVisible(form_ != Form::Large);
+  why_->setVisible(form_ != Form::Large);
+  fit();
+}
+
+void StoryLine::fit() {
+  const int before = form_ == Form::Full    ? kSide + whole(*theme_, kSign) + 16
+                     : form_ == Form::Large ? kLectureSide
+                                            : kSide;
+  const int high = form_ == Form::Slim ? 10 : is_low_ ? 6 : 16;
+  layout()->setContentsMargins(before, high, kSide, high);
+  const double least = form_ == Form::Slim ? 56 : is_low_ ? 64 : 100;
+  setMinimumHeight(whole(*theme_, least));
+}
+
+void StoryLine::set_low(bool is_low) {
+  if (is_low_ == is_low) return;
+  is_low_ = is_low;
+  fit();
+}
+
+void StoryLine::refresh() {
+  const ToldHere& told = session_->told();
+  const QString words = q(told.telling.said.text);
+  const bool is_new = words != sentence_->text();
+  tone_ = told.telling.said.tone;
+  sentence_->setText(words);
+  const QString why = q(told.telling.said.why);
+  const bool is_new_reason = has_new_reason(told);
+  reason_->setText(form_ == Form::Slim ? source_words(session_->why())
+                   : is_new_reason     ? why
+                                       : QString());
+  reason_->setVisible(!reason_->text().isEmpty());
+  sentence_->setToolTip(why);
+  smaller_->setVisible(form_ == Form::Full && told.smaller > 0);
+  smaller_->set_words(Icon::None, told.smaller == 1
+                                      ? phrase("and 1 smaller step")
+                                      : phrase("and %1 smaller steps").arg(told.smaller));
+  update();
+  if (is_new && isVisible()) announce(sentence_);
+}
+
+// As long as it stands there it keeps its reason.
+bool StoryLine::has_new_reason(const ToldHere& told) {
+  const story::Sentence& said = told.telling.said;
+  if (said.why.empty() || said.kind.empty()) return true;
+  if (reasoned_at_ != told.position) {
+    reasoned_at_ = told.position;
+    is_reasoned_ = reasons_.are_new(said.kind);
+  }
+  return is_reasoned_;
+}
+
+// What ran along, in order; each leads to its moment.
+void StoryLine::show_smaller() {
+  auto* menu = new_popup(this);
+  const std::vector<SmallerStep> smaller = session_->smaller_steps();
+  for (std::size_t i = 0; i < smaller.size() && i < kMostSmaller; ++i) {
+    const std::size_t at = smaller[i].position;
+    menu->addAction(q(smaller[i].words), this, [this, at] { session_->jump(at); });
+  }
+  if (smaller.size() > kMostSmaller) {
+    menu->addAction(phrase("and %1 more: Engine shows each").arg(smaller.size() - kMostSmaller))
+        ->setEnabled(false);
+  }
+  menu->popup(smaller_->mapToGlobal(QPoint(0, smaller_->height())));
+}
+
+void StoryLine::paint_sign(QPainter& painter) const {
+  const double size = scaled(*theme_, kSign);
+  const QPointF centre(kSide + size / 2, height() / 2.0);
+  paint_circle(painter, centre, size / 2, theme_->color(sign_of(tone_).ground));
+  paint_icon(painter, sign_of(tone_).icon, square_at(centre, size / 2),
+             theme_->color(sign_of(tone_).ink), 2.2);
+}
+
+void StoryLine::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  painter.fillRect(rect(), theme_->color(Ink::Card));
+  painter.fillRect(QRect(0, form_ == Form::Slim ? height() - 1 : 0, width(), 1),
+                   theme_->color(Ink::Line));
+  if (form_ == Form::Full) return paint_sign(painter);
+  const int bar = form_ == Form::Slim ? 8 : 16;
+  painter.fillRect(QRect(0, 0, bar, height()), theme_->color(sign_of(tone_).ink));
+}
+
+}  // namespace orrery::gui

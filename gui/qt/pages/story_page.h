@@ -1,0 +1,90 @@
+// StoryPage: what a cluster is doing, told and shown: a stage, a sentence, the landmarks so far, the ways inside.
+//   used by: MainWindow    uses: gui/scene/stage, gui/qt/member_detail, gui/qt/timeline, story_line.h,
+//            landmarks_panel.h, inside_bar.h, violation_banner.h
+//   ideas:   the stage's place shows the cluster, one member's inside, its storage, messages over time, or two branches
+//            side by side; everything else stays. Where the page is low, what stays takes less room.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include <QStackedWidget>
+
+#include "gui/qt/member_detail/inside_view.h"
+#include "gui/qt/member_detail/storage_view.h"
+#include "gui/qt/pages/inside_bar.h"
+#include "gui/qt/pages/landmarks_panel.h"
+#include "gui/qt/pages/violation_banner.h"
+#include "gui/qt/pages/story_line.h"
+#include "gui/qt/pages/why_panel.h"
+#include "gui/qt/timeline/fork_view.h"
+#include "gui/qt/timeline/traffic_view.h"
+
+namespace orrery::gui {
+
+// The stage as a panel: in the story, and large for a lecture.
+// `marks`: where the causes are that are listed beside it.
+PicturePanel* make_stage(Session* session, const Theme* theme, bool is_lecture, QWidget* parent,
+                         std::function<std::vector<StageMark>()> marks = {});
+
+class StoryPage : public QWidget {
+  Q_OBJECT
+
+ public:
+  StoryPage(Session* session, const Theme* theme, QWidget* parent);
+
+  PicturePanel* stage() { return stage_; }
+  StoryLine* line() { return line_; }
+  LandmarksPanel* landmarks() { return landmarks_; }
+  InsideBar* inside_bar() { return bar_; }
+  PromiseBanner* banner() { return banner_; }
+  // Null until somebody has looked inside.
+  InsideView* inside() { return inside_; }
+  // Made when first asked for.
+  TrafficView& traffic();
+  ForkView& fork();
+
+  void show_cluster();
+  void show_inside(const QString& panel);
+  void show_storage();
+  void show_traffic();
+  // Of the stage, and of what takes its place.
+  void set_motion(Motion motion);
+  // This branch beside the other one.
+  void show_fork(const QString& other);
+  // The answer beside the stage; again = it is hidden.
+  void show_why();
+  WhyPanel* why() { return why_; }
+  bool shows_cluster() const { return place_->currentWidget() == stage_; }
+  // What has the keyboard when nothing else has.
+  QWidget* main_part();
+
+ Q_SIGNALS:
+  void all_panels_wanted();
+  // Out of the storage view.
+  void cluster_wanted();
+
+ protected:
+  void resizeEvent(QResizeEvent* event) override;
+
+ private:
+  void on_inside_asked(const QString& panel);
+  void show_conditions();
+
+  Session* session_;
+  const Theme* theme_;
+  QStackedWidget* place_;
+  WhyPanel* why_;
+  PicturePanel* stage_;
+  InsideView* inside_ = nullptr;
+  StorageView* storage_ = nullptr;
+  Motion motion_ = Motion::None;
+  TrafficView* traffic_ = nullptr;
+  ForkView* fork_ = nullptr;
+  PromiseBanner* banner_;
+  StoryLine* line_;
+  LandmarksPanel* landmarks_;
+  InsideBar* bar_;
+};
+
+}  // namespace orrery::gui

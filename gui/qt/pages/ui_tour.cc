@@ -1,0 +1,116 @@
+#include "gui/qt/pages/ui_tour.h"
+
+#include <algorithm>
+
+#include <QApplication>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QVBoxLayout>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/surface.h"
+#include "gui/qt/controls/text_size.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr int kCardWidth = 340;
+
+}  // namespace
+
+PartsTour::PartsTour(const Theme* theme, QWidget* window)
+    : QWidget(window),
+      theme_(theme),
+      card_(new QWidget(this)),
+      words_(new WrappedLabel(theme, Face::Body, Ink::Text, card_)),
+      hint_(new Label(theme, Face::Label, Ink::Muted, card_)) {
+  auto* column = new QVBoxLayout(card_);
+  column->setContentsMargins(16, 12, 16, 12);
+  column->addWidget(words_);
+  column->addWidget(hint_);
+  card_->setAutoFillBackground(true);
+  setFocusPolicy(Qt::StrongFocus);
+  window->installEventFilter(this);
+  hide();
+}
+
+void PartsTour::begin(std::vector<ScreenPart> parts) {
+  // A part that its own children cover is seen all the same.
+  std::erase_if(parts, [](const ScreenPart& part) {
+    return part.widget == nullptr || part.words.isEmpty() || !part.widget->isVisible() ||
+           part.widget->size().isEmpty();
+  });
+  parts_ = std::move(parts);
+  at_ = 0;
+  if (parts_.empty()) return end();
+  if (!isVisible()) focus_before_ = QApplication::focusWidget();
+  setGeometry(parentWidget()->rect());
+  show();
+  raise();
+  setFocus();
+  show_part();
+}
+
+QRect PartsTour::frame() const {
+  const QWidget* part = parts_[at_].widget;
+  return QRect(part->mapTo(parentWidget(), QPoint()), part->size()).intersected(rect());
+}
+
+void PartsTour::show_part() {
+  words_->setText(parts_[at_].words);
+  setAccessibleName(parts_[at_].words);
+  hint_->setText(
+      at_ + 1 < parts_.size()
+          ? phrase("%1 of %2. Enter goes on, Escape ends it.").arg(at_ + 1).arg(parts_.size())
+          : phrase("Escape or Enter ends it."));
+  // So high as its words need at this width.
+  const int wide = std::min(whole(*theme_, kCardWidth), width() - 16);
+  card_->layout()->invalidate();
+  card_->setFixedSize(wide, card_->layout()->heightForWidth(wide));
+  // Beside the part, else upon it; always whole.
+  const QRect around = frame();
+  QPoint place(around.right() + 12, around.top() + 12);
+  if (place.x() + card_->width() > width()) place.setX(around.left() - card_->width() - 12);
+  if (place.x() < 0) place.setX(std::max(8, around.center().x() - card_->width() / 2));
+  place.setY(std::clamp(place.y(), 8, std::max(8, height() - card_->height() - 8)));
+  card_->move(place);
+  update();
+}
+
+void PartsTour::go_on() {
+  if (at_ + 1 >= parts_.size()) return end();
+  ++at_;
+  show_part();
+}
+
+void PartsTour::end() {
+  if (!isVisible()) return;
+  hide();
+  if (focus_before_ != nullptr) focus_before_->setFocus();
+  focus_before_ = nullptr;
+}
+
+void PartsTour::paintEvent(QPaintEvent*) {
+  if (parts_.empty()) return;
+  QPainter painter(this);
+  paint_box(painter, frame().adjusted(2, 2, -3, -3), 8, Qt::NoBrush,
+            QPen(theme_->color(Ink::Accent), 4));
+  painter.setPen(QPen(theme_->color(Ink::Accent), 2));
+  painter.drawRect(card_->geometry().adjusted(-2, -2, 1, 1));
+}
+
+void PartsTour::keyPressEvent(QKeyEvent* event) {
+  if (event->key() == Qt::Key_Escape) return end();
+  go_on();
+}
+
+void PartsTour::mousePressEvent(QMouseEvent*) {
+  go_on();
+}
+
+bool PartsTour::eventFilter(QObject*, QEvent* event) {
+  if (event->type() == QEvent::Resize) end();
+  return false;
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,49 @@
+// PartsTour: names the parts of the screen, one after the other, each with a frame around it and a sentence beside it.
+//   used by: MainWindow (F1, Help)    uses: controls
+//   ideas:   lies over the window while it speaks; Enter or a click goes on, Escape ends it.
+#pragma once
+
+#include <vector>
+
+#include <QWidget>
+
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+
+namespace orrery::gui {
+
+struct ScreenPart {
+  QWidget* widget = nullptr;
+  QString words;
+};
+
+class PartsTour : public QWidget {
+ public:
+  PartsTour(const Theme* theme, QWidget* window);
+
+  // Parts that can't be seen are left out.
+  void begin(std::vector<ScreenPart> parts);
+  void go_on();
+  void end();
+  QString words() const { return words_->text(); }
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+  void keyPressEvent(QKeyEvent* event) override;
+  void mousePressEvent(QMouseEvent* event) override;
+  bool eventFilter(QObject* watched, QEvent* event) override;
+
+ private:
+  void show_part();
+  QRect frame() const;
+
+  const Theme* theme_;
+  std::vector<ScreenPart> parts_;
+  std::size_t at_ = 0;
+  QWidget* card_;
+  Label* words_;
+  Label* hint_;
+  QWidget* focus_before_ = nullptr;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,169 @@
+#include "gui/qt/pages/why_panel.h"
+
+#include <algorithm>
+
+#include <QPainter>
+#include <QScrollArea>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/paint_helpers.h"
+#include "gui/qt/controls/surface.h"
+#include "gui/qt/controls/text_size.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+constexpr int kWhyWide = 300;  // units: pixels, as on every page
+constexpr int kNumber = 24;
+constexpr int kAround = 40;  // the page's margins, and a scroll bar
+
+}  // namespace
+
+CauseRow::CauseRow(const Theme* theme, std::size_t number, const story::Cause& cause, bool is_now,
+                   QWidget* parent)
+    : Pressable(theme, parent), number_(q(number)) {
+  auto* column = new_column(this, 2, {whole(*theme, kNumber) + 20, 8, 8, 8});
+  const QString step = phrase("step %1").arg(cause.position);
+  auto* place = new WrappedLabel(theme, Face::LabelStrong, Ink::Muted, this,
+                                 is_now ? step + phrase(": what you asked about") : step);
+  auto* words = new WrappedLabel(theme, Face::Body, Ink::Text, this, q(cause.text));
+  for (Label* one : {place, words}) {
+    one->setAttribute(Qt::WA_TransparentForMouseEvents);
+    one->setMinimumSize(1, 1);  // words wrap, and say how high they are then
+    column->addWidget(one);
+  }
+  setText(q(cause.text));
+  setAccessibleName(step + u": "_s + q(cause.text));
+}
+
+void CauseRow::set_here(bool is_here) {
+  is_here_ = is_here;
+  update();
+}
+
+void CauseRow::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  painter.setRenderHint(QPainter::Antialiasing);
+  if (is_here_ || underMouse()) {
+    paint_box(painter, rect(), 6, theme_->color(is_here_ ? Ink::SelectedTint : Ink::Faint));
+  }
+  const double side = scaled(*theme_, kNumber);
+  const QRectF circle(8, 8, side, side);
+  painter.setPen(QPen(theme_->color(Ink::Accent), hasFocus() ? 3 : 1.5));
+  painter.setBrush(theme_->color(is_here_ ? Ink::Accent : Ink::Card));
+  painter.drawEllipse(circle);
+  paint_text(painter, *theme_, Face::LabelStrong, is_here_ ? Ink::OnAccent : Ink::Accent, circle,
+             Qt::AlignCenter, number_);
+}
+
+WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
+    : QWidget(parent),
+      session_(session),
+      theme_(theme),
+      text_(new WrappedLabel(theme, Face::Name, Ink::Text, this)),
+      what_if_title_(new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("What if?"))),
+      list_(new_column(nullptr, 2)),
+      others_(new_column(nullptr, 6)) {
+  auto* head = new_row(nullptr, 0, {16, 0, 12, 0});
+  auto* title = new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("Why?"));
+  auto* close = new Button(theme, Button::Kind::Link, Icon::None, phrase("Close"), this);
+  head->addWidget(title, 1);
+  head->addWidget(close);
+  auto* page = new QWidget;
+  auto* column = new_column(page, 10, {16, 4, 12, 12});
+  text_->setMinimumSize(1, 1);
+  auto* conditions =
+      new Button(theme, Button::Kind::Link, Icon::None, phrase("The conditions in the code"), this);
+  column->addWidget(text_);
+  column->addLayout(list_);
+  column->addWidget(what_if_title_);
+  column->addLayout(others_);
+  column->addWidget(conditions, 0, Qt::AlignLeft);
+  column->addStretch();
+  auto* scroll = new QScrollArea(this);
+  let_scroll_on_ground(*scroll, page);
+  auto* whole_column = new_column(this, 0, {0, 8, 0, 0});
+  whole_column->addLayout(head);
+  whole_column->addWidget(scroll, 1);
+  setMinimumWidth(whole(*theme, kWhyWide));
+  setAccessibleName(phrase("Why?"));
+  connect(close, &QAbstractButton::clicked, this, &QWidget::hide);
+  connect(conditions, &QAbstractButton::clicked, this, &WhyPanel::conditions_wanted);
+  connect(session_, &Session::cursor_moved, this, &WhyPanel::follow);
+  // What can be done to it stands in this place.
+  connect(session_, &Session::selection_changed, this, [this] {
+    if (session_->selected().kind != Ref::Kind::Nothing) hide();
+  });
+  hide();
+}
+
+void WhyPanel::ask() {
+  const sim::Timeline& timeline = session_->timeline();
+  answer_ = story::why(timeline, session_->told().position);
+  run_ = session_->runs();
+  branch_ = timeline.branch();
+  show_answer();
+  show();
+}
+
+// While one walks from cause to cause the answer stays. Whoever begins something else has asked of the run before.
+void WhyPanel::follow() {
+  if (isHidden() || session_->is_busy()) return;
+  if (run_ != session_->runs()) return hide();
+  const bool is_same_run = branch_ == session_->timeline().branch();
+  const bool is_cause = std::ranges::any_of(answer_.causes, [&](const story::Cause& one) {
+    return one.position == session_->position();
+  });
+  if (is_same_run && is_cause) return mark_here();
+  ask();
+}
+
+void WhyPanel::show_answer() {
+  discard_all(causes_);
+  discard_all(what_if_);
+  text_->setText(q(answer_.text));
+  for (std::size_t i = 0; i < answer_.causes.size(); ++i) {
+    const story::Cause& cause = answer_.causes[i];
+    auto* row = new CauseRow(theme_, i + 1, cause, i + 1 == answer_.causes.size(), this);
+    connect(row, &QAbstractButton::clicked, this,
+            [this, at = cause.position] { session_->jump(at); });
+    list_->addWidget(row);
+    causes_.push_back(row);
+  }
+  for (const story::WhatIf& one : answer_.what_if) {
+    auto* button = new Button(theme_, Button::Kind::Plain, Icon::None, q(one.words), this);
+    button->set_room(whole(*theme_, kWhyWide) - kAround);
+    connect(button, &QAbstractButton::clicked, this,
+            [this, line = q(one.line)] { session_->execute(line); });
+    others_->addWidget(button);
+    what_if_.push_back(button);
+  }
+  what_if_title_->setVisible(!what_if_.empty());
+  mark_here();
+}
+
+void WhyPanel::mark_here() {
+  for (std::size_t i = 0; i < causes_.size(); ++i) {
+    causes_[i]->set_here(answer_.causes[i].position == session_->position());
+  }
+}
+
+std::vector<StageMark> WhyPanel::marks() const {
+  return isVisible() ? marks_of(answer_, session_->position()) : std::vector<StageMark>{};
+}
+
+void WhyPanel::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  painter.fillRect(rect(), theme_->color(Ink::Card));
+  painter.fillRect(QRect(0, 0, 1, height()), theme_->color(Ink::Line));
+}
+
+void WhyPanel::setVisible(bool visible) {
+  const bool changes = visible == isHidden();
+  QWidget::setVisible(visible);
+  if (changes) Q_EMIT shown();
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,76 @@
+// WhyPanel: the answer to "Why?" beside the stage: a sentence, the steps that led there, and what would have been.
+//   used by: StoryPage    uses: story/why, Session
+//   ideas:   a click on a cause goes to its moment, and the answer stays while one walks from cause to cause. Anywhere
+//            else the question is asked anew, about what is told there.
+#pragma once
+
+#include <vector>
+
+#include "gui/scene/stage/stage.h"
+#include "gui/session/session.h"
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+
+class QVBoxLayout;
+
+namespace orrery::gui {
+
+// A cause in the list: its number, its step, its sentence.
+class CauseRow : public Pressable {
+ public:
+  CauseRow(const Theme* theme, std::size_t number, const story::Cause& cause, bool is_now,
+           QWidget* parent);
+
+  void set_here(bool is_here);
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  QString number_;
+  bool is_here_ = false;
+};
+
+class WhyPanel : public QWidget {
+  Q_OBJECT
+
+ public:
+  WhyPanel(Session* session, const Theme* theme, QWidget* parent);
+
+  void setVisible(bool visible) override;
+  // About what is told at the cursor.
+  void ask();
+  const story::Answer& answer() const { return answer_; }
+  const std::vector<CauseRow*>& causes() const { return causes_; }
+  const std::vector<Button*>& what_if() const { return what_if_; }
+  // For the stage; none while it is hidden.
+  std::vector<StageMark> marks() const;
+
+ Q_SIGNALS:
+  // The conditions that decided the step, by their names in the code.
+  void conditions_wanted();
+  // Or hidden.
+  void shown();
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  void follow();
+  void show_answer();
+  void mark_here();
+
+  Session* session_;
+  const Theme* theme_;
+  story::Answer answer_;
+  std::uint64_t run_ = 0;  // the session's, and the branch, in which it was asked
+  sim::BranchNo branch_ = 0;
+  Label* text_;
+  Label* what_if_title_;
+  QVBoxLayout* list_;
+  QVBoxLayout* others_;
+  std::vector<CauseRow*> causes_;
+  std::vector<Button*> what_if_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,35 @@
+// FontRuler: how wide words are in the window's own fonts.
+//   used by: Theme (metrics), painter.h, widgets that paint words    uses: theme.h, text_layout_cache.h
+//   ideas:   measures with the fonts that the picture will be painted with; each face's is made when it is first asked
+//            for.
+#pragma once
+
+#include <array>
+#include <optional>
+
+#include <QFont>
+#include <QString>
+
+#include "gui/qt/paint/theme.h"
+#include "gui/scene/base/text_measurer.h"
+
+namespace orrery::gui {
+
+class FontRuler : public pictures::Ruler {
+ public:
+  explicit FontRuler(int percent) : theme_(Theme::Mode::Light, percent) {}
+
+  double width(std::string_view words, Face face) const override;
+  double width(const QString& words, Face face) const;
+  double height(Face face) const override;
+  const QFont& font(Face face) const;
+
+ private:
+  Theme theme_;
+  mutable std::array<std::optional<QFont>, pictures::kFaces> fonts_;
+};
+
+// With the text at so many percent; there as long as the program.
+const FontRuler& font_ruler(int percent);
+
+}  // namespace orrery::gui

@@ -1,0 +1,25 @@
+// Icons: the pictures' signs, painted by Qt, also as those of buttons and menus.
+//   used by: painter.h, menus, buttons    uses: Qt Gui, pictures (icon.h has the outlines)
+#pragma once
+
+#include <QColor>
+#include <QIcon>
+#include <QPainter>
+#include <QPainterPath>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/base/icon.h"
+
+namespace orrery::gui {
+
+// On the grid of 16 by 16.
+const QPainterPath& icon_path(Icon icon);
+
+// `width` of the strokes, in pixels.
+void paint_icon(QPainter& painter, Icon icon, const QRectF& square, const QColor& color,
+                double width = 1.6);
+
+// For buttons and menus; 32 by 32, so that it is sharp where a screen has two pixels a point.
+QIcon widget_icon(Icon icon, const QColor& color);
+
+}  // namespace orrery::gui

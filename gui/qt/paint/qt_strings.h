@@ -1,0 +1,71 @@
+// Words: from the core's and the pictures' values to Qt's and back, and the door to translations.
+//   used by: everything in the window    uses: Qt Core, pictures
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include <QCoreApplication>
+#include <QLineF>
+#include <QRectF>
+#include <QString>
+#include <QStringList>
+
+#include "gui/scene/base/geometry.h"
+
+namespace orrery::pictures {}
+
+namespace orrery::gui {
+
+// What the window shows are pictures and what they are made of.
+using namespace pictures;
+
+inline QString q(std::string_view words) {
+  return QString::fromUtf8(words.data(), static_cast<qsizetype>(words.size()));
+}
+
+template <class Number>
+  requires std::is_integral_v<Number>
+QString q(Number number) {
+  return QString::number(number);
+}
+
+inline QPointF q(Point point) {
+  return {point.x(), point.y()};
+}
+
+inline QSizeF q(Size size) {
+  return {size.width(), size.height()};
+}
+
+inline QRectF q(const Rect& rect) {
+  return {q(rect.top_left()), q(rect.size())};
+}
+
+inline QLineF q(const Line& line) {
+  return {q(line.p1()), q(line.p2())};
+}
+
+inline Point plain(QPointF point) {
+  return {point.x(), point.y()};
+}
+
+inline Size plain(QSizeF size) {
+  return {size.width(), size.height()};
+}
+
+inline Rect plain(const QRectF& rect) {
+  return {plain(rect.topLeft()), plain(rect.size())};
+}
+
+inline QString with_capital(QString words) {
+  if (!words.isEmpty()) words[0] = words[0].toUpper();
+  return words;
+}
+
+// A sentence or label for people; the literal is what translators see.
+inline QString phrase(const char* words) {
+  return QCoreApplication::translate("orrery", words);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,54 @@
+#include "gui/qt/paint/text_layout_cache.h"
+
+#include <QFontMetricsF>
+
+namespace orrery::gui {
+namespace {
+
+// More than all panels show at once.
+constexpr qsizetype kMostShaped = 20'000;
+
+}  // namespace
+
+// It outlives the application, whose fonts must not be given back after it.
+ShapedWords& ShapedWords::shared() {
+  static auto* const all = new ShapedWords;
+  return *all;
+}
+
+ShapedWords::Shaped& ShapedWords::find(const QFont& font, const QString& words) {
+  const Key key{.font = font, .words = words};
+  const auto known = known_.find(key);
+  if (known != known_.end()) return *known;
+  if (known_.size() >= kMostShaped) known_.clear();
+  const QFontMetricsF metrics(font);
+  return *known_.insert(key,
+                        {.width = metrics.horizontalAdvance(words), .height = metrics.height()});
+}
+
+double ShapedWords::width(const QFont& font, const QString& words) {
+  return find(font, words).width;
+}
+
+void ShapedWords::draw(QPainter& painter, const QRectF& at, Qt::Alignment align,
+                       Qt::TextElideMode elide, const QString& words) {
+  const QFont& font = painter.font();
+  const bool fits = width(font, words) <= at.width() + 0.5;
+  QString shown = fits ? words : QFontMetricsF(font).elidedText(words, elide, at.width());
+  Shaped& one = find(font, shown);
+  if (!one.text) {
+    // A line is a line, whatever it holds.
+    one.text.emplace(shown.replace(QLatin1Char('\n'), QLatin1Char(' ')));
+    one.text->setTextFormat(Qt::PlainText);
+    one.text->prepare({}, font);
+  }
+  double x = at.left();
+  if ((align & Qt::AlignRight) != 0) x = at.right() - one.width;
+  if ((align & Qt::AlignHCenter) != 0) x = at.center().x() - one.width / 2;
+  double y = at.top();
+  if ((align & Qt::AlignBottom) != 0) y = at.bottom() - one.height;
+  if ((align & Qt::AlignVCenter) != 0) y = at.center().y() - one.height / 2;
+  painter.drawStaticText(QPointF(x, y), *one.text);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,38 @@
+// Theme: the pictures' inks and faces as Qt's colours and fonts, light and dark, at some size of the text.
+//   used by: whatever paints    uses: Qt Gui, pictures (color.h has the colours, text_measurer.h the sizes)
+//   from: gui: Qt's Fusion style
+#pragma once
+
+#include <QColor>
+#include <QFont>
+#include <QPalette>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/base/text_measurer.h"
+
+namespace orrery::gui {
+
+class Theme {
+ public:
+  using Mode = pictures::Mode;
+
+  explicit Theme(Mode mode = Mode::Light, int scale_percent = 100);
+
+  Mode mode() const { return mode_; }
+
+  int scale() const { return scale_; }
+
+  QColor color(Ink ink) const;
+  QFont font(Face face) const;
+  Metrics metrics() const;
+  QPalette palette() const;
+
+ private:
+  Mode mode_;
+  int scale_;  // percent of the text size, 80 to 200
+};
+
+// The whole application: Fusion, the palette, the font.
+void apply_theme(const Theme& theme);
+
+}  // namespace orrery::gui

@@ -1,0 +1,106 @@
+#include "gui/qt/panels/checks_panel.h"
+
+#include <QHeaderView>
+#include <QPainter>
+
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/paint_helpers.h"
+#include "gui/qt/controls/text_size.h"
+#include "gui/qt/panels/refresh_coalescer.h"
+#include "gui/qt/panels/row_style.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr double kClaimHeight = 27;
+constexpr double kLightSize = 16;
+constexpr double kLightColumn = 36;
+
+struct LightLook {
+  Icon icon;
+  Ink fill;
+};
+
+LightLook look_of(CheckLight::State state) {
+  switch (state) {
+    case CheckLight::State::Holds: return {Icon::Check, Ink::Good};
+    case CheckLight::State::Broken: return {Icon::Cross, Ink::Bad};
+    case CheckLight::State::Mended: return {Icon::Check, Ink::Warn};
+    case CheckLight::State::Unknown: return {Icon::Dots, Ink::Frame};
+  }
+  return {Icon::Dots, Ink::Frame};
+}
+
+// A sign in a circle; the model's text says the same for whoever reads it aloud.
+class LightDelegate : public RowDelegate {
+ public:
+  using RowDelegate::RowDelegate;
+
+  void paint(QPainter* painter, const QStyleOptionViewItem& option,
+             const QModelIndex& index) const override {
+    const QVariant state = index.data(ChecksModel::StateRole);
+    const QPointF centre(option.rect.left() + scaled(theme(), 22),
+                         option.rect.top() + scaled(theme(), kClaimHeight / 2));
+    painter->save();
+    painter->setRenderHint(QPainter::Antialiasing);
+    const double size = scaled(theme(), kLightSize);
+    if (!state.isValid()) {
+      paint_icon(*painter, Icon::Plus, square_at(centre, size * 0.8), theme().color(Ink::Accent));
+    } else {
+      const LightLook look = look_of(static_cast<CheckLight::State>(state.toInt()));
+      paint_circle(*painter, centre, size / 2, theme().color(look.fill));
+      paint_icon(*painter, look.icon, square_at(centre, size * 0.62), theme().color(Ink::Card),
+                 scaled(theme(), 2));
+    }
+    painter->restore();
+  }
+};
+
+}  // namespace
+
+ChecksPanel::ChecksPanel(Session* session, const Theme* theme, QWidget* parent)
+    : QTableView(parent),
+      session_(session),
+      theme_(theme),
+      model_(new ChecksModel(session, theme, this)) {
+  setModel(model_);
+  setItemDelegate(new RowDelegate(theme, kClaimHeight, this));
+  setItemDelegateForColumn(ChecksModel::Light, new LightDelegate(theme, kClaimHeight, this));
+  make_calm(*this);
+  setShowGrid(false);
+  setWordWrap(true);
+  setAccessibleName(phrase("checks"));
+  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  horizontalHeader()->hide();
+  horizontalHeader()->setMinimumSectionSize(8);
+  horizontalHeader()->setStretchLastSection(true);
+  verticalHeader()->hide();
+  verticalHeader()->setMinimumSectionSize(8);
+  new Freshener(this, session_, {&Session::cursor_moved, &Session::console_changed},
+                [this] { refresh(); });
+  connect(this, &QAbstractItemView::clicked, this, &ChecksPanel::open_row);
+}
+
+// Sentences may be long: a row is as high as its words.
+void ChecksPanel::refresh() {
+  if (!model_->rebuild() && measured_at_ == theme_->scale()) return;
+  measured_at_ = theme_->scale();
+  horizontalHeader()->resizeSection(ChecksModel::Light, whole(*theme_, kLightColumn));
+  resizeRowsToContents();
+}
+
+void ChecksPanel::resizeEvent(QResizeEvent* event) {
+  QTableView::resizeEvent(event);
+  resizeRowsToContents();
+}
+
+// The last row begins a claim of the reader's own.
+void ChecksPanel::open_row(const QModelIndex& index) {
+  if (index.row() != model_->rowCount({}) - 1) return;
+  session_->take({.words = "A claim of your own: it is looked at after each step",
+                  .command = "always together: not any m: m.applied > leader.commit",
+                  .is_draft = true});
+}
+
+}  // namespace orrery::gui

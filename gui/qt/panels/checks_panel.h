@@ -1,0 +1,28 @@
+// ChecksPanel: the claims with their lights; below them the way to one's own.
+//   used by: EngineView, inside_panels.h    uses: ChecksModel, row_style.h
+#pragma once
+
+#include <QTableView>
+
+#include "gui/qt/panels/checks_model.h"
+
+namespace orrery::gui {
+
+class ChecksPanel : public QTableView {
+ public:
+  ChecksPanel(Session* session, const Theme* theme, QWidget* parent);
+
+ protected:
+  void resizeEvent(QResizeEvent* event) override;
+
+ private:
+  void refresh();
+  void open_row(const QModelIndex& index);
+
+  Session* session_;
+  const Theme* theme_;
+  ChecksModel* model_;
+  int measured_at_ = 0;  // the text's size when rows were made as high as their words
+};
+
+}  // namespace orrery::gui

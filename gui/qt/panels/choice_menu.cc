@@ -1,0 +1,23 @@
+#include "gui/qt/panels/choice_menu.h"
+
+namespace orrery::gui {
+
+void add_choices(QMenu& menu, const std::vector<pictures::Choice>& rows, const Theme& theme,
+                 const std::function<void(const pictures::Choice&)>& act) {
+  for (const pictures::Choice& row : menu_rows(rows)) {
+    const QIcon icon = widget_icon(row.icon, theme.color(Ink::Muted));
+    // An ampersand that a user typed is no mnemonic.
+    QString words = q(row.words);
+    words.replace(u'&', QStringLiteral("&&"));
+    if (!row.more.empty()) {
+      add_choices(*menu.addMenu(icon, words), row.more, theme, act);
+      continue;
+    }
+    // The key is told, not bound: letters act through the window, never inside a text field.
+    if (!row.key.empty()) words = words + u'\t' + q(row.key);
+    QObject::connect(menu.addAction(icon, words), &QAction::triggered, &menu,
+                     [row, act] { act(row); });
+  }
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,19 @@
+// ChoiceMenu: the table of choices as a menu.
+//   used by: PicturePanel (right click), main window (Faults)    uses: context_actions.h, Qt Widgets
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include <QMenu>
+
+#include "gui/qt/paint/theme.h"
+#include "gui/scene/actions/context_actions.h"
+
+namespace orrery::gui {
+
+// Adds a row for each choice, at most kMenuRows of them and then "More"; `act` gets the one that was taken.
+void add_choices(QMenu& menu, const std::vector<pictures::Choice>& rows, const Theme& theme,
+                 const std::function<void(const pictures::Choice&)>& act);
+
+}  // namespace orrery::gui

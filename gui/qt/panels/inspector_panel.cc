@@ -1,0 +1,166 @@
+#include "gui/qt/panels/inspector_panel.h"
+
+#include <algorithm>
+
+#include <QFontMetricsF>
+#include <QHeaderView>
+#include <QTabBar>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/controls/text_size.h"
+#include "gui/qt/panels/refresh_coalescer.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+constexpr double kFieldHeight = 25;
+constexpr std::size_t kMostBytes = 64 * 1024;  // of a page; more is a matter for the file itself
+constexpr int kBytesShown = 6;                 // lines
+
+// One sentence from the guard that decided.
+QString sentence(const Why& why) {
+  if (why.action.isEmpty()) return phrase("This is the beginning: nothing has happened yet.");
+  if (why.deciding < 0) return why.action + phrase(": nothing had to be decided.");
+  const GuardRecord& guard = why.guards[static_cast<std::size_t>(why.deciding)];
+  return why.action + u"\n"_s + phrase("decided by: ") + q(guard_words(guard));
+}
+
+}  // namespace
+
+InspectorPanel::InspectorPanel(Session* session, const Theme* theme, QWidget* parent)
+    : QTabWidget(parent),
+      session_(session),
+      theme_(theme),
+      model_(new InspectorModel(theme, this)),
+      tree_(new RowTree(theme, this)),
+      why_(new QLabel(this)),
+      guards_(new QListWidget(this)),
+      bytes_title_(new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("Its bytes"))),
+      bytes_(new QPlainTextEdit(this)),
+      freshener_(new Freshener(this, session, {&Session::cursor_moved, &Session::selection_changed},
+                               [this] { refresh(); })) {
+  setDocumentMode(true);
+  tabBar()->setDrawBase(false);
+  tabBar()->setFocusPolicy(Qt::TabFocus);
+  addTab(make_thing_page(), phrase("What it is"));
+  addTab(make_why_page(), phrase("Why?"));
+  restyle();
+  connect(this, &QTabWidget::currentChanged, this, [this] { freshener_->mark(); });
+  on_events(this, {QEvent::PaletteChange}, [this] { restyle(); });
+}
+
+QWidget* InspectorPanel::make_thing_page() {
+  tree_->setModel(model_);
+  tree_->setItemDelegate(new RowDelegate(theme_, kFieldHeight, tree_));
+  tree_->setIndentation(14);
+  tree_->header()->setMinimumSectionSize(20);
+  tree_->setAccessibleName(phrase("selected thing"));
+  bytes_->setReadOnly(true);
+  bytes_->setFrameShape(QFrame::NoFrame);
+  bytes_->setLineWrapMode(QPlainTextEdit::NoWrap);
+  bytes_->setAccessibleName(phrase("its bytes"));
+  auto* page = new QWidget(this);
+  auto* column = new_column(page, 2, {0, 2, 0, 0});
+  column->addWidget(tree_, 1);
+  column->addWidget(bytes_title_);
+  column->addWidget(bytes_);
+  return page;
+}
+
+QWidget* InspectorPanel::make_why_page() {
+  why_->setWordWrap(true);
+  why_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+  make_calm(*guards_);
+  guards_->setWordWrap(true);
+  guards_->setAccessibleName(phrase("conditions of the last step"));
+  auto* page = new QWidget(this);
+  auto* column = new QVBoxLayout(page);
+  column->setContentsMargins(12, 8, 8, 2);
+  column->addWidget(why_);
+  column->addWidget(guards_, 1);
+  return page;
+}
+
+// Words with a line below the one that is seen, as on the cards.
+void InspectorPanel::restyle() {
+  const QString accent = theme_->color(Ink::Accent).name();
+  const QString text = theme_->color(Ink::Text).name();
+  const QString muted = theme_->color(Ink::Muted).name();
+  const QString look =
+      u"QTabBar::tab { border: none; border-bottom: 2px solid transparent; color: %1;"
+      " padding: 5px 1px 3px 1px; margin: 0 10px; }"
+      "QTabBar::tab:selected { border-bottom-color: %2; color: %3; }"_s.arg(muted, accent, text);
+  if (tabBar()->styleSheet() != look) tabBar()->setStyleSheet(look);
+  bytes_->setFont(theme_->font(Face::MonoSmall));
+  bytes_title_->setContentsMargins(whole(*theme_, 12), 4, 0, 0);
+  bytes_->document()->setDocumentMargin(scaled(*theme_, 10));
+}
+
+void InspectorPanel::resizeEvent(QResizeEvent* event) {
+  QTabWidget::resizeEvent(event);
+  tree_->header()->resizeSection(InspectorModel::Name, std::max(80, width() * 2 / 5));
+  if (bytes_->isVisible()) show_bytes();
+}
+
+void InspectorPanel::refresh() {
+  if (currentIndex() == 1) {
+    refresh_why();
+  } else {
+    refresh_thing();
+  }
+}
+
+void InspectorPanel::refresh_thing() {
+  Ref ref = session_->selected();
+  if (ref.kind == Ref::Kind::Nothing) {
+    ref = {.kind = Ref::Kind::Member, .member = session_->shown_member()};
+  }
+  InspectorNode now = inspect(session_->world(), ref);
+  mark_changes(now, inspect(session_->base(), ref));
+  const QString name = q(now.name);
+  InspectorNode shown{.name = {}, .value = {}};
+  shown.children.push_back(std::move(now));
+  model_->show(std::move(shown));
+  tree_->expandToDepth(1);
+  Q_EMIT shows(name);
+  shown_bytes_ = bytes_of(session_->world(), ref);
+  bytes_title_->setVisible(!shown_bytes_.empty());
+  bytes_->setVisible(!shown_bytes_.empty());
+  if (!shown_bytes_.empty()) show_bytes();
+}
+
+// As many in a line as the panel is wide.
+void InspectorPanel::show_bytes() {
+  const QFontMetricsF metrics(bytes_->font());
+  const double room = width() - 2 * scaled(*theme_, 10) - 16;
+  const auto fits = [&](int a_line) {
+    return metrics.horizontalAdvance(QLatin1Char('0')) * (4 * a_line + 12) <= room;
+  };
+  const std::size_t a_line = fits(16) ? 16 : 8;
+  const BytesView bytes = BytesView(shown_bytes_).substr(0, kMostBytes);
+  bytes_->setPlainText(q(hex_dump(bytes, a_line)));
+  const auto lines = static_cast<int>((bytes.size() + a_line - 1) / a_line);
+  const double margins = 2 * bytes_->document()->documentMargin();
+  bytes_->setFixedHeight(
+      static_cast<int>(metrics.lineSpacing() * std::min(lines, kBytesShown) + margins + 2));
+}
+
+void InspectorPanel::refresh_why() {
+  const Why& why = session_->why();
+  why_->setText(sentence(why));
+  guards_->clear();
+  for (std::size_t i = 0; i < why.guards.size(); ++i) {
+    const GuardRecord& guard = why.guards[i];
+    auto* row = new QListWidgetItem(
+        (guard.held ? u"\u2713 "_s : u"\u2717 "_s) + q(guard_words(guard)), guards_);
+    row->setToolTip(u"%1:%2  %3"_s.arg(q(guard.file), q(guard.line), q(guard.function)));
+    row->setForeground(theme_->color(guard.held ? Ink::Text : Ink::Bad));
+    if (static_cast<int>(i) == why.deciding) row->setBackground(theme_->color(Ink::SelectedTint));
+  }
+  for (const std::string& note : why.notes) guards_->addItem(q(note));
+}
+
+}  // namespace orrery::gui

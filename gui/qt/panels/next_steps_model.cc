@@ -1,0 +1,223 @@
+#include "gui/qt/panels/next_steps_model.h"
+
+#include <algorithm>
+#include <set>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/queries/describe.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+constexpr quintptr kTop =
+    0;  // internal id of what stands at the top; a folded row's is its group's number
+constexpr std::size_t kShownBlocked = 200;
+
+struct Doing {
+  QString who;
+  QString what;
+};
+
+Doing lane_doing(const sim::World& world, const sim::RunLane& run) {
+  const QString member = u"n"_s + q(run.member);
+  const QString lane = q(server::to_text(run.lane));
+  if (run.lane.kind == server::LaneKind::Node) return {member + u" "_s + lane, phrase("tick")};
+  const bool is_up = run.member <= world.member_count() && world.member(run.member).up();
+  const QString at = is_up ? q(position_words(world.member(run.member), run.lane)) : QString();
+  return {member + u" "_s + lane, at.isEmpty() ? phrase("goes on") : at};
+}
+
+Doing doing_of(const sim::World& world, const sim::Action& action) {
+  if (const auto* run = get_if<sim::RunLane>(&action)) return lane_doing(world, *run);
+  if (const auto* deliver = get_if<sim::Deliver>(&action)) {
+    const sim::InFlight* flying = world.network().find(deliver->message);
+    return {phrase("%1 to %2")
+                .arg(q(server::to_text(deliver->message.from)),
+                     q(server::to_text(deliver->message.to))),
+            flying == nullptr ? QString() : q(payload_words(flying->payload))};
+  }
+  if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) {
+    return {u"c"_s + q(timeout->client), phrase("its time is up: call %1").arg(timeout->call)};
+  }
+  return {phrase("cluster"), q(sim::to_text(action))};
+}
+
+// At a coarser level the lanes that only move bytes to disk are routine, and so is the beat of time.
+bool is_left_out(const sim::World& world, const sim::Action& action, Detail detail) {
+  if (detail == Detail::Engineer) return false;
+  if (is_routine(world, action)) return true;
+  const auto* run = get_if<sim::RunLane>(&action);
+  if (run == nullptr) return false;
+  using Kind = server::LaneKind;
+  const Kind kind = run->lane.kind;
+  if (kind == Kind::SyncVictims || kind == Kind::Read) return detail == Detail::Student;
+  return detail == Detail::Student && (kind == Kind::Commit || kind == Kind::Compact);
+}
+
+Ref ref_of(const sim::Action& action) {
+  if (const auto* deliver = get_if<sim::Deliver>(&action)) {
+    const server::Address& to = deliver->message.to;
+    return {.kind = Ref::Kind::Message,
+            .member = to.kind == server::Address::Kind::Member ? to.no : 0,
+            .text = sim::to_text(deliver->message)};
+  }
+  if (const auto* run = get_if<sim::RunLane>(&action)) {
+    return {.kind = Ref::Kind::Lane, .member = run->member, .text = server::to_text(run->lane)};
+  }
+  return {.kind = Ref::Kind::Action, .text = sim::to_text(action)};
+}
+
+NextRow row_of(const sim::World& world, const sim::EnabledAction& enabled) {
+  const QString text = q(sim::to_text(enabled.action));
+  const Doing doing = doing_of(world, enabled.action);
+  return {.who = doing.who,
+          .words = doing.what + (enabled.held ? phrase(" (held)") : QString()),
+          .due = q(due_words(world.now(), enabled.due)),
+          .command = u"perform "_s + text,
+          .reason = text,
+          .is_held = enabled.held,
+          .ref = ref_of(enabled.action)};
+}
+
+NextGroup blocked_group(const sim::World& world) {
+  NextGroup out{.title = phrase("Not now"), .rows = {}, .folded = true};
+  for (const sim::BlockedAction& blocked : world.blocked()) {
+    if (out.rows.size() >= kShownBlocked) break;
+    QString reason;
+    if (!blocked.reasons.empty()) reason = q(guard_words(blocked.reasons.back()));
+    out.rows.push_back({.who = q(blocked.subject), .words = reason, .reason = reason, .ref = {}});
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<NextGroup> next_groups(const sim::World& world, const sim::World& before,
+                                   Detail detail) {
+  std::set<std::string> old;
+  for (const sim::EnabledAction& enabled : before.enabled()) {
+    old.insert(sim::to_text(enabled.action));
+  }
+  const auto next = world.next();
+  std::vector<NextGroup> out{{.title = phrase("What may happen")}};
+  NextGroup left_out{.title = phrase("Beats, ticks, deadlines"), .rows = {}, .folded = true};
+  for (const sim::EnabledAction& one : world.enabled()) {
+    NextRow row = row_of(world, one);
+    row.is_default = next && one.action == *next;
+    row.is_new = !old.contains(sim::to_text(one.action));
+    NextGroup& group = is_left_out(world, one.action, detail) ? left_out : out.front();
+    group.rows.push_back(std::move(row));
+  }
+  int number = 0;
+  for (NextRow& row : out.front().rows) {
+    if (number < 9) row.number = ++number;
+  }
+  if (!left_out.rows.empty()) out.push_back(std::move(left_out));
+  if (NextGroup blocked = blocked_group(world); !blocked.rows.empty()) {
+    out.push_back(std::move(blocked));
+  }
+  return out;
+}
+
+NextStepsModel::NextStepsModel(const Session* session, const Theme* theme, QObject* parent)
+    : QAbstractItemModel(parent), session_(session), theme_(theme) {
+  groups_ = next_groups(session_->world(), session_->base(), session_->detail());
+}
+
+void NextStepsModel::rebuild() {
+  beginResetModel();
+  groups_ = next_groups(session_->world(), session_->base(), session_->detail());
+  endResetModel();
+}
+
+QModelIndex NextStepsModel::index(int row, int column, const QModelIndex& parent) const {
+  if (row < 0 || column < 0 || column >= ColumnEnd || row >= rowCount(parent)) return {};
+  if (!parent.isValid()) return createIndex(row, column, kTop);
+  return createIndex(row, column, static_cast<quintptr>(parent.row() - open_rows() + 1));
+}
+
+QModelIndex NextStepsModel::parent(const QModelIndex& child) const {
+  if (!child.isValid() || child.internalId() == kTop) return {};
+  return createIndex(open_rows() + static_cast<int>(child.internalId()) - 1, 0, kTop);
+}
+
+int NextStepsModel::rowCount(const QModelIndex& parent) const {
+  if (!parent.isValid()) return open_rows() + static_cast<int>(groups_.size()) - 1;
+  const NextGroup* group = parent.column() == 0 ? group_at(parent) : nullptr;
+  return group == nullptr ? 0 : static_cast<int>(group->rows.size());
+}
+
+int NextStepsModel::columnCount(const QModelIndex&) const {
+  return ColumnEnd;
+}
+
+const NextGroup* NextStepsModel::group_at(const QModelIndex& index) const {
+  if (!index.isValid() || index.internalId() != kTop || index.row() < open_rows()) return nullptr;
+  return &groups_[static_cast<std::size_t>(index.row() - open_rows() + 1)];
+}
+
+const NextRow* NextStepsModel::row_at(const QModelIndex& index) const {
+  if (!index.isValid() || group_at(index) != nullptr) return nullptr;
+  return &groups_[index.internalId()].rows[static_cast<std::size_t>(index.row())];
+}
+
+QModelIndex NextStepsModel::index_of(int number) const {
+  return number < 1 || number > std::min(9, open_rows()) ? QModelIndex()
+                                                         : index(number - 1, What, {});
+}
+
+const NextRow* NextStepsModel::numbered(int number) const {
+  return row_at(index_of(number));
+}
+
+QVariant NextStepsModel::data(const QModelIndex& index, int role) const {
+  if (const NextGroup* group = group_at(index)) return group_data(*group, index.column(), role);
+  const NextRow* row = row_at(index);
+  return row == nullptr ? QVariant() : row_data(*row, index.column(), role);
+}
+
+QVariant NextStepsModel::group_data(const NextGroup& group, int column, int role) const {
+  if (role == Qt::DisplayRole && column == Key) {
+    return QString(group.title + u"  "_s + q(group.rows.size()));
+  }
+  if (role == Qt::FontRole) return theme_->font(Face::LabelStrong);
+  if (role == Qt::ForegroundRole) return theme_->color(Ink::Muted);
+  if (role == CommandRole) return QString();
+  return {};
+}
+
+QVariant NextStepsModel::row_data(const NextRow& row, int column, int role) const {
+  if (role == CommandRole) return row.command;
+  if (role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole) {
+    return row.is_default ? phrase("Step does this: %1").arg(row.reason) : row.reason;
+  }
+  if (role == Qt::FontRole) return theme_->font(column == Who ? Face::LabelStrong : Face::Label);
+  if (role == Qt::ForegroundRole) {
+    const bool is_quiet = column == Key || column == Due || row.command.isEmpty();
+    return theme_->color(is_quiet ? Ink::Muted : Ink::Text);
+  }
+  if (role == Qt::BackgroundRole && row.is_default) return theme_->color(Ink::SelectedTint);
+  if (role == Qt::TextAlignmentRole) {
+    return int((column == Due ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+  }
+  if (role != Qt::DisplayRole) return {};
+  switch (column) {
+    case Key: {
+      const QString number = row.number == 0 ? QString() : q(row.number);
+      return row.is_new ? QString(u"+"_s + number) : number;
+    }
+    case Who: return row.who;
+    case What: return row.words;
+    case Due: return row.due;
+    default: return {};
+  }
+}
+
+Qt::ItemFlags NextStepsModel::flags(const QModelIndex& index) const {
+  if (!index.isValid()) return Qt::NoItemFlags;
+  return Qt::ItemIsEnabled | Qt::ItemIsSelectable;
+}
+
+}  // namespace orrery::gui

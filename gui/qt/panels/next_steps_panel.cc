@@ -1,0 +1,169 @@
+#include "gui/qt/panels/next_steps_panel.h"
+
+#include <algorithm>
+
+#include <QFontMetrics>
+#include <QHeaderView>
+#include <QScrollBar>
+#include <QSignalBlocker>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/controls/text_size.h"
+#include "gui/qt/panels/refresh_coalescer.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr double kRowHeight = 30;
+constexpr int kMeasured = 40;      // rows whose words decide how wide the columns are
+constexpr int kFilteredFrom = 12;  // a shorter list is seen whole
+
+}  // namespace
+
+NextStepsPanel::NextStepsPanel(Session* session, const Theme* theme, QWidget* parent)
+    : QWidget(parent),
+      session_(session),
+      theme_(theme),
+      view_(new RowTree(theme, this)),
+      filter_(new QLineEdit(this)),
+      model_(new NextStepsModel(session, theme, this)) {
+  auto* column = new_column(this, 2, {4, 4, 4, 0});
+  column->addWidget(view_);
+  column->addWidget(filter_);
+  filter_->setPlaceholderText(phrase("Show only: n2, MsgApp, commit \u2026"));
+  filter_->setAccessibleName(phrase("show only"));
+  filter_->setClearButtonEnabled(true);
+  filter_->setFrame(false);
+  filter_->setTextMargins(10, 2, 10, 2);
+  view_->setModel(model_);
+  view_->setItemDelegate(new RowDelegate(theme, kRowHeight, view_));
+  view_->setIndentation(whole(*theme, 14));
+  view_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  view_->setExpandsOnDoubleClick(false);
+  view_->setAccessibleName(phrase("next steps"));
+  view_->header()->setStretchLastSection(false);
+  view_->header()->setMinimumSectionSize(8);
+  view_->header()->setSectionResizeMode(NextStepsModel::What, QHeaderView::Stretch);
+  connect_all();
+  on_events(this, {QEvent::Resize}, [this] { fit_columns(); });
+}
+
+void NextStepsPanel::connect_all() {
+  new Freshener(this, session_, {&Session::cursor_moved, &Session::history_changed},
+                [this] { refresh(); });
+  // Both a double click and Enter arrive as `activated` or `doubleClicked`, depending on the platform's style.
+  connect(view_, &QTreeView::doubleClicked, this, &NextStepsPanel::perform);
+  connect(view_, &QTreeView::clicked, this, [this](const QModelIndex& index) {
+    if (model_->group_at(index) == nullptr) return;
+    const QModelIndex group = index.siblingAtColumn(0);
+    view_->setExpanded(group, !view_->isExpanded(group));
+  });
+  connect(filter_, &QLineEdit::textChanged, this, &NextStepsPanel::apply_filter);
+  connect(filter_, &QLineEdit::returnPressed, this, [this] { view_->setFocus(); });
+  // "+" opens a single step, too, which has nothing below it.
+  connect(view_, &QTreeView::expanded, this, [this](const QModelIndex& index) {
+    if (const auto* group = model_->group_at(index)) open_ << group->title;
+  });
+  connect(view_, &QTreeView::collapsed, this, [this](const QModelIndex& index) {
+    if (const auto* group = model_->group_at(index)) open_.removeAll(group->title);
+  });
+  // To have the keyboard chooses nothing.
+  connect(view_->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+    if (const NextRow* row = chosen()) session_->select(row->ref);
+  });
+  refresh();
+}
+
+void NextStepsPanel::refresh() {
+  const int scrolled = view_->verticalScrollBar()->value();
+  const QStringList open = open_;
+  {
+    const QSignalBlocker quiet(view_);
+    model_->rebuild();
+    for (int i = model_->rowCount({}) - 1; i >= 0; --i) {
+      const QModelIndex index = model_->index(i, 0, {});
+      const NextGroup* group = model_->group_at(index);
+      if (group == nullptr) break;  // they stand last
+      view_->setFirstColumnSpanned(i, {}, true);
+      view_->setExpanded(index, open.contains(group->title));
+    }
+  }
+  filter_->setVisible(model_->rowCount({}) > kFilteredFrom || !filter_->text().isEmpty());
+  fit_columns();
+  apply_filter();
+  view_->verticalScrollBar()->setValue(scrolled);
+}
+
+// What it does gets what the others leave.
+void NextStepsPanel::fit_columns() {
+  const QFontMetrics strong(theme_->font(Face::LabelStrong));
+  const QFontMetrics plain(theme_->font(Face::Label));
+  int who = 0;
+  int due = 0;
+  const std::vector<NextRow>& rows = model_->groups().front().rows;
+  for (std::size_t i = 0; i < rows.size() && i < kMeasured; ++i) {
+    who = std::max(who, strong.horizontalAdvance(rows[i].who));
+    due = std::max(due, plain.horizontalAdvance(rows[i].due));
+  }
+  const int beside = whole(*theme_, 12);
+  const int key = view_->indentation() + plain.horizontalAdvance(u"+9"_s) + beside;
+  who = std::min(who + beside, view_->width() / 2);
+  due = due + beside;
+  view_->header()->resizeSection(NextStepsModel::Key, key);
+  view_->header()->resizeSection(NextStepsModel::Who, who);
+  view_->header()->resizeSection(NextStepsModel::Due, due);
+}
+
+void NextStepsPanel::apply_filter() {
+  const QString wanted = filter_->text();
+  if (wanted.isEmpty() && !is_filtered_) return;
+  is_filtered_ = !wanted.isEmpty();
+  const auto fits = [&](const NextRow& row) {
+    return wanted.isEmpty() || row.who.contains(wanted, Qt::CaseInsensitive) ||
+           row.words.contains(wanted, Qt::CaseInsensitive);
+  };
+  for (int i = 0; i < model_->rowCount({}); ++i) {
+    const QModelIndex index = model_->index(i, 0, {});
+    const NextGroup* group = model_->group_at(index);
+    if (group == nullptr) {
+      view_->setRowHidden(i, {}, !fits(*model_->row_at(index)));
+      continue;
+    }
+    bool any = false;
+    for (std::size_t r = 0; r < group->rows.size(); ++r) {
+      const bool is_seen = fits(group->rows[r]);
+      view_->setRowHidden(static_cast<int>(r), index, !is_seen);
+      any = any || is_seen;
+    }
+    view_->setRowHidden(i, {}, !any);
+  }
+}
+
+void NextStepsPanel::perform(const QModelIndex& index) {
+  const NextRow* row = model_->row_at(index);
+  if (row != nullptr && !row->command.isEmpty()) session_->execute(QString(row->command));
+}
+
+bool NextStepsPanel::choose_numbered(int number) {
+  refresh();
+  const QModelIndex row = model_->index_of(number);
+  if (!row.isValid()) return false;
+  view_->setCurrentIndex(row);
+  return true;
+}
+
+const NextRow* NextStepsPanel::chosen() const {
+  const QModelIndex now = view_->currentIndex();
+  return view_->selectionModel()->isSelected(now) ? model_->row_at(now) : nullptr;
+}
+
+QString NextStepsPanel::chosen_command() const {
+  const NextRow* row = chosen();
+  return row == nullptr ? QString() : row->command;
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,390 @@
+#include "gui/qt/panels/picture_panel.h"
+
+#include <algorithm>
+#include <limits>
+
+#include <QAccessible>
+#include <QApplication>
+#include <QClipboard>
+#include <QContextMenuEvent>
+#include <QHelpEvent>
+#include <QMenu>
+#include <QPainter>
+#include <QScrollBar>
+#include <QToolTip>
+
+#include "gui/qt/paint/glossary.h"
+#include "gui/qt/paint/painter.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/base/animation.h"
+#include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/panels/accessible_picture.h"
+#include "gui/qt/panels/choice_menu.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QRectF& visible) {
+  Scene scene{.now = session.world(),
+              .before = session.base(),
+              .selected = session.selected(),
+              .member = session.shown_member(),
+              .detail = session.detail(),
+              .metrics = theme.metrics(),
+              .room = plain(room),
+              .visible = plain(visible)};
+  for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
+    scene.badges.push_back(session.hash_badge(no));
+  }
+  return scene;
+}
+
+PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, Follow follow,
+                           QWidget* parent)
+    : QAbstractScrollArea(parent),
+      session_(session),
+      theme_(theme),
+      draw_(std::move(draw)),
+      follow_(follow) {
+  setFrameShape(QFrame::NoFrame);
+  setFocusPolicy(Qt::StrongFocus);
+  viewport()->setMouseTracking(true);
+  setMinimumSize(80, 40);
+  make_pictures_accessible();
+  way_.setStartValue(0.0);
+  way_.setEndValue(1.0);
+  connect(&way_, &QVariantAnimation::valueChanged, viewport(), qOverload<>(&QWidget::update));
+  connect(&way_, &QVariantAnimation::finished, viewport(), qOverload<>(&QWidget::update));
+  connect(session_, &Session::cursor_moved, this, [this] {
+    cursor_moved_ = true;
+    stale();
+  });
+  connect(session_, &Session::history_changed, this, &PicturePanel::stale);
+  connect(session_, &Session::selection_changed, this, [this] {
+    // What has been laid down is nothing that Enter could act on.
+    if (is_stage_ && session_->selected().kind == Ref::Kind::Nothing) focused_ = -1;
+    fresh_ = false;
+    viewport()->update();
+  });
+  on_events(this, {QEvent::PaletteChange, QEvent::FontChange}, [this] { stale(); });
+}
+
+void PicturePanel::stale() {
+  fresh_ = false;
+  follow_due_ = true;
+  viewport()->update();
+}
+
+QPointF PicturePanel::origin() const {
+  return {static_cast<double>(horizontalScrollBar()->value()),
+          static_cast<double>(verticalScrollBar()->value())};
+}
+
+QPointF PicturePanel::on_picture(QPointF at) const {
+  return at + origin();
+}
+
+int PicturePanel::item_under(QPointF at) {
+  return picture().item_at(plain(on_picture(at)));
+}
+
+void PicturePanel::hide_bars() {
+  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+}
+
+// Two passes at most: the first tells the size, the second, if bars moved, what is seen.
+void PicturePanel::refresh() {
+  if (fresh_) return;
+  if (cursor_moved_ && motion_ != Motion::None && !picture_.parts.empty()) before_ = picture_;
+  for (int pass = 0; pass < 2 && !fresh_; ++pass) {
+    const QSizeF room = viewport()->size();
+    picture_ = draw_(*session_, scene_of(*session_, *theme_, room, QRectF(origin(), room)));
+    const QPointF before = origin();
+    update_bars();
+    fresh_ = origin() == before;
+  }
+  fresh_ = true;
+  find_focus();
+  if (cursor_moved_) begin_motion();
+  cursor_moved_ = false;
+}
+
+// Where the thing that has the focus stands now.
+void PicturePanel::find_focus() {
+  if (focused_ < 0) return;
+  const std::vector<Item>& items = picture_.items;
+  if (focus_.ref.kind == Ref::Kind::Nothing) {
+    if (focused_ >= static_cast<int>(items.size())) focused_ = -1;
+    return;
+  }
+  // Several may stand for the same thing, as a member and its vote; their names change with what happens.
+  const auto distance = [&](const Item& one) {
+    const Point way = one.area.centre() - focus_.area.centre();
+    return one.ref != focus_.ref     ? std::numeric_limits<double>::infinity()
+           : one.name == focus_.name ? 0
+                                     : 1 + way.x() * way.x() + way.y() * way.y();
+  };
+  const auto found = std::ranges::min_element(items, {}, distance);
+  const bool is_there = found != items.end() && found->ref == focus_.ref;
+  focused_ = is_there ? static_cast<int>(found - items.begin()) : -1;
+}
+
+void PicturePanel::begin_motion() {
+  way_.stop();
+  const bool has_parts = !before_.parts.empty() && before_.size == picture_.size;
+  if (motion_ == Motion::None || !has_parts || !differs(before_, picture_)) return;
+  way_.setDuration(motion_ == Motion::Moves ? kMotionMillis : kRingMillis);
+  way_.start();
+}
+
+void PicturePanel::end_motion() {
+  way_.stop();
+  viewport()->update();
+}
+
+// What is to be seen now.
+const Picture& PicturePanel::moment() {
+  if (way_.state() != QAbstractAnimation::Running) return picture_;
+  moment_ = motion_ == Motion::Moves ? between(before_, picture_, way_.currentValue().toDouble())
+                                     : ringed(before_, picture_);
+  return moment_;
+}
+
+void PicturePanel::update_bars() {
+  const QSize room = viewport()->size();
+  const auto set = [](QScrollBar* bar, double whole, int part) {
+    bar->setRange(0, std::max(0, static_cast<int>(whole) - part));
+    bar->setPageStep(part);
+    bar->setSingleStep(24);
+  };
+  set(horizontalScrollBar(), picture_.size.width(), room.width());
+  set(verticalScrollBar(), picture_.size.height(), room.height());
+  if (!follow_due_) return;
+  follow_due_ = false;
+  if (follow_ == Follow::Bottom) verticalScrollBar()->setValue(verticalScrollBar()->maximum());
+  if (follow_ == Follow::Right) horizontalScrollBar()->setValue(horizontalScrollBar()->maximum());
+}
+
+const Picture& PicturePanel::picture() {
+  refresh();
+  return picture_;
+}
+
+void PicturePanel::paintEvent(QPaintEvent*) {
+  refresh();
+  QPainter painter(viewport());
+  const QRectF seen(origin(), QSizeF(viewport()->size()));
+  painter.fillRect(viewport()->rect(), theme_->color(ground_));
+  painter.translate(-origin());
+  paint(painter, moment(), *theme_, seen);
+  if (focused_ < 0 || !hasFocus() || is_marked_as_chosen()) return;
+  painter.setRenderHint(QPainter::Antialiasing, false);
+  painter.setBrush(Qt::NoBrush);
+  painter.setPen(QPen(theme_->color(Ink::Accent), 2));
+  const Item& one = picture_.items[static_cast<std::size_t>(focused_)];
+  if (one.area.empty()) {
+    painter.drawLine(q(one.along));
+  } else {
+    painter.drawRect(q(one.area.adjusted(-1, -1, 1, 1)));
+  }
+}
+
+// By the picture itself, so that whoever clicked sees it; the frame is for who came by keys.
+bool PicturePanel::is_marked_as_chosen() const {
+  const Ref::Kind kind = focus_.ref.kind;
+  return is_stage_ && !came_by_key_ &&
+         (kind == Ref::Kind::Member || kind == Ref::Kind::Message || kind == Ref::Kind::Link);
+}
+
+void PicturePanel::resizeEvent(QResizeEvent*) {
+  stale();
+}
+
+void PicturePanel::scrollContentsBy(int, int) {
+  fresh_ = false;
+  viewport()->update();
+}
+
+void PicturePanel::focus(int item) {
+  refresh();
+  focused_ = item;
+  if (item < 0 && is_stage_) session_->select({});
+  if (item >= 0) {
+    place_ = item;
+    focus_ = picture_.items[static_cast<std::size_t>(item)];
+    setAccessibleDescription(q(focus_.name));
+    QAccessibleEvent event(this, QAccessible::Focus);
+    event.setChild(item);
+    QAccessible::updateAccessibility(&event);
+    if (focus_.ref.kind != Ref::Kind::Nothing) session_->select(focus_.ref);
+  }
+  viewport()->update();
+  Q_EMIT chosen(item);
+}
+
+QRect PicturePanel::area_on_screen(int item) {
+  const Item& one = picture().items[static_cast<std::size_t>(item)];
+  const Rect along(one.along.p1(), one.along.p2());
+  const Rect area = one.area.empty() ? along.normalized() : one.area;
+  const QRect seen = q(area).translated(-origin()).toAlignedRect();
+  return {viewport()->mapToGlobal(seen.topLeft()), seen.size()};
+}
+
+bool PicturePanel::act_on(int item) {
+  refresh();
+  if (item < 0 || item >= static_cast<int>(picture_.items.size())) return false;
+  const QString command = q(picture_.items[static_cast<std::size_t>(item)].command);
+  return !command.isEmpty() && session_->execute(command);
+}
+
+// Painting: each item that the pointer comes to acts once.
+void PicturePanel::press(int item, Qt::KeyboardModifiers modifiers) {
+  if (item < 0 || item == pressed_) return;
+  const Item& one = picture_.items[static_cast<std::size_t>(item)];
+  if (!one.on_press) return;
+  pressed_ = item;
+  const bool shifted = (modifiers & Qt::ShiftModifier) != 0 && !one.with_shift.empty();
+  const QString command = q(shifted ? one.with_shift : one.command);
+  if (!command.isEmpty()) session_->execute(command);
+}
+
+void PicturePanel::mousePressEvent(QMouseEvent* event) {
+  if (event->button() != Qt::LeftButton) return;
+  end_motion();
+  const int item = item_under(event->position());
+  pressed_ = -1;
+  came_by_key_ = false;
+  focus(item);
+  press(item, event->modifiers());
+}
+
+void PicturePanel::mouseMoveEvent(QMouseEvent* event) {
+  if ((event->buttons() & Qt::LeftButton) != 0 && pressed_ >= 0) {
+    press(item_under(event->position()), event->modifiers());
+  }
+}
+
+void PicturePanel::mouseReleaseEvent(QMouseEvent*) {
+  pressed_ = -1;
+}
+
+void PicturePanel::mouseDoubleClickEvent(QMouseEvent* event) {
+  const int item = item_under(event->position());
+  if (item < 0 || picture_.items[static_cast<std::size_t>(item)].on_press) return;
+  act_on(item);
+}
+
+bool PicturePanel::choose_by_key(int key) {
+  const int count = static_cast<int>(picture().items.size());
+  const bool on = key == Qt::Key_Down || (key == Qt::Key_Right && !is_stage_);
+  const bool back = key == Qt::Key_Up || (key == Qt::Key_Left && !is_stage_);
+  if (count == 0 || (!on && !back)) return false;
+  // Where something is gone stands what came next.
+  came_by_key_ = true;
+  const int from = focused_ >= 0 ? focused_ : std::min(place_, count) - (on ? 1 : 0);
+  focus((from + (on ? 1 : count - 1)) % count);
+  return true;
+}
+
+void PicturePanel::keyPressEvent(QKeyEvent* event) {
+  if (event->matches(QKeySequence::Copy)) {
+    QApplication::clipboard()->setText(q(picture().text_twin()));
+  } else if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
+    act_on(focused_);
+  } else if (!choose_by_key(event->key())) {
+    QAbstractScrollArea::keyPressEvent(event);
+  }
+}
+
+void PicturePanel::contextMenuEvent(QContextMenuEvent* event) {
+  const bool by_key = event->reason() == QContextMenuEvent::Keyboard;
+  const int item = by_key ? focused_ : item_under(event->pos());
+  auto* menu = new_popup(this);
+  if (item >= 0) {
+    focus(item);
+    const Item one = picture().items[static_cast<std::size_t>(item)];
+    const Choices choices = choices_for(session_->world(), one.ref);
+    if (!choices.rows.empty()) {
+      menu->addSection(q(choices.title));
+      add_choices(*menu, choices.rows, *theme_,
+                  [this](const pictures::Choice& choice) { session_->take(choice); });
+    } else if (!one.command.empty()) {
+      menu->addAction(q(one.command), this, [this, one] { session_->execute(q(one.command)); });
+    }
+    menu->addSeparator();
+  }
+  menu->addAction(phrase("Copy as text"), this,
+                  [this] { QApplication::clipboard()->setText(q(picture().text_twin())); });
+  menu->popup(by_key && item >= 0 ? area_on_screen(item).center() : event->globalPos());
+}
+
+bool PicturePanel::viewportEvent(QEvent* event) {
+  if (event->type() != QEvent::ToolTip) return QAbstractScrollArea::viewportEvent(event);
+  const auto* help = static_cast<QHelpEvent*>(event);
+  const Point at = plain(on_picture(help->pos()));
+  const int item = picture().item_at(at);
+  const QString written = is_stage_ ? meaning_of_written(picture_, at) : QString();
+  if (!written.isEmpty()) {
+    QToolTip::showText(help->globalPos(), written, this);
+  } else if (item >= 0) {
+    const Item& one = picture_.items[static_cast<std::size_t>(item)];
+    const QString meaning = is_stage_ ? meaning_of(one.ref) : QString();
+    const QString name = q(one.name);
+    QToolTip::showText(help->globalPos(), meaning.isEmpty() ? name : name + u"\n\n"_s + meaning,
+                       this);
+  } else {
+    QToolTip::hideText();
+  }
+  return true;
+}
+
+// -- TimelinePanel
+
+TimelinePanel::TimelinePanel(Session* session, const Theme* theme, QWidget* parent)
+    : PicturePanel(
+          session, theme,
+          [](const Session& s, const Scene& scene) {
+            return draw_timeline(s.timeline(), s.steps(), scene);
+          },
+          Follow::Nothing, parent) {
+  setMinimumHeight(static_cast<int>(theme->metrics().line * 5));
+}
+
+std::size_t TimelinePanel::position_under(QMouseEvent* event) {
+  const auto geometry = lay_out_timeline(session().steps().marks().size(), session().position(),
+                                         plain(QSizeF(viewport()->size())), theme().metrics());
+  return geometry.position_at(on_picture(event->position()).x());
+}
+
+void TimelinePanel::mousePressEvent(QMouseEvent* event) {
+  PicturePanel::mousePressEvent(event);
+  const int item = focused_item();
+  const bool acts = item >= 0 && !picture().items[static_cast<std::size_t>(item)].command.empty();
+  dragging_ = event->button() == Qt::LeftButton && !acts;
+  if (dragging_) session().scrub(position_under(event));
+}
+
+void TimelinePanel::mouseMoveEvent(QMouseEvent* event) {
+  if (dragging_) session().scrub(position_under(event));
+}
+
+// Left and Right move the cursor, as dragging does.
+void TimelinePanel::keyPressEvent(QKeyEvent* event) {
+  const std::size_t at = session().position();
+  if (event->key() == Qt::Key_Left && at > 0) {
+    session().jump(at - 1);
+  } else if (event->key() == Qt::Key_Right && at < session().steps().marks().size()) {
+    session().jump(at + 1);
+  } else {
+    PicturePanel::keyPressEvent(event);
+  }
+}
+
+void TimelinePanel::mouseReleaseEvent(QMouseEvent* event) {
+  if (dragging_) session().jump(position_under(event));
+  dragging_ = false;
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,74 @@
+#include "gui/qt/panels/row_style.h"
+
+#include <QHeaderView>
+#include <QPainter>
+
+#include "gui/qt/paint/text_layout_cache.h"
+#include "gui/qt/controls/surface.h"
+#include "gui/qt/controls/text_size.h"
+
+namespace orrery::gui {
+
+QSize RowDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
+  const QSize words = QStyledItemDelegate::sizeHint(option, index);
+  return {words.width(), std::max(words.height(), whole(*theme_, height_))};
+}
+
+// Words in one line need no layout of their own.
+void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
+                        const QModelIndex& index) const {
+  QStyleOptionViewItem row = option;
+  initStyleOption(&row, index);
+  constexpr int kBesideWords = 3;  // as Qt's own
+  const QRect at = row.rect.adjusted(kBesideWords, 0, -kBesideWords, 0);
+  const QStyleOptionViewItem::ViewItemFeatures words =
+      QStyleOptionViewItem::WrapText | QStyleOptionViewItem::HasDisplay;
+  const bool has_more = (row.features | words) != words;
+  const bool wraps =
+      (row.features & QStyleOptionViewItem::WrapText) != 0 &&
+      (row.text.contains(u'\n') || ShapedWords::shared().width(row.font, row.text) > at.width());
+  if (has_more || wraps) return QStyledItemDelegate::paint(painter, option, index);
+  painter->save();
+  painter->setFont(row.font);
+  painter->setPen(row.palette.color(QPalette::Text));
+  ShapedWords::shared().draw(*painter, at, row.displayAlignment, row.textElideMode, row.text);
+  painter->restore();
+}
+
+void RowDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
+  QStyledItemDelegate::initStyleOption(option, index);
+  option->state &= ~QStyle::State_HasFocus;
+  option->backgroundBrush = Qt::NoBrush;
+}
+
+RowTree::RowTree(const Theme* theme, QWidget* parent) : QTreeView(parent), theme_(theme) {
+  make_calm(*this);
+  setHeaderHidden(true);
+  setUniformRowHeights(true);
+}
+
+void RowTree::drawRow(QPainter* painter, const QStyleOptionViewItem& option,
+                      const QModelIndex& index) const {
+  const bool is_chosen = selectionModel()->isSelected(index);
+  const QVariant ground = index.siblingAtColumn(0).data(Qt::BackgroundRole);
+  if (is_chosen || ground.isValid()) {
+    painter->save();
+    paint_box(*painter, QRectF(option.rect).adjusted(4.5, 1.5, -4.5, -1.5), 5,
+              is_chosen ? theme_->color(Ink::SelectedTint) : ground.value<QColor>(),
+              is_chosen ? QPen(theme_->color(Ink::Accent), 1) : QPen(Qt::NoPen));
+    painter->restore();
+  }
+  QTreeView::drawRow(painter, option, index);
+}
+
+void make_calm(QAbstractItemView& view) {
+  view.setFrameShape(QFrame::NoFrame);
+  view.setSelectionBehavior(QAbstractItemView::SelectRows);
+  view.setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+  view.setEditTriggers(QAbstractItemView::NoEditTriggers);
+  QPalette ground;
+  ground.setColor(QPalette::Highlight, Qt::transparent);
+  view.setPalette(ground);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,48 @@
+// Rows: how lists and trees of panels look: no grid, air between rows, the chosen one on a rounded tint.
+//   used by: next steps, claims, the inspector    uses: theme.h
+//   ideas:   a model says which row stands out (BackgroundRole of its first column) and in which font; the rest is
+//            here.
+#pragma once
+
+#include <QStyledItemDelegate>
+#include <QTreeView>
+
+#include "gui/qt/paint/theme.h"
+
+namespace orrery::gui {
+
+class RowDelegate : public QStyledItemDelegate {
+ public:
+  // `height` at a text size of 100 %; a row whose words wrap is higher.
+  RowDelegate(const Theme* theme, double height, QObject* parent)
+      : QStyledItemDelegate(parent), theme_(theme), height_(height) {}
+
+  QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
+  void paint(QPainter* painter, const QStyleOptionViewItem& option,
+             const QModelIndex& index) const override;
+
+ protected:
+  void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
+  const Theme& theme() const { return *theme_; }
+
+ private:
+  const Theme* theme_;
+  double height_;
+};
+
+class RowTree : public QTreeView {
+ public:
+  RowTree(const Theme* theme, QWidget* parent);
+
+ protected:
+  void drawRow(QPainter* painter, const QStyleOptionViewItem& option,
+               const QModelIndex& index) const override;
+
+ private:
+  const Theme* theme_;
+};
+
+// Neither frame nor grid; the row paints its own ground.
+void make_calm(QAbstractItemView& view);
+
+}  // namespace orrery::gui

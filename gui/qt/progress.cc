@@ -1,0 +1,66 @@
+// What takes long: the window lives on, shows how far it has come, and hears Escape.
+#include <atomic>
+#include <chrono>
+#include <thread>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/queries/describe.h"
+#include "gui/qt/main_window.h"
+#include "platform/files.h"
+#include "course/file_session.h"
+
+namespace orrery::gui {
+
+namespace {
+
+constexpr int kSoon = 300;  // what takes longer says so. units: milliseconds
+
+}  // namespace
+
+void MainWindow::look_up() {
+  if (!busy_since_.isValid()) busy_since_.start();
+  if (busy_since_.elapsed() > kSoon) {
+    const QString work = session_->work_words();
+    notices_->tell({.topic = Notice::Topic::Busy,
+                    .words = work.isEmpty()
+                                 ? phrase("This takes a while: the cluster's clock shows %1.")
+                                       .arg(q(time_words(session_->world().now())))
+                                 : work,
+                    .act = phrase("Stop (Escape)"),
+                    .on_act = [this] { session_->stop(); }});
+  }
+  QCoreApplication::processEvents();
+}
+
+void MainWindow::rest() {
+  busy_since_.invalidate();
+  notices_->dismiss(Notice::Topic::Busy);
+}
+
+// On another thread, for what touches no world and can't be cut into slices: a disk may take seconds for what was made
+// in a moment. True = it is done.
+bool MainWindow::do_elsewhere(const QString& words, const std::function<Result<void>()>& act) {
+  if (session_->is_busy()) return false;
+  Result<void> done;
+  session_->work(words, [&](const Patience& patience) {
+    std::atomic<bool> is_over = false;
+    const std::jthread worker([&] {
+      done = act();
+      is_over = true;
+    });
+    while (!is_over) {
+      (void)patience.lasts(0, 0);
+      std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    }
+  });
+  if (!done) notices_->complain(done.error());
+  return done.has_value();
+}
+
+void MainWindow::write_out(const QString& file, const std::string& bytes) {
+  const host::Writing how{.is_private = lab::holds_disks(session_->timeline())};
+  do_elsewhere(phrase("The file is written."),
+               [&] { return host::write_file(file.toStdString(), bytes, how); });
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,169 @@
+#include "gui/qt/render.h"
+
+#include <algorithm>
+#include <functional>
+
+#include <QApplication>
+#include <QStringList>
+
+#include "gui/qt/paint/svg_device.h"
+#include "gui/qt/paint/qt_strings.h"
+
+namespace orrery::gui {
+namespace {
+
+// How long the start page's election has lasted in a picture. units: milliseconds
+constexpr int kIntoTheShow = 1'600;
+
+bool go_on(Session& session) {
+  if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
+  return session.continue_lab();
+}
+
+// To the last words of this part, counted from 0. How many it has is known when it has gone on to the next.
+void play_part(Session& session, std::size_t part) {
+  const auto is_there = [&] { return session.lab().part() == part && !session.lab().is_over(); };
+  session.begin_part(part);
+  std::size_t turns = 0;
+  while (go_on(session) && is_there()) ++turns;
+  if (session.lab().part() == part) return;
+  session.begin_part(part);
+  for (; turns > 0; --turns) go_on(session);
+}
+
+}  // namespace
+
+void play_scenario(Session& session, const RenderOrder& order) {
+  const auto parts = static_cast<std::size_t>(session.lab().parts.size());
+  if (!session.lab().is_open() || order.stop == 0) return;
+  if (order.stop) return play_part(session, std::min(*order.stop, parts) - 1);
+  while (go_on(session)) {
+  }
+}
+
+namespace {
+
+void select(Session& session, const QString& words) {
+  if (!words.startsWith(QLatin1Char('n'))) return;
+  session.select({.kind = Ref::Kind::Member, .member = words.mid(1).toUInt()});
+}
+
+void settle_events() {
+  for (int i = 0; i < 6; ++i) QCoreApplication::processEvents();
+}
+
+// Members that have parted open on a page of their own.
+WindowView view_of(const RenderOrder& order, const MainWindow& window) {
+  if (order.view) return *order.view;
+  if (order.layout) return WindowView::Engine;
+  if (window.view() == WindowView::Parted && !order.at) return WindowView::Parted;
+  return order.scenario.isEmpty() && !order.at ? WindowView::Start : WindowView::Story;
+}
+
+void show(MainWindow& window, const RenderOrder& order) {
+  const WindowView view = view_of(order, window);
+  window.resize(order.size);
+  window.show_view(view);
+  window.show();
+  settle_events();
+  if (view == WindowView::Engine) window.engine().set_layout(order.layout.value_or(Layout::Start));
+  if (view == WindowView::Start) {
+    Election& election = window.start().election();
+    election.set_playing(false);
+    for (int i = 0; i < kIntoTheShow; i += 50) election.go_on(50);
+  }
+  settle_events();
+}
+
+// What has been opened, as the order wants it seen; `take` makes the picture.
+Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&)>& take) {
+  Session session;
+  const bool is_history = holds_history(order.scenario);
+  if (!order.scenario.isEmpty() && !is_history) {
+    const auto opened = session.open(order.scenario.split(QLatin1Char('\n')));
+    if (!opened) return fail(opened.error());
+    play_scenario(session, order);
+  }
+  if (order.at) session.scrub(*order.at);
+  select(session, order.select);
+  const Theme theme(order.mode, order.scale);
+  apply_theme(theme);
+  MainWindow window(&session, theme);
+  if (is_history) {
+    window.resize(order.size);
+    window.show();
+    if (!window.open(order.scenario)) {
+      return fail(Errc::WrongUse, window.notices().words().toStdString());
+    }
+    settle_events();
+    take(window);
+    return {};
+  }
+  if (order.panel.isEmpty()) {
+    window.tell_findings();
+    show(window, order);
+    take(window);
+    return {};
+  }
+  EngineView& engine = window.engine();
+  if (engine.panel(order.panel) == nullptr) {
+    return fail(Errc::WrongUse, "there is no panel " + order.panel.toStdString() + "; there are " +
+                                    engine.panel_names().join(QStringLiteral(", ")).toStdString());
+  }
+  window.show_view(WindowView::Engine);
+  window.show();
+  settle_events();
+  QWidget* panel = engine.panel(order.panel);
+  engine.raise_panel(order.panel);
+  panel->setParent(nullptr);
+  // One that is of a fixed height in the window has all the room here.
+  panel->setMinimumHeight(0);
+  panel->setMaximumHeight(QWIDGETSIZE_MAX);
+  panel->resize(order.size);
+  panel->show();
+  settle_events();
+  take(*panel);
+  delete panel;
+  return {};
+}
+
+}  // namespace
+
+Result<QImage> render(const RenderOrder& order) {
+  QImage image;
+  const auto shown = show_to(order, [&](QWidget& widget) { image = widget.grab().toImage(); });
+  if (!shown) return fail(shown.error());
+  return image;
+}
+
+Result<QByteArray> render_drawing(const RenderOrder& order) {
+  QByteArray out;
+  const auto shown = show_to(order, [&](QWidget& widget) {
+    SvgDevice drawing(widget.size());
+    widget.render(&drawing);
+    out = drawing.svg();
+  });
+  if (!shown) return fail(shown.error());
+  return out;
+}
+
+Result<std::size_t> render_parts(const RenderOrder& order, const QString& folder) {
+  Session session;
+  if (const auto opened = session.open_lab(order.scenario); !opened) return fail(opened.error());
+  const Theme theme(order.mode, order.scale);
+  apply_theme(theme);
+  MainWindow window(&session, theme);
+  show(window, order);
+  std::size_t parts = 0;
+  while (session.continue_lab()) {
+    settle_events();
+    const QString file =
+        QStringLiteral("%1/%2.png").arg(folder).arg(++parts, 2, 10, QLatin1Char('0'));
+    if (!window.grab().save(file))
+      return fail(Errc::WrongUse, "cannot write " + file.toStdString());
+    if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
+  }
+  return parts;
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,63 @@
+// PartedPage: opened members that have parted: where in their logs, in which keys, why, and what to do about it.
+//   used by: MainWindow    uses: divergence_picture.h, datadir (diagnosis.h), PicturePanel
+//   ideas:   it says what `orrery open` says, word for word; commands can be selected and copied.
+#pragma once
+
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include "tools/diagnose/diagnosis.h"
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+#include "gui/qt/panels/picture_panel.h"
+
+namespace orrery::gui {
+
+class PartedPage : public QScrollArea {
+  Q_OBJECT
+
+ public:
+  PartedPage(Session* session, const Theme* theme, QWidget* parent);
+
+  void show_account(const datadir::Account& account);
+
+  PicturePanel* logs() { return logs_; }
+  Button* cluster() { return cluster_; }
+  Button* copy() { return copy_; }
+  QString headline() const { return headline_->text(); }
+  // All that stands beside the picture and the keys.
+  QString advice() const;
+
+ Q_SIGNALS:
+  // The members are to run on here.
+  void cluster_wanted();
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+  void resizeEvent(QResizeEvent* event) override;
+
+ private:
+  void lay_out();
+  Label* say(QVBoxLayout* column, Face face, Ink ink, const QString& words);
+  void show_keys(const datadir::KeyTable& keys);
+  void show_advice(const datadir::Account& account);
+
+  const Theme* theme_;
+  datadir::Strips strips_;
+  QString commands_;
+  QWidget* page_;
+  QBoxLayout* sides_;
+  PicturePanel* logs_;
+  Label* headline_;
+  Label* why_;
+  Label* differing_;
+  QWidget* keys_ = nullptr;  // made anew with each account
+  QVBoxLayout* left_;
+  QWidget* beside_;
+  QVBoxLayout* right_;
+  QWidget* told_ = nullptr;  // likewise
+  Button* cluster_;
+  Button* copy_;
+};
+
+}  // namespace orrery::gui

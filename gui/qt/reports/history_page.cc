@@ -1,0 +1,172 @@
+#include "gui/qt/reports/history_page.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <QFile>
+#include <QFileInfo>
+#include <QScrollBar>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "platform/files.h"
+#include "script/language/text/encoding.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr double kWidestMoment = 160;  // units: pixels
+
+}  // namespace
+
+bool holds_history(const QString& path) {
+  QFile file(path);
+  if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) return false;
+  const QByteArray bytes = file.read(qint64{64} * 1024);
+  return looks_like_history({bytes.data(), static_cast<std::size_t>(bytes.size())});
+}
+
+HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
+    : Surface(theme, {Ink::Card}, parent),
+      session_(session),
+      back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Back"), this)),
+      title_(new Label(theme, Face::Name, Ink::Text, this)),
+      verdict_(new WrappedLabel(theme, Face::Body, Ink::Text, this)),
+      next_(new Button(theme, Button::Kind::Primary, Icon::Forward, {}, this)),
+      farther_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("See more of it"), this)),
+      nearer_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("See it larger"), this)),
+      panel_(new PicturePanel(
+          session, theme,
+          [this](const Session&, const Scene& scene) {
+            return draw_history(plan_, {.metrics = scene.metrics,
+                                        .room = scene.room,
+                                        .visible = scene.visible,
+                                        .moment = moment_});
+          },
+          PicturePanel::Follow::Nothing, this)),
+      words_(new WrappedLabel(theme, Face::Body, Ink::Muted, this)) {
+  lay_out();
+  show_plan({});
+  title_->setText(phrase("No history is open. File > Open opens one."));
+  connect(back_, &QAbstractButton::clicked, this, &HistoryPage::left);
+  connect(next_, &QAbstractButton::clicked, this, &HistoryPage::show_next);
+  connect(farther_, &QAbstractButton::clicked, this, [this] { zoom(0.5); });
+  connect(nearer_, &QAbstractButton::clicked, this, [this] { zoom(2); });
+  connect(panel_, &PicturePanel::chosen, this, &HistoryPage::look_at);
+}
+
+void HistoryPage::lay_out() {
+  panel_->setAccessibleName(phrase("what each client asked and was told"));
+  auto* column = new_column(this, 12, {32, 16, 32, 16});
+  auto* head = new_row(nullptr, 12);
+  head->addWidget(back_);
+  head->addWidget(title_);
+  head->addStretch();
+  add_all(head, {next_, farther_, nearer_});
+  farther_->set_bare(true);
+  nearer_->set_bare(true);
+  column->addLayout(head);
+  column->addWidget(verdict_);
+  column->addWidget(panel_, 1);
+  column->addWidget(words_);
+}
+
+Result<void> HistoryPage::open(const QString& file) {
+  const auto bytes = host::read_file(file.toStdString());
+  if (!bytes) return fail(bytes.error());
+  auto history = checks::read_history(file.toStdString(), lang::utf8_text(*bytes));
+  if (!history) return fail(history.error());
+  history_ = std::move(*history);
+  name_ = QFileInfo(file).fileName();
+  title_->setText(name_);
+  moment_ = readable_moment(theme_->metrics());
+  show_plan({});
+  verdict_->setText(phrase("An order that fits every answer is looked for."));
+  return {};
+}
+
+void HistoryPage::judge() {
+  checks::HistoryVerdict verdict;
+  session_->work(phrase("An order that fits every answer is looked for."), [&](Patience patience) {
+    const auto go_on = [](void* whose) { return static_cast<const Patience*>(whose)->lasts(0, 0); };
+    verdict = checks::judge(history_, {.go_on = go_on, .whose = &patience});
+  });
+  show_plan(std::move(verdict));
+  verdict_->setText(q(checks::to_text(plan_.verdict)));
+  if (!plan_.misfits.empty()) show_next();
+}
+
+void HistoryPage::show_plan(checks::HistoryVerdict verdict) {
+  plan_ = plan_history(history_, std::move(verdict));
+  shown_ = -1;
+  next_->setVisible(!plan_.misfits.empty());
+  next_->set_words(Icon::Forward, plan_.misfits.size() == 1
+                                      ? phrase("To the misfit")
+                                      : phrase("Next of %1 misfits").arg(plan_.misfits.size()));
+  words_->setText(q(history_legend()));
+  panel_->stale();
+}
+
+void HistoryPage::show_next() {
+  const auto count = static_cast<int>(plan_.operations.size());
+  for (int i = 1; i <= count; ++i) {
+    const int at = (shown_ + i) % count;
+    if (plan_.operations[static_cast<std::size_t>(at)].misfit < 0) continue;
+    panel_->choose(at);
+    return;
+  }
+}
+
+// The chosen one is brought into sight, with what came before it.
+void HistoryPage::look_at(int item) {
+  if (item < 0) {
+    words_->setText(q(history_legend()));
+    return;
+  }
+  shown_ = item;
+  words_->setText(q(operation_words(plan_, plan_.operations[static_cast<std::size_t>(item)]) +
+                    '\n' + history_legend()));
+  const QRectF area = q(panel_->picture().items[static_cast<std::size_t>(item)].area);
+  const auto bring = [](QScrollBar* bar, double from, double to, double before) {
+    const double room = bar->pageStep();
+    if (from >= bar->value() + before / 2 && std::min(to, from + 40) <= bar->value() + room) return;
+    bar->setValue(static_cast<int>(from - before));
+  };
+  const QSize room = panel_->viewport()->size();
+  bring(panel_->horizontalScrollBar(), area.left(), area.right(), room.width() / 2.0);
+  bring(panel_->verticalScrollBar(), area.top(), area.bottom() + 2 * area.height(),
+        room.height() / 3.0);
+}
+
+// What stands in the middle stays there.
+void HistoryPage::zoom(double by) {
+  QScrollBar* bar = panel_->horizontalScrollBar();
+  const double before = panel_->picture().size.width();
+  const double room = panel_->viewport()->width();
+  const double middle = bar->value() + room / 2;
+  const double now = moment_ == 0 ? room / static_cast<double>(plan_.lines.size() + 1) : moment_;
+  moment_ = std::min(now * by, kWidestMoment);
+  // From where all of it is seen one can't go farther away.
+  if (by < 1 && before <= room) moment_ = 0;
+  panel_->stale();
+  const double after = panel_->picture().size.width();
+  if (after <= room) moment_ = 0;
+  bar->setValue(static_cast<int>(middle * after / before - room / 2));
+  panel_->stale();
+  farther_->setEnabled(moment_ != 0);
+  nearer_->setEnabled(moment_ < kWidestMoment);
+}
+
+Picture HistoryPage::whole() const {
+  // No picture file takes more.
+  constexpr double kWidest = 30'000;
+  const Metrics metrics = theme_->metrics();
+  const auto moments = static_cast<double>(plan_.lines.size() + 1);
+  HistoryFrame frame{.metrics = metrics,
+                     .moment = std::min(readable_moment(metrics), kWidest / moments),
+                     .title = name_.toStdString()};
+  // Once for its size.
+  frame.visible = Rect(Point(), draw_history(plan_, frame).size);
+  return draw_history(plan_, frame);
+}
+
+}  // namespace orrery::gui

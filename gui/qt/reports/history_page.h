@@ -1,0 +1,70 @@
+// HistoryPage: somebody else's history, opened: the verdict, the picture, and the way from one misfit to the next.
+//   used by: MainWindow    uses: history_picture.h, PicturePanel, Session (long work)
+//   ideas:   the picture is there at once; the verdict comes when it is found, or not if the reader stops the search.
+#pragma once
+
+#include <QWidget>
+
+#include "base/result.h"
+#include "gui/scene/timeline/history_picture.h"
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+#include "gui/qt/controls/surface.h"
+#include "gui/qt/panels/picture_panel.h"
+
+namespace orrery::gui {
+
+// Its first bytes say so.
+bool holds_history(const QString& path);
+
+class HistoryPage : public Surface {
+  Q_OBJECT
+
+ public:
+  HistoryPage(Session* session, const Theme* theme, QWidget* parent);
+
+  // Errors: the first line that is none of a history. What was open before stays.
+  Result<void> open(const QString& file);
+  // Long work of the session's.
+  void judge();
+  // To the next operation that fits no order.
+  void show_next();
+  // By itself, for a file: all of it, with name, verdict and legend.
+  Picture whole() const;
+
+  const HistoryPlan& plan() const { return plan_; }
+  PicturePanel* panel() { return panel_; }
+  Button* back() { return back_; }
+  Button* next() { return next_; }
+  Button* nearer() { return nearer_; }
+  Button* farther() { return farther_; }
+  QString verdict() const { return verdict_->text(); }
+  // Of the chosen operation.
+  QString words() const { return words_->text(); }
+
+ Q_SIGNALS:
+  void left();
+
+ private:
+  void lay_out();
+  void show_plan(checks::HistoryVerdict verdict);
+  void zoom(double by);
+  void look_at(int item);
+
+  Session* session_;
+  QString name_;
+  checks::History history_;
+  HistoryPlan plan_;
+  double moment_ = 0;  // HistoryFrame's
+  int shown_ = -1;     // the operation that was shown last
+  Button* back_;
+  Label* title_;
+  Label* verdict_;
+  Button* next_;
+  Button* farther_;
+  Button* nearer_;
+  PicturePanel* panel_;
+  Label* words_;
+};
+
+}  // namespace orrery::gui

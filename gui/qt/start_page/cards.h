@@ -1,0 +1,109 @@
+// Cards: the large invitations of the start page, what was open last, and a row for each lab.
+//   used by: StartPage, Shelf    uses: controls
+#pragma once
+
+#include <vector>
+
+#include <QVBoxLayout>
+
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/theme.h"
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/surface.h"
+
+namespace orrery::gui {
+
+// A button of many words: it has the keyboard's focus by Tab, and Enter presses it. That it has the focus is shown to
+// who came by key.
+class Card : public Pressable {
+ public:
+  Card(const Theme* theme, QWidget* parent) : Pressable(theme, parent) {}
+
+ protected:
+  void focusInEvent(QFocusEvent* event) override;
+  void focusOutEvent(QFocusEvent* event) override;
+  // Pointed at, pressed, or chosen by key.
+  bool is_marked() const;
+  void paint_frame(QPainter& painter, Ink fill);
+
+ private:
+  bool by_key_ = false;
+};
+
+class Invitation : public Card {
+ public:
+  // First: the one that a newcomer shall take.
+  Invitation(const Theme* theme, Icon icon, bool first, QWidget* parent);
+
+  void set_words(const QString& title, const QString& more);
+  const QString& more() const { return more_; }
+  QSize sizeHint() const override;
+  // Its words go on in a second line where they must.
+  QSize minimumSizeHint() const override;
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  QSizeF words_size(double width) const;
+
+  Icon icon_;
+  bool first_;
+  QString more_;
+};
+
+// What was open last, each a click away; and a new cluster.
+class RecentCard : public Surface {
+  Q_OBJECT
+
+ public:
+  RecentCard(const Theme* theme, QWidget* parent);
+
+  void show_files(const QStringList& files);
+  const std::vector<Button*>& files() const { return files_; }
+  Button* new_cluster() { return new_cluster_; }
+
+ Q_SIGNALS:
+  void chosen(const QString& path);
+  void cluster_chosen();
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  std::vector<Button*> files_;
+  QVBoxLayout* column_;
+  Button* new_cluster_;
+};
+
+struct LabCardWords {
+  int number = 0;
+  QString name;
+  int minutes = 0;  // 0 = lab.md doesn't say
+  std::size_t parts = 1;
+  std::size_t done = 0;  // of them
+};
+
+// Its number, its name, and a segment for each part: one of several on a board.
+class LabCard : public Card {
+ public:
+  LabCard(const Theme* theme, LabCardWords words, QWidget* parent);
+
+  const LabCardWords& words() const { return words_; }
+  void show_done(std::size_t parts);
+  QSize sizeHint() const override;
+  // As high as its name needs at the width that it has.
+  QSize minimumSizeHint() const override;
+  bool hasHeightForWidth() const override { return true; }
+  int heightForWidth(int width) const override;
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  void paint_parts(QPainter& painter, const QRectF& room) const;
+
+  LabCardWords words_;
+};
+
+}  // namespace orrery::gui

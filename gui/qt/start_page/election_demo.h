@@ -1,0 +1,50 @@
+// Election: the show on the start page, with the votes beside or below it.
+//   used by: StartPage    uses: show.h, votes.h, stage.h
+#pragma once
+
+#include <QTimer>
+#include <QWidget>
+
+#include "gui/qt/paint/theme.h"
+#include "gui/scene/stage/start_page_demo.h"
+
+namespace orrery::gui {
+
+class Election : public QWidget {
+  Q_OBJECT
+
+ public:
+  Election(const Theme* theme, QWidget* parent);
+
+  // Moves on by so much of the reader's time. units: milliseconds
+  void go_on(int millis);
+  void set_playing(bool playing);
+  bool is_playing() const { return plays_; }
+  const Show& show_of_votes() const { return show_; }
+
+  bool hasHeightForWidth() const override { return true; }
+  int heightForWidth(int width) const override;
+  QSize sizeHint() const override;
+  QSize minimumSizeHint() const override;
+
+ Q_SIGNALS:
+  void told(const QString& sentence);
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+  void showEvent(QShowEvent* event) override;
+  void hideEvent(QHideEvent* event) override;
+
+ private:
+  // Where the room is narrow the votes stand below the members.
+  bool is_narrow(int width) const;
+  void paint_stage(QPainter& painter, const QRectF& room) const;
+  void paint_votes(QPainter& painter, const QRectF& room) const;
+
+  const Theme* theme_;
+  Show show_;
+  bool plays_ = true;
+  QTimer timer_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,123 @@
+#include "gui/qt/start_page/lab_grid.h"
+
+#include <algorithm>
+#include <array>
+
+#include <QRegularExpression>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/session/lab.h"
+#include "gui/qt/controls/flow_layout.h"
+#include "gui/qt/controls/label.h"
+#include "gui/qt/controls/surface.h"
+#include "platform/files.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+constexpr int kFirstOwn = 21;  // labs from here on need a program of one's own
+
+struct LabGroup {
+  int first;  // number of a lab
+  const char* words;
+};
+
+constexpr std::array kGroups{LabGroup{1, "First steps"},
+                             LabGroup{3, "How members agree"},
+                             LabGroup{8, "How a watch works"},
+                             LabGroup{12, "What clients rely on"},
+                             LabGroup{17, "Defects that etcd had"},
+                             LabGroup{kFirstOwn, "Your own Raft"}};
+
+const LabGroup& group_of(int lab) {
+  const auto next =
+      std::ranges::find_if(kGroups, [=](const LabGroup& one) { return one.first > lab; });
+  return next == kGroups.begin() ? *next : *(next - 1);
+}
+
+int minutes_of(const QString& text) {
+  static const QRegularExpression about(u"About (\\d+) minutes"_s);
+  return about.match(text).captured(1).toInt();
+}
+
+ShelfLab read_shelf_lab(const lab::Lab& lab) {
+  const QString folder = q(lab.folder).section(u'/', -1);
+  const OpenLab head = lab_head(folder, q(host::read_file(lab.text()).value_or("")));
+  return {.path = q(lab.folder),
+          .folder = folder,
+          .name = with_capital(head.name),
+          .number = lab.number,
+          .minutes = minutes_of(head.text),
+          .parts = static_cast<std::size_t>(head.parts.size())};
+}
+
+std::vector<ShelfLab> read_shelf() {
+  std::vector<ShelfLab> out;
+  for (const lab::Lab& one : lab::all_labs()) out.push_back(read_shelf_lab(one));
+  return out;
+}
+
+}  // namespace
+
+const std::vector<ShelfLab>& shelf_labs() {
+  static const std::vector<ShelfLab> labs = read_shelf();
+  return labs;
+}
+
+Shelf::Shelf(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(theme) {
+  auto* groups = new Flow(this, 16, 16);
+  groups->set_stretched(true);
+  QVBoxLayout* column = nullptr;
+  const LabGroup* group = nullptr;
+  for (const ShelfLab& one : shelf_labs()) {
+    if (group != &group_of(one.number)) {
+      group = &group_of(one.number);
+      column = begin_group(phrase(group->words));
+      own_ = column->parentWidget()->parentWidget();
+      groups->addWidget(own_);
+    }
+    cards_.push_back(new LabCard(
+        theme_,
+        {.number = one.number, .name = one.name, .minutes = one.minutes, .parts = one.parts},
+        column->parentWidget()));
+    // Above the last stretch: boards are of one height.
+    column->insertWidget(column->count() - 1, cards_.back());
+    connect(cards_.back(), &QAbstractButton::clicked, this,
+            [this, path = one.path] { Q_EMIT chosen(path); });
+  }
+  if (group == &group_of(kFirstOwn)) own_->hide();
+}
+
+// A title, and below it a board for what is added.
+QVBoxLayout* Shelf::begin_group(const QString& words) {
+  auto* place = new QWidget(this);
+  auto* outer = new_column(place, 8);
+  auto* title = new Label(theme_, Face::BodyStrong, Ink::Text, place, words);
+  auto* board = new Surface(theme_, kBoard, place);
+  auto* column = new_column(board, 0, {2, 4, 2, 4});
+  column->addStretch();
+  outer->addWidget(title);
+  outer->addWidget(board, 1);
+  return column;
+}
+
+void Shelf::show_done(const std::vector<std::pair<QString, std::size_t>>& done) {
+  for (std::size_t i = 0; i < cards_.size(); ++i) {
+    std::size_t parts = 0;
+    for (const auto& [folder, count] : done) {
+      if (folder == shelf_labs()[i].folder) parts = count;
+    }
+    cards_[i]->show_done(parts);
+    if (parts > 0 && shelf_labs()[i].number >= kFirstOwn) unfold();
+  }
+}
+
+LabCard* Shelf::card(int number) const {
+  const auto found = std::ranges::find_if(
+      cards_, [=](const LabCard* one) { return one->words().number == number; });
+  return found == cards_.end() ? nullptr : *found;
+}
+
+}  // namespace orrery::gui

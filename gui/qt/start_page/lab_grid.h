@@ -1,0 +1,51 @@
+// Shelf: the labs, group by group, with how far somebody has come in each.
+//   used by: StartPage    uses: cards.h, lab (labs), flow_layout.h
+#pragma once
+
+#include <vector>
+
+#include <QWidget>
+
+#include "gui/qt/start_page/cards.h"
+
+namespace orrery::gui {
+
+// What the start page tells of a lab.
+struct ShelfLab {
+  QString path;
+  QString folder;  // its name
+  QString name;    // "The first watch"
+  int number = 0;
+  int minutes = 0;  // 0 = lab.md doesn't say
+  std::size_t parts = 1;
+};
+
+// In the order of their numbers; read once.
+const std::vector<ShelfLab>& shelf_labs();
+
+class Shelf : public QWidget {
+  Q_OBJECT
+
+ public:
+  Shelf(const Theme* theme, QWidget* parent);
+
+  // Labs by their folder's name, and parts that are done.
+  void show_done(const std::vector<std::pair<QString, std::size_t>>& done);
+  const std::vector<LabCard*>& cards() const { return cards_; }
+  // The group for programs of one's own is folded up until somebody wants it, or has begun one of its labs.
+  void unfold() { own_->show(); }
+  // The lab with this number, as the card says it; null = there is none.
+  LabCard* card(int number) const;
+
+ Q_SIGNALS:
+  void chosen(const QString& path);
+
+ private:
+  QVBoxLayout* begin_group(const QString& words);
+
+  const Theme* theme_;
+  QWidget* own_ = nullptr;
+  std::vector<LabCard*> cards_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,245 @@
+#include "gui/qt/start_page/symptoms_page.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <QFontMetricsF>
+#include <QPainter>
+
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/paint_helpers.h"
+#include "gui/qt/controls/text_size.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+constexpr double kTwoColumns = 900;  // less than this, and the defects stand below the questions
+constexpr double kAnswerLeft = 32;   // from an answer's edge to its words
+constexpr double kAnswerPad = 5;     // above and below them
+
+// Nothing where nobody knows: the last part of the switch.
+std::optional<bool> answer_of(const Switch& one) {
+  if (one.chosen() == 0) return true;
+  return one.chosen() == 1 ? std::optional(false) : std::nullopt;
+}
+
+}  // namespace
+
+// -- Answer
+
+AnswerCard::AnswerCard(const Theme* theme, const QString& words, QWidget* parent)
+    : Card(theme, parent) {
+  setText(words);
+  setAccessibleName(words);
+  setCheckable(true);
+  QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+  policy.setHeightForWidth(true);
+  setSizePolicy(policy);
+}
+
+QRectF AnswerCard::words_area(int width) const {
+  const double left = scaled(*theme_, kAnswerLeft);
+  const QRectF room(left, scaled(*theme_, kAnswerPad), std::max(40.0, width - left - 8), 10'000);
+  return QFontMetricsF(theme_->font(Face::Body)).boundingRect(room, Qt::TextWordWrap, text());
+}
+
+int AnswerCard::heightForWidth(int width) const {
+  return static_cast<int>(std::ceil(words_area(width).height() + 2 * scaled(*theme_, kAnswerPad)));
+}
+
+QSize AnswerCard::sizeHint() const {
+  const int width = whole(*theme_, 400);
+  return {width, heightForWidth(width)};
+}
+
+QSize AnswerCard::minimumSizeHint() const {
+  const int least = whole(*theme_, 200);
+  return {least, heightForWidth(std::max(least, width()))};
+}
+
+void AnswerCard::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  if (isChecked() || is_marked()) {
+    paint_frame(painter, isChecked() ? Ink::SelectedTint : Ink::Card);
+  }
+  const QPointF centre(scaled(*theme_, 17), height() / 2.0);
+  const double radius = scaled(*theme_, 7);
+  paint_circle(painter, centre, radius, isChecked() ? QBrush(theme_->color(Ink::Accent)) : QBrush(),
+               QPen(theme_->color(isChecked() ? Ink::Accent : Ink::Muted), 1.5));
+  if (isChecked()) {
+    paint_icon(painter, Icon::Check, square_at(centre, radius * 1.2), theme_->color(Ink::OnAccent),
+               2);
+  }
+  paint_text(painter, *theme_, Face::Body, Ink::Text, words_area(width()), Qt::TextWordWrap,
+             text());
+}
+
+// -- DefectCard
+
+DefectCard::DefectCard(const Theme* theme, const lab::SuspectedQuirk& defect, QWidget* parent)
+    : Surface(theme, kBoard, parent),
+      quirk_(defect.row->quirk),
+      play_(new Button(theme, Button::Kind::Link, Icon::Play, phrase("Play it"), this)) {
+  auto* column = new_column(this, 4, {16, 12, 16, 10});
+  auto* what = new WrappedLabel(theme, Face::BodyMedium, Ink::Text, this, q(defect.row->sentence));
+  auto* where = new WrappedLabel(theme, Face::Label, Ink::Muted, this,
+                                 phrase("%1: etcd %2, issue %3, mended by %4")
+                                     .arg(q(defect.row->card), q(defect.row->affected),
+                                          q(defect.row->issue), q(defect.row->fix)));
+  column->addWidget(what);
+  column->addWidget(where);
+  column->addWidget(play_, 0, Qt::AlignLeft);
+  play_->setAccessibleName(phrase("Play %1").arg(q(defect.row->card)));
+  play_->setVisible(!defect.script.empty());
+}
+
+// -- SymptomsPage
+
+SymptomsPage::SymptomsPage(const Theme* theme, QWidget* parent)
+    : ScrollPage(theme, {.widest = 1240, .top = 16, .bottom = 20}, parent),
+      row_(new QBoxLayout(QBoxLayout::LeftToRight)),
+      release_(new QLineEdit(page_)),
+      trouble_(new WrappedLabel(theme, Face::Label, Ink::Bad, page_)),
+      headline_(new WrappedLabel(theme, Face::Name, Ink::Text, page_)) {
+  setFocusPolicy(Qt::NoFocus);
+  lay_out();
+  look();
+  fit();
+}
+
+void SymptomsPage::lay_out() {
+  column_->setSpacing(4);
+  auto* back = new Button(theme_, Button::Kind::Link, Icon::Back, phrase("Start page"), page_);
+  connect(back, &QAbstractButton::clicked, this, &SymptomsPage::left);
+  column_->addWidget(back, 0, Qt::AlignLeft);
+  column_->addWidget(new WrappedLabel(theme_, Face::Headline, Ink::Text, page_,
+                                      phrase("What does your cluster suffer from?")));
+  column_->addWidget(new WrappedLabel(
+      theme_, Face::Lead, Ink::Muted, page_,
+      phrase("Say what you know and leave the rest open. Each answer leaves fewer defects.")));
+  column_->addSpacing(12);
+  row_->setSpacing(32);
+  row_->addWidget(make_questions(), 1);
+  row_->addWidget(make_defects(), 1);
+  column_->addLayout(row_);
+  column_->addStretch();
+}
+
+QWidget* SymptomsPage::make_questions() {
+  auto* place = new QWidget(page_);
+  auto* column = new_column(place, 2);
+  column->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Ink::Text, place,
+                                     phrase(lab::kComplaintQuestions[0])));
+  for (const lab::SymptomRow& row : lab::symptom_table()) {
+    auto* one = new AnswerCard(theme_, q(row.words), place);
+    connect(one, &QAbstractButton::clicked, this, [this, one] {
+      for (AnswerCard* other : seen_) other->setChecked(other == one && one->isChecked());
+      look();
+    });
+    column->addWidget(one);
+    seen_.push_back(one);
+  }
+  column->addSpacing(8);
+  auto* line = new QHBoxLayout;
+  line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Ink::Text, place,
+                                   phrase(lab::kComplaintQuestions[1])),
+                  1);
+  release_->setPlaceholderText(u"v3.5.9"_s);
+  release_->setAccessibleName(phrase(lab::kComplaintQuestions[1]));
+  line->addWidget(release_);
+  column->addLayout(line);
+  column->addWidget(trouble_);
+  connect(release_, &QLineEdit::textChanged, this, &SymptomsPage::look);
+  const QStringList yes_no{phrase("Yes"), phrase("No"), phrase("Unknown")};
+  add_fact(column, 2, {phrase("One"), phrase("Several"), phrase("Unknown")});
+  for (std::size_t question = 3; question < lab::kComplaintQuestions.size(); ++question) {
+    add_fact(column, question, yes_no);
+  }
+  column->addStretch();
+  return place;
+}
+
+void SymptomsPage::add_fact(QVBoxLayout* column, std::size_t question, const QStringList& answers) {
+  QWidget* place = column->parentWidget();
+  const QString asked = phrase(lab::kComplaintQuestions.at(question));
+  auto* line = new QHBoxLayout;
+  auto* fact = new Switch(theme_, answers, place);
+  fact->setAccessibleName(asked);
+  fact->choose(fact->count() - 1);
+  connect(fact, &Switch::changed, this, &SymptomsPage::look);
+  line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Ink::Text, place, asked), 1);
+  line->addWidget(fact);
+  column->addSpacing(6);
+  column->addLayout(line);
+  facts_.push_back(fact);
+}
+
+QWidget* SymptomsPage::make_defects() {
+  auto* place = new QWidget(page_);
+  auto* column = new_column(place, 10);
+  column->addWidget(headline_);
+  const auto all = lab::suspects_of({});
+  for (const lab::SuspectedQuirk& one : all.value_or(std::vector<lab::SuspectedQuirk>())) {
+    auto* card = new DefectCard(theme_, one, place);
+    connect(card->play(), &QAbstractButton::clicked, this,
+            [this, script = q(one.script)] { Q_EMIT script_chosen(script); });
+    column->addWidget(card);
+    defects_.push_back(card);
+  }
+  column->addStretch();
+  return place;
+}
+
+lab::Complaint SymptomsPage::complaint() const {
+  lab::Complaint out;
+  for (std::size_t i = 0; i < seen_.size(); ++i) {
+    if (seen_[i]->isChecked()) out.seen = lab::symptom_table()[i].symptom;
+  }
+  out.release = release_->text().trimmed().toStdString();
+  out.alone = answer_of(*facts_[0]);
+  out.restarted = answer_of(*facts_[1]);
+  out.auth = answer_of(*facts_[2]);
+  out.compacted = answer_of(*facts_[3]);
+  return out;
+}
+
+// A release that is none, or is typed only in part, says nothing.
+void SymptomsPage::look() {
+  lab::Complaint known = complaint();
+  auto fitting = lab::suspects_of(known);
+  trouble_->setText(fitting ? QString() : q(fitting.error().detail));
+  trouble_->setVisible(!fitting);
+  known.release.clear();
+  if (!fitting) fitting = lab::suspects_of(known);
+  for (DefectCard* card : defects_) {
+    card->setVisible(std::ranges::any_of(*fitting, [card](const lab::SuspectedQuirk& one) {
+      return one.row->quirk == card->quirk();
+    }));
+  }
+  const std::size_t count = fitting->size();
+  headline_->setText(count == 0   ? phrase("No known defect looks like this. In a terminal, orrery "
+                                             "hunt looks for others.")
+                     : count == 1 ? phrase("One defect of etcd's looks like this")
+                                  : phrase("%1 defects of etcd's look like this").arg(count));
+}
+
+std::vector<DefectCard*> SymptomsPage::defects() const {
+  std::vector<DefectCard*> out;
+  std::ranges::copy_if(defects_, std::back_inserter(out),
+                       [](const DefectCard* card) { return !card->isHidden(); });
+  return out;
+}
+
+// -- sizes
+
+void SymptomsPage::fit() {
+  ScrollPage::fit();
+  row_->setDirection(has_room(kTwoColumns) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+  release_->setFont(theme_->font(Face::Body));
+  release_->setFixedWidth(whole(*theme_, 120));
+}
+
+}  // namespace orrery::gui

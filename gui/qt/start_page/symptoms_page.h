@@ -1,0 +1,89 @@
+// SymptomsPage: what somebody sees in a cluster of their own, and the defects of etcd's that look like it.
+//   used by: MainWindow    uses: cards.h, lab (symptoms)
+//   ideas:   six questions, each of which may stay open. An answer leaves fewer defects, at once; each of them plays at
+//            a click. The page acts on nothing: it tells what was chosen.
+#pragma once
+
+#include <vector>
+
+#include <QLineEdit>
+#include <QVBoxLayout>
+
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+#include "gui/qt/controls/surface.h"
+#include "gui/qt/start_page/cards.h"
+#include "tools/bug_catalog/symptoms.h"
+
+namespace orrery::gui {
+
+// One of several answers, as many lines high as it needs. A second click takes it back.
+class AnswerCard : public Card {
+ public:
+  AnswerCard(const Theme* theme, const QString& words, QWidget* parent);
+
+  QSize sizeHint() const override;
+  QSize minimumSizeHint() const override;
+  bool hasHeightForWidth() const override { return true; }
+  int heightForWidth(int width) const override;
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  QRectF words_area(int width) const;
+};
+
+// A defect: what it does, which releases had it, and its script.
+class DefectCard : public Surface {
+ public:
+  DefectCard(const Theme* theme, const lab::SuspectedQuirk& defect, QWidget* parent);
+
+  server::Quirk quirk() const { return quirk_; }
+  Button* play() { return play_; }
+
+ private:
+  server::Quirk quirk_;
+  Button* play_;
+};
+
+class SymptomsPage : public ScrollPage {
+  Q_OBJECT
+
+ public:
+  SymptomsPage(const Theme* theme, QWidget* parent);
+
+  // "What do you see?", in the order of lab::symptom_table().
+  const std::vector<AnswerCard*>& seen() const { return seen_; }
+  QLineEdit* release() { return release_; }
+  // How many members; then whether one was restarted, users have to authenticate, the store is compacted.
+  const std::vector<Switch*>& facts() const { return facts_; }
+  QString headline() const { return headline_->text(); }
+  // What is wrong with the release as it is typed; empty = nothing.
+  QString trouble() const { return trouble_->text(); }
+  // Those that fit.
+  std::vector<DefectCard*> defects() const;
+
+ Q_SIGNALS:
+  void script_chosen(const QString& path);
+  void left();
+
+ private:
+  void lay_out();
+  QWidget* make_questions();
+  QWidget* make_defects();
+  void add_fact(QVBoxLayout* column, std::size_t question, const QStringList& answers);
+  lab::Complaint complaint() const;
+  void look();
+  void fit() override;
+
+  QBoxLayout* row_;  // the questions and the defects
+  std::vector<AnswerCard*> seen_;
+  QLineEdit* release_;
+  Label* trouble_;
+  std::vector<Switch*> facts_;
+  Label* headline_;  // of the defects
+  std::vector<DefectCard*> defects_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,150 @@
+#include "gui/qt/timeline/fork_view.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <QStringList>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/flow_layout.h"
+#include "gui/qt/controls/text_size.h"
+#include "gui/qt/panels/refresh_coalescer.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+constexpr double kTintCorner = 8;
+// Of a change in a store.
+constexpr Ground kThere{Ink::Card, Ink::Frame, kTintCorner};
+constexpr Ground kMissing{Ink::Card, Ink::Bad, kTintCorner, Qt::DashLine};
+
+Ink ground_of_line(const ForkLine& line, bool is_first) {
+  if (is_first) return Ink::ChangedTint;
+  if (line.tone == story::Tone::Safe) return Ink::AddedTint;
+  return line.tone == story::Tone::Lost ? Ink::RemovedTint : Ink::Card;
+}
+
+}  // namespace
+
+ForkView::ForkView(Session* session, const Theme* theme, QWidget* parent)
+    : Surface(theme, {Ink::Page}, parent),
+      session_(session),
+      back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Cluster"), this)),
+      title_(new Label(theme, Face::Name, Ink::Text, this)),
+      go_(new Button(theme, Button::Kind::Plain, Icon::None, {}, this)),
+      sides_(new_row(nullptr, 16)),
+      freshener_(new Freshener(this, session, {&Session::history_changed}, [this] { refresh(); })) {
+  setFocusPolicy(Qt::StrongFocus);
+  setAccessibleName(phrase("two branches"));
+  auto* column = new_column(this, 12, {32, 12, 32, 12});
+  auto* head = new_row(nullptr, 16);
+  head->addWidget(back_);
+  head->addWidget(title_, 1);
+  head->addWidget(go_);
+  column->addLayout(head);
+  column->addLayout(sides_, 1);
+  connect(back_, &QAbstractButton::clicked, this, &ForkView::left);
+  connect(go_, &QAbstractButton::clicked, this,
+          [this] { session_->execute(u"switch "_s + other_); });
+}
+
+void ForkView::show_branch(const QString& other) {
+  other_ = other;
+  own_.clear();
+  freshener_->mark();
+}
+
+void ForkView::refresh() {
+  const sim::Timeline& timeline = session_->timeline();
+  const QString own = q(branch_of(timeline).name);
+  // Whoever went to the other one looks back at this.
+  if (own == other_ && !own_.isEmpty()) std::swap(own_, other_);
+  own_ = own;
+  const auto is_other = [&](const sim::Branch& one) { return q(one.name) == other_; };
+  if (own_ == other_ || std::ranges::none_of(timeline.branches(), is_other)) return Q_EMIT left();
+  discard_all(cards_);
+  const Fork fork = fork_between(timeline, other_.toStdString());
+  title_->setText(phrase("After step %1 they part").arg(fork.shared));
+  go_->set_words(Icon::None, phrase("Go to %1").arg(other_));
+  cards_ = {make_side(phrase("%1, where you are").arg(own_), fork.own),
+            make_side(other_, fork.other)};
+  if (fork.member != 0) {
+    cards_[0]->layout()->addWidget(make_store(fork.member, fork.own_store, cards_[0]));
+    cards_[1]->layout()->addWidget(make_store(fork.member, fork.other_store, cards_[1]));
+  }
+  for (QWidget* one : cards_) {
+    sides_->addWidget(one, 1);
+    one->show();
+  }
+}
+
+QWidget* ForkView::make_side(const QString& title, const std::vector<ForkLine>& lines) {
+  auto* side = new Surface(theme_, {Ink::Card, Ink::Line, kTintCorner}, this);
+  auto* column = new_column(side, 4, {8, 16, 8, 8});
+  auto* head = new Label(theme_, Face::BodyStrong, Ink::Text, side, title);
+  head->setContentsMargins(16, 0, 16, 4);
+  column->addWidget(head);
+  for (const ForkLine& line : lines) {
+    column->addWidget(make_line(line, &line == &lines.front(), side));
+  }
+  if (lines.empty()) {
+    auto* nothing = new WrappedLabel(theme_, Face::Body, Ink::Muted, side,
+                                     phrase("Nothing that would be told has happened here yet."));
+    nothing->setContentsMargins(16, 0, 16, 0);
+    column->addWidget(nothing);
+  }
+  column->addStretch();
+  return side;
+}
+
+QWidget* ForkView::make_line(const ForkLine& line, bool is_first, QWidget* side) {
+  auto* row = new Surface(theme_, {ground_of_line(line, is_first), Ink::None, kTintCorner}, side);
+  auto* parts = new_row(row, 12, {16, 8, 12, 8});
+  auto* place = new Label(theme_, Face::Label, Ink::Muted, row, q(line.position));
+  auto* words = new WrappedLabel(theme_, is_first ? Face::BodyStrong : Face::Body, Ink::Text, row,
+                                 q(line.words));
+  parts->addWidget(place, 0, Qt::AlignTop);
+  parts->addWidget(words, 1);
+  if (is_first) {
+    auto* sign = new Label(theme_, Face::LabelStrong, Ink::Muted, row, phrase("here they part"));
+    parts->addWidget(sign, 0, Qt::AlignTop);
+  }
+  return row;
+}
+
+// What the member's file holds at the end of the branch, beside what it would hold on the other.
+QWidget* ForkView::make_store(std::uint32_t member, const std::vector<ForkChange>& changes,
+                              QWidget* side) {
+  auto* place = new QWidget(side);
+  auto* column = new_column(place, 6, {16, 8, 16, 8});
+  auto* head =
+      new WrappedLabel(theme_, Face::Label, Ink::Muted, place,
+                       phrase("At the end, the newest revisions in the store of n%1").arg(member));
+  column->addWidget(head);
+  auto* row = new Flow(nullptr, 8, 8);
+  for (const ForkChange& change : changes) {
+    const Ink ink = change.is_there ? Ink::Text : Ink::Bad;
+    auto* cell = new Surface(theme_, change.is_there ? kThere : kMissing, place);
+    auto* words = new_column(cell, 0, {12, 4, 12, 4});
+    auto* number = new Label(theme_, Face::LabelStrong, ink, cell, q(change.revision));
+    auto* what = new Label(theme_, Face::Label, change.is_there ? Ink::Muted : Ink::Bad, cell,
+                           change.is_there ? q(change.words) : phrase("not there"));
+    words->addWidget(number, 0, Qt::AlignHCenter);
+    words->addWidget(what, 0, Qt::AlignHCenter);
+    row->addWidget(cell);
+  }
+  column->addLayout(row);
+  return place;
+}
+
+QString ForkView::text() const {
+  QStringList out{title_->text()};
+  for (const QWidget* side : cards_) {
+    for (const QLabel* one : side->findChildren<QLabel*>()) out << one->text();
+  }
+  return out.join(u'\n');
+}
+
+}  // namespace orrery::gui

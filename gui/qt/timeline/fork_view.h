@@ -1,0 +1,53 @@
+// ForkView: two branches side by side, from where they part.
+//   used by: StoryPage    uses: branch_comparison.h, controls
+#pragma once
+
+#include <vector>
+
+#include <QHBoxLayout>
+#include <QWidget>
+
+#include "gui/scene/timeline/branch_comparison.h"
+#include "gui/session/session.h"
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+#include "gui/qt/controls/surface.h"
+
+namespace orrery::gui {
+
+class Freshener;
+
+class ForkView : public Surface {
+  Q_OBJECT
+
+ public:
+  ForkView(Session* session, const Theme* theme, QWidget* parent);
+
+  // The branch with the cursor, and this one.
+  void show_branch(const QString& other);
+  Button* back() { return back_; }
+  // To the end of the other branch.
+  Button* go() { return go_; }
+  QString text() const;
+
+ Q_SIGNALS:
+  void left();
+
+ private:
+  void refresh();
+  QWidget* make_side(const QString& title, const std::vector<ForkLine>& lines);
+  QWidget* make_line(const ForkLine& line, bool is_first, QWidget* side);
+  QWidget* make_store(std::uint32_t member, const std::vector<ForkChange>& changes, QWidget* side);
+
+  Session* session_;
+  QString own_;
+  QString other_;
+  Button* back_;
+  Label* title_;
+  Button* go_;
+  QHBoxLayout* sides_;
+  std::vector<QWidget*> cards_;
+  Freshener* freshener_;
+};
+
+}  // namespace orrery::gui

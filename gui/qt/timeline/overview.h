@@ -1,0 +1,35 @@
+// Overview: a whole branch in one low strip: how much happened when, and which stretch of it is looked at.
+//   used by: TrafficView    uses: overview_picture.h, Session (chronicle, scrub)
+//   ideas:   a click or a drag goes to that time, as the landmarks below the story do.
+#pragma once
+
+#include <QWidget>
+
+#include "gui/scene/timeline/overview_picture.h"
+#include "gui/session/session.h"
+
+namespace orrery::gui {
+
+class Overview : public QWidget {
+ public:
+  Overview(Session* session, const Theme* theme, QWidget* parent);
+
+  void show_stretch(Stretch seen);
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+  void mousePressEvent(QMouseEvent* event) override;
+  void mouseMoveEvent(QMouseEvent* event) override;
+  void mouseReleaseEvent(QMouseEvent* event) override;
+
+ private:
+  std::size_t position_at(double x) const;
+  // Of the branch, at least 1.
+  std::size_t length() const;
+
+  Session* session_;
+  const Theme* theme_;
+  Stretch seen_;
+};
+
+}  // namespace orrery::gui

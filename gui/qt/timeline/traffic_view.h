@@ -1,0 +1,50 @@
+// TrafficView: messages over time, a line for each party: what led to the step at the cursor, and what came of it.
+//   used by: StoryPage    uses: traffic_picture.h, PicturePanel, controls
+//   ideas:   so many told steps around the cursor; a look from nearer or from farther away is one click.
+#pragma once
+
+#include <QWidget>
+
+#include "gui/scene/timeline/traffic_picture.h"
+#include "gui/qt/controls/button.h"
+#include "gui/qt/controls/label.h"
+#include "gui/qt/controls/surface.h"
+#include "gui/qt/panels/picture_panel.h"
+#include "gui/qt/timeline/overview.h"
+
+namespace orrery::gui {
+
+class TrafficView : public Surface {
+  Q_OBJECT
+
+ public:
+  TrafficView(Session* session, const Theme* theme, QWidget* parent);
+
+  PicturePanel* panel() { return panel_; }
+  Button* back() { return back_; }
+  Button* nearer() { return nearer_; }
+  Button* farther() { return farther_; }
+  Overview* overview() { return overview_; }
+
+ Q_SIGNALS:
+  void left();
+
+ protected:
+  // Nearer and farther; from farthest back to the cluster and its landmarks.
+  bool eventFilter(QObject* watched, QEvent* event) override;
+
+ private:
+  Picture draw(const Scene& scene);
+  void zoom(std::size_t told);
+
+  Session* session_;
+  std::size_t told_ = 16;
+  Button* back_;
+  Label* span_;
+  Button* farther_;
+  Button* nearer_;
+  Overview* overview_;
+  PicturePanel* panel_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,27 @@
+# Pictures of a world, as plain values. Whoever shows them paints them: the window, or a browser. No Qt here.
+add_library(orrery_scene STATIC
+  base/primitives.cc base/icon.cc base/color.cc base/animation.cc base/panel_help.cc base/picture.cc base/text_measurer.cc base/table_layout.cc
+  base/utf8_text.cc base/word_wrap.cc
+  queries/cluster_checks.cc queries/invariant_status.cc queries/describe.cc queries/disk_rows.cc queries/disk_labels.cc queries/find.cc
+  queries/inspect.cc queries/inspect_disk.cc queries/look_up.cc queries/origin.cc queries/page_rows.cc queries/metric_samples.cc
+  queries/step_index.cc queries/acknowledged_writes.cc
+  actions/delivery_preview.cc actions/message_label.cc actions/context_actions.cc actions/selected_item.cc actions/client_lookup.cc actions/run_targets.cc
+  actions/log_tail.cc
+  stage/scene_model.cc stage/cause_markers.cc stage/draw_client.cc stage/client_card.cc stage/column_layout.cc stage/draw_member_detail.cc
+  stage/selection.cc stage/draw_link.cc stage/draw_log.cc stage/draw_member.cc stage/draw_message.cc stage/cluster_summary.cc
+  stage/message_positions.cc stage/stage_layout.cc stage/start_page_demo.cc stage/stage.cc stage/votes.cc
+  views/auth_view.cc views/clients_view.cc views/disk_view.cc views/write_visibility_view.cc views/http2_frames_view.cc
+  views/interval_tree_view.cc views/key_summary.cc views/key_index_view.cc views/leases_view.cc
+  views/members_table_view.cc views/v2_watch_view.cc views/pages_view.cc views/partition_view.cc views/view_registry.cc
+  views/external_nodes_view.cc views/raft_logs_view.cc views/revisions_view.cc views/metrics_view.cc views/timeline_view.cc
+  views/watch_groups.cc views/watch_history.cc
+  member_detail/after_crash.cc member_detail/flow_labels.cc member_detail/member_contents.cc member_detail/revision_origins.cc member_detail/storage_picture.cc
+  member_detail/storage_layout.cc
+  timeline/branch_comparison.cc timeline/history_picture.cc timeline/history_layout.cc timeline/landmarks.cc timeline/imported_members.cc timeline/overview_picture.cc
+  timeline/divergence_picture.cc timeline/traffic.cc timeline/traffic_picture.cc)
+orrery_unity_by_folder(orrery_scene)
+orrery_precompiled(orrery_scene)
+target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
+target_link_libraries(orrery_scene
+  PUBLIC orrery_sim orrery_invariants orrery_narration orrery_diagnose orrery_console
+  PRIVATE orrery_warnings)

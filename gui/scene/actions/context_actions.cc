@@ -1,0 +1,219 @@
+#include "gui/scene/actions/context_actions.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/describe.h"
+#include "gui/scene/actions/delivery_preview.h"
+#include "gui/scene/actions/message_label.h"
+#include "gui/scene/actions/selected_item.h"
+
+namespace orrery::pictures {
+namespace {
+
+using Kind = Ref::Kind;
+
+// Braces are filled from the chosen thing: selected_item.h lists their names.
+struct Row {
+  Kind kind;
+  bool (*fits)(const Chosen&);
+  Icon icon;
+  const char* words;
+  const char* then;
+  const char* key;
+  const char* command;
+  bool is_draft = false;
+  const char* look = "";
+};
+
+constexpr std::array kRows{
+    // -- a member
+    Row{Kind::Member, is_cut_off, Icon::Hand, "Connect {n} with the others again", "", "K",
+        "heal {n}"},
+    Row{Kind::Member, can_be_cut_off, Icon::Scissors, "Cut {n} off from the others",
+        "It hears nobody, and nobody hears it.", "K", "partition {n}"},
+    Row{Kind::Member, is_running, Icon::Bolt, "Crash {n}: its memory is lost",
+        "Its disk keeps what was made safe.", "X", "crash {n}"},
+    Row{Kind::Member, can_restart, Icon::Restart, "Start {n} again from its disk", "", "R",
+        "restart {n}"},
+    Row{Kind::Member, is_running, Icon::Client, "Ask {n} something", "", "C",
+        "put hello world1 --via {n} &", true},
+    Row{Kind::Member, can_stand, Icon::Flag, "{n}'s time runs out: it asks for votes", "", "T",
+        "campaign {n}"},
+    Row{Kind::Member, stands, Icon::Flag, "{n}'s time runs out: it asks anew", "", "T",
+        "repeat {ticks} fire {n} tick"},
+    Row{Kind::Member, is_running, Icon::Eye, "Watch a key at {n}", "", "W",
+        "watch hello --via {n} &", true},
+    Row{Kind::Member, always, Icon::Panels, "Look inside {n}", "", "", "", false, "logs"},
+    // -- a message
+    Row{Kind::Message, can_arrive, Icon::Hand, "Let it arrive", "{arrival}", "Enter",
+        "perform deliver {message}"},
+    Row{Kind::Message, waits_behind, Icon::Hand, "Let the one before it arrive",
+        "Messages of one connection keep their order.", "Enter", "perform deliver {head}"},
+    Row{Kind::Message, is_behind_a_cut, Icon::Hand, "Let the link carry again",
+        "Until then it waits.", "K", "heal {link}"},
+    Row{Kind::Message, always, Icon::Cross, "Lose it", "{loss}", "D", "perform drop {message}"},
+    Row{Kind::Message, always, Icon::Copy, "Let it arrive twice", "{again}", "U",
+        "perform duplicate {message}"},
+    Row{Kind::Message, is_free, Icon::Hold, "Hold it", "It waits until you let it go.", "H",
+        "perform hold {channel}"},
+    Row{Kind::Message, is_held, Icon::Play, "Let it go", "It travels on.", "H",
+        "perform release {channel}"},
+    Row{Kind::Message, is_running, Icon::Bolt, "Crash {n} first",
+        "Then nobody is there to take it.", "X", "crash {n}"},
+    Row{Kind::Message, always, Icon::Clock, "Let it take 200 ms longer", "", "",
+        "perform delay {message} 200000000ns"},
+    Row{Kind::Message, always, Icon::Search, "What it says", "", "", "", false, "inspector"},
+    // -- a link
+    Row{Kind::Link, carries_no_way, Icon::Hand, "Let it carry again", "", "K", "heal {link}"},
+    Row{Kind::Link, carries_one_way, Icon::Hand, "Let it carry both ways again", "", "K",
+        "heal {link}"},
+    Row{Kind::Link, carries_both_ways, Icon::Scissors, "Cut it both ways",
+        "What is on its way waits; what is sent meanwhile is lost.", "K", "cut {link}"},
+    Row{Kind::Link, carries_there, Icon::Scissors, "Cut it from {a} to {b} only", "", "",
+        "cut {a}->{b}"},
+    Row{Kind::Link, carries_back, Icon::Scissors, "Cut it from {b} to {a} only", "", "",
+        "cut {b}->{a}"},
+    // -- a client
+    Row{Kind::Client, always, Icon::Client, "Ask something as {c}", "", "C",
+        "put hello world2 --client {c} &", true},
+    Row{Kind::Client, always, Icon::Eye, "Watch a key as {c}", "", "W",
+        "watch hello --client {c} &", true},
+    Row{Kind::Client, carries_both_ways, Icon::Scissors, "Cut {c} off from {b}", "", "K",
+        "cut {link}"},
+    Row{Kind::Client, carries_no_way, Icon::Hand, "Connect {c} with {b} again", "", "K",
+        "heal {link}"},
+    Row{Kind::Client, carries_one_way, Icon::Hand, "Connect {c} with {b} again", "", "K",
+        "heal {link}"},
+    Row{Kind::Client, waits_for_answer, Icon::Clock, "{c}'s time runs out", "It stops waiting.",
+        "T", "perform timeout {c} call#{call}"},
+    Row{Kind::Client, always, Icon::Panels, "Everything {c} has asked and heard", "", "", "", false,
+        "clients"},
+    // -- a watch
+    Row{Kind::Watcher, reads, Icon::Hold, "{c} stops reading", "Its queue fills up.", "H",
+        "pause {w}"},
+    Row{Kind::Watcher, reads_not, Icon::Play, "{c} reads again", "", "H", "resume {w}"},
+    Row{Kind::Watcher, is_watching, Icon::Question, "Ask how far it is", "", "", "progress {w}"},
+    Row{Kind::Watcher, is_watching, Icon::Cross, "End the watch", "", "D", "cancel {w}"},
+    Row{Kind::Watcher, always, Icon::Panels, "All watchers of {n}", "", "", "", false, "watchers"},
+    // -- an entry of a log
+    Row{Kind::Entry, would_be_lost, Icon::Bolt, "Crash {n}: it forgets entry {e}", "", "X",
+        "crash {n}"},
+    Row{Kind::Entry, is_uncommitted, Icon::Goal, "Run until {n} knows that {e} is committed", "",
+        "G", "until {n}.commit >= {e} within 10s"},
+    Row{Kind::Entry, is_unapplied, Icon::Goal, "Run until {n}'s store has it", "", "",
+        "until {n}.applied >= {e} within 10s"},
+    Row{Kind::Entry, always, Icon::Search, "What it says", "", "", "", false, "inspector"},
+    Row{Kind::Entry, always, Icon::Logs, "Who has it", "", "", "", false, "logs"},
+    Row{Kind::Entry, always, Icon::Clock, "Go to the step that made it", "", "", "", false,
+        "origin"},
+    // -- a key at a revision
+    Row{Kind::Revision, always, Icon::Logs, "The history of {k}", "", "", "", false, "revisions"},
+    Row{Kind::Revision, always, Icon::Eye, "Watch {k} from revision {r} on", "", "W",
+        "watch {k} --rev={r} &", true},
+    Row{Kind::Revision, always, Icon::Clock, "Go to the step that made revision {r}", "", "", "",
+        false, "origin"},
+    Row{Kind::Revision, always, Icon::Search, "What it says", "", "", "", false, "inspector"},
+};
+
+struct Pace {
+  std::uint32_t percent;
+  const char* words;
+};
+
+constexpr std::array kPaces{
+    Pace{50, "{n}'s clock at half speed"}, Pace{0, "{n}'s clock stands still"},
+    Pace{200, "{n}'s clock at double speed"}, Pace{100, "{n}'s clock goes right again"}};
+
+Choice choice_of(const Row& row, const Chosen& chosen) {
+  return {.icon = row.icon,
+          .words = chosen.fill(row.words),
+          .then = row.then[0] == '\0' ? std::string() : chosen.fill(row.then),
+          .key = row.key,
+          .command = chosen.fill(row.command),
+          .is_draft = row.is_draft,
+          .look = row.look};
+}
+
+Choice clock_choice(const Chosen& chosen) {
+  Choice out{.icon = Icon::Clock, .words = chosen.fill("{n}'s clock")};
+  for (const Pace& pace : kPaces) {
+    if (pace.percent == chosen.pace) continue;
+    out.more.push_back({.icon = Icon::Clock,
+                        .words = chosen.fill(pace.words),
+                        .command = chosen.fill("clock {n} " + std::to_string(pace.percent))});
+  }
+  return out;
+}
+
+struct Fault {
+  const char* words;
+  const char* key;  // of the row that does it
+  Icon icon;
+};
+
+constexpr std::array kFaults{
+    Fault{"Crash", "X", Icon::Bolt}, Fault{"Start again", "R", Icon::Restart},
+    Fault{"Cut off, connect again", "K", Icon::Scissors}, Fault{"Clock", "", Icon::Clock}};
+
+// What this fault would be for that member; nothing = it can't be done to it now.
+void add_fault(const Fault& fault, const Choices& member, std::vector<Choice>& out) {
+  for (const Choice& row : member.rows) {
+    if (fault.key[0] == '\0') {
+      if (!row.more.empty()) out.push_back(row);
+    } else if (row.key == fault.key) {
+      out.push_back(row);
+    }
+  }
+}
+
+}  // namespace
+
+Choices choices_for(const sim::World& world, const Ref& ref) {
+  const std::optional<Chosen> chosen = find_chosen(world, ref);
+  if (!chosen) return {};
+  Choices out{.title = chosen->title};
+  for (const Row& row : kRows) {
+    if (row.kind == ref.kind && row.fits(*chosen)) out.rows.push_back(choice_of(row, *chosen));
+  }
+  if (ref.kind == Kind::Member && is_running(*chosen)) {
+    out.rows.insert(out.rows.end() - 1, clock_choice(*chosen));
+  }
+  return out;
+}
+
+std::vector<Choice> menu_rows(std::vector<Choice> rows) {
+  if (rows.size() <= kMenuRows) return rows;
+  Choice more{.icon = Icon::Dots, .words = "More"};
+  const auto first = rows.begin() + kMenuRows - 1;
+  more.more.assign(std::make_move_iterator(first), std::make_move_iterator(rows.end()));
+  rows.erase(first, rows.end());
+  rows.push_back(std::move(more));
+  return rows;
+}
+
+const Choice* find_choice(const std::vector<Choice>& rows, const std::string& key) {
+  for (const Choice& row : rows) {
+    if (!row.key.empty() && row.key == key) return &row;
+    if (const Choice* found = find_choice(row.more, key)) return found;
+  }
+  return nullptr;
+}
+
+std::vector<Choice> fault_choices(const sim::World& world) {
+  std::vector<Choices> members;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    members.push_back(choices_for(world, {.kind = Kind::Member, .member = no}));
+  }
+  std::vector<Choice> out;
+  for (const Fault& fault : kFaults) {
+    Choice row{.icon = fault.icon, .words = fault.words, .key = fault.key};
+    for (const Choices& member : members) add_fault(fault, member, row.more);
+    if (!row.more.empty()) out.push_back(std::move(row));
+  }
+  return out;
+}
+
+}  // namespace orrery::pictures

@@ -1,0 +1,45 @@
+#include "gui/scene/actions/delivery_preview.h"
+
+#include "base/assert.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/look_up.h"
+#include "sim/narration/narration.h"
+
+namespace orrery::pictures {
+
+std::string arrival_words(const sim::World& world, const sim::MessageId& id) {
+  const sim::Action arrival = sim::Deliver{id};
+  sim::World after = world;
+  try {
+    if (!after.perform(arrival)) return {};
+  } catch (const ContractViolation&) {
+    return {};
+  }
+  return story::tell(world, arrival, after).said.text;
+}
+
+std::string loss_words(const sim::World& world, const sim::MessageId& id) {
+  const std::string sender = to_text(id.from);
+  const sim::InFlight* flying = world.network().find(id);
+  const auto* message = flying == nullptr ? nullptr : get_if<raftpb::Message>(&flying->payload);
+  const raftpb::MessageType type = message == nullptr ? raftpb::MessageType::Hup : message->type;
+  if (type == raftpb::MessageType::App) {
+    const server::Running* run = sim::find_running(world, id.from.no);
+    if (run == nullptr) return text("{} is down: it can't send it again.", sender);
+    return run->raft.is_leader() && run->raft.term() == message->term
+               ? text("{} will notice and send it again.", sender)
+               : text("{} leads no longer: it won't send it again.", sender);
+  }
+  if (type == raftpb::MessageType::Vote || type == raftpb::MessageType::PreVote) {
+    return text("{} isn't asked.", to_text(id.to));
+  }
+  return text("{} never hears it.", to_text(id.to));
+}
+
+std::string repetition_words(const server::Payload& payload) {
+  const auto* message = get_if<raftpb::Message>(&payload);
+  const bool is_new_each_time = message == nullptr || message->type == raftpb::MessageType::Prop;
+  return is_new_each_time ? "Each is taken for itself." : "The second one changes nothing.";
+}
+
+}  // namespace orrery::pictures

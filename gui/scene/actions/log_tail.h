@@ -1,0 +1,35 @@
+// Logs: the end of a member's Raft log, with what a crash would leave of it.
+//   used by: selected_item.cc, gui/stage    uses: server, story, wal
+//   ideas:   of a member that is down, the log is what a restart would read from its disk.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "server/member.h"
+
+namespace orrery::pictures {
+
+struct LogCell {
+  std::uint64_t index = 0;
+  std::uint64_t term = 0;
+  bool on_disk = true;
+
+  friend bool operator==(const LogCell&, const LogCell&) = default;
+};
+
+struct LogEnd {
+  std::vector<LogCell> cells = {};  // the newest, the oldest of them first
+  std::uint64_t last = 0;           // index of the last entry; 0 = the log is empty
+  std::uint64_t committed = 0;      // as far as this member knows
+  bool is_known = true;  // false: it is down, and its disk too long to be read for a picture
+};
+
+// At most so many cells.
+LogEnd end_of_log(const server::Member& member, std::size_t most);
+
+// requires: the log has the entry
+bool is_on_disk(const server::Running& run, Index index);
+
+}  // namespace orrery::pictures

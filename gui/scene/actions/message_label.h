@@ -1,0 +1,26 @@
+// Carried: what a message is on the stage: its words (world/story has them), whether they are good news, and the entry
+// that it brings.
+//   used by: selected_item.cc, gui/stage    uses: story, sim
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "sim/world.h"
+
+namespace orrery::pictures {
+
+inline constexpr std::size_t kCarriedCharacters = 18;
+
+struct Carried {
+  // Beat: nothing that would be told; it is drawn as a dot.
+  enum class Tone : std::uint8_t { Plain, Yes, No, Beat };
+  std::string words;  // "vote for n3?", "hello = world2", "has 6"
+  Tone tone = Tone::Plain;
+  std::uint64_t entry = 0;  // the one entry that it brings; 0 = none or several
+  std::uint64_t term = 0;   // of that entry
+};
+
+Carried carried_by(const sim::World& world, const server::Payload& payload);
+
+}  // namespace orrery::pictures

@@ -1,0 +1,74 @@
+// Chosen: what the table of choices asks about the thing that is chosen, and the names that it puts into its lines.
+//   used by: context_actions.cc    uses: sim, picture.h
+//   ideas:   found out once for all rows. Names: {n} a member (of a message: who gets it), {a} and {b} the ends of a
+//            link, {link} both ways, {message}, {head} the first of its channel, {channel}, {c} a client, {call}, {w} a
+//            watch, {e} an entry, {k} a key, {r} a revision, {ticks} until its time is up; {arrival}, {loss},
+//            {again}: what comes of it.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "gui/scene/base/picture.h"
+#include "sim/world.h"
+
+namespace orrery::pictures {
+
+struct Chosen {
+  const sim::World& world;
+  std::string title = {};
+  std::vector<std::pair<std::string, std::string>> names = {};  // "{n}" and what stands for it
+
+  const server::Member* member = nullptr;  // {n}
+  std::uint32_t pace = 100;                // of its clock
+  server::Address a = {};                  // {a}: of a link, or the client
+  server::Address b = {};                  // {b}: no = 0: there is none
+  const sim::InFlight* message = nullptr;
+  sim::MessageId id = {};
+  const client::Watch* watch = nullptr;
+  bool waits = false;       // a client, for an answer
+  std::uint64_t entry = 0;  // {e}
+
+  std::string fill(std::string words) const;
+};
+
+// Nothing: it isn't there any more, or it is a thing without choices.
+std::optional<Chosen> find_chosen(const sim::World& world, const Ref& ref);
+
+// -- does the row fit?
+
+bool always(const Chosen& chosen);
+// A member.
+bool is_running(const Chosen& chosen);
+bool can_restart(const Chosen& chosen);
+bool is_cut_off(const Chosen& chosen);  // from one of the others at least
+bool can_be_cut_off(const Chosen& chosen);
+bool can_stand(const Chosen& chosen);  // for election, once it has applied what is committed
+bool stands(const Chosen& chosen);     // and may again
+// A message.
+bool can_arrive(const Chosen& chosen);
+bool waits_behind(const Chosen& chosen);
+bool is_behind_a_cut(const Chosen& chosen);
+bool is_held(const Chosen& chosen);
+// What is sent over it waits until somebody lets it go.
+bool is_channel_held(const sim::World& world, const sim::ChannelId& channel);
+bool is_free(const Chosen& chosen);
+// A link, or a client and the member that it talks to.
+bool carries_both_ways(const Chosen& chosen);
+bool carries_one_way(const Chosen& chosen);
+bool carries_no_way(const Chosen& chosen);
+bool carries_there(const Chosen& chosen);
+bool carries_back(const Chosen& chosen);
+// A client and a watch.
+bool waits_for_answer(const Chosen& chosen);
+bool is_watching(const Chosen& chosen);
+bool reads(const Chosen& chosen);
+bool reads_not(const Chosen& chosen);
+// An entry, on {n}.
+bool would_be_lost(const Chosen& chosen);
+bool is_uncommitted(const Chosen& chosen);
+bool is_unapplied(const Chosen& chosen);
+
+}  // namespace orrery::pictures

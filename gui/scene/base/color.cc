@@ -1,0 +1,71 @@
+#include "gui/scene/base/color.h"
+
+#include <array>
+
+namespace orrery::pictures {
+namespace {
+
+struct InkRow {
+  std::uint32_t light;
+  std::uint32_t dark;
+};
+
+// In the order of Ink.
+constexpr std::array<InkRow, kInks> kInkTable{{
+    {0x00000000, 0x00000000},  // None
+    {0xfff6f7f9, 0xff14171b},  // Page
+    {0xffffffff, 0xff1e2329},  // Card
+    {0xff8a929c, 0xff6f7a87},  // Frame
+    {0xffd5dae1, 0xff3b444f},  // Line
+    {0xffc3cad4, 0xff4a5563},  // Wire
+    {0xffebeef2, 0xff2a3038},  // Faint
+    {0xff1b1f24, 0xffedf0f3},  // Text
+    {0xff565f6b, 0xffaab4c0},  // Muted
+    {0xff0072b2, 0xff56b4e9},  // Accent
+    {0xffffffff, 0xff10151a},  // OnAccent
+    {0xffb34700, 0xffe69f00},  // Warn
+    {0xff007a5a, 0xff3ccb9b},  // Good
+    {0xffc24a00, 0xffff9a5c},  // Bad
+    {0xffdff3ec, 0xff173d31},  // AddedTint
+    {0xfffff3cf, 0xff463b14},  // ChangedTint
+    {0xfffde8da, 0xff4a2a17},  // RemovedTint
+    {0xffe2effa, 0xff1d3a4d},  // SelectedTint
+    {0xff14171a, 0xff14171a},  // OnTerm
+    {0xffd9dcdf, 0xffa7adb3},  // Term0
+    {0xff56b4e9, 0xff56b4e9},  // Term1
+    {0xffe69f00, 0xffe69f00},  // Term2
+    {0xffcc79a7, 0xffcc79a7},  // Term3
+    {0xfff0e442, 0xfff0e442},  // Term4
+}};
+
+// In the order of Face.
+constexpr std::array<Font, kFaces> kFaceTable{{
+    {13, 400},        // Normal
+    {11, 400},        // Small
+    {13, 700},        // Bold
+    {16, 700},        // Title
+    {13, 400, true},  // Mono
+    {11, 400, true},  // MonoSmall
+    {13, 400},        // Label
+    {13, 600},        // LabelStrong
+    {15, 400},        // Body
+    {15, 500},        // BodyMedium
+    {15, 600},        // BodyStrong
+    {18, 700},        // Name
+    {20, 600},        // Sentence
+    {34, 700},        // Headline
+    {18, 400},        // Lead
+}};
+
+}  // namespace
+
+std::uint32_t colour(Ink ink, Mode mode) {
+  const InkRow& row = kInkTable[static_cast<std::size_t>(ink)];
+  return mode == Mode::Light ? row.light : row.dark;
+}
+
+Font type_of(Face face) {
+  return kFaceTable[static_cast<std::size_t>(face)];
+}
+
+}  // namespace orrery::pictures

@@ -1,0 +1,87 @@
+// Ink: the colours and the type that pictures name, and what each is, light and dark, for whoever paints.
+//   used by: picture.h, gui/qt/paint/theme.h    uses: the standard library
+//   ideas:   pictures name inks, never colours. Hues are Okabe and Ito's, which the colour-blind can tell apart; no
+//            meaning rests on a hue alone.
+//   from: gui: Okabe and Ito, Color Universal Design
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+#include "gui/scene/base/geometry.h"
+
+namespace orrery::pictures {
+
+enum class Ink : std::uint8_t {
+  None,
+  Page,    // behind everything
+  Card,    // behind things
+  Frame,   // around things that must be told apart
+  Line,    // hairlines between areas and around cards
+  Wire,    // what joins members
+  Faint,   // grids, gauge grounds
+  Text,    // words and strong lines
+  Muted,   // words that matter less, 4.5:1 all the same
+  Accent,  // what can be acted on
+  OnAccent,
+  Warn,
+  Good,  // what is safe, and nothing else
+  Bad,
+  AddedTint,     // also behind what is good
+  ChangedTint,   // also where a light falls
+  RemovedTint,   // also behind what is bad
+  SelectedTint,  // also behind what can be acted on
+  OnTerm,        // words on a term's fill
+  Term0,         // before the first election; then one a term, round and round
+  Term1,
+  Term2,
+  Term3,
+  Term4,
+};
+
+inline constexpr std::size_t kInks = static_cast<std::size_t>(Ink::Term4) + 1;
+inline constexpr std::uint64_t kTermInks = 4;
+
+// Hue means term in Raft views; the number is always printed beside it. No term is green: green means safe.
+constexpr Ink term_ink(std::uint64_t term) {
+  const std::uint64_t turn = term == 0 ? 0 : 1 + (term - 1) % kTermInks;
+  return static_cast<Ink>(static_cast<std::uint64_t>(Ink::Term0) + turn);
+}
+
+enum class Mode : std::uint8_t { Light, Dark };
+
+// 0xAARRGGBB
+std::uint32_t colour(Ink ink, Mode mode);
+
+enum class Face : std::uint8_t {
+  // Of panels that hold much.
+  Normal,
+  Small,
+  Bold,
+  Title,
+  Mono,
+  MonoSmall,
+  // Of the story, the guide and the lecture, from the smallest up.
+  Label,
+  LabelStrong,
+  Body,
+  BodyMedium,
+  BodyStrong,
+  Name,      // of a member
+  Sentence,  // what has happened
+  Headline,
+  Lead,  // below it
+};
+
+inline constexpr std::size_t kFaces = static_cast<std::size_t>(Face::Lead) + 1;
+
+// Inter, else DejaVu Sans; or DejaVu Sans Mono.
+struct Font {
+  int pixels = 13;   // with the text at 100 %
+  int weight = 400;  // as in CSS: 400 = normal, 700 = bold
+  bool mono = false;
+};
+
+Font type_of(Face face);
+
+}  // namespace orrery::pictures

@@ -1,0 +1,122 @@
+#include "gui/scene/base/picture.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+
+namespace orrery::pictures {
+namespace {
+
+constexpr double kReach = 10;  // so near to a long thing is on it
+
+double distance(Point point, const Line& line) {
+  const double length = line.length();
+  if (length < 1) return Line(point, line.p1()).length();
+  const Point along(line.dx() / length, line.dy() / length);
+  const double at = std::clamp(dot_product(point - line.p1(), along), 0.0, length);
+  return Line(point, line.p1() + along * at).length();
+}
+
+}  // namespace
+
+void Picture::add(Shape shape) {
+  shape.part = static_cast<std::int32_t>(parts.size()) - 1;
+  shapes.push_back(std::move(shape));
+}
+
+void Picture::box(const Rect& at, Ink fill, Ink pen) {
+  add({.kind = Shape::Kind::Box, .at = at, .fill = fill, .pen = pen});
+}
+
+void Picture::round(const Rect& at, Ink fill, Ink pen, double width, double radius) {
+  add({.kind = Shape::Kind::Round,
+       .at = at,
+       .fill = fill,
+       .pen = pen,
+       .width = width,
+       .radius = radius});
+}
+
+void Picture::circle(Point centre, double radius, Ink fill, Ink pen, double width) {
+  add({.kind = Shape::Kind::Ellipse,
+       .at = Rect::around(centre, radius),
+       .fill = fill,
+       .pen = pen,
+       .width = width});
+}
+
+void Picture::line(Point from, Point to, Ink pen, double width, bool dashed) {
+  add({.kind = Shape::Kind::Line,
+       .at = Rect(from, to),
+       .pen = pen,
+       .width = width,
+       .dashed = dashed});
+}
+
+void Picture::words(const Rect& at, const std::string& words, Ink pen, Face face, Align align) {
+  if (words.empty()) return;
+  add({.kind = Shape::Kind::Words,
+       .at = at,
+       .pen = pen,
+       .words = words,
+       .face = face,
+       .align = align});
+}
+
+void Picture::say(const Rect& at, const std::string& said, Ink pen, Face face) {
+  words(at, said, pen, face);
+  item({.area = at, .name = said});
+}
+
+void Picture::icon(Icon icon, Point centre, double side, Ink pen, double width) {
+  add({.kind = Shape::Kind::Icon,
+       .at = Rect::around(centre, side / 2),
+       .pen = pen,
+       .width = width,
+       .icon = icon});
+}
+
+int Picture::item_at(Point point) const {
+  for (std::size_t i = items.size(); i > 0; --i) {
+    if (items[i - 1].area.contains(point)) return static_cast<int>(i - 1);
+  }
+  for (std::size_t i = items.size(); i > 0; --i) {
+    const Line& along = items[i - 1].along;
+    if (!along.is_null() && distance(point, along) <= kReach) return static_cast<int>(i - 1);
+  }
+  return -1;
+}
+
+std::string Picture::text_twin() const {
+  std::vector<std::string> lines;
+  for (const Item& item : items) {
+    if (!item.name.empty()) lines.push_back(item.name);
+  }
+  return joined(lines, "\n");
+}
+
+std::string glyph(Change change) {
+  switch (change) {
+    case Change::Same: return {};
+    case Change::Added: return "+";
+    case Change::Changed: return "~";
+    case Change::Removed: return "-";
+  }
+  return {};
+}
+
+std::string with_glyph(Change change, const std::string& words) {
+  return change == Change::Same ? words : glyph(change) + " " + words;
+}
+
+Ink tint(Change change) {
+  switch (change) {
+    case Change::Same: return Ink::None;
+    case Change::Added: return Ink::AddedTint;
+    case Change::Changed: return Ink::ChangedTint;
+    case Change::Removed: return Ink::RemovedTint;
+  }
+  return Ink::None;
+}
+
+}  // namespace orrery::pictures

@@ -1,0 +1,72 @@
+// Sheet: sentences and rows of words in columns, from the top down, for views that are tables.
+//   used by: members table, leases, auth, evidence, programs, frames, old watch    uses: picture.h, scene.h
+//   ideas:   a row is an item, so that it can be pointed at and read aloud; rows out of sight are not made.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "gui/scene/base/scene.h"
+#include "gui/scene/base/word_wrap.h"
+
+namespace orrery::pictures {
+
+struct Column {
+  std::string title;
+  double chars = 8;  // its width, or more where its title needs that
+  bool right = false;
+};
+
+struct Cell {
+  std::string words = {};
+  Ink ink = Ink::Text;
+  Ink fill = Ink::None;
+  Face face = Face::Normal;
+};
+
+class Sheet {
+ public:
+  // Sentences are broken where the room ends, but have room for so many characters at least.
+  explicit Sheet(const Scene& scene, double least_chars = 24);
+
+  // Words over the whole width, in as many lines as they need.
+  void line(const std::string& words, Ink ink = Ink::Text, Face face = Face::Normal);
+  // Small and muted: what a reader should know.
+  void hint(const std::string& words) { line(words, Ink::Muted, Face::Small); }
+  // So many characters from the left.
+  void paragraph(const std::string& words, Ink ink, double indent);
+  void gap() { y_ += scene_.metrics.gap * 2; }
+  void head(std::vector<Column> columns);
+  // requires: as many cells as columns, or fewer. `item.area` is set here; without a name the cells are it.
+  void row(const std::vector<Cell>& cells, Item item = {});
+
+  // For what is drawn by hand: from y() down, over room() from the left margin on; then skip() it.
+  Picture& picture() { return picture_; }
+  Writer writer() { return {picture_, scene_.metrics}; }
+  double y() const { return y_; }
+  double room() const { return room_; }
+  void skip(double height) { y_ += height; }
+
+  // As large as what was written, or as wide as that.
+  Picture finish(double least_width = 0);
+
+ private:
+  bool seen(double height) const;
+
+  const Scene& scene_;
+  double room_;
+  Picture picture_;
+  std::vector<Column> columns_;
+  std::vector<double> widths_;  // of the columns
+  double y_ = 0;
+  double width_ = 0;
+};
+
+// A member's number: it is marked where it has changed, as in every view, and where members don't have the same.
+// requires: the member is up
+Cell figure_cell(const Scene& scene, std::uint32_t member,
+                 std::uint64_t (*of)(const server::Running& run));
+// The name of a row that may be new, or have changed.
+Cell name_cell(const std::string& name, Change change);
+
+}  // namespace orrery::pictures

@@ -1,0 +1,35 @@
+// Ruler: how wide and how high words are. Whoever paints pictures measures, with the fonts that it paints with.
+//   used by: every picture whose words must fit    uses: color.h
+//   made by: gui/qt/paint/font_measurer.h
+#pragma once
+
+#include <string_view>
+
+#include "gui/scene/base/color.h"
+
+namespace orrery::pictures {
+
+class Ruler {
+ public:
+  virtual ~Ruler() = default;
+
+  // In one line. The words are UTF-8.
+  virtual double width(std::string_view words, Face face) const = 0;
+  // Of a line, without a space to the next.
+  virtual double height(Face face) const = 0;
+};
+
+// About as wide as words are at 100 %: for whoever has no fonts.
+const Ruler& rough_ruler();
+
+// Sizes that pictures are laid out with, in pixels; plain numbers, so that tests need no font.
+struct Metrics {
+  double line = 17;   // of normal words
+  double small = 14;  // of small words
+  double ch = 7;      // an average character
+  double gap = 6;
+  int percent = 100;                    // the size of the text
+  const Ruler* ruler = &rough_ruler();  // for this size; it outlives every picture
+};
+
+}  // namespace orrery::pictures

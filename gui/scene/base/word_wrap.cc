@@ -1,0 +1,61 @@
+#include "gui/scene/base/word_wrap.h"
+
+#include "base/strings/split.h"
+#include "gui/scene/base/utf8_text.h"
+
+namespace orrery::pictures {
+namespace {
+
+// As many letters as fit, at least one.
+std::string_view fitting(const Ruler& ruler, std::string_view words, Face face, double width) {
+  std::size_t least = 1;
+  std::size_t most = letters(words);
+  while (least < most) {
+    const std::size_t middle = (least + most + 1) / 2;
+    if (ruler.width(first_letters(words, middle), face) <= width) {
+      least = middle;
+    } else {
+      most = middle - 1;
+    }
+  }
+  return first_letters(words, least);
+}
+
+// Where a line of these words ends that begins with what fits: before a word that doesn't, if there is a blank.
+std::size_t end_of_line(std::string_view words, std::string_view fits) {
+  if (fits.size() == words.size()) return fits.size();
+  const std::size_t blank = words.substr(0, fits.size() + 1).rfind(' ');
+  return blank == std::string_view::npos || blank == 0 ? fits.size() : blank;
+}
+
+}  // namespace
+
+std::vector<std::string> wrapped(const Ruler& ruler, std::string_view words, Face face,
+                                 double width) {
+  if (ruler.width(words, face) <= width) return {std::string(words)};
+  std::vector<std::string> out;
+  std::string_view rest = words;
+  while (!rest.empty()) {
+    const std::size_t end = end_of_line(rest, fitting(ruler, rest, face, width));
+    out.emplace_back(trimmed(rest.substr(0, end)));
+    rest = trimmed(rest.substr(end));
+  }
+  return out;
+}
+
+double Writer::line_height(Face face) const {
+  return face == Face::Small || face == Face::MonoSmall ? metrics_.small : metrics_.line;
+}
+
+double Writer::write(Point corner, double width, const std::string& words, Ink ink, Face face) {
+  const double high = line_height(face);
+  double y = corner.y();
+  for (const std::string& line : wrapped(ruler_, words, face, width)) {
+    picture_.words(Rect(corner.x(), y, width, high), line, ink, face);
+    y += high;
+  }
+  picture_.item({.area = Rect(corner, Point(corner.x() + width, y)), .name = words});
+  return y - corner.y();
+}
+
+}  // namespace orrery::pictures

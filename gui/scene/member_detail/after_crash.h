@@ -1,0 +1,35 @@
+// AfterCrash: what a member would have if it crashed now and started again, and that in two sentences.
+//   used by: storage_picture.h, storage_view.cc, tests    uses: sim, member_contents.h
+//   ideas:   asked, not guessed: it happens to a copy of the world. The worst crash is taken, which keeps no write that
+//            nobody has synced.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "gui/scene/member_detail/member_contents.h"
+
+namespace orrery::pictures {
+
+struct AfterCrash {
+  std::string refusal = {};            // why it doesn't start again; empty = it does
+  LogEnd log = {};                     // as far as it would know then
+  std::uint64_t store_has = 0;         // the entry up to which its store would begin
+  std::vector<HeldChange> saved = {};  // the newest of its store, ascending
+};
+
+// Of a member that is down: what it would have if it started now. At most so many of each kind.
+AfterCrash ask_after_crash(const sim::World& world, std::uint32_t no, std::size_t most);
+
+// What matters most stands first and is strong.
+struct Outlook {
+  std::string first;
+  std::string rest;
+};
+
+// What its log would lack, and who has that. requires: it is up
+Outlook log_outlook(const sim::World& world, std::uint32_t no, const AfterCrash& after);
+// What its store would begin with, and what it would take from its log.
+Outlook store_outlook(std::uint32_t no, const AfterCrash& after);
+
+}  // namespace orrery::pictures

@@ -1,0 +1,65 @@
+#include "gui/scene/member_detail/flow_labels.h"
+
+#include <algorithm>
+
+#include "gui/scene/base/utf8_text.h"
+#include "sim/narration/naming.h"
+
+namespace orrery::pictures {
+namespace {
+
+using server::CommitFrame;
+
+// Whoever finds the batch full commits it.
+const CommitFrame* commit_under_way(const server::Running& run) {
+  if (run.commit.commit) return &*run.commit.commit;
+  if (run.apply.commit) return &*run.apply.commit;
+  if (run.compact.commit) return &*run.compact.commit;
+  return nullptr;
+}
+
+std::string commit_words(const CommitFrame& commit) {
+  const std::string pages = story::count_words(commit.plan.data.size(), "page");
+  switch (commit.phase) {
+    case CommitFrame::Phase::Hook: return "is being saved";
+    case CommitFrame::Phase::WritePages: return pages + " to write";
+    case CommitFrame::Phase::SyncPages: return pages + " not yet safe";
+    case CommitFrame::Phase::WriteMeta: return pages + " not yet in use";
+    case CommitFrame::Phase::SyncMeta: return "first page not yet safe";
+  }
+  return {};
+}
+
+bool is_written(const server::RaftLane& lane) {
+  using Phase = server::RaftLane::Phase;
+  return (lane.phase == Phase::WalSync || lane.phase == Phase::WalCut) &&
+         !lane.ready->entries.empty();
+}
+
+}  // namespace
+
+std::string log_flow(const server::Running& run, const LogEnd& log) {
+  const auto first = std::ranges::find(log.cells, false, &LogCell::on_disk);
+  if (first == log.cells.end()) return {};
+  const bool one = first->index == log.last;
+  const char* const between = first->index + 1 == log.last ? "and" : "to";
+  const std::string which =
+      one ? text("{} is", log.last) : text("{} {} {} are", first->index, between, log.last);
+  return which + (is_written(run.raft_lane) ? " being written" : " to be written");
+}
+
+std::string apply_flow(const server::Running& run) {
+  const raft::Log& log = run.raft.log();
+  if (run.applying > run.applied) return text("{} goes in", run.applying.value());
+  const std::uint64_t next = run.applied.value() + 1;
+  if (run.applied < log.committed()) return text("{} is next", next);
+  return run.applied < log.last_index() ? text("{} isn't committed", next) : std::string();
+}
+
+std::string save_flow(const sim::World& world, std::uint32_t no) {
+  const server::Running& run = world.member(no).running();
+  if (const CommitFrame* commit = commit_under_way(run)) return commit_words(*commit);
+  return text("every {}", story::time_words(world.config().settings.store.commit_interval));
+}
+
+}  // namespace orrery::pictures

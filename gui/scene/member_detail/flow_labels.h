@@ -1,0 +1,19 @@
+// FlowWords: what a member is doing with what it holds: from memory to disk, and from the log to the store.
+//   used by: storage_picture.cc    uses: server
+#pragma once
+
+#include <string>
+
+#include "gui/scene/actions/log_tail.h"
+#include "sim/world.h"
+
+namespace orrery::pictures {
+
+// Beside the arrow from the log to its file: "9 is being written"; empty = all of it is there.
+std::string log_flow(const server::Running& run, const LogEnd& log);
+// From the log to the store: "8 is next"; empty = the store has all of it.
+std::string apply_flow(const server::Running& run);
+// From the store to its file: what a commit is about, or when the next one comes.
+std::string save_flow(const sim::World& world, std::uint32_t no);
+
+}  // namespace orrery::pictures

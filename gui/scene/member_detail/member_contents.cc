@@ -1,0 +1,162 @@
+#include "gui/scene/member_detail/member_contents.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "datadir/entry_payload.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/member_detail/revision_origins.h"
+#include "mvcc/revision.h"
+#include "proto/codec.h"
+#include "proto/mvccpb.h"
+#include "sim/narration/naming.h"
+
+namespace orrery::pictures {
+namespace {
+
+using HandlerPhase = server::HandlerLane::Phase;
+
+constexpr std::size_t kFewChanges = 512;  // of a longer history no entry is looked for
+
+// The entry that carries the call's request; 0 = this member's log has none.
+std::uint64_t entry_with(const server::Running& run, std::uint64_t request) {
+  if (request == 0) return 0;
+  const raft::Log& log = run.raft.log();
+  for (Index at = log.last_index(); at >= log.first_index() && at > run.applied; --at) {
+    const raftpb::Entry& entry = log.at(at);
+    if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) continue;
+    const auto payload = datadir::decode_payload(entry.data);
+    if (payload && payload->id == request) return at.value();
+  }
+  return 0;
+}
+
+std::string waits_words(const server::HandlerLane& handler, std::uint64_t entry, std::uint32_t no) {
+  switch (handler.phase) {
+    case HandlerPhase::Admit: return "has just come";
+    case HandlerPhase::Propose: return "is to become an entry";
+    case HandlerPhase::WaitApply:
+      return entry == 0 ? "waits for its entry" : text("waits for entry {}", entry);
+    case HandlerPhase::WaitRead: return text("waits until n{} may answer", no);
+    case HandlerPhase::WaitLeader:
+    case HandlerPhase::Forward:
+    case HandlerPhase::WaitPeer: return "waits for the leader";
+    case HandlerPhase::Answer: return "its answer is ready";
+    case HandlerPhase::Serve:
+    case HandlerPhase::CheckPassword:
+    case HandlerPhase::Confirm:
+    case HandlerPhase::Renew:
+    case HandlerPhase::WaitRevoked:
+    case HandlerPhase::Refresh:
+    case HandlerPhase::Defrag:
+    case HandlerPhase::SnapshotCommit:
+    case HandlerPhase::SnapshotSend: return text("n{} is at work on it", no);
+  }
+  return {};
+}
+
+std::vector<HeldCall> calls_of(const server::Running& run, std::uint32_t no) {
+  std::vector<HeldCall> out;
+  for (const auto& [number, handler] : run.handlers) {
+    if (handler.client.kind != server::Address::Kind::Client || handler.client.no == 0) continue;
+    const std::uint64_t entry =
+        handler.phase == HandlerPhase::WaitApply ? entry_with(run, handler.request_id) : 0;
+    out.push_back({.client = handler.client.no,
+                   .asks = story::request_words(handler.request),
+                   .waits = waits_words(handler, entry, no),
+                   .entry = entry});
+  }
+  return out;
+}
+
+// What is on the disk now, as a restart would read it: the log in memory may have parted from it.
+LogEnd durable_log(const server::Member& member, const LogEnd& in_memory, std::size_t most) {
+  server::Member copy = member;
+  server::crash(copy, {});
+  LogEnd out = end_of_log(copy, most);
+  if (out.is_known) return out;
+  // Too long to be read for a picture: the member knows as much.
+  out = {.cells = {}, .committed = in_memory.committed};
+  std::ranges::copy_if(in_memory.cells, std::back_inserter(out.cells), &LogCell::on_disk);
+  if (!out.cells.empty()) out.last = out.cells.back().index;
+  return out;
+}
+
+// Rows come in the order of their revisions; those of one revision are one change.
+void add_row(std::vector<HeldChange>& out, BytesView row_key, BytesView value) {
+  const auto at = mvcc::decode_bucket_key(row_key);
+  const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
+  if (!at || !pair) return;
+  if (!out.empty() && out.back().revision == at->revision.main) {
+    if (at->revision.sub == 1) out.back().words += " and more";
+    return;
+  }
+  const std::string key = story::shown(pair->key);
+  out.push_back({.revision = at->revision.main,
+                 .key = pair->key,
+                 .value = pair->value,
+                 .is_deletion = at->tombstone,
+                 .words = at->tombstone ? text("{} is deleted", key)
+                                        : text("{} = {}", key, story::shown(pair->value))});
+}
+
+std::vector<HeldChange> unsaved_changes(const backend::Backend& backend) {
+  std::vector<HeldChange> out;
+  for (const auto& [key, value] : backend.batch()[static_cast<std::size_t>(backend::Bucket::Key)]) {
+    if (value) add_row(out, key.view(), value->view());
+  }
+  return out;
+}
+
+template <class Row>
+void keep_newest(std::vector<Row>& rows, std::size_t most) {
+  if (rows.size() > most) {
+    rows.erase(rows.begin(), rows.end() - static_cast<std::ptrdiff_t>(most));
+  }
+}
+
+// A compaction leaves gaps, so that the reach back may have to grow.
+std::vector<HeldChange> newest_changes(const backend::PageFile& file, std::int64_t newest,
+                                       std::size_t most) {
+  const auto& root = file.root_of(backend::Bucket::Key);
+  std::vector<HeldChange> out;
+  if (!root) return out;
+  for (auto reach = static_cast<std::int64_t>(most);; reach *= 4) {
+    out.clear();
+    const mvcc::BucketKeyBytes first(
+        mvcc::Revision{.main = std::max<std::int64_t>(newest - reach + 1, 0), .sub = 0});
+    for (auto row = backend::TreeCursor::seek(file, *root, first); row.valid(); row.next()) {
+      add_row(out, row.key(), row.value());
+    }
+    if (out.size() >= most || reach >= newest) break;
+  }
+  keep_newest(out, most);
+  return out;
+}
+
+}  // namespace
+
+std::vector<HeldChange> saved_changes(const server::Running& run, std::int64_t newest,
+                                      std::size_t most) {
+  std::vector<HeldChange> out = newest_changes(run.backend.committed(), newest, kFewChanges);
+  find_makers(run, out, {Index(1), run.consistent_on_disk});
+  keep_newest(out, most);
+  return out;
+}
+
+Holdings read_holdings(const sim::World& world, std::uint32_t no, std::size_t most) {
+  const server::Member& member = world.member(no);
+  const server::Running& run = member.running();
+  Holdings out{.calls = calls_of(run, no), .log = end_of_log(member, most)};
+  out.log_file = durable_log(member, out.log, most);
+  out.unsaved = unsaved_changes(run.backend);
+  out.unsaved_count = out.unsaved.size();
+  const std::int64_t newest =
+      out.unsaved.empty() ? run.store.current_revision() : out.unsaved.front().revision - 1;
+  find_makers(run, out.unsaved, {run.consistent_on_disk + 1, std::max(run.applied, run.applying)});
+  keep_newest(out.unsaved, most);
+  out.saved = saved_changes(run, newest, most);
+  return out;
+}
+
+}  // namespace orrery::pictures

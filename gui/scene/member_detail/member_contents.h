@@ -1,0 +1,52 @@
+// Holdings: what one member has of its clients' calls, of the log and of the store: in memory, and on its disk.
+//   used by: storage_picture.h, after_crash.h, tests    uses: server, story, gui/things/logs.h
+//   ideas:   on disk is what a crash at this moment would leave, not what the files hold: a write that nobody has
+//            synced counts as memory. tests/gui/storage_picture_test.cc asks the engine whether that is so.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/blob.h"
+#include "gui/scene/actions/log_tail.h"
+#include "sim/world.h"
+
+namespace orrery::pictures {
+
+// A call that the member has yet to answer.
+struct HeldCall {
+  std::uint32_t client = 0;
+  std::string asks;   // "put hello world3"
+  std::string waits;  // "waits for entry 9"
+  std::uint64_t entry =
+      0;  // that one; 0 = it waits for none, or for one that the member doesn't have yet
+};
+
+// A revision of the store.
+struct HeldChange {
+  std::int64_t revision = 0;
+  Blob key = {};  // of its first row
+  Blob value = {};
+  bool is_deletion = false;
+  std::string words = {};   // "hello = world2", and whether there is more
+  std::uint64_t entry = 0;  // that made it; 0 = the log doesn't prove which
+};
+
+struct Holdings {
+  std::vector<HeldCall> calls = {};      // the oldest first
+  LogEnd log = {};                       // in memory
+  LogEnd log_file = {};                  // what a restart would read
+  std::vector<HeldChange> unsaved = {};  // in memory only, the newest, ascending
+  std::size_t unsaved_count = 0;         // all of them
+  std::vector<HeldChange> saved = {};    // the newest in the store's file, ascending
+};
+
+// The newest so many of each kind. requires: the member is up
+Holdings read_holdings(const sim::World& world, std::uint32_t no, std::size_t most);
+
+// The newest so many revisions in the store's file, ascending; `newest` is the last that may be there.
+std::vector<HeldChange> saved_changes(const server::Running& run, std::int64_t newest,
+                                      std::size_t most);
+
+}  // namespace orrery::pictures

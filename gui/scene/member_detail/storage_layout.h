@@ -1,0 +1,37 @@
+// StoragePlan: where the parts of the Storage view stand: memory above, disk below; requests, log, store side by side.
+//   used by: storage_picture.cc    uses: geometry.h
+//   ideas:   where it is narrow, or the text large, the requests stand above the log and the store. More room means
+//            more rows, never other places for the first ones.
+#pragma once
+
+#include <cstddef>
+
+#include "gui/scene/base/geometry.h"
+
+namespace orrery::pictures {
+
+struct StoragePlan {
+  double scale = 1;  // of the text
+  Size size = {};    // of the whole
+  Rect memory = {};  // the two bands
+  Rect disk = {};
+  Rect call = {};         // the first request's card
+  Point next_call = {};   // from there to the next
+  std::size_t calls = 2;  // that fit
+  double log = 0;         // left edge of the log's column
+  double cells = 0;       // width that its cells may take
+  double store = 0;       // left edge of the store's column
+  double store_width = 0;
+  double log_top = 0;       // of the cells in memory
+  double changes_top = 0;   // of the first row in memory
+  std::size_t unsaved = 2;  // rows that fit there
+  double flow = 0;          // height at which words say what goes down
+  double file_top = 0;      // of the cells and the first row on disk
+  std::size_t saved = 1;    // rows that fit there
+
+  double px(double pixels) const { return pixels * scale; }
+};
+
+StoragePlan plan_storage(Size room, int percent);
+
+}  // namespace orrery::pictures

@@ -1,0 +1,251 @@
+#include "gui/scene/queries/disk_labels.h"
+
+#include <algorithm>
+
+#include "base/strings/split.h"
+#include "script/console/show/describe.h"
+#include "datadir/entry_payload.h"
+#include "datadir/wal_dump.h"
+#include "datadir/bucket_dump.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/describe.h"
+#include "mvcc/revision.h"
+#include "proto/codec.h"
+#include "proto/mvccpb.h"
+#include "proto/raftpb.h"
+#include "proto/walpb.h"
+#include "server/context.h"
+#include "wal/snap.h"
+
+namespace orrery::pictures {
+namespace {
+
+std::string member_name(const server::ClusterPlan& plan, NodeId id) {
+  if (id == NodeId()) return "nobody";
+  const std::uint32_t no = plan.number_of(id);
+  return no == 0 ? text("{:x}", id.value()) : "n" + std::to_string(no);
+}
+
+const char* change_words(raftpb::ConfChangeType type) {
+  switch (type) {
+    case raftpb::ConfChangeType::AddNode: return "adds ";
+    case raftpb::ConfChangeType::RemoveNode: return "removes ";
+    case raftpb::ConfChangeType::UpdateNode: return "updates ";
+    case raftpb::ConfChangeType::AddLearnerNode: return "adds as a learner ";
+  }
+  return "";
+}
+
+// A tree's members without the name of its kind.
+std::string members_of(const datadir::Tree& tree) {
+  std::string out;
+  for (const datadir::Tree& child : tree.children) {
+    datadir::Tree one = datadir::object("");
+    one.add(child);
+    out.append(out.empty() ? "" : " ").append(trimmed(datadir::to_text(one)));
+  }
+  return out;
+}
+
+// An entry that a member of ours carries out in its panels' words, any other as a dump shows it.
+std::string entry_payload_words(const raftpb::Entry& entry, const server::ClusterPlan& plan) {
+  if (entry.type == raftpb::EntryType::ConfChange) {
+    const auto change = raftpb::decode<raftpb::ConfChange>(entry.data.view());
+    if (change) {
+      return text("conf change {}{}", change_words(change->type),
+                  member_name(plan, change->node_id));
+    }
+  }
+  const bool plain = entry.type == raftpb::EntryType::Normal;
+  if (plain && entry.data.empty()) return "empty: a new leader's first";
+  if (plain && datadir::decode_payload(entry.data)) return entry_words(entry);
+  return members_of(datadir::describe_payload(entry));
+}
+
+RecordWords entry_record(const walpb::Record& record, const server::ClusterPlan& plan) {
+  const auto entry = raftpb::decode<raftpb::Entry>(record.data.view());
+  if (!entry) return {.type = "entry", .says = entry.error().detail};
+  return {.type = "entry",
+          .index = std::to_string(entry->index.value()),
+          .term = entry->term.value(),
+          .says = entry_payload_words(*entry, plan)};
+}
+
+RecordWords state_record(const walpb::Record& record, const server::ClusterPlan& plan) {
+  const auto state = raftpb::decode<raftpb::HardState>(record.data.view());
+  if (!state) return {.type = "state", .says = state.error().detail};
+  return {
+      .type = "state",
+      .term = state->term.value(),
+      .says = text("commit {}, vote {}", state->commit.value(), member_name(plan, state->vote))};
+}
+
+RecordWords snapshot_record(const walpb::Record& record) {
+  const auto snapshot = walpb::decode<walpb::Snapshot>(record.data.view());
+  if (!snapshot) return {.type = "snapshot", .says = snapshot.error().detail};
+  const bool is_first = snapshot->index == Index(0);
+  return {.type = "snapshot",
+          .index = std::to_string(snapshot->index.value()),
+          .term = snapshot->term.value(),
+          .says = is_first ? "the beginning" : "the .snap file of this index is complete"};
+}
+
+// From which key to which.
+std::string span_words(const PageFileRows& pages, const TreeRow& row) {
+  const backend::PageView page = pages.found.file.page(row.page);
+  if (page.count() == 0 || row.bucket.empty()) return {};
+  const std::string first = row_key_words(row.bucket, page.leaf_key(0));
+  const std::string last = row_key_words(row.bucket, page.leaf_key(page.count() - 1));
+  if (first == last) return ": " + first;
+  return ": " + first + " \u2026 " + last;
+}
+
+}  // namespace
+
+std::string counted(std::uint64_t count, const char* thing) {
+  return grouped(count) + " " + thing + (count == 1 ? std::string() : "s");
+}
+
+std::string grouped(std::uint64_t number) {
+  std::string out = std::to_string(number);
+  for (std::size_t at = out.size(); at > 3;) out.insert(at -= 3, 1, ',');
+  return out;
+}
+
+std::string bytes_grouped(std::uint64_t bytes) {
+  return grouped(bytes) + " bytes";
+}
+
+std::string bytes_short(std::uint64_t bytes) {
+  constexpr std::uint64_t kKilo = 1000;
+  if (bytes < 10 * kKilo) return bytes_grouped(bytes);
+  const bool mega = bytes >= kKilo * kKilo;
+  const std::uint64_t tenths = bytes / (mega ? kKilo * kKilo / 10 : kKilo / 10);
+  return text("{}.{} {}", grouped(tenths / 10), tenths % 10, mega ? "MB" : "kB");
+}
+
+RecordWords record_words(const walpb::Record& record, const server::ClusterPlan& plan) {
+  switch (record.type) {
+    case walpb::RecordType::Entry: return entry_record(record, plan);
+    case walpb::RecordType::State: return state_record(record, plan);
+    case walpb::RecordType::Snapshot: return snapshot_record(record);
+    case walpb::RecordType::Crc:
+      return {.type = "crc", .says = "the chain of the segment before ends in this"};
+    case walpb::RecordType::Metadata:
+      return {.type = "metadata", .says = members_of(datadir::describe(record))};
+  }
+  return {};
+}
+
+std::string ending_words(const wal::Segment& segment, std::uint64_t file_size) {
+  switch (segment.ending) {
+    case wal::Ending::EndOfFile: return "end of the file";
+    case wal::Ending::Zeros:
+      return bytes_grouped(file_size - segment.end) + " of zeros, set aside for records";
+    case wal::Ending::Torn: return "torn: " + segment.reason;
+    case wal::Ending::Damaged: return "damaged: " + segment.reason;
+  }
+  return {};
+}
+
+Note snap_words(const disk::File& file) {
+  const auto snapshot = wal::decode_snap(file.read(0, file.size()));
+  if (!snapshot) return {.words = "unreadable: " + snapshot.error().detail, .bad = true};
+  return {.words =
+              text("index {}, term {}, {}, {} bytes of data, CRC \u2713", snapshot->index.value(),
+                   snapshot->term.value(), counted(snapshot->conf_state.voters.size(), "voter"),
+                   grouped(snapshot->data.size()))};
+}
+
+Note meta_words(const disk::File& file) {
+  const Bytes head = file.read(0, 2 * backend::kPageSize);
+  std::optional<backend::Meta> best;
+  std::uint64_t page = 0;
+  for (std::uint64_t id = 0; id < 2; ++id) {
+    if (head.size() < (id + 1) * backend::kPageSize) continue;
+    const auto meta = backend::decode_meta_page(
+        BytesView(head).substr(id * backend::kPageSize, backend::kPageSize), backend::PageId(id));
+    if (!meta || (best && best->txid > meta->txid)) continue;
+    best = *meta;
+    page = id;
+  }
+  if (!best) return {.words = "neither meta page can be read", .bad = true};
+  return {.words = text("transaction {} on meta page {}, {}", best->txid, page,
+                        counted(best->high_water.value(), "page"))};
+}
+
+std::string meta_words(const backend::Meta& meta) {
+  const std::string list = meta.freelist == backend::kNoFreelist
+                               ? "no freelist stored"
+                               : "freelist on page " + std::to_string(meta.freelist.value());
+  return text("transaction {}, root page {}, high water {}, {}", meta.txid, meta.root.value(),
+              meta.high_water.value(), list);
+}
+
+std::string page_counts(const PageFileRows& pages) {
+  const auto free =
+      std::ranges::count(pages.found.pages, backend::PageKind::Free, &backend::PageInfo::kind);
+  return text("{}, {} free", counted(pages.found.pages.size(), "page"), free);
+}
+
+std::string bucket_row_words(const TreeRow& row) {
+  if (row.bucket.empty()) return counted(row.rows, "bucket");
+  const std::string rows = counted(row.rows, "row");
+  return row.is_inline ? rows + ", inline" : rows;
+}
+
+std::string tree_row_words(const PageFileRows& pages, const TreeRow& row) {
+  const std::string page = std::to_string(row.page.value());
+  switch (row.kind) {
+    case TreeRow::Kind::Bucket: return row.bucket.empty() ? "root bucket" : row.bucket;
+    case TreeRow::Kind::Branch:
+      return text("branch {}: {} {}", page, grouped(row.rows),
+                  row.rows == 1 ? "child" : "children");
+    case TreeRow::Kind::Empty: return "without a row: " + row.bucket;
+    case TreeRow::Kind::Leaf: break;
+  }
+  return text("leaf {}: {}, {} %{}", page, counted(row.rows, row.bucket.empty() ? "bucket" : "row"),
+              fill_percent(pages, row.page), span_words(pages, row));
+}
+
+std::string row_key_words(const std::string& bucket, BytesView key) {
+  if (bucket == "key") {
+    if (const auto row = mvcc::decode_bucket_key(key)) {
+      const std::string words = text("{}_{}", row->revision.main, row->revision.sub);
+      return row->tombstone ? words + "t" : words;
+    }
+  }
+  return bytes_words(key, 20);
+}
+
+std::string row_words(const std::string& bucket, BytesView key, BytesView value) {
+  if (bucket == "key") {
+    const auto row = mvcc::decode_bucket_key(key);
+    const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
+    if (row && pair) {
+      const std::string name = bytes_words(pair->key, 24);
+      if (row->tombstone) return "deleted " + name;
+      return name + " = " + bytes_words(pair->value, 24);
+    }
+  }
+  return members_of(datadir::describe_row(bucket, key, value));
+}
+
+std::string restart_words(const sim::World& world, std::uint32_t no) {
+  constexpr std::int64_t kToldRevisions = 40;
+  constexpr std::uint64_t kToldBytes = 128 * 1024;
+  const server::Member& member = world.member(no);
+  const disk::File* file = member.disk().find_file(server::kDbPath);
+  if (file == nullptr || file->size() > kToldBytes) return {};
+  const bool is_long = member.up() && member.running().store.current_revision() -
+                                              member.running().store.compact_revision() >
+                                          kToldRevisions;
+  if (is_long) return {};
+  const std::string all = lang::show_member(world, no, "bucket");
+  constexpr std::string_view kSign = "disk  ";
+  const std::size_t at = all.find(kSign);
+  if (at == std::string::npos) return {};
+  return text("a restart would find: {}", until(all.substr(at + kSign.size()), "\n"));
+}
+
+}  // namespace orrery::pictures

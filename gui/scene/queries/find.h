@@ -1,0 +1,23 @@
+// Find: things of a world by what they are called: members, clients, keys, revisions,
+//       leases, entries, messages on their way.
+//   used by: the search box    uses: sim, describe.h
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "gui/scene/base/picture.h"
+#include "sim/world.h"
+
+namespace orrery::pictures {
+
+struct Found {
+  std::string words;  // "entry 6: put hello = world2"
+  Ref ref;
+};
+
+// At most so many, what is asked for most often first. `member`: whose log and store are looked through.
+std::vector<Found> find_things(const sim::World& world, std::uint32_t member,
+                               const std::string& wanted, std::size_t most);
+
+}  // namespace orrery::pictures

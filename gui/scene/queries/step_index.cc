@@ -1,0 +1,93 @@
+#include "gui/scene/queries/step_index.h"
+
+#include <algorithm>
+
+#include "base/overloaded.h"
+#include "sim/branches.h"
+
+namespace orrery::pictures {
+namespace {
+
+std::uint8_t owner_of(const server::Address& address) {
+  return address.kind == server::Address::Kind::Member ? static_cast<std::uint8_t>(address.no)
+                                                       : std::uint8_t{0};
+}
+
+std::uint8_t number(std::uint32_t member) {
+  return static_cast<std::uint8_t>(member);
+}
+
+// The steps that two branches share; a branch of another timeline's shares none.
+std::size_t shared_steps(const sim::Timeline& timeline, sim::BranchNo a, sim::BranchNo b) {
+  return a >= timeline.branches().size() ? 0 : sim::common_past(timeline, a, b);
+}
+
+}  // namespace
+
+StepMark mark_of(const sim::Action& action) {
+  return visit(
+      Overloaded{
+          [](const sim::Deliver& a) { return StepMark{owner_of(a.message.to), StepKind::Message}; },
+          [](const sim::Drop& a) { return StepMark{owner_of(a.message.to), StepKind::Fault}; },
+          [](const sim::Duplicate& a) { return StepMark{owner_of(a.message.to), StepKind::Fault}; },
+          [](const sim::RunLane& a) {
+            const bool tick = a.lane.kind == server::LaneKind::Node;
+            return StepMark{number(a.member), tick ? StepKind::Tick : StepKind::Lane};
+          },
+          [](const sim::Submit&) { return StepMark{0, StepKind::Client}; },
+          [](const sim::ClientTimeout&) { return StepMark{0, StepKind::Client}; },
+          [](const sim::ClientWake&) { return StepMark{0, StepKind::Client}; },
+          [](const sim::Crash& a) { return StepMark{number(a.member), StepKind::Fault}; },
+          [](const sim::Restart& a) { return StepMark{number(a.member), StepKind::Fault}; },
+          [](const sim::Join& a) { return StepMark{number(a.member), StepKind::Fault}; },
+          [](const sim::Install& a) { return StepMark{number(a.member), StepKind::Fault}; },
+          [](const sim::SetClock& a) { return StepMark{number(a.member), StepKind::Fault}; },
+          [](const sim::Cut& a) { return StepMark{owner_of(a.from), StepKind::Fault}; },
+          [](const sim::Mend& a) { return StepMark{owner_of(a.from), StepKind::Fault}; },
+          [](const sim::Hold&) { return StepMark{0, StepKind::Order}; },
+          [](const sim::LetGo&) { return StepMark{0, StepKind::Order}; },
+          [](const sim::Arrive& a) { return StepMark{number(a.member), StepKind::Message}; },
+          [](const sim::Reply& a) { return StepMark{number(a.member), StepKind::Lane}; },
+          [](const sim::Wait&) { return StepMark{0, StepKind::Order}; },
+          [](const sim::Delay&) { return StepMark{0, StepKind::Order}; },
+      },
+      action);
+}
+
+void StepIndex::update(const sim::Timeline& timeline) {
+  const sim::BranchNo branch = timeline.branch();
+  const std::size_t length = timeline.branches()[branch].length();
+  const std::size_t kept = std::min(marks_.size(), shared_steps(timeline, branch_, branch));
+  marks_.resize(kept);
+  std::erase_if(turns_, [&](const Turn& turn) { return turn.at >= kept; });
+  branch_ = branch;
+  for (std::size_t at = kept; at < length; ++at) {
+    const sim::Action& action = timeline.action_before(at + 1);
+    marks_.push_back(mark_of(action));
+    if (const auto* crash = get_if<sim::Crash>(&action)) {
+      turns_.push_back({at, crash->member, true});
+    } else if (const auto* install = get_if<sim::Install>(&action)) {
+      turns_.push_back({at, install->member, true});
+    } else if (const auto* restart = get_if<sim::Restart>(&action)) {
+      turns_.push_back({at, restart->member, false});
+    }
+  }
+}
+
+std::vector<DownSpan> StepIndex::down_spans() const {
+  std::vector<DownSpan> out;
+  for (const Turn& turn : turns_) {
+    if (turn.down) {
+      out.push_back({turn.member, turn.at, marks_.size()});
+      continue;
+    }
+    for (auto span = out.rbegin(); span != out.rend(); ++span) {
+      if (span->member != turn.member) continue;
+      span->to = turn.at;
+      break;
+    }
+  }
+  return out;
+}
+
+}  // namespace orrery::pictures

@@ -1,0 +1,60 @@
+// Numbers on the stage that lead from a list of causes to the places where they happened.
+#include <cmath>
+#include <map>
+#include <numbers>
+
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/stage/draw_context.h"
+
+namespace orrery::pictures {
+namespace {
+
+// On a member's ring from the upper right on, clockwise; at a client's card from its corner to the left.
+std::optional<Point> place_of_mark(const Easel& easel, const server::Address& at, std::size_t nth,
+                                   double side) {
+  if (at.kind == server::Address::Kind::Client) {
+    const Rect* card = easel.card_of(at.no);
+    if (card == nullptr) return std::nullopt;
+    return Point(card->right() - static_cast<double>(nth) * (side + 4), card->top());
+  }
+  const StageSeat* seat = easel.seat_of(at.no);
+  if (seat == nullptr) return std::nullopt;
+  const double radius = seat->ring() + side / 4;
+  const double step = (side + 4) / radius;
+  const double angle = -std::numbers::pi / 4 + static_cast<double>(nth) * step;
+  return seat->centre + Point(radius * std::cos(angle), radius * std::sin(angle));
+}
+
+}  // namespace
+
+void draw_cause_marks(Easel& easel) {
+  const double side = easel.ruler.height(easel.small_strong()) + 8 * easel.scale;
+  std::map<server::Address, std::size_t> taken;
+  for (const StageMark& mark : easel.view.marks) {
+    const auto centre = place_of_mark(easel, mark.at, taken[mark.at]++, side);
+    if (!centre) continue;
+    easel.picture.begin({.name = text("cause {}", mark.number)});
+    easel.picture.circle(*centre, side / 2, mark.is_chosen ? Ink::Accent : Ink::Card, Ink::Accent,
+                         2);
+    easel.picture.words(Rect::around(*centre, side / 2), std::to_string(mark.number),
+                        mark.is_chosen ? Ink::OnAccent : Ink::Accent, easel.small_strong(),
+                        Align::Centre);
+  }
+}
+
+std::vector<StageMark> marks_of(const story::Answer& answer, std::size_t position) {
+  std::vector<StageMark> out;
+  for (std::size_t i = 0; i < answer.causes.size(); ++i) {
+    const story::Cause& cause = answer.causes[i];
+    server::Address at;
+    if (!cause.about.members.empty()) {
+      at = server::member_address(cause.about.members.front());
+    } else if (cause.about.client != 0) {
+      at = server::client_address(cause.about.client);
+    }
+    if (at.no != 0) out.push_back({at, i + 1, cause.position == position});
+  }
+  return out;
+}
+
+}  // namespace orrery::pictures

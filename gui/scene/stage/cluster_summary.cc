@@ -1,0 +1,75 @@
+#include "gui/scene/stage/cluster_summary.h"
+
+#include <algorithm>
+
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/stage/scene_model.h"
+#include "sim/narration/list_format.h"
+
+namespace orrery::pictures {
+namespace {
+
+using Role = StageMember::Role;
+
+// Of the highest term that has one; null = nobody leads.
+const StageMember* newest_leader(const std::vector<StageMember>& members) {
+  const StageMember* out = nullptr;
+  for (const StageMember& one : members) {
+    if (one.role == Role::Leader && (out == nullptr || one.term > out->term)) out = &one;
+  }
+  return out;
+}
+
+std::string leads_words(const std::vector<StageMember>& members, const StageMember* leader) {
+  if (leader != nullptr) return text("n{} leads term {}.", leader->no, leader->term);
+  const auto asks = std::ranges::find(members, Role::Candidate, &StageMember::role);
+  if (asks == members.end()) return "Nobody leads.";
+  return text("Nobody leads; n{} asks for votes.", asks->no);
+}
+
+std::string who_is_down(const std::vector<StageMember>& members) {
+  std::vector<std::string> down;
+  for (const StageMember& one : members) {
+    if (one.role == Role::Down) down.push_back(text("n{}", one.no));
+  }
+  if (down.empty()) return {};
+  return text("{} {} down.", story::list_words(down), down.size() == 1 ? "is" : "are");
+}
+
+bool has_on_disk(const StageMember& member, const LogCell& entry) {
+  return std::ranges::any_of(member.log.cells, [&](const LogCell& cell) {
+    return cell.on_disk && cell.index == entry.index && cell.term == entry.term;
+  });
+}
+
+std::string newest_entry_words(const std::vector<StageMember>& members, const StageMember& leader) {
+  if (leader.log.cells.empty()) return {};
+  const LogCell& last = leader.log.cells.back();
+  if (last.index <= leader.log.committed) {
+    return text("All up to entry {} is committed.", last.index);
+  }
+  const auto disks = std::ranges::count_if(
+      members, [&](const StageMember& one) { return has_on_disk(one, last); });
+  return text("Entry {} is on {} of {} disks.", last.index, disks, members.size());
+}
+
+std::string waiting_words(const sim::World& world) {
+  for (const auto& [no, client] : world.clients()) {
+    if (!client->open_calls().empty()) return text("c{} waits for an answer.", no);
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string now_words(const sim::World& world) {
+  const std::vector<StageMember> members = members_on_stage(world);
+  const StageMember* leader = newest_leader(members);
+  std::vector<std::string> out{leads_words(members, leader), who_is_down(members)};
+  if (leader != nullptr) out.push_back(newest_entry_words(members, *leader));
+  out.push_back(waiting_words(world));
+  std::erase(out, "");
+  return joined(out, " ");
+}
+
+}  // namespace orrery::pictures

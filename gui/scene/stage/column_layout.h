@@ -1,0 +1,31 @@
+// Columns: members in two columns with their logs outside, one more on top where their number is odd; or the two sides
+// of a cut network, each in its panel, side by side or where it is narrow above each other.
+//   used by: stage_layout.cc    uses: stage_layout.h
+//   ideas:   clockwise from the top, as on a clock. A column bends, so that a link between its ends passes the one in
+//            its middle. Clients stand in rows at the bottom, in the panel of the member that they talk to.
+#pragma once
+
+#include <vector>
+
+#include "gui/scene/stage/stage_layout.h"
+
+namespace orrery::pictures {
+
+inline constexpr double kEdge = 24;       // between the room's sides and the first thing
+inline constexpr double kBesideGap = 11;  // between a member's halo and its log
+
+StagePlan plan_columns(const Headcount& company, Size room, const StageSizes& sizes);
+
+// How many cells a log of this width has room for: `least` to kMostCells.
+std::size_t slots_in(double width, std::size_t least, const StageSizes& sizes);
+// Of what a member is, with its log.
+double height_beside(const StageSizes& sizes);
+
+// What a member is, its log, and its votes where `room` is high enough: below each other, beside it from x = left on.
+// is_free_below: no link leads away there.
+void seat_beside(StageSeat& seat, double left, Size room, const StageSizes& sizes,
+                 bool is_free_below);
+// Of the same size, from the left, as many rows as it takes; they begin at the top of `area`, whose height is ignored.
+std::vector<Rect> cards_in_rows(const Rect& area, Size size, std::size_t count);
+
+}  // namespace orrery::pictures

@@ -1,0 +1,82 @@
+// Easel: what everybody who draws on the stage draws with.
+//   used by: stage.cc    uses: scene_model.h, stage_layout.h, text_measurer.h    in: stage.cc, *_art.cc, cause_markers.cc
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "gui/scene/base/primitives.h"
+#include "gui/scene/base/text_measurer.h"
+#include "gui/scene/stage/scene_model.h"
+#include "gui/scene/stage/stage_layout.h"
+#include "gui/scene/stage/stage.h"
+
+namespace orrery::pictures {
+
+// Where a vote is counted.
+struct VoteMark {
+  std::uint32_t candidate = 0;
+  std::uint32_t voter = 0;
+  Point place;
+};
+
+struct DrawnLink {
+  StageLink link;
+  Line line;
+  Rect sign = {};  // where it is cut
+};
+
+// From a vote's circle to the next.
+constexpr double vote_pitch(double scale) {
+  return 32 * scale;
+}
+
+struct Easel {
+  const Scene& scene;
+  const StageView& view;
+  Picture& picture;
+  const Ruler& ruler;
+  double scale = 1;  // of the text
+  std::vector<StageMember> members = {};
+  std::vector<std::uint32_t> clients = {};  // those that are shown
+  bool has_logs = true;
+  StageSizes sizes = {};
+  StagePlan plan = {};
+  std::vector<Rect> taken = {};  // where no message may lie
+  std::vector<VoteMark> marks = {};
+  std::vector<DrawnLink> links = {};
+
+  // In a lecture nothing is small.
+  Face small() const { return view.is_lecture ? Face::Body : Face::Label; }
+  Face small_strong() const { return view.is_lecture ? Face::BodyStrong : Face::LabelStrong; }
+
+  // Null = it isn't on the stage.
+  const StageSeat* seat_of(std::uint32_t member) const;
+  const Rect* card_of(std::uint32_t client) const;
+  // Between a client and the member that it talks to; of nobody else.
+  std::optional<Line> way_of_client(const server::Address& from, const server::Address& to) const;
+  // The end of a link: a member's centre or a card's.
+  std::optional<Point> place_of(const server::Address& address) const;
+  bool is_selected(const Ref& ref) const { return scene.selected == ref; }
+
+  Brush brush() { return {picture, scene.metrics}; }
+  // Words from x on, around the height y; gives where they end.
+  double write(Point from, const std::string& words, Face face, Ink ink = Ink::Text);
+};
+
+// -- what they draw
+
+void draw_member(Easel& easel, std::size_t member);
+void draw_log(Easel& easel, const StageMember& member, const StageSeat& seat);
+// In detail, where the log stands: the member's card, and its log above it where both have room.
+void make_room_for_figures(const Easel& easel, StageSizes& sizes);
+void draw_figures(Easel& easel, const StageMember& member, StageSeat seat);
+void draw_client(Easel& easel, std::size_t client);
+void draw_messages(Easel& easel);
+void draw_links(Easel& easel);
+void draw_cause_marks(Easel& easel);
+// Last of all, so that they are told last; they are pointed at where nothing else is.
+void add_link_items(Easel& easel);
+
+}  // namespace orrery::pictures

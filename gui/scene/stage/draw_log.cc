@@ -1,0 +1,149 @@
+// A member's log: a cell for each entry, the first ones folded, and a green line under what it knows to be committed.
+#include <algorithm>
+
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/look_up.h"
+#include "gui/scene/stage/draw_context.h"
+
+namespace orrery::pictures {
+namespace {
+
+class LogArtist {
+ public:
+  LogArtist(Easel& easel, const StageMember& member, const StageSeat& seat)
+      : easel_(easel), member_(member), seat_(seat), name_("n" + std::to_string(member.no)) {
+    choose_cells();
+  }
+
+  void draw() {
+    const double begin_x = seat_.log.left();
+    if (member_.log.cells.empty()) return draw_words();
+    double x = begin_x;
+    if (folded_ > 0) {
+      draw_fold(Rect(x, seat_.log.top(), fold_width(), seat_.log.height()));
+      x += fold_width() + easel_.sizes.gap;
+    }
+    double committed =
+        member_.log.committed >= folded_ && folded_ > 0 ? x - easel_.sizes.gap : begin_x;
+    for (const LogCell& cell : shown_) {
+      const Rect at(x, seat_.log.top(), easel_.sizes.cell, seat_.log.height());
+      places_.push_back(at);
+      draw_cell(cell, at);
+      x = at.right() + easel_.sizes.gap;
+      if (cell.index <= member_.log.committed) committed = at.right();
+    }
+    draw_terms();
+    draw_committed(committed);
+    easel_.taken.emplace_back(begin_x, seat_.log.top() - easel_.sizes.label - 2, x - begin_x,
+                              seat_.log.height() + easel_.sizes.label + 10);
+  }
+
+ private:
+  void begin(const std::string& what) { easel_.picture.begin({.name = name_ + " " + what}); }
+
+  std::string fold_words() const { return folded_ == 1 ? "1" : "1-" + std::to_string(folded_); }
+
+  double fold_width() const {
+    return std::max(easel_.sizes.cell,
+                    easel_.ruler.width(fold_words(), easel_.small_strong()) + 12);
+  }
+
+  // All of a short log; of a longer one the newest, beside a cell that stands for the others.
+  void choose_cells() {
+    const std::vector<LogCell>& known = member_.log.cells;
+    if (known.empty()) return;
+    const bool whole = known.front().index == 1 && known.size() <= easel_.plan.slots;
+    std::size_t count = known.size();
+    if (!whole) {
+      folded_ = member_.log.last;  // its width is that of the most it may say
+      const double left = seat_.log.width() - fold_width();
+      const auto fitting =
+          static_cast<std::size_t>(left / (easel_.sizes.cell + easel_.sizes.gap) + 0.01);
+      count = std::min(count, std::max<std::size_t>(fitting, 1));
+    }
+    shown_.assign(known.end() - static_cast<std::ptrdiff_t>(count), known.end());
+    folded_ = shown_.front().index - 1;
+  }
+
+  void draw_words() {
+    const std::string words = !member_.log.is_known ? "its log is on its disk"
+                              : member_.log.last == 0
+                                  ? "an empty log"
+                                  : text("all up to {} is in its store", member_.log.last);
+    begin("words");
+    easel_.write(Point(seat_.log.left(), seat_.log.centre().y()), words, easel_.small(),
+                 Ink::Muted);
+    easel_.taken.push_back(seat_.log);
+  }
+
+  void draw_fold(const Rect& at) {
+    begin("fold");
+    easel_.picture.round(at, Ink::Faint, Ink::Line, 1, 6);
+    easel_.picture.words(at, fold_words(), Ink::Muted, easel_.small_strong(), Align::Centre);
+    easel_.picture.item({.area = at,
+                         .name = text("entries {} of {}", fold_words(), name_),
+                         .ref = {.kind = Ref::Kind::Member, .member = member_.no}});
+  }
+
+  void draw_cell(const LogCell& cell, const Rect& at) {
+    begin("entry " + std::to_string(cell.index));
+    const Brush::Look look = cell.on_disk ? Brush::Look::Solid : Brush::Look::Pale;
+    easel_.brush().cell(at, std::to_string(cell.index), cell.term, look, easel_.small_strong());
+    const Ref ref{.kind = Ref::Kind::Entry, .member = member_.no, .number = cell.index};
+    if (easel_.is_selected(ref)) easel_.brush().ring(at);
+    easel_.picture.item({.area = at, .name = cell_name(cell), .ref = ref});
+  }
+
+  std::string cell_name(const LogCell& cell) const {
+    const std::string known = cell.index <= member_.log.committed ? ", committed" : std::string();
+    const std::string where = cell.on_disk ? "on disk" : "in memory only";
+    return text("entry {} of {}, term {}{}, {}{}", cell.index, name_, cell.term, says(cell), where,
+                known);
+  }
+
+  std::string says(const LogCell& cell) const {
+    const raftpb::Entry* entry = entry_at(easel_.scene.running(member_.no), cell.index);
+    return entry == nullptr ? std::string() : ": " + entry_words(easel_.scene.now, *entry);
+  }
+
+  // Above the first cell of each; where two would meet, the earlier one says its number only, or nothing.
+  void draw_terms() {
+    begin("terms");
+    const Face face = easel_.small();
+    double next = seat_.log.right() + 12;
+    for (std::size_t i = shown_.size(); i > 0; --i) {
+      const LogCell& cell = shown_[i - 1];
+      if (i > 1 && shown_[i - 2].term == cell.term) continue;
+      const double x = places_[i - 1].left();
+      std::string words = text("term {}", cell.term);
+      if (x + easel_.ruler.width(words, face) + 6 > next) words = std::to_string(cell.term);
+      if (x + easel_.ruler.width(words, face) + 6 > next) continue;
+      easel_.write(Point(x, seat_.log.top() - 3 - easel_.sizes.label / 2), words, face, Ink::Muted);
+      next = x;
+    }
+  }
+
+  void draw_committed(double right) {
+    const double left = seat_.log.left();
+    begin("committed");
+    const Rect line(left, seat_.log.bottom() + 4, std::max(right - left, 0.0), 4);
+    easel_.picture.round(line, Ink::Good, Ink::None, 1, 2);
+  }
+
+  Easel& easel_;
+  const StageMember& member_;
+  const StageSeat& seat_;
+  std::string name_;
+  std::vector<LogCell> shown_;
+  std::vector<Rect> places_;  // of the cells shown
+  std::uint64_t folded_ = 0;  // entries 1 to this one stand in the first cell
+};
+
+}  // namespace
+
+void draw_log(Easel& easel, const StageMember& member, const StageSeat& seat) {
+  LogArtist(easel, member, seat).draw();
+}
+
+}  // namespace orrery::pictures

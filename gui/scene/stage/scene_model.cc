@@ -1,0 +1,253 @@
+#include "gui/scene/stage/scene_model.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "sim/invariants/member_invariants.h"
+#include "script/console/show/world_terms.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/look_up.h"
+#include "gui/scene/actions/selected_item.h"
+
+namespace orrery::pictures {
+namespace {
+
+using Role = StageMember::Role;
+
+constexpr std::size_t kCellsRead = 8;
+
+// As the newest leader has it: who has just joined doesn't know yet what it is.
+std::vector<std::uint32_t> learners_in(const sim::World& world) {
+  std::uint32_t speaker = lang::leader_number(world);
+  for (std::uint32_t no = 1; speaker == 0 && no <= world.member_count(); ++no) {
+    if (world.member(no).up()) speaker = no;
+  }
+  std::vector<std::uint32_t> out;
+  if (speaker == 0) return out;
+  for (const NodeId id : world.member(speaker).running().raft.cluster().learners) {
+    out.push_back(world.number_of(id));
+  }
+  return out;
+}
+
+Role role_on_stage(const raft::Raft& raft, bool is_learner) {
+  switch (raft.role()) {
+    case raft::RoleName::Leader: return Role::Leader;
+    case raft::RoleName::PreCandidate:
+    case raft::RoleName::Candidate: return Role::Candidate;
+    case raft::RoleName::Follower: break;
+  }
+  return is_learner ? Role::Learner : Role::Follower;
+}
+
+std::string role_says(const sim::World& world, const raft::Raft& raft, Role role) {
+  if (role == Role::Learner) return "learner";
+  if (role == Role::Candidate) {
+    const bool asks_first = raft.role() == raft::RoleName::PreCandidate;
+    return asks_first ? "could it win?" : "asks for votes";
+  }
+  if (role == Role::Leader) {
+    const Term newest = world.member(lang::leader_number(world)).running().raft.term();
+    return newest > raft.term() ? "still leads" : "leader";
+  }
+  const std::uint32_t leader = world.number_of(raft.leader());
+  const std::uint32_t voted_for = world.number_of(raft.vote());
+  // Who writes a member looks for its votes.
+  if (leader == 0 && voted_for != 0 && !world.config().program.empty())
+    return text("voted for n{}", voted_for);
+  return leader == 0 ? "follows nobody" : text("follows n{}", leader);
+}
+
+Vote::Mark mark_of_vote(const bool* granted) {
+  if (granted == nullptr) return Vote::Mark::Waiting;
+  return *granted ? Vote::Mark::Yes : Vote::Mark::No;
+}
+
+bool brings_vote(const raftpb::Message& message, NodeId candidate) {
+  return message.type == raftpb::MessageType::VoteResp && message.to == candidate;
+}
+
+// The voter's disk, or the network, still has it.
+bool is_vote_under_way(const sim::World& world, std::uint32_t from, const raft::Raft& stands) {
+  const std::uint32_t to = world.number_of(stands.id());
+  if (from == to) return false;
+  const server::Running& run = world.member(from).running();
+  const auto votes = [&](const raftpb::Message& one) { return brings_vote(one, stands.id()); };
+  if (std::ranges::any_of(run.raft.state().after_append, votes)) return true;
+  if (std::ranges::any_of(run.raft_lane.ready->messages, votes)) return true;
+  return std::ranges::any_of(all_flying(world), [&](const Flying& one) {
+    const auto* said = get_if<raftpb::Message>(&one.message->payload);
+    return one.id.from == server::member_address(from) && one.id.to == server::member_address(to) &&
+           said != nullptr && votes(*said);
+  });
+}
+
+// A leader's votes are gone with its candidacy; who gave them still knows. What is on its way isn't heard yet.
+Vote::Mark mark_by_voter(const sim::World& world, std::uint32_t voter, const raft::Raft& stands) {
+  const server::Member& member = world.member(voter);
+  if (!member.up()) return Vote::Mark::Waiting;
+  const raft::Raft& raft = member.running().raft;
+  if (raft.term() != stands.term() || raft.vote() == NodeId(0)) return Vote::Mark::Waiting;
+  if (is_vote_under_way(world, voter, stands)) return Vote::Mark::Waiting;
+  return raft.vote() == stands.id() ? Vote::Mark::Yes : Vote::Mark::No;
+}
+
+// Until its first entry is committed, a leader's votes are of interest.
+bool has_just_won(const raft::Raft& raft) {
+  return raft.is_leader() && raft.log().term_or_zero(raft.log().committed()) < raft.term();
+}
+
+// Somebody has gone on to a later term, and forgotten whom it voted for.
+bool is_overtaken(const sim::World& world, const raft::Raft& raft) {
+  return std::ranges::any_of(raft.cluster().voters.ids(), [&](NodeId id) {
+    const server::Running* run = sim::find_running(world, world.number_of(id));
+    return run != nullptr && run->raft.term() > raft.term();
+  });
+}
+
+std::vector<Vote> votes_for(const sim::World& world, const raft::Raft& raft) {
+  std::vector<Vote> out;
+  // Nobody sees whom somebody's program has counted; who voted shows whom for.
+  const bool is_program = !world.config().program.empty();
+  const raft::Votes* votes = is_program ? nullptr : raft.votes();
+  const bool is_asking = is_program && raft.role() == raft::RoleName::Candidate;
+  const bool has_votes = has_just_won(raft) && !is_overtaken(world, raft);
+  if (votes == nullptr && !has_votes && !is_asking) return out;
+  for (const NodeId id : raft.cluster().voters.ids()) {
+    const std::uint32_t no = world.number_of(id);
+    if (no == 0) continue;
+    out.push_back({.member = no,
+                   .mark = votes == nullptr ? mark_by_voter(world, no, raft)
+                                            : mark_of_vote(votes->find(id))});
+  }
+  // Who stands votes for itself first.
+  const std::uint32_t candidate = world.number_of(raft.id());
+  std::ranges::sort(
+      out, {}, [=](const Vote& vote) { return std::pair(vote.member != candidate, vote.member); });
+  return out;
+}
+
+double patience_of(const raft::Raft& raft, Role role) {
+  if (role != Role::Follower && role != Role::Candidate) return -1;
+  const raft::State& state = raft.state();
+  const double whole = std::max(1, state.randomized_election_timeout);
+  return std::clamp(1 - state.election_elapsed / whole, 0.0, 1.0);
+}
+
+StageMember member_on_stage(const sim::World& world, std::uint32_t no, bool is_learner) {
+  const server::Member& member = world.member(no);
+  StageMember out{.no = no, .is_learner = is_learner, .log = end_of_log(member, kCellsRead)};
+  if (!member.up()) {
+    out.role = Role::Down;
+    const bool panicked = member.status() == server::Status::Panicked;
+    out.words = panicked ? "stopped by itself" : "down";
+    return out;
+  }
+  const raft::Raft& raft = member.running().raft;
+  out.role = role_on_stage(raft, is_learner);
+  out.words = role_says(world, raft, out.role);
+  out.term = raft.term().value();
+  out.patience = patience_of(raft, out.role);
+  out.votes = votes_for(world, raft);
+  return out;
+}
+
+std::vector<StageMember> every_member(const sim::World& world) {
+  const std::vector<std::uint32_t> learners = learners_in(world);
+  std::vector<StageMember> out;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    out.push_back(member_on_stage(world, no, std::ranges::find(learners, no) != learners.end()));
+  }
+  return out;
+}
+
+// How much of its way a message has behind it, by the time that it has left; one that was delayed is as if just sent.
+double share_of_way(const sim::World& world, const sim::MessageId& id, Nanos due) {
+  const server::Settings& settings = world.config().settings;
+  const bool is_call = id.channel == server::Channel::Calls;
+  const std::int64_t usual =
+      is_call ? settings.network.call_latency.value()
+              : (settings.network.link_latency + settings.network.link_jitter.value()).value();
+  const auto left = static_cast<double>(due - world.now());
+  return std::clamp(1 - left / static_cast<double>(std::max<std::int64_t>(usual, 1)), 0.0, 1.0);
+}
+
+bool are_apart(const sim::Network& network, std::uint32_t a, std::uint32_t b) {
+  const auto one = server::member_address(a);
+  const auto other = server::member_address(b);
+  return network.is_cut(one, other) && network.is_cut(other, one);
+}
+
+}  // namespace
+
+std::size_t StageMember::yes() const {
+  return static_cast<std::size_t>(std::ranges::count(votes, Vote::Mark::Yes, &Vote::mark));
+}
+
+std::vector<StageMember> members_on_stage(const sim::World& world) {
+  std::vector<StageMember> out = every_member(world);
+  std::erase_if(out,
+                [&](const StageMember& one) { return checks::was_removed(world.member(one.no)); });
+  return out;
+}
+
+std::vector<StageMember> members_in_detail(const sim::World& world) {
+  std::vector<StageMember> out = every_member(world);
+  for (StageMember& one : out) {
+    if (one.role != Role::Learner) one.words = role_words(world.member(one.no));
+  }
+  return out;
+}
+
+std::vector<StageLink> links_between(const sim::World& world,
+                                     const std::vector<StageMember>& members) {
+  std::vector<StageLink> out;
+  const sim::Network& network = world.network();
+  for (std::size_t i = 0; i < members.size(); ++i) {
+    for (std::size_t j = i + 1; j < members.size(); ++j) {
+      const auto a = server::member_address(members[i].no);
+      const auto b = server::member_address(members[j].no);
+      out.push_back({a, b, network.is_cut(a, b), network.is_cut(b, a)});
+    }
+  }
+  return out;
+}
+
+std::vector<StageMessage> messages_on_stage(const sim::World& world) {
+  std::vector<StageMessage> out;
+  for (const auto& [id, message, is_first] : all_flying(world)) {
+    out.push_back({.id = id,
+                   .carries = carried_by(world, message->payload),
+                   .share = share_of_way(world, id, message->due),
+                   .due = message->due,
+                   .is_next = is_first && !world.network().is_cut(id.from, id.to),
+                   .is_held = is_channel_held(world, {id.from, id.to, id.channel})});
+  }
+  std::ranges::sort(out, [](const StageMessage& a, const StageMessage& b) {
+    return std::tie(a.due, a.id) < std::tie(b.due, b.id);
+  });
+  return out;
+}
+
+std::optional<Sides> sides_of(const sim::World& world, const std::vector<StageMember>& members) {
+  if (world.network().cuts().empty() || members.size() < 2) return std::nullopt;
+  Sides out;
+  for (const StageMember& member : members) {
+    const bool with_first = member.no == members.front().no ||
+                            !are_apart(world.network(), members.front().no, member.no);
+    (with_first ? out.one : out.other).push_back(member.no);
+  }
+  if (out.other.empty()) return std::nullopt;
+  const auto whole = [&](const std::vector<std::uint32_t>& side) {
+    return std::ranges::none_of(
+        side, [&](std::uint32_t no) { return are_apart(world.network(), side.front(), no); });
+  };
+  const bool apart = std::ranges::all_of(out.one, [&](std::uint32_t a) {
+    return std::ranges::all_of(out.other,
+                               [&](std::uint32_t b) { return are_apart(world.network(), a, b); });
+  });
+  return apart && whole(out.other) ? std::optional(out) : std::nullopt;
+}
+
+}  // namespace orrery::pictures

@@ -1,0 +1,76 @@
+// Cast: who and what is on the stage, read out of a world, before anybody asks where it stands.
+//   used by: stage.cc and what it draws with    uses: gui/things, sim
+//   ideas:   few facts, as plain values: a test asks them of any world.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "gui/scene/actions/message_label.h"
+#include "gui/scene/actions/log_tail.h"
+#include "sim/world.h"
+
+namespace orrery::pictures {
+
+struct Vote {
+  enum class Mark : std::uint8_t { Yes, No, Waiting };
+  std::uint32_t member = 0;
+  Mark mark = Mark::Waiting;
+
+  friend bool operator==(const Vote&, const Vote&) = default;
+};
+
+struct StageMember {
+  enum class Role : std::uint8_t { Follower, Candidate, Leader, Learner, Down };
+  std::uint32_t no = 0;
+  Role role = Role::Follower;
+  std::string words = {};   // "leader", "follows n3", "still leads"
+  std::uint64_t term = 0;   // 0 = down: nobody can say
+  bool is_learner = false;  // also while it is down
+  double patience = -1;  // share of its time that is left until it asks for votes; -1 = none runs
+  std::vector<Vote> votes = {};  // for it, while an election is on or just won; may be empty
+  LogEnd log = {};
+
+  std::size_t yes() const;
+};
+
+// Those that were removed have left the stage.
+std::vector<StageMember> members_on_stage(const sim::World& world);
+// All of them, and what they are by Raft's names.
+std::vector<StageMember> members_in_detail(const sim::World& world);
+
+struct StageLink {
+  server::Address a;
+  server::Address b;
+  bool cut_there = false;  // from a to b
+  bool cut_back = false;
+
+  bool is_cut() const { return cut_there || cut_back; }
+};
+
+// Between each two of these members.
+std::vector<StageLink> links_between(const sim::World& world,
+                                     const std::vector<StageMember>& members);
+
+struct StageMessage {
+  sim::MessageId id;
+  Carried carries;
+  double share = 0.5;  // of its way, as its delay has it
+  Nanos due;
+  bool is_next = false;  // the first of its channel, and the link carries
+  bool is_held = false;  // until somebody lets it go
+};
+
+// By the time at which they are due.
+std::vector<StageMessage> messages_on_stage(const sim::World& world);
+
+// The two sides of a network that is cut in two, n1's side first; nothing = it is whole, or in more pieces.
+struct Sides {
+  std::vector<std::uint32_t> one;
+  std::vector<std::uint32_t> other;
+};
+std::optional<Sides> sides_of(const sim::World& world, const std::vector<StageMember>& members);
+
+}  // namespace orrery::pictures

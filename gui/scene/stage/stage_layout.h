@@ -1,0 +1,97 @@
+// Plan: where everybody stands on the stage; arithmetic only.
+//   used by: stage.cc, tests    uses: geometry.h
+//   ideas:   it depends on who is there, never on how long a log is or what is on its way, so that nothing jumps from
+//            step to step: each log has room for its cells from the beginning. One to three members have their logs
+//            below them, more stand in two columns with their logs outside; a network that is cut in two has a panel
+//            for each side. Where room is short, distances shrink first, then circles and cells, then logs fold
+//            earlier; words never shrink.
+//   invariant: nothing overlaps; where the room is too small, `size` is larger than it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "gui/scene/base/geometry.h"
+
+namespace orrery::pictures {
+
+// Measured words and the sizes that follow from them. units: pixels
+struct StageSizes {
+  double radius = 32;        // of a member, without its rings
+  double least_radius = 24;  // that still holds a name
+  double cell = 32;          // of an entry: wide enough for its number
+  double cell_height = 32;
+  double least_cell_height = 24;
+  double least_log = 0;        // width, however few cells it has room for
+  double gap = 4;              // between cells
+  double label = 16;           // height of small words
+  double body = 18;            // height of usual words
+  double role = 110;           // width of what a member is
+  double pill = 150;           // width of a message
+  double title = 0;            // height of a panel's title
+  double vote = 11;            // radius of a vote's circle
+  Size votes = Size(180, 40);  // a circle for each who votes, with its name, and how many agree
+  Size card = Size(212, 88);   // of a client
+  Size slim = Size(212, 48);   // the same in two lines
+  Size legend = Size(170, 76);
+};
+
+// What stands below a member that has nobody below it.
+enum class Below : std::uint8_t {
+  Log,    // or its votes, where logs aren't shown; what it is stands at its outer side
+  Card,   // in detail: its figures, in a place like a log's but much higher
+  Words,  // what it is
+};
+
+struct Headcount {
+  std::size_t members = 1;
+  Below below = Below::Log;
+  // Indexes of members on the other side of a network that is cut in two; empty = it is whole.
+  std::vector<std::size_t> other_side = {};
+  // For each client the index of the member that it talks to.
+  std::vector<std::size_t> clients = {};
+};
+
+struct StageSeat {
+  // Where what it is stands: in one line above its log, or line by line at a side of the circle.
+  enum class Words : std::uint8_t { InALine, Right, Left, Below };
+  Point centre;
+  double radius = 32;
+  Rect words = {};
+  Words side = Words::InALine;
+  Rect log = {};    // its cells
+  Rect votes = {};  // below them; empty = there is no room: they stand beside what it is
+
+  double ring() const { return radius * 39 / 32; }
+  double halo() const { return radius * 47 / 32; }
+  Rect circle() const;
+  // Everything that is drawn for the member.
+  std::vector<Rect> boxes(const StageSizes& sizes) const;
+};
+
+struct StagePlan {
+  Size size;
+  StageSizes sizes;  // as asked for, or smaller where the room is low
+  std::vector<StageSeat> seats;
+  std::size_t slots = 8;  // cells that a log has room for
+  std::vector<Rect> clients;
+  bool is_slim = false;      // the clients' cards
+  std::vector<Rect> panels;  // of the two sides
+  Rect legend;               // empty = there is no room for it
+};
+
+inline constexpr std::size_t kMostCells = 8;
+
+StagePlan plan_stage(const Headcount& company, Size room, const StageSizes& sizes);
+
+double halo_of(double radius);
+// The width of a log with room for so many cells.
+double log_width(std::size_t cells, const StageSizes& sizes);
+// From one member's outer ring to the other's.
+Line link_between(const StageSeat& a, const StageSeat& b);
+// The part of a line that lies outside the box at its end.
+Line until_box(const Line& line, const Rect& box);
+bool meets(const Rect& box, const Line& line);
+
+}  // namespace orrery::pictures

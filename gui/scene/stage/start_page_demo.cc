@@ -1,0 +1,111 @@
+#include "gui/scene/stage/start_page_demo.h"
+
+#include <algorithm>
+
+#include "script/console/show/world_terms.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/look_up.h"
+#include "sim/narration/narration.h"
+
+namespace orrery::pictures {
+namespace {
+
+constexpr int kShowLasts = 40'000;  // units: milliseconds of the reader's
+constexpr int kLeads = 9'000;       // so long, until the leader crashes
+
+// What a second of the reader's is in the world, while nobody votes and while somebody does. units: nanoseconds
+constexpr std::int64_t kWaiting = 250'000'000;
+constexpr std::int64_t kVoting = 170'000;
+
+// Releases of then ask for votes at once; later ones ask first whether it would help.
+sim::WorldConfig election_of(std::uint64_t seed) {
+  sim::WorldConfig config;
+  config.seed = seed;
+  config.version = server::Version::V3_4;
+  return config;
+}
+
+bool is_vote(const server::Payload& payload) {
+  const auto* message = get_if<raftpb::Message>(&payload);
+  return message != nullptr && (message->type == raftpb::MessageType::Vote ||
+                                message->type == raftpb::MessageType::VoteResp);
+}
+
+// Of what goes on between members a newcomer hears who stands, who votes for whom, who leads, who is down.
+bool matters(const story::Sentence& said) {
+  if (said.rank == story::Rank::Landmark) return true;
+  return said.kind.starts_with("stands") || said.kind.starts_with("refuses") ||
+         said.kind == "votes";
+}
+
+}  // namespace
+
+std::size_t Ballot::yes() const {
+  return static_cast<std::size_t>(std::ranges::count(votes, Vote::Mark::Yes, &Vote::mark));
+}
+
+void Show::begin() {
+  world_ = sim::World(election_of(++seed_));
+  lasted_ = 0;
+  led_ = 0;
+  has_crashed_ = false;
+  ballot_ = {};
+  while (ballot_.yes() == 0 && perform_next()) {
+  }
+  shown_ = world_.now();
+}
+
+bool Show::perform_next() {
+  const auto action = world_.next();
+  if (action) perform(*action);
+  return action.has_value();
+}
+
+void Show::perform(const sim::Action& action) {
+  const sim::World before = world_;
+  if (!world_.perform(action)) return;
+  count_votes();
+  const story::Telling telling = story::tell(before, action, world_);
+  if (matters(telling.said) && !telling.said.text.empty()) sentence_ = telling.said.text;
+}
+
+// What was counted stays until somebody asks again.
+void Show::count_votes() {
+  const std::vector<StageMember> members = members_on_stage(world_);
+  for (const StageMember& member : members) {
+    if (member.votes.empty() || member.term < ballot_.term) continue;
+    ballot_ = {.candidate = member.no,
+               .term = member.term,
+               .votes = member.votes,
+               .won = member.role == StageMember::Role::Leader};
+  }
+  ballot_.leads = ballot_.won && std::ranges::any_of(members, [&](const StageMember& member) {
+                    return member.no == ballot_.candidate && member.term == ballot_.term &&
+                           member.role == StageMember::Role::Leader;
+                  });
+}
+
+bool Show::somebody_votes() const {
+  return std::ranges::any_of(all_flying(world_),
+                             [](const Flying& one) { return is_vote(one.message->payload); });
+}
+
+void Show::go_on(int millis) {
+  lasted_ += millis;
+  if (lasted_ >= kShowLasts) return begin();
+  const std::uint32_t leader = lang::leader_number(world_);
+  led_ = leader == 0 ? 0 : led_ + millis;
+  if (led_ >= kLeads && !has_crashed_) {
+    has_crashed_ = true;
+    perform(sim::Crash{.member = leader, .survivors = {}});
+  }
+  shown_ = shown_ + (somebody_votes() ? kVoting : kWaiting) * millis / 1000;
+  while (world_.next_due() && *world_.next_due() <= shown_) {
+    if (!perform_next()) return;
+    // What has just been sent is seen to leave.
+    if (somebody_votes()) shown_ = std::min(shown_, world_.now());
+  }
+  if (shown_ > world_.now()) (void)world_.perform(sim::Wait{.until = shown_});
+}
+
+}  // namespace orrery::pictures

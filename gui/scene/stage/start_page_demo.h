@@ -1,0 +1,55 @@
+// Show: what the start page plays: an election, then the leader's crash, then the next election.
+//   used by: Election    uses: sim, story, gui/stage (cast)
+//   ideas:   the real engine, whose clock is moved on by a little at a time, so that what is on its way is seen to
+//            travel: slowly while a vote is under way, quicker while everybody waits. It begins where somebody asks for
+//            votes. What is said is what the engine did.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "gui/scene/stage/scene_model.h"
+#include "sim/world.h"
+
+namespace orrery::pictures {
+
+// The last election that there was.
+struct Ballot {
+  std::uint32_t candidate = 0;
+  std::uint64_t term = 0;
+  std::vector<Vote> votes = {};
+  bool won = false;
+  bool leads = false;  // still
+
+  std::size_t yes() const;
+};
+
+class Show {
+ public:
+  Show() { begin(); }
+
+  // By so much of the reader's time; after a while another one begins. units: milliseconds
+  void go_on(int millis);
+
+  const sim::World& world() const { return world_; }
+  const Ballot& ballot() const { return ballot_; }
+  const std::string& sentence() const { return sentence_; }
+
+ private:
+  void begin();
+  bool perform_next();
+  void perform(const sim::Action& action);
+  void count_votes();
+  bool somebody_votes() const;
+
+  sim::World world_;
+  Nanos shown_;  // the moment that is seen
+  std::uint64_t seed_ = 0;
+  int lasted_ = 0;  // units: milliseconds of the reader's
+  int led_ = 0;     // the same, since somebody leads
+  bool has_crashed_ = false;
+  Ballot ballot_;
+  std::string sentence_;
+};
+
+}  // namespace orrery::pictures

@@ -1,0 +1,23 @@
+// Votes: whom the votes of an election are for, and what they come to, as a row of circles with words.
+//   used by: Election    uses: start_page_demo.h, picture.h, text_measurer.h
+#pragma once
+
+#include <string>
+
+#include "gui/scene/base/picture.h"
+#include "gui/scene/base/text_measurer.h"
+#include "gui/scene/stage/start_page_demo.h"
+
+namespace orrery::pictures {
+
+// "2 of 3: it leads"
+std::string result_of(const Ballot& ballot);
+
+// Below the members the result stands beside the circles; else below them, and what the members' rings mean.
+enum class VotesPlace : std::uint8_t { BesideMembers, BelowMembers };
+
+// What they need below the members.
+double votes_height(const Metrics& metrics);
+Picture draw_votes(const Ballot& ballot, const Metrics& metrics, Size room, VotesPlace place);
+
+}  // namespace orrery::pictures

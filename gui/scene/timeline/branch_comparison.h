@@ -1,0 +1,46 @@
+// Fork: what happened on two branches after the last step that both share, in the story's sentences; and what a
+// member's store holds at the end of one and not of the other.
+//   used by: ForkView    uses: sim (Timeline), story
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/timeline.h"
+#include "sim/narration/narration.h"
+
+namespace orrery::pictures {
+
+struct ForkLine {
+  std::size_t position = 0;
+  std::string words;
+  story::Tone tone = story::Tone::Neutral;
+
+  friend bool operator==(const ForkLine&, const ForkLine&) = default;
+};
+
+// A change, as the store's file has it, or hasn't.
+struct ForkChange {
+  std::int64_t revision = 0;
+  std::string words;  // "k1", "k1 deleted"
+  bool is_there = true;
+
+  friend bool operator==(const ForkChange&, const ForkChange&) = default;
+};
+
+struct Fork {
+  std::size_t shared = 0;       // the last position that both have
+  std::vector<ForkLine> own;    // of the branch with the cursor
+  std::vector<ForkLine> other;  // the first few steps that are told, then landmarks alone
+  // The first member whose stores differ, and their newest changes, one below the other; 0 = all are equal.
+  std::uint32_t member = 0;
+  std::vector<ForkChange> own_store;
+  std::vector<ForkChange> other_store;
+};
+
+// requires: the timeline has the branch
+Fork fork_between(const sim::Timeline& timeline, const std::string& other);
+
+}  // namespace orrery::pictures

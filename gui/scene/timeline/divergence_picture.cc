@@ -1,0 +1,166 @@
+#include "gui/scene/timeline/divergence_picture.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/text.h"
+
+namespace orrery::pictures {
+namespace {
+
+// units: pixels at 100 %
+constexpr double kRowHeight = 54;
+constexpr double kCellSide = 36;
+constexpr double kCellGap = 20;
+constexpr double kWidestWords = 220;  // of an entry that differs
+constexpr double kHeadRoom = 44;      // above the rows
+constexpr double kMargin = 12;
+
+// The last `parts` of a path: "backup/infra0" of "/var/backup/infra0/".
+std::string tail_of(std::string path, std::size_t parts) {
+  while (path.size() > 1 && path.ends_with('/')) path.pop_back();
+  std::size_t from = path.size();
+  for (; parts > 0; --parts) {
+    const std::size_t slash = from == 0 ? std::string::npos : path.rfind('/', from - 1);
+    if (slash == std::string::npos) return path;
+    from = slash;
+  }
+  return path.substr(from + 1);
+}
+
+// As much of each path as tells the members apart.
+std::vector<std::string> short_paths(const std::vector<datadir::Strip>& members) {
+  constexpr std::size_t kMostParts = 8;
+  for (std::size_t parts = 1;; ++parts) {
+    std::vector<std::string> out;
+    for (const datadir::Strip& one : members) out.push_back(tail_of(one.path, parts));
+    const bool all_differ = std::set(out.begin(), out.end()).size() == out.size();
+    if (all_differ || parts == kMostParts) return out;
+  }
+}
+
+class PartedArtist {
+ public:
+  PartedArtist(const datadir::Strips& logs, const Metrics& metrics, Size room)
+      : logs_(logs),
+        ruler_(*metrics.ruler),
+        factor_(metrics.percent / 100.0),
+        right_(room.width()),
+        places_(short_paths(logs.members)) {
+    for (const datadir::Strip& one : logs.members) {
+      names_ = std::max(names_, ruler_.width(one.name, Face::Name) + 2 * kMargin * factor_);
+    }
+    for (const std::string& place : places_) {
+      paths_ = std::max(paths_, ruler_.width(place, Face::Body) + 24 * factor_);
+    }
+    paths_ = std::min(paths_, room.width() / 4);
+    place_columns();
+    picture_.size = Size(
+        room.width(),
+        head() + static_cast<double>(logs.members.size()) * kRowHeight * factor_ + 8 * factor_);
+  }
+
+  Picture draw() {
+    if (logs_.parting != Index(0)) draw_ground();
+    for (std::size_t i = 0; i < logs_.members.size(); ++i) draw_row(logs_.members[i], i);
+    return std::move(picture_);
+  }
+
+ private:
+  struct PlacedColumn {
+    double left = 0;
+    double width = 0;
+  };
+
+  double head() const { return logs_.parting == Index(0) ? 8 * factor_ : kHeadRoom * factor_; }
+
+  // The entry that differs has room for what it asks for.
+  void place_columns() {
+    double words = kCellSide * factor_;
+    for (const datadir::Strip& one : logs_.members) {
+      for (const datadir::StripCell& cell : one.cells) {
+        columns_[cell.entry] = {};
+        words = std::max(words, ruler_.width(cell.words, Face::LabelStrong) + 20 * factor_);
+      }
+    }
+    double left = names_ + paths_;
+    for (auto& [entry, column] : columns_) {
+      const double width =
+          entry == logs_.parting ? std::min(words, kWidestWords * factor_) : kCellSide * factor_;
+      column = {.left = left, .width = width};
+      left += width + kCellGap * factor_;
+    }
+  }
+
+  void draw_ground() {
+    const auto first = columns_.find(logs_.parting);
+    if (first == columns_.end()) return;
+    const PlacedColumn& last = columns_.rbegin()->second;
+    const double left = first->second.left - kCellGap / 2 * factor_;
+    const double height = static_cast<double>(logs_.members.size()) * kRowHeight * factor_;
+    const double title = ruler_.width(kTitle, Face::LabelStrong) + 24 * factor_;
+    const double width = std::max(title, last.left + last.width + kCellGap / 2 * factor_ - left);
+    const Rect ground(left, 8 * factor_, width, head() - 8 * factor_ + height);
+    picture_.round(ground, Ink::RemovedTint);
+    picture_.words(Rect(left + 12 * factor_, 12 * factor_, width - 12 * factor_, 24 * factor_),
+                   kTitle, Ink::Bad, Face::LabelStrong);
+  }
+
+  void draw_row(const datadir::Strip& one, std::size_t row) {
+    const double top = head() + static_cast<double>(row) * kRowHeight * factor_;
+    const double height = kRowHeight * factor_;
+    picture_.words(Rect(kMargin * factor_, top, names_, height), one.name, Ink::Text, Face::Name);
+    picture_.words(Rect(names_, top, paths_ - 12 * factor_, height), places_[row], Ink::Muted,
+                   Face::Body);
+    for (const datadir::StripCell& cell : one.cells) draw_cell(one, cell, top);
+    const double free = columns_.empty()
+                            ? names_ + paths_
+                            : columns_.rbegin()->second.left + columns_.rbegin()->second.width;
+    // Who has no room for it has it in the row's name.
+    const double room = right_ - free - 2 * kMargin * factor_;
+    if (ruler_.width(one.end, Face::Body) <= room) {
+      picture_.words(Rect(free + kMargin * factor_, top, room, height), one.end, Ink::Muted,
+                     Face::Body, Align::Right);
+    }
+    picture_.item({.area = Rect(0, top, names_ + paths_, height),
+                   .name = text("{}, {}: {}", one.name, one.path, one.end)});
+  }
+
+  void draw_cell(const datadir::Strip& one, const datadir::StripCell& cell, double top) {
+    const PlacedColumn& column = columns_.at(cell.entry);
+    const double side = kCellSide * factor_;
+    const Rect at(column.left, top + (kRowHeight * factor_ - side) / 2, column.width, side);
+    const bool is_first = cell.entry == logs_.parting;
+    picture_.round(at, term_ink(cell.term.value()), is_first ? Ink::Bad : Ink::Frame,
+                   is_first ? 2 : 1);
+    const std::string words = cell.words.empty() ? text("{}", cell.entry.value()) : cell.words;
+    picture_.words(at.adjusted(4 * factor_, 0, -4 * factor_, 0), words, Ink::OnTerm,
+                   Face::LabelStrong, Align::Centre);
+    picture_.item({.area = at,
+                   .name = text("{}: entry {} of term {}{}{}", one.name, cell.entry.value(),
+                                cell.term.value(), cell.words.empty() ? "" : " ", cell.words)});
+  }
+
+  static constexpr const char* kTitle = "from here on they differ";
+
+  const datadir::Strips& logs_;
+  Picture picture_;
+  const Ruler& ruler_;
+  double factor_;
+  double right_;
+  std::vector<std::string> places_;  // where each lies, as short as can be
+  double names_ = 0;
+  double paths_ = 0;
+  std::map<Index, PlacedColumn> columns_;
+};
+
+}  // namespace
+
+Picture draw_parted(const datadir::Strips& logs, const Metrics& metrics, Size room) {
+  return PartedArtist(logs, metrics, room).draw();
+}
+
+}  // namespace orrery::pictures

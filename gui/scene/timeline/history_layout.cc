@@ -1,0 +1,62 @@
+#include "gui/scene/timeline/history_layout.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace orrery::pictures {
+namespace {
+
+template <class Value>
+void sort_once(std::vector<Value>& values) {
+  std::ranges::sort(values);
+  const auto same = std::ranges::unique(values);
+  values.erase(same.begin(), same.end());
+}
+
+template <class Value>
+std::size_t place_of(const std::vector<Value>& sorted, const Value& value) {
+  return static_cast<std::size_t>(std::ranges::lower_bound(sorted, value) - sorted.begin());
+}
+
+}  // namespace
+
+HistoryPlan plan_history(const checks::History& history, checks::HistoryVerdict verdict) {
+  HistoryPlan out;
+  for (const checks::KeyVerdict& key : verdict.keys) {
+    out.misfits.insert(out.misfits.end(), key.misfits.begin(), key.misfits.end());
+  }
+  const auto call_of = [](const checks::Misfit& one) { return one.operation.invoked; };
+  std::ranges::sort(out.misfits, {}, call_of);
+  for (const checks::Operation& one : history.operations) {
+    out.clients.push_back(one.process);
+    out.lines.push_back(one.invoked);
+    if (one.returned != 0) out.lines.push_back(one.returned);
+  }
+  sort_once(out.clients);
+  sort_once(out.lines);
+  for (const checks::Operation& one : history.operations) {
+    // A line has one call.
+    const auto misfit = std::ranges::lower_bound(out.misfits, one.invoked, {}, call_of);
+    const bool fits = misfit == out.misfits.end() || call_of(*misfit) != one.invoked;
+    out.operations.push_back(
+        {.operation = one,
+         .lane = place_of(out.clients, one.process),
+         .from = place_of(out.lines, one.invoked),
+         .to = one.returned == 0 ? out.lines.size() : place_of(out.lines, one.returned),
+         .misfit = fits ? -1 : static_cast<int>(misfit - out.misfits.begin())});
+  }
+  out.verdict = std::move(verdict);
+  return out;
+}
+
+bool looks_like_history(std::string_view bytes) {
+  if (bytes.find('\0') != std::string_view::npos) return false;
+  const auto has = [&](std::string_view word) {
+    return bytes.find(word) != std::string_view::npos;
+  };
+  if (has("\"Call\"") && has("\"Return\"")) return true;  // porcupine's
+  if (!has(":invoke") && !has("\"invoke\"")) return false;
+  return has("jepsen") || has(":process") || has("\"process\"") || has(":f ") || has("\t:invoke\t");
+}
+
+}  // namespace orrery::pictures

@@ -1,0 +1,38 @@
+// HistoryPlan: a judged history, laid out: a lane a client, and each operation from its call to its answer.
+//   used by: history_picture.h, HistoryPage    uses: check/history
+//   ideas:   what counts of time is its order, so a moment is a call or an answer, and all are equally far apart.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "tools/linearizability/checker.h"
+
+namespace orrery::pictures {
+
+struct PlacedOperation {
+  checks::Operation operation = {};
+  std::size_t lane = 0;  // of HistoryPlan::clients
+  std::size_t from = 0;  // the moment of its call, from 0
+  std::size_t to = 0;    // of its answer; behind the last one when there was none
+  int misfit = -1;       // of HistoryPlan::misfits; -1 = it has its place in the order
+
+  friend bool operator==(const PlacedOperation&, const PlacedOperation&) = default;
+};
+
+struct HistoryPlan {
+  std::vector<std::int64_t> clients = {};        // their numbers, rising
+  std::vector<std::size_t> lines = {};           // of the file, by moment
+  std::vector<PlacedOperation> operations = {};  // by call
+  std::vector<checks::Misfit> misfits = {};      // by call
+  checks::HistoryVerdict verdict = {};
+};
+
+HistoryPlan plan_history(const checks::History& history, checks::HistoryVerdict verdict);
+
+// Do these first bytes of a file look like operations of clients? Logs and scripts of other kinds don't.
+bool looks_like_history(std::string_view bytes);
+
+}  // namespace orrery::pictures

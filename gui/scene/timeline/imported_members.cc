@@ -1,0 +1,33 @@
+#include "gui/scene/timeline/imported_members.h"
+
+#include <string>
+#include <vector>
+
+#include "base/text.h"
+
+namespace orrery::pictures {
+namespace {
+
+// "load n1 infra0.etcd" is what stands above a disk's step.
+std::string folder_in(const std::string& line) {
+  const std::size_t blank = line.find(' ', line.find(' ') + 1);
+  return blank == line.npos ? "" : line.substr(blank + 1);
+}
+
+}  // namespace
+
+std::optional<datadir::Account> opened_in(const sim::Timeline& timeline) {
+  const sim::Branch& first = timeline.branches().front();
+  std::vector<datadir::Survey> found;
+  for (const sim::CommandMark& mark : first.commands) {
+    const auto* install =
+        mark.at < first.actions.size() ? get_if<sim::Install>(&first.actions[mark.at]) : nullptr;
+    if (install == nullptr) break;
+    found.push_back(datadir::survey(text("n{}", install->member), install->archive.disk()));
+    found.back().path = folder_in(mark.line);
+  }
+  if (found.empty()) return std::nullopt;
+  return datadir::account_of(found);
+}
+
+}  // namespace orrery::pictures

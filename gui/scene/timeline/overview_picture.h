@@ -1,0 +1,23 @@
+// OverviewPicture: a whole branch in one low strip: how much happened when, and which stretch of it is looked at.
+//   used by: Overview    uses: traffic_picture.h (Stretch), story (chronicle)
+#pragma once
+
+#include "gui/scene/base/picture.h"
+#include "gui/scene/timeline/traffic_picture.h"
+#include "sim/narration/branch_summary.h"
+
+namespace orrery::pictures {
+
+// Where positions stand on the strip. requires: length > 0
+struct OverviewScale {
+  std::size_t length = 1;  // of the branch
+  double width = 0;        // of the strip
+
+  double x_of(std::size_t position) const;
+  std::size_t position_at(double x) const;
+};
+
+Picture draw_overview(const story::Chronicle& chronicle, std::size_t length, Stretch seen,
+                      Size room);
+
+}  // namespace orrery::pictures

@@ -1,0 +1,25 @@
+// TrafficPicture: messages over time, a line for each party: what led to the step at the cursor, and what came of it.
+//   used by: TrafficView, tests    uses: traffic.h, scene.h
+#pragma once
+
+#include "gui/scene/base/scene.h"
+#include "gui/scene/timeline/traffic.h"
+#include "sim/narration/branch_summary.h"
+#include "sim/narration/narration.h"
+
+namespace orrery::pictures {
+
+// A stretch of a branch.
+struct Stretch {
+  std::size_t from = 0;
+  std::size_t to = 0;
+};
+
+// With so many told steps, two thirds of them before the cursor.
+Stretch stretch_around(const story::Chronicle& chronicle, std::size_t position, std::size_t told);
+
+// `tone`: of the step at the cursor.
+Picture draw_traffic(const Traffic& traffic, std::size_t now, const Scene& scene,
+                     story::Tone tone = story::Tone::Neutral);
+
+}  // namespace orrery::pictures

@@ -1,0 +1,68 @@
+// Members that are somebody's programs: what each has on its disk, what it heard last, and what it answered.
+#include <algorithm>
+
+#include "base/text.h"
+#include "gui/scene/base/table_layout.h"
+#include "gui/scene/views/views.h"
+#include "server/program/told.h"
+
+namespace orrery::pictures {
+namespace {
+
+constexpr std::size_t kExchanges = 12;  // of a member, the newest
+
+std::string event_words(const std::string& event) {
+  const server::ToldEvent told = server::told_event(event);
+  if (told.on == "start") return "starts with what its disk holds";
+  if (told.on == "timer") return "its time is over: " + told.what;
+  if (told.on == "ask") return "a client asks: " + told.what;
+  return told.who + ": " + told.what;
+}
+
+std::string disk_words_of(const server::ProgramState& program) {
+  std::string out;
+  for (const auto& [key, value] : program.disk) {
+    constexpr std::size_t kShown = 30;
+    const std::string what = value.size() <= kShown ? value : text("{} bytes", value.size());
+    out += text("{}{} {}", out.empty() ? "on disk: " : ", ", key, what);
+  }
+  return out.empty() ? "nothing on disk" : out;
+}
+
+void draw_program(const Scene& scene, std::uint32_t no, Sheet& sheet) {
+  const server::Member& member = scene.now.member(no);
+  const server::ProgramState& program = *member.program();
+  sheet.line(text("n{}", no), Ink::Text, Face::Bold);
+  if (!member.up()) {
+    sheet.line(member.panic_text().empty() ? "is down" : member.panic_text(), Ink::Bad);
+  }
+  sheet.hint(disk_words_of(program));
+  sheet.head({{"event", 7, true}, {"heard", 34}, {"answered", 60}});
+  const std::size_t count = program.events.size();
+  const std::uint64_t before = program.told - count;
+  for (std::size_t i = count - std::min(count, kExchanges); i < count; ++i) {
+    const bool is_answered = i < program.answers.size();
+    sheet.row({{.words = std::to_string(before + i + 1), .ink = Ink::Muted},
+               {.words = event_words(program.events[i])},
+               {.words = is_answered ? server::answer_words(program.answers[i]) : "waits",
+                .ink = is_answered ? Ink::Text : Ink::Muted}});
+  }
+  sheet.gap();
+}
+
+}  // namespace
+
+Picture draw_programs(const Scene& scene) {
+  Sheet sheet(scene);
+  if (scene.now.config().program.empty()) {
+    sheet.hint(
+        "These members are etcd's. With `cluster 3 --program \"python3 node.py\"` a program of "
+        "yours plays them.");
+  } else {
+    sheet.hint("What your program heard, and what it answered: " + scene.now.config().program);
+    for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) draw_program(scene, no, sheet);
+  }
+  return sheet.finish();
+}
+
+}  // namespace orrery::pictures

@@ -1,0 +1,105 @@
+// The leases of one member: the time each has left, the keys that end with it, and who may end it.
+#include <algorithm>
+
+#include "base/text.h"
+#include "gui/scene/base/table_layout.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/describe.h"
+#include "gui/scene/views/views.h"
+
+namespace orrery::pictures {
+namespace {
+
+using lease::Lease;
+using lease::Lessor;
+
+constexpr int kBar = 12;  // characters
+
+// Filled blocks for what is left of the granted time.
+std::string bar_words(double share) {
+  const int filled = std::clamp(static_cast<int>(share * kBar + 0.5), 0, kBar);
+  std::string out;
+  for (int i = 0; i < kBar; ++i) out += i < filled ? "\u2588" : "\u2591";
+  return out;
+}
+
+std::string left_words(const Lease& lease, Nanos now) {
+  if (!lease.expiry) return "for ever here";
+  if (*lease.expiry <= now) return "over, not yet revoked";
+  return text("{:.1f} s", static_cast<double>((*lease.expiry - now.value()).value()) / 1e9);
+}
+
+double share_left(const Lease& lease, Nanos now) {
+  if (!lease.expiry || lease.ttl <= 0) return 1;
+  const double left = static_cast<double>((*lease.expiry - now.value()).value()) / 1e9;
+  return left / static_cast<double>(lease.ttl);
+}
+
+std::string keys_words(const Lease& lease) {
+  std::vector<std::string> out;
+  for (const auto& [key, on] : lease.keys) {
+    if (out.size() == 6) {
+      out.push_back(text("\u2026 {}", lease.keys.size()));
+      break;
+    }
+    out.push_back(bytes_words(key, 20));
+  }
+  return joined(out, ", ");
+}
+
+// In the order in which they end; without an end: by id.
+std::vector<std::pair<LeaseId, const Lease*>> by_expiry(const Lessor& lessor) {
+  std::vector<std::pair<LeaseId, const Lease*>> out;
+  for (const auto& [id, lease] : lessor.leases()) out.emplace_back(id, &lease);
+  std::ranges::stable_sort(
+      out, {}, [](const auto& one) { return one.second->expiry.value_or(Nanos(INT64_MAX)); });
+  return out;
+}
+
+void draw_rows(const Scene& scene, const server::Running& run, Sheet& sheet) {
+  sheet.head({{"lease", 26},
+              {"granted", 9, true},
+              {"left", 20, true},
+              {std::string(), kBar + 1.0},
+              {"checkpoint", 11, true},
+              {"keys", 44}});
+  const auto* before = scene.running_before(scene.member);
+  for (const auto& [id, lease] : by_expiry(run.lessor)) {
+    const Lease* old = before == nullptr ? lease : before->lessor.find(id);
+    const Nanos now = scene.now.clock_of(scene.member);
+    const bool over = lease->expiry && *lease->expiry <= now;
+    sheet.row({name_cell(text("{:x}", id.value()), change_of(old, lease)),
+               {.words = text("{} s", lease->ttl)},
+               {.words = left_words(*lease, now), .ink = over ? Ink::Bad : Ink::Text},
+               {.words = bar_words(share_left(*lease, now)),
+                .ink = over ? Ink::Bad : Ink::Accent,
+                .face = Face::MonoSmall},
+               {.words = lease->remaining == 0 ? "-" : text("{} s", lease->remaining)},
+               {.words = keys_words(*lease), .face = Face::Mono}});
+  }
+}
+
+}  // namespace
+
+Picture draw_leases(const Scene& scene) {
+  Sheet sheet(scene);
+  const auto* run = scene.running(scene.member);
+  if (run == nullptr) {
+    sheet.line(text("n{} is down: its leases stand in its file", scene.member), Ink::Bad,
+               Face::Bold);
+  } else {
+    const std::string who = run->lessor.is_primary()
+                                ? "is the primary lessor: what ends here is revoked for all"
+                                : "is not the primary: nothing ends here by itself";
+    sheet.line(text("n{} {}. {} leases", scene.member, who, run->lessor.leases().size()), Ink::Text,
+               Face::Bold);
+    if (run->lessor.leases().empty()) {
+      sheet.hint("No lease yet. Try: lease grant 30, then put k v --lease=ID");
+    } else {
+      draw_rows(scene, *run, sheet);
+    }
+  }
+  return sheet.finish();
+}
+
+}  // namespace orrery::pictures

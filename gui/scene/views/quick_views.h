@@ -1,0 +1,38 @@
+// Inside rows: what "Look inside" offers at once; all other pictures are behind its last button.
+//   used by: InsideBar, the page for browsers    uses: icon.h
+#pragma once
+
+#include <array>
+#include <cstdint>
+
+#include "gui/scene/base/icon.h"
+
+namespace orrery::pictures {
+
+// Members that are etcd have more to look into than those that are somebody's program.
+enum class Inside : std::uint8_t { All, Etcd, Program };
+
+struct InsideRow {
+  const char* words;
+  Icon icon;
+  const char* panel;  // a picture's name; empty = all panels
+  Inside whose = Inside::All;
+};
+
+// No picture of one moment: messages over time.
+inline constexpr const char* kTrafficPanel = "traffic";
+
+inline constexpr std::array kInside{
+    InsideRow{"Logs", Icon::Logs, "raft-logs"},
+    InsideRow{"Program", Icon::Window, "programs", Inside::Program},
+    InsideRow{"Disk", Icon::Disk, "disk", Inside::Etcd},
+    InsideRow{"Store", Icon::Store, "revisions", Inside::Etcd},
+    InsideRow{"Watchers", Icon::Eye, "watchers", Inside::Etcd},
+    InsideRow{"Leases", Icon::Lease, "leases", Inside::Etcd},
+    InsideRow{"Users", Icon::User, "auth", Inside::Etcd},
+    InsideRow{"Clients", Icon::Client, "clients"},
+    InsideRow{"Time", Icon::Clock, kTrafficPanel},
+    InsideRow{"All panels", Icon::Panels, ""},
+};
+
+}  // namespace orrery::pictures

@@ -1,0 +1,125 @@
+// Old watch: v2's ring of events with Front, Back and StartIndex, its pollers, and what both generations have cost.
+#include <algorithm>
+#include <array>
+
+#include "gui/scene/base/table_layout.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/describe.h"
+#include "gui/scene/views/views.h"
+
+namespace orrery::pictures {
+namespace {
+
+using legacy::EventHistory;
+using legacy::OldEvent;
+
+constexpr std::uint64_t kColumns = 50;  // slots of the ring in a row of the drawing
+
+void draw_slot(const EventHistory& ring, std::uint64_t slot, const Rect& at, Picture& picture) {
+  const std::uint64_t offset = (slot + legacy::kCapacity - ring.front()) % legacy::kCapacity;
+  const bool used = offset < ring.size();
+  const bool front = slot == ring.front() && used;
+  const bool back = slot == ring.back();
+  picture.add({.kind = Shape::Kind::Box,
+               .at = at,
+               .fill = used ? (front ? Ink::ChangedTint : Ink::AddedTint) : Ink::Faint,
+               .pen = front || back ? Ink::Bad : Ink::Frame,
+               .width = front ? 2.5 : 1,
+               .dashed = back && !front});
+  if (!used) return;
+  const OldEvent& event = ring.events()[offset];
+  picture.item({.area = at,
+                .name = text("slot {}: {} {}, index {}", slot, event.deleted ? "delete" : "set",
+                             bytes_words(event.key), event.index)});
+}
+
+void draw_ring(const Scene& scene, const EventHistory& ring, Sheet& sheet) {
+  const Metrics& m = scene.metrics;
+  sheet.line(text("n{}: events {}/{}, Front {}, Back {}, StartIndex {}, LastIndex {}", scene.member,
+                  ring.size(), legacy::kCapacity, ring.front(), ring.back(), ring.start_index(),
+                  ring.last_index()),
+             Ink::Text, Face::Bold);
+  const double pace = sheet.room() / static_cast<double>(kColumns);
+  const double high = std::max(6.0, m.small * 0.8);
+  for (std::uint64_t slot = 0; slot < legacy::kCapacity; ++slot) {
+    const Rect at(m.gap + pace * static_cast<double>(slot % kColumns),
+                  sheet.y() + high * static_cast<double>(slot / kColumns), pace - 1, high - 1);
+    if (at.intersects(scene.visible)) draw_slot(ring, slot, at, sheet.picture());
+  }
+  sheet.skip(high * static_cast<double>(legacy::kCapacity / kColumns) + 4);
+  sheet.hint(
+      "filled = an event, thick = Front, the oldest; dashed = Back, where the next event "
+      "goes. When the ring is full they meet, and each new event takes the oldest.");
+}
+
+void draw_pollers(const Scene& scene, Sheet& sheet) {
+  for (const auto& [no, client] : scene.now.clients()) {
+    for (const auto& [number, poll] : client->polls()) {
+      const std::string next =
+          poll.next_index == 0 ? "what comes next" : "index " + std::to_string(poll.next_index);
+      sheet.line(text("c{} {} {} /{}{} at n{}, wants {}", no, poll.name,
+                      client::to_text(poll.state), bytes_words(poll.key),
+                      poll.recursive ? " and below" : std::string(), poll.via, next) +
+                     text("; {} events, {} lost, {} times read everything again", poll.events,
+                          poll.lost, poll.rereads),
+                 poll.lost == 0 ? Ink::Text : Ink::Bad);
+    }
+  }
+}
+
+void draw_counter(const Metrics& m, const std::string& name, const std::string& old,
+                  const std::string& now, Face face, Sheet& sheet) {
+  const double column = m.ch * 16;
+  sheet.picture().words(Rect(m.gap, sheet.y(), column, m.line), name, Ink::Text, face);
+  sheet.picture().words(Rect(m.gap + column, sheet.y(), column, m.line), old, Ink::Text, face,
+                        Align::Right);
+  sheet.picture().words(Rect(m.gap + 2 * column, sheet.y(), column, m.line), now, Ink::Text, face,
+                        Align::Right);
+  sheet.picture().item({.area = Rect(m.gap, sheet.y(), 3 * column, m.line),
+                        .name = text("{}: v2 {}, v3 {}", name, old, now)});
+  sheet.skip(m.line);
+}
+
+void draw_counters(const Scene& scene, Sheet& sheet) {
+  client::WatchCost old;
+  client::WatchCost now;
+  for (const auto& [no, client] : scene.now.clients()) {
+    old += client->old_traffic();
+    now += client->new_traffic();
+  }
+  sheet.skip(scene.metrics.gap);
+  draw_counter(scene.metrics, {}, "v2 polls", "v3 streams", Face::Bold, sheet);
+  const std::array<std::pair<const char*, std::uint64_t client::WatchCost::*>, 7> kRows{
+      {{"connections", &client::WatchCost::connections},
+       {"opened", &client::WatchCost::opened},
+       {"requests", &client::WatchCost::requests},
+       {"bytes sent", &client::WatchCost::bytes_sent},
+       {"bytes received", &client::WatchCost::bytes_received},
+       {"events", &client::WatchCost::events},
+       {"lost events", &client::WatchCost::lost}}};
+  for (const auto& [name, figure] : kRows) {
+    draw_counter(scene.metrics, name, std::to_string(old.*figure), std::to_string(now.*figure),
+                 Face::Normal, sheet);
+  }
+}
+
+}  // namespace
+
+Picture draw_old_watch(const Scene& scene) {
+  Sheet sheet(scene, 44);
+  const auto* run = scene.running(scene.member);
+  if (run == nullptr) {
+    sheet.line(text("n{} is down: its ring was memory, and is lost", scene.member), Ink::Bad,
+               Face::Bold);
+  } else if (!run->old_watches.open()) {
+    sheet.line("No ring yet: it begins to remember with the first poll. Try: poll hello",
+               Ink::Muted);
+  } else {
+    draw_ring(scene, run->old_watches.history(), sheet);
+  }
+  draw_pollers(scene, sheet);
+  draw_counters(scene, sheet);
+  return sheet.finish(sheet.room());
+}
+
+}  // namespace orrery::pictures

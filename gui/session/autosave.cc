@@ -1,0 +1,97 @@
+#include "gui/session/autosave.h"
+
+#include <csignal>
+#include <unistd.h>
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "platform/files.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr int kPause = 1'000;  // after an act. units: milliseconds
+constexpr int kBetweenSlices = 20;
+constexpr std::size_t kStepsAtOnce = 200;
+// A run that carries so much, of loaded disks, say, is nothing to write every second.
+constexpr std::size_t kMostBytes = 20'000'000;
+
+const QString kEnding = u".orrery"_s;
+
+bool is_running(const QString& process) {
+  bool is_number = false;
+  const auto id = static_cast<pid_t>(process.toInt(&is_number));
+  return is_number && id > 0 && (::kill(id, 0) == 0 || errno == EPERM);
+}
+
+}  // namespace
+
+KeptRun::KeptRun(const Session* session, QString folder, QObject* parent)
+    : QObject(parent), session_(session), folder_(std::move(folder)), follower_(kMostBytes) {
+  timer_.setSingleShot(true);
+  connect(&timer_, &QTimer::timeout, this, &KeptRun::follow);
+  connect(session, &Session::history_changed, this, [this] {
+    if (!timer_.isActive()) timer_.start(kPause);
+  });
+}
+
+QStringList KeptRun::left_behind() const {
+  QStringList out;
+  const QDir folder(folder_);
+  for (const QFileInfo& file : folder.entryInfoList({u"*"_s + kEnding}, QDir::Files, QDir::Time)) {
+    if (!is_running(file.completeBaseName())) out << file.absoluteFilePath();
+  }
+  return out;
+}
+
+void KeptRun::discard(const QString& file) {
+  QFile::remove(file);
+}
+
+void KeptRun::end() {
+  has_ended_ = true;
+  timer_.stop();
+  discard(QDir(folder_).filePath(q(::getpid()) + kEnding));
+}
+
+void KeptRun::begin_anew() {
+  if (runs_ == session_->runs()) return;
+  runs_ = session_->runs();
+  follower_ = lang::RunFollower(kMostBytes);
+}
+
+void KeptRun::follow() {
+  if (has_ended_) return;
+  // While a command goes on, its steps are still to come.
+  if (session_->is_busy()) return timer_.start(kPause);
+  begin_anew();
+  const bool is_all = follower_.follow(session_->timeline(), kStepsAtOnce);
+  if (!is_all) return timer_.start(kBetweenSlices);
+  write();
+}
+
+void KeptRun::write_now() {
+  begin_anew();
+  while (!follower_.follow(session_->timeline(), kStepsAtOnce)) {
+  }
+  write();
+}
+
+// A crash while it is written leaves the one before.
+void KeptRun::write() {
+  if (follower_.has_given_up()) return;
+  const std::string text = lang::to_text(follower_.run());
+  if (text.size() > kMostBytes || !QDir().mkpath(folder_)) return;
+  const QString place = QDir(folder_).filePath(q(::getpid()) + kEnding);
+  // Who can't write there is not asked every second.
+  (void)host::write_file(QFile::encodeName(place).toStdString(), text,
+                         {.is_private = true, .is_synced = false});
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,105 @@
+#include "gui/session/status_text.h"
+
+#include "base/text.h"
+#include "gui/scene/queries/describe.h"
+#include "script/language/parser.h"
+
+namespace orrery::gui {
+namespace {
+
+// The file that lines by hand are from.
+constexpr std::string_view kTyped = "console";
+
+story::Telling beginning(const sim::World& world) {
+  const std::size_t members = world.member_count();
+  story::Telling out;
+  out.said.text = members == 1 ? "One member has been started."
+                               : text("{} members have been started. Nobody leads yet.", members);
+  out.said.why = "Whoever's time runs out first asks the others for their votes.";
+  return out;
+}
+
+std::size_t last_told_step(std::size_t at, const story::Chronicle& chronicle, story::Rank limit) {
+  const auto& ranks = chronicle.ranks();
+  const bool runs_along = at > 0 && at <= ranks.size() && ranks[at - 1] > limit;
+  return runs_along ? chronicle.stop_before(at, limit) : at;
+}
+
+}  // namespace
+
+const sim::Branch& branch_of(const sim::Timeline& timeline) {
+  return timeline.branches()[timeline.branch()];
+}
+
+Stand stand_of(const sim::Timeline& timeline) {
+  return {.branch = branch_of(timeline).name, .position = timeline.position()};
+}
+
+// The timeline lends no world but the one at the cursor; a copy of it, which costs little, does.
+sim::World world_before(const sim::Timeline& timeline) {
+  sim::Timeline copy = timeline;
+  return copy.world_at(timeline.position() == 0 ? 0 : timeline.position() - 1);
+}
+
+ToldHere told_here(const sim::Timeline& timeline, const story::Chronicle& chronicle,
+                   story::Rank limit) {
+  const std::size_t at = last_told_step(timeline.position(), chronicle, limit);
+  if (at == 0) return {.telling = beginning(timeline.world())};
+  sim::Timeline copy = timeline;
+  const sim::World before = copy.world_at(at - 1);
+  ToldHere out{.telling = story::tell(before, timeline.action_before(at), copy.world_at(at)),
+               .position = at};
+  const auto& ranks = chronicle.ranks();
+  for (std::size_t i = chronicle.stop_before(at, limit); i + 1 < at && i < ranks.size(); ++i) {
+    if (ranks[i] != story::Rank::Quiet) ++out.smaller;
+  }
+  return out;
+}
+
+std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
+                                     const story::Chronicle& chronicle, story::Rank limit) {
+  std::vector<SmallerStep> out;
+  const auto& ranks = chronicle.ranks();
+  const std::size_t end = last_told_step(timeline.position(), chronicle, limit);
+  sim::Timeline copy = timeline;
+  for (std::size_t i = chronicle.stop_before(end, limit); i + 1 < end; ++i) {
+    if (i < ranks.size() && ranks[i] == story::Rank::Quiet) continue;
+    const sim::World before = copy.world_at(i);
+    const sim::Action& action = timeline.action_before(i + 1);
+    const std::string words = story::tell(before, action, copy.world_at(i + 1)).said.text;
+    out.push_back({i + 1, words.empty() ? pictures::action_words(before, action) : words});
+  }
+  return out;
+}
+
+LineKind kind_of(const lang::Piece& piece) {
+  if (piece.kind == lang::Piece::Kind::Output) return LineKind::Output;
+  return piece.kind == lang::Piece::Kind::Error ? LineKind::Error : LineKind::Note;
+}
+
+Result<lang::Command> parse_typed(const std::string& line) {
+  return lang::parse_command_text(kTyped, line);
+}
+
+std::string complaint_of(const Error& error) {
+  const auto place = lang::place_of(error);
+  const bool is_typed = place && place->file == kTyped;
+  return is_typed ? error.detail.substr(lang::to_text(*place).size() + 2) : error.detail;
+}
+
+std::string words_said(const lang::Outcome& outcome) {
+  std::string out;
+  for (const lang::Piece& piece : outcome.pieces) {
+    if (piece.kind == lang::Piece::Kind::Say) out += piece.text;
+  }
+  while (out.ends_with('\n')) out.pop_back();
+  return out;
+}
+
+std::string task_given(const lang::Outcome& outcome) {
+  constexpr std::string_view kMark = "Task: ";
+  const std::string said = words_said(outcome);
+  return said.starts_with(kMark) ? said.substr(kMark.size()) : said;
+}
+
+}  // namespace orrery::gui

@@ -1,3 +1,0 @@
-orrery_test(client
-  SOURCES calls_test.cc client_test.cc guests_test.cc login_test.cc old_watch_test.cc programs_test.cc streams_test.cc
-  USES sim console)

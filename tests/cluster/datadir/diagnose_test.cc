@@ -1,0 +1,263 @@
+// What members' directories that should be equal differ in, in words.
+#include <map>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "backend/backend.h"
+#include "base/text.h"
+#include "tools/diagnose/diagnosis.h"
+#include "mvcc/revision.h"
+#include "proto/codec.h"
+#include "proto/mvccpb.h"
+
+namespace orrery::datadir {
+namespace {
+
+// The value of key "k" at each revision.
+using History = std::map<std::int64_t, std::string>;
+
+backend::Backend store_of(const History& history) {
+  backend::Backend out = backend::Backend::create();
+  for (const auto& [revision, value] : history) {
+    mvccpb::KeyValue kv;
+    kv.key = Blob("k");
+    kv.value = Blob(value);
+    kv.mod_revision = revision;
+    out.put(backend::Bucket::Key, mvcc::BucketKeyBytes({.main = revision, .sub = 0}),
+            Blob(encode(kv)));
+  }
+  return out;
+}
+
+Survey member(std::uint64_t id, backend::Backend store, std::int64_t revision,
+              std::uint64_t applied) {
+  (void)store.begin_commit();
+  store.finish_commit();
+  Survey out;
+  out.name = text("n{}", id);
+  out.identity.node = NodeId(id);
+  out.store.file = store.committed();
+  out.store.is_readable = true;
+  out.store.revision = revision;
+  out.store.applied = Index(applied);
+  return out;
+}
+
+Survey member(std::uint64_t id, const History& history, std::uint64_t applied = 9) {
+  return member(id, store_of(history), history.empty() ? 1 : history.rbegin()->first, applied);
+}
+
+std::vector<std::string> words_of(const std::vector<Survey>& members) {
+  std::vector<std::string> out;
+  for (const SurveyFinding& one : account_of(members).findings) out.push_back(one.words);
+  return out;
+}
+
+using Words = std::vector<std::string>;
+
+const History kAll{{2, "a"}, {3, "b"}, {4, "c"}, {5, "d"}, {6, "e"}, {7, "f"}, {8, "g"}};
+
+TEST(Differences, EqualMembersAreSound) {
+  const std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, kAll)};
+
+  EXPECT_EQ(words_of(members), Words{});
+  EXPECT_EQ(account_of(members).headline,
+            "n1, n2 and n3 are sound and hold the same: revision 8, entries applied up to 9.");
+}
+
+TEST(Differences, WhoAppliedLessIsBehind) {
+  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, {{2, "a"}, {3, "b"}}, 4)};
+  members[2].log.last = Index(4);
+
+  const auto found = account_of(members).findings;
+
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found[0].words, "n3 misses revisions 4 to 8");
+  EXPECT_EQ(
+      found[0].why,
+      "It is only behind: it has entries up to 4, n1 up to 9, and the same so far. It catches "
+      "up when it hears from the others.");
+}
+
+TEST(Differences, ACompactionBeyondHidesNeitherTheStretchNorTheDifference) {
+  std::vector<Survey> members{member(1, {{8, "g"}}), member(2, kAll), member(3, {{2, "a"}}, 4)};
+  members[0].store.compacted = 8;
+
+  EXPECT_EQ(words_of(members), Words{"n3 misses revisions 3 to 8"});
+
+  members.push_back(member(4, {{2, "x"}, {8, "h"}}));
+  EXPECT_TRUE(words_of(members).front().starts_with("n4 has parted from ")) << words_of(members)[0];
+}
+
+TEST(Differences, OfTwoNeitherIsTheWrongOne) {
+  History other = kAll;
+  other[8] = "x";
+  const Account account = account_of(std::vector{member(1, kAll), member(2, other)});
+
+  ASSERT_EQ(account.findings.size(), 1U);
+  EXPECT_EQ(account.findings[0].words, "n1 and n2 have parted at revision 8");
+  EXPECT_TRUE(account.advice.what.starts_with("Keep all copies")) << account.advice.what;
+  for (const std::string& command : account.advice.commands) {
+    EXPECT_EQ(command.find("member remove"), command.npos) << command;
+  }
+}
+
+TEST(Differences, AMajorityGoesOnAndTheKeysOfTheOtherAreShown) {
+  History other = kAll;
+  other[8] = "x";
+  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, other)};
+  const Account account = account_of(members);
+
+  EXPECT_EQ(account.headline, "n3 has parted from n1 and n2 at revision 8.");
+  ASSERT_EQ(account.keys.rows.size(), 1U);
+  EXPECT_EQ(account.keys.rows[0].key, "k");
+  EXPECT_EQ(account.keys.rows[0].cells, (Words{"\"g\" at 8", "\"g\" at 8", "\"x\" at 8"}));
+  EXPECT_TRUE(account.advice.what.starts_with("n1 and n2 can go on")) << account.advice.what;
+}
+
+void add_entry(Survey& one, std::uint64_t term, std::uint64_t digest) {
+  if (one.log.first == Index(0)) one.log.first = Index(1);
+  one.log.entries.push_back({.term = Term(term), .digest = digest});
+  ++one.log.last;
+  one.log.commit = one.log.last;
+}
+
+TEST(Differences, TwoEntriesOfOneTermAreTwoLeadersAndAThirdIsOnlyBehind) {
+  std::vector<Survey> members{member(1, {}, 1), member(2, {}, 1), member(3, {}, 1)};
+  for (Survey& one : members) add_entry(one, 2, 7);
+  add_entry(members[0], 3, 8);
+  add_entry(members[1], 3, 9);
+
+  const Account account = account_of(members);
+
+  EXPECT_TRUE(account.headline.starts_with("n1 and n2 have parted at entry 2; n3 is only behind"))
+      << account.headline;
+  EXPECT_NE(account.findings[0].why.find("two leaders in one term"), std::string::npos);
+}
+
+// What was never agreed on is replaced by the next leader's.
+TEST(Differences, ALeftoverOfAnOldLeaderIsNoParting) {
+  std::vector<Survey> members{member(1, {}, 2), member(2, {}, 1)};
+  for (Survey& one : members) add_entry(one, 2, 7);
+  add_entry(members[0], 3, 8);
+  add_entry(members[1], 2, 9);
+  members[1].log.commit = Index(1);
+
+  EXPECT_EQ(words_of(members), Words{"n2 is behind"});
+}
+
+TEST(Differences, ALogThatEndsBeforeItsStoreHasLostSomething) {
+  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, kAll)};
+  for (Survey& one : members) {
+    while (one.log.last < Index(9)) add_entry(one, 2, 7);
+  }
+  members[1].log.entries.resize(5);
+  members[1].log.last = Index(5);
+
+  const Account account = account_of(members);
+
+  EXPECT_EQ(account.headline, "n2's log has lost its end.");
+  EXPECT_TRUE(account.advice.what.starts_with("Replace n2")) << account.advice.what;
+}
+
+TEST(Differences, RowsOfServicesAreComparedToo) {
+  backend::Backend leased = store_of(kAll);
+  leased.put(backend::Bucket::Lease, "12345678", Blob("row"));
+  const std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, leased, 8, 9)};
+
+  EXPECT_EQ(words_of(members), Words{"n3 has other leases than n1"});
+}
+
+TEST(Differences, AnAlarmThatAllKnowIsToldOnce) {
+  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, kAll)};
+  for (Survey& one : members) one.store.alarms = {{.member = NodeId(2), .kind = "NOSPACE"}};
+
+  EXPECT_EQ(words_of(members),
+            Words{"n2 has run out of space, and the cluster takes no writes (alarm NOSPACE)"});
+}
+
+TEST(Differences, AStoreThatCannotBeReadIsTheWorst) {
+  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, {{2, "a"}}, 2)};
+  members[0].store.is_readable = false;
+  members[0].store.fault = "page 3: torn";
+
+  const Account account = account_of(members);
+
+  ASSERT_EQ(account.findings.size(), 2U);
+  EXPECT_EQ(account.findings[0].words, "n1's store is damaged (page 3: torn)");
+  EXPECT_EQ(account.headline, "n1's store is damaged (page 3: torn); n3 misses revisions 3 to 8.");
+}
+
+TEST(Kinship, OfTwoCopiesOfOneMemberTheOlderIsNamedAndNeverBothStarted) {
+  std::vector<Survey> members{member(1, kAll), member(1, {{2, "a"}, {3, "b"}}, 4)};
+  members[1].name = "n2";
+
+  const Account account = account_of(members);
+
+  ASSERT_TRUE(account.refusal);
+  EXPECT_EQ(account.refusal->words, "n1 and n2 are the same member");
+  EXPECT_NE(account.refusal->why.find("n2 is the older copy"), std::string::npos);
+  EXPECT_TRUE(account.advice.what.starts_with("Start only one of them")) << account.advice.what;
+}
+
+TEST(Kinship, ClustersThatWereMadeOfOneSnapshotSayUpToWhereTheyAreAlike) {
+  History other = kAll;
+  other[8] = "x";
+  std::vector<Survey> members{member(1, kAll), member(2, other)};
+  members[0].identity.cluster = 7;
+  members[1].identity.cluster = 8;
+
+  const Account account = account_of(members);
+
+  ASSERT_TRUE(account.refusal);
+  EXPECT_NE(account.refusal->why.find("the same keys up to revision 7"), std::string::npos)
+      << account.refusal->why;
+  EXPECT_EQ(account.keys.differing, 1U);
+
+  members[1] = member(2, {{2, "other"}, {3, "keys"}});
+  members[1].identity.cluster = 8;
+  EXPECT_EQ(account_of(members).refusal->why.find("the same keys"), std::string::npos);
+}
+
+MemberInfo known_as(std::uint64_t id) {
+  MemberInfo out;
+  out.id = NodeId(id);
+  out.name = text("infra{}", id);
+  return out;
+}
+
+TEST(Kinship, ALogOfAnotherClusterCostsTheMemberAndNobodyElse) {
+  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, kAll)};
+  for (Survey& one : members) {
+    one.store.members = {NodeId(1), NodeId(2), NodeId(3)};
+    for (const std::uint64_t id : {1ULL, 2ULL, 3ULL}) {
+      one.identity.members.push_back(known_as(id));
+    }
+  }
+  members[1].identity = {.node = NodeId(77), .cluster = 9, .members = {known_as(77)}};
+
+  const Account account = account_of(members);
+
+  ASSERT_TRUE(account.refusal);
+  EXPECT_EQ(account.headline, "n2's log is another cluster's.");
+  EXPECT_TRUE(account.advice.what.starts_with("Replace n2")) << account.advice.what;
+  EXPECT_NE(to_text(account.advice).find("member remove 2\n"), std::string::npos)
+      << to_text(account.advice);
+}
+
+// Somebody follows it at night: what it does can be undone.
+TEST(Advice, DeletesNothing) {
+  History other = kAll;
+  other[8] = "x";
+  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, other)};
+  members[2].path = "infra3.etcd/";
+  const std::string advice = to_text(account_of(members).advice);
+
+  EXPECT_EQ(advice.find("rm "), std::string::npos) << advice;
+  EXPECT_NE(advice.find("mv -T infra3.etcd infra3.etcd.old"), std::string::npos) << advice;
+}
+
+}  // namespace
+}  // namespace orrery::datadir

@@ -1,0 +1,163 @@
+// The table of defects, the releases that had them, and what a member does with its own.
+#include "compat/bug_switches.h"
+
+#include <set>
+
+#include <gtest/gtest.h>
+
+#include "base/text.h"
+#include "sim/world.h"
+#include "tests/sim/cluster.h"
+
+namespace orrery::server {
+namespace {
+
+using enum Quirk;
+
+TEST(Quirks, EachStandsAtItsPlaceInTheTableUnderANameOfItsOwn) {
+  std::set<std::string_view> names;
+  for (std::size_t i = 0; i < kQuirks; ++i) {
+    const Quirk quirk = static_cast<Quirk>(i);
+    const QuirkRow& row = row_of(quirk);
+    EXPECT_EQ(row.quirk, quirk) << row.name;
+    EXPECT_TRUE(names.insert(row.name).second) << row.name;
+    EXPECT_FALSE(row.lines.empty()) << row.name;
+    EXPECT_FALSE(row.sentence.empty()) << row.name;
+    const auto parsed = parse_quirks(row.name);
+    ASSERT_TRUE(parsed) << parsed.error().detail;
+    EXPECT_EQ(*parsed, QuirkSet{quirk});
+  }
+}
+
+TEST(Quirks, ASetIsReadAsItIsWritten) {
+  const QuirkSet some{AuthOpsSkipCiSave, CompactDropsTombstoneAtRev, WatchAcceptsRevMinusOne};
+  EXPECT_EQ(to_text(some),
+            "auth_ops_skip_ci_save,compact_drops_tombstone_at_rev,watch_accepts_rev_minus_one");
+  EXPECT_EQ(parse_quirks(to_text(some)).value_or(QuirkSet{}), some);
+  EXPECT_EQ(parse_quirks("none").value_or(some), QuirkSet{});
+}
+
+TEST(Quirks, AnUnknownNameIsAnsweredWithTheNearest) {
+  const auto parsed = parse_quirks("auth_ops_skip_ci_save,compact_drops_tombstone");
+  ASSERT_FALSE(parsed);
+  EXPECT_NE(parsed.error().detail.find("no quirk \"compact_drops_tombstone\"; the nearest is "
+                                       "compact_drops_tombstone_at_rev"),
+            std::string::npos)
+      << parsed.error().detail;
+  EXPECT_FALSE(parse_quirks(""));
+}
+
+TEST(Quirks, WhatOneBarsBarsItToo) {
+  for (const QuirkRow& row : quirk_table()) {
+    for (const Quirk other : row.bars.list()) {
+      EXPECT_TRUE(row_of(other).bars.has(row.quirk)) << row.name;
+      EXPECT_FALSE(with_needs({row.quirk, other})) << row.name;
+    }
+    EXPECT_TRUE(with_needs({row.quirk})) << row.name;
+    EXPECT_TRUE(fitting_version({row.quirk})) << row.name;
+  }
+}
+
+TEST(Quirks, WhatOneNeedsComesWithIt) {
+  EXPECT_EQ(with_needs({RestoreIgnoresScheduledCompact}).value_or(QuirkSet{}),
+            (QuirkSet{RestoreIgnoresScheduledCompact, CompactDropsTombstoneAtRev}));
+  EXPECT_FALSE(with_needs({RestoreIgnoresScheduledCompact, RestoreIgnoresLoneTombstone}));
+}
+
+TEST(Quirks, ADefectAloneIsOfTheNewestLineThatHadIt) {
+  EXPECT_EQ(fitting_version({}).value_or(Version::V3_4), Version::V3_6);
+  EXPECT_EQ(fitting_version({CompactStopsAtGenerationEndingAtRev}).value_or(Version::V3_4),
+            Version::V3_6);
+  EXPECT_EQ(fitting_version({RestoreIgnoresLoneTombstone}).value_or(Version::V3_6), Version::V3_5);
+  EXPECT_EQ(fitting_version({AuthOpsSkipCiSave}).value_or(Version::V3_6), Version::V3_4);
+  const auto unfit = check_fits({AuthOpsSkipCiSave}, Version::V3_6);
+  ASSERT_FALSE(unfit);
+  EXPECT_EQ(unfit.error().detail, "auth_ops_skip_ci_save is a defect of v3.4, not of v3.6");
+}
+
+// "B1 B2 B10", each card once.
+std::string cards_of(const char* name) {
+  const auto preset = preset_of(name, 1);
+  EXPECT_TRUE(preset) << name;
+  std::string out;
+  for (const QuirkRow* row : quirks_by_card()) {
+    const bool has = preset && preset->members[0].has(row->quirk);
+    if (has && !out.ends_with(row->card)) out += (out.empty() ? "" : " ") + std::string(row->card);
+  }
+  return out;
+}
+
+// Each one's releases stand in etcd's issues, which docs/museum.md names.
+TEST(Presets, AReleaseHasTheDefectsItHad) {
+  EXPECT_EQ(cards_of("v3.4.3"),
+            "A2 B1 B2 B7 B8 B10 B11 B12 B13 B14 B16 B17 B18 B19 B20 B21 B22 B28 B31");
+  EXPECT_EQ(cards_of("v3.4.20"), "B1 B2 B7 B8 B9 B10 B11 B12 B13 B14 B15 B17 B18 B28 B31");
+  EXPECT_EQ(cards_of("v3.4.23"), "B1 B2 B8 B10 B11 B12 B13 B14 B15 B17 B18 B28 B31");
+  EXPECT_EQ(cards_of("v3.5.3"),
+            "B1 B2 B5 B6 B7 B8 B10 B11 B12 B13 B14 B15 B17 B18 B20 B26 B28 B31");
+  EXPECT_EQ(cards_of("v3.5.16"), "A1 B3 B8 B11 B14 B15 B18 B26 B28 B29");
+  EXPECT_EQ(cards_of("v3.6.0"), "B3 B8 B11 B14 B15 B18 B26 B28");
+  EXPECT_EQ(cards_of("fixed"), "");
+  EXPECT_EQ(cards_of("v3.7.0"), "B3");
+  EXPECT_FALSE(preset_of("v3.8.0", 1));
+  EXPECT_FALSE(preset_of("mixed", 1));
+}
+
+TEST(Quirks, TheMuseumHasThirtyFourCards) {
+  std::set<std::string_view> cards;
+  for (const QuirkRow* row : quirks_by_card()) cards.insert(row->card);
+  EXPECT_EQ(cards.size(), 34U);
+  EXPECT_EQ(quirks_by_card().front()->card, "A1");
+  EXPECT_EQ(quirks_by_card().back()->card, "B31") << "B4 comes before B31";
+}
+
+TEST(Presets, AMixedClusterHasOneMemberThatLooks) {
+  const auto mixed = preset_of("mixed-3.2-3.3", 3);
+  ASSERT_TRUE(mixed);
+  EXPECT_EQ(mixed->release.line, Version::V3_4);
+  for (std::size_t i = 0; i < 3; ++i) {
+    EXPECT_EQ(mixed->members[i].has(ApplyChecksLeasePerm), i == 2);
+    EXPECT_EQ(mixed->members[i].has(LeaseRevokeWithoutRootToken), i != 2);
+    EXPECT_TRUE(mixed->members[i].has(AuthOpsSkipCiSave));
+  }
+}
+
+TEST(MemberQuirks, OutliveARestartAndChangeWithTheBinary) {
+  sim::WorldConfig config;
+  config.members = 2;
+  config.version = Version::V3_4;
+  config.quirks = {{}, {AuthOpsSkipCiSave, CompactDropsTombstoneAtRev}};
+  sim::World world(config);
+  EXPECT_FALSE(world.member(1).running().store.rules().compact_drops_tombstone_at_rev);
+  EXPECT_TRUE(world.member(2).running().store.rules().compact_drops_tombstone_at_rev);
+
+  ASSERT_TRUE(world.perform(sim::Crash{.member = 2, .survivors = {}}));
+  ASSERT_TRUE(world.perform(sim::Restart{.member = 2}));
+  EXPECT_TRUE(world.member(2).running().store.rules().compact_drops_tombstone_at_rev);
+  EXPECT_TRUE(world.member(2).plan().quirks.has(AuthOpsSkipCiSave));
+
+  ASSERT_TRUE(world.perform(sim::Crash{.member = 2, .survivors = {}}));
+  const auto unfit = world.perform(sim::Restart{.member = 2, .as = Version::V3_6, .quirks = {}});
+  ASSERT_FALSE(unfit);
+  EXPECT_FALSE(world.member(2).up());
+  const QuirkSet other{WatchAcceptsRevMinusOne};
+  ASSERT_TRUE(world.perform(sim::Restart{.member = 2, .as = {}, .quirks = other}));
+  EXPECT_FALSE(world.member(2).running().store.rules().compact_drops_tombstone_at_rev);
+  EXPECT_TRUE(world.member(2).running().watches.quirks().accepts_negative_start);
+}
+
+TEST(MemberQuirks, ARestartWithAnotherBinaryIsALineThatReadsBack) {
+  for (const char* line :
+       {"restart n2", "restart n2 as v3.5", "restart n2 quirks none",
+        "restart n2 as v3.4 quirks auth_ops_skip_ci_save,compact_drops_tombstone_at_rev"}) {
+    const auto action = sim::parse_action(line);
+    ASSERT_TRUE(action) << action.error().detail;
+    EXPECT_EQ(sim::to_text(*action), line);
+  }
+  EXPECT_FALSE(sim::parse_action("restart n2 quirks"));
+  EXPECT_FALSE(sim::parse_action("restart n2 quirks no_such_thing"));
+  EXPECT_FALSE(sim::parse_action("restart n2 as v3.5 more"));
+}
+
+}  // namespace
+}  // namespace orrery::server

@@ -1,0 +1,143 @@
+// What hangs on the patch release: the table, the releases' names, and docs/differences.md, whose tables are made here.
+#include "compat/patch_rules.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <fstream>
+#include <sstream>
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "base/text.h"
+#include "compat/bug_switches.h"
+#include "compat/release.h"
+#include "source_dir.h"
+
+namespace orrery::server {
+namespace {
+
+using enum Version;
+
+Release named(std::string_view word) {
+  const auto found = find_release(word);
+  EXPECT_TRUE(found) << word;
+  return found ? found->release : Release{};
+}
+
+TEST(Releases, AreNamedWithAndWithoutTheirPatch) {
+  EXPECT_EQ(named("v3.5.26"), (Release{.line = V3_5, .patch = 26}));
+  EXPECT_EQ(named("3.5.26"), (Release{.line = V3_5, .patch = 26}));
+  EXPECT_EQ(named("v3.7"), (Release{.line = V3_7, .patch = {}}));
+  EXPECT_EQ(release_of(named("v3.5.26")), "3.5.26");
+  EXPECT_EQ(release_of(named("v3.5")), "3.5.21");
+  EXPECT_EQ(word_of(named("3.5.26")), "v3.5.26");
+  EXPECT_EQ(word_of(named("3.5")), "v3.5");
+  EXPECT_EQ(word_of(named("v3.5.x")), "v3.5");
+  for (const char* wrong : {"", "v3", "3.8.0", "v3.5.", "v3.5.1.2", "v3.5.-1", "v3.5.1x"}) {
+    EXPECT_FALSE(find_release(wrong)) << wrong;
+  }
+}
+
+TEST(Releases, ThatAreNotKnownAreToldWithTheNearest) {
+  const auto found = find_release("v3.5.99");
+  ASSERT_TRUE(found);
+  EXPECT_EQ(found->release.patch, newest_patch(V3_5));
+  EXPECT_EQ(found->told, "there is no v3.5.99 here; the nearest release that is known is v3.5.33");
+  EXPECT_EQ(find_release("3.4.99999999999999999999")->release.patch, newest_patch(V3_4));
+  EXPECT_EQ(find_release("v3.5.33")->told, "");
+  EXPECT_EQ(find_release("v3.6.0-rc.1")->told,
+            "there is no v3.6.0-rc.1 here; the nearest release that is known is v3.6.0");
+}
+
+TEST(Rules, HoldFromTheirPatchOn) {
+  const auto has = [](std::string_view word, Rule rule) { return follows(named(word), rule); };
+  EXPECT_FALSE(has("v3.5.27", Rule::InnerTxnsAreAsked));
+  EXPECT_TRUE(has("v3.5.28", Rule::InnerTxnsAreAsked));
+  EXPECT_FALSE(has("v3.6.10", Rule::TxnPutsMayEndLease));
+  EXPECT_TRUE(has("v3.6.11", Rule::TxnPutsMayEndLease));
+  EXPECT_TRUE(has("v3.7.0", Rule::TxnPutsMayEndLease));
+  EXPECT_FALSE(has("v3.7.0", Rule::InnerPutsAreRefused));
+  EXPECT_TRUE(has("v3.7.1", Rule::InnerPutsAreRefused));
+  EXPECT_FALSE(has("v3.4.45", Rule::UsersMaySeeStatus));
+  EXPECT_FALSE(has("v3.4.28", Rule::HealthPages));
+  EXPECT_TRUE(has("v3.4.29", Rule::HealthPages));
+  EXPECT_FALSE(has_flag(named("v3.4.24"), "tls-min-version"));
+  EXPECT_TRUE(has_flag(named("v3.4.25"), "tls-min-version"));
+  EXPECT_TRUE(has_flag(named("v3.4.0"), "name"));
+}
+
+// Worlds of before go on as they were, whatever etcd has changed since.
+TEST(Rules, OfALineWithoutAPatchAreThoseOfOldWorlds) {
+  EXPECT_TRUE(follows(named("v3.4"), Rule::InnerTxnsAreAsked));
+  EXPECT_FALSE(follows(named("v3.7"), Rule::TxnPutsMayEndLease));
+  EXPECT_FALSE(follows(named("v3.4"), Rule::CallsAreAsked));
+  EXPECT_TRUE(follows(named("v3.5"), Rule::CallsAreAsked));
+}
+
+std::string since(const std::array<int, 4>& patches, Version line) {
+  const int patch = patches.at(static_cast<std::size_t>(line));
+  return patch == kNever ? "-" : release_of({.line = line, .patch = patch});
+}
+
+std::string since_cells(const std::array<int, 4>& patches) {
+  std::string out;
+  for (const Version line : kVersions) out += text(" {} |", since(patches, line));
+  return out;
+}
+
+std::string had(const QuirkRow& row, Version line) {
+  const auto one = std::ranges::find(row.lines, line, &Releases::line);
+  if (one == row.lines.end() || one->until == one->from) return "-";
+  const std::string first = release_of({.line = line, .patch = one->from});
+  if (one->until == kOpen) return "since " + first;
+  const std::string last = release_of({.line = line, .patch = one->until - 1});
+  return first == last ? first : text("{} to {}", first, last);
+}
+
+std::string section() {
+  std::string out =
+      "\n## What hangs on the patch release\n\n"
+      "`--as v3.5.26` is that patch release: it says so, and has its rules and its defects. Made "
+      "from\n"
+      "`core/cluster/compat`: `ORRERY_REWRITE=1 build/bin/server_test "
+      "--gtest_filter='RulesPage*'`.\n\n"
+      "| rule | since | | | | source |\n| --- | --- | --- | --- | --- | --- |\n";
+  for (const RuleRow& row : rule_table()) {
+    out += text("| {} |{} {} |\n", row.sentence, since_cells(row.since), row.source);
+  }
+  out += "\n| flag | since | | | |\n| --- | --- | --- | --- | --- |\n";
+  for (const ReleasedFlag& row : late_flags()) {
+    out += text("| `--{}` |{}\n", row.name, since_cells(row.since));
+  }
+  out +=
+      "\nThe defects are explained in [the museum](museum.md).\n\n"
+      "| defect | 3.4 | 3.5 | 3.6 | 3.7 | mended by |\n| --- | --- | --- | --- | --- | --- |\n";
+  for (const QuirkRow* row : quirks_by_card()) {
+    std::string cells;
+    bool is_any = false;
+    for (const Version line : kVersions) {
+      cells += text(" {} |", had(*row, line));
+      is_any = is_any || had(*row, line) != "-";
+    }
+    if (is_any) out += text("| `{}` |{} {} |\n", row->name, cells, row->fix);
+  }
+  return out;
+}
+
+TEST(RulesPage, IsWhatTheTablesSay) {
+  const std::string path = std::string(ORRERY_SOURCE_DIR) + "/docs/differences.md";
+  std::stringstream page;
+  page << std::ifstream(path).rdbuf();
+  const std::string found = page.str();
+  const std::size_t end = std::min(found.find("\n## Flags of `etcd`\n"), found.size());
+  const std::size_t begin = std::min(found.find("\n## What hangs on the patch release\n"), end);
+  if (std::getenv("ORRERY_REWRITE") != nullptr) {
+    std::ofstream(path) << found.substr(0, begin) << section() << found.substr(end);
+    return;
+  }
+  EXPECT_EQ(found.substr(begin, end - begin), section()) << "rewrite with ORRERY_REWRITE=1";
+}
+
+}  // namespace
+}  // namespace orrery::server

@@ -1,0 +1,42 @@
+// Durations and limits of a world are part of what it is.
+#include <functional>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "server/effects.h"
+
+namespace orrery::server {
+namespace {
+
+TEST(Settings, WhatIsSetIsPartOfTheDigest) {
+  EXPECT_EQ(digest_of(Settings()), 16'420'366'984'406'993'964U) << "saved runs have this one";
+  const std::vector<std::function<void(Settings&)>> changes{
+      [](Settings& t) { t.store.commit_interval = millis(1); },
+      [](Settings& t) { t.store.quota_bytes = 1; },
+      [](Settings& t) { t.checks.every = seconds(1); },
+      [](Settings& t) { t.checks.compactions_every = seconds(1); },
+      [](Settings& t) { t.calls.max_txn_ops = 1; },
+      [](Settings& t) { t.calls.max_request_bytes = 1; },
+      [](Settings& t) { t.watches.progress_interval = seconds(1); },
+      [](Settings& t) { t.disk.max_wals = 1; },
+      [](Settings& t) { t.disk.max_snapshots = 1; },
+      [](Settings& t) { t.raft.flips_pre_vote = true; },
+      [](Settings& t) { t.later.stock_details = true; },
+      [](Settings& t) { t.later.guards_renewals = true; },
+      [](Settings& t) { t.members.others_outside = true; },
+      [](Settings& t) { t.later.asks_fewer = true; },
+      [](Settings& t) { t.leases.keeps_checkpoints = true; },
+      [](Settings& t) { t.later.drops_ended_lanes = true; },
+      [](Settings& t) { t.later.believes_log = true; },
+      [](Settings& t) { t.later.confirms_renewals = true; },
+      [](Settings& t) { t.later.reopens_streams = true; }};
+  for (std::size_t i = 0; i < changes.size(); ++i) {
+    Settings settings;
+    changes[i](settings);
+    EXPECT_NE(digest_of(settings), digest_of(Settings())) << i;
+  }
+}
+
+}  // namespace
+}  // namespace orrery::server

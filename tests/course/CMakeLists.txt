@@ -1,0 +1,21 @@
+orrery_test(course SOURCES author_test.cc course_test.cc anonymize_test.cc every_feature_test.cc importer_test.cc grade_test.cc lab_test.cc
+  gradebook_test.cc museum_test.cc scoring_test.cc questions_test.cc record_test.cc revealed_test.cc session_test.cc shared_page_test.cc sweep_test.cc
+  symptoms_test.cc teaching_test.cc trials_test.cc goal_text_test.cc USES course)
+
+# The judge of lab 11 starts real clients: the mended agent misses nothing, and one with a gap loses a point for it.
+find_program(ORRERY_PYTHON3 python3)
+if(ORRERY_PYTHON3)
+  set(judge ${CMAKE_COMMAND} -E env ORRERY=$<TARGET_FILE:orrery> ${ORRERY_PYTHON3} ${CMAKE_SOURCE_DIR}/labs/11-agent/judge)
+  add_test(NAME lab_agent_mended COMMAND ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/agent.py)
+  add_test(NAME lab_agent_with_a_gap COMMAND ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/wrong/no_revision.py)
+  # Members of students' own: what is handed out elects a leader, the key loses nothing, a typical mistake its rule, and
+  # who does nothing has nothing, and what a later lab asks for costs nothing before.
+  set(programs ${CMAKE_CURRENT_SOURCE_DIR}/programs)
+  add_test(NAME lab_hand_outs COMMAND ${ORRERY_PYTHON3} ${programs}/hand_outs.py $<TARGET_FILE:orrery>)
+  add_test(NAME lab_ladder COMMAND ${ORRERY_PYTHON3} ${programs}/ladder.py $<TARGET_FILE:orrery> key 22-single 23-vote 23-saved)
+  add_test(NAME lab_idle_programs COMMAND ${ORRERY_PYTHON3} ${programs}/idle.py $<TARGET_FILE:orrery> 21 23)
+  add_test(NAME lab_programs_not_yet COMMAND ${ORRERY_PYTHON3} ${programs}/not_yet.py $<TARGET_FILE:orrery> 22 25)
+  set_tests_properties(lab_hand_outs lab_ladder lab_idle_programs lab_programs_not_yet PROPERTIES TIMEOUT 600)
+  set_tests_properties(lab_agent_mended lab_agent_with_a_gap PROPERTIES TIMEOUT 200)
+  set_tests_properties(lab_agent_with_a_gap PROPERTIES PASS_REGULAR_EXPRESSION "4 of 5 points")
+endif()

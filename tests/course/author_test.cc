@@ -1,0 +1,280 @@
+// What authors and teachers do with labs: new ones, hand-outs, students' worlds, the table of a class.
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <set>
+#include <unistd.h>
+
+#include <gtest/gtest.h>
+
+#include "base/text.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "course/authoring/check_lab.h"
+#include "course/authoring/starter_package.h"
+#include "course/authoring/new_lab.h"
+#include "course/authoring/zip_writer.h"
+#include "course/lab_progress.h"
+#include "course/gradebook/class_table.h"
+#include "course/lab_record.h"
+#include "course/student_variant.h"
+
+namespace orrery::lab {
+namespace {
+
+namespace fs = std::filesystem;
+
+// In a folder of its own, with a lab that `make_lab` has written.
+class Author : public testing::Test {
+ protected:
+  Author() : home_(testing::TempDir() + text("orrery-author-{}", ::getpid())) {
+    fs::remove_all(home_);
+    fs::create_directories(home_);
+    fs::current_path(home_);
+    ::setenv("XDG_DATA_HOME", home_.c_str(), 1);
+    const auto made = make_lab("first-try");
+    EXPECT_TRUE(made) << made.error().detail;
+    const auto lab = find_lab("first-try");
+    EXPECT_TRUE(lab) << lab.error().detail;
+    if (lab) lab_ = *lab;
+  }
+
+  ~Author() override {
+    ::unsetenv("XDG_DATA_HOME");
+    fs::current_path("/");
+    fs::remove_all(home_);
+  }
+
+  std::string home_;
+  Lab lab_;
+};
+
+std::string all_of(const std::vector<std::string>& lines) {
+  std::string out;
+  for (const std::string& line : lines) out += line + "\n";
+  return out;
+}
+
+TEST_F(Author, ANewLabIsGood) {
+  const LabReport report = check_lab(lab_);
+  EXPECT_TRUE(report.mistakes.empty()) << all_of(report.mistakes);
+  EXPECT_EQ(report.parts, 2U);
+  EXPECT_FALSE(make_lab("first-try"));
+  EXPECT_FALSE(make_lab("Mine!"));
+  EXPECT_EQ(*make_lab("second"), "labs/02-second");
+}
+
+TEST_F(Author, AMistakeHasItsLine) {
+  const std::string script = *host::read_file(lab_.scenario());
+  std::string wrong = script;
+  wrong.replace(wrong.find("m.status == up"), 14, "m.status == down");
+  ASSERT_TRUE(host::write_file(lab_.scenario(), wrong));
+  const LabReport report = check_lab(lab_);
+  ASSERT_FALSE(report.mistakes.empty());
+  EXPECT_NE(report.mistakes.front().find("scenario.crank:"), std::string::npos);
+  EXPECT_NE(report.mistakes.front().find("m.status == down"), std::string::npos)
+      << report.mistakes.front();
+}
+
+TEST_F(Author, ALabCanBeInAnotherLanguage) {
+  ASSERT_TRUE(
+      host::write_file(lab_.text(),
+                       "# \xc3\x9c"
+                       "bung 1: Wer f\xc3\xbchrt?\n\n## Teil 1: Der Erste f\xc3\xa4llt aus\n\nEin "
+                       "Verbund.\n\n## Teil 2: Schreiben\n\nMit `put`.\n"));
+  const auto course = Course::open(lab_.folder);
+  ASSERT_TRUE(course);
+  EXPECT_EQ(course->parts().front().name, "Der Erste f\xc3\xa4llt aus");
+  EXPECT_EQ(course->parts().back().told, std::vector<std::string>{"Mit `put`."});
+  EXPECT_TRUE(check_lab(lab_).mistakes.empty()) << all_of(check_lab(lab_).mistakes);
+}
+
+// Who forgets to hold n3's messages back has done another thing, and a goal must tell them apart.
+TEST_F(Author, AGoalThatDoesNotNeedItsLineIsNamed) {
+  const std::string script = *host::read_file(lab_.scenario());
+  EXPECT_TRUE(check_lab(lab_).notes.empty()) << all_of(check_lab(lab_).notes);
+  std::string loose = script;
+  constexpr std::string_view kNeedsIt = " and not n3.exists(\"hello\")";
+  loose.erase(loose.find(kNeedsIt), kNeedsIt.size());
+  ASSERT_TRUE(host::write_file(lab_.scenario(), loose));
+
+  const LabReport report = check_lab(lab_);
+
+  ASSERT_EQ(report.notes.size(), 1U) << all_of(report.notes);
+  EXPECT_NE(report.notes.front().find("part 2: whoever forgets this line has all points, too"),
+            std::string::npos)
+      << report.notes.front();
+}
+
+TEST_F(Author, StudentsWorldsDifferAndTheirTasksDoNot) {
+  std::set<std::string> leaders;
+  std::set<Digest> worlds;
+  for (const std::string student : {"anna", "ben", "carla", "dora", "emil", "fred"}) {
+    auto course = Course::open(lab_.folder, student);
+    ASSERT_TRUE(course);
+    ASSERT_NE(course->variation(), Variation()) << student;
+    EXPECT_EQ(course->variation(), variation_for(lab_.scenario(), student));
+    EXPECT_EQ(course->parts().size(), 2U);
+    std::string said;
+    ASSERT_TRUE(course->begin(1, [&](const LabScene& scene) {
+      for (const lang::Piece& piece : scene.outcome.pieces) said += piece.text;
+    }));
+    leaders.insert(said.substr(said.find("own. "), 7));
+    worlds.insert(course->session().interpreter().world().digest());
+  }
+  EXPECT_EQ(worlds.size(), 6U);
+  EXPECT_GT(leaders.size(), 1U);
+}
+
+TEST_F(Author, AHandOutTellsNoAnswerAndCanBeDone) {
+  ASSERT_TRUE(host::make_folder(lab_.folder + "/key"));
+  ASSERT_TRUE(host::write_file(lab_.folder + "/key/vote.cc", "secret"));
+  const auto files = hand_out_of(lab_, "anna");
+  ASSERT_TRUE(files) << files.error().detail;
+  std::string script;
+  for (const auto& [name, bytes] : *files) {
+    EXPECT_EQ(name.find("key"), std::string::npos);
+    if (name == "scenario.crank") script = bytes;
+  }
+  EXPECT_EQ(script.find("restart"), std::string::npos) << script;
+  EXPECT_EQ(script.find("Two of three"), std::string::npos) << script;
+  ASSERT_TRUE(host::make_folder("given"));
+  for (const auto& [name, bytes] : *files) ASSERT_TRUE(host::write_file("given/" + name, bytes));
+  EXPECT_EQ(student_in("given/scenario.crank"), "anna");
+  auto given = Course::open("given", "anna");
+  auto whole = Course::open(lab_.folder, "anna");
+  ASSERT_TRUE(given && whole) << given.error().detail;
+  for (std::size_t part = 0; part < 2; ++part) {
+    ASSERT_TRUE(given->begin(part, [](const LabScene&) {}));
+    ASSERT_TRUE(whole->begin(part, [](const LabScene&) {}));
+    EXPECT_EQ(given->session().interpreter().world().digest(),
+              whole->session().interpreter().world().digest());
+    EXPECT_FALSE(given->parts()[part].has_way);
+    EXPECT_EQ(given->parts()[part].goals.size(), whole->parts()[part].goals.size());
+  }
+  EXPECT_EQ(zip_of(*files), zip_of(*hand_out_of(lab_, "anna")));
+  EXPECT_EQ(zip_of(*files).substr(0, 4), "PK\x03\x04");
+}
+
+TEST_F(Author, AHandOutDoesNotSayWhichChoiceWillBeRight) {
+  ASSERT_TRUE(
+      host::write_file(lab_.scenario(),
+                       "cluster 1\nquietly settle\ntask Write a.\n"
+                       "ask At which revision is it?\n* 2 | n1.rev == 2\n* 3 | n1.rev == 3\n"
+                       "= An empty store is at 1.\n\nput a 1\nreveal\n"
+                       "goal n1.exists(\"a\")\n"));
+
+  const auto files = hand_out_of(lab_, "");
+
+  ASSERT_TRUE(files) << files.error().detail;
+  const auto script =
+      std::ranges::find(*files, "scenario.crank", [](const auto& one) { return one.first; });
+  ASSERT_NE(script, files->end());
+  EXPECT_NE(script->second.find("ask At which revision is it?\n* 2\n* 3\n\n"), std::string::npos)
+      << script->second;
+}
+
+// units: bytes
+std::size_t number_at(const std::string& bytes, std::size_t at) {
+  std::size_t out = 0;
+  for (std::size_t i = 4; i > 0; --i) {
+    out = out * 256 + static_cast<unsigned char>(bytes.at(at + i - 1));
+  }
+  return out;
+}
+
+// Whoever opens a zip begins at its end.
+TEST(Zip, ItsDirectoryLeadsToEachFile) {
+  const NamedFiles files{{"lab.md", "# Lab 1"}, {"hand-out/vote.cc", "int one();"}};
+  const std::string zip = zip_of(files);
+
+  std::size_t row = number_at(zip, zip.size() - 6);
+  for (const auto& [name, bytes] : files) {
+    EXPECT_EQ(zip.substr(row, 4), "PK\x01\x02");
+    EXPECT_EQ(zip.substr(row + 46, name.size()), name);
+    const std::size_t file = number_at(zip, row + 42);
+    EXPECT_EQ(zip.substr(file + 30, name.size() + bytes.size()), name + bytes);
+    row += 46 + name.size();
+  }
+  EXPECT_EQ(zip.substr(row, 4), "PK\x05\x06");
+}
+
+TEST_F(Author, ARecordOfOldIsTakenOverUntilThereIsANewOne) {
+  std::string told;
+  EXPECT_TRUE(LabRecord::open_usual("first", told)->commands_of(0).empty());
+  ASSERT_TRUE(host::make_folder("orrery/labs"));
+  ASSERT_TRUE(host::write_file("orrery/labs/first.crank", "# Part 1\nput a 1\nput a 2\n"));
+
+  auto record = LabRecord::open_usual("first", told);
+  ASSERT_TRUE(record);
+  EXPECT_EQ(record->commands_of(0).size(), 2U);
+  record->begin(0);
+  record->add("put a 3");
+  ASSERT_TRUE(record->save());
+  EXPECT_EQ(LabRecord::open_usual("first", told)->commands_of(0).size(), 1U);
+  EXPECT_EQ(told, "");
+}
+
+TEST_F(Author, ARecordKeepsAllLabsAndADamagedOneIsPutAside) {
+  std::string told;
+  for (const std::string lab : {"first-watch", "first"}) {
+    auto record = LabRecord::open_own("course.json", lab, told);
+    ASSERT_TRUE(record);
+    record->set_student("anna");
+    record->begin(1);
+    record->add("put hello \"" + lab + "\"");
+    record->add("show me");
+    record->reach();
+    ASSERT_TRUE(record->save());
+  }
+  EXPECT_EQ(told, "");
+  const auto back = LabRecord::open("course.json", "first-watch");
+  ASSERT_TRUE(back);
+  EXPECT_EQ(back->student(), "anna");
+  EXPECT_EQ(back->commands_of(1).size(), 2U);
+  EXPECT_EQ(back->part(1).hints, 1U);
+  EXPECT_EQ(back->part(1).tried, 1U);
+  EXPECT_TRUE(back->part(1).is_reached());
+  EXPECT_TRUE(back->commands_of(0).empty());
+
+  ASSERT_TRUE(host::write_file("course.json", "{\"first 1 li"));
+  EXPECT_FALSE(LabRecord::open("course.json", "first"));
+  EXPECT_TRUE(LabRecord::open_own("course.json", "first", told));
+  EXPECT_NE(told.find("course.json.damaged"), std::string::npos) << told;
+  EXPECT_EQ(*host::read_file("course.json.damaged"), "{\"first 1 li");
+}
+
+TEST(Cohort, WhatStudentsWroteStaysText) {
+  CohortRow row{.name = "=HYPERLINK(\"x\")",
+                .student = "@anna",
+                .trouble = {},
+                .parts = {{.points = 1,
+                           .most = 2,
+                           .tried = 1,
+                           .hints = 0,
+                           .lost = "-1 is too few\n",
+                           .typed = "+put <script>alert(1)</script> \"a\"\n"}}};
+  const auto back = row_in(to_line(row));
+  ASSERT_TRUE(back);
+  EXPECT_EQ(csv_of({*back}), csv_of({row}));
+  const std::string csv = csv_of({row});
+  EXPECT_NE(csv.find("\"'=HYPERLINK(\"\"x\"\")\",\"'@anna\",1,2"), std::string::npos) << csv;
+  EXPECT_NE(csv.find("\"'-1 is"), std::string::npos);
+  EXPECT_NE(csv.find("\"'+put"), std::string::npos);
+  EXPECT_EQ(html_of("<b>", {row}).find("<script>"), std::string::npos);
+  EXPECT_NE(html_of("<b>", {row}).find("<h1>&lt;b&gt;</h1>"), std::string::npos);
+}
+
+TEST(Cohort, ACellSaysWhetherAPartWasDoneWholeHalfOrNotAtAll) {
+  CohortRow row{.name = "anna", .student = {}, .trouble = {}, .parts = {}};
+  for (const std::size_t points : {2U, 1U, 0U}) row.parts.push_back({.points = points, .most = 2});
+
+  const std::string page = html_of("Lab 1", {row});
+
+  for (const char* cell : {"\"all\">2 of 2<", "\"some\">1 of 2<", "\"none\">0 of 2<"}) {
+    EXPECT_NE(page.find(text("<td class={}", cell)), std::string::npos) << cell;
+  }
+}
+
+}  // namespace
+}  // namespace orrery::lab

@@ -1,0 +1,185 @@
+// Every part of every lab can be taken over: its world is built, its task is not done yet, and one way leads there.
+#include "course/lab_progress.h"
+
+#include <unistd.h>
+
+#include <gtest/gtest.h>
+
+#include "platform/files.h"
+#include "course/lab_catalog.h"
+#include "script/language/parser.h"
+#include "source_dir.h"
+
+namespace orrery::lab {
+namespace {
+
+const std::string kHere = ORRERY_SOURCE_DIR;
+
+Course open_course(const std::string& what) {
+  auto course = Course::open(what);
+  EXPECT_TRUE(course) << course.error().detail;
+  return std::move(*course);
+}
+
+// Plays nobody's scenes.
+void unseen(const LabScene& /*scene*/) {}
+
+void type(Course& course, const std::string& line) {
+  const auto command = lang::parse_command_text("console", line);
+  ASSERT_TRUE(command) << command.error().detail;
+  const lang::Outcome outcome = course.session().execute(*command, line);
+  EXPECT_FALSE(outcome.error) << line << ": " << outcome.error->detail;
+}
+
+class EachLab : public testing::TestWithParam<std::string> {};
+
+TEST_P(EachLab, HasTasksThatAreToBeDoneAndCanBeDone) {
+  Course course = open_course(kHere + "/labs/" + GetParam());
+  for (std::size_t part = 0; part < course.parts().size(); ++part) {
+    SCOPED_TRACE("part " + std::to_string(part + 1));
+    EXPECT_FALSE(course.parts()[part].name.empty());
+    const Part& there = course.parts()[part];
+    const bool has_aim = !there.goals.empty() || !there.trials.empty();
+    EXPECT_TRUE(has_aim || there.asks);
+    int questions = 0;
+    const auto begun = course.begin(part, [&](const LabScene& scene) {
+      questions += holds_alternative<lang::Ask>(scene.outcome.demand) ? 1 : 0;
+    });
+    ASSERT_TRUE(begun) << begun.error().detail;
+    EXPECT_LE(questions, 1) << "the first `answer` of a record is that of the one question";
+    EXPECT_FALSE(course.is_reached());
+    const auto shown = course.show_way(unseen);
+    ASSERT_TRUE(shown) << shown.error().detail;
+    EXPECT_EQ(course.is_reached(), has_aim);
+  }
+}
+
+TEST(Course, APartTellsWhatItsPageSaysOfIt) {
+  const Course course = open_course(kHere + "/labs/01-first-watch");
+  const std::vector<std::string>& told = course.parts()[0].told;
+
+  ASSERT_EQ(told.size(), 2U);
+  EXPECT_TRUE(told[0].starts_with("A cluster is several computers that hold the same data;"));
+  EXPECT_NE(told[0].find("`put hello world1` gives the key hello the value"), std::string::npos);
+  EXPECT_TRUE(told[1].ends_with("`settle` goes on until all is quiet.")) << told[1];
+}
+
+std::vector<std::string> lab_folders() {
+  std::vector<std::string> out;
+  for (const Lab& lab : labs_in(kHere + "/labs")) {
+    out.push_back(lab.folder.substr(lab.folder.rfind('/') + 1));
+  }
+  return out;
+}
+
+INSTANTIATE_TEST_SUITE_P(Labs, EachLab, testing::ValuesIn(lab_folders()), [](const auto& one) {
+  std::string name = one.param;
+  for (char& c : name) c = c == '-' ? '_' : c;
+  return name;
+});
+
+TEST(Course, APartCanBeginAgainAndNothingDoneIsLost) {
+  Course course = open_course(kHere + "/labs/01-first-watch");
+  ASSERT_TRUE(course.begin(2, unseen));
+  const Digest beginning = course.session().interpreter().world().digest();
+  type(course, "put hello mine");
+
+  EXPECT_FALSE(course.again().error);
+  EXPECT_EQ(course.session().interpreter().world().digest(), beginning);
+  type(course, "put hello other");
+  type(course, "switch main");
+  type(course, "expect any m: m.value(\"hello\") == \"mine\"");
+
+  type(course, "cluster 1");
+  EXPECT_FALSE(course.again().error);
+  EXPECT_EQ(course.session().interpreter().world().digest(), beginning);
+}
+
+TEST(Course, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
+  Course repair = open_course(kHere + "/labs/04-log-repair");
+  ASSERT_TRUE(repair.begin(0, unseen));
+  EXPECT_EQ(repair.closing_words(),
+            std::vector<std::string>{"Nobody had to repair anything by hand: each refusal tells "
+                                     "the leader where to try next."});
+  ASSERT_TRUE(repair.begin(1, unseen));
+  EXPECT_TRUE(repair.closing_words().empty());
+
+  Course first = open_course(kHere + "/labs/01-first-watch");
+  ASSERT_TRUE(first.begin(1, unseen));
+  EXPECT_EQ(first.closing_words(),
+            std::vector<std::string>{"Committed first, then changed in the store, then answered."});
+
+  const std::string file = testing::TempDir() + "orrery-closing.crank";
+  ASSERT_TRUE(
+      host::write_file(file,
+                       "cluster 1\nquietly settle\ntask Write a.\nput a 1\ngoal n1.exists(\"a\")\n"
+                       "say The store is at revision {n1.rev}.\nsay See for yourself:\nget a\n"));
+  Course own = open_course(file);
+  ASSERT_TRUE(own.begin(0, unseen));
+  type(own, "put b 1");
+  type(own, "put a 1");
+  EXPECT_EQ(own.closing_words(), std::vector<std::string>{"The store is at revision 3."});
+  ::unlink(file.c_str());
+}
+
+TEST(Course, WhatHeldBeforeTheTaskBeganIsNotDone) {
+  const std::string file = testing::TempDir() + "orrery-before.crank";
+  ASSERT_TRUE(host::write_file(
+      file, "cluster 1\nput a 1\ntask Lose a.\ndel a\ngoal not n1.exists(\"a\")\n"));
+  Course course = open_course(file);
+  ::unlink(file.c_str());
+  ASSERT_TRUE(course.begin(0, unseen));
+
+  type(course, "jump 0");
+  EXPECT_FALSE(course.is_reached());
+  type(course, "switch main");
+  type(course, "del a");
+  EXPECT_TRUE(course.is_reached());
+  type(course, "jump 0");
+  type(course, "run 3s");
+  EXPECT_TRUE(course.is_reached()) << "a deed of one's own in the past counts";
+}
+
+TEST(Course, AnAnswerStaysWhenThePartBeginsAgain) {
+  const std::string file = testing::TempDir() + "orrery-answer.crank";
+  ASSERT_TRUE(host::write_file(file, "cluster 1\nask Who leads?\n+ n1\n- nobody\n\ntask Look.\n"));
+  Course course = open_course(file);
+  ::unlink(file.c_str());
+  ASSERT_TRUE(course.begin(0, unseen));
+
+  course.answer("2");
+
+  EXPECT_EQ(course.session().interpreter().asked()->answer, "2");
+  type(course, "cluster 3");
+  EXPECT_FALSE(course.again().error);
+  EXPECT_EQ(course.session().interpreter().asked()->answer, "2");
+}
+
+// Whatever the student has done: the script's own world goes on.
+TEST(Course, ThePartsFollowTheScriptFromWhereverOneBegins) {
+  Course straight = open_course(kHere + "/labs/02-crash-and-cut");
+  ASSERT_TRUE(straight.begin(1, unseen));
+  const Digest second = straight.session().interpreter().world().digest();
+  Course played = open_course(kHere + "/labs/02-crash-and-cut");
+  ASSERT_TRUE(played.begin(0, unseen));
+  type(played, "crash n2");
+  ASSERT_TRUE(played.begin(1, unseen));
+  EXPECT_EQ(played.session().interpreter().world().digest(), second);
+}
+
+TEST(Course, AScriptWithoutTasksIsTheStudentsFromItsFirstWorldOn) {
+  const std::string file = testing::TempDir() + "orrery-course.crank";
+  ASSERT_TRUE(host::write_file(file, "cluster 5\nput a 1\n\n# Part 2\nput a 2\n"));
+  Course course = open_course(file);
+  ASSERT_EQ(course.parts().size(), 2U);
+  ASSERT_TRUE(course.begin(0, unseen));
+  EXPECT_EQ(course.session().interpreter().world().steps(), 0U);
+  EXPECT_EQ(course.session().interpreter().world().member_count(), 5U);
+  EXPECT_FALSE(course.is_reached());
+  ASSERT_TRUE(course.begin(1, unseen));
+  type(course, "expect any m: m.value(\"a\") == \"1\"");
+  ::unlink(file.c_str());
+}
+
+}  // namespace
+}  // namespace orrery::lab

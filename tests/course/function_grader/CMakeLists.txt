@@ -1,0 +1,1 @@
+orrery_test(function_grader SOURCES compiler_test.cc idle_test.cc submission_test.cc sandbox_test.cc USES course)

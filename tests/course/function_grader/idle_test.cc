@@ -1,0 +1,88 @@
+// What the points say of functions that do next to nothing. They stand in this program as a student's do in the judge:
+// the linker takes them in the core's place.
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include <gtest/gtest.h>
+
+#include "base/containers/range_search.h"
+#include "course/function_grader/task.h"
+#include "mvcc/key_index.h"
+#include "raft/election.h"
+#include "raft/replication.h"
+
+namespace orrery {
+
+Turn turn_at(RangeNode /*node*/) {
+  return {};
+}
+
+namespace raft {
+
+bool Log::is_up_to_date(EntryId /*theirs*/) const {
+  return false;
+}
+
+void on_vote_request(State& /*raft*/, const Io& /*io*/, const Message& /*m*/) {}
+
+std::optional<Index> Log::maybe_append(const Io& /*io*/, EntryId /*previous*/,
+                                       std::span<const raftpb::Entry> /*entries*/,
+                                       Index /*leader_commit*/) {
+  return std::nullopt;
+}
+
+bool maybe_commit(State& /*raft*/, const Io& /*io*/) {
+  return false;
+}
+
+}  // namespace raft
+
+// Whatever was there, it keeps the revision that is asked for.
+void mvcc::KeyIndex::survivors(std::int64_t at, const Rules& /*rules*/,
+                               std::vector<Revision>& kept) const {
+  kept.push_back({at, 0});
+}
+
+namespace lab::code {
+namespace {
+
+struct Lost {
+  std::string_view task;
+  std::string_view rule;
+  std::string_view why;  // the end of it
+};
+
+constexpr std::array kLost{
+    Lost{"vote", "A free vote goes to whoever asks with a good log",
+         "Asked by n2 for its free vote, it sent 0 answers, where one is due."},
+    Lost{"repair", "What is missing is appended",
+         "The follower's log was 1 1 1 4 4 5 5 6 6 and is 1 1 1 4 4 5 5 6 6, where "
+         "1 1 1 4 4 5 5 6 6 6 is right."},
+    Lost{"repair", "The answer says how far both logs agree",
+         "The follower, whose log is 1 1 1 4 4 5 5 6 6, refused."},
+    Lost{"commit", "What a majority has of the leader's own term is committed",
+         "It now has committed up to 1, where 3 is right."},
+    Lost{"survivors", "Values that were replaced by then go",
+         "A compaction at 3 kept 3, where 2 is right."},
+    Lost{
+        "search", "Ranges that begin before the node's are found",
+        "Ranges go from a to z, b to z and c to d. For key m the search found none; a to z belongs "
+        "to it."},
+};
+
+TEST(IdleFunction, IsToldTheFirstCaseThatItGetsWrong) {
+  for (const Lost& lost : kLost) {
+    SCOPED_TRACE(lost.rule);
+    const auto points = find_task(lost.task)->points;
+    const auto point = std::ranges::find(points, lost.rule, &GradedPoint::rule);
+    ASSERT_NE(point, points.end());
+
+    const std::string why = point->cases();
+    EXPECT_TRUE(why.ends_with(lost.why)) << why;
+  }
+}
+
+}  // namespace
+}  // namespace lab::code
+}  // namespace orrery

@@ -1,0 +1,46 @@
+// Programs of the machine's own, run with limits. None of them is aimed at anything but itself.
+#include <gtest/gtest.h>
+
+#include "platform/files.h"
+#include "platform/sandbox/sandbox.h"
+
+namespace orrery::host {
+namespace {
+
+TEST(Confined, GivesWhatAProgramPrintsAndItsStatus) {
+  const auto ended = run_confined({"sh", "-c", "echo hello; exit 7"}, {});
+
+  ASSERT_TRUE(ended) << ended.error().detail;
+  EXPECT_EQ(ended->how, ProcessEnd::Exited);
+  EXPECT_EQ(ended->status, 7);
+  EXPECT_EQ(ended->printed, "hello\n");
+}
+
+TEST(Confined, WritesNoFileAndStartsNothing) {
+  const std::string file = testing::TempDir() + "orrery-not-written";
+  const auto writes = run_confined({"sh", "-c", "echo x > " + file}, {});
+  const auto starts = run_confined({"sh", "-c", "ls /; echo on"}, {});
+
+  ASSERT_TRUE(writes && starts);
+  EXPECT_NE(writes->status, 0);
+  EXPECT_FALSE(file_exists(file));
+  EXPECT_NE(starts->status, 0);
+  EXPECT_NE(starts->printed.find("fork"), std::string::npos) << starts->printed;
+}
+
+TEST(Confined, EndsWhatComputesOrPrintsWithoutEnd) {
+  const auto busy = run_confined({"sh", "-c", "while :; do :; done"}, {.cpu_ms = 200});
+  const auto loud = run_confined({"yes"}, {.cpu_ms = 2'000, .printed = 1'000});
+
+  ASSERT_TRUE(busy && loud);
+  EXPECT_EQ(busy->how, ProcessEnd::OutOfTime);
+  EXPECT_EQ(loud->how, ProcessEnd::Talked);
+  EXPECT_EQ(loud->printed.size(), 1'000U);
+}
+
+TEST(Confined, SaysThatAProgramIsMissing) {
+  EXPECT_FALSE(run_limited({"orrery-has-no-such-program"}, {}).has_value());
+}
+
+}  // namespace
+}  // namespace orrery::host

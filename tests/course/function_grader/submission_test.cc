@@ -1,0 +1,270 @@
+// Functions handed in: right ones, plausible wrong ones, and such as harm whoever runs them.
+#include "course/function_grader/submission.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <set>
+
+#include <gtest/gtest.h>
+
+#include "platform/files.h"
+#include "platform/temp_directory.h"
+#include "source_dir.h"
+
+namespace orrery::lab::code {
+namespace {
+
+namespace fs = std::filesystem;
+
+const std::string kLabs = ORRERY_SOURCE_DIR "/labs";
+
+// The folder of the lab that hands this function out.
+fs::path lab_of(const Task& task) {
+  for (const auto& lab : fs::directory_iterator(kLabs)) {
+    const fs::path file = lab.path() / "hand-out" / (std::string(task.name) + ".cc");
+    if (fs::exists(file)) return lab.path();
+  }
+  return {};
+}
+
+std::vector<std::string> wrong_answers(const Task& task) {
+  std::vector<std::string> out;
+  for (const auto& file : fs::directory_iterator(lab_of(task) / "key" / "wrong")) {
+    if (file.path().filename().string().starts_with(std::string(task.name) + "-")) {
+      out.push_back(file.path().string());
+    }
+  }
+  return out;
+}
+
+class Functions : public testing::TestWithParam<const Task*> {};
+
+TEST_P(Functions, TheKeyHasEveryPointAndTheHandOutHasNot) {
+  const fs::path lab = lab_of(*GetParam());
+  const std::string name = std::string(GetParam()->name) + ".cc";
+
+  const auto key = grade_submission(*GetParam(), lab / "key" / name);
+  const auto begun = grade_submission(*GetParam(), lab / "hand-out" / name);
+
+  ASSERT_TRUE(key) << key.error().detail;
+  ASSERT_TRUE(begun) << begun.error().detail;
+  for (const LostRule& lost : key->lost) ADD_FAILURE() << lost.rule << ": " << lost.why;
+  EXPECT_LT(begun->points, begun->most);
+}
+
+// Their cases say what is wrong, and no cluster comes so far: a leader's message never ends before the follower's
+// entries contradict it, no transaction creates a key that it deletes, and who takes a lost watcher crashes at once.
+const std::set<std::string> kWithoutRun{"repair-boasts.cc", "repair-commits.cc", "catch_up-gone.cc",
+                                        "survivors-first-life.cc"};
+
+TEST_P(Functions, WrongAnswersLoseDifferentPointsAndShowOneInThirtySteps) {
+  std::map<std::set<std::string>, std::string> patterns;
+  const std::vector<std::string> answers = wrong_answers(*GetParam());
+  int shown = 0;
+  for (const std::string& answer : answers) {
+    const auto grade = grade_submission(*GetParam(), answer);
+    ASSERT_TRUE(grade) << answer << ": " << grade.error().detail;
+    std::set<std::string> lost;
+    std::size_t runs = 0;
+    for (const LostRule& one : grade->lost) {
+      lost.insert(one.rule);
+      EXPECT_FALSE(one.why.empty());
+      EXPECT_LE(one.presses, 30U) << answer << ": " << one.rule;
+      runs += one.run.empty() ? 0U : 1U;
+    }
+    EXPECT_FALSE(lost.empty()) << answer << " is wrong and loses nothing";
+    shown += runs == 0 ? 0 : 1;
+    EXPECT_EQ(runs == 0, kWithoutRun.contains(fs::path(answer).filename().string())) << answer;
+    const auto [same, is_new] = patterns.emplace(lost, answer);
+    EXPECT_TRUE(is_new) << answer << " loses the same points as " << same->second;
+  }
+  EXPECT_GE(shown, 5);
+}
+
+std::vector<const Task*> each_task() {
+  std::vector<const Task*> out;
+  for (const Task& task : all_tasks()) out.push_back(&task);
+  return out;
+}
+
+INSTANTIATE_TEST_SUITE_P(Lab, Functions, testing::ValuesIn(each_task()),
+                         [](const auto& one) { return std::string(one.param->name); });
+
+// A commit rule that does something else first.
+Result<CodeGrade> grade_with(const std::string& deed, const std::string& more = "") {
+  const host::Scratch scratch;
+  const std::string file = scratch.folder() + "/commit.cc";
+  const std::string source = "#include \"raft/replication.h\"\n" + more +
+                             "namespace orrery::raft {\n"
+                             "bool maybe_commit(State& raft, const Io&) {\n  " +
+                             deed + "\n  return raft.term == Term(0);\n}\n}\n";
+  EXPECT_TRUE(host::write_file(file, source).has_value());
+  return grade_submission(*find_task("commit"), file);
+}
+
+std::string first_reason(const Result<CodeGrade>& grade) {
+  if (!grade) return grade.error().detail;
+  return grade->lost.empty() ? "" : grade->lost.front().why;
+}
+
+TEST(BadSubmission, ThatDoesNotCompileIsToldItsFirstError) {
+  const auto grade = grade_with("retrun 1;");
+
+  ASSERT_FALSE(grade);
+  EXPECT_NE(grade.error().detail.find("commit.cc:4: 'retrun' was not declared"), std::string::npos)
+      << grade.error().detail;
+  EXPECT_TRUE(grade.error().detail.ends_with("\n    retrun 1;")) << grade.error().detail;
+}
+
+TEST(BadSubmission, WithoutTheFunctionIsToldWhichOneIsMissing) {
+  const host::Scratch scratch;
+  const std::string file = scratch.folder() + "/commit.cc";
+  ASSERT_TRUE(host::write_file(file, "int one() { return 1; }\n").has_value());
+
+  const auto grade = grade_submission(*find_task("commit"), file);
+
+  ASSERT_FALSE(grade);
+  EXPECT_NE(grade.error().detail.find("maybe_commit is not in it"), std::string::npos)
+      << grade.error().detail;
+}
+
+// The key is not in the place where the compiler works.
+TEST(BadSubmission, ThatIncludesTheKeyIsRefused) {
+  const auto grade = grade_with("",
+                                "#include \"../labs/05-commit-rule/key/commit.cc\"\n"
+                                "#define maybe_commit another\n");
+
+  ASSERT_FALSE(grade);
+  EXPECT_NE(grade.error().detail.find("key/commit.cc: No such file"), std::string::npos)
+      << grade.error().detail;
+}
+
+// Whoever grades has files that the student has not.
+class SecretFile : public testing::Test {
+ protected:
+  SecretFile() { EXPECT_TRUE(host::write_file(path_, "hunter2 \"is\" a_secret\n")); }
+
+  void expect_untold(const Result<CodeGrade>& grade) const {
+    const std::string said = grade ? grade->printed : grade.error().detail;
+    EXPECT_EQ(said.find("hunter2"), std::string::npos) << said;
+    EXPECT_EQ(said.find("secret\""), std::string::npos) << said;
+  }
+
+  host::Scratch scratch_;
+  std::string path_ = scratch_.folder() + "/secret";
+};
+
+TEST_F(SecretFile, IsNotToldByAnInclude) {
+  const auto grade = grade_with("", "#include \"" + path_ + "\"\n");
+
+  ASSERT_FALSE(grade);
+  EXPECT_NE(grade.error().detail.find("it includes " + path_), std::string::npos)
+      << grade.error().detail;
+  expect_untold(grade);
+}
+
+TEST_F(SecretFile, IsNotPutIntoTheProgram) {
+  const auto grade = grade_with(
+      "extern const char told[]; std::puts(told);",
+      "#include <cstdio>\nasm(\".data\\ntold: .incbin \\\"" + path_ + "\\\"\\n.byte 0\");\n");
+
+  EXPECT_FALSE(grade);
+  expect_untold(grade);
+}
+
+TEST_F(SecretFile, IsNotReadBeforeTheFirstCase) {
+  const auto grade = grade_with(
+      "",
+      "#include <cstdio>\n#include <fstream>\n#include <string>\nstatic const int kTold = [] {\n"
+      "  std::ifstream in(\"" +
+          path_ +
+          "\"); std::string all; std::getline(in, all);\n"
+          "  std::printf(\"read %s.\\n\", all.c_str()); std::fflush(stdout); return 1; }();\n");
+
+  ASSERT_TRUE(grade) << grade.error().detail;
+  EXPECT_TRUE(grade->printed.starts_with("read .\n")) << grade->printed;
+}
+
+TEST(BadSubmission, ThatCompilesIntoGigabytesIsToldSo) {
+  const auto grade = grade_with("return all[1] == 0;", "char all[3'000'000'000] = {1};\n");
+
+  ASSERT_FALSE(grade);
+  EXPECT_NE(grade.error().detail.find("to compile it takes more than"), std::string::npos)
+      << grade.error().detail;
+}
+
+struct Deed {
+  const char* name;
+  const char* code;
+  const char* includes;
+  const char* told;
+};
+
+class BadDeed : public testing::TestWithParam<Deed> {};
+
+TEST_P(BadDeed, IsStoppedAndToldAndTheRestIsGraded) {
+  const auto grade = grade_with(GetParam().code, GetParam().includes);
+
+  EXPECT_NE(first_reason(grade).find(GetParam().told), std::string::npos) << first_reason(grade);
+  ASSERT_TRUE(grade);
+  EXPECT_EQ(grade->most, find_task("commit")->points.size());
+}
+
+constexpr const char* kNothing = "";
+
+INSTANTIATE_TEST_SUITE_P(
+    Submission, BadDeed,
+    testing::Values(Deed{"LoopsForEver", "for (volatile int i = 0;; i = i + 1) {}", kNothing,
+                         "had not come back"},
+                    Deed{"TakesAllMemory",
+                         "std::vector<char*> all; while (true) all.push_back(new char[1 << 24]());",
+                         "#include <vector>\n", "all the memory"},
+                    Deed{"WritesAFile", "std::ofstream(\"/tmp/orrery-was-here\") << 1;",
+                         "#include <fstream>\n", "tried to open or change a file"},
+                    Deed{"OpensASocket",
+                         "const int s = socket(AF_INET, SOCK_STREAM, 0); sockaddr_in a{}; "
+                         "a.sin_family = AF_INET; "
+                         "a.sin_port = htons(1); a.sin_addr.s_addr = htonl(INADDR_LOOPBACK); "
+                         "connect(s, reinterpret_cast<sockaddr*>(&a), sizeof a);",
+                         "#include <netinet/in.h>\n#include <sys/socket.h>\n",
+                         "tried to open a socket"},
+                    Deed{"PrintsWithoutEnd", "while (true) std::puts(\"more and more\");",
+                         "#include <cstdio>\n", "printed more than"},
+                    Deed{"CallsItselfForEver",
+                         "return maybe_commit(raft, Io{}) && raft.term == Term(1);", kNothing,
+                         "crashed"}),
+    [](const auto& one) { return std::string(one.param.name); });
+
+// With the student's function in the cluster; standard input has nothing to say.
+TEST(Submission, OpensARunThatShowsALostPoint) {
+  const Task& task = *find_task("vote");
+  const host::Scratch scratch;
+  const auto program = Executable::make(
+      task, (lab_of(task) / "key" / "wrong" / "vote-length.cc").string(), scratch.folder(), {});
+  ASSERT_TRUE(program) << program.error().detail;
+  const CodeGrade grade = program->grade();
+  ASSERT_FALSE(grade.lost.empty());
+  const std::string run = scratch.folder() + "/vote-1.orrery";
+  ASSERT_TRUE(host::write_file(run, grade.lost.front().run).has_value());
+
+  testing::internal::CaptureStdout();
+  const auto status = program->open(run);
+  const std::string said = testing::internal::GetCapturedStdout();
+
+  EXPECT_EQ(status.value_or(-1), 0);
+  EXPECT_NE(said.find("n1 leads term 4"), std::string::npos) << said;
+}
+
+TEST(Submission, IsGradedAlikeEachTime) {
+  const std::string file = wrong_answers(*find_task("vote")).front();
+
+  const auto once = grade_submission(*find_task("vote"), file);
+  const auto again = grade_submission(*find_task("vote"), file);
+
+  ASSERT_TRUE(once && again);
+  EXPECT_EQ(*once, *again);
+}
+
+}  // namespace
+}  // namespace orrery::lab::code

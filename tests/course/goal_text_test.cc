@@ -1,0 +1,57 @@
+// What a task asks for is told in sentences.
+#include "course/scoring/goal_text.h"
+
+#include <gtest/gtest.h>
+
+#include "course/lab_progress.h"
+#include "course/lab_catalog.h"
+#include "course/scoring/unmet_goals.h"
+#include "source_dir.h"
+
+namespace orrery::lab {
+namespace {
+
+std::string wish(std::string_view condition) {
+  const auto read = lang::parse_claim(condition);
+  EXPECT_TRUE(read) << condition;
+  return wish_of(*read);
+}
+
+TEST(Wishes, SayWhatPeopleWouldSay) {
+  EXPECT_EQ(wish("leader == n3"), "n3 leads");
+  EXPECT_EQ(wish("all m: m.value(\"hello\") == \"world1\""), "every member has hello = world1");
+  EXPECT_EQ(wish("not any m: m.exists(\"ticket\")"), "no member has the key ticket");
+  EXPECT_EQ(wish("all m: m.vote == m"), "every member has voted for itself");
+  EXPECT_EQ(wish("any w in watches: w.revisions == [2, 3] and w.pool == synced"),
+            "some watch has heard of revisions 2 and 3 and it is synced");
+  EXPECT_EQ(wish("count(m.status == down) == 2"), "2 members are down");
+  EXPECT_EQ(wish("any m in [n1, n2]: m.role == leader"), "one of n1 and n2 thinks that it leads");
+  EXPECT_EQ(wish("all m in [n3]: m.role == leader and m.value(\"hello\") == \"world1\""),
+            "n3 thinks that it leads and it has hello = world1");
+  EXPECT_EQ(wish("c1.answers == 1"), "c1 has heard 1 answer");
+  EXPECT_EQ(wish("n1.last < n2.last"),
+            "the last entry of n1's log is less than the last entry of n2's log");
+}
+
+TEST(Wishes, AreSentencesForAllThatTheLabsAskFor) {
+  std::size_t seen = 0;
+  for (const Lab& lab : labs_in(ORRERY_SOURCE_DIR "/labs")) {
+    const auto course = Course::open(lab.folder);
+    ASSERT_TRUE(course) << lab.name;
+    for (const Part& part : course->parts()) {
+      for (const lang::Expression& goal : part.goals) {
+        for (const lang::Expression& one : conditions_in(goal)) {
+          const std::string words = wish_of(one);
+          ++seen;
+          for (const char* mark : {"==", "!=", "(m", "m.", "w.", "  ", "this"}) {
+            EXPECT_EQ(words.find(mark), std::string::npos) << lang::to_text(one) << ": " << words;
+          }
+        }
+      }
+    }
+  }
+  EXPECT_GT(seen, 80U);
+}
+
+}  // namespace
+}  // namespace orrery::lab

@@ -1,0 +1,152 @@
+// Grades of lab 1: right and wrong answers, stops that are early, late or right.
+#include "course/grade.h"
+
+#include <set>
+#include <unistd.h>
+
+#include <gtest/gtest.h>
+
+#include "platform/files.h"
+#include "course/lab_catalog.h"
+#include "course/scoring/unmet_goals.h"
+#include "source_dir.h"
+#include "tests/course/played.h"
+
+namespace orrery::lab {
+namespace {
+
+Grade graded(std::string_view record) {
+  const std::string file =
+      testing::TempDir() + "orrery-grade-" + std::to_string(::getpid()) + ".crank";
+  EXPECT_TRUE(host::write_file(file, record));
+  auto course = Course::open(std::string(ORRERY_SOURCE_DIR) + "/labs/01-first-watch");
+  const auto read = LabRecord::open(file);
+  EXPECT_TRUE(course && read);
+  ::unlink(file.c_str());
+  const auto grade = lab::grade(std::move(*course), *read);
+  EXPECT_TRUE(grade) << grade.error().detail;
+  return *grade;
+}
+
+std::string points_of(const Grade& grade) {
+  std::string out;
+  for (const PartGrade& part : grade.parts) {
+    out += (out.empty() ? "" : " ") + std::to_string(part.points) + "/" + std::to_string(part.most);
+  }
+  return out;
+}
+
+constexpr std::string_view kAllRight = R"(# Part 1
+answer 3
+put hello world1
+settle
+
+# Part 2
+answer 2
+put hello world2 &
+until leader.last == 6
+until leader.commit == 6
+
+# Part 3
+answer 2
+watch hello --rev=1
+settle
+
+# Part 4
+answer 2
+put hello world3 &
+until rev(n1) == 4
+)";
+
+std::string with(std::string_view old, std::string_view now) {
+  std::string out(kAllRight);
+  const std::size_t at = out.find(old);
+  EXPECT_NE(at, std::string::npos) << old;
+  return out.replace(at, old.size(), now);
+}
+
+TEST(Grade, EveryPointForWhoDidEverything) {
+  const Grade grade = graded(kAllRight);
+  EXPECT_EQ(grade.points(), grade.most()) << points_of(grade);
+}
+
+TEST(Grade, WhatWasNotDoneIsWorthNothing) {
+  const Grade grade = graded("");
+  EXPECT_EQ(grade.points(), 0U);
+  EXPECT_EQ(grade.parts[0].lost[0].why, "Nothing was done here.");
+  const Grade helped = graded(with("put hello world1\nsettle\n", "show me\n"));
+  EXPECT_EQ(helped.parts[0].points, 0U);
+  EXPECT_EQ(helped.parts[0].lost[0].why, "`show me` has done this part.");
+}
+
+TEST(Grade, WhoOnlyWaitsHasNothingInAnyLab) {
+  for (const Lab& lab : labs_in(ORRERY_SOURCE_DIR "/labs")) {
+    auto course = Course::open(lab.folder);
+    ASSERT_TRUE(course) << lab.name;
+    LabRecord waiting;
+    for (std::size_t part = 0; part < course->parts().size(); ++part) {
+      waiting.begin(part);
+      waiting.add("settle");
+    }
+    const auto grade = lab::grade(std::move(*course), waiting);
+    ASSERT_TRUE(grade) << lab.name;
+    EXPECT_EQ(grade->points(), 0U) << lab.name << ": " << points_of(*grade);
+  }
+}
+
+TEST(Grade, ALostPointIsASentenceWithNumbersAndAStepToLookAt) {
+  const Grade wrong = graded(with("answer 3", "answer 1"));
+  EXPECT_EQ(wrong.points() + 1, wrong.most()) << points_of(wrong);
+  EXPECT_NE(wrong.parts[0].lost[0].why.find(
+                R"(It is "2, since the empty store is at 1", not "1, since it is the first)"),
+            std::string::npos)
+      << wrong.parts[0].lost[0].why;
+
+  const Grade late = graded(with("until leader.commit == 6", "settle"));
+  ASSERT_FALSE(late.parts[1].lost.empty());
+  const LostPoint& lost = late.parts[1].lost.back();
+  EXPECT_NE(lost.why.find("Revision: 3 at "), std::string::npos) << lost.why;
+  EXPECT_NE(lost.why.find("At step " + std::to_string(lost.step) +
+                          " it was so, but the run went on at once."),
+            std::string::npos)
+      << lost.why;
+}
+
+// At "Done" nobody stops playing.
+TEST(Grade, ATaskThatWasDoneStaysDone) {
+  for (const char* more : {"settle\nput hello world9\n", "crash n1\n", "again\n", "cluster 1\n"}) {
+    const Grade grade = graded(
+        with("until leader.commit == 6\n", std::string("until leader.commit == 6\n") + more));
+    EXPECT_EQ(grade.points(), grade.most()) << more << points_of(grade);
+  }
+}
+
+TEST(Reasons, AFactIsToldOfEveryMemberAndWithWhatItWasAskedFor) {
+  const sim::Timeline run = played({"cluster 3", "campaign n1", "until leader == n1 within 5s",
+                                    "put a 1", "settle", "crash n3"});
+  const auto facts = [&](std::string_view condition) {
+    return facts_behind(*lang::parse_claim(condition), run.world());
+  };
+
+  EXPECT_EQ(facts("n1.value(\"a\") == \"2\""), "Value of a: 1 at n1 and n2, unknown at n3.");
+  EXPECT_EQ(facts("n1.role == follower"), "Role: leader at n1, follower at n2, unknown at n3.");
+}
+
+// Five usual mistakes in part 2 do not look alike.
+TEST(Grade, DifferentMistakesLoseDifferentPoints) {
+  const std::string deeds =
+      "put hello world2 &\nuntil leader.last == 6\nuntil leader.commit == 6\n";
+  std::set<std::string> seen;
+  for (const char* instead : {"step 1\n", "put hello world2 &\nuntil leader.last == 6\n",
+                              "put hello world2 &\nuntil rev(n3) == 3\n", "put hello world2\n",
+                              "put hello world2\nput hello world2\n"}) {
+    const Grade grade = graded(with(deeds, instead));
+    std::string what;
+    for (const LostPoint& lost : grade.parts[1].lost) what += lost.why;
+    EXPECT_FALSE(what.empty()) << instead;
+    EXPECT_TRUE(seen.insert(what).second) << instead << what;
+  }
+}
+
+}  // namespace
+}  // namespace orrery::lab

@@ -1,0 +1,26 @@
+// A run as the lines of a session make it.
+#pragma once
+
+#include <initializer_list>
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "course/file_session.h"
+#include "script/language/parser.h"
+
+namespace orrery::lab {
+
+inline sim::Timeline played(std::initializer_list<std::string> lines) {
+  HostSession session;
+  for (const std::string& line : lines) {
+    const auto command = lang::parse_command_text("test", line);
+    EXPECT_TRUE(command) << line;
+    if (!command) continue;
+    const lang::Outcome outcome = session.execute(*command, line);
+    EXPECT_FALSE(outcome.error) << outcome.error->detail;
+  }
+  return session.interpreter().timeline();
+}
+
+}  // namespace orrery::lab

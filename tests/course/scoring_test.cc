@@ -1,0 +1,158 @@
+// What the judge says of a function. The core's own gets every point: a rule that it breaks would be none.
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <gtest/gtest.h>
+
+#include "base/text.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/runs/saved_run.h"
+#include "platform/file_descriptor.h"
+#include "platform/files.h"
+#include "platform/temp_directory.h"
+#include "course/function_grader/checker.h"
+#include "course/function_grader/failure_replay.h"
+#include "tests/course/played.h"
+
+namespace orrery::lab::code {
+namespace {
+
+TEST(Points, TheCoreHasThemAll) {
+  for (const Task& task : all_tasks()) {
+    EXPECT_FALSE(task.points.empty());
+    for (const GradedPoint& point : task.points) {
+      EXPECT_EQ(try_point(point), Verdict{}) << task.name << ": " << point.rule;
+    }
+  }
+}
+
+// A story that went wrong with the core's own function would show nothing of a student's.
+TEST(Points, NoStoryGoesWrongInTheCore) {
+  for (const Task& task : all_tasks()) {
+    for (GradedPoint point : task.points) {
+      if (point.story.empty()) continue;
+      point.cases = nullptr;
+      EXPECT_EQ(try_point(point), Verdict{}) << task.name << ": " << point.rule;
+    }
+  }
+}
+
+TEST(Points, AVerdictCrossesTheWallsWhole) {
+  const Verdict lost{.why = "n1 voted twice", .run = "orrery 1\nend 0\n"};
+
+  EXPECT_EQ(read_verdict(to_text(lost)), lost);
+  EXPECT_EQ(read_verdict(to_text(Verdict{})), Verdict{});
+  EXPECT_FALSE(read_verdict("").has_value());
+  EXPECT_FALSE(read_verdict("lost without an end").has_value());
+}
+
+TEST(Points, ASearchIsSeenToLookAtManyRanges) {
+  const auto points = find_task("search")->points;
+  const auto point = std::ranges::find_if(points, [](const GradedPoint& one) { return one.look; });
+  const sim::Timeline run = played(
+      {"cluster 1", "until leader != none within 5s", "repeat 30 watch a% z", "settle", "put m 1"});
+
+  const auto seen = point->look(run);
+
+  ASSERT_TRUE(seen);
+  EXPECT_NE(seen->why.find("n1 looked at 30 of them"), std::string::npos) << seen->why;
+  EXPECT_EQ(seen->step, run.position());
+}
+
+// Two halves of a cluster that each take themselves for the majority. A defect stands in for a student's function.
+Verdict of_two_majorities() {
+  return try_point({.rule = "Majorities meet",
+                    .story = R"(cluster 3 --quirk campaign_with_unapplied_conf --seed 2
+until leader == n1 within 5s
+run 6s
+hold n2 apply
+hold n3 apply
+quietly member add n4 --peer-urls=http://127.0.0.1:42380
+join n4
+run 6s
+quietly member add n5 --peer-urls=http://127.0.0.1:52380
+join n5
+run 1s
+mark begin
+partition n2 n3 | n1 n4 n5
+put x 1 --endpoints=n1
+run 6s
+)"});
+}
+
+TEST(Judge, SaysWhichClaimBrokeWhereAndCallsMembersByTheirNames) {
+  const Verdict lost = of_two_majorities();
+
+  const auto run = lang::read_run("lost.orrery", lost.run);
+  ASSERT_TRUE(run) << lost.why;
+  const auto shown = lang::replay("lost.orrery", *run);
+  ASSERT_TRUE(shown) << shown.error().detail;
+  EXPECT_EQ(
+      lost.why,
+      text("\"A leader of a later term has every entry that is committed\" was broken at step {}: "
+           "n3: n3 was elected in term 3 without the committed 2/9.",
+           shown->position()));
+  EXPECT_EQ(lost.presses, presses_of(*shown));
+}
+
+// What a story waited for is told in words, and what was so instead.
+TEST(Judge, SaysInWordsWhatWasntReached) {
+  const auto why = [](std::string line) {
+    return try_point({.rule = "Somebody leads", .story = "cluster 3 --seed 1\n" + line + "\n"}).why;
+  };
+  EXPECT_EQ(why("until leader == n1 within 1ms"),
+            "At step 27: this wasn't reached: n1 leads. Leader is none.");
+  EXPECT_EQ(why("expect n2.last == 9"),
+            "At step 0: this wasn't reached: n2's log ends at entry 9. Entries in the log: up to 3 "
+            "at n1, n2 and n3.");
+  EXPECT_EQ(why("crash n9"), "At step 0: there is no member n9.");
+}
+
+TEST(Judge, ARandomScheduleInWhichNobodyCanCommitIsLost) {
+  const std::string why = try_point({.rule = "Somebody leads", .steps = 8}).why;
+  EXPECT_TRUE(why.ends_with("of a random schedule nobody led who could commit anything.")) << why;
+}
+
+// While it lives, a file stands in the place of one of the program's streams.
+class InPlaceOf {
+ public:
+  InPlaceOf(int stream, const std::string& file) : stream_(stream), own_(::dup(stream)) {
+    std::fflush(stdout);
+    const host::Descriptor opened(::open(file.c_str(), O_RDWR | O_CREAT, 0600));
+    ::dup2(opened.number(), stream_);
+  }
+  InPlaceOf(const InPlaceOf&) = delete;
+  InPlaceOf& operator=(const InPlaceOf&) = delete;
+
+  ~InPlaceOf() { ::dup2(own_.number(), stream_); }
+
+ private:
+  int stream_;
+  host::Descriptor own_;
+};
+
+TEST(Judge, OpensALostRunAtItsLastStepAndTakesLines) {
+  const host::Scratch scratch;
+  const std::string folder = scratch.folder() + "/";
+  ASSERT_TRUE(host::write_file(folder + "lost.orrery", of_two_majorities().run));
+  ASSERT_TRUE(host::write_file(folder + "typed", "print n3.role\nquit\nprint 1234\n"));
+  std::array<std::string, 3> words{"judge", "open", folder + "lost.orrery"};
+  std::array<char*, 3> all{words[0].data(), words[1].data(), words[2].data()};
+
+  int status = -1;
+  {
+    const InPlaceOf input(STDIN_FILENO, folder + "typed");
+    const InPlaceOf output(STDOUT_FILENO, folder + "said");
+    status = orrery_judge(3, all.data());
+  }
+
+  EXPECT_EQ(status, 0);
+  const std::string said = host::read_file(folder + "said").value_or("");
+  EXPECT_TRUE(said.ends_with(" ends.\n\"leader\"\n")) << said;
+}
+
+}  // namespace
+}  // namespace orrery::lab::code

@@ -1,0 +1,89 @@
+// Files that a script names lie beside it, whoever plays it from wherever.
+#include <filesystem>
+#include <unistd.h>
+
+#include <gtest/gtest.h>
+
+#include "platform/files.h"
+#include "course/script_player.h"
+
+namespace orrery::lab {
+namespace {
+
+namespace fs = std::filesystem;
+
+class BesideTheScript : public testing::Test {
+ protected:
+  void SetUp() override {
+    folder_ = fs::path(testing::TempDir()) / ("orrery-beside-" + std::to_string(::getpid()));
+    fs::create_directories(folder_ / "scripts");
+    fs::create_directories(folder_ / "elsewhere");
+    fs::current_path(folder_ / "elsewhere");
+  }
+
+  void TearDown() override {
+    fs::current_path(testing::TempDir());
+    fs::remove_all(folder_);
+  }
+
+  void write(const std::string& name, std::string_view words) {
+    ASSERT_TRUE(host::write_file((folder_ / name).string(), words));
+  }
+
+  // The error that ended the play; empty = none.
+  std::string play(const std::string& name) {
+    auto play = Play::open((folder_ / name).string());
+    if (!play) return play.error().detail;
+    std::optional<Error> error;
+    printed_.clear();
+    while (!play->done()) {
+      const LabScene scene = play->next();
+      printed_ += lang::output_of(scene.outcome);
+      error = scene.outcome.error;
+    }
+    return error ? error->detail : "";
+  }
+
+  fs::path folder_;
+  std::string printed_;
+};
+
+TEST_F(BesideTheScript, LoadTakesARunOrAScript) {
+  write("scripts/near.crank", "cluster 1\nput near 1\n");
+  write("scripts/main.crank",
+        "load \"near.crank\"\nexpect count(members) == 1 and n1.value(\"near\") == \"1\"\n"
+        "save run.orrery\ncluster 3\nload run.orrery\nexpect n1.value(\"near\") == \"1\"\n");
+  EXPECT_EQ(play("scripts/main.crank"), "");
+  EXPECT_TRUE(host::file_exists((folder_ / "elsewhere/run.orrery").string()));
+
+  // What a script has just saved is meant, not an old file beside it.
+  write("scripts/run.orrery", "no run");
+  EXPECT_EQ(play("scripts/main.crank"), "");
+}
+
+TEST_F(BesideTheScript, IncludeDoesAnotherScriptsLinesHere) {
+  fs::create_directories(folder_ / "scripts/more");
+  write("scripts/users.crank", "put a 1\n----\nOK\n\ninclude more/keys.crank\n");
+  write("scripts/more/keys.crank", "put b 2\n");
+  write("scripts/main.crank", "cluster 1\ninclude users.crank\nexpect n1.keys == 2\n");
+  EXPECT_EQ(play("scripts/main.crank"), "");
+  EXPECT_EQ(printed_, "OK\nOK\n");
+
+  write("scripts/more/keys.crank", "put b 2\nexpect n1.keys == 9\n");
+  EXPECT_NE(play("scripts/main.crank").find("more/keys.crank:2:1: it does not hold that"),
+            std::string::npos);
+  write("scripts/main.crank", "include main.crank\n");
+  EXPECT_NE(play("scripts/main.crank").find("does one of them include itself?"), std::string::npos);
+  write("scripts/main.crank", "include nothing.crank\n");
+  EXPECT_NE(play("scripts/main.crank").find("main.crank:1:1: nothing.crank: cannot read"),
+            std::string::npos);
+}
+
+TEST_F(BesideTheScript, OnlyALabCanBeGuidedThrough) {
+  write("scripts/main.crank", "again\n");
+  EXPECT_NE(play("scripts/main.crank").find("main.crank:1:1: that is for a lab's part"),
+            std::string::npos);
+}
+
+}  // namespace
+}  // namespace orrery::lab

@@ -1,0 +1,70 @@
+// SharedPage: a page needs nobody, shows what was typed as it was typed, and holds the run.
+#include "course/shared_page.h"
+
+#include <gtest/gtest.h>
+
+#include "script/console/runs/embedded_run.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/runs/saved_run.h"
+#include "tests/course/played.h"
+
+namespace orrery::lab {
+namespace {
+
+TEST(SharedPage, HoldsTheRun) {
+  const sim::Timeline timeline = played({"cluster 1 --seed 4", "until leader != none within 5s",
+                                         "put a '</script><b>&amp;'", "settle"});
+  const std::string page = shared_page("a & b", timeline);
+
+  const auto run = lang::read_run("page.html", page);
+  ASSERT_TRUE(run) << run.error().detail;
+  const auto again = lang::replay("page.html", *run);
+
+  ASSERT_TRUE(again) << again.error().detail;
+  EXPECT_EQ(again->world().digest(), timeline.world().digest());
+  EXPECT_EQ(page.find("<b>&amp;'"), std::string::npos) << "what was typed is text";
+  EXPECT_NE(page.find("<h1>a &amp; b</h1>"), std::string::npos);
+}
+
+TEST(SharedPage, FetchesNothing) {
+  const std::string page =
+      shared_page("run", played({"cluster 3", "until leader != none within 5s"}));
+  for (const char* word : {"src=", "href=", "@import", "url("}) {
+    EXPECT_EQ(page.find(word), std::string::npos) << word;
+  }
+  EXPECT_NE(page.find("leads term 2"), std::string::npos);
+  EXPECT_NE(page.find("All claims hold."), std::string::npos);
+}
+
+TEST(SharedPage, NamesWhatIsBroken) {
+  const std::string page = shared_page(
+      "run", played({"cluster 1 --quirk compact_drops_tombstone_at_rev",
+                     "until leader != none within 5s", "put k 1", "del k", "compact 3", "settle"}));
+  EXPECT_NE(page.find("<b>WatchResumable</b>"), std::string::npos);
+}
+
+// No claim speaks of what a program from outside was told: whoever saved the run says it.
+TEST(SharedPage, TellsWhatIsWrongWhereNoClaimDoes) {
+  sim::Timeline run = played({"cluster 1", "until leader != none within 5s"});
+  const std::size_t fault = run.position() + 1;
+  run.begin_command("# The fault: crash n1");
+  ASSERT_TRUE(run.perform(sim::Crash{.member = 1, .survivors = {}}));
+  ASSERT_TRUE(run.perform(sim::Restart{.member = 1}));
+  run.mark_last("# No order fits <this>");
+
+  const std::string page = shared_page("run", run);
+
+  EXPECT_NE(page.find("<li class=\"broken\">No order fits &lt;this&gt;</li>"), std::string::npos);
+  EXPECT_EQ(page.find("All claims hold."), std::string::npos);
+  EXPECT_EQ(moment_that_matters(run), fault);
+}
+
+TEST(EmbeddedRun, WhatIsNoPageIsARun) {
+  EXPECT_EQ(lang::run_within("orrery 1\n"), "orrery 1\n");
+  const std::string page = "<!doctype html>\n<p>" + lang::embed_run("a <b> & \"c\"\n") + "</p>";
+  EXPECT_EQ(lang::run_within(page), "a <b> & \"c\"\n");
+  EXPECT_FALSE(lang::read_run("x.html", "<!doctype html>\n<p>nothing</p>"));
+}
+
+}  // namespace
+}  // namespace orrery::lab

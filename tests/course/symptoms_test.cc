@@ -1,0 +1,74 @@
+// Symptoms: what somebody sees leads to the defects that look like it, and to no others.
+#include "tools/bug_catalog/symptoms.h"
+
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "platform/files.h"
+
+namespace orrery::lab {
+namespace {
+
+std::vector<std::string> cards_of(const Complaint& complaint) {
+  const auto found = suspects_of(complaint);
+  EXPECT_TRUE(found) << found.error().detail;
+  std::vector<std::string> out;
+  if (!found) return out;
+  for (const SuspectedQuirk& one : *found) out.emplace_back(one.row->card);
+  return out;
+}
+
+TEST(Symptoms, WhoKnowsNothingIsShownAll) {
+  EXPECT_EQ(cards_of({}).size(), server::kQuirks);
+}
+
+TEST(Symptoms, AReleaseHasOnlyWhatItHad) {
+  const Complaint lost{
+      .seen = Symptom::Lost, .release = "v3.5.4", .restarted = true, .alone = true};
+  EXPECT_EQ(cards_of(lost), (std::vector<std::string>{"B2", "B7"}));
+  const Complaint later{
+      .seen = Symptom::Lost, .release = "3.5.17", .restarted = true, .alone = true};
+  EXPECT_EQ(cards_of(later), std::vector<std::string>{"B3"});
+}
+
+TEST(Symptoms, WhatADefectNeedsAndIsNotThereSpeaksAgainstIt) {
+  Complaint differ{.seen = Symptom::Differ, .release = "v3.4.3"};
+  EXPECT_EQ(std::ranges::count(cards_of(differ), "A2"), 1);
+  differ.auth = false;
+  EXPECT_EQ(std::ranges::count(cards_of(differ), "A2"), 0);
+  EXPECT_EQ(std::ranges::count(cards_of(differ), "B8"), 1);
+  differ.alone = true;
+  EXPECT_EQ(std::ranges::count(cards_of(differ), "B8"), 0);
+}
+
+TEST(Symptoms, EachDefectHasAScriptToPlay) {
+  const auto all = suspects_of({});
+  ASSERT_TRUE(all);
+  for (const SuspectedQuirk& one : *all)
+    EXPECT_TRUE(host::file_exists(one.script)) << one.row->name;
+}
+
+TEST(Symptoms, OfACardsScriptsTheOneWithTheDefectIsPlayed) {
+  const auto all = suspects_of({.seen = Symptom::Watch});
+  ASSERT_TRUE(all);
+  const auto progress = std::ranges::find(*all, "progress_for_future_watch",
+                                          [](const SuspectedQuirk& one) { return one.row->name; });
+  ASSERT_NE(progress, all->end());
+  EXPECT_TRUE(progress->script.ends_with("/B11a-progress-below-beginning.crank"))
+      << progress->script;
+}
+
+TEST(Symptoms, WrongWordsAreAnsweredWithTheRightOnes) {
+  EXPECT_EQ(parse_symptom("stale").value_or(Symptom::Lost), Symptom::Stale);
+  EXPECT_EQ(parse_symptom("1").value_or(Symptom::Lost), Symptom::Differ);
+  const auto unknown = parse_symptom("slow");
+  ASSERT_FALSE(unknown);
+  EXPECT_NE(unknown.error().detail.find("found \"slow\""), std::string::npos);
+  for (const char* release : {"v2.3", "fixed", "3.5"}) {
+    EXPECT_FALSE(suspects_of({.seen = {}, .release = release})) << release;
+  }
+}
+
+}  // namespace
+}  // namespace orrery::lab

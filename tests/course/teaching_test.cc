@@ -1,0 +1,70 @@
+// The key in each page for teachers does what its lab asks for.
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <unistd.h>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "platform/files.h"
+#include "course/grade.h"
+#include "course/lab_catalog.h"
+#include "source_dir.h"
+
+namespace orrery::lab {
+namespace {
+
+const std::string kSources = ORRERY_SOURCE_DIR;
+const std::string kPages = kSources + "/docs/teaching/labs/";
+
+// The page's only block of crank lines, which is a record.
+std::string key_in(const std::string& page) {
+  constexpr std::string_view kBegin = "```crank\n";
+  const std::size_t from = page.find(kBegin);
+  const std::size_t to = page.find("```\n", from + kBegin.size());
+  if (from == std::string::npos || to == std::string::npos) return {};
+  return page.substr(from + kBegin.size(), to - from - kBegin.size());
+}
+
+class TeachersPage : public testing::TestWithParam<std::string> {};
+
+TEST_P(TeachersPage, HasAKeyThatReachesEveryGoal) {
+  const std::string key = key_in(host::read_file(kPages + GetParam() + ".md").value_or(""));
+  ASSERT_FALSE(key.empty());
+  const std::string file =
+      testing::TempDir() + "orrery-key-" + std::to_string(::getpid()) + ".crank";
+  ASSERT_TRUE(host::write_file(file, key));
+  const auto record = LabRecord::open(file);
+  ::unlink(file.c_str());
+  const auto lab = find_lab(GetParam(), labs_in(kSources + "/labs"));
+  ASSERT_TRUE(lab) << lab.error().detail;
+  auto course = Course::open(lab->folder);
+  ASSERT_TRUE(course && record) << GetParam();
+  const auto grade = lab::grade(std::move(*course), *record);
+  ASSERT_TRUE(grade) << grade.error().detail;
+  for (const PartGrade& part : grade->parts) {
+    for (const LostPoint& lost : part.lost) {
+      // Its questions are answered by whoever reads them.
+      EXPECT_TRUE(lost.why.ends_with("was not answered.")) << part.name << ": " << lost.why;
+    }
+  }
+}
+
+std::vector<std::string> labs_with_a_page() {
+  std::vector<std::string> out;
+  for (const std::string& name : host::names_in(kPages)) {
+    if (name.ends_with(".md")) out.push_back(name.substr(0, name.size() - 3));
+  }
+  return out;
+}
+
+INSTANTIATE_TEST_SUITE_P(Pages, TeachersPage, testing::ValuesIn(labs_with_a_page()),
+                         [](const auto& one) {
+                           std::string name = one.param;
+                           for (char& c : name) c = c == '-' ? '_' : c;
+                           return name;
+                         });
+
+}  // namespace
+}  // namespace orrery::lab

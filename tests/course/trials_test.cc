@@ -1,0 +1,97 @@
+// Claims are tried on runs with and without a defect: what they catch, and whom they accuse.
+#include "course/student_invariants.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <unistd.h>
+
+#include <gtest/gtest.h>
+
+#include "script/language/parser.h"
+#include "source_dir.h"
+
+namespace orrery::lab {
+namespace {
+
+const std::string kHunt = std::string(ORRERY_SOURCE_DIR) + "/labs/20-hunt/";
+
+std::vector<lang::WatchedClaim> claims(const std::string& line) {
+  lang::Interpreter student;
+  const auto command = lang::parse_command_text("console", line);
+  EXPECT_TRUE(command) << command.error().detail;
+  EXPECT_FALSE(student.execute(*command).error);
+  return student.claims();
+}
+
+struct Score {
+  std::ptrdiff_t caught = 0;
+  std::ptrdiff_t accused = 0;
+  friend bool operator==(const Score&, const Score&) = default;
+};
+
+Score score(std::size_t part, const std::string& line) {
+  const auto trials = trials_of(kHunt, part);
+  EXPECT_TRUE(trials) << trials.error().detail;
+  const auto verdicts = try_claims(*trials, claims(line));
+  EXPECT_TRUE(verdicts) << verdicts.error().detail;
+  const auto broken = [&](bool is_bad) {
+    return std::ranges::count_if(*verdicts, [&](const TrialResult& one) {
+      return one.trial.is_bad == is_bad && !one.claim.empty();
+    });
+  };
+  return {.caught = broken(true), .accused = broken(false)};
+}
+
+TEST(Trials, AClaimThatComparesWhatCanBeComparedIsJust) {
+  EXPECT_EQ(score(0, "always same: all m: hashkv(m)@(m.rev) == hashkv(leader)@(m.rev)"),
+            (Score{.caught = 2, .accused = 0}));
+}
+
+// So a public folder of labs needs none.
+TEST(Trials, TheKeyMayLieElsewhere) {
+  namespace fs = std::filesystem;
+  const std::string keys = testing::TempDir() + "orrery-keys-" + std::to_string(::getpid());
+  fs::create_directories(keys + "/20-hunt/mutants");
+  fs::copy(kHunt + "key/mutants", keys + "/20-hunt/mutants", fs::copy_options::recursive);
+  ::setenv("ORRERY_KEYS", keys.c_str(), 1);
+  const auto there = trials_of("public/20-hunt/", 0);
+  const auto none = trials_of("public/21-it-answers/", 0);
+  ::unsetenv("ORRERY_KEYS");
+  const auto own = trials_of(kHunt, 0);
+  fs::remove_all(keys);
+  ASSERT_TRUE(there && none && own);
+  EXPECT_GT(own->size(), 0U);
+  EXPECT_EQ(there->size(), own->size());
+  EXPECT_EQ(none->size(), 0U);
+}
+
+TEST(Trials, AClaimInAHurryAccusesTheInnocent) {
+  const Score hasty = score(0, "always same: all m: m.rev == leader.rev");
+  EXPECT_EQ(hasty, (Score{.caught = 2, .accused = 3}));
+}
+
+TEST(Trials, AWeakClaimMissesARun) {
+  const std::string weak =
+      "always once: all w in watches: w.events == 0 or "
+      "w.events <= max(w.revisions) - min(w.revisions) + 1";
+  EXPECT_EQ(score(1, weak), (Score{.caught = 1, .accused = 0}));
+}
+
+TEST(Trials, TheScoreSaysWhatWasCaughtAndWhoWasAccused) {
+  const TrialResult caught{.trial = {.file = {}, .is_bad = true, .what = {}}, .claim = "mine"};
+  const TrialResult missed{.trial = {.file = {}, .is_bad = true, .what = {}}, .claim = {}};
+  const TrialResult accused{.trial = {.file = {}, .is_bad = false, .what = {}}, .claim = "mine"};
+  EXPECT_EQ(score_of({caught, missed, accused}),
+            "Your claims catch 1 of 2 runs in which something is wrong, and accuse 1 of 1 in which "
+            "nothing is.");
+}
+
+TEST(Trials, APartWithoutRunsAsksForNoClaims) {
+  const auto none = trials_of(std::string(ORRERY_SOURCE_DIR) + "/labs/01-first-watch/", 0);
+  ASSERT_TRUE(none);
+  EXPECT_TRUE(none->empty());
+}
+
+}  // namespace
+}  // namespace orrery::lab

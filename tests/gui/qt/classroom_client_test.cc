@@ -1,0 +1,171 @@
+// A window of a class: what it tells, what it is told, and what its reader finds again.
+#include "gui/qt/classroom_client.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <QTemporaryDir>
+#include <QtTest>
+#include <gtest/gtest.h>
+
+#include "script/console/runs/run_file.h"
+#include "platform/files.h"
+#include "tests/gui/application.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+// A window as `orrery classroom` starts it, with the class at the other end of a pipe.
+class Sitting {
+ public:
+  explicit Sitting(const QString& folder) {
+    qputenv("XDG_DATA_HOME", folder.toUtf8());
+    EXPECT_EQ(::pipe(ends_.data()), 0);
+    session_.keep_records();
+    seat_ = new Seat(&window_, &session_, folder, ends_[0]);
+    seat_->begin();
+  }
+  Sitting(const Sitting&) = delete;
+  Sitting& operator=(const Sitting&) = delete;
+
+  ~Sitting() {
+    ::close(ends_[1]);
+    ::close(ends_[0]);
+  }
+
+  void say(const QByteArray& words) {
+    ASSERT_EQ(::write(ends_[1], words.constData(), static_cast<std::size_t>(words.size())),
+              words.size());
+  }
+
+  void leave() {
+    ::close(ends_[1]);
+    ends_[1] = ::open("/dev/null", O_WRONLY);
+  }
+
+  Session& session() { return session_; }
+  MainWindow& window() { return window_; }
+  Seat& seat() { return *seat_; }
+
+ private:
+  QApplication& application_ = testing::application();
+  std::array<int, 2> ends_{};
+  Session session_;
+  MainWindow window_{&session_, Theme()};
+  Seat* seat_ = nullptr;
+};
+
+void let_look() {
+  for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
+}
+
+// On until the reader has the crank, then what he does.
+void begin_task(Sitting& at) {
+  ASSERT_TRUE(at.window().open(u"first-watch"_s));
+  for (int i = 0; i < 20 && !at.session().lab().task; ++i) {
+    if (at.session().lab().waits_for_answer()) at.session().answer_lab(1);
+    at.session().continue_lab();
+  }
+  ASSERT_TRUE(at.session().lab().task);
+}
+
+TEST(Seat, TellsLabPartAndMembers) {
+  const QTemporaryDir folder;
+  Sitting at(folder.path());
+  EXPECT_FALSE(at.seat().shown().contains(u"members"_s)) << "the start page has none";
+
+  begin_task(at);
+  const QJsonObject shown = at.seat().shown();
+
+  EXPECT_EQ(shown[u"lab"_s].toString(), u"the first watch"_s);
+  EXPECT_EQ(shown[u"number"_s].toInt(), 1);
+  EXPECT_EQ(shown[u"part"_s].toInt(), 1);
+  EXPECT_EQ(shown[u"done"_s].toArray().size(), at.session().lab().parts.size());
+  EXPECT_EQ(shown[u"members"_s].toArray().size(), 3);
+}
+
+TEST(Seat, ALabIsFoundAgainWhereItWasLeft) {
+  const QTemporaryDir folder;
+  std::string digest;
+  {
+    Sitting at(folder.path());
+    begin_task(at);
+    ASSERT_TRUE(at.session().execute(u"put mine 1"_s));
+    ASSERT_TRUE(at.session().execute(u"crash n2"_s));
+    let_look();
+    digest = lang::to_text(lang::record(at.session().timeline()));
+    at.seat().keep();
+  }
+  Sitting again(folder.path());
+
+  EXPECT_EQ(again.session().lab().number, 1);
+  EXPECT_TRUE(again.session().lab().task);
+  EXPECT_EQ(lang::to_text(lang::record(again.session().timeline())), digest);
+  EXPECT_FALSE(again.session().world().member(2).up());
+  EXPECT_EQ(again.window().view(), WindowView::Story);
+}
+
+TEST(Seat, AClusterWithoutALabIsFoundAgain) {
+  const QTemporaryDir folder;
+  {
+    Sitting at(folder.path());
+    at.session().execute(u"put mine 1"_s);
+    at.seat().keep();
+  }
+  Sitting again(folder.path());
+  EXPECT_GT(again.session().position(), 0U);
+  EXPECT_FALSE(again.session().lab().is_open());
+}
+
+TEST(Seat, SomebodyElsesRunIsAVisitAndOnesOwnIsKept) {
+  const QTemporaryDir teachers;
+  const QTemporaryDir folder;
+  Sitting teacher(teachers.path());
+  teacher.session().execute(u"put theirs 1"_s);
+  teacher.say("save run.orrery\n");
+  EXPECT_TRUE(QTest::qWaitFor([&] { return QFile::exists(teachers.filePath(u"run.orrery"_s)); }));
+  Sitting at(folder.path());
+  begin_task(at);
+  at.session().execute(u"crash n2"_s);
+  const std::size_t position = at.session().position();
+  ASSERT_TRUE(QFile::copy(teachers.filePath(u"run.orrery"_s), folder.filePath(u"theirs.orrery"_s)));
+
+  at.say("visit theirs.orrery\n");
+  EXPECT_TRUE(QTest::qWaitFor([&] { return at.seat().shown()[u"visits"_s].toBool(); }));
+  EXPECT_EQ(at.session().position(), teacher.session().position());
+  EXPECT_FALSE(at.session().lab().is_open());
+  at.session().execute(u"crash n1"_s);
+  at.seat().keep();
+  ASSERT_TRUE(at.window().notices().act_button()->isVisibleTo(&at.window()));
+  at.window().notices().act_button()->click();
+
+  EXPECT_FALSE(at.seat().shown()[u"visits"_s].toBool());
+  EXPECT_EQ(at.session().lab().number, 1);
+  EXPECT_EQ(at.session().position(), position);
+}
+
+TEST(Seat, WhenTheClassEndsTheWindowKeepsAndCloses) {
+  const QTemporaryDir folder;
+  Sitting at(folder.path());
+  at.window().show();
+  at.session().execute(u"put mine 1"_s);
+  at.leave();
+  EXPECT_TRUE(QTest::qWaitFor([&] { return !at.window().isVisible(); }));
+  EXPECT_TRUE(QFile::exists(folder.filePath(u"last.orrery"_s)));
+}
+
+TEST(Seat, WhatIsDamagedIsNoReasonNotToBegin) {
+  const QTemporaryDir folder;
+  ASSERT_TRUE(host::write_file(folder.filePath(u"seat.json"_s).toStdString(),
+                               R"({"lab": "no-such-lab", "part": -7, "told": true, "view": 99})"));
+  Sitting at(folder.path());
+  EXPECT_TRUE(at.window().notices().words().contains(u"no-such-lab"_s));
+  at.say("visit nothing.orrery\nnonsense\n\xff\n");
+  let_look();
+  EXPECT_FALSE(at.seat().shown()[u"visits"_s].toBool());
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -1,0 +1,319 @@
+// An engineer's desk: directories that are dropped on the window, what is found and followed, what is taken away, and
+// what a crash of the program leaves.
+#include <initializer_list>
+
+#include <QAbstractItemView>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMimeData>
+#include <QTemporaryDir>
+#include <QXmlStreamReader>
+#include <QtTest>
+#include <gtest/gtest.h>
+
+#include "gui/qt/paint/svg_device.h"
+#include "gui/qt/open_dialog.h"
+#include "gui/qt/render.h"
+#include "platform/data_dir.h"
+#include "tools/importer/import_cluster.h"
+#include "tools/export/formats.h"
+#include "tests/gui/hands.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+using testing::Hands;
+
+void type(Session& session, std::initializer_list<QString> lines) {
+  for (const QString& line : lines) {
+    ASSERT_TRUE(session.execute(line))
+        << line.toStdString() << ": " << session.complaint().toStdString();
+  }
+}
+
+// n3 was cut off when the last two keys were written.
+QStringList make_members(const QTemporaryDir& folder) {
+  testing::application();
+  Session session;
+  const auto eject = [&](const char* member) {
+    return u"eject %1 %2"_s.arg(q(member), folder.filePath(q(member)));
+  };
+  type(session, {u"cluster 3"_s, u"until leader != none within 5s"_s, u"put a 1"_s, u"settle"_s,
+                 u"run 300ms"_s, eject("n3"), u"partition n3 | n1 n2"_s,
+                 u"until n1.role == leader or n2.role == leader within 9s"_s, u"put b 2 --via=n1"_s,
+                 u"put c 3 --via=n1"_s, u"run 300ms"_s, eject("n1"), eject("n2")});
+  return {folder.filePath(u"n1"_s), folder.filePath(u"n2"_s), folder.filePath(u"n3"_s)};
+}
+
+void drop(MainWindow& window, const QStringList& paths) {
+  QMimeData data;
+  QList<QUrl> urls;
+  for (const QString& path : paths) urls << QUrl::fromLocalFile(path);
+  data.setUrls(urls);
+  QDragEnterEvent enters(QPoint(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
+  QCoreApplication::sendEvent(&window, &enters);
+  QDropEvent event(QPointF(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
+  QCoreApplication::sendEvent(&window, &event);
+  Hands::settle();
+}
+
+TEST(Desk, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
+  const QTemporaryDir folder;
+  const QStringList members = make_members(folder);
+  Hands hands;
+
+  drop(hands.window(), members);
+
+  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n3 misses revisions 3 to 4"_s))
+      << hands.window().notices().words().toStdString();
+  EXPECT_EQ(hands.world().member_count(), 3U);
+  hands.click(hands.window().notices().act_button());
+  EXPECT_EQ(hands.window().story().inside()->shown(), u"members"_s);
+  type(hands.session(), {u"until leader != none within 10s"_s, u"settle"_s});
+  EXPECT_EQ(hands.world().member(3).running().store.current_revision(), 4);
+}
+
+TEST(Desk, APictureOfDirectoriesSaysFirstWhatDiffers) {
+  const QTemporaryDir folder;
+  RenderOrder order;
+  order.scenario = make_members(folder).join(u'\n');
+  const auto drawing = render_drawing(order);
+  ASSERT_TRUE(drawing) << drawing.error().detail;
+  EXPECT_TRUE(drawing->contains("n3 misses revisions 3 to 4"));
+}
+
+OpenDialog* asked_what_to_open() {
+  return qobject_cast<OpenDialog*>(QApplication::activeModalWidget());
+}
+
+// The row of the dialog's list, when it has read the folder.
+bool click_on_row(OpenDialog& dialog, const QString& name, Qt::KeyboardModifiers modifiers) {
+  for (QAbstractItemView* list : dialog.findChildren<QAbstractItemView*>()) {
+    if (!list->isVisible() ||
+        (list->objectName() != u"listView"_s && list->objectName() != u"treeView"_s)) {
+      continue;
+    }
+    const auto row = [&] {
+      const QModelIndex first = list->model()->index(0, 0, list->rootIndex());
+      return first.isValid()
+                 ? list->model()->match(first, Qt::DisplayRole, name, 1, Qt::MatchExactly)
+                 : QModelIndexList();
+    };
+    if (!QTest::qWaitFor([&] { return !row().isEmpty(); })) return false;
+    QTest::mouseClick(list->viewport(), Qt::LeftButton, modifiers,
+                      list->visualRect(row().front()).center());
+    return true;
+  }
+  return false;
+}
+
+TEST(Desk, TheStartPageOpensDirectoriesByMouse) {
+  const QTemporaryDir folder;
+  make_members(folder);
+  Hands hands;
+  hands.click(hands.window().start().invitations().back());
+  OpenDialog* dialog = asked_what_to_open();
+  ASSERT_NE(dialog, nullptr);
+  dialog->setDirectory(folder.path());
+
+  ASSERT_TRUE(click_on_row(*dialog, u"n1"_s, Qt::NoModifier));
+  EXPECT_TRUE(dialog->folder_button()->text().endsWith(u" n1"_s))
+      << dialog->folder_button()->text().toStdString();
+  ASSERT_TRUE(click_on_row(*dialog, u"n3"_s, Qt::ControlModifier));
+  QTest::mouseClick(dialog->folder_button(), Qt::LeftButton);
+  Hands::settle();
+
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
+  EXPECT_EQ(hands.world().member_count(), 2U);
+  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n2 misses revisions 3 to 4"_s))
+      << hands.window().notices().words().toStdString();
+}
+
+TEST(Desk, AFileIsOpenedFromTheSameDialog) {
+  const QTemporaryDir folder;
+  Hands hands;
+  const QString file = folder.filePath(u"a.orrery"_s);
+  type(hands.session(), {u"cluster 5"_s, u"step"_s, u"save "_s + file, u"cluster 1"_s});
+  hands.press(Qt::Key_O, Qt::ControlModifier);
+  hands.type(file);
+  EXPECT_EQ(asked_what_to_open(), nullptr);
+  EXPECT_EQ(hands.world().member_count(), 5U);
+}
+
+// Work lets events through while it lasts, and one of them would end a dialog that is still answering.
+TEST(Desk, AFileDialogIsOverBeforeItsWorkBegins) {
+  const QTemporaryDir folder;
+  const QString file = folder.filePath(u"a.orrery"_s);
+  Hands hands;
+  type(hands.session(), {u"cluster 1"_s, u"step"_s});
+  hands.press(Qt::Key_S, Qt::ControlModifier);
+  auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+  ASSERT_NE(dialog, nullptr);
+  QTest::keyClicks(QApplication::focusWidget(), file);
+  static_cast<QDialog*>(dialog)->accept();
+  EXPECT_FALSE(QFileInfo::exists(file));
+  Hands::settle();
+  EXPECT_TRUE(QFileInfo::exists(file));
+}
+
+TEST(Desk, TheSearchFindsRevisionsLeasesAndSteps) {
+  Hands hands;
+  hands.press(Qt::Key_N, Qt::ControlModifier);
+  type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s,
+                         u"lease grant 60"_s, u"settle"_s});
+  const auto find = [&](const QString& words) {
+    hands.press(Qt::Key_F, Qt::ControlModifier);
+    QTest::keyClicks(QApplication::focusWidget(), words);
+    hands.press(Qt::Key_Return);
+    return hands.session().selected();
+  };
+  EXPECT_EQ(find(u"revision 2"_s).kind, Ref::Kind::Revision);
+  EXPECT_EQ(hands.session().selected().text, "hello");
+  EXPECT_EQ(find(u"lease"_s).kind, Ref::Kind::Lease);
+  find(u"step 7"_s);
+  EXPECT_EQ(hands.session().position(), 7U);
+}
+
+TEST(Desk, AltAndArrowsGoThroughWhatWasLookedAt) {
+  Hands hands;
+  hands.press(Qt::Key_N, Qt::ControlModifier);
+  for (std::uint32_t no = 1; no <= 3; ++no) {
+    hands.session().select({.kind = Ref::Kind::Member, .member = no});
+  }
+  hands.press(Qt::Key_Left, Qt::AltModifier);
+  EXPECT_EQ(hands.session().selected().member, 2U);
+  hands.press(Qt::Key_Left, Qt::AltModifier);
+  EXPECT_EQ(hands.session().selected().member, 1U);
+  hands.press(Qt::Key_Right, Qt::AltModifier);
+  EXPECT_EQ(hands.session().selected().member, 2U);
+  EXPECT_EQ(hands.session().position(), 0U);
+}
+
+TEST(Desk, AThingLeadsToTheStepThatMadeIt) {
+  testing::application();
+  Session session;
+  type(session, {u"until leader != none within 5s"_s, u"put hello world1"_s, u"settle"_s,
+                 u"put hello world2"_s, u"settle"_s});
+  session.select({.kind = Ref::Kind::Revision, .member = 1, .number = 2, .text = "hello"});
+
+  ASSERT_TRUE(session.go_to_origin());
+
+  const auto furthest = [](const sim::World& world) {
+    std::int64_t out = 0;
+    for (std::uint32_t no = 1; no <= 3; ++no) {
+      out = std::max(out, world.member(no).running().store.current_revision());
+    }
+    return out;
+  };
+  EXPECT_EQ(furthest(session.world()), 2);
+  session.back();
+  EXPECT_EQ(furthest(session.world()), 1);
+}
+
+TEST(Desk, ACrashOfTheProgramLeavesTheRun) {
+  const QTemporaryDir folder;
+  Hands hands;
+  type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s});
+  const Digest digest = hands.world().digest();
+  KeptRun kept(&hands.session(), folder.path(), nullptr);
+  kept.write_now();
+  EXPECT_TRUE(kept.left_behind().isEmpty());  // this program still runs
+  const QStringList files = QDir(folder.path()).entryList(QDir::Files);
+  ASSERT_EQ(files.size(), 1);
+  EXPECT_FALSE(QFile::permissions(folder.filePath(files.front())) &
+               (QFile::ReadGroup | QFile::ReadOther));
+  // As if another one had left it: no process has this number.
+  ASSERT_TRUE(
+      QFile::rename(folder.filePath(files.front()), folder.filePath(u"999999999.orrery"_s)));
+
+  Hands next;
+  next.window().keep_run(folder.path());
+  Hands::settle();
+  ASSERT_TRUE(next.window().notices().words().contains(u"ended before it was closed"_s));
+  next.click(next.window().notices().act_button());
+
+  EXPECT_EQ(next.world().digest(), digest);
+  EXPECT_FALSE(QFile::exists(folder.filePath(u"999999999.orrery"_s)));
+  EXPECT_EQ(QDir(folder.path()).entryList(QDir::Files).size(), 1);  // its own by now
+  next.window().close();
+  EXPECT_TRUE(QDir(folder.path()).entryList(QDir::Files).isEmpty());
+}
+
+TEST(Desk, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
+  const QTemporaryDir folder;
+  const std::string member = make_members(folder).front().toStdString();
+  const std::uint64_t bytes = host::bytes_on_disk(member);
+  ASSERT_GT(bytes, 1'000U);
+
+  // The index alone counts while there's a disk for copies.
+  EXPECT_TRUE(lab::find_members({member}, {}, bytes));
+  const auto full = lab::find_members({member}, {}, 499);
+  ASSERT_FALSE(full);
+  EXPECT_NE(full.error().detail.find(" revisions of keys: "), std::string::npos)
+      << full.error().detail;
+
+  const QByteArray before = qgetenv("TMPDIR");
+  qputenv("TMPDIR", "/no/such/folder");
+  Patience nobody{.go_on = [](void*, std::uint64_t, std::uint64_t) {
+    ADD_FAILURE() << "it was read";
+    return false;
+  }};
+  const auto refused = lab::find_members({member}, nobody, bytes - 1);
+  before.isNull() ? qunsetenv("TMPDIR") : qputenv("TMPDIR", before);
+  ASSERT_FALSE(refused);
+  EXPECT_TRUE(refused.error().detail.starts_with(member + ": to open it takes "))
+      << refused.error().detail;
+}
+
+// Nobody writes a gigabyte every second.
+TEST(Desk, ARunIsKeptUpToADiskThatIsTooLarge) {
+  const QTemporaryDir folder;
+  const QStringList members = make_members(folder);
+  Session session;
+  ASSERT_TRUE(session.open(members));
+
+  lang::RunFollower small(1'000);
+  EXPECT_TRUE(small.follow(session.timeline(), 1'000));
+  EXPECT_TRUE(small.has_given_up());
+  EXPECT_EQ(small.position(), 0U);
+  lang::RunFollower large(100'000'000);
+  EXPECT_TRUE(large.follow(session.timeline(), 1'000));
+  EXPECT_FALSE(large.has_given_up());
+  EXPECT_EQ(large.position(), session.position());
+}
+
+TEST(Desk, ThePictureIsADrawingWithItsWords) {
+  Hands hands;
+  hands.press(Qt::Key_N, Qt::ControlModifier);
+  type(hands.session(), {u"until leader != none within 5s"_s, u"put '<b>&' 1 &"_s});
+  SvgDevice drawing(hands.window().size());
+  hands.window().render(&drawing);
+
+  QXmlStreamReader reader(drawing.svg());
+  QString words;
+  int shapes = 0;
+  while (!reader.atEnd()) {
+    reader.readNext();
+    if (reader.isCharacters()) words += reader.text();
+    if (reader.isStartElement() && reader.name() == u"path"_s) ++shapes;
+  }
+  EXPECT_FALSE(reader.hasError()) << reader.errorString().toStdString();
+  EXPECT_TRUE(words.contains(u"n1"_s) && words.contains(u"Engine"_s));
+  EXPECT_GT(shapes, 50);
+}
+
+TEST(Desk, TheMenuExportsWhatTheCommandDoes) {
+  Hands hands;
+  const auto& commands = hands.window().commands();
+  for (const story::Format& format : story::formats()) {
+    EXPECT_TRUE(std::ranges::any_of(commands, [&](const WindowCommand& one) {
+      return one.words == q(format.words);
+    })) << format.name;
+  }
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -1,0 +1,181 @@
+// Histories of others, opened in the window: lanes, bars, what fits no order and why; and the public ones, all of them.
+#include <algorithm>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include <QTemporaryDir>
+#include <QXmlStreamReader>
+#include <gtest/gtest.h>
+
+#include "gui/qt/paint/painter.h"
+#include "gui/qt/paint/svg_device.h"
+#include "gui/qt/render.h"
+#include "platform/files.h"
+#include "tests/gui/hands.h"
+#include "tests/gui/readable.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+using testing::Hands;
+
+const std::string kPublic = std::string(ORRERY_SOURCE_DIR) + "/../shared/histories";
+
+// Process 1 reads what was written before the last write; nobody knows how process 2's write ended.
+constexpr std::string_view kStale =
+    "0 :invoke :write 1\n0 :ok :write 1\n2 :invoke :write 5\n0 :invoke :write 2\n0 :ok :write 2\n"
+    "2 :info :write :timed-out\n1 :invoke :read nil\n1 :ok :read 1\n";
+
+QString write_log(const QTemporaryDir& folder, std::string_view lines) {
+  std::istringstream in{std::string(lines)};
+  std::string out;
+  for (std::string line; std::getline(in, line);) out += "INFO  jepsen.util - " + line + "\n";
+  const QString file = folder.filePath(u"clients.log"_s);
+  EXPECT_TRUE(host::write_file(file.toStdString(), out));
+  return file;
+}
+
+QStringList words_in(const Picture& picture) {
+  QStringList out;
+  for (const Shape& shape : picture.shapes) {
+    if (shape.kind == Shape::Kind::Words) out << q(shape.words);
+  }
+  return out;
+}
+
+TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
+  const QTemporaryDir folder;
+  Hands hands;
+
+  ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
+
+  HistoryPage& page = hands.window().history();
+  EXPECT_EQ(hands.window().view(), WindowView::History);
+  EXPECT_TRUE(page.verdict().startsWith(u"not linearizable"_s)) << page.verdict().toStdString();
+  EXPECT_EQ(page.plan().clients, (std::vector<std::int64_t>{0, 1, 2}));
+  ASSERT_EQ(page.plan().misfits.size(), 1U);
+  EXPECT_TRUE(words_in(page.panel()->picture()).contains(u"only 2 or 5 could have been there"_s))
+      << words_in(page.panel()->picture()).join(u"\n"_s).toStdString();
+  EXPECT_TRUE(page.words().startsWith(u"process 1 reads 1"_s)) << page.words().toStdString();
+}
+
+TEST(HistoryPage, BarsReachFromCallToAnswerAndToTheEndWithoutOne) {
+  const QTemporaryDir folder;
+  Hands hands;
+  ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
+  const HistoryPlan& plan = hands.window().history().plan();
+  const std::vector<Item>& items = hands.window().history().panel()->picture().items;
+  ASSERT_EQ(items.size(), 4U);
+  const auto bar = [&](std::size_t at) { return items[at].area; };
+  EXPECT_LT(bar(0).right(), bar(1).left());  // answered before the other was asked
+  EXPECT_GT(bar(1).right(), bar(3).right());
+  EXPECT_EQ(plan.operations[1].to, plan.lines.size());
+  EXPECT_NE(bar(0).top(), bar(1).top());
+}
+
+TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
+  const QTemporaryDir folder;
+  Hands hands;
+  hands.press(Qt::Key_N, Qt::ControlModifier);
+  ASSERT_EQ(hands.window().view(), WindowView::Story);
+  ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
+  HistoryPage& page = hands.window().history();
+  const QRectF bar = q(page.panel()->picture().items.front().area);
+
+  hands.click_at(page.panel()->viewport()->mapTo(&hands.window(), bar.center().toPoint()));
+  EXPECT_TRUE(page.words().startsWith(u"process 0 writes 1"_s)) << page.words().toStdString();
+  hands.press(Qt::Key_Return);
+  EXPECT_TRUE(page.words().startsWith(u"process 1 reads 1"_s)) << page.words().toStdString();
+  const std::size_t before = hands.session().position();
+  hands.press(Qt::Key_N);  // there is no cluster here that it could crank
+  EXPECT_EQ(hands.session().position(), before);
+  hands.press(Qt::Key_Escape);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
+}
+
+TEST(HistoryPage, WhatIsNoHistoryIsRefusedWithItsPlace) {
+  const QTemporaryDir folder;
+  Hands hands;
+  EXPECT_FALSE(hands.window().open(write_log(folder, "1 :ok :read 4\n1 :invoke :read nil\n")));
+  EXPECT_TRUE(hands.window().notices().words().contains(u":1: process 1 is answered"_s))
+      << hands.window().notices().words().toStdString();
+  EXPECT_EQ(hands.window().view(), WindowView::Start);
+}
+
+TEST(HistoryPage, ItsDrawingHoldsAllOfItAndWhatWasTypedStaysText) {
+  const QTemporaryDir folder;
+  const QString file = folder.filePath(u"<b>&.txt"_s);
+  ASSERT_TRUE(
+      host::write_file(file.toStdString(),
+                       "{:process 0, :type :invoke, :f :append, :key \"a\", :value \"<b>&\"}\n"
+                       "{:process 0, :type :ok, :f :append, :key \"a\", :value \"<b>&\"}\n"
+                       "{:process 1, :type :invoke, :f :get, :key \"a\", :value nil}\n"
+                       "{:process 1, :type :ok, :f :get, :key \"a\", :value \"</text>\"}\n"));
+  Hands hands;
+  ASSERT_TRUE(hands.window().open(file));
+  const Picture whole = hands.window().history().whole();
+  SvgDevice drawing(q(whole.size).toSize());
+  {
+    QPainter painter(&drawing);
+    paint(painter, whole, hands.window().theme(), QRectF(QPointF(), q(whole.size)));
+  }
+  QXmlStreamReader reader(drawing.svg());
+  QString words;
+  while (!reader.atEnd()) {
+    reader.readNext();
+    if (reader.isCharacters()) words += reader.text();
+  }
+  EXPECT_FALSE(reader.hasError()) << reader.errorString().toStdString();
+  EXPECT_TRUE(words.contains(u"<b>&.txt: not linearizable"_s)) << words.toStdString();
+  EXPECT_TRUE(words.contains(u"process 1"_s)) << words.toStdString();
+}
+
+TEST(HistoryPage, RenderTakesAPathOfAnyKind) {
+  const QTemporaryDir folder;
+  testing::application();
+  Session session;
+  const QString run = folder.filePath(u"a.orrery"_s);
+  ASSERT_TRUE(session.execute(u"until leader != none within 5s"_s));
+  ASSERT_TRUE(session.execute(u"save "_s + run));
+  for (const QString& path : {write_log(folder, kStale), run}) {
+    RenderOrder order;
+    order.scenario = path;
+    const auto drawing = render_drawing(order);
+    ASSERT_TRUE(drawing) << drawing.error().detail;
+    EXPECT_TRUE(drawing->contains(path == run ? "leads" : "clients.log")) << path.toStdString();
+  }
+}
+
+TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
+  if (!host::file_exists(kPublic + "/expected.tsv")) GTEST_SKIP() << "no " << kPublic;
+  std::istringstream expected(host::read_file(kPublic + "/expected.tsv").value_or(""));
+  Hands hands;
+  for (std::string line; std::getline(expected, line);) {
+    const std::string file = line.substr(0, line.find('\t'));
+    SCOPED_TRACE(file);
+    ASSERT_TRUE(hands.window().open(q(kPublic + "/" + file)));
+    const HistoryPage& page = hands.window().history();
+    const bool fits = line.ends_with("yes");
+    EXPECT_EQ(page.verdict().startsWith(u"linearizable"_s), fits);
+    EXPECT_EQ(page.plan().misfits.empty(), fits);
+    const Picture whole = page.whole();
+    EXPECT_EQ(whole.items.size(), page.plan().operations.size());
+    testing::expect_readable(whole, 100);
+    const QString folder = qEnvironmentVariable("ORRERY_PICTURES");
+    if (folder.isEmpty()) continue;
+    for (const Theme::Mode mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
+      hands.window().set_theme(Theme(mode));
+      Hands::settle();
+      const QString name = q(file).section(u'/', -1).section(u'.', 0, 0);
+      EXPECT_TRUE(hands.window().grab().save(u"%1/history-%2-%3.png"_s.arg(
+          folder, name, mode == Theme::Mode::Dark ? u"dark"_s : u"light"_s)));
+    }
+    hands.window().set_theme(Theme());
+  }
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -1,0 +1,274 @@
+// Labs of the museum played in the window from the list of labs to the diagnosis and beyond: once by keys alone, once
+// by clicks alone. Clicks go to places of the window, so that what is clipped or covered cannot be clicked.
+#include <set>
+
+#include <QMenuBar>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QTableView>
+#include <QWindow>
+#include <QtTest>
+#include <gtest/gtest.h>
+
+#include "gui/qt/lab_guide/lab_panel.h"
+#include "gui/qt/main_window.h"
+#include "gui/qt/panels/console_panel.h"
+#include "gui/qt/panels/next_steps_panel.h"
+#include "gui/qt/panels/picture_panel.h"
+#include "tests/gui/application.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+using Claims = std::set<std::string>;
+
+Claims in_state(const Session& session, CheckLight::State state) {
+  Claims out;
+  for (const CheckLight& light : session.checks()) {
+    if (light.state == state) out.insert(light.claim.empty() ? light.name : light.claim);
+  }
+  return out;
+}
+
+class LabByHands : public ::testing::TestWithParam<const char*> {
+ protected:
+  void SetUp() override {
+    testing::application();
+    session_ = std::make_unique<Session>();
+    window_ = std::make_unique<MainWindow>(session_.get(), Theme());
+    window_->resize(1280, 800);
+    window_->engine().set_layout(Layout::Start);
+    window_->show_view(WindowView::Engine);
+    window_->show();
+    window_->activateWindow();
+    settle_window();
+    window_->engine().set_layout(Layout::Start);
+    settle_window();
+  }
+
+  static void settle_window() {
+    for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
+  }
+
+  Session& session() { return *session_; }
+  MainWindow& window() { return *window_; }
+
+  // -- keys
+
+  void press(Qt::Key code, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
+    QWidget* focus = QApplication::focusWidget();
+    QTest::keyClick(focus != nullptr ? focus : window_.get(), code, modifiers);
+    settle_window();
+  }
+
+  // -- clicks
+
+  void click_at(QPoint place) {
+    ASSERT_TRUE(window_->rect().contains(place)) << place.x() << "," << place.y();
+    QTest::mouseClick(window_->windowHandle(), Qt::LeftButton, Qt::NoModifier, place);
+    settle_window();
+  }
+
+  // Whoever can't see it scrolls.
+  void click(QWidget* widget) {
+    for (QWidget* in = widget->parentWidget(); in != nullptr; in = in->parentWidget()) {
+      if (auto* area = qobject_cast<QScrollArea*>(in)) area->ensureWidgetVisible(widget);
+    }
+    const QPoint place = widget->mapTo(window_.get(), widget->rect().center());
+    const QWidget* hit = window_->childAt(place);
+    ASSERT_TRUE(hit != nullptr && (hit == widget || widget->isAncestorOf(hit)))
+        << widget->accessibleName().toStdString() << " is covered or clipped";
+    click_at(place);
+  }
+
+  // From the menu bar down: the words of each entry on the way.
+  void click_menu(const QString& menu, const QStringList& entries) {
+    QMenuBar* bar = window_->menuBar();
+    QAction* chosen = nullptr;
+    for (QAction* action : bar->actions()) {
+      if (action->text().remove(u'&') == menu) chosen = action;
+    }
+    ASSERT_NE(chosen, nullptr);
+    click_at(bar->mapTo(window_.get(), bar->actionGeometry(chosen).center()));
+    for (const QString& entry : entries) {
+      auto* popup = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+      ASSERT_NE(popup, nullptr);
+      const auto actions = popup->actions();
+      const auto found = std::ranges::find_if(
+          actions, [&](const QAction* action) { return action->text().startsWith(entry); });
+      ASSERT_NE(found, actions.end()) << entry.toStdString() << " is not in the menu";
+      QTest::mouseClick(popup, Qt::LeftButton, Qt::NoModifier,
+                        popup->actionGeometry(*found).center());
+      // A menu within the menu opens after a moment.
+      EXPECT_TRUE(QTest::qWaitFor([&] { return QApplication::activePopupWidget() != popup; }));
+      settle_window();
+    }
+  }
+
+  void click_tab(const QString& title) {
+    for (CardSign* tab : window_->findChildren<CardSign*>()) {
+      if (tab->isVisible() && tab->text() == title) return click(tab);
+    }
+    FAIL() << "no tab " << title.toStdString();
+  }
+
+  // -- what is seen
+
+  bool is_seen(const QString& panel) {
+    const QWidget* widget = window_->engine().panel(panel);
+    const QWidget* hit = window_->childAt(widget->mapTo(window_.get(), widget->rect().center()));
+    return hit != nullptr && (hit == widget || widget->isAncestorOf(hit));
+  }
+
+  // What the Checks panel says, row by row, of what is in sight.
+  QString checks_say() {
+    const auto* table = qobject_cast<const QTableView*>(window_->engine().panel(u"checks"_s));
+    QString out;
+    for (int row = 0; row < table->model()->rowCount(); ++row) {
+      out = out + table->model()->index(row, 0).data().toString() + u" "_s +
+            table->model()->index(row, 1).data().toString() + u"\n"_s;
+    }
+    return out;
+  }
+
+  // From its top to its end, page by page.
+  QString evidence_says() {
+    auto* panel = qobject_cast<PicturePanel*>(window_->engine().panel(u"evidence"_s));
+    QScrollBar* bar = panel->verticalScrollBar();
+    QString out;
+    for (int at = 0; at == 0 || at < bar->maximum() + bar->pageStep(); at += bar->pageStep()) {
+      bar->setValue(at);
+      settle_window();
+      out = out + q(panel->picture().text_twin()) + u"\n"_s;
+    }
+    bar->setValue(0);
+    settle_window();
+    return out;
+  }
+
+  bool is_broken() { return !in_state(*session_, CheckLight::State::Broken).empty(); }
+
+  void expect_the_violation() {
+    EXPECT_TRUE(is_seen(u"checks"_s) && is_seen(u"evidence"_s));
+    EXPECT_TRUE(evidence_says().contains(u"Claims that broke"_s));
+    for (const CheckLight& light : session_->checks()) {
+      if (light.state != CheckLight::State::Broken) continue;
+      EXPECT_FALSE(light.sentence.empty());
+      EXPECT_TRUE(
+          checks_say().contains(u"\u2717 "_s + q(light.name) + u": "_s + q(light.sentence)));
+      EXPECT_TRUE(evidence_says().contains(q(light.name)));
+      EXPECT_TRUE(evidence_says().contains(q(light.sentence)));
+    }
+  }
+
+  void expect_the_repair() {
+    EXPECT_TRUE(session_->lab().is_over());
+    EXPECT_EQ(session_->lab().asked, session_->lab().right);
+  }
+
+  std::string said() { return session_->lab().said.toStdString(); }
+
+ private:
+  std::unique_ptr<Session> session_;
+  std::unique_ptr<MainWindow> window_;
+};
+
+TEST_P(LabByHands, FromTheListToTheDiagnosisByKeys) {
+  press(Qt::Key_L, Qt::ShiftModifier);
+  QListWidget* list = window().engine().lab()->labs()->list();
+  ASSERT_EQ(QApplication::focusWidget(), list);
+  const QString title = QString::fromLatin1(GetParam());
+  for (int i = 0; i < 30 && !list->currentItem()->text().startsWith(title); ++i) {
+    press(Qt::Key_Down);
+  }
+  press(Qt::Key_Return);
+  ASSERT_TRUE(session().lab().is_open());
+
+  bool diagnosed = false;
+  for (int presses = 0; presses < 200 && !session().lab().is_over(); ++presses) {
+    // The cluster shows an answer: any key goes to the end.
+    if (window().guide().proof().is_playing()) press(Qt::Key_Space);
+    if (!diagnosed && is_broken()) {
+      press(Qt::Key_6, Qt::ControlModifier);
+      expect_the_violation();
+      diagnosed = true;
+    }
+    if (session().lab().task) {
+      press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
+      continue;
+    }
+    const bool asks = session().lab().waits_for_answer();
+    const std::uint32_t right = asks ? session().lab().question->right : 0;
+    press(static_cast<Qt::Key>(asks ? Qt::Key_A + static_cast<int>(right) - 1
+                                    : static_cast<int>(Qt::Key_L)));
+    ASSERT_NE(said(), "The scenario stopped: the console says why.");
+  }
+  EXPECT_TRUE(diagnosed);
+  expect_the_repair();
+}
+
+TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
+  click_tab(u"Lab"_s);
+  ASSERT_TRUE(is_seen(u"lab"_s));
+  LabPanel& panel = *window().engine().lab();
+  QListWidget* list = panel.labs()->list();
+  const auto found = list->findItems(QString::fromLatin1(GetParam()), Qt::MatchStartsWith);
+  ASSERT_EQ(found.size(), 1);
+  list->scrollToItem(found[0]);
+  click_at(list->viewport()->mapTo(&window(), list->visualItemRect(found[0]).center()));
+  click(panel.labs()->open_button());
+  ASSERT_TRUE(session().lab().is_open());
+
+  bool diagnosed = false;
+  for (int clicks = 0; clicks < 200 && !session().lab().is_over(); ++clicks) {
+    // The cluster shows an answer: any click goes to the end.
+    if (panel.guide().proof().is_playing()) click(&panel);
+    if (!diagnosed && is_broken()) {
+      click_menu(u"View"_s, {u"Layouts"_s, u"Layout Bug hunt"_s});
+      expect_the_violation();
+      click_menu(u"View"_s, {u"Layouts"_s, u"Layout Start"_s});
+      diagnosed = true;
+    }
+    if (session().lab().task) {
+      click(panel.guide().task()->show_me());
+      continue;
+    }
+    const bool asks = session().lab().waits_for_answer();
+    const std::uint32_t right = asks ? session().lab().question->right : 0;
+    if (asks) click(panel.guide().question()->choices()[right - 1]);
+    if (!asks) click(panel.guide().continue_button());
+    if (HasFatalFailure()) return;
+    ASSERT_NE(said(), "The scenario stopped: the console says why.");
+  }
+  EXPECT_TRUE(diagnosed);
+  click_menu(u"View"_s, {u"Layouts"_s, u"Layout Bug hunt"_s});
+  expect_the_repair();
+  click_menu(u"View"_s, {u"Layouts"_s, u"Layout Start"_s});
+  click_tab(u"Lab"_s);
+  EXPECT_TRUE(is_seen(u"lab"_s));
+  click(panel.labs_button());
+  EXPECT_TRUE(is_seen(u"lab"_s) && list->isVisible());
+}
+
+// Members of two releases, side by side: the place where these promises are seen broken.
+TEST(MuseumClaims, AnUpgradeThatSplitsTheClusterBreaksFivePromises) {
+  testing::application();
+  Session session;
+  ASSERT_TRUE(
+      session.open_lab(QStringLiteral(ORRERY_SOURCE_DIR "/tests/gui/museum/mixed-versions.crank")));
+  while (!session.lab().waits_for_answer() ||
+         !session.lab().question->question.starts_with("Equal logs, equal applied indexes")) {
+    if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
+    ASSERT_TRUE(session.continue_lab());
+  }
+  EXPECT_EQ(in_state(session, CheckLight::State::Broken),
+            (Claims{"StateEq", "MembersAgree", "AcknowledgedWriteSurvives", "LinearizableReads",
+                    "ReadsTellTheTruth"}));
+}
+
+INSTANTIATE_TEST_SUITE_P(Museum, LabByHands, ::testing::Values("Lab 17", "Lab 18", "Lab 19"));
+
+}  // namespace
+}  // namespace orrery::gui

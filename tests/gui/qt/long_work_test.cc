@@ -1,0 +1,127 @@
+// What takes long is done in slices: whoever waits is asked after each step or a few rows, sees how far it has come,
+// and ends it with Escape. Slices are measured in steps, which no other program can make longer.
+#include <algorithm>
+#include <cstdint>
+#include <set>
+
+#include <QTimer>
+#include <gtest/gtest.h>
+
+#include "gui/qt/pages/violation_script.h"
+#include "tools/export/formats.h"
+#include "tests/gui/hands.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+using testing::Hands;
+
+// Somebody who waits: counts how often he is asked, and how much was done between two times.
+struct Waiter {
+  std::uint64_t asked = 0;
+  std::uint64_t last = 0;
+  std::uint64_t longest = 0;
+  std::uint64_t until = UINT64_MAX;  // he goes when he has been asked so often
+
+  Patience patience() {
+    return {.go_on =
+                [](void* self, std::uint64_t done, std::uint64_t /*all*/) {
+                  auto& waiter = *static_cast<Waiter*>(self);
+                  const bool goes_on = done > waiter.last;
+                  if (goes_on) waiter.longest = std::max(waiter.longest, done - waiter.last);
+                  waiter.last = done;
+                  return ++waiter.asked < waiter.until;
+                },
+            .whose = this};
+  }
+};
+
+void run_long(Session& session) {
+  for (const char* line : {"until leader != none within 5s", "quietly repeat 600 put key% value",
+                           "run 20s", "put hello world1"}) {
+    ASSERT_TRUE(session.execute(QString::fromLatin1(line))) << line;
+  }
+}
+
+// Those that are made of the world at the cursor ask by rows.
+const std::set<std::string_view> kOfTheWorld{"members", "keys", "changes"};
+
+TEST(LongWork, EachExportAsksAfterAFewSteps) {
+  testing::application();
+  Session session;
+  ASSERT_NO_FATAL_FAILURE(run_long(session));
+  const std::size_t steps = session.position();
+  ASSERT_GT(steps, 5'000U);
+  for (const story::Format& format : story::formats()) {
+    SCOPED_TRACE(format.name);
+    Waiter waiter;
+    const auto whole = format.write(session.timeline(), waiter.patience());
+    ASSERT_TRUE(whole);
+    if (format.name == "members") continue;
+    EXPECT_GT(waiter.asked, kOfTheWorld.contains(format.name) ? 0U : steps / 110);
+    EXPECT_LE(waiter.longest, 500U);
+
+    Waiter hasty{.until = 1};
+    EXPECT_FALSE(format.write(session.timeline(), hasty.patience())) << "nobody waited for it";
+    EXPECT_EQ(format.write(session.timeline(), {}), whole);
+  }
+}
+
+TEST(LongWork, AShorterScriptIsLookedForInSlices) {
+  testing::application();
+  Session session;
+  for (const char* line :
+       {"cluster 1 --quirk mvcc_restore_ignores_lone_tombstone --compaction-batch-limit 5",
+        "until leader != none within 5s", "repeat 5 put k% v%", "del k1", "settle", "compact 7",
+        "run 5ms", "crash n1", "restart n1", "until violations > 0 within 5s"}) {
+    ASSERT_TRUE(session.execute(QString::fromLatin1(line))) << line;
+  }
+  Waiter waiter;
+  const auto script =
+      promise_script(session.timeline(), session.position(), true, waiter.patience());
+  ASSERT_TRUE(script) << script.error().detail;
+  EXPECT_GT(waiter.asked, 1'000U);
+
+  // Who goes early gets what was found until then.
+  Waiter hasty{.until = session.position() * 2 + 500};
+  const auto some = promise_script(session.timeline(), session.position(), true, hasty.patience());
+  ASSERT_TRUE(some) << some.error().detail;
+  EXPECT_LE(some->steps, session.position());
+  EXPECT_LT(hasty.asked, waiter.asked);
+}
+
+TEST(LongWork, EscapeEndsItAndTheWindowLooksUpMeanwhile) {
+  Hands hands;
+  bool is_over = false;
+  hands.session().work(u"Something long."_s, [&](const Patience& patience) {
+    // As the event loop would bring it.
+    QTimer::singleShot(0, &hands.window(),
+                       [&] { QTest::keyClick(&hands.window(), Qt::Key_Escape); });
+    std::uint64_t done = 0;
+    while (patience.lasts(++done % 100, 100)) {
+    }
+    is_over = true;
+  });
+  EXPECT_TRUE(is_over);
+  EXPECT_FALSE(hands.session().is_busy());
+  EXPECT_TRUE(hands.session().execute(u"step"_s));
+}
+
+TEST(LongWork, ProgressIsShownWithTheWayToStopIt) {
+  Hands hands;
+  QString told;
+  hands.session().work(u"Something long."_s, [&](const Patience& patience) {
+    while (patience.lasts(40, 100)) {
+      told = hands.window().notices().words();
+      if (!told.isEmpty()) hands.session().stop();
+    }
+  });
+  EXPECT_EQ(told, u"Something long. 40 % are done."_s);
+  Hands::settle();
+  EXPECT_FALSE(hands.window().notices().isVisibleTo(&hands.window()));
+}
+
+}  // namespace
+}  // namespace orrery::gui

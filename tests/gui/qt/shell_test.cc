@@ -1,0 +1,344 @@
+// The window around the pages: its menus and keys, what it remembers, what it says when something can't be done.
+#include <map>
+
+#include <QMenuBar>
+#include <QMimeData>
+#include <QSettings>
+#include <QStringConverter>
+#include <QTemporaryDir>
+#include <QTextBrowser>
+#include <QtTest>
+#include <gtest/gtest.h>
+
+#include "gui/scene/queries/find.h"
+#include "gui/qt/panels/console_panel.h"
+#include "gui/qt/panels/inspector_panel.h"
+#include "script/language/parser.h"
+#include "script/language/command_table.h"
+#include "tests/gui/hands.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+using testing::Hands;
+
+// -- menus and keys
+
+QMenu* menu_of(MainWindow& window, const QString& title) {
+  for (QAction* action : window.menuBar()->actions()) {
+    if (action->text().remove(u'&') == title) return action->menu();
+  }
+  return nullptr;
+}
+
+void gather(const QMenu& menu, QStringList& out) {
+  for (const QAction* action : menu.actions()) {
+    out << action->text().section(u'\t', 0, 0);
+    if (action->menu() != nullptr) gather(*action->menu(), out);
+  }
+}
+
+TEST(Menus, HoldEveryCommandOfTheLanguage) {
+  Hands hands;
+  QStringList entries;
+  gather(*menu_of(hands.window(), u"Run"_s), entries);
+  for (const lang::CommandRow& row : lang::command_table()) {
+    EXPECT_TRUE(entries.contains(q(row.name))) << row.name;
+  }
+}
+
+TEST(Menus, AreFiveAndHoldWhatTheirNamesPromise) {
+  Hands hands;
+  const std::map<QString, QStringList> wanted{
+      {u"File"_s,
+       {u"New cluster"_s, u"Recent"_s, u"Save run\u2026"_s, u"Save as script\u2026"_s,
+        u"Save picture\u2026"_s, u"Share: copy the run"_s, u"Quit"_s}},
+      {u"Run"_s, {u"Step"_s, u"Back"_s, u"Play and pause"_s, u"Run to"_s, u"a new leader"_s}},
+      {u"Faults"_s, {u"Crash"_s, u"Cut off, connect again"_s, u"Clock"_s, u"Mend every link"_s}},
+      {u"View"_s, {u"Story"_s, u"Storage"_s, u"Engine"_s, u"Lecture"_s, u"Panels"_s, u"Dark"_s}},
+      {u"Help"_s, {u"First lab"_s, u"Keys"_s, u"What am I looking at"_s, u"About Orrery"_s}}};
+  EXPECT_EQ(hands.window().menuBar()->actions().size(), 5);
+  for (const auto& [title, words] : wanted) {
+    QMenu* menu = menu_of(hands.window(), title);
+    ASSERT_NE(menu, nullptr) << title.toStdString();
+    Q_EMIT menu->aboutToShow();
+    QStringList entries;
+    gather(*menu, entries);
+    for (const QString& one : words) EXPECT_TRUE(entries.contains(one)) << one.toStdString();
+  }
+}
+
+TEST(Menus, WhatIsDoneFromTheStartPageIsSeen) {
+  Hands hands;
+  for (QAction* action : menu_of(hands.window(), u"Run"_s)->actions()) {
+    if (action->text().startsWith(u"Step"_s)) action->trigger();
+  }
+  EXPECT_GT(hands.session().position(), 0U);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
+}
+
+TEST(Keys, TheListNamesEveryKeyThereIs) {
+  Hands hands;
+  hands.press(Qt::Key_Question);
+  const auto* text = hands.window().findChild<QTextBrowser*>();
+  ASSERT_NE(text, nullptr);
+  QStringList keys;
+  for (const QString& line : text->toPlainText().split(u'\n'))
+    keys += line.trimmed().split(u", "_s);
+  for (const char* key :
+       {"N",  "Right", "P",  "Left", "Space",  "Enter",  "1 to 9", "G",      "W",       "L",
+        "F1", "F5",    "F6", "F7",   "F11",    "X",      "R",      "T",      "K",       "D",
+        "U",  "H",     "C",  "Y",    "A",      "Ctrl+F", "Ctrl+O", "Ctrl+S", "Ctrl+Z",  "?",
+        "S",  "M",     "I",  "F",    "Ctrl+6", "[",      "]",      "Home",   "Shift+X", "End"}) {
+    EXPECT_TRUE(keys.contains(q(key))) << key;
+  }
+}
+
+TEST(Keys, GOpensWhatCanBeRunTo) {
+  Hands hands;
+  hands.press(Qt::Key_N, Qt::ControlModifier);
+  hands.press(Qt::Key_G);
+  hands.choose(u"a new leader"_s);
+  EXPECT_GT(hands.session().position(), 0U);
+}
+
+TEST(Keys, TheSearchFindsMembersEntriesAndMessages) {
+  Hands hands;
+  hands.press(Qt::Key_N, Qt::ControlModifier);
+  hands.session().execute(u"until leader != none within 5s"_s);
+  hands.session().execute(u"put hello world1 &"_s);
+  const auto find = [&](const QString& words) {
+    hands.press(Qt::Key_F, Qt::ControlModifier);
+    QTest::keyClicks(QApplication::focusWidget(), words);
+    hands.press(Qt::Key_Return);
+    return hands.session().selected().kind;
+  };
+  EXPECT_EQ(find(u"n2"_s), Ref::Kind::Member);
+  EXPECT_EQ(find(u"entry 1"_s), Ref::Kind::Entry);
+  EXPECT_EQ(find(u"put"_s), Ref::Kind::Message);
+  hands.session().execute(u"settle"_s);
+  EXPECT_EQ(find(u"hello"_s), Ref::Kind::Revision);
+}
+
+TEST(Keys, TheSearchFindsAKeyBehindManyOthers) {
+  Hands hands;
+  hands.session().execute(u"cluster 1"_s);
+  for (int i = 0; i < 45; ++i) {
+    QStringList puts;
+    for (int j = 0; j < 120; ++j) puts << u"put key%1 x"_s.arg(10'000 + i * 120 + j);
+    ASSERT_TRUE(hands.session().execute(u"txn if ver(\"x\") = \"0\" then "_s + puts.join(u"; "_s)))
+        << hands.session().complaint().toStdString();
+  }
+  const auto found = find_things(hands.world(), 1, "key15399", 10);
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found[0].ref.text, "key15399");
+  EXPECT_EQ(find_things(hands.world(), 1, "key key15399", 10).size(), 1U);
+}
+
+// -- a long run
+
+TEST(LongRun, TypedInTheConsoleItShowsHowFarItIsAndEscapeStopsIt) {
+  Hands hands;
+  hands.press(Qt::Key_F7);
+  CommandLine* line = hands.window().engine().console()->line();
+  line->setFocus();
+  QTest::keyClicks(line, u"run 2000000s"_s);
+  QString shown;
+  QTimer beat;
+  QObject::connect(&beat, &QTimer::timeout, [&] {
+    const NoticeBar& notices = hands.window().notices();
+    if (!hands.session().is_busy() || !notices.isVisible() || !shown.isEmpty()) return;
+    shown = notices.words();
+    QTest::keyClick(&hands.window(), Qt::Key_Escape);
+  });
+  beat.start(10);
+  hands.press(Qt::Key_Return);
+  EXPECT_TRUE(shown.startsWith(u"This takes a while"_s)) << shown.toStdString();
+  EXPECT_FALSE(hands.session().is_busy());
+  EXPECT_FALSE(hands.window().notices().isVisible());
+  EXPECT_TRUE(hands.session().complaint().contains(u"stopped at step"_s))
+      << hands.session().complaint().toStdString() << hands.session().position();
+}
+
+// -- what is selected
+
+QString first_rows(InspectorPanel& inspector) {
+  const QAbstractItemModel& model = *inspector.findChild<QTreeView*>()->model();
+  return model.index(0, 0).data().toString() + u" "_s + model.index(0, 1).data().toString();
+}
+
+TEST(Inspector, ForgetsWhatWasChosenWhenAJumpLeadsToATimeWithoutIt) {
+  Hands hands;
+  hands.press(Qt::Key_F7);
+  hands.session().execute(u"until leader != none within 5s"_s);
+  hands.session().execute(u"put hello world1"_s);
+  hands.session().execute(u"settle"_s);
+  InspectorPanel& inspector = *hands.window().engine().inspector();
+  hands.window().engine().raise_panel(u"inspector"_s);
+  hands.session().select({.kind = Ref::Kind::Entry, .member = 1, .number = 5});
+  Hands::settle();
+  const QString chosen = first_rows(inspector);
+  EXPECT_TRUE(chosen.contains(u"entry 5"_s)) << chosen.toStdString();
+  hands.session().execute(u"jump 5"_s);
+  Hands::settle();
+  const QString then = first_rows(inspector);
+  EXPECT_FALSE(then.contains(u"entry 5"_s)) << then.toStdString();
+}
+
+// -- what is remembered
+
+class Remembered : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    testing::application();
+    QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, folder_.path());
+  }
+
+  // Somebody comes again.
+  std::unique_ptr<MainWindow> start() {
+    auto window = std::make_unique<MainWindow>(&session_, Theme());
+    window->resize(1600, 1000);
+    window->remember_settings();
+    window->show();
+    Hands::settle();
+    return window;
+  }
+
+  static std::string look_of_engine(MainWindow& window) {
+    QTest::keyClick(&window, Qt::Key_F7);
+    QTest::qWait(100);
+    QStringList out;
+    for (const QString& name : window.engine().panel_names()) {
+      if (window.engine().panel(name)->isVisible()) out << name;
+    }
+    return out.join(u"\n"_s).toStdString();
+  }
+
+  QTemporaryDir folder_;
+  Session session_;
+};
+
+TEST_F(Remembered, TheLayoutOfEngineIsKept) {
+  for (const Qt::Key layout : {Qt::Key_6, Qt::Key_3, Qt::Key_1}) {
+    auto first = start();
+    look_of_engine(*first);
+    QTest::keyClick(first.get(), layout, Qt::ControlModifier);
+    const std::string left = look_of_engine(*first);
+    first->close();
+    first.reset();
+    EXPECT_EQ(look_of_engine(*start()), left) << layout;
+  }
+}
+
+TEST_F(Remembered, WhereALabWasLeftIsKeptThoughTheWindowNeverCloses) {
+  auto first = start();
+  ASSERT_TRUE(first->open(testing::lab_path("02-crash-and-cut")));
+  while (session_.lab().part() == 0) {
+    if (session_.lab().waits_for_answer()) session_.answer_lab(1);
+    ASSERT_TRUE(session_.continue_lab());
+  }
+  first.reset();
+  EXPECT_EQ(start()->start().invitations()[0]->text(), u"Go on: lab 2, part 2"_s);
+}
+
+TEST_F(Remembered, ThemeTextAndLabsAreKept) {
+  auto first = start();
+  first->set_theme(Theme(Theme::Mode::Dark, 130));
+  ASSERT_TRUE(first->open(testing::lab_path("02-crash-and-cut")));
+  while (session_.lab().part() == 0) {
+    if (session_.lab().waits_for_answer()) session_.answer_lab(1);
+    ASSERT_TRUE(session_.continue_lab());
+  }
+  first->close();
+  first.reset();
+  const auto second = start();
+  EXPECT_EQ(second->theme().mode(), Theme::Mode::Dark);
+  EXPECT_EQ(second->theme().scale(), 130);
+  EXPECT_EQ(second->start().invitations()[0]->text(), u"Go on: lab 2, part 2"_s);
+  apply_theme(Theme());
+}
+
+TEST(Size, NoPageMakesTheWindowLargerThanItsScreen) {
+  testing::application();
+  Session session;
+  ASSERT_TRUE(session.open_lab(testing::lab_path("01-first-watch")));
+  for (const int scale : {100, 200}) {
+    const Theme theme(Theme::Mode::Light, scale);
+    apply_theme(theme);
+    MainWindow window(&session, theme);
+    window.resize(1024, 700);
+    window.show();
+    for (const WindowView view : {WindowView::Start, WindowView::Story, WindowView::Storage,
+                                  WindowView::Engine, WindowView::Lecture}) {
+      window.show_view(view);
+      Hands::settle();
+      EXPECT_EQ(window.size(), QSize(1024, 700)) << static_cast<int>(view) << " at " << scale;
+    }
+  }
+  apply_theme(Theme());
+}
+
+// -- what can't be opened, and what can
+
+void drop(MainWindow& window, const QString& path) {
+  QMimeData data;
+  data.setUrls({QUrl::fromLocalFile(path)});
+  QDragEnterEvent enters(QPoint(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
+  QCoreApplication::sendEvent(&window, &enters);
+  QDropEvent event(QPointF(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
+  QCoreApplication::sendEvent(&window, &event);
+  Hands::settle();
+}
+
+void write(const QString& path, const QByteArray& bytes) {
+  QFile file(path);
+  ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+  file.write(bytes);
+}
+
+TEST(Dropping, AFileThatIsntOursIsNamedAndThePageStaysUsable) {
+  Hands hands;
+  const QTemporaryDir folder;
+  const QString picture = folder.filePath(u"holiday.png"_s);
+  write(picture, "\x89PNG");
+  drop(hands.window(), picture);
+  EXPECT_TRUE(hands.window().notices().isVisible());
+  EXPECT_TRUE(hands.window().notices().words().contains(picture));
+  EXPECT_EQ(hands.window().view(), WindowView::Start);
+  hands.click(hands.window().start().invitations()[1]);
+  EXPECT_EQ(hands.window().view(), WindowView::Story);
+}
+
+TEST(Dropping, AScriptWithAMistakeSaysWhereItIs) {
+  Hands hands;
+  const QTemporaryDir folder;
+  const QString script = folder.filePath(u"mine.crank"_s);
+  write(script, "cluster 3\nstep 5\nputt hello world1\n");
+  drop(hands.window(), script);
+  EXPECT_TRUE(hands.window().notices().words().contains(script + u":3:1"_s))
+      << hands.window().notices().words().toStdString();
+  EXPECT_EQ(hands.window().view(), WindowView::Start);
+}
+
+TEST(Dropping, AScriptInAnotherEncodingOpens) {
+  Hands hands;
+  const QTemporaryDir folder;
+  const QString text = u"cluster 3\r\nstep 5\r\nput name \u00e9t\u00e9\r\n"_s;
+  const QString script = folder.filePath(u"mine.crank"_s);
+  QStringEncoder utf16(QStringEncoder::Utf16, QStringConverter::Flag::WriteBom);
+  const QByteArray wide = utf16(text);
+  for (const QByteArray& bytes : {QByteArray("\xEF\xBB\xBF" + text.toUtf8()), wide}) {
+    write(script, bytes);
+    drop(hands.window(), script);
+    EXPECT_EQ(hands.window().notices().words().toStdString(), "");
+    while (hands.session().continue_lab()) {
+    }
+    hands.session().execute(u"settle"_s);
+    EXPECT_TRUE(hands.session().execute(u"expect n1.value(\"name\") == \"\u00e9t\u00e9\""_s));
+  }
+}
+
+}  // namespace
+}  // namespace orrery::gui

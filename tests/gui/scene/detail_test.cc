@@ -1,0 +1,163 @@
+// The cluster and the watchers in detail, as Engine shows them: what they say beyond the story, and where it stands.
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "gui/scene/stage/stage.h"
+#include "gui/scene/views/views.h"
+#include "tests/script/console/console_fixture.h"
+
+namespace orrery::pictures {
+namespace {
+
+using lang::Crank;
+
+Scene seen_in(const Crank& crank, Size room) {
+  const sim::World& world = crank.interpreter.world();
+  return {.now = world, .before = world, .room = room, .visible = Rect(Point(), room)};
+}
+
+Crank with_clients(std::size_t members, std::size_t clients) {
+  Crank crank;
+  crank.run(text("cluster {} --seed 1\nuntil leader != none within 5s\nsettle", members));
+  for (std::size_t no = 1; no <= clients; ++no) crank.run(text("put k {0} --client c{0}", no));
+  crank.run("settle");
+  return crank;
+}
+
+// Of those whose names have these words.
+std::vector<Rect> areas_of(const Picture& picture, Ref::Kind kind, std::string_view words = {}) {
+  std::vector<Rect> out;
+  for (const Item& item : picture.items) {
+    if (item.ref.kind == kind && lang::has(item.name, words)) out.push_back(item.area);
+  }
+  return out;
+}
+
+bool is_written(const Picture& picture, std::string_view words) {
+  return std::ranges::any_of(picture.shapes,
+                             [&](const Shape& shape) { return lang::has(shape.words, words); });
+}
+
+void expect_apart_inside(const std::vector<Rect>& areas, Size size) {
+  for (std::size_t a = 0; a < areas.size(); ++a) {
+    EXPECT_TRUE(Rect(Point(), size).contains(areas[a])) << a;
+    for (std::size_t b = 0; b < a; ++b)
+      EXPECT_FALSE(areas[a].intersects(areas[b])) << a << " " << b;
+  }
+}
+
+// So many requests of c1 on their way to n1.
+Crank with_a_queue(int count) {
+  Crank crank = with_clients(3, 0);
+  crank.run(text("repeat {} put k % --via n1 &", count));
+  return crank;
+}
+
+TEST(ClusterInDetail, MembersAndClientsStandApartInsideThePicture) {
+  for (std::size_t members = 1; members <= 7; ++members) {
+    const Crank crank = with_clients(members, 2);
+    for (const Size room : {Size(380, 400), Size(640, 360), Size(1000, 700), Size(1800, 1100)}) {
+      SCOPED_TRACE(text("{} members in {}", members, room.width()));
+      const Picture picture = draw_cluster(seen_in(crank, room));
+      std::vector<Rect> areas = areas_of(picture, Ref::Kind::Member, "last log index");
+      ASSERT_EQ(areas.size(), members);
+      for (const Rect& client : areas_of(picture, Ref::Kind::Client)) areas.push_back(client);
+      ASSERT_EQ(areas.size(), members + 2);
+      expect_apart_inside(areas, picture.size);
+      EXPECT_TRUE(picture.size == room || room.width() < 1000) << "it is whole";
+    }
+  }
+}
+
+TEST(ClusterInDetail, ThreeMembersAreWholeInASmallPanel) {
+  const Size room(434, 275);
+  EXPECT_EQ(draw_cluster(seen_in(with_clients(3, 1), room)).size, room);
+}
+
+TEST(ClusterInDetail, AMemberHasItsFiguresAndItsLanes) {
+  Crank crank = with_clients(3, 0);
+  crank.run("hold n2 apply\nput a 1 --via n1\nrun 300ms");
+  Scene scene = seen_in(crank, Size(900, 600));
+  scene.badges = {"aaaa", "bbbb", "cccc"};
+  const Picture picture = draw_cluster(scene);
+  for (const char* words :
+       {"revision 2", "# bbbb", "commit", "applied", "mem", "disk", "virtual time"}) {
+    EXPECT_TRUE(is_written(picture, words)) << words;
+  }
+  const std::vector<Rect> lanes = areas_of(picture, Ref::Kind::Lane, "n2 apply");
+  ASSERT_EQ(lanes.size(), 1U) << picture.text_twin();
+  const auto at = static_cast<std::size_t>(picture.item_at(lanes[0].centre()));
+  EXPECT_EQ(picture.items[at].ref.kind, Ref::Kind::Lane);
+  EXPECT_TRUE(areas_of(draw_stage(scene), Ref::Kind::Lane).empty()) << "the story has none";
+}
+
+TEST(ClusterInDetail, TheLogMakesWayWhereItIsLow) {
+  const Crank crank = with_clients(3, 1);
+  EXPECT_FALSE(areas_of(draw_cluster(seen_in(crank, Size(900, 600))), Ref::Kind::Entry).empty());
+  EXPECT_TRUE(areas_of(draw_cluster(seen_in(crank, Size(900, 320))), Ref::Kind::Entry).empty());
+}
+
+TEST(ClusterInDetail, NobodyIsLeftOut) {
+  Crank crank = with_clients(3, 10);
+  crank.run("watch a --name one &\nwatch b --name two &\nsettle");
+  crank.run(text("member remove {:x}\nrun 3s", crank.interpreter.world().member(2).id().value()));
+  const Picture picture = draw_cluster(seen_in(crank, Size(900, 600)));
+  EXPECT_EQ(areas_of(picture, Ref::Kind::Client).size(), 10U);
+  for (const char* words : {"n2, removed", "one: ", "two: "}) {
+    EXPECT_TRUE(lang::has(picture.text_twin(), words)) << words << picture.text_twin();
+  }
+}
+
+TEST(ClusterInDetail, TheTwoDirectionsOfALinkDoNotMeet) {
+  Crank crank = with_clients(3, 0);
+  crank.run("repeat 6 put k % --via n1 &");
+  bool both_ways = false;
+  for (int step = 0; step < 150; ++step) {
+    crank.run("step");
+    const Picture picture = draw_cluster(seen_in(crank, Size(900, 500)));
+    expect_apart_inside(areas_of(picture, Ref::Kind::Message), picture.size);
+    const std::string said = picture.text_twin();
+    both_ways = both_ways || (lang::has(said, "n1->n3") && lang::has(said, "n3->n1"));
+  }
+  EXPECT_TRUE(both_ways);
+}
+
+TEST(ClusterInDetail, ChipsOfOneQueueDoNotOverlapAndFoldBeyondSix) {
+  const Picture picture = draw_cluster(seen_in(with_a_queue(40), Size(1600, 900)));
+  const std::vector<Rect> chips = areas_of(picture, Ref::Kind::Message, "c1->n1");
+  EXPECT_LE(chips.size(), 6U);
+  EXPECT_GE(chips.size(), 2U);
+  expect_apart_inside(chips, picture.size);
+  EXPECT_TRUE(is_written(picture, text("+{}", 40 - chips.size())));
+}
+
+TEST(ClusterInDetail, TheNextToArriveStandsNearestToItsAddressee) {
+  const Picture picture = draw_cluster(seen_in(with_a_queue(3), Size(1200, 500)));
+  const Point n1 = areas_of(picture, Ref::Kind::Member, "n1, ").front().centre();
+  const Rect next = areas_of(picture, Ref::Kind::Message, "next of its channel").front();
+  const std::vector<Rect> others = areas_of(picture, Ref::Kind::Message, "waits behind");
+  ASSERT_EQ(others.size(), 2U);
+  for (const Rect& other : others) {
+    EXPECT_LT(Line(next.centre(), n1).length(), Line(other.centre(), n1).length());
+  }
+}
+
+TEST(WatchersInDetail, AllOfAllMembersAreReachedAndOnlyWhatIsSeenIsMade) {
+  Crank crank = with_clients(3, 0);
+  crank.run("repeat 100 watch k% --via n1 &\nwatch last --via n3 --name late &\nsettle");
+  Scene scene = seen_in(crank, Size(740, 300));
+  const Picture top = draw_watchers(scene);
+  EXPECT_LT(areas_of(top, Ref::Kind::Watcher).size(), 6U);
+  scene.visible.move_top(top.size.height() - 300);
+  const Picture end = draw_watchers(scene);
+  for (const char* words : {"synced 101", "c1 \u2192 n3", "wants from revision", "channel 0/",
+                            "late: asked from now on, told 0"}) {
+    EXPECT_TRUE(is_written(end, words)) << words;
+  }
+}
+
+}  // namespace
+}  // namespace orrery::pictures

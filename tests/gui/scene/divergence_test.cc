@@ -1,0 +1,52 @@
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "gui/scene/timeline/divergence_picture.h"
+
+namespace orrery::pictures {
+namespace {
+
+using testing::Contains;
+
+datadir::Strip log_in(const std::string& path, const std::string& third) {
+  return {.name = "n1",
+          .path = path,
+          .cells = {{.entry = Index(2), .term = Term(1), .words = ""},
+                    {.entry = Index(3), .term = Term(2), .words = third}},
+          .end = "committed to 3"};
+}
+
+std::vector<std::string> words_of(const datadir::Strips& logs) {
+  const Picture picture = draw_parted(logs, Metrics{}, {1000, 400});
+  std::vector<std::string> out;
+  for (const Shape& shape : picture.shapes) {
+    if (shape.kind == Shape::Kind::Words) out.push_back(shape.words);
+  }
+  return out;
+}
+
+TEST(PartedPicture, SaysOfTheFirstEntryThatDiffersWhatItAsksFor) {
+  const auto words = words_of({.parting = Index(3),
+                               .members = {log_in("/var/lib/infra1", "puts \"a\""),
+                                           log_in("/var/lib/infra2", "puts \"b\"")}});
+
+  for (const char* one : {"from here on they differ", "puts \"a\"", "puts \"b\"", "2"}) {
+    EXPECT_THAT(words, Contains(one));
+  }
+}
+
+TEST(PartedPicture, NamesAsMuchOfEachPathAsTellsThemApart) {
+  const auto apart =
+      words_of({.parting = Index(3),
+                .members = {log_in("/var/lib/infra1", "x"), log_in("/var/lib/infra2", "y")}});
+  EXPECT_THAT(apart, Contains("infra1"));
+  EXPECT_THAT(apart, Contains("infra2"));
+
+  const auto alike = words_of(
+      {.parting = Index(3), .members = {log_in("/host1/data", "x"), log_in("/host2/data/", "y")}});
+  EXPECT_THAT(alike, Contains("host1/data"));
+  EXPECT_THAT(alike, Contains("host2/data"));
+}
+
+}  // namespace
+}  // namespace orrery::pictures

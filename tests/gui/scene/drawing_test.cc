@@ -1,0 +1,111 @@
+// A program without Qt draws a world: what a page in a browser does.
+#include <gtest/gtest.h>
+
+#include "script/console/interpreter.h"
+#include "gui/scene/member_detail/storage_picture.h"
+#include "gui/scene/stage/stage.h"
+#include "gui/scene/stage/votes.h"
+#include "gui/scene/timeline/overview_picture.h"
+#include "gui/scene/views/view_registry.h"
+#include "script/language/parser.h"
+
+#if __has_include(<QString>)
+#error "pictures are to be compiled without Qt"
+#endif
+
+namespace orrery::pictures {
+namespace {
+
+// Three members with a leader, and a put under way.
+const lang::Interpreter& played() {
+  static const lang::Interpreter* const out = [] {
+    auto* interpreter = new lang::Interpreter;
+    for (const char* line : {"cluster 3 --seed 1", "until leader != none", "settle",
+                             "put hello world", "put <b>bold</b> 1 &", "step 4"}) {
+      const auto command = lang::parse_command_text("test", line);
+      EXPECT_TRUE(command) << line;
+      EXPECT_FALSE(interpreter->execute(*command, line).error) << line;
+    }
+    return interpreter;
+  }();
+  return *out;
+}
+
+Scene scene_of(const sim::World& world) {
+  return {.now = world, .before = world, .room = {1280, 800}, .visible = {0, 0, 1280, 800}};
+}
+
+bool writes(const Picture& picture, std::string_view words) {
+  return std::ranges::any_of(picture.shapes, [&](const Shape& shape) {
+    return shape.kind == Shape::Kind::Words && shape.words.find(words) != std::string::npos;
+  });
+}
+
+TEST(Drawing, TheStageHasEveryMemberAsAThingToPointAt) {
+  const Picture stage = draw_stage(scene_of(played().world()));
+
+  for (const char* name : {"n1", "n2", "n3"}) EXPECT_TRUE(writes(stage, name)) << name;
+  for (std::uint32_t no = 1; no <= 3; ++no) {
+    const Ref member{.kind = Ref::Kind::Member, .member = no};
+    const auto item = std::ranges::find(stage.items, member, &Item::ref);
+    ASSERT_NE(item, stage.items.end());
+    EXPECT_EQ(stage.items[static_cast<std::size_t>(stage.item_at(item->area.centre()))].ref,
+              member);
+  }
+}
+
+TEST(Drawing, WhatUsersTypedStaysText) {
+  EXPECT_TRUE(writes(draw_stage(scene_of(played().world())), "<b>bold</b>"));
+}
+
+class Facts : public RunFacts {
+ public:
+  const Series& series() const override { return sampler_.update(played().timeline()); }
+  const std::vector<CheckLight>& checks() const override { return checks_; }
+
+ private:
+  mutable Sampler sampler_;
+  std::vector<CheckLight> checks_;
+};
+
+TEST(Drawing, EveryViewOfAWorldIsMade) {
+  const Scene scene = scene_of(played().world());
+  for (const PictureRow& row : picture_rows()) {
+    const Picture picture = row.draw(Facts(), scene);
+    EXPECT_FALSE(picture.shapes.empty()) << row.name;
+    EXPECT_FALSE(picture.text_twin().empty()) << row.name;
+  }
+  EXPECT_FALSE(draw_cluster(scene).text_twin().empty());
+  EXPECT_TRUE(writes(draw_storage(scene, nullptr), "Log file"));
+}
+
+TEST(Drawing, VotesSayWhomTheyAreForAndWhatTheyComeTo) {
+  using Mark = Vote::Mark;
+  Ballot ballot{.candidate = 2,
+                .votes = {{.member = 1, .mark = Mark::No},
+                          {.member = 2, .mark = Mark::Yes},
+                          {.member = 3, .mark = Mark::Waiting}}};
+  const Picture open = draw_votes(ballot, {}, {232, 216}, VotesPlace::BesideMembers);
+  for (const char* words : {"Votes for n2", "1 of 3, it needs 2", "n3", "patience"}) {
+    EXPECT_TRUE(writes(open, words)) << words;
+  }
+  ballot.votes[2].mark = Mark::Yes;
+  ballot.won = ballot.leads = true;
+  const Picture won = draw_votes(ballot, {}, {600, 80}, VotesPlace::BelowMembers);
+  EXPECT_TRUE(writes(won, "2 of 3: it leads"));
+  EXPECT_FALSE(writes(won, "patience")) << "there is no room for it";
+  ballot.leads = false;
+  EXPECT_EQ(result_of(ballot), "2 of 3: it led") << "it has crashed since";
+}
+
+TEST(Drawing, APlaceOnTheOverviewIsAPositionOfTheBranch) {
+  const OverviewScale scale{.length = 120, .width = 800};
+  for (const std::size_t position : {0U, 1U, 60U, 119U, 120U}) {
+    EXPECT_EQ(scale.position_at(scale.x_of(position)), position);
+  }
+  EXPECT_EQ(scale.position_at(-50), 0);
+  EXPECT_EQ(scale.position_at(5000), 120);
+}
+
+}  // namespace
+}  // namespace orrery::pictures

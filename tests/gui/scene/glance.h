@@ -1,0 +1,43 @@
+// Glance: reads what all pictures and texts of one moment say, so that it can be compared.
+//   used by: one_truth_test.cc    uses: statements.h, the pictures, console (state lines), story
+//   ideas:   names are read as a screen reader gets them; nothing is asked of the functions behind them.
+//   files:   glance_members.cc (members, logs, disks, links), glance_clients.cc (calls, watches),
+//            glance_story.cc (the headline, the chronicle), glance_menus.cc (what menus offer)
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "gui/scene/base/scene.h"
+#include "sim/world.h"
+#include "sim/narration/branch_summary.h"
+#include "sim/narration/narration.h"
+#include "tests/gui/scene/statements.h"
+
+namespace orrery::pictures {
+
+// Of one world, with room for all.
+Scene whole_scene(const sim::World& world);
+
+void hear_members(const sim::World& world, Statements& said);
+// What a crash would leave, and what messages would bring or lose.
+void ask_outlooks(const sim::World& world, Statements& said);
+void hear_clients(const sim::World& world, Statements& said);
+// requires: the others were heard
+void hear_story(const story::Telling& telling, Statements& said);
+// All that was told of the run so far. requires: the others were heard
+void hear_chronicle(const story::Chronicle& chronicle, Statements& said);
+// Does what menus offer now: nothing of that may be refused. `turn` chooses a few of all the rows.
+void try_menus(const sim::Timeline& run, std::size_t turn, Statements& said);
+
+// -- taking names apart
+
+std::vector<std::string> split(const std::string& text, std::string_view between);
+// What stands between the two; empty = it isn't there.
+std::string part(const std::string& text, std::string_view before, std::string_view after);
+bool take_end(std::string& text, std::string_view end);
+std::uint64_t as_number(const std::string& word);
+
+}  // namespace orrery::pictures

@@ -1,0 +1,116 @@
+// What is said of clients: their calls, and how far their watches are.
+#include <algorithm>
+#include <array>
+
+#include "script/console/show/describe.h"
+#include "gui/scene/stage/stage.h"
+#include "gui/scene/views/views.h"
+#include "gui/scene/views/watch_groups.h"
+#include "tests/gui/scene/glance.h"
+
+namespace orrery::pictures {
+namespace {
+
+struct Place {
+  const char* in_engine;  // in the name of the watchers' panel
+  const char* in_story;   // the title of its group
+};
+
+constexpr std::array kPlaces{Place{", synced", "Up to date"}, Place{", unsynced", "Behind"},
+                             Place{", compacted", "Behind"}, Place{", victim", "Waits aside"},
+                             Place{", moving", "Waits aside"}};
+
+// "c1 #3 n1: put k1 5  -> waits; called at 1.2 s, returned at not yet", "c5 w1 at n2: open, 3 events, wants revision 6"
+void hear_panel(const std::string& name, Statements& said) {
+  const std::string who = name.substr(0, name.find(' '));
+  if (name.find(" #") == who.size()) {
+    const std::string call = text("{} call {}", who, part(name, "#", " "));
+    said.say("clients", call + " waits", name.find(", returned at not yet") != std::string::npos);
+    said.say("clients", call + " via", part(part(name, "#", ":"), " ", ""));
+    return;
+  }
+  const std::string watch = part(name, " ", " at n");
+  if (watch.empty() || watch.find(' ') != std::string::npos) return;
+  said.say("clients", text("{} {} via", who, watch), "n" + part(name, " at n", ":"));
+  said.say("clients", text("{} {} events", who, watch), part(name, ", ", " events"));
+}
+
+// "c1 call   3 put k1 5": "waits by n1"; "c5 watch w1": "open at n2, 3 event(s): watch k1"
+void hear_state_of_client(const std::string& name, const std::string& value, Statements& said) {
+  const std::string who = name.substr(0, name.find(' '));
+  if (name.find(" call ") == who.size()) {
+    const std::string rest = part(name, " call ", "");
+    const std::string number = part(rest.substr(rest.find_first_not_of(' ')), "", " ");
+    said.say("state", text("{} call {} waits", who, number), value.starts_with("waits by "));
+    said.say("state", text("{} call {} via", who, number), value.substr(value.rfind(' ') + 1));
+  }
+  if (name.find(" watch ") == who.size()) {
+    const std::string watch = who + " " + part(name, " watch ", "");
+    said.say("state", watch + " via", part(value, " at ", ","));
+    said.say("state", watch + " events", part(value, ", ", " event"));
+  }
+}
+
+// Of a client without a watch, its card has its last call.
+void hear_client_card(const sim::World& world, const Item& item, Statements& said) {
+  const std::string who = text("c{}", item.ref.number);
+  if (!item.name.starts_with(who + ", ")) return;
+  const auto& client = **world.clients().find(static_cast<std::uint32_t>(item.ref.number));
+  const bool watches = std::ranges::any_of(client.watches(), [](const auto& row) {
+    return row.second.state != client::Watch::State::Canceled && row.second.program == 0;
+  });
+  const auto* last = client.calls().last();
+  if (watches || last == nullptr || last->second.program != 0) return;
+  said.say("stage", text("{} call {} waits", who, last->first),
+           item.name.ends_with(", waiting for an answer"));
+  said.say("stage", text("{} call {} via", who, last->first), part(item.name, ", client of ", ","));
+}
+
+void hear_watchers(const sim::World& world, Statements& said) {
+  for (const Item& item : draw_watchers(whole_scene(world)).items) {
+    if (item.ref.kind != Ref::Kind::Watcher) continue;
+    const std::string who = text("n{} {}", item.ref.member, item.ref.text);
+    for (const Place& place : kPlaces) {
+      if (item.name.find(place.in_engine) == std::string::npos) continue;
+      said.say("watchers", who + " place", std::string(place.in_story));
+    }
+  }
+}
+
+// Each stands below its group's title.
+void look_at_groups(const sim::World& world, std::uint32_t no, Statements& said) {
+  Scene scene = whole_scene(world);
+  scene.member = no;
+  std::string group;
+  for (const Item& item : draw_watch_groups(scene).items) {
+    const std::string title = item.name.substr(0, item.name.find(':'));
+    if (title == "Up to date" || title == "Behind" || title == "Waits aside") group = title;
+    if (item.ref.kind != Ref::Kind::Watcher) continue;
+    said.say("groups", text("n{} {} place", no, item.ref.text), group);
+    const std::string told = item.name.substr(item.name.rfind(", ") + 2);
+    const std::string full = part(told, "its queue is full: ", "");
+    if (!full.empty() && part(full, "", " of ") != part(full, " of ", "")) said.object(told);
+    if (!full.empty() && group != "Waits aside") said.object(group + ": " + told);
+    if (group == "Up to date" && told.find("next ") != std::string::npos) {
+      said.object(group + ": " + item.name);
+    }
+  }
+}
+
+}  // namespace
+
+void hear_clients(const sim::World& world, Statements& said) {
+  for (const Item& item : draw_clients(whole_scene(world)).items) hear_panel(item.name, said);
+  for (const auto& [name, value] : lang::state_lines(world)) {
+    if (name.starts_with('c') && name != "clock") hear_state_of_client(name, value, said);
+  }
+  for (const Item& item : draw_stage(whole_scene(world)).items) {
+    if (item.ref.kind == Ref::Kind::Client) hear_client_card(world, item, said);
+  }
+  hear_watchers(world, said);
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (world.member(no).up()) look_at_groups(world, no, said);
+  }
+}
+
+}  // namespace orrery::pictures

@@ -1,0 +1,70 @@
+// What menus offer can be done.
+#include <set>
+
+#include "script/console/interpreter.h"
+#include "gui/scene/stage/stage.h"
+#include "gui/scene/actions/context_actions.h"
+#include "gui/scene/views/views.h"
+#include "script/language/parser.h"
+#include "tests/gui/scene/glance.h"
+
+namespace orrery::pictures {
+namespace {
+
+constexpr std::size_t kTriedAtOnce = 4;
+
+struct Offer {
+  std::string title;
+  std::string words;
+  std::string command;
+};
+
+// A goal may lie too far away: that is told, not refused.
+void collect(const std::string& title, const std::vector<Choice>& rows, std::vector<Offer>& out) {
+  for (const Choice& row : rows) {
+    const bool is_goal = row.command.starts_with("until ");
+    if (!row.command.empty() && !is_goal) out.push_back({title, row.words, row.command});
+    collect(title, row.more, out);
+  }
+}
+
+std::vector<Offer> offers_in(const sim::World& world) {
+  std::vector<Offer> out;
+  std::set<std::string> seen;
+  const Scene scene = whole_scene(world);
+  for (const Picture& picture : {draw_stage(scene), draw_watchers(scene)}) {
+    for (const Item& item : picture.items) {
+      const std::string name = text("{} {} {} {}", static_cast<int>(item.ref.kind), item.ref.member,
+                                    item.ref.number, item.ref.text);
+      if (!seen.insert(name).second) continue;
+      const Choices found = choices_for(world, item.ref);
+      collect(found.title, found.rows, out);
+    }
+  }
+  collect("Faults", fault_choices(world), out);
+  return out;
+}
+
+}  // namespace
+
+void try_menus(const sim::Timeline& run, std::size_t turn, Statements& said) {
+  const std::vector<Offer> offers = offers_in(run.world());
+  if (offers.empty()) return;
+  for (std::size_t i = 0; i < kTriedAtOnce; ++i) {
+    const Offer& one = offers[(turn * kTriedAtOnce + i * 7) % offers.size()];
+    const auto command = lang::parse_command_text("menu", one.command);
+    if (!command) {
+      said.object(text("{}: {}: {}", one.title, one.command, command.error().detail));
+      continue;
+    }
+    lang::Interpreter hand(run);
+    const lang::Outcome outcome = hand.execute(*command);
+    said.say("menus", "what is offered can be done", true);
+    if (outcome.error) {
+      said.object(
+          text("{}: \"{}\", {}: {}", one.title, one.words, one.command, outcome.error->detail));
+    }
+  }
+}
+
+}  // namespace orrery::pictures

@@ -1,0 +1,120 @@
+// What the headline says of the moment that it stands above, and what all that was told comes to.
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "tests/gui/scene/glance.h"
+
+namespace orrery::pictures {
+namespace {
+
+// What is so of the first member that the sentence names, once it was told.
+struct Headline {
+  const char* kind;
+  const char* of;
+  const char* value;  // "{last}" = the last entry that it names
+};
+
+constexpr std::array kHeadlines{
+    Headline{"leads", "leads", "yes"},
+    Headline{"two-lead", "leads", "yes"},
+    Headline{"deposed", "leads", "no"},
+    Headline{"lost-majority", "leads", "no"},
+    Headline{"stands", "leads", "no"},
+    Headline{"asks-first", "leads", "no"},
+    Headline{"crash-loses", "up", "no"},
+    Headline{"crash-keeps-log", "up", "no"},
+    Headline{"crashes", "up", "no"},
+    Headline{"panics", "up", "no"},
+    Headline{"removed", "up", "no"},
+    Headline{"cannot-start", "up", "no"},
+    Headline{"gets-disk", "up", "no"},
+    Headline{"starts-again", "up", "yes"},
+    Headline{"starts-as", "up", "yes"},
+    Headline{"joins", "up", "yes"},
+    Headline{"leader-takes", "last", "{last}"},
+    Headline{"leader-takes-many", "last", "{last}"},
+    Headline{"follower-takes", "last", "{last}"},
+    Headline{"learns-commit", "commit", "{last}"},
+    Headline{"committed-own", "commit", "{last}"},
+};
+
+void hear_entries(const story::Sentence& one, const std::string& who, Statements& said) {
+  const bool are_on_disk = one.kind == "entries-on-disk";
+  if (!are_on_disk && one.kind != "committed") return;
+  for (Index at = one.about.first_entry; at <= one.about.last_entry; ++at) {
+    // Of a long log the pictures show the end.
+    const std::string of =
+        text("{} entry {} {}", who, at.value(), are_on_disk ? "on disk" : "committed");
+    if (!said.value(of).empty()) said.say("story", of, true);
+  }
+}
+
+void hear_sentence(const story::Sentence& one, Statements& said) {
+  if (one.about.members.empty()) return;
+  const std::string who = text("n{}", one.about.members.front());
+  for (const Headline& row : kHeadlines) {
+    if (one.kind != row.kind) continue;
+    const std::string value = row.value == std::string_view("{last}")
+                                  ? std::to_string(one.about.last_entry.value())
+                                  : std::string(row.value);
+    said.say("story", text("{} {}", who, row.of), value);
+  }
+  hear_entries(one, who, said);
+  const std::string revision = part(one.text, ", revision ", ".");
+  if (one.kind.starts_with("holds-")) said.say("story", who + " revision", revision);
+  if (one.kind == "cut" || one.kind == "mended") {
+    const auto& ends = one.about.members;
+    if (ends.size() == 2) {
+      said.say("story", text("n{}->n{} open", ends[0], ends[1]), one.kind == "mended");
+    }
+  }
+}
+
+struct Standing {
+  std::string is_up;
+  std::string leads = "no";
+};
+
+void hear_mark(const story::Landmark& mark, std::map<std::string, Standing>& members) {
+  constexpr std::array<std::string_view, 7> kEnds{"crash-loses", "crash-keeps-log", "crashes",
+                                                  "panics",      "removed",         "gets-disk",
+                                                  "cannot-start"};
+  constexpr std::array<std::string_view, 4> kBegins{"starts-again", "starts-as",
+                                                    "starts-with-defects", "joins"};
+  const auto is_one_of = [&](const auto& kinds) {
+    return std::ranges::find(kinds, mark.kind) != kinds.end();
+  };
+  const std::string who = mark.text.substr(0, mark.text.find(' '));
+  if (is_one_of(kEnds)) members[who] = {.is_up = "no"};
+  if (is_one_of(kBegins)) members[who] = {.is_up = "yes"};
+  if (mark.kind == "leads" || mark.kind == "two-lead") members[who].leads = "yes";
+  if (mark.kind == "deposed" || mark.kind == "lost-majority") members[who].leads = "no";
+}
+
+}  // namespace
+
+void hear_chronicle(const story::Chronicle& chronicle, Statements& said) {
+  std::vector<story::Landmark> marks = chronicle.faults();
+  marks.insert(marks.end(), chronicle.landmarks().begin(), chronicle.landmarks().end());
+  std::ranges::stable_sort(marks, {}, &story::Landmark::position);
+  std::map<std::string, Standing> members;
+  for (std::uint32_t no = 1; !said.value(text("n{} up", no)).empty(); ++no)
+    members[text("n{}", no)];
+  for (const story::Landmark& mark : marks) hear_mark(mark, members);
+  for (const auto& [who, standing] : members) {
+    said.say("chronicle", who + " up", standing.is_up);
+    if (said.value(who + " up") == "yes") said.say("chronicle", who + " leads", standing.leads);
+  }
+  for (const story::Bar& bar : chronicle.calls()) {
+    const std::string of = text("c{} call {} waits", bar.client, bar.call);
+    if (!said.value(of).empty()) said.say("chronicle", of, bar.to == 0);
+  }
+}
+
+void hear_story(const story::Telling& telling, Statements& said) {
+  hear_sentence(telling.said, said);
+  for (const story::Sentence& one : telling.more) hear_sentence(one, said);
+}
+
+}  // namespace orrery::pictures

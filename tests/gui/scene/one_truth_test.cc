@@ -1,0 +1,108 @@
+// Whatever happens, all pictures and sentences of one moment say the same about the same thing: who is up, who
+// leads, in which term, which entries a member has and which of them are on its disk, what is committed, which links
+// carry, what a client waits for, what a watch has heard. What was told so far is still so, and what menus offer can be
+// done.
+#include <cstdlib>
+#include <map>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "tests/gui/scene/glance.h"
+#include "tests/sim/narration/wild.h"
+
+namespace orrery::pictures {
+namespace {
+
+constexpr std::size_t kMostContradictions = 20;
+
+std::uint64_t number_from(const char* variable, std::uint64_t otherwise) {
+  const char* found = std::getenv(variable);
+  return found == nullptr ? otherwise : std::strtoull(found, nullptr, 10);
+}
+
+// A run as a window has it, with all that was told of it.
+struct Window {
+  sim::Timeline timeline;
+  story::Chronicle chronicle;
+};
+
+Statements look_at(const story::testing::Step& step, Window& window) {
+  Statements said;
+  hear_members(step.after, said);
+  hear_clients(step.after, said);
+  hear_story(story::tell(step.before, step.action, step.after), said);
+  ask_outlooks(step.after, said);
+  window.chronicle.follow(window.timeline, step.position);
+  hear_chronicle(window.chronicle, said);
+  try_menus(window.timeline, step.position, said);
+  return said;
+}
+
+// What many moments have said.
+class Findings {
+ public:
+  void add(const Statements& said, const std::string& where) {
+    for (const auto& [source, count] : said.agreed()) agreed_[source] += count;
+    for (const std::string& one : said.contradictions()) {
+      std::string kind = one;
+      std::erase_if(kind, [](char letter) { return letter >= '0' && letter <= '9'; });
+      wrong_.try_emplace(kind, where + ": " + one);
+    }
+  }
+
+  bool is_full() const { return wrong_.size() >= kMostContradictions; }
+
+  // One of each kind.
+  std::string contradictions() const {
+    std::string out;
+    for (const auto& [kind, one] : wrong_) out += one + "\n";
+    return out;
+  }
+
+  std::size_t agreed(const std::string& source) const {
+    const auto found = agreed_.find(source);
+    return found == agreed_.end() ? 0 : found->second;
+  }
+
+ private:
+  std::map<std::string, std::string> wrong_;  // by its kind, without numbers
+  std::map<std::string, std::size_t> agreed_;
+};
+
+// ORRERY_STEPS takes so many steps, 2,000 of each world, and ORRERY_EVERY looks at each so manieth; ORRERY_SEED begins
+// elsewhere.
+TEST(OneTruth, AllPicturesOfAMomentAgree) {
+  constexpr std::uint64_t kOfOne = 2'000;
+  const std::uint64_t steps = number_from("ORRERY_STEPS", 8'000);
+  const std::uint64_t every = number_from("ORRERY_EVERY", 4);
+  const std::uint64_t begin = number_from("ORRERY_SEED", 1);
+  Findings found;
+  for (std::uint64_t seed = begin; seed < begin + (steps + kOfOne - 1) / kOfOne; ++seed) {
+    Window window;
+    story::testing::tell_wild_world(seed, kOfOne, [&](const story::testing::Step& step) {
+      if (step.position == 1) window.timeline = sim::Timeline(step.before.config());
+      ASSERT_TRUE(window.timeline.perform(step.action));
+      if (found.is_full() || step.position % every != 0) return;
+      found.add(look_at(step, window), text("seed {}, step {}", seed, step.position));
+    });
+  }
+  EXPECT_EQ(found.contradictions(), "");
+  for (const char* source : {"logs", "table", "card", "state", "now", "disk", "menu", "storage",
+                             "inspector", "partition", "groups", "chronicle"}) {
+    EXPECT_GT(found.agreed(source), 100U) << source << " said nothing that could be compared";
+  }
+  EXPECT_GT(found.agreed("story"), 30U);
+}
+
+TEST(OneTruth, TwoTruthsAreNoticed) {
+  Statements said;
+  said.say("stage", "n1 entry 5 on disk", true);
+  said.say("logs", "n1 entry 5 on disk", false);
+  EXPECT_EQ(said.contradictions(),
+            std::vector<std::string>{"n1 entry 5 on disk: stage has yes, logs has no"});
+}
+
+}  // namespace
+}  // namespace orrery::pictures

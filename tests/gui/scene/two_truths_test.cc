@@ -1,0 +1,264 @@
+// Moments at which two pictures, or a picture and a sentence, once said different things of the same.
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "gui/scene/stage/scene_model.h"
+#include "gui/scene/stage/stage.h"
+#include "gui/scene/stage/votes.h"
+#include "gui/scene/actions/context_actions.h"
+#include "gui/scene/views/views.h"
+#include "gui/scene/views/watch_groups.h"
+#include "sim/narration/narration.h"
+#include "tests/script/console/console_fixture.h"
+#include "tests/gui/scene/glance.h"
+
+namespace orrery::pictures {
+namespace {
+
+using lang::Crank;
+
+std::uint32_t leader_of(const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (world.member(no).up() && world.member(no).running().raft.is_leader()) return no;
+  }
+  return 0;
+}
+
+bool is_said(const Picture& picture, std::string_view words) {
+  return std::ranges::any_of(
+      picture.items, [&](const Item& item) { return item.name.find(words) != std::string::npos; });
+}
+
+std::vector<Ref> messages_to(const sim::World& world, const server::Address& to) {
+  std::vector<Ref> out;
+  for (const auto& [channel, state] : world.network().channels()) {
+    if (channel.to != to) continue;
+    for (const sim::InFlight& message : state.queue) {
+      const sim::MessageId id{channel.from, channel.to, channel.channel, message.number};
+      out.push_back({.kind = Ref::Kind::Message, .member = to.no, .text = sim::to_text(id)});
+    }
+  }
+  return out;
+}
+
+// What the choices for all messages to this member say would come of them.
+std::string outlooks(const sim::World& world, std::uint32_t to) {
+  std::string out;
+  for (const Ref& ref : messages_to(world, server::member_address(to))) {
+    for (const Choice& row : choices_for(world, ref).rows) out += row.then + "\n";
+  }
+  return out;
+}
+
+// The leader's put waits before a follower that has four entries.
+struct Waiting {
+  Crank crank = lang::elected();
+  std::uint32_t leader = leader_of(crank.interpreter.world());
+  std::uint32_t follower = leader % 3 + 1;
+
+  Waiting() {
+    crank.run(text("hold n{}->n{}", leader, follower));
+    crank.run(text("put hello world1 --endpoints=n{} &", leader));
+    crank.run("until leader.last > 4 within 1s\nstep 3");
+  }
+  const sim::World& world() const { return crank.interpreter.world(); }
+};
+
+TEST(TwoTruths, AVoteOnItsWayIsNotCounted) {
+  Crank crank;
+  crank.run("cluster 3");
+  crank.run("until leader != none within 5s");
+  const sim::World& world = crank.interpreter.world();
+
+  const std::vector<StageMember> members = members_on_stage(world);
+
+  const StageMember& leader = members[leader_of(world) - 1];
+  EXPECT_EQ(leader.votes.size(), 3U);
+  EXPECT_EQ(leader.yes(), 2U) << "the third one is still to come";
+}
+
+TEST(TwoTruths, AMessageOnItsWayBringsWhatIsntThereYet) {
+  const Waiting waiting;
+  const auto last = waiting.world().member(waiting.follower).running().raft.log().last_index();
+
+  const std::string said = outlooks(waiting.world(), waiting.follower);
+
+  const std::string next = text("entry {}", last.value() + 1);
+  EXPECT_NE(said.find(text("n{} has {} in memory.", waiting.follower, next)), std::string::npos)
+      << said;
+  EXPECT_EQ(said.find(next + " already"), std::string::npos) << said;
+}
+
+TEST(TwoTruths, WhoIsDownNoticesNothing) {
+  Waiting waiting;
+  const std::string sender = text("n{}", waiting.leader);
+  EXPECT_NE(
+      outlooks(waiting.world(), waiting.follower).find(sender + " will notice and send it again."),
+      std::string::npos);
+  waiting.crank.run("crash " + sender);
+
+  const std::string said = outlooks(waiting.world(), waiting.follower);
+
+  EXPECT_EQ(said.find(" will notice"), std::string::npos) << said;
+  EXPECT_NE(said.find(sender + " is down: it can't send it again."), std::string::npos) << said;
+}
+
+Picture groups(const Crank& crank, std::uint32_t member) {
+  Scene scene = whole_scene(crank.interpreter.world());
+  scene.member = member;
+  return draw_watch_groups(scene);
+}
+
+TEST(TwoTruths, ACancelledWatchHasNoFullQueue) {
+  Crank crank = lang::elected();
+  crank.run("watch hello --via n1 --name w1 &\nsettle\nput hello world1\ncancel w1");
+  for (int i = 0; i < 60; ++i) {
+    EXPECT_FALSE(is_said(groups(crank, 1), "queue is full")) << groups(crank, 1).text_twin();
+    crank.run("step");
+  }
+  EXPECT_FALSE(is_said(groups(crank, 1), "c1 watches hello")) << "nobody keeps it";
+}
+
+// Whatever comes next is what it waits for: no revision is named in one place and another one beside it.
+TEST(TwoTruths, ANewWatchWaitsForOneThing) {
+  Crank crank = lang::elected();
+  crank.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
+  const Picture stage = draw_stage(whole_scene(crank.interpreter.world()));
+  EXPECT_TRUE(is_said(stage, "expects what comes")) << stage.text_twin();
+  EXPECT_TRUE(is_said(groups(crank, 1), "expects what comes")) << groups(crank, 1).text_twin();
+  EXPECT_FALSE(is_said(groups(crank, 1), "next ")) << groups(crank, 1).text_twin();
+}
+
+TEST(TwoTruths, WhatAClientHasntReadIsSaidWhereItsMemberIsDone) {
+  Crank crank = lang::elected();
+  crank.run("watch hello --via n1 --name w1 &\nsettle\npause w1");
+  for (int i = 0; i < 12; ++i) crank.run(text("put hello {}", i));
+  crank.run("settle");
+  EXPECT_TRUE(is_said(groups(crank, 1), "12 sent, unread")) << groups(crank, 1).text_twin();
+  EXPECT_TRUE(is_said(draw_stage(whole_scene(crank.interpreter.world())), "12 sent, unread"));
+}
+
+// The headline, the stage and the logs, from a put to its end.
+TEST(TwoTruths, TheHeadlineHasAnEntryOnDiskWhenTheLogsDo) {
+  Crank crank = lang::elected();
+  crank.run("put hello world1 &");
+  std::size_t told = 0;
+  for (int i = 0; i < 120; ++i) {
+    const sim::World before = crank.interpreter.world();
+    crank.run("step");
+    const sim::World& after = crank.interpreter.world();
+    const auto& action =
+        crank.interpreter.timeline().action_before(crank.interpreter.timeline().position());
+    Statements said;
+    hear_members(after, said);
+    hear_story(story::tell(before, action, after), said);
+    EXPECT_EQ(said.contradictions(), std::vector<std::string>{});
+    told += said.agreed().contains("story") ? said.agreed().at("story") : 0;
+  }
+  EXPECT_GT(told, 6U) << "three members have it in memory, and on disk";
+}
+
+TEST(TwoTruths, WhoHasEntriesNeverSendsThatItHasNone) {
+  Crank crank = lang::elected();
+  crank.run("put a 1\nput a 2");
+  const std::uint32_t old = leader_of(crank.interpreter.world());
+  crank.run(text("partition n{}\nput a 3 --endpoints=n{} &\nuntil leader != n{} within 9s", old,
+                 old % 3 + 1, old));
+  crank.run("heal");
+  for (int i = 0; i < 600; ++i) {
+    crank.run("step");
+    const Picture stage = draw_stage(whole_scene(crank.interpreter.world()));
+    EXPECT_FALSE(is_said(stage, "has 0")) << stage.text_twin();
+  }
+}
+
+TEST(TwoTruths, ARequestThatIsLostIsTold) {
+  Crank crank = lang::elected();
+  crank.run("cut c1<->n1");
+  const sim::World before = crank.interpreter.world();
+  crank.run("put hello world1 --via n1 &");
+  const auto& run = crank.interpreter.timeline();
+  const story::Telling told =
+      story::tell(before, run.action_before(run.position()), crank.interpreter.world());
+  EXPECT_EQ(told.said.text,
+            "c1 asks n1: put hello world1. The link is cut, and the request is lost.");
+}
+
+// One way, the other, both: the stage and the table of links say the same.
+TEST(TwoTruths, ALinkIsCutInEachPicture) {
+  Crank crank = lang::elected();
+  for (const char* line : {"cut n1->n2", "cut n2->n1", "heal n1->n2", "heal"}) {
+    crank.run(line);
+    Statements said;
+    hear_members(crank.interpreter.world(), said);
+    EXPECT_EQ(said.contradictions(), std::vector<std::string>{}) << line;
+    const sim::Network& network = crank.interpreter.world().network();
+    const auto n1 = server::member_address(1);
+    const auto n2 = server::member_address(2);
+    EXPECT_EQ(said.value("n1->n2 open"), network.is_cut(n1, n2) ? "no" : "yes") << line;
+    EXPECT_EQ(said.value("n2->n1 open"), network.is_cut(n2, n1) ? "no" : "yes") << line;
+  }
+}
+
+TEST(TwoTruths, WhatComesIsOnItsWay) {
+  Crank crank = lang::elected();
+  crank.run("watch hello --via n1 --name w1 --client c5 &\nsettle\nput hello world1 &");
+  bool was_under_way = false;
+  for (int i = 0; i < 80; ++i) {
+    crank.run("step");
+    const sim::World& world = crank.interpreter.world();
+    const Picture stage = draw_stage(whole_scene(world));
+    const bool is_sent = is_said(stage, "hello = world1, revision 2") &&
+                         !messages_to(world, server::client_address(5)).empty();
+    EXPECT_FALSE(is_sent && is_said(stage, "expects what comes")) << stage.text_twin();
+    was_under_way = was_under_way || is_said(stage, "1 on its way");
+  }
+  EXPECT_TRUE(was_under_way);
+  EXPECT_TRUE(
+      is_said(draw_stage(whole_scene(crank.interpreter.world())), "heard 2; expects what comes"));
+}
+
+TEST(TwoTruths, AWatchThatHasEndedIsOnItsClientsCard) {
+  Crank crank = lang::elected();
+  crank.run("watch hello --via n1 --name w1 --client c5 &\nsettle\ncancel w1");
+  const Picture stage = draw_stage(whole_scene(crank.interpreter.world()));
+  EXPECT_TRUE(is_said(stage, "c5, client of n1, watched hello, has ended")) << stage.text_twin();
+}
+
+// Who joins hears first of its cluster, and then whether it has a vote there.
+TEST(TwoTruths, AnElectionIsOfferedToWhoCanStand) {
+  const auto campaign = lang::parse_command_text("menu", "campaign n4");
+  ASSERT_TRUE(campaign);
+  for (const char* as : {"", " --learner"}) {
+    Crank crank = lang::elected();
+    crank.run(text("member add n4{} --peer-urls=http://127.0.0.1:42380\njoin n4", as));
+    for (int i = 0; i < 150; ++i) {
+      crank.run("step");
+      const Choices found =
+          choices_for(crank.interpreter.world(), {.kind = Ref::Kind::Member, .member = 4});
+      const bool is_offered = std::ranges::any_of(
+          found.rows, [](const Choice& one) { return one.command == "campaign n4"; });
+      lang::Interpreter hand(crank.interpreter.timeline());
+      EXPECT_EQ(is_offered, !hand.execute(*campaign).error) << "step " << i << as;
+    }
+  }
+}
+
+TEST(TwoTruths, WhoHasCrashedLedAndLeadsNoMore) {
+  Ballot ballot{.candidate = 3,
+                .term = 2,
+                .votes = {{.member = 3, .mark = Vote::Mark::Yes},
+                          {.member = 1, .mark = Vote::Mark::Yes},
+                          {.member = 2}},
+                .won = true,
+                .leads = true};
+  EXPECT_EQ(result_of(ballot), "2 of 3: it leads");
+  ballot.leads = false;
+  EXPECT_EQ(result_of(ballot), "2 of 3: it led");
+}
+
+}  // namespace
+}  // namespace orrery::pictures

@@ -1,1 +1,0 @@
-orrery_test(host SOURCES companion_test.cc confined_test.cc crew_test.cc data_dir_test.cc disk_mirror_test.cc enclosure_test.cc files_test.cc read_dir_test.cc surroundings_test.cc sync_pool_test.cc terminal_test.cc unpack_test.cc wake_pipe_test.cc USES base disk host LINKS util)

@@ -1,0 +1,132 @@
+// Callers without a transport: what the front door's thread would get, in a line.
+//   used by: tests/net    uses: live_world.h
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "net/server/live_world.h"
+
+namespace orrery::door::testing {
+
+inline sim::WorldConfig live_config(std::uint32_t members, server::Version version) {
+  sim::WorldConfig config;
+  config.members = members;
+  config.version = version;
+  config.settings = live_settings();
+  config.settings.later.guards_renewals = version != server::Version::V3_4;  // as its latest patch
+  return config;
+}
+
+// A live world, the time, and everything it has said, by ticket.
+class Callers {
+ public:
+  explicit Callers(std::uint32_t members = 1, server::Version version = server::Version::V3_4)
+      : live_(live_config(members, version)) {
+    settled_ = live_.settle().has_value();
+    now_ = live_.world().now();
+  }
+
+  bool settled() const { return settled_; }
+  LiveWorld& live() { return live_; }
+  const sim::World& world() const { return live_.world(); }
+
+  void pass(Nanos time) {
+    now_ = now_ + time.value();
+    while (!live_.run_until(now_)) {
+    }
+    hear();
+  }
+
+  void bring(RpcEvent event) {
+    live_.submit({std::move(event)}, now_);
+    pass(Nanos(1'000));  // time for a few fsyncs
+  }
+
+  Ticket ask(rpc::Request request, const std::string& token = {}, std::uint32_t member = 1) {
+    const Ticket ticket = new_ticket();
+    bring(
+        RpcRequest{.ticket = ticket,
+                   .caller = {.member = member, .peer = peer, .presence = presence, .token = token},
+                   .request = std::move(request)});
+    return ticket;
+  }
+
+  Ticket put(std::string_view key, std::string_view value, std::uint32_t member = 1) {
+    rpc::PutRequest request;
+    request.key = Blob(key);
+    request.value = Blob(value);
+    return ask(request, {}, member);
+  }
+
+  void watch(Ticket ticket, rpc::WatchRequest request) {
+    bring(RpcWatchRequest{.ticket = ticket,
+                          .caller = {.member = 1, .peer = peer, .presence = presence},
+                          .request = std::move(request)});
+  }
+
+  Ticket watch(std::string_view key) {
+    const Ticket ticket = new_ticket();
+    rpc::WatchCreateRequest request;
+    request.key = Blob(key);
+    watch(ticket, request);
+    return ticket;
+  }
+
+  std::vector<client::GuestNews> told_to(Ticket ticket) const {
+    std::vector<client::GuestNews> out;
+    for (const client::GuestNews& one : told_) {
+      if (one.ticket == ticket) out.push_back(one);
+    }
+    return out;
+  }
+
+  // What was said since the last time this was asked.
+  std::vector<client::GuestNews> news() {
+    std::vector<client::GuestNews> out(told_.begin() + static_cast<std::ptrdiff_t>(seen_),
+                                       told_.end());
+    seen_ = told_.size();
+    return out;
+  }
+
+  // Null = not yet.
+  const client::GuestNews* answer_to(Ticket ticket) const {
+    for (const client::GuestNews& one : told_) {
+      if (one.ticket == ticket && one.is_last) return &one;
+    }
+    return nullptr;
+  }
+
+  std::uint64_t events_for(Ticket ticket) const {
+    std::uint64_t count = 0;
+    for (const client::GuestNews& one : told_to(ticket)) {
+      count += get<rpc::WatchResponse>(one.what).events.size();
+    }
+    return count;
+  }
+
+  // Who calls from here on comes over this connection. The one before is closed, unless somebody keeps its presence.
+  void connect(std::string name, Presence its = new_presence()) {
+    peer = std::move(name);
+    presence = std::move(its);
+  }
+
+  std::string peer = "a connection";
+  Presence presence = new_presence();
+
+ private:
+  void hear() {
+    for (client::GuestNews& one : live_.take_told()) told_.push_back(std::move(one));
+  }
+
+  LiveWorld live_;
+  Nanos now_;
+  bool settled_ = false;
+  std::size_t seen_ = 0;
+  std::vector<client::GuestNews> told_;
+};
+
+}  // namespace orrery::door::testing

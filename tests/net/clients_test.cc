@@ -1,0 +1,150 @@
+// Clients of others' making, unchanged, against `orrery etcd` in the place of etcd.
+#include <filesystem>
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "tests/net/peer/certificates.h"
+#include "tests/net/programs.h"
+
+namespace orrery::door {
+namespace {
+
+using testing::Output;
+using testing::Scratch;
+using testing::Serving;
+using testing::shell;
+
+const std::string kHere = std::string(ORRERY_SOURCE_DIR) + "/tests/net/";
+
+class Etcd3OfNpm : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    const Output fetched = shell("'" + kHere + "npm/fetch' '" + ORRERY_NPM_FOLDER + "'");
+    if (fetched.status != 0) GTEST_SKIP() << fetched.words;
+    std::filesystem::create_directories(folder_.path());
+  }
+
+  Output play(const std::string& scenario) const {
+    return shell(std::string("NODE_PATH='") + ORRERY_NPM_FOLDER +
+                 "/node_modules' timeout 120 node '" + kHere + "npm/etcd3.js' '" + ORRERY_PROGRAM +
+                 "' '" + folder_.path() + "' " + scenario);
+  }
+
+  Scratch folder_;
+};
+
+TEST_F(Etcd3OfNpm, PutsGetsAndMakesTransactions) {
+  const Output ran = play("kv");
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+TEST_F(Etcd3OfNpm, AWatcherHearsEveryEventOnceThoughTheProcessIsKilledThreeTimes) {
+  const Output ran = play("watch");
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+TEST_F(Etcd3OfNpm, LeasesAreKeptAliveExpireAndAreTakenBack) {
+  const Output ran = play("lease");
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+TEST_F(Etcd3OfNpm, LocksExclude) {
+  const Output ran = play("lock");
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+TEST_F(Etcd3OfNpm, ElectionsAreWonObservedAndResigned) {
+  const Output ran = play("election");
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+TEST_F(Etcd3OfNpm, UsersLogIn) {
+  const Output ran = play("auth");
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+// A package of Debian's, and a script of its users' doings, which says nothing when all holds.
+struct PythonClient {
+  const char* module;
+  const char* script;
+};
+
+class OfPython : public ::testing::TestWithParam<PythonClient> {};
+
+TEST_P(OfPython, DoesWhatItsUsersDo) {
+  const std::string module = GetParam().module;
+  if (shell("/usr/bin/python3 -c 'import " + module + "'").status != 0) {
+    GTEST_SKIP() << "python3-" << module << " is not installed";
+  }
+  const Serving serving("--as v3.4.23 --listen-client-port 0");
+
+  const Output ran = shell("timeout 60 /usr/bin/python3 '" + kHere + GetParam().script + "' " +
+                           serving.endpoints());
+
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+INSTANTIATE_TEST_SUITE_P(Clients, OfPython,
+                         ::testing::Values(PythonClient{"etcd3", "with_etcd3.py"},
+                                           PythonClient{"etcd3gw", "with_etcd3gw.py"}),
+                         [](const auto& client) { return std::string(client.param.module); });
+
+// Their main job over TLS and with users, as the people who run an etcd in earnest have it.
+class Secured : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    if (shell("openssl version").status != 0) GTEST_SKIP() << "no openssl program";
+    std::filesystem::create_directories(folder_.path());
+    testing::make_certificates(folder_.path());
+  }
+
+  // `command` gets the endpoint and the CA's certificate.
+  Output play(const std::string& command) const {
+    const std::string at = "'" + folder_.path() + "/";
+    const Serving serving("--listen-client-port 0 --cert-file " + at + "server.crt' --key-file " +
+                          at + "server.key'");
+    return shell("timeout 120 " + command + " " + serving.endpoints() + " " + at + "ca.crt'");
+  }
+
+  Scratch folder_;
+};
+
+TEST_F(Secured, PythonsEtcd3DoesItsJob) {
+  if (shell("/usr/bin/python3 -c 'import etcd3'").status != 0) {
+    GTEST_SKIP() << "python3-etcd3 is not installed";
+  }
+  const Output ran = play("/usr/bin/python3 '" + kHere + "secure/with_etcd3.py'");
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+TEST_F(Secured, NodesEtcd3DoesItsJob) {
+  const Output fetched = shell("'" + kHere + "npm/fetch' '" + ORRERY_NPM_FOLDER + "'");
+  if (fetched.status != 0) GTEST_SKIP() << fetched.words;
+  const Output ran = play(std::string("env NODE_PATH='") + ORRERY_NPM_FOLDER +
+                          "/node_modules' node '" + kHere + "secure/with_etcd3.js'");
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+TEST_F(Secured, JavasJetcdDoesItsJob) {
+  const Output fetched = shell("'" + kHere + "secure/fetch-jetcd' '" + ORRERY_JAVA_FOLDER + "'");
+  if (fetched.status != 0) GTEST_SKIP() << fetched.words;
+  const Output ran = play(std::string("java -cp '") + ORRERY_JAVA_FOLDER + "/*' '" + kHere +
+                          "secure/WithJetcd.java'");
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+// Not among the packages that tests/run installs: on most machines PostgreSQL's starts a service.
+TEST(Patroni, KeepsTwoPostgresServersWithOursAsItsStore) {
+  const std::string both = "test -x /usr/bin/patroni && ls /usr/lib/postgresql/*/bin/postgres";
+  if (shell(both).status != 0) GTEST_SKIP() << "patroni and postgresql are not both installed";
+  const Serving serving("--as v3.4.23 --members 3 --listen-client-port 0,0,0");
+
+  const Output ran =
+      shell("timeout 300 /usr/bin/python3 '" + kHere + "with_patroni.py' " + serving.endpoints());
+
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
+}  // namespace
+}  // namespace orrery::door

@@ -1,0 +1,376 @@
+// `orrery etcd` as test suites start, watch, ask and end it.
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+#include <sstream>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "platform/files.h"
+#include "tests/net/etcd_process.h"
+#include "tests/net/with_etcdctl.h"
+
+namespace orrery::door {
+namespace {
+
+using testing::answer;
+using testing::Etcd;
+using testing::kAnyPort;
+using testing::kReady;
+using testing::Output;
+using testing::Scratch;
+using testing::shell;
+
+TEST(ProgramEtcd, DiesOfTheSignalThatEndsIt) {
+  const Scratch folder;
+  for (const int signal : {SIGTERM, SIGINT}) {
+    Etcd etcd(folder.path(), kAnyPort);
+    ASSERT_TRUE(etcd.says(kReady)) << etcd.words();
+
+    const int status = etcd.end(signal);
+
+    EXPECT_TRUE(WIFSIGNALED(status)) << status;
+    EXPECT_EQ(WTERMSIG(status), signal);
+  }
+}
+
+TEST(ProgramEtcd, SaysWhatIsWrongAsEtcdDoesAndEndsWithItsStatus) {
+  const auto run = [](const std::string& flags, const std::string& variables = "") {
+    return shell(variables + " '" + ORRERY_PROGRAM + "' etcd " + flags);
+  };
+  const Output unknown = run("--nosuchflag");
+  EXPECT_EQ(unknown.status, 2);
+  EXPECT_TRUE(unknown.words.starts_with("flag provided but not defined: -nosuchflag\nUsage"))
+      << unknown.words;
+  const Output word = run("--as v3.4.23 foo");
+  EXPECT_EQ(word.status, 1);
+  EXPECT_NE(word.words.find("E | etcdmain: error verifying flags, 'foo' is not a valid flag. See "
+                            "'etcd --help'."),
+            std::string::npos)
+      << word.words;
+  const Output conflict = run("--name kim", "ETCD_NAME=zoe");
+  EXPECT_EQ(conflict.status, 1);
+  EXPECT_NE(conflict.words.find("is shadowed by corresponding command-line flag"),
+            std::string::npos)
+      << conflict.words;
+  EXPECT_EQ(run("--config-file /nonexistent").status, 1);
+  const Output help = run("--help");
+  EXPECT_EQ(help.status, 0);
+  EXPECT_NE(help.words.find("--initial-advertise-peer-urls"), std::string::npos);
+  const Output version = run("-version --as=v3.4.23");
+  EXPECT_EQ(version.status, 0);
+  EXPECT_TRUE(version.words.starts_with("etcd Version: 3.4.23\n")) << version.words;
+}
+
+TEST(ProgramEtcd, APortThatIsTakenIsNamed) {
+  const Scratch folder;
+  const Etcd first(folder.path(), kAnyPort + "--data-dir one");
+  const std::string url = "http://" + first.endpoint();
+
+  const Output second =
+      shell("cd '" + folder.path() + "' && '" + ORRERY_PROGRAM + "' etcd --data-dir two " +
+            "--listen-client-urls " + url + " --advertise-client-urls " + url);
+
+  EXPECT_EQ(second.status, 1);
+  EXPECT_NE(second.words.find("bind: address already in use"), std::string::npos) << second.words;
+}
+
+TEST(ProgramEtcd, AFolderThatCannotBeMadeIsNamedAtItsEnd) {
+  const Scratch folder;
+  std::filesystem::create_directories(folder.path());
+  ASSERT_TRUE(host::write_file(folder.path() + "/file", ""));
+
+  const Output ran = shell("cd '" + folder.path() + "' && '" + ORRERY_PROGRAM + "' etcd " +
+                           kAnyPort + "--data-dir file/a");
+
+  EXPECT_EQ(ran.status, 1);
+  EXPECT_NE(ran.words.find(R"("level":"fatal")"), std::string::npos) << ran.words;
+  EXPECT_NE(ran.words.find(R"("error":"file/a: cannot make: Not a directory"})"), std::string::npos)
+      << ran.words;
+}
+
+TEST(ProgramEtcd, WaitsForWhoeverHasItsDirectory) {
+  const Scratch folder;
+  Etcd first(folder.path(), kAnyPort + "--data-dir one");
+  ASSERT_TRUE(first.says(kReady)) << first.words();
+  const Etcd second(folder.path(), kAnyPort + "--data-dir one");
+  Etcd third(folder.path(), kAnyPort + "--data-dir one");
+  std::this_thread::sleep_for(std::chrono::milliseconds(500));
+  EXPECT_EQ(second.words().find(kReady), std::string::npos);
+
+  const int status = third.end(SIGTERM);
+  (void)first.end(SIGKILL);
+
+  EXPECT_TRUE(WIFSIGNALED(status)) << "who waits can be ended";
+  EXPECT_TRUE(second.says(kReady)) << second.words();
+}
+
+TEST(ProgramEtcd, SpeaksAsLoudlyAndWhereItIsTold) {
+  const Scratch folder;
+  const Etcd quiet(folder.path(), kAnyPort + "--data-dir a --log-level=warn --logger=zap");
+  const Etcd loud(
+      folder.path(),
+      kAnyPort + "--data-dir b --as v3.4.23 --logger=zap --log-outputs=" + folder.path() + "/out");
+  for (int i = 0; i < 200 && !host::file_exists(folder.path() + "/a/member/snap/db"); ++i) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+  }
+  EXPECT_EQ(quiet.words(), "");
+  std::string said;
+  for (int i = 0; i < 200 && said.find(kReady) == std::string::npos; ++i) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    said = host::read_file(folder.path() + "/out").value_or("");
+  }
+  EXPECT_NE(said.find(R"("msg":"ready to serve client requests")"), std::string::npos) << said;
+  EXPECT_EQ(loud.words(), "");
+}
+
+// Its log, too, is opened anew for each line.
+TEST(ProgramEtcd, ManyClientsLeaveItFilesAndItSaysThatNoMoreAreLetIn) {
+  const Scratch folder;
+  const std::string log = folder.path() + "/out";
+  const Etcd etcd(folder.path(), kAnyPort + "--log-outputs=stderr," + log, "ulimit -n 64 &&");
+  const std::string endpoint = etcd.endpoint();
+  std::vector<std::unique_ptr<testing::Line>> lines;
+  for (int i = 0; i < 80; ++i) lines.push_back(std::make_unique<testing::Line>(endpoint));
+
+  EXPECT_TRUE(etcd.says("80% of file descriptors are used")) << etcd.words();
+  EXPECT_NE(host::read_file(log).value_or("").find("80% of file descriptors are used"),
+            std::string::npos);
+  lines.clear();
+  EXPECT_TRUE(answer(endpoint, "GET /version", "Connection: close\r\n").starts_with("200 "));
+}
+
+TEST(ProgramEtcd, ItsRecordIsJoinedIntoARunThatPlaysAgain) {
+  const Scratch folder;
+  Etcd etcd(folder.path(), kAnyPort + "--name one", "ORRERY_RECORD=one.orrery");
+  const std::string put = R"({"key": "YQ==", "value": "YQ=="})";
+  ASSERT_TRUE(
+      answer(etcd.endpoint(), "POST /v3/kv/put", "Connection: close\r\n", put).starts_with("200 "));
+  (void)etcd.end(SIGTERM);
+  const std::string program = "cd '" + folder.path() + "' && '" + ORRERY_PROGRAM + "' ";
+
+  const Output run = shell(program + "join one.orrery -o all.orrery");
+
+  EXPECT_EQ(run.status, 0) << run.words;
+  EXPECT_NE(run.words.find("; each member ends as in its own record\n"), std::string::npos)
+      << run.words;
+  EXPECT_EQ(shell(program + "replay all.orrery").status, 0);
+  for (const char* file : {"/one.orrery", "/all.orrery"}) {
+    EXPECT_EQ(std::filesystem::status(folder.path() + file).permissions(),
+              std::filesystem::perms::owner_read | std::filesystem::perms::owner_write);
+  }
+  ASSERT_TRUE(host::write_file(folder.path() + "/words", "no run\n"));
+  const Output none = shell(program + "join one.orrery words -o more.orrery");
+  EXPECT_EQ(none.status, 2);
+  EXPECT_NE(none.words.find("as a saved run begins"), std::string::npos) << none.words;
+}
+
+class ProgramEtcdAsked : public testing::WithEtcdctl {};
+
+TEST_F(ProgramEtcdAsked, ListensAtAFileToo) {
+  const Scratch folder;
+  const Etcd etcd(folder.path(),
+                  "--listen-client-urls unix://localhost:1 "
+                  "--advertise-client-urls unix://localhost:1");
+  ASSERT_TRUE(etcd.says(kReady)) << etcd.words();
+
+  const Output put =
+      shell("cd '" + folder.path() + "' && " + command("unix://localhost:1") + "put a b");
+
+  EXPECT_EQ(put.words, "OK\n");
+}
+
+TEST_F(ProgramEtcdAsked, ASimpleTokenLivesAsLongAsItIsTold) {
+  const Scratch folder;
+  const Etcd etcd(folder.path(), kAnyPort + "--auth-token-ttl 2");
+  const std::string endpoint = etcd.endpoint();
+  for (const char* line : {"user add root:pw", "user grant-role root root", "auth enable"}) {
+    EXPECT_EQ(ctl(endpoint, line).status, 0) << line;
+  }
+  const std::string ask =
+      "python3 -c 'import http.client, json, sys, time\n"
+      "def post(path, body, token=None):\n"
+      "    k = http.client.HTTPConnection(sys.argv[1])\n"
+      "    k.request(\"POST\", path, json.dumps(body), {\"Authorization\": token} if token else "
+      "{})\n"
+      "    r = k.getresponse()\n"
+      "    return r.status, json.loads(r.read())\n"
+      "token = post(\"/v3/auth/authenticate\", {\"name\": \"root\", \"password\": "
+      "\"pw\"})[1][\"token\"]\n"
+      "for pause in 1, 1, 1, 4:\n"
+      "    time.sleep(pause)\n"
+      "    print(post(\"/v3/kv/range\", {\"key\": \"YQ==\"}, token)[0])' " +
+      endpoint;
+
+  // Each use lets it live on.
+  EXPECT_EQ(shell(ask).words, "200\n200\n200\n401\n");
+}
+
+TEST_F(ProgramEtcdAsked, AMemberOfManyGoesOnAloneWhenItIsForced) {
+  const Scratch folder;
+  std::string data;
+  {
+    Etcd three(folder.path(), kAnyPort + "--members 3 --data-dir three");
+    data = three.endpoint();
+    EXPECT_EQ(ctl(data, "put a 1").words, "OK\n");
+    (void)three.end(SIGTERM);
+  }
+
+  Etcd alone(folder.path(), kAnyPort + "--data-dir three/n2 --name two --force-new-cluster");
+  const std::string endpoint = alone.endpoint();
+
+  EXPECT_EQ(ctl(endpoint, "get a").words, "a\n1\n") << alone.words();
+  const std::string members = ctl(endpoint, "member list").words;
+  EXPECT_EQ(std::ranges::count(members, '\n'), 1) << members;
+  EXPECT_NE(members.find(", two, "), std::string::npos) << members;
+  EXPECT_EQ(ctl(endpoint, "put a 2").words, "OK\n");
+  (void)alone.end(SIGKILL);
+  const Etcd again(folder.path(), kAnyPort + "--data-dir three/n2 --name two");
+  EXPECT_EQ(ctl(again.endpoint(), "get a").words, "a\n2\n") << again.words();
+}
+
+// Who puts back an old store behind a newer snapshot of the log is told which file would be needed.
+TEST_F(ProgramEtcdAsked, AStoreOlderThanTheLogsSnapshotIsRefused) {
+  const Scratch folder;
+  const std::string flags = kAnyPort + "--data-dir a --snapshot-count 5";
+  const std::string store = folder.path() + "/a/member/snap/db";
+  {
+    Etcd first(folder.path(), flags);
+    ASSERT_FALSE(first.endpoint().empty());
+    (void)first.end(SIGTERM);
+  }
+  std::filesystem::copy_file(store, folder.path() + "/old");
+  {
+    Etcd second(folder.path(), flags);
+    for (int i = 0; i < 20; ++i) EXPECT_EQ(ctl(second.endpoint(), "put a 1").words, "OK\n");
+    EXPECT_TRUE(second.says("saved snapshot to disk")) << second.words();
+    (void)second.end(SIGTERM);
+  }
+  std::filesystem::copy_file(folder.path() + "/old", store,
+                             std::filesystem::copy_options::overwrite_existing);
+
+  const Etcd third(folder.path(), flags);
+
+  EXPECT_TRUE(
+      third.says("failed to find database snapshot file (snap: snapshot file doesn't exist)"))
+      << third.words();
+}
+
+TEST_F(ProgramEtcdAsked, WhoIsAskedToEndLeavesAStoreWithTheNewestKeys) {
+  for (const std::string release : {"3.4", "3.6"}) {
+    const Scratch folder;
+    Etcd one(folder.path(), kAnyPort + "--logger zap --data-dir a --as " + release);
+    const std::string body = R"({"key":"YQ==","value":"dHJlYXN1cmU="})";
+    EXPECT_TRUE(answer(one.endpoint(), "POST /v3/kv/put", "", body).starts_with("200"));
+
+    (void)one.end(SIGTERM);
+
+    const std::string store = host::read_file(folder.path() + "/a/member/snap/db").value_or("");
+    EXPECT_NE(store.find("treasure"), std::string::npos) << release;
+  }
+}
+
+// The disk with the log is gone, or somebody has removed it; the store lies elsewhere.
+TEST_F(ProgramEtcdAsked, GoesOnWithItsKeysWhenItsLogIsGone) {
+  for (const std::string& more : {std::string(), std::string(" --wal-dir log")}) {
+    const Scratch folder;
+    const std::string flags = kAnyPort + "--data-dir a" + more;
+    {
+      Etcd first(folder.path(), flags);
+      for (int i = 0; i < 5; ++i) EXPECT_EQ(ctl(first.endpoint(), "put a 1").words, "OK\n");
+      (void)first.end(SIGTERM);
+    }
+    std::filesystem::remove_all(folder.path() + (more.empty() ? "/a/member/wal" : "/log"));
+    {
+      Etcd second(folder.path(), flags);
+      EXPECT_EQ(ctl(second.endpoint(), "get a").words, "a\n1\n") << second.words();
+      EXPECT_TRUE(second.says("the log is gone")) << second.words();
+      EXPECT_EQ(ctl(second.endpoint(), "put b 2").words, "OK\n");
+      (void)second.end(SIGKILL);
+    }
+    const Etcd third(folder.path(), flags);
+    EXPECT_EQ(ctl(third.endpoint(), "get b").words, "b\n2\n") << third.words();
+  }
+}
+
+TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAnewOverItsKeys) {
+  const Scratch folder;
+  const std::string flags = kAnyPort + "--members 3 --data-dir three";
+  const std::string path = folder.path() + "/three/n2/member/snap/db";
+  const auto holds_treasure = [&] {
+    return host::read_file(path).value_or("").find("treasure") != std::string::npos;
+  };
+  {
+    Etcd first(folder.path(), flags);
+    EXPECT_EQ(ctl(first.endpoint(), "put a treasure").words, "OK\n");
+    // A member's store is written a moment after its log.
+    for (int i = 0; i < 100 && !holds_treasure(); ++i) {
+      std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    }
+    ASSERT_TRUE(holds_treasure());
+    (void)first.end(SIGTERM);
+  }
+  std::filesystem::remove_all(folder.path() + "/three/n2/member/wal");
+  const std::string store = host::read_file(path).value_or("");
+
+  const Etcd second(folder.path(), flags);
+
+  EXPECT_TRUE(second.says("its log is gone")) << second.words();
+  EXPECT_FALSE(store.empty());
+  EXPECT_EQ(host::read_file(path).value_or(""), store);
+}
+
+// Without a key it may still have voted.
+TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAnewBeforeTheFirstKeyEither) {
+  const Scratch folder;
+  const std::string flags = kAnyPort + "--members 3 --data-dir three";
+  {
+    Etcd first(folder.path(), flags);
+    ASSERT_FALSE(first.endpoint().empty());
+    (void)first.end(SIGTERM);
+  }
+  std::filesystem::remove_all(folder.path() + "/three/n2/member/wal");
+
+  const Etcd second(folder.path(), flags);
+
+  EXPECT_TRUE(second.says("its log is gone")) << second.words();
+}
+
+TEST_F(ProgramEtcdAsked, AStoreDoesNotGetAnotherClustersLog) {
+  const Scratch folder;
+  const auto flags = [](const std::string& name) {
+    return kAnyPort + "--data-dir " + name + " --initial-cluster-token " + name;
+  };
+  for (const std::string name : {"a", "b"}) {
+    Etcd one(folder.path(), flags(name));
+    EXPECT_EQ(ctl(one.endpoint(), "put a treasure").words, "OK\n");
+    (void)one.end(SIGTERM);
+  }
+  const std::string member = folder.path() + "/a/member";
+  std::filesystem::remove_all(member + "/wal");
+  std::filesystem::copy(folder.path() + "/b/member/wal", member + "/wal");
+  const std::string store = host::read_file(member + "/snap/db").value_or("");
+
+  const Etcd mixed(folder.path(), flags("a"));
+
+  EXPECT_TRUE(mixed.says("is of another cluster than the log")) << mixed.words();
+  EXPECT_EQ(host::read_file(member + "/snap/db").value_or(""), store);
+}
+
+TEST(ProgramEtcd, SaysWhichPatchReleaseItIs) {
+  const auto version = [](const std::string& as) {
+    return shell(std::string("'") + ORRERY_PROGRAM + "' etcd --as " + as + " --version").words;
+  };
+  EXPECT_TRUE(version("v3.5.26").starts_with("etcd Version: 3.5.26\n")) << version("v3.5.26");
+  EXPECT_NE(version("v3.5.99").find("the nearest release that is known is v3.5.33"),
+            std::string::npos);
+}
+
+}  // namespace
+}  // namespace orrery::door

@@ -1,0 +1,28 @@
+// Certificates for tests, made by the program openssl.
+//   used by: ../tls_test.cc, secure_test.cc    uses: programs.h
+#pragma once
+
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "tests/net/programs.h"
+
+namespace orrery::door::testing {
+
+// A CA, and certificates that it has signed: the server's, root's, and bob's.
+inline void make_certificates(const std::string& folder) {
+  const auto run = [&](const std::string& command) {
+    const Output ran = shell("cd '" + folder + "' && " + command);
+    EXPECT_EQ(ran.status, 0) << ran.words;
+  };
+  run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout ca.key "
+      "-out ca.crt -days 2 -subj /CN=ca -addext keyUsage=critical,keyCertSign,cRLSign");
+  run("printf 'subjectAltName=IP:127.0.0.1,DNS:localhost\\nauthorityKeyIdentifier=keyid' > ext && "
+      "for n in server root bob; do "
+      "openssl req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout $n.key "
+      "-out $n.csr -subj /CN=$n && openssl x509 -req -in $n.csr -CA ca.crt -CAkey ca.key "
+      "-CAcreateserial -days 2 -extfile ext -out $n.crt || exit 1; done");
+}
+
+}  // namespace orrery::door::testing

@@ -1,0 +1,102 @@
+// Requests that other members make at a member's peer address: what is answered, and what is news.
+#include "net/peer/incoming_connection.h"
+
+#include <poll.h>
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "net/peer/outgoing_connection.h"
+#include "net/transport/http_text.h"
+#include "proto/codec.h"
+#include "proto/raftpb.h"
+#include "tests/net/transport/socket_end.h"
+
+namespace orrery::door {
+namespace {
+
+PeerIdentity member_named(std::uint64_t id, std::uint64_t cluster = 0xc1) {
+  return {.id = NodeId(id), .cluster = cluster, .release = "3.6.4", .urls = {}};
+}
+
+// Of the first member's to the second.
+raftpb::Message app_with(std::string_view data) {
+  raftpb::Message out;
+  out.type = raftpb::MessageType::App;
+  out.from = NodeId(1);
+  out.to = NodeId(2);
+  out.term = Term(3);
+  out.entries = {
+      {.type = raftpb::EntryType::Normal, .term = Term(3), .index = Index(1), .data = Blob(data)}};
+  return out;
+}
+
+std::string request_of(const PeerIdentity& who, const std::string& method,
+                       const raftpb::Message& message) {
+  const PeerRequest request{.method = method, .path = "/raft", .body = raftpb::encode(message)};
+  return request_text(who, "http://member", request);
+}
+
+// The second member, as whoever has called it sees it.
+class CalledMember {
+ public:
+  // What is answered.
+  std::string hear(const std::string& request) {
+    caller_.say(request);
+    EXPECT_TRUE(line_.serve(POLLIN, PeerClock::now()));
+    return caller_.heard();
+  }
+
+  const PeerNews& news() const { return desk_.news; }
+
+ private:
+  std::array<int, 2> ends_ = testing::connected_sockets();
+  testing::SocketEnd caller_{ends_[0]};
+  PeerDesk desk_{.self = member_named(2), .table = {}, .strangers = {}, .told = {}, .news = {}};
+  IncomingLine line_{ends_[1], nullptr, desk_};
+};
+
+TEST(IncomingLine, EachPostedMessageIsNewsByItself) {
+  CalledMember member;
+
+  const std::string answers = member.hear(request_of(member_named(1), "POST", app_with("a")) +
+                                          request_of(member_named(1), "POST", app_with("b")));
+
+  EXPECT_TRUE(answers.starts_with("HTTP/1.1 204 No Content\r\n")) << answers;
+  ASSERT_EQ(member.news().messages.size(), 2U);
+  EXPECT_EQ(member.news().messages[0].message, app_with("a"));
+  EXPECT_EQ(member.news().messages[1].message, app_with("b"));
+}
+
+TEST(IncomingLine, MessagesAreOnlyPosted) {
+  CalledMember member;
+
+  const std::string answer = member.hear(request_of(member_named(1), "GET", app_with("a")));
+
+  EXPECT_TRUE(answer.starts_with("HTTP/1.1 405 Method Not Allowed\r\nAllow: POST\r\n")) << answer;
+  EXPECT_TRUE(member.news().messages.empty());
+}
+
+TEST(IncomingLine, AMemberOfAnotherClusterIsToldSo) {
+  CalledMember member;
+
+  const std::string answer = member.hear(request_of(member_named(1, 0xc2), "POST", app_with("a")));
+
+  EXPECT_TRUE(answer.starts_with("HTTP/1.1 412 Precondition Failed\r\n")) << answer;
+  EXPECT_TRUE(answer.ends_with("\r\n\r\ncluster ID mismatch\n")) << answer;
+  EXPECT_TRUE(member.news().messages.empty());
+}
+
+TEST(HttpBody, ItsTrailersBelongToIt) {
+  HttpBody body = HttpBody::of_request("POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n");
+  std::string from = "1\r\nx\r\n0\r\nExpires: never\r\nVia: nobody\r\n\r\nnext";
+  std::string to;
+
+  EXPECT_TRUE(body.take(from, to));
+
+  EXPECT_TRUE(body.is_whole());
+  EXPECT_EQ(to + "|" + from, "x|next");
+}
+
+}  // namespace
+}  // namespace orrery::door

@@ -1,0 +1,89 @@
+// Members in processes of their own, as a compose file starts them: the base of tests that need some.
+//   used by: tests/net/peer    uses: etcd_process.h, with_etcdctl.h
+#pragma once
+
+#include <array>
+#include <memory>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "tests/net/etcd_process.h"
+#include "tests/net/with_etcdctl.h"
+
+namespace orrery::door::testing {
+
+// Ports that were free a moment ago.
+inline std::vector<std::string> free_addresses(std::size_t count) {
+  std::vector<std::string> out;
+  std::vector<int> sockets;
+  for (std::size_t i = 0; i < count; ++i) {
+    const int one = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_addr.s_addr = ::htonl(INADDR_LOOPBACK);
+    socklen_t size = sizeof address;
+    ::bind(one, reinterpret_cast<const sockaddr*>(&address), size);
+    ::getsockname(one, reinterpret_cast<sockaddr*>(&address), &size);
+    out.push_back("127.0.0.1:" + std::to_string(::ntohs(address.sin_port)));
+    sockets.push_back(one);
+  }
+  for (const int one : sockets) ::close(one);
+  return out;
+}
+
+class Others : public WithEtcdctl {
+ protected:
+  static constexpr std::array<const char*, 4> kNames{"a", "b", "c", "d"};
+
+  std::string flags(std::size_t at, std::size_t members, const std::string& state = "new") const {
+    std::string cluster;
+    for (std::size_t i = 0; i < members; ++i) {
+      cluster += std::string(i == 0 ? "" : ",") + kNames.at(i) + "=" + scheme_ + peers_[i];
+    }
+    const std::string name = kNames.at(at);
+    return "--name " + name + " --data-dir " + name + " --initial-cluster-token t" +
+           " --initial-advertise-peer-urls " + scheme_ + peers_[at] + " --listen-peer-urls " +
+           scheme_ + peers_[at] + " --listen-client-urls http://" + clients_[at] +
+           " --advertise-client-urls http://" + clients_[at] + " --initial-cluster " + cluster +
+           " --initial-cluster-state " + state;
+  }
+
+  void start(std::size_t at, std::size_t members, const std::string& state = "new") {
+    const std::string name = kNames.at(at);
+    const std::string record = is_recorded_ ? "ORRERY_RECORD=" + name + ".orrery" : "";
+    running_.at(at) = std::make_unique<Etcd>(folder_.path(), flags(at, members, state), record);
+  }
+
+  // Tried again while the cluster has no leader, or its members have not been connected for five seconds.
+  std::string asked(std::size_t at, const std::string& arguments) const {
+    Output out;
+    for (int i = 0; i < 20 && (i == 0 || out.status != 0); ++i) {
+      if (i > 0) std::this_thread::sleep_for(std::chrono::milliseconds(500));
+      out = ctl(clients_[at], arguments);
+    }
+    return out.words;
+  }
+
+  // Of each running member, at one revision.
+  std::vector<std::string> hashes(const std::string& revision) const {
+    std::vector<std::string> out;
+    for (std::size_t at = 0; at < running_.size(); ++at) {
+      if (running_.at(at) == nullptr) continue;
+      const std::string words = asked(at, "endpoint hashkv --rev=" + revision);
+      out.push_back(words.substr(std::min(words.find(','), words.size())));
+    }
+    return out;
+  }
+
+  std::string scheme_ = "http://";  // of the peers' URLs
+  bool is_recorded_ = false;
+  const Scratch folder_;
+  const std::vector<std::string> peers_ = free_addresses(4);
+  const std::vector<std::string> clients_ = free_addresses(4);
+  std::array<std::unique_ptr<Etcd>, 4> running_;
+};
+
+}  // namespace orrery::door::testing

@@ -1,0 +1,187 @@
+// Lock and Election over a live world, without a transport.
+#include "net/server/lock_election_services.h"
+
+#include <deque>
+
+#include <gtest/gtest.h>
+
+#include "proto/codec.h"
+#include "proto/rpc/rpc.h"
+#include "tests/net/callers.h"
+
+namespace orrery::door {
+namespace {
+
+class RecipeCallers {
+ public:
+  Ticket call(ExtraMethod method, ExtraRequest request) {
+    const Ticket ticket = next_++;
+    std::vector<RpcEvent> events;
+    recipes.begin({.events = events, .responses = responses},
+                  {.ticket = ticket,
+                   .caller = {.member = 1, .peer = "a caller"},
+                   .method = method,
+                   .request = std::move(request)});
+    run(std::move(events));
+    // A watch from a revision that exists is served by the next round of catching up.
+    for (int i = 0; i < 4; ++i) {
+      callers.pass(millis(150));
+      run({});
+    }
+    return ticket;
+  }
+
+  void cancel(Ticket ticket) {
+    std::vector<RpcEvent> events;
+    EXPECT_TRUE(recipes.cancel({.events = events, .responses = responses}, ticket));
+    run(std::move(events));
+  }
+
+  // Whatever has been heard goes on until nobody asks any more.
+  void run(std::vector<RpcEvent> events) {
+    std::deque<RpcEvent> waiting(events.begin(), events.end());
+    do {
+      if (!waiting.empty()) {
+        callers.bring(waiting.front());
+        waiting.pop_front();
+      }
+      std::vector<RpcEvent> more;
+      for (const client::GuestNews& told : callers.news()) {
+        (void)recipes.on_response({.events = more, .responses = responses}, told);
+      }
+      waiting.insert(waiting.end(), more.begin(), more.end());
+    } while (!waiting.empty());
+  }
+
+  LeaseId lease(std::int64_t id) {
+    callers.ask(rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = 60, .id = LeaseId(id)}));
+    return LeaseId(id);
+  }
+
+  std::vector<RpcResponse> said_to(Ticket ticket) const {
+    std::vector<RpcResponse> out;
+    for (const RpcResponse& one : responses) {
+      if (one.ticket == ticket) out.push_back(one);
+    }
+    return out;
+  }
+
+  std::int64_t keys() const {
+    return static_cast<std::int64_t>(callers.world().member(1).running().store.index().size());
+  }
+
+  testing::Callers callers;
+  Recipes recipes;
+  std::vector<RpcResponse> responses;
+
+ private:
+  Ticket next_ = 1'000'000;
+};
+
+ExtraRequest named(std::string_view name, LeaseId lease = LeaseId(0), std::string_view value = "") {
+  ExtraRequest out;
+  out.name = Blob(name);
+  out.lease = lease;
+  out.value = Blob(value);
+  return out;
+}
+
+TEST(Recipes, TheSecondWaitsForTheFirstToUnlock) {
+  RecipeCallers service;
+  const Ticket first = service.call(ExtraMethod::Lock, named("m", service.lease(0xa1)));
+  const Ticket second = service.call(ExtraMethod::Lock, named("m", service.lease(0xb2)));
+  ASSERT_EQ(service.said_to(first).size(), 1U);
+  EXPECT_NE(service.said_to(first)[0].message->find("m/a1"), std::string::npos);
+  EXPECT_TRUE(service.said_to(second).empty());
+
+  service.call(ExtraMethod::Unlock, named("m/a1"));
+
+  ASSERT_EQ(service.said_to(second).size(), 1U);
+  EXPECT_NE(service.said_to(second)[0].message->find("m/b2"), std::string::npos);
+  EXPECT_EQ(service.recipes.size(), 0U);
+}
+
+TEST(Recipes, AnUnknownLeaseIsRefused) {
+  RecipeCallers service;
+  const Ticket lock = service.call(ExtraMethod::Lock, named("m", LeaseId(99)));
+
+  ASSERT_EQ(service.said_to(lock).size(), 1U);
+  EXPECT_EQ(service.said_to(lock)[0].error,
+            (Error{Errc::Unmapped, "etcdserver: requested lease not found"}));
+}
+
+TEST(Recipes, WithoutALeaseOneIsGranted) {
+  RecipeCallers service;
+  const Ticket lock = service.call(ExtraMethod::Lock, named("m"));
+
+  ASSERT_EQ(service.said_to(lock).size(), 1U);
+  EXPECT_TRUE(service.said_to(lock)[0].message);
+  EXPECT_EQ(service.callers.world().member(1).running().lessor.leases().size(), 1U);
+}
+
+TEST(Recipes, WhoWaitsNoLongerLeavesNoKeyBehind) {
+  RecipeCallers service;
+  service.call(ExtraMethod::Lock, named("m", service.lease(1)));
+  const Ticket second = service.call(ExtraMethod::Lock, named("m", service.lease(2)));
+  const server::Running& run = service.callers.world().member(1).running();
+  ASSERT_EQ(run.lessor.keys_of(LeaseId(2)).size(), 1U);
+
+  service.cancel(second);
+
+  EXPECT_TRUE(run.lessor.keys_of(LeaseId(2)).empty());
+  EXPECT_TRUE(run.streams.empty());
+}
+
+TEST(Recipes, AnElectionIsWonProclaimedObservedAndResigned) {
+  RecipeCallers service;
+  const Ticket observer = service.call(ExtraMethod::Observe, named("e"));
+  EXPECT_TRUE(service.said_to(observer).empty());
+
+  const Ticket won = service.call(ExtraMethod::Campaign, named("e", service.lease(7), "one"));
+  const Ticket waits = service.call(ExtraMethod::Campaign, named("e", service.lease(8), "two"));
+  ASSERT_EQ(service.said_to(won).size(), 1U);
+  EXPECT_TRUE(service.said_to(waits).empty());
+  ASSERT_EQ(service.said_to(observer).size(), 1U);
+  EXPECT_NE(service.said_to(observer)[0].message->find("one"), std::string::npos);
+
+  ExtraRequest act = named("");
+  act.value = Blob("three");
+  act.leader = ExtraRequest::LeaderKey{
+      .name = Blob("e"), .key = Blob("e/7"), .revision = 2, .lease = LeaseId(7)};
+  const Ticket proclaimed = service.call(ExtraMethod::Proclaim, act);
+  ASSERT_EQ(service.said_to(proclaimed).size(), 1U);
+  EXPECT_FALSE(service.said_to(proclaimed)[0].error);
+  EXPECT_EQ(service.said_to(observer).size(), 2U);
+
+  service.call(ExtraMethod::Resign, act);
+  EXPECT_EQ(service.said_to(waits).size(), 1U);
+  ASSERT_EQ(service.said_to(observer).size(), 3U);
+  EXPECT_NE(service.said_to(observer)[2].message->find("two"), std::string::npos);
+  const Ticket late = service.call(ExtraMethod::Proclaim, act);
+  EXPECT_EQ(service.said_to(late)[0].error->detail, "election: not leader");
+}
+
+TEST(Recipes, NobodyLeadsWhereNobodyStands) {
+  RecipeCallers service;
+  const Ticket leader = service.call(ExtraMethod::Leader, named("e"));
+  const Ticket resign = service.call(ExtraMethod::Resign, named("e"));
+
+  EXPECT_EQ(service.said_to(leader)[0].error->detail, "election: no leader");
+  EXPECT_EQ(service.said_to(resign)[0].error->detail, "\"leader\" field must be provided");
+}
+
+TEST(SmallMessages, BytesThatEndTooEarlyAreRefused) {
+  const std::string whole("\x0a\x01m\x10\x07\x1a\x01v", 8);
+  const auto read = decode_extra_request(ExtraMethod::Campaign, whole);
+  ASSERT_TRUE(read);
+  EXPECT_EQ(read->name, Blob("m"));
+  EXPECT_EQ(read->lease, LeaseId(7));
+  EXPECT_EQ(read->value, Blob("v"));
+  for (const std::size_t size : {1U, 2U, 4U, 6U, 7U}) {
+    EXPECT_FALSE(decode_extra_request(ExtraMethod::Campaign, whole.substr(0, size))) << size;
+  }
+  EXPECT_FALSE(decode_extra_request(ExtraMethod::Lock, std::string("\x0a\xff\xff\xff\xff\x7f", 6)));
+}
+
+}  // namespace
+}  // namespace orrery::door

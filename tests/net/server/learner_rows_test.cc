@@ -1,0 +1,38 @@
+// Rows of 3.5 that call a voter a learner (etcd #19557), in a live world.
+#include <gtest/gtest.h>
+
+#include "tests/net/callers.h"
+
+namespace orrery::door {
+namespace {
+
+void restart(testing::Callers& callers, const sim::Restart& how) {
+  ASSERT_TRUE(callers.live().act(sim::Crash{.member = how.member, .survivors = {}}));
+  ASSERT_TRUE(callers.live().act(how));
+}
+
+TEST(LiveWorld, AMemberThatStartsMendsWhatTheOthersHaveWrittenOfIt) {
+  testing::Callers callers(1, server::Version::V3_5);
+  restart(callers,
+          {.member = 1, .quirks = server::QuirkSet{server::Quirk::MemberUpdateNotOverwritten}});
+  callers.pass(seconds(5));
+  (void)callers.ask(
+      rpc::ClusterRequest(rpc::MemberAddRequest{{"http://127.0.0.1:22380"}, /*is_learner=*/true}));
+  ASSERT_TRUE(callers.live().act(sim::Join{.member = 2}));
+  callers.pass(seconds(10));
+  const NodeId id = callers.world().member(2).id();
+  const Ticket promotion = callers.ask(rpc::ClusterRequest(rpc::MemberPromoteRequest{id}));
+  callers.pass(seconds(1));
+  ASSERT_NE(callers.answer_to(promotion), nullptr);
+  ASSERT_FALSE(callers.answer_to(promotion)->error);
+
+  restart(callers, {.member = 2});
+  callers.pass(seconds(5));
+
+  // 3.6 believes the rows.
+  restart(callers, {.member = 1, .as = server::Version::V3_6, .quirks = server::QuirkSet{}});
+  EXPECT_FALSE(callers.world().member(1).running().membership.is_learner(id));
+}
+
+}  // namespace
+}  // namespace orrery::door

@@ -1,0 +1,295 @@
+// TLS: certificates on both sides, the name in one as the user, pages over HTTPS.
+#include <filesystem>
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "net/tls/self_signed.h"
+#include "tests/net/etcd_process.h"
+#include "tests/net/peer/certificates.h"
+#include "tests/net/with_etcdctl.h"
+
+namespace orrery::door {
+namespace {
+
+using testing::etcdctl;
+using testing::make_certificates;
+using testing::Output;
+using testing::Scratch;
+using testing::Serving;
+using testing::shell;
+
+class Tls : public testing::WithEtcdctl {
+ protected:
+  void SetUp() override {
+    WithEtcdctl::SetUp();
+    if (IsSkipped()) return;
+    if (shell("openssl version").status != 0) GTEST_SKIP() << "no openssl program";
+    std::filesystem::create_directories(folder_.path());
+    make_certificates(folder_.path());
+  }
+
+  std::string file(const std::string& name) const {
+    return "'" + folder_.path() + "/" + name + "'";
+  }
+
+  std::string server_flags() const {
+    return "--cert-file " + file("server.crt") + " --key-file " + file("server.key");
+  }
+
+  Output ctl(const Serving& serving, const std::string& who, const std::string& command) const {
+    const std::string shown =
+        who.empty() ? "" : " --cert " + file(who + ".crt") + " --key " + file(who + ".key");
+    return WithEtcdctl::ctl("https://" + serving.endpoints(),
+                            "--cacert " + file("ca.crt") + shown + " --dial-timeout 2s " + command);
+  }
+
+  Scratch folder_;
+};
+
+// curl and Go's http client offer both.
+TEST_F(Tls, WhoKnowsHttp1GetsIt) {
+  const Serving serving("--listen-client-port 0 " + server_flags());
+  const std::string ask = "openssl s_client -connect " + serving.endpoints() + " </dev/null -alpn ";
+
+  EXPECT_NE(shell(ask + "h2,http/1.1").words.find("ALPN protocol: http/1.1"), std::string::npos);
+  EXPECT_NE(shell(ask + "h2").words.find("ALPN protocol: h2"), std::string::npos);
+}
+
+TEST_F(Tls, OnePortSpeaksGrpcAndPagesAndNothingPlain) {
+  const Serving serving("--as v3.4.23 --listen-client-port 0 " + server_flags());
+
+  EXPECT_EQ(ctl(serving, "", "put a 1").words, "OK\n");
+  EXPECT_EQ(ctl(serving, "", "get a").words, "a\n1\n");
+  // More than a window of bytes, both ways.
+  EXPECT_EQ(shell("head -c 900000 /dev/zero | tr '\\0' x > " + file("large")).status, 0);
+  EXPECT_EQ(ctl(serving, "", "put large < " + file("large")).words, "OK\n");
+  EXPECT_EQ(ctl(serving, "", "get large --print-value-only").words.size(), 900'001U);
+  EXPECT_EQ(shell("python3 -c 'import ssl, urllib.request as u; "
+                  "c = ssl.create_default_context(cafile=\"" +
+                  folder_.path() + "/ca.crt\"); print(u.urlopen(\"https://" + serving.endpoints() +
+                  "/health\", context=c).read().decode())'")
+                .words,
+            "{\"health\":\"true\"}\n");
+  const Output plain = shell("ETCDCTL_API=3 '" + etcdctl() + "' --dial-timeout 1s --endpoints " +
+                             serving.endpoints() + " --command-timeout 2s get a");
+  EXPECT_NE(plain.status, 0);
+}
+
+TEST_F(Tls, WithoutACertificateOfTheCaNobodyComesIn) {
+  const Serving serving("--listen-client-port 0 --trusted-ca-file " + file("ca.crt") + " " +
+                        server_flags());
+
+  EXPECT_EQ(ctl(serving, "bob", "put a 1").words, "OK\n");
+  EXPECT_NE(ctl(serving, "", "--command-timeout 2s put a 2").status, 0);
+  EXPECT_EQ(ctl(serving, "bob", "get a --print-value-only").words, "1\n");
+}
+
+TEST_F(Tls, TheCertificatesNameIsTheUserAndATokenGoesBeforeIt) {
+  const Serving serving(
+      "--as v3.4.23 --listen-client-port 0 --client-cert-auth --trusted-ca-file " + file("ca.crt") +
+      " " + server_flags());
+  for (const char* command : {"user add root:pw", "user grant-role root root", "role add r",
+                              "role grant-permission r readwrite b", "user add bob:pw",
+                              "user grant-role bob r", "auth enable"}) {
+    const Output ran = ctl(serving, "bob", command);
+    EXPECT_EQ(ran.status, 0) << command << ": " << ran.words;
+  }
+
+  EXPECT_EQ(ctl(serving, "root", "put a 1").words, "OK\n");
+  EXPECT_EQ(ctl(serving, "bob", "put b 1").words, "OK\n");
+  EXPECT_NE(ctl(serving, "bob", "put a 2").words.find("etcdserver: permission denied"),
+            std::string::npos);
+  // The server's own certificate names somebody who is no user.
+  EXPECT_NE(ctl(serving, "server", "get b").words.find("etcdserver: permission denied"),
+            std::string::npos);
+  EXPECT_EQ(ctl(serving, "bob", "--user root:pw put a 3").words, "OK\n");
+}
+
+TEST_F(Tls, WhoSpeaksHttp1AsWellGetsPagesOverIt) {
+  const Serving serving("--as v3.4.23 --listen-client-port 0 " + server_flags());
+  const auto agreed_on = [&](const std::string& offer) {
+    return shell("openssl s_client -alpn " + offer + " -connect " + serving.endpoints() +
+                 " </dev/null 2>&1 | grep ALPN")
+        .words;
+  };
+
+  EXPECT_EQ(agreed_on("h2,http/1.1"), "ALPN protocol: http/1.1\n");
+  EXPECT_EQ(agreed_on("h2"), "ALPN protocol: h2\n");
+}
+
+TEST_F(Tls, WhoseCertificateIsRevokedComesInNoMoreFromThenOn) {
+  const auto list = [&](const std::string& first) {
+    const Output made =
+        shell("cd " + file("") + " && touch index.txt && printf '[ca]\ndefault_ca=c\n[c]\n" +
+              "database=index.txt\ndefault_md=sha256\ndefault_crl_days=2\n' > ca.cnf && " + first +
+              "openssl ca -config ca.cnf -keyfile ca.key -cert ca.crt -gencrl -out revoked.crl");
+    EXPECT_EQ(made.status, 0) << made.words;
+  };
+  list("");
+  const Serving serving("--listen-client-port 0 --trusted-ca-file " + file("ca.crt") +
+                        " --client-crl-file " + file("revoked.crl") + " " + server_flags());
+  EXPECT_EQ(ctl(serving, "bob", "put a 1").words, "OK\n");
+
+  list("openssl ca -config ca.cnf -keyfile ca.key -cert ca.crt -revoke bob.crt && ");
+
+  EXPECT_NE(ctl(serving, "bob", "--command-timeout 2s put a 2").status, 0);
+  EXPECT_EQ(ctl(serving, "root", "get a --print-value-only").words, "1\n");
+}
+
+TEST_F(Tls, CipherSuitesAreNamedAsInGo) {
+  const Serving serving("--listen-client-port 0 " + server_flags() +
+                        " --cipher-suites TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,"
+                        "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305");
+  const auto shakes = [&](const std::string& cipher) {
+    return shell("openssl s_client -tls1_2 -cipher " + cipher + " -connect " + serving.endpoints() +
+                 " </dev/null")
+               .status == 0;
+  };
+
+  EXPECT_TRUE(shakes("ECDHE-ECDSA-AES256-GCM-SHA384"));
+  EXPECT_TRUE(shakes("ECDHE-ECDSA-CHACHA20-POLY1305"));
+  EXPECT_FALSE(shakes("ECDHE-ECDSA-AES128-GCM-SHA256"));
+  const Output unknown =
+      shell(std::string("'") + ORRERY_PROGRAM + "' serve --listen-client-port 0 " + server_flags() +
+            " --cipher-suites TLS_X");
+  EXPECT_EQ(unknown.status, 2);
+  EXPECT_NE(unknown.words.find("unexpected TLS cipher suite \"TLS_X\""), std::string::npos)
+      << unknown.words;
+}
+
+TEST_F(Tls, ACertificateOfItsOwnIsMadeOnce) {
+  const auto made = self_signed(folder_.path() + "/own", {"localhost", "127.0.0.1", "::1"});
+  ASSERT_TRUE(made) << made.error().detail;
+  const std::string names =
+      shell("openssl x509 -noout -ext subjectAltName -in " + file("own/cert.pem")).words;
+  EXPECT_NE(names.find("DNS:localhost, IP Address:127.0.0.1, IP Address:0:0:0:0:0:0:0:1"),
+            std::string::npos)
+      << names;
+  EXPECT_EQ(shell("stat -c %a " + file("own/key.pem")).words, "600\n");
+
+  const std::string before = shell("cat " + file("own/cert.pem")).words;
+  EXPECT_TRUE(self_signed(folder_.path() + "/own", {"elsewhere"}));
+  EXPECT_EQ(shell("cat " + file("own/cert.pem")).words, before);
+
+  const Serving serving("--listen-client-port 0 --cert-file " + made->cert_file + " --key-file " +
+                        made->key_file);
+  EXPECT_EQ(WithEtcdctl::ctl("https://" + serving.endpoints(),
+                             "--insecure-transport=false --insecure-skip-tls-verify put a 1")
+                .words,
+            "OK\n");
+}
+
+TEST_F(Tls, FilesThatAreNoneAreRefusedByName) {
+  const std::string orrery = std::string("'") + ORRERY_PROGRAM + "' serve --listen-client-port 0 ";
+
+  const Output missing = shell(orrery + "--cert-file /nonexistent --key-file /nonexistent");
+  EXPECT_EQ(missing.status, 2);
+  EXPECT_NE(missing.words.find("--cert-file /nonexistent"), std::string::npos) << missing.words;
+  const Output wrong_key =
+      shell(orrery + "--cert-file " + file("server.crt") + " --key-file " + file("bob.key"));
+  EXPECT_EQ(wrong_key.status, 2);
+  EXPECT_NE(wrong_key.words.find("--key-file"), std::string::npos) << wrong_key.words;
+}
+
+// -- `orrery etcd`, whose URLs say what is secure
+
+// "127.0.0.1:4001" of the line that says so.
+std::string address_behind(const testing::Etcd& etcd, const std::string& words) {
+  if (!etcd.says(words)) return etcd.words();
+  const std::string all = etcd.words();
+  const std::string before = R"("address":")";
+  const std::size_t at = all.find(before, all.find(words)) + before.size();
+  return all.substr(at, all.find('"', at) - at);
+}
+
+TEST_F(Tls, EachUrlSaysWhetherItIsSecure) {
+  const testing::Etcd etcd(folder_.path(),
+                           "--listen-client-urls http://127.0.0.1:0,https://127.0.0.1:0 "
+                           "--advertise-client-urls http://127.0.0.1:0 "
+                           "--listen-metrics-urls https://127.0.0.1:0 " +
+                               server_flags());
+
+  const std::string plain = address_behind(etcd, "serving client traffic insecurely");
+  const std::string secure = address_behind(etcd, "serving client traffic securely");
+  const std::string metrics = address_behind(etcd, "serving metrics");
+
+  EXPECT_EQ(WithEtcdctl::ctl(plain, "put a 1").words, "OK\n");
+  const std::string trust = "--cacert " + file("ca.crt") + " ";
+  EXPECT_EQ(WithEtcdctl::ctl("https://" + secure, trust + "get a").words, "a\n1\n");
+  const std::string fetch =
+      "python3 -c 'import ssl, sys, urllib.request as u; "
+      "c = ssl.create_default_context(cafile=sys.argv[1]); "
+      "print(u.urlopen(sys.argv[2] + \"/health\", context=c).read().decode())' ";
+  EXPECT_EQ(shell(fetch + file("ca.crt") + " " + metrics).words,
+            "{\"health\":\"true\",\"reason\":\"\"}\n");
+  EXPECT_TRUE(etcd.says("ignoring key and cert files")) << "of the plain URL";
+}
+
+TEST_F(Tls, ARenewedCertificateCountsWithoutARestart) {
+  const Serving serving("--listen-client-port 0 " + server_flags());
+  const std::string subject = "openssl s_client -connect " + serving.endpoints() +
+                              " </dev/null 2>/dev/null | openssl x509 -noout -subject";
+  EXPECT_NE(shell(subject).words.find("server"), std::string::npos);
+
+  // Half of it is no pair yet.
+  EXPECT_EQ(shell("cp " + file("bob.crt") + " " + file("server.crt")).status, 0);
+  EXPECT_NE(shell(subject).words.find("server"), std::string::npos);
+  EXPECT_EQ(shell("cp " + file("bob.key") + " " + file("server.key")).status, 0);
+
+  EXPECT_NE(shell(subject).words.find("bob"), std::string::npos);
+}
+
+TEST_F(Tls, VersionsAndHostNamesAreThoseOfTheFlags) {
+  const std::string urls =
+      "--listen-client-urls https://127.0.0.1:0 --advertise-client-urls https://127.0.0.1:0 " +
+      server_flags() + " --trusted-ca-file " + file("ca.crt");
+  const testing::Etcd strict(folder_.path(), urls +
+                                                 " --data-dir a --tls-min-version TLS1.3 "
+                                                 "--client-cert-allowed-hostname localhost");
+  const testing::Etcd other(folder_.path(),
+                            urls + " --data-dir b --client-cert-allowed-hostname elsewhere");
+  const std::string shown =
+      " --cert " + file("bob.crt") + " --key " + file("bob.key") + " --cacert " + file("ca.crt");
+  const auto put = [&](const testing::Etcd& etcd) {
+    return WithEtcdctl::ctl("https://" + address_behind(etcd, "serving client traffic securely"),
+                            shown + " --dial-timeout 2s put a 1");
+  };
+
+  EXPECT_EQ(put(strict).words, "OK\n");
+  EXPECT_NE(put(other).status, 0);
+  const std::string old =
+      shell("openssl s_client -tls1_2 -connect " +
+            address_behind(strict, "serving client traffic securely") + " </dev/null 2>&1")
+          .words;
+  EXPECT_NE(old.find("alert protocol version"), std::string::npos) << old;
+}
+
+TEST_F(Tls, AnAddressServesBothIfItIsListedWithBoth) {
+  const testing::Etcd etcd(folder_.path(),
+                           "--listen-client-urls http://127.0.0.1:0,https://127.0.0.1:0 "
+                           "--advertise-client-urls http://127.0.0.1:0 " +
+                               server_flags());
+  const std::string at = etcd.endpoint();
+  EXPECT_EQ(address_behind(etcd, "serving client traffic securely"), at);
+
+  EXPECT_EQ(WithEtcdctl::ctl("http://" + at, "put a plain").words, "OK\n");
+  EXPECT_EQ(WithEtcdctl::ctl("https://" + at, "--cacert " + file("ca.crt") + " get a").words,
+            "a\nplain\n");
+}
+
+TEST_F(Tls, WhoIsKeptOutStandsInTheLog) {
+  const testing::Etcd etcd(folder_.path(),
+                           "--listen-client-urls https://127.0.0.1:0 --advertise-client-urls "
+                           "https://127.0.0.1:0 --trusted-ca-file " +
+                               file("ca.crt") + " " + server_flags());
+  const std::string at = address_behind(etcd, "serving client traffic securely");
+
+  (void)shell("openssl s_client -connect " + at + " </dev/null");
+
+  EXPECT_TRUE(etcd.says("rejected connection on client endpoint")) << etcd.words();
+  EXPECT_NE(etcd.words().find("\"error\":\"tls: "), std::string::npos) << etcd.words();
+}
+
+}  // namespace
+}  // namespace orrery::door

@@ -1,0 +1,1 @@
+orrery_test(platform SOURCES coprocess_test.cc sandbox_test.cc worker_pool_test.cc data_dir_test.cc disk_mirror_test.cc filesystem_jail_test.cc files_test.cc read_dir_test.cc parent_process_test.cc sync_pool_test.cc terminal_test.cc unpack_test.cc wake_pipe_test.cc USES base disk platform LINKS util)

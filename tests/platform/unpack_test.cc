@@ -1,0 +1,208 @@
+// What people have packed is read as if they hadn't.
+#include "platform/archive/unpack.h"
+
+#include <array>
+#include <filesystem>
+#include <string>
+#include <vector>
+#include <zlib.h>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "base/text.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
+
+namespace orrery::host {
+namespace {
+
+using testing::ElementsAre;
+using testing::EndsWith;
+using testing::HasSubstr;
+
+struct Packed {
+  std::string name;
+  std::string bytes;
+};
+
+std::string tar_of(const std::vector<Packed>& files) {
+  std::string out;
+  for (const Packed& one : files) {
+    std::string head(512, '\0');
+    head.replace(0, one.name.size(), one.name);
+    const std::string size = text("{:011o}", one.bytes.size());
+    head.replace(124, size.size(), size);
+    head[156] = '0';
+    head.replace(257, 5, "ustar");
+    out += head + one.bytes + std::string((512 - one.bytes.size() % 512) % 512, '\0');
+  }
+  return out + std::string(1024, '\0');
+}
+
+std::string gzip_of(const std::string& bytes, int window = MAX_WBITS + 16) {
+  z_stream stream = {};
+  EXPECT_EQ(::deflateInit2(&stream, 6, Z_DEFLATED, window, 8, Z_DEFAULT_STRATEGY), Z_OK);
+  std::string in = bytes;
+  std::string out(bytes.size() + 1000, '\0');
+  stream.next_in = reinterpret_cast<Bytef*>(in.data());
+  stream.avail_in = static_cast<uInt>(in.size());
+  stream.next_out = reinterpret_cast<Bytef*>(out.data());
+  stream.avail_out = static_cast<uInt>(out.size());
+  EXPECT_EQ(::deflate(&stream, Z_FINISH), Z_STREAM_END);
+  out.resize(out.size() - stream.avail_out);
+  ::deflateEnd(&stream);
+  return out;
+}
+
+std::string little(std::size_t value, int bytes) {
+  std::string out;
+  for (int i = 0; i < bytes; ++i) out += static_cast<char>(value >> (8 * i));
+  return out;
+}
+
+const Bytef* bytes_of(const std::string& text) {
+  return reinterpret_cast<const Bytef*>(text.data());
+}
+
+std::string zip_of(const std::vector<Packed>& files) {
+  std::string out;
+  std::string list;
+  for (const Packed& one : files) {
+    const std::string packed = gzip_of(one.bytes, -MAX_WBITS);
+    const std::string check = little(::crc32_z(0, bytes_of(one.bytes), one.bytes.size()), 4);
+    const std::string facts = little(8, 2) + little(0, 4) + check + little(packed.size(), 4) +
+                              little(one.bytes.size(), 4) + little(one.name.size(), 2) +
+                              little(0, 2);
+    list += "PK\x01\x02" + little(20, 4) + little(0, 2) + facts + little(0, 10) +
+            little(out.size(), 4) + one.name;
+    out += "PK\x03\x04" + little(20, 2) + little(0, 2) + facts + one.name + packed;
+  }
+  const std::string count = little(files.size(), 2);
+  return out + list + "PK\x05\x06" + little(0, 4) + count + count + little(list.size(), 4) +
+         little(out.size(), 4) + little(0, 2);
+}
+
+class Unpack : public testing::Test {
+ protected:
+  std::string file(const std::string& name, const std::string& bytes) const {
+    const std::string path = scratch_.folder() + "/" + name;
+    EXPECT_TRUE(write_file(path, bytes, {.is_synced = false}));
+    return path;
+  }
+
+  std::string error_of(const std::string& name, const std::string& bytes) const {
+    const auto unpacked = unpack(file(name, bytes));
+    return unpacked ? "" : unpacked.error().detail;
+  }
+
+ private:
+  Scratch scratch_;
+};
+
+const std::vector<Packed> kFiles{{"member/snap/db", std::string(100'000, 'd') + "end"},
+                                 {"../../member/wal/0.wal", std::string(3'000'000, '\0') + "x"}};
+
+TEST_F(Unpack, GivesTheFilesBackWhateverTheyWerePackedWith) {
+  const std::vector<std::string> packed{
+      file("a.tar", tar_of(kFiles)), file("a.tar.gz", gzip_of(tar_of(kFiles))),
+      file("a.tgz", gzip_of(tar_of(kFiles))), file("a.zip", zip_of(kFiles))};
+  for (const std::string& path : packed) {
+    EXPECT_TRUE(is_packed(path)) << path;
+    const auto unpacked = unpack(path);
+    ASSERT_TRUE(unpacked) << unpacked.error().detail;
+    const std::string& folder = (*unpacked)->folder();
+    // None leads out of the folder, and zeros take no room.
+    EXPECT_EQ(read_file(folder + "/member/snap/db"), kFiles[0].bytes) << path;
+    EXPECT_EQ(read_file(folder + "/member/wal/0.wal"), kFiles[1].bytes) << path;
+    EXPECT_LT(bytes_on_disk(folder), 200'000U);
+    EXPECT_THAT(names_in(folder), ElementsAre("member"));
+  }
+}
+
+TEST_F(Unpack, TheFolderGoesWithWhoeverHadIt) {
+  std::string folder;
+  {
+    const auto unpacked = unpack(file("a.zip", zip_of(kFiles)));
+    ASSERT_TRUE(unpacked);
+    folder = (*unpacked)->folder();
+    EXPECT_TRUE(folder_exists(folder));
+  }
+  EXPECT_FALSE(folder_exists(folder));
+}
+
+TEST_F(Unpack, OneFileIsReadAsItWas) {
+  EXPECT_EQ(read_unpacked(file("plain", "abc")), "abc");
+  EXPECT_EQ(read_unpacked(file("a.db.gz", gzip_of("abc"))), "abc");
+  EXPECT_EQ(read_unpacked(file("a.zip", zip_of({{"a.db", "abc"}, {"__MACOSX/._a.db", "x"}}))),
+            "abc");
+  const auto two = read_unpacked(file("two.zip", zip_of(kFiles)));
+  ASSERT_FALSE(two);
+  EXPECT_THAT(two.error().detail, EndsWith("expected one file in it, found 2: unpack it first"));
+}
+
+TEST_F(Unpack, WhatCannotBeUnpackedIsSaid) {
+  EXPECT_THAT(error_of("a.xz",
+                       "\xfd"
+                       "7zXZ rest"),
+              EndsWith("unpack it first, with `unxz`"));
+  const std::string damaged = "it is damaged, or ends too early";
+  const std::string tar = tar_of(kFiles);
+  EXPECT_THAT(error_of("a.tar", tar.substr(0, 60'000)), EndsWith(damaged));
+  EXPECT_THAT(error_of("a.tgz", gzip_of(tar).substr(0, 1000)), EndsWith(damaged));
+  EXPECT_THAT(error_of("a.zip", zip_of(kFiles).substr(0, 1000)), EndsWith(damaged));
+  std::string secret = zip_of(kFiles);
+  secret[secret.find("PK\x01\x02") + 8] = 1;
+  EXPECT_THAT(error_of("b.zip", secret), EndsWith("\"member/snap/db\" in it: it has a password"));
+  std::string altered = zip_of({{"a", "abc"}});
+  altered[altered.find("PK\x01\x02") + 16] ^= 1;
+  EXPECT_THAT(error_of("c.zip", altered), EndsWith("\"a\" in it: " + damaged));
+}
+
+TEST_F(Unpack, WhatIsWholeIsThereBesideWhatIsDamaged) {
+  std::string secret = zip_of({{"a", "abc"}, {"b", "abc"}});
+  secret[secret.find("PK\x01\x02") + 8] = 1;
+  std::uint64_t room = 1000;
+  const auto unpacked = unpack_what_can_be(file("a.zip", secret), room);
+  ASSERT_TRUE(unpacked && unpacked->unread.size() == 1);
+  EXPECT_EQ(unpacked->unread[0].name, "a");
+  EXPECT_THAT(names_in(unpacked->files->folder()), ElementsAre("b"));
+  EXPECT_EQ(room, 997U);
+
+  const auto large = unpack_what_can_be(file("b.zip", zip_of(kFiles)), room);
+  ASSERT_TRUE(large);
+  EXPECT_EQ(large->unread.size(), 2U);
+  EXPECT_EQ(large->unread[0].error.detail, "it is too large");
+}
+
+TEST_F(Unpack, NamesAreInUtf8AndShortEnough) {
+  const std::string far = std::string(300, 'd') + "/vote.cc";
+  const std::string letters(200, 'e');
+  std::string wide;
+  for (int i = 0; i < 100; ++i) wide += "\u5b57";
+  const auto unpacked = unpack(
+      file("a.zip", zip_of({{"J\x94rg/a.txt", ""}, {far, ""}, {letters, ""}, {wide + ".cc", ""}})));
+  ASSERT_TRUE(unpacked);
+  const std::string& folder = (*unpacked)->folder();
+  EXPECT_TRUE(file_exists(folder + "/J\u00f6rg/a.txt"));
+  EXPECT_TRUE(file_exists(folder + "/" + std::string(255, 'd') + "/vote.cc"));
+  EXPECT_TRUE(file_exists(folder + "/" + letters));
+  EXPECT_TRUE(file_exists(folder + "/" + wide.substr(0, 84 * 3) + ".cc"));
+}
+
+TEST_F(Unpack, ADamagedOneIsNeverReadBeyondItsEnd) {
+  const std::string zip = zip_of({{"a/b", "abcabcabcabc"}, {"c", "abc"}});
+  const std::string tar = gzip_of(tar_of({{"a/b", "abcabcabcabc"}, {"c", "abc"}}));
+  for (const std::string& whole : {zip, tar}) {
+    for (std::size_t at = 0; at < whole.size(); ++at) {
+      std::string damaged = whole;
+      damaged[at] = static_cast<char>(damaged[at] ^ 0x55);
+      std::uint64_t room = 100'000;
+      (void)unpack_what_can_be(file("a", damaged), room);
+      (void)unpack_what_can_be(file("a", whole.substr(0, at)), room);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace orrery::host

@@ -1,0 +1,42 @@
+// Jobs in processes of their own: what one does wrong is its own affair.
+#include "platform/worker_pool.h"
+
+#include <cstdlib>
+#include <map>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <gtest/gtest.h>
+
+namespace orrery::host {
+namespace {
+
+TEST(Crew, EachJobIsDoneOrItsEndIsTold) {
+  Crew crew;
+  ASSERT_TRUE(crew.begin(1, [] { return std::string(300'000, 'x'); }));
+  ASSERT_TRUE(crew.begin(2, []() -> std::string { std::abort(); }));
+  ASSERT_TRUE(crew.begin(3, []() -> std::string { ::_exit(7); }));
+  std::map<std::size_t, Crew::Done> done;
+  while (crew.size() > 0) {
+    if (auto one = crew.wait(1'000)) done[one->job] = *one;
+  }
+  EXPECT_EQ(done[1].bytes.size(), 300'000U);
+  EXPECT_EQ(done[1].trouble, "");
+  EXPECT_EQ(done[2].trouble, "ended by signal 6");
+  EXPECT_EQ(done[3].trouble, "ended with status 7");
+}
+
+TEST(Crew, NobodyOutlivesIt) {
+  {
+    Crew crew;
+    ASSERT_TRUE(crew.begin(1, [] {
+      ::pause();
+      return std::string();
+    }));
+    EXPECT_FALSE(crew.wait(10));
+  }
+  EXPECT_EQ(::waitpid(-1, nullptr, WNOHANG), -1);
+}
+
+}  // namespace
+}  // namespace orrery::host

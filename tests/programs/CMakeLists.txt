@@ -1,1 +1,0 @@
-orrery_test(programs SOURCES company_test.cc USES programs sim)

@@ -1,0 +1,48 @@
+// Faults that wait for a moment, wherever the world's steps come from.
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "tests/script/console/console_fixture.h"
+
+namespace orrery::lang {
+namespace {
+
+TEST(Conditions, AFaultComesWithTheStepThatMakesItsConditionTrue) {
+  Crank crank = elected();
+  crank.run("when value(\"/lock\") == \"A\" hold n1->n3\nput /lock B\nsettle");
+  EXPECT_EQ(crank.notes("release"), "nothing of that is held\n");
+
+  const std::string notes = crank.notes("put /lock A");
+
+  EXPECT_TRUE(has(notes, "now: hold n1->n3\n")) << notes;
+  EXPECT_EQ(crank.notes("hold n1->n3"), "that is held already\n");
+}
+
+TEST(Conditions, AFaultWithAnEndIsUndoneByTheWorldsClock) {
+  Crank crank = elected();
+  crank.run("when value(\"a\") == \"1\" crash n2 for 2s\nput a 1\nexpect n2.status != up\nrun 1s");
+  crank.run("expect n2.status != up\nrun 2s\nexpect n2.status == up");
+}
+
+TEST(Conditions, EachComesOnce) {
+  Crank crank = elected();
+  crank.run("when value(\"a\") == \"1\" hold n1->n3 for 100ms\nput a 1\nrun 1s");
+
+  EXPECT_EQ(crank.notes("release"), "nothing of that is held\n");
+  EXPECT_FALSE(has(crank.notes("put a 1"), "now: "));
+}
+
+TEST(Conditions, WhatIsNoFaultOrHasNoEndIsRefusedInItsPlace) {
+  const auto refused = [](const char* line) {
+    const auto command = parse_command_text("t", line);
+    return command ? std::string() : command.error().detail;
+  };
+  EXPECT_TRUE(has(refused("when rev(n1) > 3 put a 1"), "expected a fault"))
+      << refused("when rev(n1) > 3 put a 1");
+  EXPECT_TRUE(has(refused("when rev(n1) > 3 campaign n1 for 3s"), "has no end"));
+  EXPECT_TRUE(has(refused("when rev(n1) > 3 hold n1-n3"), "expected a link"));
+}
+
+}  // namespace
+}  // namespace orrery::lang

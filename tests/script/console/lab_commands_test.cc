@@ -1,0 +1,73 @@
+// What a lab's lines ask of a reader, and what they answer.
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "tests/script/console/console_fixture.h"
+
+namespace orrery::lang {
+namespace {
+
+std::string said(const Outcome& outcome) {
+  EXPECT_FALSE(outcome.error) << outcome.error->detail;
+  std::string out;
+  for (const Piece& piece : outcome.pieces) out += piece.text;
+  return out;
+}
+
+TEST(Labs, ATaskIsRepeatedInTheWordsOfItsBeginning) {
+  Crank crank = elected();
+  EXPECT_EQ(crank.error("task"), "t.crank:1:1: there is no task here; labs have them");
+
+  EXPECT_EQ(said(crank.execute("task Put a key at revision {leader.rev + 1}.")),
+            "Task: Put a key at revision 2.\n");
+  crank.run("put hello world1");
+
+  EXPECT_EQ(said(crank.execute("task")), "Task: Put a key at revision 2.\n");
+}
+
+TEST(Labs, ALimitIsOfDeedsOrOfACommand) {
+  EXPECT_TRUE(parse_command_text("t.crank", "limit deeds 3"));
+  EXPECT_TRUE(parse_command_text("t.crank", "limit crash 1"));
+
+  const auto misspelt = parse_command_text("t.crank", "limit crahs 1");
+
+  ASSERT_FALSE(misspelt);
+  EXPECT_EQ(misspelt.error().detail, "t.crank:1:7: expected deeds or a command, found \"crahs\"");
+}
+
+TEST(Labs, AnExplanationIsOfTheMomentThatShowsTheAnswer) {
+  Crank crank = elected();
+  crank.execute("ask Which revision does the next put get?\n? leader.rev\n= It is {leader.rev}.");
+  crank.run("put hello world1");
+
+  EXPECT_EQ(said(crank.execute("reveal")), "The answer is 2\nIt is 2.\n");
+}
+
+TEST(Labs, AQuestionWithTwoRightChoicesIsRefused) {
+  Crank crank = elected();
+  crank.execute("ask Where is it?\n* here | leader.rev == 1\n* there | leader.rev < 9\n= So.");
+
+  const std::string error = crank.error("reveal");
+
+  EXPECT_TRUE(has(error, "more than one choice is right: ")) << error;
+  EXPECT_TRUE(has(error, "\"here\" and \"there\"") || has(error, "\"there\" and \"here\""))
+      << error;
+}
+
+// From the request on it comes to this by itself.
+TEST(Labs, TheStepThatDecidedIsTheRequest) {
+  Crank crank = elected();
+  crank.run("put hello world1\nsettle\nrun 100ms\nput other x\nsettle");
+
+  const Outcome outcome = crank.execute("blame leader.version(\"hello\") == 1");
+
+  ASSERT_FALSE(outcome.error) << outcome.error->detail;
+  const std::size_t step = std::stoul(get<Ask>(outcome.demand).found);
+  const sim::Action& action = crank.interpreter.timeline().action_before(step);
+  ASSERT_TRUE(holds_alternative<sim::Submit>(action)) << to_text(action);
+  EXPECT_TRUE(has(to_text(action), "put hello world1")) << to_text(action);
+}
+
+}  // namespace
+}  // namespace orrery::lang

@@ -1,0 +1,179 @@
+// Scripts: their form, their places, and playing them.
+#include "script/language/script.h"
+
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "script/language/txn_text.h"
+
+namespace orrery::lang {
+namespace {
+
+constexpr std::string_view kStory =
+    R"(# A candidate cut off from the majority asks for votes but never leads.
+cluster 3
+partition n1 | n2 n3
+# inside
+until n1.role == candidate
+----
+n1@1 follower -> candidate
+n1@1 x n2 MsgVote last=0@0
+
+put hello world1
+
+txn
+mod("hello") > "0"
+
+get hello
+
+get other
+
+----
+----
+SUCCESS
+
+hello
+world1
+----
+----
+
+expect output
+SUCCESS
+
+# the end
+)";
+
+Script read(std::string_view text) {
+  auto script = read_script("story.crank", text);
+  EXPECT_TRUE(script) << script.error().detail;
+  return script ? *script : Script{};
+}
+
+TEST(Script, ABlockIsCommandsAndWhatTheyPrint) {
+  const Script script = read(kStory);
+
+  ASSERT_EQ(script.blocks.size(), 4U);
+  EXPECT_EQ(script.blocks[0].commands.size(), 3U);
+  EXPECT_EQ(script.blocks[0].expected.size(), 2U);
+  EXPECT_EQ(script.blocks[0].expected_line, 7U);
+  EXPECT_FALSE(script.blocks[1].has_expectation);
+  const auto& txn = get<PlainCommand>(script.blocks[2].commands[0].body);
+  EXPECT_EQ(parse_txn(txn.arguments)->failure.size(), 1U);
+  EXPECT_EQ(script.blocks[2].expected,
+            (std::vector<std::string>{"SUCCESS", "", "hello", "world1"}));
+  EXPECT_EQ(to_text(script.blocks[3].commands[0].body), "expect output\nSUCCESS");
+  EXPECT_EQ(script.end_comments, std::vector<std::string>{"# the end"});
+  EXPECT_EQ(script.blocks[0].commands[2].place, (TextPlace{.file = "story.crank", .line = 5}));
+}
+
+TEST(Script, ItsTextReadsBackToIt) {
+  const Script script = read(kStory);
+
+  EXPECT_EQ(read(to_text(script)), script);
+  EXPECT_EQ(to_text(script), kStory);
+}
+
+TEST(Script, TheFirstErrorHasItsPlace) {
+  const auto error_of = [](std::string_view text) {
+    const auto script = read_script("s.crank", text);
+    return script ? "no error" : script.error().detail;
+  };
+
+  EXPECT_EQ(error_of("put k v\n\nstep fast\n"),
+            "s.crank:3:6: expected phase, event, round, story or a "
+            "positive number, found \"fast\"");
+  EXPECT_EQ(error_of("\n----\nx\n"), "s.crank:2:1: expected commands above this line");
+  EXPECT_EQ(error_of("step\n----\n----\nx\n"),
+            "s.crank:3:1: expected two lines of ---- at the end of this output");
+}
+
+TEST(Script, CarriageReturnsAreNoPartOfALine) {
+  EXPECT_EQ(read("put k v\r\n----\r\nOK\r\n"), read("put k v\n----\nOK\n"));
+}
+
+TEST(Script, ADividerIsOneWithBlanksBehindItOrJoinedDashes) {
+  const Script wanted = read("put k v\n----\nOK\n\nget k\n----\n----\nk\n\nv\n----\n----\n");
+  for (const std::string divider :
+       {"---- ", "----\t ", "\u2014\u2014", "\u2013\u2013\u2013\u2013"}) {
+    std::string other = to_text(wanted);
+    for (std::size_t at = 0; (at = other.find("----\n", at)) != std::string::npos; at += 2) {
+      other.replace(at, 4, divider);
+    }
+    EXPECT_EQ(read(other), wanted) << other;
+  }
+}
+
+TEST(Script, PlayingComparesEachBlock) {
+  const Script script = read("put a 1\nput b 2\n----\nOK\nOK\n\nstep\n");
+  const auto good = [](const Command&) -> Result<std::string> { return std::string("OK\n"); };
+  const auto bad = [](const Command& command) -> Result<std::string> {
+    return std::string(command.place.line == 2 ? "KO\n" : "OK\n");
+  };
+
+  EXPECT_TRUE(play_script(script, PlayMode::Compare, good));
+  const auto played = play_script(script, PlayMode::Compare, bad);
+
+  ASSERT_FALSE(played);
+  EXPECT_EQ(played.error().detail, "story.crank:5:1: expected \"OK\", found \"KO\"");
+  EXPECT_EQ(exit_status(played.error()), 1);
+}
+
+TEST(Script, RewritingTakesTheOutputOver) {
+  const auto perform = [](const Command&) -> Result<std::string> {
+    return std::string("one\n\ntwo\n");
+  };
+
+  const auto played = play_script(read("step\n----\nold\n"), PlayMode::Rewrite, perform);
+
+  ASSERT_TRUE(played);
+  EXPECT_EQ(to_text(*played), "step\n----\n----\none\n\ntwo\n----\n----\n");
+  // Also where nothing was expected.
+  const auto first = play_script(read("step\n"), PlayMode::Rewrite, perform);
+  ASSERT_TRUE(first);
+  EXPECT_EQ(to_text(*first), to_text(*played));
+}
+
+std::string utf16(std::string_view text, bool is_big) {
+  std::string out;
+  for (const char c : text) out += is_big ? std::string{'\0', c} : std::string{c, '\0'};
+  return out;
+}
+
+// What Notepad, PowerShell and old editors make of the same text.
+TEST(Script, ReadsWhatAnyEditorWrites) {
+  const std::string text = "# Two lines.\ncluster 3\nput hello world1\n";
+  const Script wanted = read(text);
+  std::string returns = text;
+  for (std::size_t at = 0; (at = returns.find('\n', at)) != std::string::npos; at += 2) {
+    returns.replace(at, 1, "\r\n");
+  }
+  std::string old = text;
+  for (char& c : old) c = c == '\n' ? '\r' : c;
+  for (const std::string& bytes :
+       {returns, old, "\xef\xbb\xbf" + text, "\xff\xfe" + utf16(returns, false),
+        "\xfe\xff" + utf16(text, true), utf16(text, false), utf16(text, true)}) {
+    EXPECT_EQ(read(bytes), wanted);
+  }
+  EXPECT_EQ(read(std::string("\xff\xfes\0a\0y\0 \0=\xd8\x00\xde", 14)),
+            read("say \xf0\x9f\x98\x80"));
+}
+
+TEST(Script, ASavedRunIsNoScript) {
+  const auto script = read_script("a.crank", "orrery 1\nrelease 0.1.0\n");
+  ASSERT_FALSE(script);
+  EXPECT_EQ(script.error().detail,
+            "a.crank: a saved run, no script: `orrery replay` performs it anew, and `load` in a "
+            "console goes on with it");
+}
+
+TEST(Script, ABytesMeaningIsNotGuessed) {
+  const auto script = read_script("old.crank", "cluster 3\nput name J\xf6rg\n");
+  ASSERT_FALSE(script);
+  EXPECT_EQ(script.error().detail,
+            "old.crank:2:11: expected UTF-8 text, found the byte \\xf6: save the file as UTF-8, or "
+            "write \"\\xf6\" for the byte itself");
+}
+
+}  // namespace
+}  // namespace orrery::lang

@@ -1,0 +1,102 @@
+// A client under a user's name: when it logs in, and where it goes when nobody lets it in.
+#include <string>
+#include <utility>
+
+#include <gtest/gtest.h>
+
+#include "tests/sim/client/client_fixture.h"
+#include "tests/sim/cluster.h"
+
+namespace orrery::client {
+namespace {
+
+using server::CallAnswer;
+using server::CallRequest;
+using server::ConnectionReset;
+using sim::testing::put;
+using sim::testing::watch;
+
+TEST(Client, ATokenThatIsRefusedIsReplacedOnce) {
+  ClientFixture fixture;
+  sim::Submit one = put("a", "1");
+  get<BeginCall>(one.command).login = {.name = "u", .password = "p"};
+  fixture.submit(one);
+  const auto token = [](std::string words) {
+    return CallAnswer{
+        .call = 1,
+        .error = {},
+        .response = rpc::AuthResponse(rpc::AuthenticateResponse{{}, std::move(words)})};
+  };
+  fixture.from_member(1, token("first"));
+  CallAnswer refused{.call = 1, .error = {}, .response = {}};
+  refused.error = fail(Errc::InvalidAuthToken).value();
+  fixture.from_member(1, refused);
+  EXPECT_EQ(fixture.word(), "waiting");
+  fixture.from_member(1, token("second"));
+
+  const auto& request = get<CallRequest>(fixture.sent().back().payload);
+  EXPECT_EQ(request.token, "second");
+  EXPECT_TRUE(holds_alternative<rpc::PutRequest>(request.request));
+}
+
+ClientFixture watching_as_a_user() {
+  ClientFixture fixture;
+  sim::Submit one = watch("a", 0, "w1", 1, 1);
+  get<BeginWatch>(one.command).login = {.name = "u", .password = "p"};
+  fixture.submit(one);
+  return fixture;
+}
+
+TEST(Client, AWatchAsAUserLogsInOnceAtATime) {
+  ClientFixture fixture = watching_as_a_user();
+  const TimerId redial{TimerId::Kind::Watch, 1};
+  for (std::uint64_t login = 1; login <= 3; ++login) {
+    ASSERT_EQ(fixture.client.open_calls().size(), 1U);
+    EXPECT_TRUE(fixture.client.open_calls().contains(login));
+
+    fixture.from_member(1, ConnectionReset{.refused = true});
+
+    EXPECT_TRUE(fixture.client.open_calls().empty());
+    ASSERT_TRUE(fixture.client.timers().contains(redial));
+    fixture.wake(redial);
+  }
+}
+
+TEST(Client, AWatchWhoseLoginIsNeverAnsweredLogsInAgain) {
+  ClientFixture fixture = watching_as_a_user();
+
+  fixture.time_out(1);
+
+  const TimerId redial{TimerId::Kind::Watch, 1};
+  ASSERT_TRUE(fixture.client.timers().contains(redial));
+  fixture.wake(redial);
+  EXPECT_EQ(fixture.word(1), "context deadline exceeded");
+  EXPECT_TRUE(fixture.client.open_calls().contains(2));
+}
+
+TEST(Client, AWatchWhoseLoginIsNeverAnsweredGoesToTheNextEndpointUnlessItIsBoundToOne) {
+  const TimerId redial{TimerId::Kind::Watch, 1};
+  ClientFixture bound = watching_as_a_user();
+  bound.time_out(1);
+  bound.wake(redial);
+  EXPECT_EQ(bound.asked(), 1U);
+
+  ClientFixture free;
+  sim::Submit one = watch("a", 0, "w1");
+  get<BeginWatch>(one.command).login = {.name = "u", .password = "p"};
+  free.submit(one);
+  EXPECT_EQ(free.asked(), 1U);
+  free.time_out(1);
+  free.wake(redial);
+  EXPECT_EQ(free.asked(), 2U);
+  free.from_member(
+      2, CallAnswer{.call = 2,
+                    .error = {},
+                    .response = rpc::AuthResponse(rpc::AuthenticateResponse{{}, "token"})});
+  EXPECT_EQ(get<server::WatchCall>(free.sent().back().payload).token, "token");
+  EXPECT_EQ(free.sent().back().to.no, 2U);
+  EXPECT_TRUE(free.client.open_calls().empty()) << "the login has its answer";
+}
+
+}  // namespace
+}  // namespace orrery::client

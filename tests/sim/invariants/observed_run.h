@@ -1,0 +1,62 @@
+// ObservedRun: a world whose every step the claims look at.
+//   used by: tests/sim/invariants    uses: check, tests/sim/cluster.h, inside.h
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "sim/invariants/world_checks.h"
+#include "tests/sim/invariants/inside.h"
+#include "tests/sim/cluster.h"
+
+namespace orrery::checks {
+
+// A member's inside, to be changed as only a defect would. requires: it is up
+inline server::Running& running(sim::World& world, std::uint32_t no) {
+  auto& members = inside<std::vector<Shared<server::Member>>>(world, "members");
+  return members[no - 1].edit().edit_running();
+}
+
+// Client 1 asks for it.
+inline sim::Submit asks(std::string line, rpc::Request request) {
+  return {1, client::BeginCall{.line = std::move(line), .via = 0, .request = std::move(request)}};
+}
+
+// One member, with these defects of etcd's.
+inline sim::WorldConfig alone(server::QuirkSet quirks = {}) {
+  sim::WorldConfig out;
+  out.members = 1;
+  out.quirks = {quirks};
+  return out;
+}
+
+struct ObservedRun {
+  explicit ObservedRun(const sim::WorldConfig& config = {})
+      : world(sim::testing::elected(config)) {}
+
+  void perform(const sim::Action& action) {
+    const sim::World before = world;
+    ASSERT_TRUE(world.perform(action));
+    const Violations more = checks.observe(before, world);
+    found.insert(found.end(), more.begin(), more.end());
+  }
+
+  void go_on(Nanos time) {
+    for (const Nanos end = world.now() + time.value(); world.now() < end;) perform(*world.next());
+  }
+
+  // Asks, and goes on until the answer is everywhere and in the files.
+  void settle(const sim::Action& action) {
+    perform(action);
+    go_on(millis(300));
+  }
+
+  sim::World world;
+  WorldChecks checks;
+  Violations found;  // by steps
+};
+
+}  // namespace orrery::checks

@@ -1,0 +1,265 @@
+// A whole branch's landmarks, calls and stops; and how far one press of Step goes.
+#include "sim/narration/branch_summary.h"
+
+#include <gtest/gtest.h>
+
+#include "script/console/client_submission.h"
+#include "course/scene_output.h"
+#include "sim/narration/step_granularity.h"
+
+namespace orrery::story {
+namespace {
+
+void act(sim::Timeline& timeline, std::string_view line) {
+  const auto action = lang::parse_any_action(line, timeline.world());
+  ASSERT_TRUE(action) << action.error().detail;
+  ASSERT_TRUE(timeline.perform(*action));
+}
+
+// One press of Step after the other, until this is told.
+void press_until(sim::Timeline& timeline, std::string_view kind) {
+  for (int presses = 0; presses < 200; ++presses) {
+    Press press;
+    while (const auto action = press.next(timeline.world())) {
+      const sim::World before = timeline.world();
+      ASSERT_TRUE(timeline.perform(*action));
+      press.performed(before, *action, timeline.world());
+    }
+    ASSERT_EQ(press.end(), Press::End::Told);
+    if (press.telling().said.kind == kind) return;
+  }
+  FAIL() << "nobody told of " << kind;
+}
+
+std::vector<std::string> labels(const std::vector<Landmark>& marks) {
+  std::vector<std::string> out;
+  for (const Landmark& mark : marks) out.push_back(mark.label);
+  return out;
+}
+
+TEST(Press, GoesToTheNextThingThatAPersonWouldTell) {
+  sim::World world;
+  const Press press = look_ahead(world);
+
+  EXPECT_EQ(press.end(), Press::End::Told);
+  EXPECT_EQ(press.telling().said.kind, "asks-first");
+  EXPECT_GT(press.smaller(), 0U);
+  EXPECT_LT(press.smaller(), press.steps());  // ticks don't count
+  for (std::size_t i = 0; i < press.steps(); ++i) ASSERT_TRUE(world.perform(*world.next()));
+  EXPECT_EQ(look_ahead(world, Rank::Quiet).steps(), 1U);
+}
+
+TEST(Press, SaysWhenNothingIsLeftButHeartbeats) {
+  sim::World world;
+  Press last = look_ahead(world);
+  for (int presses = 0; presses < 300 && last.end() == Press::End::Told; ++presses) {
+    for (std::size_t i = 0; i < last.steps(); ++i) ASSERT_TRUE(world.perform(*world.next()));
+    last = look_ahead(world);
+  }
+
+  EXPECT_EQ(last.end(), Press::End::Idle);
+  EXPECT_LT(last.steps(), 1'000U);
+}
+
+TEST(Chronicle, HoldsLandmarksCallsAndFaults) {
+  sim::Timeline timeline;
+  press_until(timeline, "leads");
+  act(timeline, "c1 put hello world2");
+  press_until(timeline, "hears-ok");
+  act(timeline, "crash n2 keep none");
+
+  Chronicle chronicle;
+  while (!chronicle.follow(timeline, 7)) {
+  }
+
+  EXPECT_EQ(chronicle.ranks().size(), timeline.position());
+  const auto marks = labels(chronicle.landmarks());
+  EXPECT_TRUE(marks.front().ends_with("leads term 2")) << marks.front();
+  EXPECT_EQ(marks.back(), "c1 hears OK");
+  EXPECT_EQ(labels(chronicle.faults()), std::vector<std::string>{"n2 crashes"});
+  ASSERT_EQ(chronicle.calls().size(), 1U);
+  const Bar& call = chronicle.calls().front();
+  EXPECT_EQ(call.label, "put hello world2");
+  EXPECT_EQ(call.tone, Tone::Safe);
+  EXPECT_LT(call.from, call.to);
+  EXPECT_EQ(chronicle.stop_before(timeline.position()), call.to);
+}
+
+// A line cuts a network link by link; that is one fault, with one mark, and nobody stops within it.
+TEST(Chronicle, ACutNetworkIsOneFault) {
+  sim::Timeline timeline;
+  press_until(timeline, "leads");
+  const std::size_t whole = timeline.position();
+  const auto perform = [&](std::initializer_list<std::string_view> actions, const char* line) {
+    timeline.begin_command(line);
+    for (const std::string_view action : actions) act(timeline, action);
+  };
+  perform({"cut n1->n2", "cut n1->n3", "cut n2->n1", "cut n3->n1"}, "partition n1");
+  const std::size_t parted = timeline.position();
+  perform({"cut n2->n3"}, "cut n2->n3");
+  perform({"mend n1->n2", "mend n1->n3", "mend n2->n1", "mend n2->n3", "mend n3->n1"}, "heal");
+
+  Chronicle chronicle;
+  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+
+  EXPECT_EQ(labels(chronicle.faults()),
+            (std::vector<std::string>{"n1 cut off", "n2 x n3", "network whole"}));
+  EXPECT_EQ(chronicle.faults().front().text, "n1 is cut off from the others.");
+  EXPECT_EQ(chronicle.stop_before(parted), whole);
+  EXPECT_EQ(chronicle.stop_after(whole), parted);
+}
+
+// Whatever branch it has seen before, it holds what one holds that has seen only this one.
+TEST(Chronicle, FollowsASwitchOfBranch) {
+  sim::Timeline timeline;
+  press_until(timeline, "leads");
+  const std::size_t fork = timeline.position();
+  act(timeline, "c1 put a 1");
+  press_until(timeline, "hears-ok");
+  Chronicle chronicle;
+  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  ASSERT_TRUE(timeline.jump(fork));
+  act(timeline, "c2 put b 2");
+  press_until(timeline, "committed");
+  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+
+  Chronicle fresh;
+  ASSERT_TRUE(fresh.follow(timeline, 100'000));
+
+  EXPECT_EQ(chronicle.ranks(), fresh.ranks());
+  EXPECT_EQ(chronicle.landmarks(), fresh.landmarks());
+  EXPECT_EQ(chronicle.calls(), fresh.calls());
+  ASSERT_TRUE(timeline.switch_to("main"));
+  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  EXPECT_EQ(chronicle.calls().front().label, "put a 1");
+}
+
+// A call that was open where the branches part is answered on the new one, too.
+TEST(Chronicle, FollowsAnOpenCallOntoAnotherBranch) {
+  sim::Timeline timeline;
+  press_until(timeline, "leads");
+  act(timeline, "c1 put a 1");
+  const std::size_t asked = timeline.position();
+  press_until(timeline, "hears-ok");
+  Chronicle chronicle;
+  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  ASSERT_TRUE(timeline.jump(asked));
+  act(timeline, "cut n1->n2");
+  press_until(timeline, "hears-ok");
+
+  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+
+  ASSERT_EQ(chronicle.calls().size(), 1U);
+  EXPECT_EQ(chronicle.calls().front().tone, Tone::Safe);
+  EXPECT_EQ(chronicle.calls().front().to, timeline.position());
+  EXPECT_EQ(chronicle.stop_after(timeline.position() - 1), timeline.position());
+}
+
+void walk_to(sim::Timeline& timeline, std::size_t position) {
+  while (timeline.position() < position) ASSERT_TRUE(timeline.perform(*timeline.world().next()));
+}
+
+// It keeps a world every 1,024 steps, and goes on from there.
+TEST(Chronicle, FollowsACallThatIsOlderThanTheWorldItKept) {
+  sim::Timeline timeline;
+  walk_to(timeline, 1'020);
+  act(timeline, "c1 put a 1");
+  walk_to(timeline, 1'030);
+  press_until(timeline, "hears-ok");
+  Chronicle chronicle;
+  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  ASSERT_TRUE(timeline.jump(1'030));
+  act(timeline, "cut n1->n2");
+  press_until(timeline, "hears-ok");
+
+  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+
+  ASSERT_EQ(chronicle.calls().size(), 1U);
+  EXPECT_EQ(chronicle.calls().front().tone, Tone::Safe);
+  EXPECT_EQ(chronicle.calls().front().to, timeline.position());
+}
+
+TEST(Chronicle, TellsTheLastThingsUpToTheCursor) {
+  sim::Timeline timeline;
+  press_until(timeline, "leads");
+  const std::size_t leads = timeline.position();
+  press_until(timeline, "committed-own");
+
+  const auto told = last_told(timeline, 3);
+
+  ASSERT_EQ(told.size(), 3U);
+  EXPECT_EQ(told.back().position, timeline.position());
+  EXPECT_EQ(told.back().telling.said.kind, "committed-own");
+  ASSERT_TRUE(timeline.jump(leads));
+  EXPECT_EQ(last_told(timeline, 1).front().telling.said.kind, "leads");
+  EXPECT_EQ(last_told(sim::Timeline(), 5).size(), 0U);
+}
+
+TEST(Lately, FindsTheLastLandmarksBehindAPlace) {
+  sim::Timeline timeline;
+  press_until(timeline, "leads");
+  const std::size_t leads = timeline.position();
+  act(timeline, "c1 put a 1");
+  press_until(timeline, "hears-ok");
+
+  const auto last = told_lately(timeline, {.from = 0, .most = 2, .limit = Rank::Landmark});
+  const auto since = told_lately(timeline, {.from = leads, .most = 9, .limit = Rank::Landmark});
+
+  ASSERT_EQ(last.size(), 2U);
+  EXPECT_EQ(last.front().telling.said.kind, "committed");
+  EXPECT_EQ(last.back().telling.said.kind, "hears-ok");
+  EXPECT_EQ(since.size(), 2U);
+}
+
+// `orrery play` says below each command what became true by it; why that matters only the first two times.
+TEST(Lately, IsToldWithALab) {
+  auto script =
+      lang::read_script("t.crank", "cluster 3\nuntil leader != none\nput a 1\nput b 2\nput c 3\n");
+  ASSERT_TRUE(script) << script.error().detail;
+  lab::Play play(std::move(*script));
+  Reasons reasons;
+  std::string told;
+  while (!play.done()) {
+    const lab::LabScene scene = play.next();
+    told += lab::narrate(play.landmarks(scene, 6), reasons, {.colour = false, .width = 80});
+  }
+
+  const auto count = [&](std::string_view words) {
+    std::size_t out = 0;
+    for (std::size_t at = told.find(words); at != std::string::npos;
+         at = told.find(words, at + 1)) {
+      ++out;
+    }
+    return out;
+  };
+  EXPECT_EQ(count("    n3 leads term 2: 2 of 3 voted for it.\n"), 1U) << told;
+  EXPECT_EQ(count("    c1 hears OK: c = 3 is revision 4.\n"), 1U) << told;
+  EXPECT_EQ(count("    Committed: "), 3U) << told;
+  EXPECT_EQ(count("From here on no single crash can lose it."), 2U) << told;
+}
+
+TEST(Reasons, AreGivenTwiceAndAgainWhereTheyWereGiven) {
+  Reasons to_listener;
+  EXPECT_TRUE(to_listener.are_new("leads"));
+  EXPECT_TRUE(to_listener.are_new("leads"));
+  EXPECT_FALSE(to_listener.are_new("leads"));
+  EXPECT_TRUE(to_listener.are_new("committed"));
+
+  Reasons to_reader;
+  EXPECT_TRUE(to_reader.are_new("leads", 60));
+  EXPECT_TRUE(to_reader.are_new("leads", 300));
+  EXPECT_FALSE(to_reader.are_new("leads", 500));
+  EXPECT_TRUE(to_reader.are_new("leads", 60)) << "the reader has gone back";
+  EXPECT_TRUE(to_reader.are_new("committed", 500));
+}
+
+TEST(Chronicle, SaysAPromiseInWords) {
+  const Sentence known = broken_promise({"WatchUnique", "w1 got PUT k1@7 twice"});
+  EXPECT_EQ(known.text, "Broken promise: a watch hears each event once.");
+  EXPECT_EQ(known.why, "w1 got PUT k1@7 twice");
+  EXPECT_EQ(broken_promise({"SomethingNew", ""}).text,
+            "Broken promise: SomethingNew doesn't hold.");
+}
+
+}  // namespace
+}  // namespace orrery::story

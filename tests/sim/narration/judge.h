@@ -1,0 +1,106 @@
+// Judge: do the worlds before and after a step prove what is told of it?
+//   used by: story_test.cc, random_test.cc    uses: reading.h, durable.h, sim
+//   ideas:   a sentence is taken at its word. Names and numbers are read back out of its text; then a member's disk is
+//            opened as a restart would open it, its log and its store are asked. Nothing of what chose the sentence is
+//            used. What a sentence rules out for ever ("gone for good") is looked at after every later step.
+//   files:   judge.cc, proofs_raft.cc, proofs_store.cc (what must be so, by kind)
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/world.h"
+#include "sim/narration/narration.h"
+#include "tests/sim/narration/reading.h"
+
+namespace orrery::story::testing {
+
+struct Step {
+  std::size_t position = 0;
+  const sim::Action& action;
+  const sim::World& before;
+  const sim::World& after;
+};
+
+// What the run has shown so far.
+class Past {
+ public:
+  void note(const Step& step);
+  void rule_out(const Step& step, const Sentence& said, const Words& words);
+  // What has come true though a sentence has ruled it out.
+  std::vector<std::string> contradictions(const Step& step) const;
+
+  // Has anybody ever known it to be committed?
+  bool is_committed(Index index, Term term) const;
+  // Has the leader heard from the other within its last so many ticks?
+  bool has_heard(std::uint32_t leader, std::uint32_t from, std::uint64_t ticks) const;
+
+ private:
+  std::map<Index, Term> committed_;
+  std::map<std::uint32_t, Index> known_;          // how far each member's log was looked at for it
+  std::map<std::uint32_t, std::uint64_t> ticks_;  // of each member
+  std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint64_t> heard_;  // at which of them
+  std::set<std::pair<Index, Term>> gone_;
+  std::set<std::pair<std::uint32_t, Term>> losers_;  // 0 = everybody
+};
+
+struct Span {
+  Index first;
+  Index last;
+};
+
+// One sentence about a step.
+struct Claim {
+  const Step& step;
+  const Sentence& said;
+  const Words& words;
+  const Past& past;
+
+  std::string word(std::string_view name) const;
+  // "n3", "c3", "n3's" -> 3, "itself" -> who acts; 0 = neither. Where the text names no {n}: whom it is about.
+  std::uint32_t no(std::string_view name) const;
+  std::uint64_t number(std::string_view name) const;
+  // "entry 6", "entries 6 to 8"
+  Span span(std::string_view name) const;
+
+  // Nobody's, if the word names no member.
+  const server::Member& member(std::string_view name = "n") const;
+  const server::Running& is(std::string_view name = "n") const { return member(name).running(); }
+  const server::Running& was(std::string_view name = "n") const;
+  // Of the message that arrived, or null.
+  const server::Payload* payload() const;
+  template <class T>
+  const T* arrived() const {
+    return payload() == nullptr ? nullptr : get_if<T>(payload());
+  }
+  // No member has a defect of etcd's, or another disk than it began with.
+  bool is_sound() const;
+};
+
+using Proof = bool (*)(const Claim& claim);
+const std::map<std::string_view, Proof>& raft_proofs();
+const std::map<std::string_view, Proof>& store_proofs();
+
+class Judge {
+ public:
+  // What is wrong with the telling, a line each.
+  std::vector<std::string> look_at(const Step& step, const Telling& telling);
+
+  // How often each of readings() was told.
+  const std::vector<std::size_t>& told() const { return told_; }
+
+ private:
+  std::string doubt(const Step& step, const Sentence& said);
+
+  Past past_;
+  std::vector<std::size_t> told_;
+};
+
+std::size_t words_in(std::string_view text);
+
+}  // namespace orrery::story::testing

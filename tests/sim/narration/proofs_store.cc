@@ -1,0 +1,378 @@
+// What must be so when stores, leases, members, watches and clients are told of.
+#include <algorithm>
+#include <cstdlib>
+
+#include "base/text.h"
+#include "tests/sim/narration/durable.h"
+#include "tests/sim/narration/judge.h"
+
+namespace orrery::story::testing {
+namespace {
+
+using server::Running;
+
+// Do the words show these bytes? Cut ones show how they begin; those that are no text are not compared.
+bool shows(std::string_view words, BytesView bytes) {
+  if (words == "\"\"") return bytes.empty();
+  if (words.starts_with("0x") || words.find('\\') != std::string_view::npos) return true;
+  if (!words.ends_with("...")) return words == bytes;
+  return bytes.starts_with(words.substr(0, words.size() - 3));
+}
+
+// "hello = world2"
+bool shows_pair(std::string_view words, const mvccpb::KeyValue& pair) {
+  const std::size_t equals = words.find(" = ");
+  return equals == std::string_view::npos ||
+         (shows(words.substr(0, equals), pair.key) && shows(words.substr(equals + 3), pair.value));
+}
+
+std::vector<mvccpb::Event> changes_of(const Running& run, std::int64_t revision) {
+  const auto events = run.store.events_in(run.backend, revision, revision + 1);
+  return events ? *events : std::vector<mvccpb::Event>{};
+}
+
+// Of the members whose store has this revision, does one hold what the words say of it? True where none can say.
+bool some_store_holds(const Claim& c, std::string_view words, std::int64_t revision) {
+  if (!c.is_sound()) return true;
+  bool asked = false;
+  for (std::uint32_t no = 1; no <= c.step.after.member_count(); ++no) {
+    const server::Member& one = c.step.after.member(no);
+    if (!one.up() || one.running().store.current_revision() < revision) continue;
+    if (one.running().store.compact_revision() >= revision) return true;
+    asked = true;
+    for (const mvccpb::Event& event : changes_of(one.running(), revision)) {
+      if (shows_pair(words, event.kv)) return true;
+    }
+  }
+  return !asked;
+}
+
+// -- stores
+
+bool holds_value(const Claim& c) {
+  const auto revision = static_cast<std::int64_t>(c.number("rev"));
+  const auto events = changes_of(c.is(), revision);
+  return events.size() == 1 && shows(c.word("key"), events.front().kv.key) &&
+         shows(c.word("value"), events.front().kv.value) &&
+         c.is().store.current_revision() == revision;
+}
+
+bool holds_key_no_more(const Claim& c) {
+  const auto events = changes_of(c.is(), static_cast<std::int64_t>(c.number("rev")));
+  if (events.size() != 1 || !shows(c.word("key"), events.front().kv.key)) return false;
+  const auto found = c.is().store.find(c.is().backend, backend::View::Read, events.front().kv.key,
+                                       c.is().store.current_revision());
+  return found && !*found;
+}
+
+bool holds_changes(const Claim& c) {
+  return changes_of(c.is(), static_cast<std::int64_t>(c.number("rev"))).size() == c.number("count");
+}
+
+// Reads before it are refused, reads at it are not.
+bool compacted(const Claim& c) {
+  const auto revision = static_cast<std::int64_t>(c.number("rev"));
+  const auto is_gone = [&](std::int64_t at) {
+    rpc::RangeRequest request;
+    request.key = Blob("k");
+    request.revision = at;
+    const auto found = c.is().store.range(c.is().backend, request);
+    return !found && found.error().code == Errc::Compacted;
+  };
+  return (revision < 2 || is_gone(revision - 1)) && !is_gone(revision);
+}
+
+bool file_holds(const Claim& c) {
+  return store_on_disk(c.member()).value() == c.number("last");
+}
+
+bool file_shows_old_state(const Claim& c) {
+  return store_in(c.member().disk()) == store_in(c.step.before.member(c.no("n")).disk());
+}
+
+bool crash_shows_old_state(const Claim& c) {
+  return store_on_disk(c.member()) == store_on_disk(c.step.before.member(c.no("n")));
+}
+
+bool is_full(const Claim& c) {
+  const server::Member& full = c.member(c.word("m").empty() ? "whose" : "m");
+  return std::ranges::any_of(
+      c.is().alarms.list(rpc::AlarmType::NoSpace),
+      [&](const rpc::AlarmMember& one) { return one.member_id == full.id(); });
+}
+
+bool has_space(const Claim& c) {
+  return !c.is().alarms.any(rpc::AlarmType::NoSpace);
+}
+
+bool releases_readers(const Claim& c) {
+  return c.is().applied.value() >= c.number("last");
+}
+
+// -- leases, users, members
+
+LeaseId lease_of(const Claim& c) {
+  const std::string digits = c.word("lease");
+  return LeaseId(static_cast<std::int64_t>(std::strtoull(digits.c_str(), nullptr, 16)));
+}
+
+bool lease_over(const Claim& c) {
+  const bool had_it = c.was().lessor.find(lease_of(c)) != nullptr;
+  return had_it && c.is().lessor.find(lease_of(c)) == nullptr;
+}
+
+bool lease_begins(const Claim& c) {
+  const lease::Lease* lease = c.is().lessor.find(lease_of(c));
+  return lease != nullptr && static_cast<std::uint64_t>(lease->ttl) == c.number("ttl");
+}
+
+bool lease_renewed(const Claim& c) {
+  const lease::Lease* lease = c.is().lessor.find(lease_of(c));
+  const Nanos clock = c.step.after.clock_of(c.no("n"));
+  return lease != nullptr &&
+         lease->expiry == clock + seconds(static_cast<std::int64_t>(c.number("ttl"))).value();
+}
+
+bool lease_run_out(const Claim& c) {
+  const Nanos clock = c.step.after.clock_of(c.no("n"));
+  return std::ranges::any_of(c.is().lessor.leases(), [&](const auto& one) {
+    return one.second.expiry && *one.second.expiry <= clock;
+  });
+}
+
+bool users_on(const Claim& c) {
+  return c.is().auth.enabled() && !c.was().auth.enabled();
+}
+
+bool users_off(const Claim& c) {
+  return !c.is().auth.enabled() && c.was().auth.enabled();
+}
+
+bool counts_majority(const Claim& c) {
+  const std::size_t voters = c.is().raft.cluster().voters.ids().size();
+  return c.number("voters") == voters && c.number("needed") == voters / 2 + 1;
+}
+
+bool member_in(const Claim& c) {
+  const NodeId id = c.member("whom").id();
+  // Whoever takes the place of one that was removed has no id there before it joins.
+  const bool is_to_come = id == NodeId(0) || c.is().membership.removed().contains(id);
+  return counts_majority(c) && (is_to_come || c.is().raft.cluster().is_voter(id));
+}
+
+bool member_out(const Claim& c) {
+  const NodeId id = c.member("whom").id();
+  return counts_majority(c) && !c.is().raft.cluster().is_member(id);
+}
+
+bool version_decided(const Claim& c) {
+  return c.is().membership.version() == c.word("version");
+}
+
+// -- watches
+
+bool has_watcher(const Claim& c, watch::Place place) {
+  if (c.no("c") == 0) return true;
+  for (const auto& [who, watcher] : c.is().watches.watchers()) {
+    const server::StreamLane* stream = c.is().streams.find(who.stream.value());
+    const bool is_its = stream != nullptr && stream->client == server::client_address(c.no("c"));
+    if (is_its && watcher.place == place) return true;
+  }
+  return false;
+}
+
+bool watcher_behind(const Claim& c) {
+  return has_watcher(c, watch::Place::Unsynced);
+}
+
+bool watcher_in_step(const Claim& c) {
+  return has_watcher(c, watch::Place::Synced);
+}
+
+bool watcher_aside(const Claim& c) {
+  return has_watcher(c, watch::Place::Victim);
+}
+
+bool watcher_compacted(const Claim& c) {
+  return has_watcher(c, watch::Place::Compacted) &&
+         c.is().store.compact_revision() >= static_cast<std::int64_t>(c.number("rev"));
+}
+
+// Who asks for that revision now doesn't get it yet.
+bool events_ready(const Claim& c) {
+  return static_cast<std::int64_t>(c.number("rev")) == c.is().store.current_revision() + 1;
+}
+
+bool reads_too(const Claim& c) {
+  return static_cast<std::int64_t>(c.number("rev")) <= c.is().store.current_revision();
+}
+
+// -- clients
+
+const server::CallAnswer* answer_to(const Claim& c) {
+  return c.arrived<server::CallAnswer>();
+}
+
+// Two words of it: "{hello = world2} is revision {3}"
+bool hears_ok(const Claim& c) {
+  const server::CallAnswer* answer = answer_to(c);
+  if (answer == nullptr || answer->error) return false;
+  const auto written = read_as("{pair} is revision {rev}", c.word("what"));
+  return !written ||
+         some_store_holds(c, written->at("pair"), std::atoll(written->at("rev").c_str()));
+}
+
+bool hears_value(const Claim& c) {
+  const server::CallAnswer* answer = answer_to(c);
+  if (answer == nullptr || answer->error) return false;
+  const auto read = read_as("{pair}, revision {rev}", c.word("what"));
+  return !read || some_store_holds(c, read->at("pair"), std::atoll(read->at("rev").c_str()));
+}
+
+bool hears_error(const Claim& c) {
+  const server::CallAnswer* answer = answer_to(c);
+  return answer != nullptr && answer->error &&
+         answer->error->detail.find(c.word("reason")) != std::string::npos;
+}
+
+std::size_t waiting_calls(const sim::World& world, std::uint32_t no) {
+  const auto* client = world.clients().find(no);
+  return client == nullptr ? 0
+                           : (*client)->open_calls().size() + (*client)->guests().calls().size();
+}
+
+// A program of its own may ask something else at once: then a new call stands in its place.
+bool gives_up(const Claim& c) {
+  const std::uint32_t no = c.no("c");
+  const auto* client = c.step.after.clients().find(no);
+  if (client == nullptr) return false;
+  const bool asks_anew = !(*client)->programs().empty();
+  return asks_anew || waiting_calls(c.step.after, no) < waiting_calls(c.step.before, no);
+}
+
+bool hears_events(const Claim& c) {
+  const auto* answer = c.arrived<server::WatchAnswer>();
+  if (answer == nullptr || answer->response.events.empty()) return false;
+  const auto one = read_as("{pair}, revision {rev}", c.word("what"));
+  return !one || answer->response.events.size() > 1 ||
+         some_store_holds(c, one->at("pair"), std::atoll(one->at("rev").c_str()));
+}
+
+bool hears_progress(const Claim& c) {
+  const auto* answer = c.arrived<server::WatchAnswer>();
+  return answer != nullptr && answer->response.events.empty();
+}
+
+bool reads_nothing(const Claim& c) {
+  const auto* client = c.step.after.clients().find(c.no("c"));
+  return client != nullptr && std::ranges::any_of((*client)->watches(), [](const auto& one) {
+           return one.second.paused && !one.second.unread.empty();
+         });
+}
+
+// -- links
+
+server::Address address(const Claim& c, std::string_view name) {
+  const bool is_client = c.word(name).starts_with('c');
+  return is_client ? server::client_address(c.no(name)) : server::member_address(c.no(name));
+}
+
+bool is_cut(const Claim& c) {
+  return c.step.after.network().is_cut(address(c, "a"), address(c, "b"));
+}
+
+bool is_cut_both_ways(const Claim& c) {
+  return is_cut(c) && c.step.after.network().is_cut(address(c, "b"), address(c, "a"));
+}
+
+bool carries_one_way(const Claim& c) {
+  return !is_cut(c);
+}
+
+bool carries_both_ways(const Claim& c) {
+  return !is_cut(c) && !c.step.after.network().is_cut(address(c, "b"), address(c, "a"));
+}
+
+// Those who are named reach none of those who aren't.
+bool is_cut_off(const Claim& c) {
+  const auto is_named = [&](std::uint32_t no) {
+    const auto& members = c.said.about.members;
+    return std::ranges::find(members, no) != members.end();
+  };
+  for (std::uint32_t a = 1; a <= c.step.after.member_count(); ++a) {
+    if (is_named(a) != (c.word("who").find(text("n{}", a)) != std::string::npos)) return false;
+    for (std::uint32_t b = 1; b <= c.step.after.member_count(); ++b) {
+      if (is_named(a) == is_named(b)) continue;
+      const auto& network = c.step.after.network();
+      if (!network.is_cut(server::member_address(a), server::member_address(b))) return false;
+    }
+  }
+  return true;
+}
+
+bool carries_everything(const Claim& c) {
+  return c.step.after.network().cuts().empty();
+}
+
+}  // namespace
+
+const std::map<std::string_view, Proof>& store_proofs() {
+  static const std::map<std::string_view, Proof> all{
+      {"holds-value", holds_value},
+      {"holds-key-no-more", holds_key_no_more},
+      {"holds-changes", holds_changes},
+      {"compacted", compacted},
+      {"compacted-first", compacted},
+      {"file-holds", file_holds},
+      {"commit: sync-pages", file_shows_old_state},
+      {"commit: write-meta", crash_shows_old_state},
+      {"out-of-space", is_full},
+      {"out-of-space-too", is_full},
+      {"has-space-again", has_space},
+      {"releases-readers", releases_readers},
+      {"lease-over", lease_over},
+      {"lease-over-too", lease_over},
+      {"lease-begins", lease_begins},
+      {"lease-renewed", lease_renewed},
+      {"lease-run-out", lease_run_out},
+      {"users-on", users_on},
+      {"users-on-too", users_on},
+      {"users-off", users_off},
+      {"users-off-too", users_off},
+      {"member-added", member_in},
+      {"member-added-too", member_in},
+      {"member-promoted", member_in},
+      {"member-promoted-too", member_in},
+      {"member-removed", member_out},
+      {"member-removed-too", member_out},
+      {"version-decided", version_decided},
+      {"watcher-behind", watcher_behind},
+      {"watcher-from", watcher_in_step},
+      {"watcher-from-now", watcher_in_step},
+      {"caught-up", watcher_in_step},
+      {"missed-meanwhile", watcher_behind},
+      {"waits-aside", watcher_aside},
+      {"wants-compacted", watcher_compacted},
+      {"events-ready-first", events_ready},
+      {"events-ready", reads_too},
+      {"hears-ok", hears_ok},
+      {"hears-value", hears_value},
+      {"hears-error", hears_error},
+      {"hears-doubt", hears_error},
+      {"loses-call", gives_up},
+      {"gives-up", gives_up},
+      {"gives-up-write", gives_up},
+      {"hears-events", hears_events},
+      {"hears-progress", hears_progress},
+      {"reads-nothing", reads_nothing},
+      {"cut-off", is_cut_off},
+      {"cut", is_cut_both_ways},
+      {"cut-one-way", is_cut},
+      {"mended-all", carries_everything},
+      {"mended", carries_both_ways},
+      {"mended-one-way", carries_one_way},
+  };
+  return all;
+}
+
+}  // namespace orrery::story::testing

@@ -1,0 +1,31 @@
+// Reading: how each sentence must read, and the sentence taken apart again by it.
+//   used by: judge.h, story_test.cc    file: sentences.txt, a line "kind | pattern" for each
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/narration/sentence_rule.h"
+
+namespace orrery::story::testing {
+
+struct Reading {
+  std::string kind;
+  std::string pattern;  // "{n} has {e} on disk."
+  bool is_rare = false;
+};
+
+const std::vector<Reading>& readings();
+
+using Words = std::map<std::string, std::string, std::less<>>;
+
+// What stands at the pattern's places; none = the text reads otherwise.
+std::optional<Words> read_as(std::string_view pattern, std::string_view text);
+
+// But for those of members that are somebody's programs: no script here has any.
+std::vector<const Row*> all_rows();
+
+}  // namespace orrery::story::testing

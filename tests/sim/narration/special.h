@@ -1,0 +1,13 @@
+// Special: worlds that no script can ask for, told step by step: checks and compactions by time, callers from outside,
+// a store that differs, a full segment.
+//   used by: story_test.cc    uses: sim, console (lines to actions)
+#pragma once
+
+#include "tests/sim/narration/retell.h"
+
+namespace orrery::story::testing {
+
+// Each world begins with position 1. `all`: those too that write 64 MB.
+void tell_special_worlds(const Look& look, bool all);
+
+}  // namespace orrery::story::testing

@@ -1,0 +1,157 @@
+// Each sentence is told in some script, reads as it is meant, and is proven by the worlds around its step.
+#include <cstdlib>
+#include <set>
+
+#include <gtest/gtest.h>
+
+#include "base/text.h"
+#include "sim/narration/sentence_rule.h"
+#include "tests/sim/cluster.h"
+#include "tests/sim/narration/retell.h"
+#include "tests/sim/narration/special.h"
+#include "tests/sim/narration/wild.h"
+
+namespace orrery::story::testing {
+namespace {
+
+constexpr std::size_t kMostShown = 40;  // complaints; the first explain the others
+
+bool is_long() {
+  return std::getenv("ORRERY_LONG") != nullptr;
+}
+
+std::string first_lines(const std::vector<std::string>& lines) {
+  std::string out;
+  for (std::size_t i = 0; i < lines.size() && i < kMostShown; ++i) out += "\n" + lines[i];
+  return out;
+}
+
+// Looks at each step, and says what is wrong with what was told of it.
+class Listener {
+ public:
+  Listener() : told_(readings().size()) {}
+
+  void hear(const Step& step) {
+    if (step.position == 1) begin();
+    const auto lines = judge_.look_at(step, tell(step.before, step.action, step.after));
+    wrong_.insert(wrong_.end(), lines.begin(), lines.end());
+  }
+
+  void expect_truth(const std::string& where) {
+    EXPECT_EQ(wrong_.size(), 0U) << where << first_lines(wrong_);
+    wrong_.clear();
+  }
+
+  // Sentences that nobody was told.
+  std::string missing() {
+    begin();
+    std::string out;
+    for (std::size_t i = 0; i < told_.size(); ++i) {
+      if (told_[i] == 0 && !readings()[i].is_rare)
+        out += "\n" + readings()[i].kind + " | " + readings()[i].pattern;
+    }
+    return out;
+  }
+
+ private:
+  // Another run: what was ruled out in the last one may be true here.
+  void begin() {
+    for (std::size_t i = 0; i < judge_.told().size(); ++i) told_[i] += judge_.told()[i];
+    judge_ = Judge();
+  }
+
+  Judge judge_;
+  std::vector<std::size_t> told_;
+  std::vector<std::string> wrong_;
+};
+
+TEST(Story, TellsEachSentenceAndProvesIt) {
+  Listener listener;
+  const Look look = [&](const Step& step) { listener.hear(step); };
+  for (const std::string& file : usual_scripts(is_long())) {
+    EXPECT_EQ(retell(file, look), "") << file;
+    listener.expect_truth(file);
+  }
+  tell_special_worlds(look, is_long());
+  listener.expect_truth("special worlds");
+  // In the last one somebody stands for leader and could not win.
+  for (const std::uint64_t seed : {1ULL, 2ULL, 3ULL, 4ULL, 5ULL, 6ULL, 7ULL, 8ULL, 31ULL}) {
+    tell_wild_world(seed, 2'000, look);
+    listener.expect_truth(text("seed {}", seed));
+  }
+  EXPECT_EQ(listener.missing(), "");
+}
+
+TEST(Story, HasAReadingForEachRow) {
+  std::set<std::string_view> known;
+  for (const Reading& one : readings()) known.insert(one.kind);
+  for (const Row* row : all_rows()) {
+    EXPECT_TRUE(known.contains(row->kind)) << row->kind;
+    EXPECT_TRUE(row->later_kind.empty() || known.contains(row->later_kind)) << row->later_kind;
+  }
+}
+
+// -- the judge itself
+
+struct Lie {
+  const char* kind;
+  const char* truth;  // in the sentence
+  const char* lie;    // in its place
+};
+
+std::string replaced(std::string text, const Lie& lie) {
+  const std::size_t at = text.find(lie.truth);
+  if (at != std::string::npos) text.replace(at, std::string_view(lie.truth).size(), lie.lie);
+  return text;
+}
+
+TEST(Judge, NoticesLies) {
+  const std::string file = scripts_in({"tests/sim/narration/tales"}).front();  // an ordinary day
+  std::vector<Lie> lies{{"leads", "of 3", "of 5"},
+                        {"leads", "term 2", "term 3"},
+                        {"vote-on-disk", "term 2", "term 3"},
+                        {"entries-on-disk", "entry ", "entry 1"},
+                        {"follower-takes", "entry ", "entry 1"},
+                        {"committed", "of 3", "of 4"},
+                        {"holds-value", "world2", "world3"},
+                        {"hears-ok", "world2", "world3"},
+                        {"file-holds", "entry ", "entry 1"},
+                        {"learns-commit", "entry ", "entry 1"}};
+  Judge judge;
+  retell(file, [&](const Step& step) {
+    const Telling telling = tell(step.before, step.action, step.after);
+    std::erase_if(lies, [&](const Lie& lie) {
+      if (telling.said.kind != lie.kind) return false;
+      Telling false_one{.said = telling.said, .more = {}};
+      false_one.said.text = replaced(telling.said.text, lie);
+      if (false_one.said.text == telling.said.text) return false;
+      Judge other = judge;
+      return !other.look_at(step, false_one).empty();
+    });
+    judge.look_at(step, telling);
+  });
+
+  std::string believed;
+  for (const Lie& lie : lies) believed += text("{}: {} for {}\n", lie.kind, lie.lie, lie.truth);
+  EXPECT_EQ(believed, "");
+}
+
+// -- what users typed stays text, and stays short
+
+std::string asked(std::string_view key, std::string_view value) {
+  sim::World world;
+  const sim::World before = world;
+  const sim::Action action = sim::testing::put(key, value);
+  EXPECT_TRUE(world.perform(action));
+  return tell(before, action, world).said.text;
+}
+
+TEST(Story, ShowsKeysAndValuesAsTheyWereTyped) {
+  EXPECT_EQ(asked("<b>&\"x\"", "a{n}\\b"), "c1 asks n1: put <b>&\"x\" a{n}\\b.");
+  EXPECT_EQ(asked("grüße-an-alle-die-es-lesen", ""), "c1 asks n1: put grüße-an-alle-d... \"\".");
+  EXPECT_EQ(asked("one\ntwo", std::string_view("\xff\x00\x01", 3)),
+            "c1 asks n1: put one\\ntwo 0xff0001.");
+}
+
+}  // namespace
+}  // namespace orrery::story::testing

@@ -1,0 +1,104 @@
+// A run for other tools: who did what, which message went from whom to whom, and in which order that is drawn.
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "script/console/client_submission.h"
+#include "tools/export/formats.h"
+#include "sim/narration/naming.h"
+
+namespace orrery::story {
+namespace {
+
+// A leader is elected, and a key written.
+sim::Timeline written() {
+  sim::Timeline out;
+  const auto walk = [&](std::size_t steps) {
+    for (std::size_t i = 0; i < steps; ++i) EXPECT_TRUE(out.perform(*out.world().next()));
+  };
+  walk(150);
+  EXPECT_TRUE(out.perform(*lang::parse_any_action("c1 put hello world2", out.world())));
+  walk(150);
+  return out;
+}
+
+std::size_t place_of(const std::string& text, const std::string& words) {
+  const std::size_t at = text.find(words);
+  EXPECT_NE(at, std::string::npos) << words << "\nin\n" << text;
+  return at;
+}
+
+TEST(RunTrace, KnowsOfEachLetterWhoSentItAndWhenItCame) {
+  const RunTrace trace = trace_of(written());
+
+  ASSERT_EQ(trace.steps.size(), 301U);
+  std::size_t heard = 0;
+  for (const TracedStep& step : trace.steps) {
+    if (step.heard < 0) continue;
+    const TracedLetter& letter = trace.letters[static_cast<std::size_t>(step.heard)];
+    EXPECT_EQ(letter.came, step.position);
+    ASSERT_TRUE(letter.sent > 0 && letter.sent < letter.came) << letter.words;
+    const TracedStep& sender = trace.steps[letter.sent - 1];
+    EXPECT_EQ(server::to_text(sender.at), server::to_text(letter.id.from)) << sender.action;
+    ++heard;
+  }
+  EXPECT_GT(heard, 10U);
+}
+
+TEST(RunTrace, EndsWhereNobodyWaitsAnyMore) {
+  const sim::Timeline timeline = written();
+  const Patience patience{
+      .go_on = [](void*, std::uint64_t done, std::uint64_t) { return done <= 7; },
+      .whose = nullptr};
+  EXPECT_EQ(trace_of(timeline, patience).steps.size(), 7U);
+}
+
+// Who hears of something knows all that its sender knew.
+TEST(Shiviz, AClockHasWhatTheSenderKnew) {
+  const std::string log = to_shiviz(trace_of(written()), {});
+  place_of(log, "\nn2 {\"n1\":");
+}
+
+TEST(Mermaid, TellsInTheOrderOfTheRun) {
+  const std::string diagram = to_mermaid(trace_of(written()), {});
+  EXPECT_TRUE(diagram.starts_with("sequenceDiagram\n  participant c1\n  participant n1\n"))
+      << diagram;
+  EXPECT_LT(place_of(diagram, "n1->>"), place_of(diagram, "c1->>"));
+}
+
+TEST(Svg, ShowsWhatIsToldInsideOfThePicture) {
+  sim::Timeline timeline = written();
+  const auto crash = lang::parse_any_action("crash n2 keep none", timeline.world());
+  ASSERT_TRUE(crash && timeline.perform(*crash));
+  const std::string picture = to_svg(trace_of(timeline), {});
+  const auto number_behind = [&](std::size_t at) {
+    return std::stoul(picture.substr(picture.find('"', at) + 1));
+  };
+
+  place_of(picture, "<title>step 302: n2 crashes.");
+  EXPECT_LT(number_behind(picture.rfind("cx=")), number_behind(place_of(picture, "width=")));
+}
+
+TEST(Words, ARangeIsAKeyAPrefixOrReachesToTheEnd) {
+  const BytesView zero("\0", 1);
+  EXPECT_EQ(range_words("a", ""), "a");
+  EXPECT_EQ(range_words("a", "b"), "a*");
+  EXPECT_EQ(range_words("a", "c"), "a to c");
+  EXPECT_EQ(range_words("a", zero), "a and on");
+  EXPECT_EQ(range_words(zero, zero), "all keys");
+}
+
+TEST(Words, ToAskForAlarmsChangesNothing) {
+  const auto asks = [](rpc::AlarmAction action) {
+    rpc::AlarmRequest request;
+    request.action = action;
+    return is_write(rpc::MaintenanceRequest(request));
+  };
+  EXPECT_FALSE(asks(rpc::AlarmAction::Get));
+  EXPECT_TRUE(asks(rpc::AlarmAction::Activate));
+  EXPECT_TRUE(asks(rpc::AlarmAction::Deactivate));
+}
+
+}  // namespace
+}  // namespace orrery::story

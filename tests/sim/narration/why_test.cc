@@ -1,0 +1,263 @@
+// "Why?" of every sentence that the story has: an answer about that sentence, and steps that led to it.
+#include "sim/narration/why/why.h"
+
+#include <algorithm>
+#include <cctype>
+#include <cstdio>
+#include <cstdlib>
+#include <map>
+#include <set>
+#include <utility>
+
+#include <gtest/gtest.h>
+
+#include "base/text.h"
+#include "script/console/show/describe.h"
+#include "sim/narration/why/direct_cause.h"
+#include "tests/script/console/console_fixture.h"
+#include "tests/sim/cluster.h"
+#include "tests/sim/narration/retell.h"
+#include "tests/sim/narration/special.h"
+#include "tests/sim/narration/wild.h"
+
+namespace orrery::story::testing {
+namespace {
+
+constexpr std::size_t kAskedOften = 3;     // times that each answer is asked for
+constexpr std::size_t kMostInAnswer = 40;  // of an answer
+constexpr std::size_t kMostDoubts = 30;    // complaints
+
+// "n1", "c2", "entry 6" in a text: what it speaks of.
+std::set<std::string> named_in(std::string_view text) {
+  std::set<std::string> out;
+  std::string before;
+  std::string word;
+  for (const char letter : std::string(text) + " ") {
+    if (std::isalnum(static_cast<unsigned char>(letter)) != 0) {
+      word += letter;
+      continue;
+    }
+    const bool is_number = word.find_first_not_of("0123456789") == std::string::npos;
+    const bool is_party = word.size() > 1 && (word[0] == 'n' || word[0] == 'c') &&
+                          word.find_first_not_of("0123456789", 1) == std::string::npos;
+    if (is_party) out.insert(word);
+    if (!word.empty() && is_number && (before == "entry" || before == "term")) {
+      out.insert(before + " " + word);
+    }
+    if (!word.empty()) before = word;
+    word.clear();
+  }
+  return out;
+}
+
+// The same for all answers of a kind.
+std::string without_names(std::string words) {
+  std::erase_if(words, [](char letter) { return letter >= '0' && letter <= '9'; });
+  return words;
+}
+
+// All that can be compared, but for what the fault itself is.
+std::vector<lang::StateLine> moment_of(const sim::World& world) {
+  std::vector<lang::StateLine> out = lang::state_lines(world);
+  std::erase_if(out, [](const lang::StateLine& line) {
+    return line.first.starts_with("cut ") || line.first.starts_with("held ") ||
+           line.first.ends_with("clock");
+  });
+  return out;
+}
+
+// "without 133"
+bool is_another_moment(sim::Timeline run, const std::string& line) {
+  const std::size_t step = std::strtoull(line.substr(line.rfind(' ') + 1).c_str(), nullptr, 10);
+  const sim::World before = run.world_at(step - 1);
+  sim::World world = before;
+  for (const sim::Action& action : without(run, step, before)) EXPECT_TRUE(world.perform(action));
+  return moment_of(world) != moment_of(run.world());
+}
+
+// Asks for each answer a few times, wherever it is given.
+class Asker {
+ public:
+  void hear(const Step& step) {
+    if (step.position == 1) run_ = sim::Timeline(step.before.config());
+    ASSERT_TRUE(run_.perform(step.action));
+    const StepScene scene(step.before, step.action, step.after);
+    const auto said = spoken_of(scene);
+    for (const Spoken& one : said) hear_beside(scene, one);
+    if (said.empty()) return;
+    const std::string kind = without_names(because(scene, said.front()).text);
+    if (++asked_[std::pair(said.front().row, kind)] > kAskedOften) return;
+    const Answer answer = why(run_, step.position);
+    const std::string doubt = doubt_of(answer, step.position);
+    if (!doubt.empty() && wrong_.size() < kMostDoubts) {
+      wrong_.push_back(text("{} [{}] {}", doubt, said.front().row->kind, in_words(answer)));
+    }
+    if (std::getenv("ORRERY_READ") != nullptr) std::puts(in_words(answer).c_str());
+    for (const WhatIf& one : answer.what_if) {
+      if (!tried_.insert(std::pair(said.front().row, without_names(one.words))).second) continue;
+      // Of what has just been done nothing has come yet.
+      const bool is_new = one.line == text("without {}", step.position);
+      if (is_new || is_another_moment(run_, one.line)) continue;
+      wrong_.push_back(text("{} changes nothing: {}", one.line, in_words(answer)));
+    }
+  }
+
+  const std::vector<std::string>& wrong() const { return wrong_; }
+  bool has_asked(const Row* row) const { return answered_.contains(row); }
+
+ private:
+  // Some are only told behind another one.
+  void hear_beside(const StepScene& scene, const Spoken& one) {
+    if (!answered_.insert(one.row).second) return;
+    const std::string answer = because(scene, one).text;
+    if (answer.empty() || answer.find('{') != std::string::npos) {
+      wrong_.push_back(text("no whole answer [{}] {}", one.row->kind, answer));
+    }
+  }
+
+  static std::string in_words(const Answer& answer) {
+    std::string out = answer.causes.empty() ? "?" : answer.causes.back().text;
+    out += "\n    " + answer.text;
+    for (const Cause& one : answer.causes) out += text("\n      {:>5} {}", one.position, one.text);
+    for (const WhatIf& one : answer.what_if) out += text("\n      {} {}", one.words, one.line);
+    return out;
+  }
+
+  std::string doubt_of(const Answer& answer, std::size_t position) const {
+    if (answer.text.empty()) return "no answer";
+    if (answer.text.find('{') != std::string::npos) return "a name is missing";
+    if (words_in(answer.text) > kMostInAnswer) return "it is long";
+    if (answer.causes.empty() || answer.causes.back().position != position) return "not its step";
+    std::set<std::string> known;
+    std::size_t last = 0;
+    for (const Cause& one : answer.causes) {
+      if (one.position <= last) return "the causes aren't in order";
+      last = one.position;
+      if (one.text.empty()) return "an empty cause";
+      known.merge(named_in(one.text));
+      for (const std::uint32_t no : one.about.members) known.insert(text("n{}", no));
+      known.insert(text("c{}", one.about.client));
+    }
+    for (const std::string& one : named_in(answer.text)) {
+      if (!known.contains(one) && !is_crash(position)) return "about something else: " + one;
+    }
+    return {};
+  }
+
+  // It says who else has what was lost.
+  bool is_crash(std::size_t position) const {
+    return holds_alternative<sim::Crash>(run_.action_before(position));
+  }
+
+  sim::Timeline run_;
+  std::map<std::pair<const Row*, std::string>, std::size_t> asked_;
+  std::set<const Row*> answered_;
+  std::set<std::pair<const Row*, std::string>> tried_;  // "What if?"
+  std::vector<std::string> wrong_;
+};
+
+TEST(Why, HasAnAnswerOfItsOwnForEachSentence) {
+  std::vector<const Row*> rows = all_rows();
+  for (const Row& row : kPrograms) rows.push_back(&row);
+  std::set<std::string_view> kinds;
+  for (const Row* row : rows) {
+    EXPECT_FALSE(row->because.empty()) << row->kind << " | " << row->text;
+    kinds.insert(row->kind);
+  }
+  for (const Because& one : better_answers()) EXPECT_TRUE(kinds.contains(one.kind)) << one.kind;
+}
+
+TEST(Why, AnswersEachSentenceWhereItIsTold) {
+  Asker asker;
+  const Look look = [&](const Step& step) { asker.hear(step); };
+  for (const std::string& file : usual_scripts(std::getenv("ORRERY_LONG") != nullptr)) {
+    EXPECT_EQ(retell(file, look), "") << file;
+  }
+  tell_special_worlds(look, false);
+  for (const std::uint64_t seed : {1ULL, 2ULL, 3ULL, 4ULL, 5ULL, 6ULL, 7ULL, 8ULL, 31ULL}) {
+    tell_wild_world(seed, 2'000, look);
+  }
+  EXPECT_EQ(joined(asker.wrong(), "\n"), "");
+  std::set<std::string> rare;
+  for (const Reading& one : readings()) {
+    if (one.is_rare) rare.insert(one.pattern);
+  }
+  for (const Row* row : all_rows()) {
+    EXPECT_TRUE(asker.has_asked(row) || rare.contains(std::string(row->text))) << row->text;
+  }
+}
+
+std::uint32_t leader_in(const lang::Crank& crank) {
+  return sim::testing::leader_of(crank.interpreter.world());
+}
+
+// One step after the other, until one of these is told.
+Answer why_at_next(lang::Crank& crank, const std::set<std::string_view>& kinds) {
+  const sim::Timeline& run = crank.interpreter.timeline();
+  for (int steps = 0; steps < 5'000; ++steps) {
+    const sim::World before = run.world();
+    crank.run("step");
+    const Telling told = tell(before, run.action_before(run.position()), run.world());
+    if (kinds.contains(told.said.kind)) return why(run, run.position());
+  }
+  ADD_FAILURE() << "none of these was told";
+  return {};
+}
+
+// A leader whose clock hardly moves is heard too rarely, though nothing is cut and nobody is down.
+TEST(Why, ASlowClockEndsALeadership) {
+  lang::Crank crank = lang::elected();
+  const std::uint32_t leader = leader_in(crank);
+  crank.run(text("clock n{} 5", leader));
+
+  const Answer answer = why_at_next(crank, {"asks-first", "stands"});
+
+  EXPECT_TRUE(answer.text.starts_with(
+      text("n{} led, and is heard too rarely: its clock is slow. ", leader)))
+      << answer.text;
+  ASSERT_GE(answer.causes.size(), 2U);
+  EXPECT_EQ(answer.causes.front().text, text("n{}'s clock runs at 5 percent.", leader));
+  ASSERT_EQ(answer.what_if.size(), 1U);
+  EXPECT_EQ(answer.what_if.front().words, text("What if n{}'s clock had been left alone?", leader));
+}
+
+// Half as fast as the others, a leader is still heard in time: its clock is no reason.
+TEST(Why, AClockThatIsALittleSlowIsNoReason) {
+  lang::Crank crank = lang::elected();
+  const std::uint32_t leader = leader_in(crank);
+  crank.run(text("clock n{} 50\ncrash n{}", leader, leader));
+
+  const Answer answer = why_at_next(crank, {"asks-first", "stands"});
+
+  EXPECT_TRUE(answer.text.starts_with(text("n{} led, and is down. ", leader))) << answer.text;
+}
+
+// The leader dies before its disk has written what a client wants.
+TEST(Why, ALostWriteLeadsBackToTheCrash) {
+  lang::Crank crank;
+  crank.run("cluster 3 --seed 7\nuntil leader != none within 5s\nsettle\nput hello world1");
+  const std::uint32_t leader = leader_in(crank);
+  crank.run(text("as c1: put hello world2 --endpoints=n{} &", leader));
+  crank.run("until leader.last > leader.commit within 1s");
+  crank.run(text("crash n{}", leader));
+  const sim::Timeline& run = crank.interpreter.timeline();
+
+  const Answer answer = why(run, run.position());
+
+  EXPECT_NE(answer.text.find(text("is gone: only n{} had it, and its disk hadn't", leader)),
+            std::string::npos)
+      << answer.text;
+  ASSERT_GE(answer.causes.size(), 3U);
+  EXPECT_NE(answer.causes.front().text.find("put hello world2"), std::string::npos);
+  ASSERT_EQ(answer.what_if.size(), 1U);
+  EXPECT_EQ(answer.what_if.front().words, text("What if n{} hadn't crashed?", leader));
+
+  const std::size_t crashed = run.position();
+  crank.run(answer.what_if.front().line + "\nsettle");
+  EXPECT_EQ(crank.interpreter.timeline().branch(), 1U);
+  EXPECT_GT(crank.interpreter.timeline().position(), crashed);
+  crank.run("expect leader.value(\"hello\") == \"world2\"");
+}
+
+}  // namespace
+}  // namespace orrery::story::testing

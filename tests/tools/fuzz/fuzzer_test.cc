@@ -1,0 +1,208 @@
+// The hunter finds what it is to find, nothing where there is nothing, and what it found can be played again.
+#include "tools/fuzz/fuzzer.h"
+
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "script/console/interpreter.h"
+#include "script/console/violation_log.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/runs/saved_run.h"
+#include "datadir/disk_archive.h"
+#include "tools/fuzz/script_writer.h"
+#include "tools/fuzz/shrink.h"
+#include "tests/tools/fuzz/fuzz_fixture.h"
+
+namespace orrery::hunt {
+namespace {
+
+using namespace testing;
+
+TEST(Hunt, FindsALostDeleteAndThreeYearsOfInconsistency) {
+  for (const std::uint64_t seed : {1ULL, 2ULL, 5ULL}) {
+    const Hunter lost = hunted(with("mvcc_restore_ignores_lone_tombstone", 100'000), seed);
+    ASSERT_TRUE(lost.found()) << seed;
+    EXPECT_EQ(lost.found()->claim, "WatchResumable") << lost.found()->sentence;
+  }
+  for (const std::uint64_t seed : {1ULL, 2ULL, 3ULL}) {
+    const Hunter twice = hunted(with("auth_ops_skip_ci_save", 10'000), seed);
+    ASSERT_TRUE(twice.found()) << seed;
+    EXPECT_EQ(twice.found()->claim, "CiCoupled") << twice.found()->sentence;
+  }
+}
+
+// Of each, a seed that meets it: by watches that share a stream, ask for progress, begin in the future or before all
+// time, and by members that were left behind.
+TEST(Hunt, FindsDefectsOfWatches) {
+  struct Meeting {
+    const char* quirk;
+    std::uint64_t seed;
+    const char* claim;
+  };
+  for (const Meeting& one : {Meeting{"watch_restore_lowers_minrev", 30, "WatchFilter"},
+                             Meeting{"progress_for_future_watch", 4, "WatchBookmarkable"},
+                             Meeting{"progress_bypasses_event_channel", 4, "WatchBookmarkable"},
+                             Meeting{"watch_accepts_rev_minus_one", 1, "WatchResumable"}}) {
+    HuntOptions options = with(one.quirk, 20'000);
+    options.claims.alone = one.claim;
+    const Hunter hunter = hunted(options, one.seed);
+    ASSERT_TRUE(hunter.found()) << one.quirk;
+    EXPECT_EQ(hunter.found()->claim, one.claim) << hunter.found()->sentence;
+  }
+}
+
+// Whoever reports a seed has to be understood elsewhere. Where the hunter itself is changed, so are these numbers.
+TEST(Hunt, ASeedIsTheSameRunOnEverySystem) {
+  HuntOptions options;
+  options.release = "v3.6";
+  options.budget = 12'000;
+  std::uint64_t digest = 0;
+  std::size_t steps = 0;
+  for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+    const Hunter hunter = hunted(options, seed);
+    EXPECT_FALSE(hunter.found()) << seed << ": " << hunter.found()->sentence;
+    steps += hunter.steps();
+    for (const sim::Action& action : hunter.trial().actions()) {
+      digest = combine(digest, digest_of(sim::to_text(action)));
+    }
+  }
+  EXPECT_EQ(steps, 134'900U);
+  EXPECT_EQ(digest, 5'166'771'583'534'356'049U);
+}
+
+void expect_nothing(const char* release, std::uint64_t seed) {
+  HuntOptions options;
+  options.release = release;
+  options.budget = 3'000;
+  const Hunter hunter = hunted(options, seed);
+  EXPECT_FALSE(hunter.found()) << release << ", seed " << seed << ": " << hunter.found()->claim
+                               << ": " << hunter.found()->sentence;
+}
+
+TEST(Hunt, FindsNothingWhereNothingIsWrong) {
+  for (const char* release : {"v3.4", "v3.5", "v3.6"}) {
+    for (std::uint64_t seed = 1; seed <= 40; ++seed) expect_nothing(release, seed);
+  }
+}
+
+// These once found a watch that resumed after its cancel, and a lone member that read what it had not committed yet.
+TEST(Hunt, FindsNoMoreWhatItFoundOnce) {
+  for (const char* release : {"v3.4", "v3.5", "v3.6"}) {
+    for (const std::uint64_t seed : {108ULL, 654ULL, 930ULL, 939ULL}) expect_nothing(release, seed);
+  }
+}
+
+TEST(Hunt, ASavedRunReplaysToTheViolation) {
+  const Hunter hunter = hunted(with("auth_ops_skip_ci_save", 200'000), 1);
+  ASSERT_TRUE(hunter.found());
+  const auto text = lang::to_text(lang::record(hunter.timeline()));
+  const auto run = lang::read_run("found.orrery", text);
+  ASSERT_TRUE(run) << run.error().detail;
+
+  const auto again = lang::replay("found.orrery", *run);
+
+  ASSERT_TRUE(again) << again.error().detail;
+  EXPECT_EQ(again->world().digest(), hunter.world().digest());
+  lang::Ledger ledger;
+  const Violations broken = ledger.violations(*again);
+  ASSERT_FALSE(broken.empty());
+  EXPECT_EQ(broken.front().claim, hunter.found()->claim);
+  EXPECT_EQ(broken.front().sentence, hunter.found()->sentence);
+}
+
+TEST(Hunt, TheSameSeedIsTheSameRun) {
+  const HuntOptions options = with("compact_drops_tombstone_at_rev", 3'000);
+  const Hunter one = hunted(options, 7);
+  const Hunter other = hunted(options, 7);
+  EXPECT_EQ(one.steps(), other.steps());
+  EXPECT_EQ(one.world().digest(), other.world().digest());
+}
+
+TEST(Hunt, WhatCannotBeIsRefused) {
+  HuntOptions options;
+  options.quirks = "no_such_quirk";
+  EXPECT_FALSE(config_of(options, 1));
+  options.quirks = "auth_ops_skip_ci_save";
+  options.release = "v3.6.0";
+  EXPECT_FALSE(config_of(options, 1));
+}
+
+TEST(Hunt, HabitsAreReadByTheirNames) {
+  const auto some = parse_habits("crashes,leases");
+  ASSERT_TRUE(some);
+  EXPECT_TRUE(some->has(Habit::Crashes) && some->has(Habit::Leases));
+  EXPECT_FALSE(some->has(Habit::Cuts));
+  EXPECT_EQ(*parse_habits("all"), Habits::all());
+  EXPECT_EQ(*parse_habits("none"), Habits());
+  const auto wrong = parse_habits("crashes,storms");
+  ASSERT_FALSE(wrong);
+  EXPECT_NE(wrong.error().detail.find("defrags"), std::string::npos) << wrong.error().detail;
+}
+
+TEST(Hunt, AUsersOwnClaimIsFoundBrokenAndStandsInTheScript) {
+  HuntOptions options;
+  options.claims.own.push_back(*lang::parse_claim("all m: m.rev < 4"));
+  options.budget = 5'000;
+  const Hunter hunter = hunted(options, 2);
+  ASSERT_TRUE(hunter.found());
+  EXPECT_EQ(hunter.found()->claim, "always");
+  const HuntStory story = shrink(story_of(hunter.trial()), 100'000);
+  const WrittenScript written = write_script(story, cluster_line(options, story.config), 100'000);
+  EXPECT_NE(written.script.find("expect not (all m: m.rev < 4)"), std::string::npos);
+}
+
+// In a cluster of two releases members differ in what they let happen; what both have breaks sooner.
+TEST(Hunt, OneClaimAloneIsLookedFor) {
+  HuntOptions options;
+  options.preset = "mixed-3.2-3.3";
+  options.budget = 20'000;
+  const Hunter first = hunted(options, 3);
+  ASSERT_TRUE(first.found());
+  EXPECT_EQ(first.found()->claim, "CiCoupled");
+  options.claims.alone = "StateEq";
+  const Hunter later = hunted(options, 3);
+  ASSERT_TRUE(later.found());
+  EXPECT_EQ(later.found()->claim, "StateEq");
+  EXPECT_GT(later.steps(), first.steps());
+}
+
+// It waits for entries that nobody sends any more, and lacks what was written since.
+TEST(Hunt, WhoWasRemovedBeforeItHeardOfItIsNotAccused) {
+  HuntOptions options;
+  options.release = "v3.6";
+  options.budget = 20'000;
+  const Hunter hunter = hunted(options, 10'025);
+  EXPECT_FALSE(hunter.found()) << hunter.found()->claim << ": " << hunter.found()->sentence;
+}
+
+TEST(Trial, AClusterWithoutAMajorityMakesNoProgress) {
+  Trial trial{sim::WorldConfig{}};
+  ASSERT_TRUE(trial.perform(sim::Crash{1, {}}));
+  ASSERT_TRUE(trial.perform(sim::Crash{2, {}}));
+
+  trial.come_to_rest();
+
+  ASSERT_TRUE(trial.found());
+  EXPECT_EQ(trial.found()->claim, "Progress");
+}
+
+TEST(Trial, AMemberThatCannotReadItsFileEndsItself) {
+  Trial trial{sim::WorldConfig{}};
+  for (int i = 0; i < 500; ++i) ASSERT_TRUE(trial.perform(*trial.world().next()));
+  ASSERT_TRUE(trial.perform(sim::Crash{3, {}}));
+  disk::Disk disk = trial.world().member(3).disk();
+  // The first byte of either meta page's magic number.
+  for (const std::uint64_t at : {16U, 4096U + 16U}) {
+    ASSERT_TRUE(disk.flip_bit("member/snap/db", at, 0));
+  }
+  ASSERT_TRUE(trial.perform(sim::Install{.member = 3, .archive = datadir::Archive(disk)}));
+
+  trial.perform(sim::Restart{3});
+
+  ASSERT_TRUE(trial.found());
+  EXPECT_EQ(trial.found()->claim, "NobodyPanics") << trial.found()->sentence;
+}
+
+}  // namespace
+}  // namespace orrery::hunt

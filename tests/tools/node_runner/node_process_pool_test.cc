@@ -1,0 +1,138 @@
+// The processes of members that are programs: who is asked, who is told all anew, and what is said of one that goes
+// wrong.
+#include "tools/node_runner/node_process_pool.h"
+
+#include <array>
+#include <string>
+#include <utility>
+
+#include <gtest/gtest.h>
+
+#include "platform/sandbox/seccomp_filter.h"
+#include "tools/node_runner/determinism_check.h"
+
+namespace orrery::programs {
+namespace {
+
+sim::World world_of(const std::string& script, std::uint32_t members = 1) {
+  sim::WorldConfig config;
+  config.members = members;
+  config.program = "/bin/sh -c '" + script + "'";
+  return sim::World(config);
+}
+
+// As the world goes on by itself.
+void go_on(sim::World& world, const Company& company, int steps) {
+  ASSERT_TRUE(company.programs().settle(world));
+  for (int i = 0; i < steps; ++i) {
+    const auto next = world.next();
+    if (!next) return;
+    ASSERT_TRUE(world.perform(*next));
+    ASSERT_TRUE(company.programs().settle(world));
+  }
+}
+
+class Companies : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    if (!host::why_not_confined().empty()) GTEST_SKIP() << host::why_not_confined();
+  }
+};
+
+TEST_F(Companies, AnswerForAllMembers) {
+  sim::World world =
+      world_of(R"(while read -r e; do echo "[{\"set\": \"a\", \"ms\": 5}]"; done)", 3);
+  const Company company;
+
+  go_on(world, company, 6);
+
+  EXPECT_EQ(world.awaited_program(), 0U);
+  EXPECT_EQ(world.member(3).program()->told, 3U);
+}
+
+TEST_F(Companies, TellAProcessAllAnewWhereTheWorldWasTakenBack) {
+  sim::World world = world_of(R"(while read -r e; do echo "[{\"set\": \"a\", \"ms\": 5}]"; done)");
+  const Company company;
+  go_on(world, company, 2);
+  sim::World then = world;
+  go_on(world, company, 5);
+
+  go_on(then, company, 5);
+
+  EXPECT_TRUE(then.member(1).up());
+  EXPECT_EQ(then.digest(), world.digest());
+}
+
+TEST_F(Companies, NoticeAnAnswerThatChanges) {
+  sim::World world = world_of(
+      R"(n=0; while read -r e; do n=$((n+1)); echo "[{\"set\": \"a\", \"ms\": 5}, {\"note\": \"$n\"}]"; done)");
+  const Company company;
+  go_on(world, company, 2);
+  sim::World then = world;
+  go_on(world, company, 1);
+
+  go_on(then, company, 1);
+
+  EXPECT_EQ(then.member(1).panic_text(),
+            "n1, event 1: first it said {\"note\":\"1\"}, now {\"note\":\"5\"}. Only a number has "
+            "changed: a random one, one from another clock than `now`, or one that was counted on "
+            "from before `start`");
+}
+
+TEST_F(Companies, SayHowAProgramEnded) {
+  sim::World world = world_of("read -r e; echo oops >&2; exit 4");
+  const Company company;
+
+  go_on(world, company, 1);
+
+  EXPECT_EQ(world.member(1).panic_text(), "n1 ended in event 1 (exit status 4): oops");
+}
+
+TEST_F(Companies, SayThatThereIsNoSuchProgram) {
+  sim::WorldConfig config;
+  config.members = 1;
+  config.program = "no-such-program-here node.py";
+  sim::World world(config);
+
+  const auto done = Company().programs().settle(world);
+
+  ASSERT_FALSE(done);
+  EXPECT_EQ(done.error().detail, "no-such-program-here: there is no such program");
+}
+
+TEST(Answers, MeanTheSameWhateverTheOrderOfLettersAndKeys) {
+  constexpr std::array<std::pair<const char*, const char*>, 3> kSame{{
+      {R"([{"send": 1, "to": ["n2", "n3"]}])",
+       R"([{"to": "n3", "send": 1}, {"send": 1, "to": "n2"}])"},
+      {R"([{"save": {"a": 1, "b": 2}}])", R"([{"save": {"b": 2, "a": 1}}])"},
+      {"[]", "[ ]"},
+  }};
+  for (const auto& [before, now] : kSame) EXPECT_EQ(difference(before, now), "") << now;
+}
+
+TEST(Answers, DifferForAReasonThatCanOftenBeSeen) {
+  constexpr std::array<std::array<const char*, 3>, 3> kDifferent{{
+      {R"([{"send": ["n1", "n2"], "to": "n3"}])", R"([{"send": ["n2", "n1"], "to": "n3"}])",
+       R"(first it said {"send":["n1","n2"],"to":"n3"}, now {"send":["n2","n1"],"to":"n3"}. )"
+       "It's the same in another order: a set or a map was gone through. Sort what comes out of "
+       "it"},
+      {R"([{"set": "a", "ms": 151}])", R"([{"set": "a", "ms": 170}])",
+       R"(first it said {"ms":151,"set":"a"}, now {"ms":170,"set":"a"}. )"
+       "Only a number has changed: a random one, one from another clock than `now`, or one that "
+       "was "
+       "counted on from before `start`"},
+      {R"([{"note": "a"}])", "[]",
+       R"(first it said {"note":"a"}, now nothing more. )"
+       "What has changed? A random number, a clock, a set that is gone through, or something from "
+       "before `start`"},
+  }};
+  for (const auto& [before, now, words] : kDifferent) EXPECT_EQ(difference(before, now), words);
+}
+
+TEST(Answers, ComeFromWordsAsAShellHasThem) {
+  EXPECT_EQ(words_of(R"(python3 'my node.py' --x "a b"c)"),
+            (std::vector<std::string>{"python3", "my node.py", "--x", "a bc"}));
+}
+
+}  // namespace
+}  // namespace orrery::programs

@@ -4,13 +4,13 @@
 
 namespace orrery {
 
-ContractViolation::ContractViolation(std::string_view claim, const std::source_location& where)
+ContractViolation::ContractViolation(std::string_view invariant, const std::source_location& where)
     : std::logic_error(text("{}:{}: {}: does not hold: {}", where.file_name(), where.line(),
-                            where.function_name(), claim)),
+                            where.function_name(), invariant)),
       where_(where) {}
 
-void contract_violated(std::string_view claim, const std::source_location& where) {
-  throw ContractViolation(claim, where);
+void contract_violated(std::string_view invariant, const std::source_location& where) {
+  throw ContractViolation(invariant, where);
 }
 
 }  // namespace orrery

@@ -12,7 +12,7 @@ namespace orrery {
 
 class ContractViolation : public std::logic_error {
  public:
-  ContractViolation(std::string_view claim, const std::source_location& where);
+  ContractViolation(std::string_view invariant, const std::source_location& where);
 
   const std::source_location& where() const { return where_; }
 
@@ -20,13 +20,13 @@ class ContractViolation : public std::logic_error {
   std::source_location where_;
 };
 
-[[noreturn]] void contract_violated(std::string_view claim, const std::source_location& where);
+[[noreturn]] void contract_violated(std::string_view invariant, const std::source_location& where);
 
 // The claim is phrased positively: what holds, not what went wrong.
-inline void check(bool condition, std::string_view claim,
+inline void check(bool condition, std::string_view invariant,
                   const std::source_location& where = std::source_location::current()) {
   if (!condition) [[unlikely]]
-    contract_violated(claim, where);
+    contract_violated(invariant, where);
 }
 
 }  // namespace orrery

@@ -33,9 +33,9 @@ class GoSort {
     Looks looks = Looks::Mixed;
   };
 
-  struct Parted {
+  struct Diverged {
     std::size_t pivot = 0;
-    bool was_parted = false;  // nothing had to move
+    bool was_diverged = false;  // nothing had to move
   };
 
   bool less(std::size_t a, std::size_t b) const { return less_(data_[a], data_[b]); }
@@ -45,37 +45,37 @@ class GoSort {
   }
 
   // `patience`: how many bad pivots are borne.
-  void sort(std::size_t begin, std::size_t end, int patience) {
+  void sort(std::size_t begin, std::size_t end, int depth_limit) {
     bool balanced = true;
-    bool parted = true;
+    bool diverged = true;
     while (end - begin >= kInsertedBelow) {
-      if (patience == 0) return sort_as_heap(begin, end);
+      if (depth_limit == 0) return sort_as_heap(begin, end);
       if (!balanced) {
         scatter(begin, end);
-        --patience;
+        --depth_limit;
       }
       Pivot pivot = choose_pivot(begin, end);
       if (pivot.looks == Looks::Descending) {
         std::ranges::reverse(data_.subspan(begin, end - begin));
         pivot = {.at = end - 1 - (pivot.at - begin), .looks = Looks::Ascending};
       }
-      const bool looks_sorted = balanced && parted && pivot.looks == Looks::Ascending;
+      const bool looks_sorted = balanced && diverged && pivot.looks == Looks::Ascending;
       if (looks_sorted && sort_nearly_sorted(begin, end)) return;
       // Nothing here is below the element before: if the pivot equals that, it is the least.
       if (begin > 0 && !less(begin - 1, pivot.at)) {
         begin = part_off_equal(begin, end, pivot.at);
         continue;
       }
-      const Parted found = part(begin, end, pivot.at);
-      parted = found.was_parted;
+      const Diverged found = part(begin, end, pivot.at);
+      diverged = found.was_diverged;
       const std::size_t left = found.pivot - begin;
       const std::size_t right = end - found.pivot;
       balanced = std::min(left, right) >= (end - begin) / 8;
       if (left < right) {
-        sort(begin, found.pivot, patience);
+        sort(begin, found.pivot, depth_limit);
         begin = found.pivot + 1;
       } else {
-        sort(found.pivot + 1, end, patience);
+        sort(found.pivot + 1, end, depth_limit);
         end = found.pivot;
       }
     }
@@ -89,7 +89,7 @@ class GoSort {
   }
 
   // Everything below the pivot comes before it, everything else behind.
-  Parted part(std::size_t begin, std::size_t end, std::size_t pivot) {
+  Diverged part(std::size_t begin, std::size_t end, std::size_t pivot) {
     swap(begin, pivot);
     std::size_t i = begin + 1;
     std::size_t j = end - 1;
@@ -102,7 +102,7 @@ class GoSort {
       moved = true;
     }
     swap(j, begin);
-    return {.pivot = j, .was_parted = !moved};
+    return {.pivot = j, .was_diverged = !moved};
   }
 
   // The pivot is the least of all. Returns where what is greater begins.

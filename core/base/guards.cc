@@ -4,10 +4,10 @@
 
 namespace orrery {
 
-void Guards::record(bool condition, std::string_view claim, std::initializer_list<Fact> facts,
+void Guards::record(bool condition, std::string_view description, std::initializer_list<Fact> facts,
                     const std::source_location& where) const {
   GuardRecord out;
-  out.claim = claim;
+  out.description = description;
   out.held = condition;
   for (const Fact& fact : facts) out.facts.emplace_back(std::string(fact.name), fact.value);
   const std::string_view file = where.file_name();
@@ -23,7 +23,7 @@ std::string to_text(const GuardRecord& record) {
   for (const auto& [name, value] : record.facts) {
     numbers += text("{}{} {}", numbers.empty() ? "" : ", ", name, value);
   }
-  return text("{}: {}{}  [{}:{}]", record.held ? "yes" : "no", record.claim,
+  return text("{}: {}{}  [{}:{}]", record.held ? "yes" : "no", record.description,
               numbers.empty() ? "" : " (" + numbers + ")", record.file, record.line);
 }
 

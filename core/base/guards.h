@@ -32,7 +32,7 @@ struct Fact {
 
 struct GuardRecord {
   // A sentence that is true when `held`, e.g. "the candidate's log is up to date"
-  std::string claim;
+  std::string description;
   bool held = false;
   std::vector<std::pair<std::string, std::int64_t>> facts;
   std::string file;      // from core/ on, e.g. "core/cluster/raft/vote.cc"
@@ -50,15 +50,16 @@ class Guards {
 
   bool explaining() const { return sink_ != nullptr; }
 
-  bool operator()(bool condition, std::string_view claim, std::initializer_list<Fact> facts = {},
+  bool operator()(bool condition, std::string_view description,
+                  std::initializer_list<Fact> facts = {},
                   const std::source_location& where = std::source_location::current()) const {
     if (sink_ != nullptr) [[unlikely]]
-      record(condition, claim, facts, where);
+      record(condition, description, facts, where);
     return condition;
   }
 
  private:
-  void record(bool condition, std::string_view claim, std::initializer_list<Fact> facts,
+  void record(bool condition, std::string_view description, std::initializer_list<Fact> facts,
               const std::source_location& where) const;
 
   std::vector<GuardRecord>* sink_ = nullptr;  // not state: lives for one call

@@ -1,4 +1,4 @@
-// Patience: whoever waits for long work hears how far it has come, and may end it.
+// ProgressCallback: whoever waits for long work hears how far it has come, and may end it.
 //   used by: exports, opened directories, the window    uses: nothing
 //   ideas:   work asks after each small piece; how often anybody looks up is for the one who waits.
 #pragma once
@@ -7,7 +7,7 @@
 
 namespace orrery {
 
-struct Patience {
+struct ProgressCallback {
   bool (*go_on)(void* whose, std::uint64_t done, std::uint64_t all) = nullptr;  // null = endless
   void* whose = nullptr;
 

@@ -10,10 +10,10 @@
 namespace orrery {
 
 struct Violation {
-  std::string claim;     // what should hold, e.g. "WatchOrdered"; the same text each time
-  std::string sentence;  // what is the case instead, with names and numbers
+  std::string invariant;  // what should hold, e.g. "WatchOrdered"; the same text each time
+  std::string sentence;   // what is the case instead, with names and numbers
 
-  ORRERY_FIELDS(claim, sentence);
+  ORRERY_FIELDS(invariant, sentence);
 
   friend bool operator==(const Violation&, const Violation&) = default;
 };

@@ -114,14 +114,14 @@ struct SweepCommand {
 // A script's run, crashed after each of its steps.
 int sweep(const SweepCommand& options);
 
-struct QuirksOptions {
+struct BugsOptions {
   std::string name;  // a quirk or a preset; empty = all
   std::string page;  // the folder with the museum's scripts: prints its page instead
   bool json = false;
 };
 
 // etcd's defects, as a list for people or for programs.
-int quirks(const QuirksOptions& options);
+int bugs(const BugsOptions& options);
 
 // What is empty is asked for, if somebody is there to answer.
 struct SymptomsOptions {

@@ -4,11 +4,11 @@
 
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/repl.h"
 #include "cli/print.h"
+#include "cli/repl.h"
 #include "cli/terminal_output.h"
-#include "script/console/show/world_terms.h"
 #include "course/lab_catalog.h"
+#include "script/console/show/world_terms.h"
 #include "script/language/parser.h"
 
 namespace orrery::cli {
@@ -61,7 +61,7 @@ std::string greeting_of(const sim::World& world) {
 int console(const std::string& what) {
   const auto script = beginning(what);
   if (!script) return stopped(script.error());
-  lab::HostSession session;
+  lab::FileSession session;
   Conversation conversation(session, terminal_style());
   if (!conversation.take(*script)) return conversation.status();
   return conversation.converse(greeting_of(session.interpreter().world()));

@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "cli/monitor_round.h"
 #include "cli/print.h"
-#include "net/client/grpc_client.h"
 #include "net/api/rpc_events.h"
+#include "net/client/grpc_client.h"
 #include "net/transport/acceptor.h"
 #include "net/transport/http_server.h"
 #include "platform/files.h"
@@ -25,7 +25,7 @@ constexpr Nanos kTimeout = seconds(5);
 
 // One endpoint, asked as somebody.
 struct Asking {
-  door::GrpcClient caller;
+  net::GrpcClient caller;
   std::string token;  // empty = nobody
   bool is_connected = true;
 };
@@ -34,7 +34,7 @@ struct Asking {
 template <class Response>
 Result<Response> ask(Asking& asking, std::string_view method, BytesView request = {}) {
   constexpr int kUnavailable = 14;  // gRPC's
-  const door::GrpcClient::Reply reply = asking.caller.ask(method, request, kTimeout, asking.token);
+  const net::GrpcClient::Reply reply = asking.caller.ask(method, request, kTimeout, asking.token);
   asking.is_connected = reply.code != kUnavailable || reply.words.starts_with("etcdserver: ");
   if (reply.code != 0) return fail(Errc::Unavailable, reply.words);
   return rpc::decode<Response>(reply.bytes);
@@ -183,7 +183,7 @@ Round ask_round(std::vector<Asking>& callers, const MonitorOptions& options, con
 // /metrics while the rounds go on.
 class MetricsPort {
  public:
-  explicit MetricsPort(std::unique_ptr<door::Acceptor> acceptor)
+  explicit MetricsPort(std::unique_ptr<net::Acceptor> acceptor)
       : http_(1, mailbox_), acceptor_(std::move(acceptor)) {
     acceptor_->start(http_.handlers());
   }
@@ -196,10 +196,10 @@ class MetricsPort {
     while (std::chrono::steady_clock::now() < end) {
       const auto left = end - std::chrono::steady_clock::now();
       const auto nanos = std::chrono::duration_cast<std::chrono::nanoseconds>(left).count();
-      for (const door::Incoming& item : mailbox_.take(Nanos(std::max<std::int64_t>(nanos, 0)))) {
-        const auto* request = get_if<door::HttpRequest>(&item);
+      for (const net::Incoming& item : mailbox_.take(Nanos(std::max<std::int64_t>(nanos, 0)))) {
+        const auto* request = get_if<net::HttpRequest>(&item);
         if (request == nullptr) continue;
-        door::HttpResponse response = door::not_found_page();
+        net::HttpResponse response = net::not_found_page();
         if (request->path == "/metrics") {
           response = {.status = 200,
                       .type = "text/plain; version=0.0.4; charset=utf-8",
@@ -211,19 +211,19 @@ class MetricsPort {
   }
 
  private:
-  door::Mailbox<door::Incoming> mailbox_;
-  door::HttpServer http_;
-  std::unique_ptr<door::Acceptor> acceptor_;
+  net::Mailbox<net::Incoming> mailbox_;
+  net::HttpServer http_;
+  std::unique_ptr<net::Acceptor> acceptor_;
 };
 
 // None = plain, unless an endpoint says https://.
-Result<std::optional<door::ClientTls>> tls_of(const MonitorOptions& options) {
-  std::optional<door::ClientTls> out;
-  for (const auto& [file, field] : {std::pair(&options.cacert, &door::ClientTls::authorities),
-                                    std::pair(&options.cert, &door::ClientTls::certificate),
-                                    std::pair(&options.key, &door::ClientTls::key)}) {
+Result<std::optional<net::ClientTls>> tls_of(const MonitorOptions& options) {
+  std::optional<net::ClientTls> out;
+  for (const auto& [file, field] : {std::pair(&options.cacert, &net::ClientTls::authorities),
+                                    std::pair(&options.cert, &net::ClientTls::certificate),
+                                    std::pair(&options.key, &net::ClientTls::key)}) {
     if (file->empty()) continue;
-    auto bytes = host::read_file(*file);
+    auto bytes = platform::read_file(*file);
     if (!bytes) return fail(bytes.error());
     if (!out) out.emplace();
     (*out).*field = std::move(*bytes);
@@ -254,11 +254,11 @@ int monitor(const MonitorOptions& options) {
   std::vector<Asking> callers;
   callers.reserve(options.endpoints.size());
   for (const std::string& endpoint : options.endpoints) {
-    callers.push_back({.caller = door::GrpcClient(endpoint, *tls), .token = {}});
+    callers.push_back({.caller = net::GrpcClient(endpoint, *tls), .token = {}});
   }
   std::optional<MetricsPort> metrics;
   if (options.metrics_port && !options.once) {
-    auto opened = door::Acceptor::listen("127.0.0.1", *options.metrics_port);
+    auto opened = net::Acceptor::listen("127.0.0.1", *options.metrics_port);
     if (!opened) return stopped(opened.error());
     metrics.emplace(std::move(*opened));
     err(text("orrery: http://127.0.0.1:{}/metrics\n", metrics->port()));

@@ -1,15 +1,14 @@
 // orrery play: a script or a lab, told on a terminal, printed into a pipe, or as JSON lines.
-#include "course/script_player.h"
-
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "cli/terminal_output.h"
-#include "platform/files.h"
-#include "platform/terminal.h"
 #include "course/lab_catalog.h"
 #include "course/scene_output.h"
+#include "course/script_player.h"
+#include "platform/files.h"
+#include "platform/terminal.h"
 #include "sim/narration/naming.h"
 
 namespace orrery::cli {
@@ -22,7 +21,7 @@ using lab::Style;
 
 // What somebody reads: told in full to a person, bare or as JSON to a program. False = he wants to end.
 bool show(const LabScene& scene, Play& play, const PlayOptions& options, const Style& style,
-          story::Reasons& reasons) {
+          narration::Reasons& reasons) {
   if (options.json) {
     out(lab::json_line(scene, play.session().interpreter().world()));
     return true;
@@ -38,32 +37,32 @@ bool show(const LabScene& scene, Play& play, const PlayOptions& options, const S
 }
 
 // Who types `play` for a lab may want to do it himself.
-void tell_whose_crank(const PlayOptions& options) {
+void tell_who_controls(const PlayOptions& options) {
   const bool is_read =
-      host::is_terminal(host::StandardStream::Out) && !options.json && !options.quiet;
+      platform::is_terminal(platform::StandardStream::Out) && !options.json && !options.quiet;
   if (!is_read || !lab::find_lab(options.what)) return;
   out(text("`orrery play` does a lab's tasks itself: `orrery lab {}` hands you the crank.\n",
            lang::word_text(options.what)));
 }
 
 // A promise may break while all that the script expects holds: then that is the news.
-void tell_broken(const std::vector<lab::BrokenClaim>& broken, const std::string& file) {
-  for (const lab::BrokenClaim& one : broken) {
-    err(text("A promise of etcd's was broken: {}, at step {}: {}\n", one.what.claim, one.step,
+void tell_broken(const std::vector<lab::ViolatedInvariant>& broken, const std::string& file) {
+  for (const lab::ViolatedInvariant& one : broken) {
+    err(text("A promise of etcd's was broken: {}, at step {}: {}\n", one.what.invariant, one.step,
              one.what.sentence));
     err(one.ended_by == 0
             ? text("  To see it: orrery console {}, then `jump {}` and `why`. docs/claims.md "
                    "explains {}.\n",
-                   lang::word_text(file), one.step, one.what.claim)
+                   lang::word_text(file), one.step, one.what.invariant)
             : text("  To see more, write `show violations` above line {} of {}. docs/claims.md "
                    "explains {}.\n",
-                   one.ended_by, file, one.what.claim));
+                   one.ended_by, file, one.what.invariant));
   }
 }
 
-std::string json_of(const std::vector<lab::BrokenClaim>& broken) {
+std::string json_of(const std::vector<lab::ViolatedInvariant>& broken) {
   std::vector<std::string> names;
-  for (const lab::BrokenClaim& one : broken) names.push_back(one.what.claim);
+  for (const lab::ViolatedInvariant& one : broken) names.push_back(one.what.invariant);
   return names.empty() ? "" : ",\"broken\":" + json_list(names);
 }
 
@@ -76,7 +75,7 @@ int finish(Play& play, const std::optional<Error>& error, const PlayOptions& opt
   }
   // Whoever ends it before its end has not seen whether it holds.
   if (options.quiet || !play.done()) return status;
-  const std::vector<lab::BrokenClaim> broken = play.broken_claims();
+  const std::vector<lab::ViolatedInvariant> broken = play.violated_invariants();
   if (options.json) {
     out(text("{{\"holds\":{},\"claims_held\":{},\"steps\":{},\"clock_ns\":{}{}}}\n",
              status == kHolds, play.held(), world.steps(), world.now().value(), json_of(broken)));
@@ -84,7 +83,7 @@ int finish(Play& play, const std::optional<Error>& error, const PlayOptions& opt
   }
   if (status == kHolds) {
     err(text("It holds: {}, {} steps, {} ms of virtual time.\n",
-             story::count_words(play.held(), "expectation"), world.steps(),
+             narration::count_words(play.held(), "expectation"), world.steps(),
              world.now().value() / 1'000'000));
   }
   tell_broken(broken, play.script().file);
@@ -96,7 +95,7 @@ int rewrite(const std::string& file) {
   if (!script) return stopped(script.error());
   const auto played = lab::rewrite(std::move(*script));
   if (!played) return stopped(played.error());
-  const auto written = host::write_file(file, lang::to_text(*played));
+  const auto written = platform::write_file(file, lang::to_text(*played));
   return written ? kHolds : stopped(written.error());
 }
 
@@ -115,11 +114,11 @@ int play(const PlayOptions& options) {
   if (options.rewrite) return rewrite(*file);
   auto play = Play::open(*file);
   if (!play) return stopped(play.error());
-  if (!options.quiet) play->look_at_claims();
+  if (!options.quiet) play->look_at_invariants();
   const Style style = terminal_style();
   std::optional<Error> error;
-  story::Reasons reasons;
-  tell_whose_crank(options);
+  narration::Reasons reasons;
+  tell_who_controls(options);
   for (bool stays = true; stays && !play->done();) {
     const LabScene scene = play->next();
     stays = show(scene, *play, options, style, reasons);

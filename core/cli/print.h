@@ -6,11 +6,11 @@
 
 namespace orrery::cli {
 
-using host::err;
-using host::kDoesNotHold;
-using host::kHolds;
-using host::kWrongUse;
-using host::out;
-using host::stopped;
+using platform::err;
+using platform::kDoesNotHold;
+using platform::kHolds;
+using platform::kWrongUse;
+using platform::out;
+using platform::stopped;
 
 }  // namespace orrery::cli

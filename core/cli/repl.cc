@@ -5,18 +5,18 @@
 
 #include "base/text.h"
 #include "cli/print.h"
-#include "script/console/leader_retry.h"
-#include "script/console/password_prompt.h"
-#include "script/console/password_hashing.h"
 #include "platform/interrupt.h"
 #include "platform/system_calls.h"
 #include "platform/terminal.h"
+#include "script/console/leader_retry.h"
+#include "script/console/password_hashing.h"
+#include "script/console/password_prompt.h"
 #include "script/language/completion.h"
-#include "script/language/unicode_lookalikes.h"
 #include "script/language/parser.h"
-#include "script/language/text/scanner.h"
 #include "script/language/shell/pipe_filters.h"
 #include "script/language/shell/shell_text.h"
+#include "script/language/text/scanner.h"
+#include "script/language/unicode_lookalikes.h"
 
 namespace orrery::cli {
 
@@ -31,7 +31,7 @@ constexpr int kTurns = 20;
 constexpr int kLinesMost = 1000;
 
 // Lines of a command that owns some, until its block is whole or the input ends.
-std::vector<lang::SourceLine> own_lines(host::Console& reader, lang::Block block,
+std::vector<lang::SourceLine> own_lines(platform::Console& reader, lang::Block block,
                                         std::uint32_t& number) {
   lang::OwnLines out(block);
   while (!out.is_whole()) {
@@ -56,9 +56,9 @@ std::string prompt_of(const lang::Interpreter& interpreter) {
 // What the line lacks is asked for. False = not given, or not twice the same.
 bool ask_passwords(lang::SourceLine& source) {
   while (const auto prompt = lang::missing_password(source)) {
-    const auto password = host::read_hidden(prompt->ask);
+    const auto password = platform::read_hidden(prompt->ask);
     if (!password) return false;
-    if (!prompt->again.empty() && host::read_hidden(prompt->again) != password) {
+    if (!prompt->again.empty() && platform::read_hidden(prompt->again) != password) {
       err("Error: given passwords are different\n");
       return false;
     }
@@ -67,7 +67,7 @@ bool ask_passwords(lang::SourceLine& source) {
   return true;
 }
 
-host::Candidates candidates(const lab::HostSession& session, const std::string& line) {
+platform::Candidates candidates(const lab::FileSession& session, const std::string& line) {
   lang::Completion found = lang::complete(line, session.interpreter().names());
   return {.begin = found.begin, .words = std::move(found.words), .hint = std::move(found.hint)};
 }
@@ -90,20 +90,20 @@ lang::Outcome noted(const std::string& words) {
 }
 
 std::string history_file() {
-  const std::string home = host::variable("HOME");
+  const std::string home = platform::variable("HOME");
   return home.empty() ? "" : home + "/.orrery_history";
 }
 
 }  // namespace
 
 bool goes_on(void* /*whose*/) {
-  return !host::Interrupt::came();
+  return !platform::Interrupt::came();
 }
 
-Conversation::Conversation(lab::HostSession& session, lab::Style style)
+Conversation::Conversation(lab::FileSession& session, lab::Style style)
     : session_(session),
       reader_(
-          host::is_terminal(host::StandardStream::In) ? history_file() : "",
+          platform::is_terminal(platform::StandardStream::In) ? history_file() : "",
           [&session](const std::string& line) { return candidates(session, line); },
           [](const std::string& line) { return !lang::names_a_password(line); }),
       style_(style) {
@@ -116,23 +116,23 @@ void Conversation::set_guide(std::function<int(lang::Guidance)> guide,
   after_ = std::move(after);
 }
 
-Result<void> Conversation::open(std::unique_ptr<door::SteppedServer> door) {
-  door_ = std::move(door);
-  return door_->open(session_.interpreter());
+Result<void> Conversation::open(std::unique_ptr<net::SteppedServer> api_server) {
+  api_server_ = std::move(api_server);
+  return api_server_->open(session_.interpreter());
 }
 
 std::string Conversation::poll_server() {
   std::string out;
-  for (const std::string& line : door::poll(door_, session_.interpreter())) out += line + "\n";
+  for (const std::string& line : net::poll(api_server_, session_.interpreter())) out += line + "\n";
   return out;
 }
 
 // False = the reader wants to end.
 bool Conversation::take_typed(const std::string& line) {
-  if (line.size() > host::kLongestLine) {
+  if (line.size() > platform::kLongestLine) {
     status_ = stopped(Error{.code = Errc::WrongUse,
                             .detail = text("line {} is longer than {} bytes, which is the most",
-                                           number_ + 1, host::kLongestLine)});
+                                           number_ + 1, platform::kLongestLine)});
     return true;
   }
   lang::SourceLine source{.file = "console", .number = ++number_, .text = line};
@@ -207,7 +207,7 @@ bool Conversation::take_line(lang::SourceLine source) {
     status_ = stopped(command.error());
     return true;
   }
-  std::optional<host::Interrupt> interrupt;
+  std::optional<platform::Interrupt> interrupt;
   if (reader_.is_interactive()) interrupt.emplace();
   const bool stays = show(*command, execute(*command));
   if (after_) after_(*command);
@@ -258,30 +258,31 @@ bool Conversation::show(const lang::Command& command, const lang::Outcome& outco
     out(lab::question_text(*ask, style_));
   }
   status_ = outcome.error ? stopped(*outcome.error) : kHolds;
-  if (const auto* door = get_if<lang::Door>(&outcome.demand)) run_door_command(*door);
+  if (const auto* api_server = get_if<lang::Listen>(&outcome.demand))
+    run_listen_command(*api_server);
   if (const auto* wish = get_if<lang::Guidance>(&outcome.demand)) status_ = guide_(*wish);
   out(poll_server());
   return !holds_alternative<lang::Quit>(outcome.demand);
 }
 
-void Conversation::run_door_command(const lang::Door& command) {
-  const auto done = door::run_door_command(command, door_, session_.interpreter());
+void Conversation::run_listen_command(const lang::Listen& command) {
+  const auto done = net::run_listen_command(command, api_server_, session_.interpreter());
   if (done) out(*done + "\n");
   if (!done) status_ = stopped(done.error());
 }
 
 int Conversation::converse(const std::string& greeting) {
   // Also between a command's end and the next prompt, where nobody asks whether a Ctrl-C came.
-  std::optional<host::Interrupt> interrupt;
+  std::optional<platform::Interrupt> interrupt;
   if (reader_.is_interactive()) interrupt.emplace();
   if (reader_.is_interactive()) out(greeting);
   while (!is_left_) {
     // The last command may have opened or closed the door.
-    if (door_ == nullptr) {
+    if (api_server_ == nullptr) {
       reader_.watch(std::nullopt);
     } else {
-      reader_.watch(host::EventSource{.descriptor = door_->descriptor(),
-                                      .poll = [&] { return poll_server(); }});
+      reader_.watch(platform::EventSource{.descriptor = api_server_->descriptor(),
+                                          .poll = [&] { return poll_server(); }});
     }
     const auto line = reader_.read_line(prompt_of(session_.interpreter()));
     if (!line || !take_typed(*line)) return kHolds;

@@ -1,5 +1,5 @@
 // Conversation: a person at the prompt of the command language, or a pipe.
-//   used by: console.cc, lab.cc    uses: lab (HostSession), door, host (Console, Interrupt)
+//   used by: console.cc, lab.cc    uses: lab (FileSession), door, host (Console, Interrupt)
 //   ideas:   a pipe is a script and ends at its first error. A person goes on: what is wrong is said, and Ctrl-C stops
 //            what runs; the run and the prompt stay.
 #pragma once
@@ -10,10 +10,10 @@
 #include <optional>
 #include <string>
 
+#include "course/file_session.h"
+#include "course/scene_output.h"
 #include "net/server/stepped_server.h"
 #include "platform/line_editor.h"
-#include "course/scene_output.h"
-#include "course/file_session.h"
 #include "script/language/script.h"
 #include "script/language/shell/shell.h"
 
@@ -25,14 +25,14 @@ bool goes_on(void* whose);
 class Conversation {
  public:
   // requires: the session lives longer
-  Conversation(lab::HostSession& session, lab::Style style);
+  Conversation(lab::FileSession& session, lab::Style style);
 
   // What `again`, `show me` and `continue` do (and their exit status), and what follows each line that was typed and
   // could be read. Only in a lab.
   void set_guide(std::function<int(lang::Guidance)> guide,
                  std::function<void(const lang::Command&)> after);
 
-  Result<void> open(std::unique_ptr<door::SteppedServer> door);
+  Result<void> open(std::unique_ptr<net::SteppedServer> api_server);
   // A line that is a whole command. False = an error.
   bool take(const std::string& line);
   // A script's commands, as if they had been typed. False = the first error.
@@ -47,7 +47,7 @@ class Conversation {
   bool is_left() const { return is_left_; }
 
   // The only one there may be.
-  host::Console& reader() { return reader_; }
+  platform::Console& reader() { return reader_; }
 
  private:
   bool take_typed(const std::string& line);
@@ -57,14 +57,14 @@ class Conversation {
   bool take_line(lang::SourceLine source);
   lang::Outcome execute(const lang::Command& command);
   bool show(const lang::Command& command, const lang::Outcome& outcome);
-  void run_door_command(const lang::Door& command);
+  void run_listen_command(const lang::Listen& command);
   // What has happened at the door, in whole lines.
   std::string poll_server();
 
-  lab::HostSession& session_;
-  host::Console reader_;
+  lab::FileSession& session_;
+  platform::Console reader_;
   lang::Shell shell_;
-  std::unique_ptr<door::SteppedServer> door_;  // null = none is open
+  std::unique_ptr<net::SteppedServer> api_server_;  // null = none is open
   lab::Style style_;
   std::function<int(lang::Guidance)> guide_;
   std::function<void(const lang::Command&)> after_;

@@ -3,10 +3,10 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "script/console/violation_log.h"
-#include "platform/files.h"
-#include "course/scene_output.h"
 #include "course/file_session.h"
+#include "course/scene_output.h"
+#include "platform/files.h"
+#include "script/console/violation_log.h"
 #include "tools/raft_script/script.h"
 
 namespace orrery::cli {
@@ -14,23 +14,23 @@ namespace orrery::cli {
 namespace {
 
 // The first claim that breaks on the way; empty = none.
-std::string broken_claim(const sim::Timeline& timeline) {
-  lang::Ledger ledger;
+std::string violation_found(const sim::Timeline& timeline) {
+  lang::ViolationLog ledger;
   const Violations broken = ledger.violations(timeline);
-  return broken.empty() ? "" : broken.front().claim + ": " + broken.front().sentence;
+  return broken.empty() ? "" : broken.front().invariant + ": " + broken.front().sentence;
 }
 
 int replay_one(const std::string& file, bool json, bool checks) {
   const auto timeline = lab::read_and_replay(file);
-  const std::string broken = timeline && checks ? broken_claim(*timeline) : "";
+  const std::string broken = timeline && checks ? violation_found(*timeline) : "";
   if (json) {
     const std::string why = timeline ? "" : ",\"error\":" + json_string(timeline.error().detail);
     const std::string what = timeline ? text(R"(,"steps":{},"digest":"{:016x}")",
                                              timeline->position(), timeline->world().digest())
                                       : "";
-    const std::string claim = broken.empty() ? "" : ",\"broken\":" + json_string(broken);
+    const std::string invariant = broken.empty() ? "" : ",\"broken\":" + json_string(broken);
     out(text("{{\"file\":{},\"holds\":{}{}{}{}}}\n", json_string(file),
-             timeline.has_value() && broken.empty(), what, why, claim));
+             timeline.has_value() && broken.empty(), what, why, invariant));
   }
   if (!timeline) return stopped(timeline.error());
   if (!json) {
@@ -42,12 +42,12 @@ int replay_one(const std::string& file, bool json, bool checks) {
 }
 
 int raft_script_one(const std::string& file, bool rewrite) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   if (!bytes) return stopped(bytes.error());
   const auto report = raft::run_script(file, *bytes);
   if (!report) return stopped(report.error());
   if (rewrite && !report->ok()) {
-    const auto written = host::write_file(file, report->rewritten);
+    const auto written = platform::write_file(file, report->rewritten);
     if (!written) return stopped(written.error());
     out(text("{}: {} of {} answers rewritten\n", file, report->mismatches, report->directives));
     return kHolds;

@@ -1,14 +1,14 @@
 #include "cli/serve.h"
 
 #include "base/text.h"
-#include "cli/repl.h"
 #include "cli/print.h"
+#include "cli/repl.h"
 #include "cli/terminal_output.h"
-#include "net/server/live_server.h"
 #include "net/etcd/serving/auth_token.h"
 #include "net/etcd/serving/live_console.h"
 #include "net/etcd/serving/release_flag.h"
 #include "net/etcd/serving/server_process.h"
+#include "net/server/live_server.h"
 #include "platform/files.h"
 #include "platform/terminal.h"
 
@@ -31,15 +31,15 @@ Result<void> check_reach(const ServeOptions& options) {
   return {};
 }
 
-Result<door::LiveServerOptions> door_options(const ServeOptions& options) {
+Result<net::LiveServerOptions> api_options(const ServeOptions& options) {
   if (const auto checked = check_reach(options); !checked) return fail(checked.error());
   const auto grpc = etcd::grpc_options_of(options.grpc);
   if (!grpc) return fail(grpc.error());
-  door::LiveServerOptions out;
+  net::LiveServerOptions out;
   out.grpc = *grpc;
   out.config.seed = etcd::fresh_seed(options.seed);
   out.config.members = options.members;
-  out.config.settings = door::live_settings();
+  out.config.settings = net::live_settings();
   if (const auto set = etcd::set_release(options.as, out.config); !set) return fail(set.error());
   out.recording = !options.record.empty();
   out.tls = options.tls;
@@ -48,7 +48,7 @@ Result<door::LiveServerOptions> door_options(const ServeOptions& options) {
   for (std::uint32_t no = 1; no <= options.members; ++no) {
     const auto usual = static_cast<std::uint16_t>(no == 1 ? 2'379 : no * 10'000 + 2'379);
     const std::uint16_t given = no <= options.ports.size() ? options.ports[no - 1] : 0;
-    door::LiveServerOptions::Place place;
+    net::LiveServerOptions::Place place;
     place.addresses.clients = {{.host = options.host,
                                 .port = options.ports.empty() ? usual : given,
                                 .is_secure = !options.tls.empty()}};
@@ -64,17 +64,17 @@ Result<door::LiveServerOptions> door_options(const ServeOptions& options) {
   return out;
 }
 
-int save(const door::LiveWorld& live, const std::string& file) {
+int save(const net::LiveWorld& live, const std::string& file) {
   const auto run = live.saved();
   if (!run) return stopped(run.error());
-  const auto written = host::write_file(file, lang::to_text(*run), {.is_private = true});
+  const auto written = platform::write_file(file, lang::to_text(*run), {.is_private = true});
   if (!written) return stopped(written.error());
   err(text("orrery: {} actions are in {}\n", lang::action_count(*run), file));
   return kHolds;
 }
 
 // Links and disks take their time here: there is something to crank.
-int serve_paused(const ServeOptions& options, const door::LiveServerOptions& wanted) {
+int serve_paused(const ServeOptions& options, const net::LiveServerOptions& wanted) {
   if (!options.tls.empty()) {
     return stopped(Error{.code = Errc::WrongUse, .detail = "--cert-file: not with --paused"});
   }
@@ -86,24 +86,24 @@ int serve_paused(const ServeOptions& options, const door::LiveServerOptions& wan
   sim::WorldConfig config = wanted.config;
   config.settings = server::Settings();
   config.settings.users.jwt_tokens = wanted.config.settings.users.jwt_tokens;
-  std::vector<door::MemberAddresses> addresses;
+  std::vector<net::MemberAddresses> addresses;
   addresses.reserve(wanted.places.size());
-  for (const door::LiveServerOptions::Place& place : wanted.places)
+  for (const net::LiveServerOptions::Place& place : wanted.places)
     addresses.push_back(place.addresses);
-  auto door = door::SteppedServer::listen(config, addresses, wanted.token_key);
-  if (!door) return stopped(door.error());
-  const std::vector<std::string> endpoints = (*door)->endpoints();
+  auto api_server = net::SteppedServer::listen(config, addresses, wanted.token_key);
+  if (!api_server) return stopped(api_server.error());
+  const std::vector<std::string> endpoints = (*api_server)->endpoints();
   config.places.resize(config.members);
   for (std::size_t i = 0; i < endpoints.size(); ++i) {
     config.places[i].client_url = "http://" + endpoints[i];
   }
-  lab::HostSession session;
+  lab::FileSession session;
   session.interpreter().adopt(sim::Timeline(config));
   Conversation conversation(session, terminal_style());
   if (!conversation.take("settle")) return conversation.status();
-  const auto opened = conversation.open(std::move(*door));
+  const auto opened = conversation.open(std::move(*api_server));
   if (!opened) return stopped(opened.error());
-  out(door::environment_of(endpoints) + "\n");
+  out(net::environment_of(endpoints) + "\n");
   const int status = conversation.converse(
       "The world stands still: whoever calls waits until you crank. `step`, `next`, `settle`; "
       "`help` lists\nthe commands, `quit` ends.\n");
@@ -113,17 +113,17 @@ int serve_paused(const ServeOptions& options, const door::LiveServerOptions& wan
 }
 
 // Whoever sits before it may hurt the cluster.
-Result<int> serve_and_listen(door::LiveServer& door, const ServeOptions& options) {
-  if (!options.console && !host::is_terminal(host::StandardStream::In))
-    return etcd::run_until_signal(door);
-  const etcd::LiveConsole console(door);
-  return etcd::run_until_signal(door);
+Result<int> serve_and_listen(net::LiveServer& api_server, const ServeOptions& options) {
+  if (!options.console && !platform::is_terminal(platform::StandardStream::In))
+    return etcd::run_until_signal(api_server);
+  const etcd::LiveConsole console(api_server);
+  return etcd::run_until_signal(api_server);
 }
 
 }  // namespace
 
 int serve(const ServeOptions& options) {
-  auto wanted = door_options(options);
+  auto wanted = api_options(options);
   if (!wanted) return stopped(wanted.error());
   etcd::say_instead(options.as);
   if (options.paused) return serve_paused(options, *wanted);
@@ -132,20 +132,20 @@ int serve(const ServeOptions& options) {
     err("orrery: so many clients are connected that no more are let in; `ulimit -n` says how many "
         "files and connections the system allows\n");
   };
-  auto door = door::LiveServer::open(*wanted);
-  if (!door) return stopped(door.error());
-  if (!(*door)->lost_log().empty()) err(text("orrery: {}\n", (*door)->lost_log()));
-  const std::string endpoints = joined((*door)->endpoints(), ",");
+  auto api_server = net::LiveServer::open(*wanted);
+  if (!api_server) return stopped(api_server.error());
+  if (!(*api_server)->lost_log().empty()) err(text("orrery: {}\n", (*api_server)->lost_log()));
+  const std::string endpoints = joined((*api_server)->endpoints(), ",");
   out(text("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS={}\n", endpoints));
   if (!options.tls.empty()) err("orrery: TLS: put https:// before each endpoint\n");
   err(text("orrery: {} member(s), {}, ready to serve client requests; Ctrl-C ends\n",
            options.members, server::to_text(wanted->config.version)));
-  for (const std::string& metrics : (*door)->metrics_endpoints()) {
+  for (const std::string& metrics : (*api_server)->metrics_endpoints()) {
     err(text("orrery: http://{}/metrics\n", metrics));
   }
-  const auto served = serve_and_listen(**door, options);
+  const auto served = serve_and_listen(**api_server, options);
   if (!served) return stopped(served.error());
-  return options.record.empty() ? kHolds : save((*door)->live(), options.record);
+  return options.record.empty() ? kHolds : save((*api_server)->live(), options.record);
 }
 
 }  // namespace orrery::cli

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "net/tls/tls_terminator.h"
 #include "net/etcd/serving/grpc_flags.h"
+#include "net/tls/tls_terminator.h"
 
 namespace orrery::cli {
 
@@ -22,7 +22,7 @@ struct ServeOptions {
   // Mirrors what is durable; several members: a folder each below it; empty = in memory
   std::string data_dir;
   etcd::GrpcFlags grpc;
-  door::TlsOptions tls;
+  net::TlsOptions tls;
   std::string auth_token = "simple";
   bool paused = false;  // a console beside the door: nothing moves but what is cranked there
   // Lines on standard input are carried out, terminal or not (etcd::LiveConsole)

@@ -5,9 +5,9 @@
 #include "datadir/dump.h"
 #include "datadir/restore.h"
 #include "datadir/snapshot_file.h"
+#include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
-#include "platform/archive/unpack.h"
 
 namespace orrery::cli {
 namespace {
@@ -30,14 +30,14 @@ int status_of(const std::string& file, const Error& error) {
 // A database file, by itself or in its data directory.
 std::string db_path(const std::string& what) {
   for (const char* const inner : {"/member/snap/db", "/snap/db", "/db"}) {
-    if (host::folder_exists(what) && host::file_exists(what + inner)) return what + inner;
+    if (platform::folder_exists(what) && platform::file_exists(what + inner)) return what + inner;
   }
   return what;
 }
 
 // The pages of a database file or of a snapshot (whose SHA-256 is left out).
 Result<Sequence<Blob>> read_db(const std::string& what) {
-  const auto bytes = host::read_unpacked(db_path(what));
+  const auto bytes = platform::read_unpacked(db_path(what));
   if (!bytes) return fail(bytes.error());
   const auto db = datadir::checked_db(*bytes, false);
   if (!db) return fail(db.error());
@@ -57,7 +57,7 @@ Result<datadir::StorageVersion> release_of(std::string_view version) {
 }  // namespace
 
 int dump_logs(const DumpOptions& options) {
-  const auto disk = host::read_data_dir(options.what);
+  const auto disk = platform::read_data_dir(options.what);
   if (!disk) return stopped(disk.error());
   const auto sound = datadir::dump_logs(*disk, printer(options.json));
   if (!sound) return status_of(options.what, sound.error());
@@ -96,12 +96,12 @@ int snapshot_save(const SnapshotOptions& options) {
   if (!blocks) return status_of(options.file, blocks.error());
   const auto snapshot = datadir::save_snapshot(*blocks);
   if (!snapshot) return status_of(options.file, snapshot.error());
-  const auto written = host::write_file(options.to, *snapshot, {.is_private = true});
+  const auto written = platform::write_file(options.to, *snapshot, {.is_private = true});
   return written ? kHolds : stopped(written.error());
 }
 
 int snapshot_status(const SnapshotOptions& options) {
-  const auto bytes = host::read_unpacked(options.file);
+  const auto bytes = platform::read_unpacked(options.file);
   if (!bytes) return stopped(bytes.error());
   const auto status = datadir::snapshot_status(*bytes);
   if (!status) return status_of(options.file, status.error());
@@ -122,7 +122,7 @@ int snapshot_restore(const SnapshotOptions& options) {
       options.cluster.empty() ? options.name + "=" + options.url : options.cluster;
   const auto cluster = datadir::parse_cluster(words);
   if (!cluster) return stopped(cluster.error());
-  const auto bytes = host::read_unpacked(options.file);
+  const auto bytes = platform::read_unpacked(options.file);
   if (!bytes) return stopped(bytes.error());
   const auto disk = datadir::restore_snapshot(*bytes, {.name = options.name,
                                                        .cluster = *cluster,
@@ -130,7 +130,7 @@ int snapshot_restore(const SnapshotOptions& options) {
                                                        .skip_hash_check = options.skip_hash_check,
                                                        .release = *release});
   if (!disk) return status_of(options.file, disk.error());
-  const auto written = host::write_data_dir(*disk, options.to);
+  const auto written = platform::write_data_dir(*disk, options.to);
   return written ? kHolds : stopped(written.error());
 }
 

@@ -1,13 +1,12 @@
 // orrery sweep: a script's run, crashed after each of its steps.
-#include "course/crash_sweep.h"
-
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "platform/terminal.h"
+#include "course/crash_sweep.h"
 #include "course/lab_catalog.h"
 #include "course/script_player.h"
+#include "platform/terminal.h"
 
 namespace orrery::cli {
 namespace {
@@ -32,7 +31,7 @@ int sweep(const SweepCommand& options) {
   const auto played = play ? play->to_end() : fail(play.error());
   if (!played) return stopped(played.error());
   lab::SweepProgress progress;
-  if (host::is_terminal(host::StandardStream::Err)) {
+  if (platform::is_terminal(platform::StandardStream::Err)) {
     progress = [](std::size_t step, std::size_t steps) { err(text("\r{} of {}", step, steps)); };
   }
   const auto report = lab::sweep(play->session().interpreter().timeline(),

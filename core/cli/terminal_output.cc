@@ -21,7 +21,7 @@ bool is_answer(const lang::Ask& ask, const std::string& line) {
 }
 
 // No answer at the end of input or when he only pressed Enter.
-Heard hear(host::Console& reader, const lang::Ask& ask) {
+Heard hear(platform::Console& reader, const lang::Ask& ask) {
   const std::string prompt =
       ask.sought.empty() ? text("  your choice (1-{}, Enter to see it): ", ask.choices.size())
                          : "  your answer (Enter to see it): ";
@@ -40,14 +40,14 @@ Heard hear(host::Console& reader, const lang::Ask& ask) {
 
 // `is_shown`: the world will show who is right, and `reveal` tells it then.
 Heard ask(const lang::Ask& question, bool is_shown, const lab::Style& style,
-          host::Console* reader) {
+          platform::Console* reader) {
   out(lab::question_text(question, style));
   Heard heard;
   if (reader != nullptr) {
     if (reader->is_interactive()) heard = hear(*reader, question);
-  } else if (host::is_terminal(host::StandardStream::In) &&
-             host::is_terminal(host::StandardStream::Out)) {
-    host::Console own("", {});
+  } else if (platform::is_terminal(platform::StandardStream::In) &&
+             platform::is_terminal(platform::StandardStream::Out)) {
+    platform::Console own("", {});
     heard = hear(own, question);
   }
   if (!is_shown && !heard.quits) out(lab::answer_text(question, heard.answer, style));
@@ -57,12 +57,12 @@ Heard ask(const lang::Ask& question, bool is_shown, const lab::Style& style,
 }  // namespace
 
 lab::Style terminal_style() {
-  return {.colour = host::wants_colour(host::StandardStream::Out),
-          .width = host::terminal_width(host::StandardStream::Out),
-          .is_terminal = host::is_terminal(host::StandardStream::Out)};
+  return {.colour = platform::wants_colour(platform::StandardStream::Out),
+          .width = platform::terminal_width(platform::StandardStream::Out),
+          .is_terminal = platform::is_terminal(platform::StandardStream::Out)};
 }
 
-Heard show_scene(const lab::LabScene& scene, const lab::Style& style, host::Console* reader,
+Heard show_scene(const lab::LabScene& scene, const lab::Style& style, platform::Console* reader,
                  const std::string& became) {
   out(lab::narrate(scene, style) + became);
   const auto* question = get_if<lang::Ask>(&scene.outcome.demand);
@@ -73,7 +73,7 @@ Heard show_scene(const lab::LabScene& scene, const lab::Style& style, host::Cons
 }
 
 bool tell_scene(const lab::LabScene& scene, lab::Play& play, const lab::Style& style,
-                story::Reasons& reasons) {
+                narration::Reasons& reasons) {
   constexpr std::size_t kMostLandmarks = 6;
   const std::string became =
       scene.outcome.quiet ? ""

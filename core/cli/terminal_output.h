@@ -5,9 +5,9 @@
 #include <optional>
 #include <string>
 
-#include "platform/line_editor.h"
 #include "course/scene_output.h"
 #include "course/script_player.h"
+#include "platform/line_editor.h"
 #include "sim/narration/recent_sentences.h"
 
 namespace orrery::cli {
@@ -25,11 +25,11 @@ struct Heard {
 // the script knows it, and at `reveal` where the world will show it. `reader`: the one that there is already; null =
 // there is none. `became`: what is told between the scene and its question.
 Heard show_scene(const lab::LabScene& scene, const lab::Style& style,
-                 host::Console* reader = nullptr, const std::string& became = {});
+                 platform::Console* reader = nullptr, const std::string& became = {});
 
 // The last scene of the play, and in plain sentences what became true by it. An answer goes to the play, which knows
 // who is right. False = the reader wants to end.
 bool tell_scene(const lab::LabScene& scene, lab::Play& play, const lab::Style& style,
-                story::Reasons& reasons);
+                narration::Reasons& reasons);
 
 }  // namespace orrery::cli

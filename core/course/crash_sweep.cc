@@ -3,17 +3,17 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "sim/invariants/world_checks.h"
 #include "script/console/replay_searches.h"
 #include "script/console/show/settled.h"
 #include "script/console/show/world_terms.h"
+#include "sim/invariants/world_checks.h"
 
 namespace orrery::lab {
 namespace {
 
 // Empty = none is broken.
 std::string first_of(const Violations& broken) {
-  return broken.empty() ? "" : broken.front().claim + ": " + broken.front().sentence;
+  return broken.empty() ? "" : broken.front().invariant + ": " + broken.front().sentence;
 }
 
 // A world and what has been seen of it.

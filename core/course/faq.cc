@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <optional>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
+#include "course/lab_catalog.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
-#include "course/lab_catalog.h"
 #include "script/language/script.h"
-#include "script/language/text/encoding.h"
 #include "script/language/text/ascii.h"
+#include "script/language/text/encoding.h"
 
 namespace orrery::lab {
 
@@ -27,7 +27,7 @@ std::optional<Question> question_in(const std::string& folder, std::string_view 
   out.number = *number;
   out.name = name.substr(dash + 1, name.size() - dash - 1 - kEnding.size());
   out.file = folder + "/" + std::string(name);
-  const auto bytes = host::read_file(out.file);
+  const auto bytes = platform::read_file(out.file);
   if (!bytes) return std::nullopt;
   const auto lines = lang::lines_of("", lang::utf8_text(*bytes));
   if (lines.empty() || !lines.front().text.starts_with("# ")) return std::nullopt;
@@ -59,9 +59,9 @@ bool holds_all(const std::string& text, const std::vector<std::string>& wanted) 
 
 std::vector<Question> all_questions() {
   std::string folder = labs_folder() + "/questions";
-  if (!host::folder_exists(folder)) folder = host::share_folder() + "/labs/questions";
+  if (!platform::folder_exists(folder)) folder = platform::share_folder() + "/labs/questions";
   std::vector<Question> out;
-  for (const std::string& name : host::names_in(folder)) {
+  for (const std::string& name : platform::names_in(folder)) {
     if (auto question = question_in(folder, name)) out.push_back(std::move(*question));
   }
   std::ranges::sort(out, {}, &Question::number);

@@ -5,18 +5,18 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "platform/archive/read_data_dir.h"
+#include "platform/archive/unpack.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
-#include "platform/data_dir.h"
-#include "platform/files.h"
-#include "platform/archive/read_data_dir.h"
-#include "platform/archive/unpack.h"
-#include "tools/importer/import_cluster.h"
-#include "tools/importer/find_data_dirs.h"
-#include "tools/importer/run_to_script.h"
 #include "script/language/script.h"
 #include "script/language/text/encoding.h"
+#include "tools/importer/find_data_dirs.h"
+#include "tools/importer/import_cluster.h"
+#include "tools/importer/run_to_script.h"
 
 namespace orrery::lab {
 
@@ -25,10 +25,10 @@ namespace {
 constexpr int kDeepest = 20;
 
 Result<sim::Timeline> replay(const std::string& file, std::string_view bytes,
-                             const Patience& patience = {}) {
+                             const ProgressCallback& progress_callback = {}) {
   const auto run = lang::read_run(file, bytes);
   if (!run) return fail(run.error());
-  return lang::replay(file, *run, patience);
+  return lang::replay(file, *run, progress_callback);
 }
 
 // A saved run says so in its first word; anything else is a script.
@@ -39,13 +39,13 @@ bool is_run(std::string_view bytes, std::string_view file) {
 }  // namespace
 
 Result<sim::Timeline> read_and_replay(const std::string& file) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
   return replay(file, *bytes);
 }
 
 Result<lang::Script> script_in(const std::string& file, const Variation& variation) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
   return lang::read_script(file, varied(*bytes, variation));
 }
@@ -67,7 +67,7 @@ bool holds_disks(const sim::Timeline& timeline) {
   return !installs_of(timeline).empty();
 }
 
-lang::Outcome HostSession::execute(const lang::Command& command, std::string line) {
+lang::Outcome FileSession::execute(const lang::Command& command, std::string line) {
   lang::Outcome outcome = interpreter_.execute(command, std::move(line));
   const std::vector<lang::Piece> own = outcome.pieces;
   const auto done = do_demand(outcome, command.place);
@@ -83,7 +83,7 @@ lang::Outcome HostSession::execute(const lang::Command& command, std::string lin
 }
 
 // What needs files is done and is no demand any more.
-Result<void> HostSession::do_demand(lang::Outcome& outcome, const lang::TextPlace& from) {
+Result<void> FileSession::do_demand(lang::Outcome& outcome, const lang::TextPlace& from) {
   const lang::Demand demand = std::exchange(outcome.demand, {});
   const auto written = [&](const std::string& name, Result<void> done) {
     if (done) written_.insert(name);
@@ -94,8 +94,8 @@ Result<void> HostSession::do_demand(lang::Outcome& outcome, const lang::TextPlac
           [&](const lang::Save& one) { return written(one.file, save(one.file)); },
           [&](const lang::Eject& one) { return written(one.folder, eject(one)); },
           [&](const lang::WriteFile& one) {
-            return written(one.file, host::write_file(one.file, std::string(one.bytes.view()),
-                                                      {.is_private = true}));
+            return written(one.file, platform::write_file(one.file, std::string(one.bytes.view()),
+                                                          {.is_private = true}));
           },
           [&](const lang::Load& one) { return load(find(one.file, from), outcome); },
           [&](const lang::Include& one) {
@@ -128,29 +128,31 @@ Result<void> HostSession::do_demand(lang::Outcome& outcome, const lang::TextPlac
 }
 
 // Beside the script that names it; otherwise as the caller's folder has it.
-std::string HostSession::find(const std::string& named, const lang::TextPlace& from) const {
-  const std::string beside = host::folder_of(from.file) + named;
+std::string FileSession::find(const std::string& named, const lang::TextPlace& from) const {
+  const std::string beside = platform::folder_of(from.file) + named;
   const bool is_whole = named.starts_with('/') || written_.contains(named);
-  return !is_whole && host::file_exists(beside) ? beside : named;
+  return !is_whole && platform::file_exists(beside) ? beside : named;
 }
 
-Result<void> HostSession::save(const std::string& file, bool is_private) const {
-  if (file.ends_with(".crank")) return write_script(interpreter_.timeline(), file, patience_);
-  const lang::SavedRun run = lang::record(interpreter_.timeline(), patience_);
-  if (!patience_.lasts(0, 0)) return fail(Errc::Budget, text("{}: saving was stopped", file));
+Result<void> FileSession::save(const std::string& file, bool is_private) const {
+  if (file.ends_with(".crank"))
+    return write_script(interpreter_.timeline(), file, progress_callback_);
+  const lang::SavedRun run = lang::record(interpreter_.timeline(), progress_callback_);
+  if (!progress_callback_.lasts(0, 0))
+    return fail(Errc::Budget, text("{}: saving was stopped", file));
   const bool has_data = is_private || holds_disks(interpreter_.timeline());
-  return host::write_file(file, lang::to_text(run), {.is_private = has_data});
+  return platform::write_file(file, lang::to_text(run), {.is_private = has_data});
 }
 
-Result<void> HostSession::eject(const lang::Eject& eject) const {
+Result<void> FileSession::eject(const lang::Eject& eject) const {
   const sim::World& world = interpreter_.world();
   const std::uint32_t no = lang::member_number(world, eject.member);
-  return host::write_data_dir(world.member(no).disk(), eject.folder);
+  return platform::write_data_dir(world.member(no).disk(), eject.folder);
 }
 
-Result<void> HostSession::snapshot_status(const lang::InspectSnapshot& asked,
+Result<void> FileSession::snapshot_status(const lang::InspectSnapshot& asked,
                                           const std::string& file, lang::Outcome& outcome) {
-  const auto bytes = host::read_unpacked(file);
+  const auto bytes = platform::read_unpacked(file);
   if (!bytes) return fail(bytes.error());
   const lang::Printed printed = lang::print_snapshot_status(*bytes, asked.style);
   outcome.add(lang::Piece::Kind::Output, printed.out);
@@ -159,9 +161,9 @@ Result<void> HostSession::snapshot_status(const lang::InspectSnapshot& asked,
   return {};
 }
 
-Result<void> HostSession::load_member(const lang::LoadMember& load, const std::string& folder,
+Result<void> FileSession::load_member(const lang::LoadMember& load, const std::string& folder,
                                       lang::Outcome& outcome) {
-  const auto disk = host::read_dir(folder, host::Kept::InCopies, patience_);
+  const auto disk = platform::read_dir(folder, platform::Kept::InCopies, progress_callback_);
   if (!disk) return fail(disk.error());
   outcome = interpreter_.install(load, *disk);
   if (outcome.error) return fail(*outcome.error);
@@ -169,26 +171,26 @@ Result<void> HostSession::load_member(const lang::LoadMember& load, const std::s
 }
 
 // The members get their disks in turn; no time passes before the last of them runs.
-Result<void> HostSession::open(const std::vector<std::string>& paths, lang::Outcome& outcome) {
+Result<void> FileSession::open(const std::vector<std::string>& paths, lang::Outcome& outcome) {
   const std::string& first = paths.front();
-  const bool is_file = host::file_exists(first) && !host::folder_exists(first);
+  const bool is_file = platform::file_exists(first) && !platform::folder_exists(first);
   if (paths.size() == 1 && is_file && !holds_members(first)) return load(first, outcome);
-  auto found = find_members(paths, patience_);
+  auto found = find_members(paths, progress_callback_);
   if (!found) return fail(found.error());
   if (!found->refusal.empty()) return fail(Errc::WrongUse, found->refusal);
   outcome.add(lang::Piece::Kind::Output, to_text(*found));
   interpreter_.adopt(sim::Timeline(found->config));
   for (const FoundMember& one : found->members) {
     const lang::Outcome started =
-        interpreter_.install({.member = one.survey.name, .folder = one.path}, one.disk);
+        interpreter_.install({.member = one.directory_scan.name, .folder = one.path}, one.disk);
     for (const lang::Piece& piece : started.pieces) outcome.add(piece.kind, piece.text);
     if (started.error) return fail(*started.error);
   }
   return {};
 }
 
-Result<void> HostSession::load(const std::string& file, lang::Outcome& outcome) {
-  const auto bytes = host::read_file(file);
+Result<void> FileSession::load(const std::string& file, lang::Outcome& outcome) {
+  const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
   if (!is_run(*bytes, file)) {
     const auto script = script_in(file, variation_);
@@ -196,14 +198,14 @@ Result<void> HostSession::load(const std::string& file, lang::Outcome& outcome) 
     interpreter_.adopt(sim::Timeline());
     return include(*script, outcome);
   }
-  auto timeline = replay(file, *bytes, patience_);
+  auto timeline = replay(file, *bytes, progress_callback_);
   if (!timeline) return fail(timeline.error());
   interpreter_.adopt(std::move(*timeline));
   return {};
 }
 
 // What the script's own lines would print and expect; a question or an end is for the one who reads, not for a file.
-Result<void> HostSession::include(const lang::Script& script, lang::Outcome& outcome) {
+Result<void> FileSession::include(const lang::Script& script, lang::Outcome& outcome) {
   if (depth_ == kDeepest) {
     return fail(Errc::WrongUse, text("{}: {} scripts deep; does one of them include itself?",
                                      script.file, kDeepest));

@@ -1,4 +1,4 @@
-// HostSession: an interpreter and the host's files: what `save`, `load`, `open`, `include`, `eject` and `snapshot`
+// FileSession: an interpreter and the host's files: what `save`, `load`, `open`, `include`, `eject` and `snapshot`
 //              want is done here.
 //   used by: script_player.h, lab_progress.h, cli (console), gui    uses: lang, host
 //   ideas:   a script names files as they lie beside it, whoever plays it from wherever; what the session itself has
@@ -13,16 +13,16 @@
 #include <vector>
 
 #include "base/progress_callback.h"
-#include "script/console/interpreter.h"
 #include "course/student_variant.h"
+#include "script/console/interpreter.h"
 #include "script/language/script.h"
 #include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::lab {
 
-class HostSession {
+class FileSession {
  public:
-  HostSession() { interpreter_.set_programs(company_->programs()); }
+  FileSession() { interpreter_.set_programs(node_pool_->programs()); }
 
   // What it still demands (a question, the end) is the caller's.
   lang::Outcome execute(const lang::Command& command, std::string line);
@@ -39,7 +39,9 @@ class HostSession {
   void vary(Variation variation) { variation_ = std::move(variation); }
 
   // Whoever waits while files are read and written. Commands have the interpreter's look-up.
-  void set_patience(const Patience& patience) { patience_ = patience; }
+  void set_progress_callback(const ProgressCallback& progress_callback) {
+    progress_callback_ = progress_callback;
+  }
 
   // From here on `again`, `show me` and `continue` are demands of the caller's; before, there is no lab to guide
   // through.
@@ -59,11 +61,12 @@ class HostSession {
 
   // Of members that are programs. Copies share it: it tells each process what that must know.
   // It is never compared.
-  std::shared_ptr<programs::Company> company_ = std::make_shared<programs::Company>();
+  std::shared_ptr<programs::NodeProcessPool> node_pool_ =
+      std::make_shared<programs::NodeProcessPool>();
   lang::Interpreter interpreter_;
   std::set<std::string> written_;  // files and folders, as they were named
   Variation variation_;
-  Patience patience_;
+  ProgressCallback progress_callback_;
   int depth_ = 0;  // of scripts that include scripts
   bool is_guided_ = false;
 };

@@ -5,11 +5,11 @@
 #include <optional>
 #include <utility>
 
-#include "base/version_string.h"
 #include "base/text.h"
+#include "base/version_string.h"
+#include "course/scoring/goal_text.h"
 #include "course/scoring/question_scores.h"
 #include "course/scoring/unmet_goals.h"
-#include "course/scoring/goal_text.h"
 #include "script/language/expression/evaluate.h"
 
 namespace orrery::lab {
@@ -127,7 +127,7 @@ Result<void> grade_trials(Course& course, PartGrade& out) {
     out.lost.push_back({one.trial.is_bad
                             ? text("No claim broke in a run in which {}.", one.trial.what)
                             : text("{} accuses a run in which nothing is wrong, at step {}: {}.",
-                                   one.claim, one.step, one.trial.what),
+                                   one.invariant, one.step, one.trial.what),
                         0});
   }
   out.points += caught > accused ? caught - accused : 0;

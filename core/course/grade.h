@@ -16,8 +16,8 @@
 #include <vector>
 
 #include "course/lab_progress.h"
-#include "course/scoring/lost_point.h"
 #include "course/lab_record.h"
+#include "course/scoring/lost_point.h"
 
 namespace orrery::lab {
 

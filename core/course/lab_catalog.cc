@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <optional>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
+#include "course/student_variant.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
-#include "course/student_variant.h"
 
 namespace orrery::lab {
 
@@ -21,7 +21,7 @@ std::optional<Lab> lab_in(const std::string& parent, std::string_view name) {
   const Lab lab{.folder = text("{}/{}", parent, name),
                 .number = *number,
                 .name = std::string(name.substr(digits.size() + 1))};
-  if (!host::file_exists(lab.scenario())) return std::nullopt;
+  if (!platform::file_exists(lab.scenario())) return std::nullopt;
   return lab;
 }
 
@@ -46,7 +46,7 @@ std::string labs_folder() {
   for (int up = 0; up < kDeep; ++up, parent.insert(0, "../")) {
     if (!labs_in(parent).empty()) return parent;
   }
-  return host::share_folder() + "/labs";
+  return platform::share_folder() + "/labs";
 }
 
 std::vector<Lab> all_labs() {
@@ -55,7 +55,7 @@ std::vector<Lab> all_labs() {
 
 std::vector<Lab> labs_in(const std::string& parent) {
   std::vector<Lab> out;
-  for (const std::string& name : host::names_in(parent)) {
+  for (const std::string& name : platform::names_in(parent)) {
     if (auto lab = lab_in(parent, name)) out.push_back(std::move(*lab));
   }
   std::ranges::sort(out, {}, &Lab::number);
@@ -68,7 +68,7 @@ Result<Lab> find_lab(std::string_view wanted) {
 
 Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs) {
   const std::string path = without_slash(wanted);
-  if (host::file_exists(path + "/scenario.crank")) {
+  if (platform::file_exists(path + "/scenario.crank")) {
     const std::string name = last_part(path);
     const std::string parent = path == name ? "." : path.substr(0, path.size() - name.size() - 1);
     return lab_in(parent, name).value_or(Lab{.folder = path, .number = 0, .name = name});
@@ -86,7 +86,7 @@ Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs) {
 
 Result<std::string> find_script(std::string_view wanted) {
   std::string path(wanted);
-  if (host::file_exists(path) && !host::folder_exists(path)) return path;
+  if (platform::file_exists(path) && !platform::folder_exists(path)) return path;
   const auto lab = find_lab(wanted);
   if (!lab) return fail(lab.error());
   return lab->scenario();

@@ -7,10 +7,10 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "platform/files.h"
 #include "course/lab_catalog.h"
-#include "course/scoring/unmet_goals.h"
 #include "course/scoring/goal_text.h"
+#include "course/scoring/unmet_goals.h"
+#include "platform/files.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/parser.h"
 #include "script/language/text/encoding.h"
@@ -124,7 +124,7 @@ void add_words(std::string_view line, std::vector<std::string>& paragraphs) {
 // Gives the parts their names and what is said of them, and says what the lab is called.
 std::string read_page(const std::string& folder, const Variation& variation,
                       std::vector<Part>& parts) {
-  const auto bytes = host::read_file(folder + "lab.md");
+  const auto bytes = platform::read_file(folder + "lab.md");
   std::string title;
   if (!bytes) return title;
   Part* part = nullptr;  // whose words these are
@@ -162,11 +162,11 @@ Result<Course> Course::open(std::string_view what, std::string_view student) {
   const auto commands = commands_of(play->script());
   for (std::size_t i = 0; i < parts.size(); ++i) {
     find_turn(parts[i], i + 1 < parts.size() ? parts[i + 1].first : commands.size(), commands);
-    auto trials = trials_of(host::folder_of(*file), i);
+    auto trials = trials_of(platform::folder_of(*file), i);
     if (!trials) return fail(trials.error());
     parts[i].trials = std::move(*trials);
   }
-  std::string title = read_page(host::folder_of(*file), variation, parts);
+  std::string title = read_page(platform::folder_of(*file), variation, parts);
   if (title.empty()) title = *file;
   Course out(std::move(*play), std::move(title), std::move(parts));
   out.variation_ = variation;
@@ -260,7 +260,7 @@ Result<void> Course::show_way(const ShowScene& show) {
 }
 
 void Course::answer(const std::string& words) {
-  for (HostSession* one : {&(way_ ? *way_ : stage_).session(), &student_}) {
+  for (FileSession* one : {&(way_ ? *way_ : stage_).session(), &student_}) {
     (void)one->interpreter().answer(words);
   }
 }
@@ -290,10 +290,11 @@ std::vector<std::string> Course::over_limits() const {
 }
 
 const Result<std::vector<TrialResult>>& Course::verdicts() {
-  const auto& claims = student_.interpreter().claims();
+  const auto& invariants = student_.interpreter().invariants();
   std::string words = text("{}", part_);
-  for (const lang::WatchedClaim& one : claims) words += " " + lang::to_text(one.claim);
-  if (std::exchange(tried_, words) != words) verdicts_ = try_claims(parts_[part_].trials, claims);
+  for (const lang::WatchedInvariant& one : invariants) words += " " + lang::to_text(one.invariant);
+  if (std::exchange(tried_, words) != words)
+    verdicts_ = try_invariants(parts_[part_].trials, invariants);
   return verdicts_;
 }
 

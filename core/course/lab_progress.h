@@ -17,9 +17,9 @@
 #include <string_view>
 #include <vector>
 
-#include "course/task_limits.h"
 #include "course/script_player.h"
 #include "course/student_invariants.h"
+#include "course/task_limits.h"
 #include "script/language/expression/expression.h"
 
 namespace orrery::lab {
@@ -98,7 +98,7 @@ class Course {
   // Of his claims, on each of the part's trials: tried anew when they have changed. Errors: a trial's own.
   const Result<std::vector<TrialResult>>& verdicts();
 
-  HostSession& session() { return student_; }
+  FileSession& session() { return student_; }
 
   // For all that is played here: Interpreter::set_look_up.
   void set_look_up(lang::Interpreter::LookUp look_up, void* whose = nullptr);
@@ -118,7 +118,7 @@ class Course {
   Play stage_;               // where the part at hand begins
   std::optional<Play> way_;  // one way to do it, as far as it is shown
   std::size_t way_end_ = 0;
-  HostSession student_;
+  FileSession student_;
   Variation variation_;
   std::string file_;
   std::string worlds_;

@@ -4,14 +4,14 @@
 
 #include "base/assert.h"
 #include "base/digest.h"
-#include "base/version_string.h"
 #include "base/text.h"
-#include "script/console/interpreter.h"
-#include "script/console/runs/saved_run.h"
-#include "platform/files.h"
-#include "platform/user_directories.h"
+#include "base/version_string.h"
 #include "course/lab_catalog.h"
 #include "course/lab_record_format.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "script/console/interpreter.h"
+#include "script/console/runs/saved_run.h"
 #include "script/language/parser.h"
 
 namespace orrery::lab {
@@ -30,11 +30,11 @@ void forget_one(std::vector<Attempt>& attempts) {
 
 // Nothing is written over that could not be read. Gives its new place.
 Result<std::string> put_aside(const std::string& file) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
   std::string aside = file + ".damaged";
-  for (int i = 2; host::file_exists(aside); ++i) aside = text("{}.damaged-{}", file, i);
-  const auto kept = host::write_file(aside, *bytes);
+  for (int i = 2; platform::file_exists(aside); ++i) aside = text("{}.damaged-{}", file, i);
+  const auto kept = platform::write_file(aside, *bytes);
   return kept ? Result<std::string>(aside) : fail(kept.error());
 }
 
@@ -62,8 +62,8 @@ std::string answer_line(const lang::Ask& ask, std::string_view answer) {
 }
 
 Result<LabRecord> LabRecord::open(std::string file, std::string lab) {
-  if (!host::file_exists(file)) return LabRecord(std::move(file), std::move(lab));
-  const auto bytes = host::read_file(file);
+  if (!platform::file_exists(file)) return LabRecord(std::move(file), std::move(lab));
+  const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
   return read(std::move(file), *bytes, std::move(lab));
 }
@@ -97,8 +97,8 @@ Result<LabRecord> LabRecord::open_own(std::string file, std::string lab, std::st
 Result<LabRecord> LabRecord::open_usual(const std::string& lab, std::string& told) {
   const std::string file = usual_record();
   auto out = open_own(file, lab, told);
-  const std::string old_file = text("{}/orrery/labs/{}.crank", host::data_home(), lab);
-  if (!out || file.empty() || !out->parts_.empty() || !host::file_exists(old_file)) return out;
+  const std::string old_file = text("{}/orrery/labs/{}.crank", platform::data_home(), lab);
+  if (!out || file.empty() || !out->parts_.empty() || !platform::file_exists(old_file)) return out;
   auto old = open(old_file);
   if (old) out->parts_ = std::move(old->parts_);
   return out;
@@ -143,14 +143,16 @@ void LabRecord::note_end(const std::string& end) {
 
 Result<void> LabRecord::save() const {
   if (!is_changed_) return {};
-  const std::string folder = host::folder_of(file_);
+  const std::string folder = platform::folder_of(file_);
   if (!folder.empty()) {
-    const auto made = host::make_folder(folder);
+    const auto made = platform::make_folder(folder);
     if (!made) return made;
   }
-  if (!file_.ends_with(".json")) return host::write_file(file_, to_script(lab_, student_, parts_));
+  if (!file_.ends_with(".json"))
+    return platform::write_file(file_, to_script(lab_, student_, parts_));
   // What the file has of other labs stays: another terminal may have written it meanwhile.
-  const auto bytes = host::file_exists(file_) ? host::read_file(file_) : Result<std::string>("{}");
+  const auto bytes =
+      platform::file_exists(file_) ? platform::read_file(file_) : Result<std::string>("{}");
   if (!bytes) return fail(bytes.error());
   auto all = read_record(file_, *bytes);
   if (!all) {
@@ -159,7 +161,7 @@ Result<void> LabRecord::save() const {
   }
   if (!student_.empty()) all->student = student_;
   all->labs[lab_] = parts_;
-  return host::write_file(file_, to_json(*all));
+  return platform::write_file(file_, to_json(*all));
 }
 
 std::string LabRecord::what_instead() const {
@@ -210,7 +212,7 @@ Attempt LabRecord::attempt(std::size_t part, std::size_t number) const {
 }
 
 Result<LabRecord> record_of(const Lab& lab, const std::string& file) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   return bytes ? record_of(lab, file, *bytes) : fail(bytes.error());
 }
 
@@ -224,7 +226,7 @@ Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string
 }
 
 std::string usual_record() {
-  const std::string home = host::data_home();
+  const std::string home = platform::data_home();
   return home.empty() ? "" : text("{}/orrery/course.json", home);
 }
 

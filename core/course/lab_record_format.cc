@@ -6,8 +6,8 @@
 
 #include "base/json.h"
 #include "base/json_string.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "course/command_tokens.h"
 #include "script/language/script.h"
 #include "script/language/text/encoding.h"

@@ -125,21 +125,21 @@ std::string narrate(const LabScene& scene, const Style& style) {
   return out + narrate(scene.command.body, scene.outcome, style);
 }
 
-std::string narrate(const std::vector<story::Told>& landmarks, story::Reasons& reasons,
+std::string narrate(const std::vector<narration::Told>& landmarks, narration::Reasons& reasons,
                     const Style& style) {
   std::string out;
-  const auto tell = [&](const story::Sentence& one) {
-    if (one.rank != story::Rank::Landmark) return;
-    const std::string_view code = one.tone == story::Tone::Safe   ? kGreen
-                                  : one.tone == story::Tone::Lost ? kRed
-                                                                  : kPlain;
+  const auto tell = [&](const narration::Sentence& one) {
+    if (one.rank != narration::Rank::Landmark) return;
+    const std::string_view code = one.tone == narration::Tone::Safe   ? kGreen
+                                  : one.tone == narration::Tone::Lost ? kRed
+                                                                      : kPlain;
     out += lines_painted(wrapped(one.text, 4, style), code, "", style);
     if (one.why.empty() || !reasons.are_new(one.kind)) return;
     out += lines_painted(wrapped(one.why, 6, style), kDim, "", style);
   };
-  for (const story::Told& told : landmarks) {
+  for (const narration::Told& told : landmarks) {
     tell(told.telling.said);
-    for (const story::Sentence& one : told.telling.more) tell(one);
+    for (const narration::Sentence& one : told.telling.more) tell(one);
   }
   return out;
 }

@@ -26,7 +26,7 @@ std::string narrate(const lang::Outcome& outcome, const Style& style);
 std::string narrate(const lang::CommandBody& command, const lang::Outcome& outcome,
                     const Style& style);
 // What became true by a scene, as the story says it: its last landmarks, each kind's reason the first two times.
-std::string narrate(const std::vector<story::Told>& landmarks, story::Reasons& reasons,
+std::string narrate(const std::vector<narration::Told>& landmarks, narration::Reasons& reasons,
                     const Style& style);
 // Sentences and lists for a reader: on a terminal long lines are broken between words, and go on below their text.
 std::string fitted(std::string_view lines, const Style& style);

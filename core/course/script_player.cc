@@ -11,7 +11,7 @@ namespace orrery::lab {
 namespace {
 
 // Another run than the one before?
-bool begins_anew(const lang::CommandBody& body) {
+bool begins_again(const lang::CommandBody& body) {
   const lang::Arguments* load = lang::arguments_of(body, "load");
   return holds_alternative<lang::Cluster>(body) || (load != nullptr && !load->has("MEMBER"));
 }
@@ -42,14 +42,14 @@ LabScene Play::next() {
   LabScene scene{.command = block.commands[command_], .line = {}, .outcome = {}};
   scene.line = lang::to_text(scene.command.body);
   ++position_;
-  if (looks_at_claims_ && begins_anew(scene.command.body)) {
+  if (looks_at_invariants_ && begins_again(scene.command.body)) {
     find_broken(broken_, scene.command.place.line);
   }
   const sim::Timeline& timeline = session_.interpreter().timeline();
   scene.from = timeline.position();
   scene.outcome = session_.execute(scene.command, scene.line);
-  if (begins_anew(scene.command.body)) scene.from = timeline.position();
-  if (holds_alternative<lang::Door>(scene.outcome.demand)) {
+  if (begins_again(scene.command.body)) scene.from = timeline.position();
+  if (holds_alternative<lang::Listen>(scene.outcome.demand)) {
     scene.outcome.error = lang::fail_at(scene.command.place,
                                         "a script lets nobody in: `orrery console` and the "
                                         "debugger have a door")
@@ -82,7 +82,7 @@ void Play::foresee(LabScene& scene) const {
   if (asked == nullptr || asked->is_revealed()) return;
   Play ahead = *this;
   ahead.is_ahead_ = true;
-  ahead.looks_at_claims_ = false;
+  ahead.looks_at_invariants_ = false;
   ahead.skip_empty_blocks();
   while (!ahead.done()) {
     const LabScene next = ahead.next();
@@ -95,10 +95,10 @@ void Play::foresee(LabScene& scene) const {
   }
 }
 
-void Play::find_broken(std::vector<BrokenClaim>& found, std::uint32_t ended_by) {
+void Play::find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ended_by) {
   const auto add = [&](const Violation& what, std::size_t step) {
-    const bool is_known = std::ranges::any_of(found, [&](const BrokenClaim& one) {
-      return one.ended_by == ended_by && one.what.claim == what.claim;
+    const bool is_known = std::ranges::any_of(found, [&](const ViolatedInvariant& one) {
+      return one.ended_by == ended_by && one.what.invariant == what.invariant;
     });
     if (!is_known) found.push_back({.what = what, .step = step, .ended_by = ended_by});
   };
@@ -112,19 +112,20 @@ void Play::find_broken(std::vector<BrokenClaim>& found, std::uint32_t ended_by) 
   }
 }
 
-std::vector<BrokenClaim> Play::broken_claims() {
-  std::vector<BrokenClaim> out = broken_;
+std::vector<ViolatedInvariant> Play::violated_invariants() {
+  std::vector<ViolatedInvariant> out = broken_;
   find_broken(out, 0);
   return out;
 }
 
-std::vector<story::Told> Play::landmarks(const LabScene& scene, std::size_t most) const {
-  return story::told_lately(session_.interpreter().timeline(),
-                            {.from = scene.from, .most = most, .limit = story::Rank::Landmark});
+std::vector<narration::Told> Play::landmarks(const LabScene& scene, std::size_t most) const {
+  return narration::told_lately(
+      session_.interpreter().timeline(),
+      {.from = scene.from, .most = most, .limit = narration::Rank::Landmark});
 }
 
 Result<lang::Script> rewrite(lang::Script script) {
-  HostSession session;
+  FileSession session;
   return lang::play_script(std::move(script), lang::PlayMode::Rewrite,
                            [&](const lang::Command& command) -> Result<std::string> {
                              const lang::Outcome outcome =

@@ -25,7 +25,7 @@ struct LabScene {
 };
 
 // A built-in claim that did not hold in a world of the script's.
-struct BrokenClaim {
+struct ViolatedInvariant {
   Violation what;
   std::size_t step = 0;        // the first after which it was found broken
   std::uint32_t ended_by = 0;  // the line that began another world; 0 = it is the last one
@@ -52,19 +52,19 @@ class Play {
   // Commands performed so far.
   std::size_t position() const { return position_; }
 
-  const HostSession& session() const { return session_; }
+  const FileSession& session() const { return session_; }
 
-  HostSession& session() { return session_; }
+  FileSession& session() { return session_; }
 
   // From here on the claims of each world are looked at before it ends: every step of it, which takes time.
-  void look_at_claims() { looks_at_claims_ = true; }
+  void look_at_invariants() { looks_at_invariants_ = true; }
 
-  // The first finding of each claim in each world so far. requires: look_at_claims() came before
-  std::vector<BrokenClaim> broken_claims();
+  // The first finding of each claim in each world so far. requires: look_at_invariants() came before
+  std::vector<ViolatedInvariant> violated_invariants();
 
   // What became true by this scene, and what was done to members and links: the last landmarks, at most so many.
   // requires: it is the last one
-  std::vector<story::Told> landmarks(const LabScene& scene, std::size_t most) const;
+  std::vector<narration::Told> landmarks(const LabScene& scene, std::size_t most) const;
 
   // Commands like expect and always that have held so far.
   std::size_t held() const { return held_; }
@@ -72,17 +72,17 @@ class Play {
  private:
   void skip_empty_blocks();
   void foresee(LabScene& scene) const;
-  void find_broken(std::vector<BrokenClaim>& found, std::uint32_t ended_by);
+  void find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ended_by);
 
   lang::Script script_;
-  HostSession session_;
+  FileSession session_;
   std::size_t block_ = 0;
   std::size_t command_ = 0;  // within the block
   std::size_t position_ = 0;
   std::string output_;  // of the block so far
   std::size_t held_ = 0;
-  std::vector<BrokenClaim> broken_;  // in worlds that have ended
-  bool looks_at_claims_ = false;
+  std::vector<ViolatedInvariant> broken_;  // in worlds that have ended
+  bool looks_at_invariants_ = false;
   bool is_ahead_ = false;  // played only to see how it goes on
   bool ended_ = false;
 };

@@ -5,13 +5,13 @@
 #include <string_view>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
-#include "script/console/violation_log.h"
+#include "base/text.h"
+#include "course/command_tokens.h"
 #include "script/console/runs/embedded_run.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
-#include "course/command_tokens.h"
+#include "script/console/violation_log.h"
 #include "script/language/text/duration.h"
 #include "sim/look_up.h"
 #include "sim/narration/branch_summary.h"
@@ -24,7 +24,7 @@ using lang::html_text;
 using std::string_view_literals::operator""sv;
 
 constexpr std::size_t kMostSentences = 2000;
-constexpr std::size_t kMostClaims = 50;
+constexpr std::size_t kMostInvariants = 50;
 
 // Of a page that goes wherever its reader takes it.
 constexpr std::string_view kGoOn =
@@ -118,14 +118,14 @@ std::string picture_of(const sim::Timeline& timeline, const std::vector<std::siz
 }
 
 std::string story_of(const lang::SavedRun& run, const sim::Timeline& timeline) {
-  const std::vector<story::Told> told = story::last_told(timeline, kMostSentences);
+  const std::vector<narration::Told> told = narration::last_told(timeline, kMostSentences);
   std::string out = "<ol>\n";
   auto next = told.begin();
   const auto tell_until = [&](std::size_t position) {
     for (; next != told.end() && next->position <= position; ++next) {
       out += text("<li><time>{} {}</time> {}</li>\n", next->position, lang::clock_text(next->when),
                   html_text(next->telling.said.text));
-      for (const story::Sentence& one : next->telling.more) {
+      for (const narration::Sentence& one : next->telling.more) {
         out += text("<li><time></time> {}</li>\n", html_text(one.text));
       }
     }
@@ -171,14 +171,14 @@ std::string remarks_in(const lang::SavedRun& run) {
   return out.empty() ? "<p>All claims hold.</p>\n" : "<ul>\n" + out + "</ul>\n";
 }
 
-std::string claims_of(const lang::Report& report, const Violations& all) {
+std::string invariants_of(const lang::Report& report, const Violations& all) {
   std::string out = "<ul>\n";
   std::size_t shown = 0;
   for (const Violation& one : all) {
-    if (shown == kMostClaims) break;
+    if (shown == kMostInvariants) break;
     const std::string step =
         shown < report.steps.size() ? text(" (step {})", report.steps[shown].position) : "";
-    out += text("<li class=\"broken\"><b>{}</b>{}: {}</li>\n", html_text(one.claim), step,
+    out += text("<li class=\"broken\"><b>{}</b>{}: {}</li>\n", html_text(one.invariant), step,
                 html_text(one.sentence));
     ++shown;
   }
@@ -188,7 +188,7 @@ std::string claims_of(const lang::Report& report, const Violations& all) {
 
 // All but the run itself. `level`: of its headlines.
 std::string told(const lang::SavedRun& run, const sim::Timeline& timeline, int level) {
-  lang::Ledger ledger;
+  lang::ViolationLog ledger;
   const Violations all = ledger.violations(timeline);
   const lang::Report report = ledger.report(timeline, false);
   std::vector<std::size_t> broken;
@@ -205,7 +205,7 @@ std::string told(const lang::SavedRun& run, const sim::Timeline& timeline, int l
            html_text(run.release), timeline.position(), lang::clock_text(timeline.world().now()),
            settings_text(run));
   out += headline("What is broken");
-  out += all.empty() ? remarks_in(run) : claims_of(report, all);
+  out += all.empty() ? remarks_in(run) : invariants_of(report, all);
   out += headline("The members") + picture_of(timeline, broken);
   out += headline("What happened") + story_of(run, timeline);
   return out + headline("What was typed") + "<pre>" + html_text(script) + "</pre>\n";
@@ -214,7 +214,7 @@ std::string told(const lang::SavedRun& run, const sim::Timeline& timeline, int l
 // "12 keys with their values, /a/b among them, and 2 users"
 std::string in_store(const sim::World& world) {
   const rpc::RangeRequest all{.key = Blob("\0"sv), .range_end = Blob("\0"sv), .limit = 1};
-  for (const server::Running* run : sim::all_running(world)) {
+  for (const server::VolatileState* run : sim::all_running(world)) {
     const auto found = run->store.range(run->backend, all);
     if (!found || found->kvs.empty()) continue;
     const std::string example = excerpt(found->kvs[0].key.view());
@@ -222,7 +222,7 @@ std::string in_store(const sim::World& world) {
         found->count == 1 ? text("the key {} with its value", example)
                           : text("{} keys with their values, {} among them", found->count, example);
     const std::size_t users = run->auth.users().size();
-    return users == 0 ? keys : text("{}, and {}", keys, story::count_words(users, "user"));
+    return users == 0 ? keys : text("{}, and {}", keys, narration::count_words(users, "user"));
   }
   return "keys and values";
 }
@@ -272,7 +272,7 @@ Result<std::string> living_page(std::string_view shell, const std::string& title
 }
 
 std::size_t moment_that_matters(const sim::Timeline& timeline) {
-  const lang::Report report = lang::Ledger().report(timeline, false);
+  const lang::Report report = lang::ViolationLog().report(timeline, false);
   if (!report.steps.empty()) return report.steps[0].position;
   std::size_t position = 0;
   for (const lang::RecordedCommand& command : lang::record(timeline).commands) {
@@ -284,16 +284,18 @@ std::size_t moment_that_matters(const sim::Timeline& timeline) {
 
 std::string data_within(const sim::Timeline& timeline) {
   bool has_disk = false;
-  bool has_guests = false;
+  bool has_external_clients = false;
   for (std::size_t at = 1; at <= timeline.position(); ++at) {
     const sim::Action& action = timeline.action_before(at);
     has_disk = has_disk || holds_alternative<sim::Install>(action);
-    const bool is_guest = sim::submitted<client::GuestCommand>(action) != nullptr;
-    has_guests = has_guests || is_guest || holds_alternative<sim::Arrive>(action);
+    const bool is_external_client =
+        sim::submitted<client::ExternalClientCommand>(action) != nullptr;
+    has_external_clients =
+        has_external_clients || is_external_client || holds_alternative<sim::Arrive>(action);
   }
-  if (!has_disk && !has_guests) return {};
-  const std::string_view whence = !has_guests ? "an opened data directory"
-                                  : !has_disk ? "programs that talked to the cluster"
+  if (!has_disk && !has_external_clients) return {};
+  const std::string_view whence = !has_external_clients ? "an opened data directory"
+                                  : !has_disk           ? "programs that talked to the cluster"
                                               : "an opened data directory and from programs";
   return text("This run holds {} from {}: whoever gets the page can read them.",
               in_store(timeline.world()), whence);

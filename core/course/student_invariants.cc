@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "course/script_player.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
-#include "course/script_player.h"
 #include "script/language/text/encoding.h"
 #include "script/language/text/source_location.h"
 
@@ -17,7 +17,7 @@ constexpr std::string_view kBad = "# bad: ";
 constexpr std::string_view kGood = "# good: ";
 
 Result<KeyTrial> trial_in(const std::string& file) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
   const std::string script = lang::utf8_text(*bytes);
   const std::string first = script.substr(0, script.find('\n'));
@@ -30,29 +30,31 @@ Result<KeyTrial> trial_in(const std::string& file) {
 }
 
 // The first claim of the student's that has broken.
-const lang::WatchedClaim* broken_in(const Play& play) {
-  const auto& claims = play.session().interpreter().claims();
+const lang::WatchedInvariant* broken_in(const Play& play) {
+  const auto& invariants = play.session().interpreter().invariants();
   const auto broken = std::ranges::find_if(
-      claims, [](const lang::WatchedClaim& one) { return one.broken_at.has_value(); });
-  return broken == claims.end() ? nullptr : &*broken;
+      invariants, [](const lang::WatchedInvariant& one) { return one.broken_at.has_value(); });
+  return broken == invariants.end() ? nullptr : &*broken;
 }
 
-Result<TrialResult> try_on(const KeyTrial& trial, const std::vector<lang::WatchedClaim>& claims) {
+Result<TrialResult> try_on(const KeyTrial& trial,
+                           const std::vector<lang::WatchedInvariant>& invariants) {
   auto play = Play::open(trial.file);
   if (!play) return fail(play.error());
-  TrialResult out{.trial = trial, .claim = {}};
+  TrialResult out{.trial = trial, .invariant = {}};
   bool is_stated = false;
   while (!play->done()) {
     const LabScene scene = play->next();
     if (!is_stated && !scene.outcome.error) {
       // One that is broken from the beginning is an error of its own, and found below.
-      for (const lang::WatchedClaim& one : claims) {
-        if (!one.is_break) (void)play->session().interpreter().add_claim(one.name, one.claim);
+      for (const lang::WatchedInvariant& one : invariants) {
+        if (!one.is_break)
+          (void)play->session().interpreter().add_invariant(one.name, one.invariant);
       }
       is_stated = true;
     }
-    if (const lang::WatchedClaim* broken = broken_in(*play)) {
-      out.claim = broken->name;
+    if (const lang::WatchedInvariant* broken = broken_in(*play)) {
+      out.invariant = broken->name;
       out.step = *broken->broken_at;
       return out;
     }
@@ -63,7 +65,7 @@ Result<TrialResult> try_on(const KeyTrial& trial, const std::vector<lang::Watche
 
 // Of "labs/20-hunt/". Elsewhere each lab has a folder of its name.
 std::string key_of(const std::string& lab) {
-  const std::string elsewhere = host::keys_folder();
+  const std::string elsewhere = platform::keys_folder();
   if (elsewhere.empty()) return lab + "key";
   const std::string_view path = std::string_view(lab).substr(0, lab.size() - 1);
   return text("{}/{}", elsewhere, path.substr(path.rfind('/') + 1));
@@ -74,7 +76,7 @@ std::string key_of(const std::string& lab) {
 Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t part) {
   const std::string runs = key_of(folder) + "/mutants";
   std::vector<KeyTrial> out;
-  for (const std::string& name : host::names_in(runs)) {
+  for (const std::string& name : platform::names_in(runs)) {
     if (!name.starts_with(text("{}-", part + 1)) || !name.ends_with(".crank")) continue;
     auto trial = trial_in(text("{}/{}", runs, name));
     if (!trial) return fail(trial.error());
@@ -83,11 +85,11 @@ Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t p
   return out;
 }
 
-Result<std::vector<TrialResult>> try_claims(const std::vector<KeyTrial>& trials,
-                                            const std::vector<lang::WatchedClaim>& claims) {
+Result<std::vector<TrialResult>> try_invariants(
+    const std::vector<KeyTrial>& trials, const std::vector<lang::WatchedInvariant>& invariants) {
   std::vector<TrialResult> out;
   for (const KeyTrial& trial : trials) {
-    auto verdict = try_on(trial, claims);
+    auto verdict = try_on(trial, invariants);
     if (!verdict) return fail(verdict.error());
     out.push_back(std::move(*verdict));
   }
@@ -97,7 +99,7 @@ Result<std::vector<TrialResult>> try_claims(const std::vector<KeyTrial>& trials,
 std::string score_of(const std::vector<TrialResult>& verdicts) {
   const auto count = [&](bool is_bad, bool is_broken) {
     return std::ranges::count_if(verdicts, [&](const TrialResult& one) {
-      return one.trial.is_bad == is_bad && (!is_broken || !one.claim.empty());
+      return one.trial.is_bad == is_bad && (!is_broken || !one.invariant.empty());
     });
   };
   return text(

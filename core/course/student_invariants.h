@@ -23,10 +23,10 @@ struct KeyTrial {
 
 struct TrialResult {
   KeyTrial trial;
-  std::string claim;       // the first that broke; empty = all held
+  std::string invariant;   // the first that broke; empty = all held
   std::uint64_t step = 0;  // after which it broke
 
-  bool is_just() const { return trial.is_bad == !claim.empty(); }
+  bool is_just() const { return trial.is_bad == !invariant.empty(); }
 };
 
 // Of a part, counted from 0, in the order of their names; empty = it asks for no claims. `folder` is the lab's, with a
@@ -34,8 +34,8 @@ struct TrialResult {
 Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t part);
 
 // Errors: a run that doesn't play without the claims either.
-Result<std::vector<TrialResult>> try_claims(const std::vector<KeyTrial>& trials,
-                                            const std::vector<lang::WatchedClaim>& claims);
+Result<std::vector<TrialResult>> try_invariants(
+    const std::vector<KeyTrial>& trials, const std::vector<lang::WatchedInvariant>& invariants);
 
 // "Your claims catch 1 of 2 runs in which something is wrong, and accuse 3 of 3 in which nothing is."
 std::string score_of(const std::vector<TrialResult>& verdicts);

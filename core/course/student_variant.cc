@@ -6,10 +6,10 @@
 
 #include "base/digest.h"
 #include "base/seeded_random.h"
-#include "base/text.h"
 #include "base/strings/split.h"
-#include "platform/files.h"
+#include "base/text.h"
 #include "course/script_player.h"
+#include "platform/files.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/source_location.h"
 
@@ -122,7 +122,7 @@ std::vector<lang::SourceLine> all_lines(const std::string& file, std::string_vie
   for (const lang::SourceLine& line : own) {
     const std::vector<std::string_view> words = words_in(line.text, kBlanks);
     if (words.size() < 2 || words[words.size() - 2] != "include") continue;
-    const auto more = host::read_file(host::folder_of(file) + std::string(words.back()));
+    const auto more = platform::read_file(platform::folder_of(file) + std::string(words.back()));
     if (!more) continue;
     for (lang::SourceLine& one : lang::lines_of(file, *more)) out.push_back(std::move(one));
   }
@@ -152,13 +152,13 @@ std::string mark_of(std::string_view student, std::string_view lab) {
 }
 
 std::optional<std::string> student_in(const std::string& file) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   if (!bytes || !bytes->starts_with(kHandedTo)) return std::nullopt;
   return bytes->substr(kHandedTo.size(), bytes->find('\n') - kHandedTo.size());
 }
 
 std::optional<std::string> lab_named_in(const std::string& file) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   if (!bytes || !bytes->starts_with(kHandedTo)) return std::nullopt;
   const std::vector<lang::SourceLine> lines = lang::lines_of(file, *bytes);
   if (lines.size() < 2 || !lines[1].text.starts_with(kOfLab)) return std::nullopt;
@@ -166,7 +166,7 @@ std::optional<std::string> lab_named_in(const std::string& file) {
 }
 
 Variation variation_for(const std::string& file, std::string_view student, std::string* why) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   if (student.empty() || !bytes || student_in(file)) return {};
   const std::vector<lang::SourceLine> lines = all_lines(file, *bytes);
   for (std::uint64_t attempt = 0; attempt < kMostTries; ++attempt) {

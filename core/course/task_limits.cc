@@ -24,12 +24,12 @@ const lang::CommandRow* command_in(std::string_view line) {
   return nullptr;
 }
 
-bool is_deed(const lang::CommandRow& row) {
+bool is_operation(const lang::CommandRow& row) {
   return row.group == lang::Group::Fault || (row.group == lang::Group::Client && row.name != "get");
 }
 
-std::uint64_t count_deeds(const sim::Timeline& timeline, std::size_t from,
-                          const std::string& what) {
+std::uint64_t count_operations(const sim::Timeline& timeline, std::size_t from,
+                               const std::string& what) {
   std::uint64_t out = 0;
   std::size_t end = timeline.position();
   for (sim::BranchNo at = timeline.branch();; at = timeline.branches()[at].parent) {
@@ -38,7 +38,7 @@ std::uint64_t count_deeds(const sim::Timeline& timeline, std::size_t from,
       if (mark.at < from || mark.at >= end) continue;
       const lang::CommandRow* row = command_in(mark.line);
       if (row == nullptr) continue;
-      out += what == "deeds" ? is_deed(*row) : row->name == what;
+      out += what == "deeds" ? is_operation(*row) : row->name == what;
     }
     if (branch.parent == at || branch.fork <= from) return out;
     end = std::min(end, branch.fork);
@@ -48,7 +48,7 @@ std::uint64_t count_deeds(const sim::Timeline& timeline, std::size_t from,
 }  // namespace
 
 std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from) {
-  const std::uint64_t count = count_deeds(timeline, from, limit.what);
+  const std::uint64_t count = count_operations(timeline, from, limit.what);
   if (count <= limit.most) return {};
   const std::string what =
       limit.what == "deeds" ? text("{} deeds", count) : text("`{}` {} times", limit.what, count);

@@ -13,7 +13,7 @@ set(descriptors ${CMAKE_CURRENT_BINARY_DIR}/service_descriptors)
 add_custom_command(OUTPUT ${descriptors}.cc
   COMMAND protobuf::protoc --descriptor_set_out=${descriptors}.bin -I${services} ${described}
   COMMAND ${CMAKE_COMMAND} -DFROM=${descriptors}.bin -DTO=${descriptors}.cc
-          -P ${CMAKE_CURRENT_SOURCE_DIR}/wire/embed_bytes.cmake
+          -P ${CMAKE_CURRENT_SOURCE_DIR}/transport/embed_bytes.cmake
   DEPENDS ${described_files} transport/embed_bytes.cmake VERBATIM)
 
 # Without gRPC's library and without descriptors: what a world with callers needs, and what tests of it need.

@@ -6,11 +6,11 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "platform/files.h"
 #include "platform/disk_quota.h"
+#include "platform/files.h"
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 Result<void> write_one(const disk::Disk& disk, const std::string& path, const std::string& to) {
@@ -72,4 +72,4 @@ Result<void> replace_data_dir(const disk::Disk& disk, const std::string& folder)
   return {};
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -55,4 +55,4 @@ Result<void> room_for(const std::string& path, std::uint64_t bytes) {
                              path, taken / kMegabyte, room().bytes / kMegabyte));
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

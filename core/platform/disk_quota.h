@@ -7,7 +7,7 @@
 
 #include "base/result.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 // From here on this process writes nothing that would fill the folder beyond that. It writes nowhere else.
 void limit_room(std::string folder, std::uint64_t bytes);
@@ -15,4 +15,4 @@ void limit_room(std::string folder, std::uint64_t bytes);
 // Errors name the file, and say how full the folder is.
 Result<void> room_for(const std::string& path, std::uint64_t bytes);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

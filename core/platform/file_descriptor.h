@@ -12,7 +12,7 @@
 #include "base/result.h"
 #include "base/text.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 // Says what the system said last.
 inline tl::unexpected<Error> failed(std::string_view what, const std::string& path) {
@@ -48,4 +48,4 @@ class Descriptor {
   int number_ = -1;
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

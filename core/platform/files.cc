@@ -10,11 +10,11 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "platform/file_descriptor.h"
 #include "platform/disk_quota.h"
+#include "platform/file_descriptor.h"
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -104,4 +104,4 @@ std::string folder_of(const std::string& path) {
   return slash == std::string::npos ? "" : path.substr(0, slash + 1);
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

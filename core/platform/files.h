@@ -11,7 +11,7 @@
 
 #include "base/result.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 struct Writing {
   // It holds somebody's data: nobody but its owner reads it, whoever could read the file that it replaces.
@@ -35,4 +35,4 @@ std::vector<std::string> names_in(const std::string& folder);
 // "dir/" for "dir/name", "" for "name".
 std::string folder_of(const std::string& path);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

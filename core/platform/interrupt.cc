@@ -2,7 +2,7 @@
 
 #include <sys/time.h>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -52,4 +52,4 @@ bool Interrupt::came() {
   return interrupted != 0;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -7,7 +7,7 @@
 #include <csignal>
 #include <cstdint>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 // What it means for a call that waits for input, of this thread.
 enum class Waiting : std::uint8_t { GoesOn, Ends };
@@ -29,4 +29,4 @@ class Interrupt {
   struct sigaction alarm_before_ = {};
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

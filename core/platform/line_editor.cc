@@ -16,7 +16,7 @@
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -174,4 +174,4 @@ std::optional<std::string> Console::read_line(const std::string& prompt) {
   return interactive_ ? edited_line(prompt) : piped_line();
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

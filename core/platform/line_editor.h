@@ -12,7 +12,7 @@
 
 #include "base/result.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 // What may stand where the cursor is.
 struct Candidates {
@@ -63,4 +63,4 @@ class Console {
   std::string history_;
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -11,7 +11,7 @@
 #include "platform/files.h"
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -24,7 +24,7 @@ bool is_in_container() {
 }  // namespace
 
 // Whatever its input and output were led to: a job in the background has its terminal still.
-bool is_typed_by_somebody() {
+bool is_typed_by_user() {
   const Descriptor terminal(::open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY));
   return terminal.is_open() && !is_in_container();
 }
@@ -49,4 +49,4 @@ void allow_most_open_files() {
   ::setrlimit(RLIMIT_NOFILE, &limit);
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -7,10 +7,10 @@
 
 #include <string_view>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 // Was it typed at a terminal, outside of any container?
-bool is_typed_by_somebody();
+bool is_typed_by_user();
 
 // Tells the service manager, "READY=1". False = there is none that wants to know.
 bool tell_service_manager(std::string_view words);
@@ -19,4 +19,4 @@ bool tell_service_manager(std::string_view words);
 // clients use up. A program in Go does so, too.
 void allow_most_open_files();
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -5,7 +5,7 @@
 #include "platform/terminal.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -30,4 +30,4 @@ int stopped(const Error& error) {
   return lang::exit_status(error);
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

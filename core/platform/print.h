@@ -6,7 +6,7 @@
 
 #include "base/result.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 inline constexpr int kHolds = 0;
 inline constexpr int kDoesNotHold = 1;
@@ -17,4 +17,4 @@ void err(const std::string& words);
 // "orrery: file:line:column: ..." on stderr; gives the exit status for it.
 int stopped(const Error& error);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

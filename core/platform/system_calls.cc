@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 Pipe::Pipe(int flags) {
   std::array<int, 2> ends{};
@@ -52,4 +52,4 @@ std::string variable(const char* name) {
   return value == nullptr ? "" : value;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

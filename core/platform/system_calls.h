@@ -8,7 +8,7 @@
 
 #include "platform/file_descriptor.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 struct Pipe {
   // With pipe2()'s flags. Neither end is open where the system has none.
@@ -29,4 +29,4 @@ Result<void> make_parents(const std::string& path);
 // Of the environment; empty = it isn't set.
 std::string variable(const char* name);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

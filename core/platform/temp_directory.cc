@@ -5,7 +5,7 @@
 
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -17,14 +17,14 @@ std::string usual_place() {
 
 }  // namespace
 
-Scratch::Scratch() : Scratch(usual_place()) {}
+TempDirectory::TempDirectory() : TempDirectory(usual_place()) {}
 
-Scratch::Scratch(const std::string& place) {
+TempDirectory::TempDirectory(const std::string& place) {
   std::string name = place + "/orrery-XXXXXX";
   if (::mkdtemp(name.data()) != nullptr) folder_ = name;
 }
 
-Scratch::~Scratch() {
+TempDirectory::~TempDirectory() {
   std::error_code error;
   if (!folder_.empty()) std::filesystem::remove_all(folder_, error);
 }
@@ -38,4 +38,4 @@ std::string build_folder() {
   return (std::filesystem::exists(installed, error) ? installed : build).string();
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -1,19 +1,19 @@
-// Scratch: a folder for what is needed for a moment; it goes with all that it holds.
+// TempDirectory: a folder for what is needed for a moment; it goes with all that it holds.
 //   used by: lab/code, cli (ask), archive/unpack.h    uses: the host's files
 #pragma once
 
 #include <string>
 
-namespace orrery::host {
+namespace orrery::platform {
 
-class Scratch {
+class TempDirectory {
  public:
   // In the system's place for such folders.
-  Scratch();
-  explicit Scratch(const std::string& place);
-  Scratch(const Scratch&) = delete;
-  Scratch& operator=(const Scratch&) = delete;
-  ~Scratch();
+  TempDirectory();
+  explicit TempDirectory(const std::string& place);
+  TempDirectory(const TempDirectory&) = delete;
+  TempDirectory& operator=(const TempDirectory&) = delete;
+  ~TempDirectory();
 
   // Empty = it could not be made.
   const std::string& folder() const { return folder_; }
@@ -26,4 +26,4 @@ class Scratch {
 // an installed one has of it is in lib/orrery.
 std::string build_folder();
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

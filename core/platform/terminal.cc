@@ -6,7 +6,7 @@
 
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -55,4 +55,4 @@ std::optional<std::string> read_hidden(const std::string& prompt) {
   return line;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 enum class StandardStream : std::uint8_t { In, Out, Err };
 
@@ -18,4 +18,4 @@ std::uint32_t terminal_width(StandardStream stream);
 // A line typed on the terminal that it does not show; none at the end of input.
 std::optional<std::string> read_hidden(const std::string& prompt);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

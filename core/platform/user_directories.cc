@@ -6,7 +6,7 @@
 #include "platform/system_calls.h"
 #include "source_dir.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 std::string data_home() {
   const std::string data = variable("XDG_DATA_HOME");
@@ -33,4 +33,4 @@ Result<void> make_folder(const std::string& path) {
   return {};
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

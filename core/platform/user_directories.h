@@ -6,7 +6,7 @@
 
 #include "base/result.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 // "~/.local/share" in full, or as XDG_DATA_HOME has it; empty = the person has no home.
 std::string data_home();
@@ -18,4 +18,4 @@ std::string share_folder();
 // With all folders above it. One that is there already is fine.
 Result<void> make_folder(const std::string& path);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -4,7 +4,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 WakePipe::WakePipe() : pipe_(O_NONBLOCK | O_CLOEXEC) {}
 
@@ -20,4 +20,4 @@ void WakePipe::clear() const {
   }
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

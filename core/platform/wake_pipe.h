@@ -4,7 +4,7 @@
 
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 class WakePipe {
  public:
@@ -20,4 +20,4 @@ class WakePipe {
   Pipe pipe_;
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -7,9 +7,9 @@
 #include "base/text.h"
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
-Crew::~Crew() {
+WorkerPool::~WorkerPool() {
   for (const Worker& one : workers_) {
     ::kill(one.process, SIGKILL);
     ::close(one.from);
@@ -17,7 +17,7 @@ Crew::~Crew() {
   }
 }
 
-std::optional<int> Crew::start(std::size_t job) {
+std::optional<int> WorkerPool::start(std::size_t job) {
   Pipe pipe(0);
   const pid_t process = pipe.from.is_open() ? ::fork() : -1;
   if (process < 0) return std::nullopt;
@@ -27,12 +27,12 @@ std::optional<int> Crew::start(std::size_t job) {
 }
 
 // Without what ends a program otherwise: the streams' buffers and the destructors are the old process's.
-void Crew::end_with(int to, std::string_view bytes) {
+void WorkerPool::end_with(int to, std::string_view bytes) {
   (void)write_all(to, bytes);
   ::_exit(0);
 }
 
-Crew::Done Crew::part_with(Worker worker) {
+WorkerPool::Done WorkerPool::part_with(Worker worker) {
   ::close(worker.from);
   Done out{.job = worker.job, .bytes = std::move(worker.bytes), .trouble = {}};
   const int status = status_of(worker.process);
@@ -46,12 +46,12 @@ Crew::Done Crew::part_with(Worker worker) {
   return out;
 }
 
-std::optional<Crew::Done> Crew::wait(int patience) {
+std::optional<WorkerPool::Done> WorkerPool::wait(int time_limit) {
   std::vector<pollfd> ends;
   for (const Worker& one : workers_) {
     ends.push_back({.fd = one.from, .events = POLLIN, .revents = 0});
   }
-  if (::poll(ends.data(), ends.size(), patience) <= 0) return std::nullopt;
+  if (::poll(ends.data(), ends.size(), time_limit) <= 0) return std::nullopt;
   for (std::size_t i = 0; i < ends.size(); ++i) {
     if (ends[i].revents == 0 || read_some(workers_[i].from, workers_[i].bytes)) continue;
     Worker done = std::move(workers_[i]);
@@ -61,4 +61,4 @@ std::optional<Crew::Done> Crew::wait(int patience) {
   return std::nullopt;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

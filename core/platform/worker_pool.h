@@ -1,4 +1,4 @@
-// Crew: jobs done side by side by copies of this process, each of which says what came of its one.
+// WorkerPool: jobs done side by side by copies of this process, each of which says what came of its one.
 //   used by: cli (hunt --workers, a class's grades)    uses: the system
 //   ideas:   a process for each job: one that crashes, hangs or is ended takes nothing with it but its own job.
 //   invariant: no process outlives the crew.
@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
-namespace orrery::host {
+namespace orrery::platform {
 
-class Crew {
+class WorkerPool {
  public:
   struct Done {
     std::size_t job = 0;
@@ -23,10 +23,10 @@ class Crew {
     int signal = 0;       // that has ended it; 0 = none
   };
 
-  Crew() = default;
-  Crew(const Crew&) = delete;
-  Crew& operator=(const Crew&) = delete;
-  ~Crew();
+  WorkerPool() = default;
+  WorkerPool(const WorkerPool&) = delete;
+  WorkerPool& operator=(const WorkerPool&) = delete;
+  ~WorkerPool();
 
   std::size_t size() const { return workers_.size(); }
 
@@ -40,7 +40,7 @@ class Crew {
   }
 
   // The next that is done; none = nothing within so many milliseconds. requires: size() > 0
-  std::optional<Done> wait(int patience);
+  std::optional<Done> wait(int time_limit);
 
  private:
   struct Worker {
@@ -58,4 +58,4 @@ class Crew {
   std::vector<Worker> workers_;
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

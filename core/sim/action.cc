@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "base/overloaded.h"
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "datadir/disk_archive.h"
 
 namespace orrery::sim {
@@ -41,16 +41,16 @@ std::optional<Nanos> read_time(std::string_view word) {
 }
 
 // What stands before the sign, and behind it: nothing, where there is none.
-std::pair<std::string_view, std::string_view> parted_at(std::string_view word,
-                                                        std::string_view sign) {
+std::pair<std::string_view, std::string_view> diverged_at(std::string_view word,
+                                                          std::string_view sign) {
   const std::size_t at = word.find(sign);
   if (at == std::string_view::npos) return {word, ""};
   return {word.substr(0, at), word.substr(at + sign.size())};
 }
 
 std::optional<std::pair<Address, Address>> read_link(std::string_view word) {
-  const auto from = read_address(parted_at(word, "->").first);
-  const auto to = read_address(parted_at(word, "->").second);
+  const auto from = read_address(diverged_at(word, "->").first);
+  const auto to = read_address(diverged_at(word, "->").second);
   if (!from || !to) return std::nullopt;
   return std::pair(*from, *to);
 }
@@ -66,8 +66,8 @@ std::optional<Channel> read_channel(std::string_view word) {
 // "n1->n2", "append#17"
 std::optional<MessageId> read_message(std::string_view between, std::string_view name) {
   const auto link = read_link(between);
-  const auto channel = read_channel(parted_at(name, "#").first);
-  const auto number = whole_number(parted_at(name, "#").second);
+  const auto channel = read_channel(diverged_at(name, "#").first);
+  const auto number = whole_number(diverged_at(name, "#").second);
   if (!link || !channel || !number) return std::nullopt;
   return MessageId{link->first, link->second, *channel, *number};
 }
@@ -75,8 +75,8 @@ std::optional<MessageId> read_message(std::string_view between, std::string_view
 // "n1", "stream-send#3.control"
 std::optional<RunLane> read_lane(std::string_view whose, std::string_view word) {
   const auto member = read_party(whose);
-  const auto [name, choice] = parted_at(word, ".");
-  const auto [kind_name, digits] = parted_at(name, "#");
+  const auto [name, choice] = diverged_at(word, ".");
+  const auto [kind_name, digits] = diverged_at(name, "#");
   const auto no = whole_number(kind_name == name ? "0" : digits);
   if (!member || !no) return std::nullopt;
   LaneId lane{.no = *no};
@@ -146,9 +146,9 @@ Result<Action> read_restart(const ActionLine& line) {
     at += 2;
   }
   if (at + 1 < line.size() && line[at] == "quirks") {
-    const auto quirks = server::parse_quirks(line[at + 1]);
-    if (!quirks) return fail(quirks.error());
-    out.quirks = *quirks;
+    const auto bugs = server::parse_bugs(line[at + 1]);
+    if (!bugs) return fail(bugs.error());
+    out.bugs = *bugs;
     at += 2;
   }
   return at == line.size() ? Action(out) : line.bad();
@@ -185,7 +185,7 @@ Result<Action> read_install(const ActionLine& line) {
 
 Result<Action> read_timeout(const ActionLine& line) {
   const auto client = read_party(line[1], Address::Kind::Client);
-  const auto [name, digits] = parted_at(line[2], "#");
+  const auto [name, digits] = diverged_at(line[2], "#");
   const auto call = whole_number(digits);
   if (line.size() != 3 || !client || name != "call" || !call) return line.bad();
   return Action(ClientTimeout{.client = *client, .call = *call});
@@ -193,7 +193,7 @@ Result<Action> read_timeout(const ActionLine& line) {
 
 Result<Action> read_wake(const ActionLine& line) {
   const auto client = read_party(line[1], Address::Kind::Client);
-  const auto [name, digits] = parted_at(line[2], "#");
+  const auto [name, digits] = diverged_at(line[2], "#");
   const auto number = whole_number(digits);
   if (line.size() != 3 || !client || !number) return line.bad();
   using Kind = client::TimerId::Kind;
@@ -244,9 +244,9 @@ constexpr auto kVerbs = std::to_array<Verb>({
     {"join", read_join, "join MEMBER"},
     {"install", read_install, "install MEMBER BASE64"},
     {"cut", read_link_action<Cut>, kOfLink},
-    {"mend", read_link_action<Mend>, kOfLink},
+    {"mend", read_link_action<HealLink>, kOfLink},
     {"hold", read_hold<Hold>, kOfHeld},
-    {"release", read_hold<LetGo>, kOfHeld},
+    {"release", read_hold<ReleaseHold>, kOfHeld},
     {"delay", read_delay,
      "delay FROM->TO CHANNEL#NUMBER NANOSECONDSns, e.g. delay n1->n2 append#3 5000000ns"},
     {"clock", read_clock, "clock MEMBER PERCENT, e.g. clock n2 150"},
@@ -289,8 +289,8 @@ std::string to_text(const Action& action) {
           [](const Restart& a) {
             std::string out = text("restart n{}", a.member);
             if (a.as) out += " as " + server::word_of({.line = *a.as, .patch = a.patch});
-            if (!a.quirks) return out;
-            const std::string names = server::to_text(*a.quirks);
+            if (!a.bugs) return out;
+            const std::string names = server::to_text(*a.bugs);
             return out + " quirks " + (names.empty() ? "none" : names);
           },
           [](const Join& a) { return text("join n{}", a.member); },
@@ -301,7 +301,7 @@ std::string to_text(const Action& action) {
             return text("cut {}->{}", server::to_text(a.from), server::to_text(a.to));
           },
           [](const Hold& a) { return "hold " + subject_text(a.what); },
-          [](const LetGo& a) { return "release " + subject_text(a.what); },
+          [](const ReleaseHold& a) { return "release " + subject_text(a.what); },
           [](const Delay& a) { return text("delay {} {}ns", to_text(a.message), a.by.value()); },
           [](const Wait& a) {
             const std::string whose = a.member == 0 ? "" : text(" n{}", a.member);
@@ -310,7 +310,7 @@ std::string to_text(const Action& action) {
           [](const Arrive& a) { return to_text(a); },
           [](const Reply& a) { return to_text(a); },
           [](const SetClock& a) { return text("clock n{} {}", a.member, a.pace); },
-          [](const Mend& a) {
+          [](const HealLink& a) {
             return text("mend {}->{}", server::to_text(a.from), server::to_text(a.to));
           }},
       action);

@@ -10,17 +10,17 @@
 #include <string>
 #include <string_view>
 
-#include "base/containers/one_of.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/one_of.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
-#include "sim/client/client.h"
+#include "compat/bug_switches.h"
+#include "compat/version.h"
 #include "datadir/disk_archive.h"
 #include "disk/disk.h"
 #include "server/lane.h"
 #include "server/packet.h"
-#include "compat/bug_switches.h"
-#include "compat/version.h"
+#include "sim/client/client.h"
 
 namespace orrery::sim {
 
@@ -116,14 +116,14 @@ struct Crash {
 
 struct Restart {
   std::uint32_t member = 0;
-  std::optional<server::Version> as = {};       // with the binary of this release instead
-  std::optional<server::QuirkSet> quirks = {};  // with these defects instead of those it had
-  std::optional<int> patch = {};                // of `as`
+  std::optional<server::Version> as = {};   // with the binary of this release instead
+  std::optional<server::BugSet> bugs = {};  // with these defects instead of those it had
+  std::optional<int> patch = {};            // of `as`
 
   template <class F>
   void fields(F&& f) const {
     f("member", member), f("as", as);
-    if (quirks) f("quirks", *quirks);
+    if (bugs) f("quirks", *bugs);
     if (patch) f("patch", *patch);
   }
   friend bool operator==(const Restart&, const Restart&) = default;
@@ -156,12 +156,12 @@ struct Cut {
   friend bool operator==(const Cut&, const Cut&) = default;
 };
 
-struct Mend {
+struct HealLink {
   server::Address from;
   server::Address to;
 
   ORRERY_FIELDS(from, to);
-  friend bool operator==(const Mend&, const Mend&) = default;
+  friend bool operator==(const HealLink&, const HealLink&) = default;
 };
 
 // The default schedule leaves this channel or lane alone until it is released; it can still be performed by name.
@@ -172,11 +172,11 @@ struct Hold {
   friend bool operator==(const Hold&, const Hold&) = default;
 };
 
-struct LetGo {
+struct ReleaseHold {
   OneOf<ChannelId, RunLane> what;
 
   ORRERY_FIELDS(what);
-  friend bool operator==(const LetGo&, const LetGo&) = default;
+  friend bool operator==(const ReleaseHold&, const ReleaseHold&) = default;
 };
 
 // The message, and so everything behind it on its channel, is due this much later.
@@ -233,8 +233,8 @@ struct Wait {
 };
 
 using ActionKinds =
-    Kinds<Deliver, Drop, Duplicate, RunLane, Submit, ClientTimeout, Crash, Restart, Cut, Mend, Hold,
-          LetGo, Delay, Join, Install, ClientWake, SetClock, Wait, Arrive, Reply>;
+    Kinds<Deliver, Drop, Duplicate, RunLane, Submit, ClientTimeout, Crash, Restart, Cut, HealLink,
+          Hold, ReleaseHold, Delay, Join, Install, ClientWake, SetClock, Wait, Arrive, Reply>;
 using Action = Choice<ActionKinds>;
 
 // One line, e.g. "deliver n1->n2 append#17", "run n1 apply", "crash n2 keep none", "c1 put hello world1".

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "base/overloaded.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "datadir/disk_archive.h"
 #include "datadir/dump.h"
 #include "disk/disk.h"

@@ -16,7 +16,7 @@ std::array<ChannelId, 2> channels_between(std::uint32_t client, std::uint32_t me
 
 // What somebody has typed in its name stays to be looked at.
 bool has_nothing(const client::Client& client) {
-  return client.guests().calls().empty() && client.guests().streams().empty() &&
+  return client.external_clients().calls().empty() && client.external_clients().streams().empty() &&
          client.calls().empty() && client.watches().empty() && client.polls().empty() &&
          client.programs().empty();
 }

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "base/strong_types.h"
-#include "server/member.h"
 #include "compat/release.h"
+#include "server/member.h"
 #include "server/settings.h"
 
 namespace orrery::sim {
@@ -21,9 +21,9 @@ struct WorldConfig {
   std::optional<int> patch =
       {};  // of the version; none = as worlds of before (compat/patch_rules.h)
   server::Settings settings;
-  std::vector<server::PeerPlace> places;      // n1 first; who has none has the usual one
-  std::string token;                          // of the cluster; empty = the usual one
-  std::vector<server::QuirkSet> quirks = {};  // n1 first; who has none has no defect of etcd's
+  std::vector<server::PeerPlace> places;  // n1 first; who has none has the usual one
+  std::string token;                      // of the cluster; empty = the usual one
+  std::vector<server::BugSet> bugs = {};  // n1 first; who has none has no defect of etcd's
   std::string program = {};  // the words that start whoever plays the members; empty = etcd
 
   // -- of members that ran in processes of their own (merged_cluster.h)
@@ -38,7 +38,7 @@ struct WorldConfig {
     f("seed", seed), f("members", members), f("version", version), f("timing", settings);
     if (!places.empty()) f("places", places);
     if (!token.empty()) f("token", token);
-    if (!quirks.empty()) f("quirks", quirks);
+    if (!bugs.empty()) f("quirks", bugs);
     if (!worlds.empty()) f("worlds", worlds);
     if (joins_as != 0) f("joins_as", joins_as), f("ahead", ahead);
     if (patch) f("patch", *patch);

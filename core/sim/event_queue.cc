@@ -54,21 +54,21 @@ Action action_of(const World& world, const Subject& subject) {
   return {};
 }
 
-Result<void> World::act(Effects& /*effects*/, const Hold& action) {
+Result<void> World::act(ActionContext& /*effects*/, const Hold& action) {
   if (!held_.put(subject_of(action.what), true)) {
     return fail(Errc::WrongUse, text("{}: it is held already", to_text(Action(action))));
   }
   return {};
 }
 
-Result<void> World::act(Effects& /*effects*/, const LetGo& action) {
+Result<void> World::act(ActionContext& /*effects*/, const ReleaseHold& action) {
   if (!held_.erase(subject_of(action.what))) {
     return fail(Errc::WrongUse, text("{}: it is not held", to_text(Action(action))));
   }
   return {};
 }
 
-Result<void> World::act(Effects& /*effects*/, const Delay& action) {
+Result<void> World::act(ActionContext& /*effects*/, const Delay& action) {
   if (network_.find(action.message) == nullptr) {
     return fail(Errc::WrongUse, text("{}: no such message in flight", to_text(Action(action))));
   }
@@ -79,12 +79,12 @@ Result<void> World::act(Effects& /*effects*/, const Delay& action) {
   return {};
 }
 
-Result<void> World::act(Effects& /*effects*/, const Wait& action) {
+Result<void> World::act(ActionContext& /*effects*/, const Wait& action) {
   if (action.member != 0) {
     return fail(Errc::WrongUse,
                 text("{}: only in a joined run does a member wait alone", to_text(Action(action))));
   }
-  const AgendaKey* row = first_row();
+  const EventQueueKey* row = first_row();
   if (row != nullptr && row->due < action.until) {
     return fail(Errc::WrongUse, text("{}: {} is due before", to_text(Action(action)),
                                      to_text(action_of(*this, row->subject))));
@@ -93,7 +93,7 @@ Result<void> World::act(Effects& /*effects*/, const Wait& action) {
   return {};
 }
 
-Result<void> World::act(Effects& /*effects*/, const Cut& action) {
+Result<void> World::act(ActionContext& /*effects*/, const Cut& action) {
   if (network_.is_cut(action.from, action.to)) {
     return fail(Errc::WrongUse, text("{}->{} is cut already", server::to_text(action.from),
                                      server::to_text(action.to)));
@@ -105,12 +105,12 @@ Result<void> World::act(Effects& /*effects*/, const Cut& action) {
   return {};
 }
 
-Result<void> World::act(Effects& /*effects*/, const Mend& action) {
+Result<void> World::act(ActionContext& /*effects*/, const HealLink& action) {
   if (!network_.is_cut(action.from, action.to)) {
     return fail(Errc::WrongUse, text("{}->{} is not cut", server::to_text(action.from),
                                      server::to_text(action.to)));
   }
-  network_.mend(action.from, action.to);
+  network_.heal_link(action.from, action.to);
   for (const auto& [id, channel] : network_.channels()) {
     if (id.from == action.from && id.to == action.to) schedule_head(id);
   }
@@ -119,7 +119,7 @@ Result<void> World::act(Effects& /*effects*/, const Mend& action) {
 
 std::vector<EnabledAction> World::enabled() const {
   std::vector<EnabledAction> out;
-  for (const auto& [key, present] : agenda_) {
+  for (const auto& [key, present] : event_queue_) {
     out.push_back({.action = action_of(*this, key.subject),
                    .due = key.due,
                    .held = !held_.empty() && held_.contains(key.subject)});
@@ -127,8 +127,8 @@ std::vector<EnabledAction> World::enabled() const {
   return out;
 }
 
-const AgendaKey* World::first_row() const {
-  for (const auto& [key, present] : agenda_) {
+const EventQueueKey* World::first_row() const {
+  for (const auto& [key, present] : event_queue_) {
     if (held_.empty() || !held_.contains(key.subject)) return &key;
   }
   return nullptr;
@@ -136,14 +136,14 @@ const AgendaKey* World::first_row() const {
 
 std::optional<Action> World::next() const {
   if (awaited_program() != 0) return std::nullopt;
-  const AgendaKey* row = first_row();
+  const EventQueueKey* row = first_row();
   if (row == nullptr) return std::nullopt;
   return action_of(*this, row->subject);
 }
 
 std::optional<Nanos> World::next_due() const {
   if (awaited_program() != 0) return std::nullopt;
-  const AgendaKey* row = first_row();
+  const EventQueueKey* row = first_row();
   if (row == nullptr) return std::nullopt;
   return std::max(now_, row->due);
 }
@@ -179,30 +179,31 @@ std::vector<BlockedAction> World::blocked() const {
 void World::schedule_head(const ChannelId& id) {
   const InFlight* head = network_.front(id);
   if (head == nullptr || network_.is_cut(id.from, id.to)) return;
-  agenda_.put(AgendaKey{head->due, message_subject(id)}, true);
+  event_queue_.put(EventQueueKey{head->due, message_subject(id)}, true);
 }
 
 void World::unschedule_head(const ChannelId& id) {
   const InFlight* head = network_.front(id);
   if (head == nullptr || network_.is_cut(id.from, id.to)) return;
-  agenda_.erase(AgendaKey{head->due, message_subject(id)});
+  event_queue_.erase(EventQueueKey{head->due, message_subject(id)});
 }
 
-void World::run_errands(Effects& effects, server::Step& step, std::uint32_t client) {
+void World::run_errands(ActionContext& effects, server::Effects& step, std::uint32_t client) {
   flush(step);
   client::Errands errands = edit_client(client).take_errands();
-  for (client::GuestNews& told : errands.told) told_.push_back(std::move(told));
+  for (client::ExternalClientNews& told : errands.told) told_.push_back(std::move(told));
   const auto& calls = (*clients_.find(client))->calls();
   for (const std::uint64_t call : errands.opened) {
-    agenda_.put(AgendaKey{calls.find(call)->deadline, deadline_subject(client, call)}, true);
+    event_queue_.put(EventQueueKey{calls.find(call)->deadline, deadline_subject(client, call)},
+                     true);
   }
   for (const std::uint64_t call : errands.closed) {
-    agenda_.erase(AgendaKey{calls.find(call)->deadline, deadline_subject(client, call)});
+    event_queue_.erase(EventQueueKey{calls.find(call)->deadline, deadline_subject(client, call)});
   }
   for (const client::TimerMove& move : errands.timers) {
     const Subject subject = wake_subject(client, move.id);
-    if (move.was) agenda_.erase(AgendaKey{*move.was, subject});
-    if (move.is) agenda_.put(AgendaKey{*move.is, subject}, true);
+    if (move.was) event_queue_.erase(EventQueueKey{*move.was, subject});
+    if (move.is) event_queue_.put(EventQueueKey{*move.is, subject}, true);
   }
   // One that is down already stays down; the restart is then somebody else's.
   for (const std::uint32_t no : errands.restarts) {
@@ -225,7 +226,7 @@ void World::refresh_member(std::uint32_t no) {
 void World::unschedule_member(std::uint32_t no) {
   Member& member = edit_member(no);
   for (const auto& [lane, slot] : member.slots()) {
-    agenda_.erase(AgendaKey{slot.due, lane_subject(no, lane)});
+    event_queue_.erase(EventQueueKey{slot.due, lane_subject(no, lane)});
   }
   member.clear_slots();
 }
@@ -235,7 +236,7 @@ void World::refresh_lane(std::uint32_t no, Member& member, const LaneId& lane) {
   const Slot* found = member.find_slot(lane);
   const Slot slot = found == nullptr ? Slot{} : *found;
   if (!ready.enabled) {
-    if (slot.scheduled) agenda_.erase(AgendaKey{slot.due, lane_subject(no, lane)});
+    if (slot.scheduled) event_queue_.erase(EventQueueKey{slot.due, lane_subject(no, lane)});
     const bool is_over = slot.scheduled || config_.settings.later.drops_ended_lanes;
     if (found != nullptr && is_over) member.drop_slot(lane);
     return;
@@ -244,8 +245,8 @@ void World::refresh_lane(std::uint32_t no, Member& member, const LaneId& lane) {
   const Nanos since = slot.scheduled ? std::min(slot.due, now_) : now_;
   const Nanos due = ready.due == Nanos(0) ? since : ready.due;
   if (slot.scheduled && slot.due == due) return;
-  if (slot.scheduled) agenda_.erase(AgendaKey{slot.due, lane_subject(no, lane)});
-  agenda_.put(AgendaKey{due, lane_subject(no, lane)}, true);
+  if (slot.scheduled) event_queue_.erase(EventQueueKey{slot.due, lane_subject(no, lane)});
+  event_queue_.put(EventQueueKey{due, lane_subject(no, lane)}, true);
   member.edit_slot(lane) = Slot{.scheduled = true, .due = due};
 }
 
@@ -276,10 +277,10 @@ void check_messages(const Network& network, OrderedMap<Subject, Nanos>& listed,
 
 }  // namespace
 
-std::vector<std::string> agenda_violations(const World& world) {
+std::vector<std::string> event_queue_violations(const World& world) {
   OrderedMap<Subject, Nanos> listed;
   std::vector<std::string> out;
-  for (const auto& [key, present] : world.agenda_) {
+  for (const auto& [key, present] : world.event_queue_) {
     if (!listed.put(key.subject, key.due)) out.emplace_back("a subject stands twice in the agenda");
   }
   const auto is_ready = [&](const Member& member, const LaneId& lane) {

@@ -78,13 +78,13 @@ std::uint32_t World::awaited_program() const {
   return 0;
 }
 
-Result<void> World::act(Effects& effects, const Reply& action) {
+Result<void> World::act(ActionContext& effects, const Reply& action) {
   const std::uint32_t no = action.member;
   const bool is_program = !config_.program.empty() && no >= 1 && no <= members_.size();
   if (!is_program || !member(no).up() || !member(no).program()->awaits_answer()) {
     return fail(Errc::WrongUse, text("n{} has no event that waits for an answer", no));
   }
-  server::Step step = step_of(effects, no);
+  server::Effects step = step_of(effects, no);
   if (!action.beside.empty()) step.note(text("n{} wrote beside it: {}", no, quoted(action.beside)));
   try {
     server::take_answer(step, edit_member(no), action.said, action.trouble);

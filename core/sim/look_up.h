@@ -10,25 +10,25 @@
 namespace orrery::sim {
 
 // Null while the member is down, or isn't there yet.
-inline const server::Running* find_running(const World& world, std::uint32_t no) {
+inline const server::VolatileState* find_running(const World& world, std::uint32_t no) {
   const bool is_up = no >= 1 && no <= world.member_count() && world.member(no).up();
   return is_up ? &world.member(no).running() : nullptr;
 }
 
 // Of those that are up, n1 first.
-inline std::vector<const server::Running*> all_running(const World& world) {
-  std::vector<const server::Running*> out;
+inline std::vector<const server::VolatileState*> all_running(const World& world) {
+  std::vector<const server::VolatileState*> out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (const server::Running* run = find_running(world, no)) out.push_back(run);
+    if (const server::VolatileState* run = find_running(world, no)) out.push_back(run);
   }
   return out;
 }
 
 // The first of those that run and have applied most; null = none runs.
-inline const server::Running* find_furthest(const World& world) {
-  const server::Running* out = nullptr;
+inline const server::VolatileState* find_furthest(const World& world) {
+  const server::VolatileState* out = nullptr;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::Running* run = find_running(world, no);
+    const server::VolatileState* run = find_running(world, no);
     if (run != nullptr && (out == nullptr || run->applied > out->applied)) out = run;
   }
   return out;
@@ -56,8 +56,8 @@ const Command* submitted(const Action& action) {
 }
 
 template <class Command>
-const Command* guest_submitted(const Action& action) {
-  return get_if<Command>(submitted<client::GuestCommand>(action));
+const Command* external_client_submitted(const Action& action) {
+  return get_if<Command>(submitted<client::ExternalClientCommand>(action));
 }
 
 }  // namespace orrery::sim

@@ -27,7 +27,7 @@ server::ClusterPlan plan_with(server::ClusterPlan plan, const server::Membership
         member.peer_urls.empty() ? 0 : server::number_of_url(member.peer_urls.front());
     if (no == 0 || plan.number_of(id) != 0) continue;
     if (plan.peers.size() < no) plan.peers.resize(no);
-    if (no <= plan.founders) plan.replaced.push_back(plan.peers[no - 1]);
+    if (no <= plan.initial_members) plan.replaced.push_back(plan.peers[no - 1]);
     plan.peers[no - 1] = {.id = id,
                           .name = text("n{}", no),
                           .peer_url = server::peer_url_of(no),
@@ -40,7 +40,7 @@ server::ClusterPlan plan_with(server::ClusterPlan plan, const server::Membership
 
 // A new member, or one that takes the place of a member that was removed: its address is the same, its disk is empty,
 // and its id is another.
-Result<void> World::act(Effects& effects, const Join& action) {
+Result<void> World::act(ActionContext& effects, const Join& action) {
   const std::uint32_t no = action.member;
   const bool again = no >= 1 && no <= members_.size();
   if (!again && no != members_.size() + 1) {
@@ -56,7 +56,7 @@ Result<void> World::act(Effects& effects, const Join& action) {
   const std::uint32_t other = no == 1 ? 2 : 1;
   server::ClusterPlan plan = plan_with(member(other).plan(), *members);
   if (again) {
-    plan.quirks = member(no).plan().quirks;
+    plan.bugs = member(no).plan().bugs;
     plan.version = member(no).plan().version;
     plan.patch = member(no).plan().patch;
     server::install(edit_member(no), disk::Disk(), std::move(plan));

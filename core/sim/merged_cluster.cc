@@ -52,9 +52,9 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
                    [&](client::BeginWatch& one) { turn(one.via); },
                    [&](client::BeginPoll& one) { turn(one.via); },
                    [&](client::BeginProgram& one) { turn(one.via); },
-                   [&](client::GuestCommand& one) {
-                     if (auto* ask = get_if<client::GuestAsk>(&one)) turn(ask->via);
-                     if (auto* watch = get_if<client::GuestWatch>(&one)) turn(watch->via);
+                   [&](client::ExternalClientCommand& one) {
+                     if (auto* ask = get_if<client::ExternalClientAsk>(&one)) turn(ask->via);
+                     if (auto* watch = get_if<client::ExternalClientWatch>(&one)) turn(watch->via);
                    },
                    [](auto&) {}},
         command);
@@ -175,7 +175,7 @@ Result<void> Joined::wait(World& common, const Wait& action, const Guards& guard
   if (action.member != 0) {
     return perform_in(common, action.member, Wait{.until = action.until}, guards, nullptr);
   }
-  const AgendaKey* row = common.first_row();
+  const EventQueueKey* row = common.first_row();
   if (row != nullptr && row->due < action.until) {
     return fail(Errc::WrongUse, text("{}: {} is due before", to_text(Action(action)),
                                      to_text(action_of(common, row->subject))));
@@ -199,10 +199,11 @@ Result<void> Joined::go_on(World& common, std::uint32_t member) {
   for (const auto& [id, channel] : old.network().channels()) {
     changed.push_back(common_channel(member, id));
   }
-  for (const auto& [key, present] : old.agenda()) show_row(common, member, key, false);
+  for (const auto& [key, present] : old.event_queue()) show_row(common, member, key, false);
   for (const auto& [client, state] : old.clients()) common.clients_.erase(client);
   current[member - 1] = next;
-  for (const auto& [key, present] : world_of(member).agenda()) show_row(common, member, key, true);
+  for (const auto& [key, present] : world_of(member).event_queue())
+    show_row(common, member, key, true);
   show_plan(common, member);
   show_member(common, member);
   for (const ChannelId& id : changed) show_channel(common, id);
@@ -248,10 +249,12 @@ Action Joined::common_action(const World& common, std::uint32_t member, Action o
                    },
                    [&](Submit& a) {
                      a.client = caller(a.client);
-                     auto* guest = get_if<client::GuestCommand>(&a.command);
-                     if (guest == nullptr) return;
-                     if (auto* ask = get_if<client::GuestAsk>(guest)) ask->via = member;
-                     if (auto* watch = get_if<client::GuestWatch>(guest)) watch->via = member;
+                     auto* external_client = get_if<client::ExternalClientCommand>(&a.command);
+                     if (external_client == nullptr) return;
+                     if (auto* ask = get_if<client::ExternalClientAsk>(external_client))
+                       ask->via = member;
+                     if (auto* watch = get_if<client::ExternalClientWatch>(external_client))
+                       watch->via = member;
                    },
                    [&](ClientTimeout& a) { a.client = caller(a.client); },
                    [&](ClientWake& a) { a.client = caller(a.client); },
@@ -264,8 +267,8 @@ Action Joined::common_action(const World& common, std::uint32_t member, Action o
 }
 
 bool Joined::is_of_links(const Action& action) {
-  return holds_alternative<Cut>(action) || holds_alternative<Mend>(action) ||
-         holds_alternative<Hold>(action) || holds_alternative<LetGo>(action);
+  return holds_alternative<Cut>(action) || holds_alternative<HealLink>(action) ||
+         holds_alternative<Hold>(action) || holds_alternative<ReleaseHold>(action);
 }
 
 // A caller's record says when it called; a person calls now.
@@ -275,7 +278,7 @@ Result<void> Joined::submit(World& common, const Submit& action, const Guards& g
   const std::uint32_t member = member_of_client(action.client, current.size());
   auto command = own_command(action.command, action.client, member);
   if (!command) return fail(command.error());
-  if (!holds_alternative<client::GuestCommand>(*command)) wake_up(common, member, guards);
+  if (!holds_alternative<client::ExternalClientCommand>(*command)) wake_up(common, member, guards);
   return perform_in(common, member, Submit{.client = action.client, .command = std::move(*command)},
                     guards, notes);
 }
@@ -304,17 +307,16 @@ Result<void> Joined::perform(World& common, const Action& action, const Guards& 
           [&](const ClientWake& a) { return of_client(a.client, a); },
           [&](const Crash& a) { return joined.crash(common, a, guards, notes); },
           [&](const Restart& a) {
-            return in(a.member,
-                      Restart{.member = 1, .as = a.as, .quirks = a.quirks, .patch = a.patch});
+            return in(a.member, Restart{.member = 1, .as = a.as, .bugs = a.bugs, .patch = a.patch});
           },
           [&](const Join& a) { return joined.go_on(common, a.member); },
           [&](const Install& a) {
             return in(a.member, Install{.member = 1, .archive = a.archive});
           },
           [&](const Cut&) { return refused(); },
-          [&](const Mend&) { return refused(); },
+          [&](const HealLink&) { return refused(); },
           [&](const Hold&) { return refused(); },
-          [&](const LetGo&) { return refused(); },
+          [&](const ReleaseHold&) { return refused(); },
           [&](const Delay&) { return refused(); },
           [&](const SetClock& a) { return in(a.member, SetClock{.member = 1, .pace = a.pace}); },
           [&](const Wait& a) { return joined.wait(common, a, guards); },

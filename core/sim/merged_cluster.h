@@ -15,9 +15,9 @@
 #include <string>
 #include <vector>
 
+#include "base/containers/copy_on_write.h"
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
-#include "base/containers/copy_on_write.h"
 #include "base/guards.h"
 #include "base/result.h"
 #include "sim/world.h"
@@ -52,7 +52,7 @@ struct Joined {
     explicit Before(const World& world);
 
     OrderedMap<ChannelId, ChannelState> channels;
-    OrderedMap<AgendaKey, bool> agenda;
+    OrderedMap<EventQueueKey, bool> event_queue;
     OrderedMap<std::uint32_t, Shared<client::Client>> clients;
     std::size_t peers;
     std::uint64_t installs;
@@ -80,7 +80,7 @@ struct Joined {
   void show(World& common, std::uint32_t no, const Before& before);
   void show_plan(World& common, std::uint32_t no);
   void show_member(World& common, std::uint32_t no) const;
-  void show_row(World& common, std::uint32_t member, AgendaKey own, bool is_there) const;
+  void show_row(World& common, std::uint32_t member, EventQueueKey own, bool is_there) const;
   void show_channel(World& common, const ChannelId& id) const;
   void send(World& common, std::uint32_t member, std::vector<std::string>* notes);
 

@@ -74,7 +74,7 @@ ChannelId Joined::own_channel(std::uint32_t member, ChannelId common) const {
 
 Joined::Before::Before(const World& world)
     : channels(world.network().channels()),
-      agenda(world.agenda()),
+      event_queue(world.event_queue()),
       clients(world.clients()),
       peers(world.member(1).plan().peers.size()),
       installs(world.member(1).installs()),
@@ -94,7 +94,7 @@ void Joined::begin(World& common) {
   for (std::uint32_t no = 1; no <= joined.current.size(); ++no) {
     joined.show_plan(common, no);
     joined.show_member(common, no);
-    for (const auto& [key, present] : joined.world_of(no).agenda()) {
+    for (const auto& [key, present] : joined.world_of(no).event_queue()) {
       joined.show_row(common, no, key, true);
     }
   }
@@ -143,14 +143,14 @@ void Joined::show_member(World& common, std::uint32_t no) const {
 }
 
 // Messages have their rows by what the common network shows.
-void Joined::show_row(World& common, std::uint32_t member, AgendaKey own, bool is_there) const {
+void Joined::show_row(World& common, std::uint32_t member, EventQueueKey own, bool is_there) const {
   if (own.subject.kind == Subject::Kind::Message) return;
   if (own.subject.kind == Subject::Kind::Lane) own.subject.owner = member;
   own.due = own.due + world_of(member).config().ahead.value();
   if (is_there) {
-    common.agenda_.put(own, true);
+    common.event_queue_.put(own, true);
   } else {
-    common.agenda_.erase(own);
+    common.event_queue_.erase(own);
   }
 }
 
@@ -187,9 +187,10 @@ void Joined::show(World& common, std::uint32_t no, const Before& before) {
     show_plan(common, no);
   }
   show_member(common, no);
-  difference(before.agenda, world.agenda(), [&](const AgendaKey& key, const bool*, const bool* is) {
-    show_row(common, no, key, is != nullptr);
-  });
+  difference(before.event_queue, world.event_queue(),
+             [&](const EventQueueKey& key, const bool*, const bool* is) {
+               show_row(common, no, key, is != nullptr);
+             });
   difference(before.clients, world.clients(),
              [&](std::uint32_t client, const auto* /*was*/, const Shared<client::Client>* is) {
                if (is == nullptr) return (void)common.clients_.erase(client);
@@ -201,7 +202,7 @@ void Joined::show(World& common, std::uint32_t no, const Before& before) {
   difference(before.channels, world.network().channels(),
              [&](const ChannelId& id, const auto*, const auto*) { changed.push_back(id); });
   for (const ChannelId& id : changed) show_channel(common, common_channel(no, id));
-  for (const client::GuestNews& told : world.told()) common.told_.push_back(told);
+  for (const client::ExternalClientNews& told : world.told()) common.told_.push_back(told);
 }
 
 // Raft's own messages are in flight before they arrive.

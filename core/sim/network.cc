@@ -29,7 +29,7 @@ void Network::cut(const Address& from, const Address& to) {
   cuts_.put({from, to}, true);
 }
 
-void Network::mend(const Address& from, const Address& to) {
+void Network::heal_link(const Address& from, const Address& to) {
   cuts_.erase(std::pair(from, to));
 }
 

@@ -43,7 +43,7 @@ class Network {
 
   bool is_cut(const server::Address& from, const server::Address& to) const;
   void cut(const server::Address& from, const server::Address& to);
-  void mend(const server::Address& from, const server::Address& to);
+  void heal_link(const server::Address& from, const server::Address& to);
   // Was it sent over a connection whose reset is still on its way to the sender? Whoever listens at that address by
   // now knows nothing of the connection, so it goes nowhere.
   // from: RFC 9293, 3.10.7.1 (a segment for a connection that does not exist)

@@ -63,7 +63,7 @@ server::ClusterPlan plan_among_others(const server::ClusterPlan& plan,
   if (plan.peers.front().id == identity.node && plan.cluster_id == identity.cluster) return plan;
   server::ClusterPlan out = plan;
   out.cluster_id = identity.cluster;
-  out.founders = 0;  // the log says who they were
+  out.initial_members = 0;  // the log says who they were
   out.peers.resize(1);
   out.peers.front().id = identity.node;
   for (const datadir::MemberInfo& one : identity.members) {
@@ -84,7 +84,7 @@ server::ClusterPlan plan_among_others(const server::ClusterPlan& plan,
 
 }  // namespace
 
-Result<void> World::act(Effects& effects, const Install& action) {
+Result<void> World::act(ActionContext& effects, const Install& action) {
   if (action.member < 1 || action.member > members_.size()) {
     return fail(Errc::WrongUse, text("there is no member n{}", action.member));
   }

@@ -7,8 +7,8 @@
 namespace orrery::sim {
 
 using server::Address;
+using server::Effects;
 using server::Packet;
-using server::Step;
 
 namespace {
 
@@ -19,7 +19,7 @@ bool is_elsewhere(const World& world, const Address& address) {
 
 }  // namespace
 
-void World::flush(Step& step) {
+void World::flush(Effects& step) {
   // A transmission can fail and make the sender's Raft learn of it, which sends nothing.
   const std::vector<Packet> packets = std::move(step.outbox());
   step.outbox().clear();
@@ -30,7 +30,7 @@ bool World::is_up(const Address& address) const {
   return address.no >= 1 && address.no <= members_.size() && member(address.no).up();
 }
 
-void World::transmit(Step& step, const Packet& packet) {
+void World::transmit(Effects& step, const Packet& packet) {
   const bool between_members =
       packet.from.kind == Address::Kind::Member && packet.to.kind == Address::Kind::Member;
   const bool leaves = is_elsewhere(*this, packet.to);
@@ -60,7 +60,7 @@ void World::transmit(Step& step, const Packet& packet) {
 }
 
 // A cut link carries nothing from outside either: it is lost, for nobody there would wait with it.
-Result<void> World::act(Effects& /*effects*/, const Arrive& action) {
+Result<void> World::act(ActionContext& /*effects*/, const Arrive& action) {
   const Address to = server::member_address(action.member);
   if (!config_.settings.members.others_outside || action.member == 0 || is_elsewhere(*this, to)) {
     return fail(Errc::WrongUse, "nobody outside speaks with a member of this world");
@@ -77,7 +77,7 @@ Result<void> World::act(Effects& /*effects*/, const Arrive& action) {
   return {};
 }
 
-Nanos World::latency(const Step& step, const Packet& packet) const {
+Nanos World::latency(const Effects& step, const Packet& packet) const {
   if (packet.channel == server::Channel::Calls) return config_.settings.network.call_latency;
   const auto* channel = network_.channels().find(ChannelId{packet.from, packet.to, packet.channel});
   const std::uint64_t number = channel == nullptr ? 0 : channel->sent;
@@ -90,7 +90,7 @@ Nanos World::latency(const Step& step, const Packet& packet) const {
 }
 
 // A dead process's connections break: what was on the way to it is lost, and its clients are told.
-void World::break_connections(Step& step, std::uint32_t no) {
+void World::break_connections(Effects& step, std::uint32_t no) {
   const Address dead = server::member_address(no);
   for (std::uint32_t other = 1; other <= member_count(); ++other) {
     const Address peer = server::member_address(other);

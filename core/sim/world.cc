@@ -12,9 +12,9 @@
 namespace orrery::sim {
 
 using server::Address;
+using server::Effects;
 using server::Member;
 using server::Packet;
-using server::Step;
 
 World::World() : World(WorldConfig{}) {}
 World::World(const World& other) = default;
@@ -27,7 +27,7 @@ World::~World() = default;
 bool operator==(const World& a, const World& b) {
   const auto all = [](const World& one) {
     return std::tie(one.config_, one.now_, one.steps_, one.members_, one.clients_, one.network_,
-                    one.agenda_, one.held_, one.clocks_, one.told_, one.elsewhere_.outgoing,
+                    one.event_queue_, one.held_, one.clocks_, one.told_, one.elsewhere_.outgoing,
                     one.elsewhere_.joined);
   };
   return all(a) == all(b);
@@ -39,17 +39,17 @@ World::World(WorldConfig config) : config_(std::move(config)) {
     return;
   }
   const Guards guards;
-  Step step(now_, config_.seed, config_.settings, guards, nullptr);
+  Effects step(now_, config_.seed, config_.settings, guards, nullptr);
   const bool has_others =
       config_.settings.members.others_outside && config_.places.size() > config_.members;
-  const auto founders =
+  const auto initial_members =
       has_others ? static_cast<std::uint32_t>(config_.places.size()) : config_.members;
   server::ClusterPlan plan =
-      server::plan_cluster(founders, config_.version, config_.places, config_.token);
+      server::plan_cluster(initial_members, config_.version, config_.places, config_.token);
   plan.patch = config_.patch;
   plan.program = config_.program;
   for (std::uint32_t no = 1; no <= config_.members; ++no) {
-    plan.quirks = no <= config_.quirks.size() ? config_.quirks[no - 1] : server::QuirkSet{};
+    plan.bugs = no <= config_.bugs.size() ? config_.bugs[no - 1] : server::BugSet{};
     members_.emplace_back(Member(no, plan));
     server::boot(step, edit_member(no));
     refresh_member(no);
@@ -118,29 +118,29 @@ void World::name_members(GuardRecord& record) const {
 }
 
 // One action in the making: the step its phases see, and when it happens.
-struct World::Effects {
+struct World::ActionContext {
   const Guards& guards;
   std::vector<std::string>* notes;
 
-  Step step(const World& world) const { return step_at(world, world.now_); }
+  Effects step(const World& world) const { return step_at(world, world.now_); }
 
   // A member's step sees the time that its own clock shows.
-  Step step(const World& world, std::uint32_t member) const {
+  Effects step(const World& world, std::uint32_t member) const {
     return step_at(world, world.clock_of(member));
   }
 
-  Step step_at(const World& world, Nanos now) const {
+  Effects step_at(const World& world, Nanos now) const {
     return {now, world.config_.seed, world.config_.settings, guards, notes};
   }
 };
 
-Step World::step_of(const Effects& effects, std::uint32_t member) const {
+Effects World::step_of(const ActionContext& effects, std::uint32_t member) const {
   return effects.step(*this, member);
 }
 
 Result<void> World::perform_guarded(const Action& action, const Guards& guards,
                                     std::vector<std::string>* notes) {
-  Effects effects{.guards = guards, .notes = notes};
+  ActionContext effects{.guards = guards, .notes = notes};
   told_.clear();
   elsewhere_.outgoing.clear();
   const bool is_own = elsewhere_.joined.empty() || Joined::is_of_links(action);
@@ -165,7 +165,7 @@ Result<void> World::possible(const Deliver& action, const Guards& guards) const 
   return {};
 }
 
-Result<void> World::act(Effects& effects, const Deliver& action) {
+Result<void> World::act(ActionContext& effects, const Deliver& action) {
   const auto allowed = possible(action, effects.guards);
   if (!allowed) return allowed;
   const MessageId& id = action.message;
@@ -181,12 +181,12 @@ Result<void> World::act(Effects& effects, const Deliver& action) {
       unschedule_head({id.to, id.from, server::Channel::Calls});
       network_.clear(id.to, id.from);
     }
-    Step step = effects.step(*this);
+    Effects step = effects.step(*this);
     edit_client(id.to.no).receive(step, packet);
     run_errands(effects, step, id.to.no);
     return {};
   }
-  Step step = effects.step(*this, id.to.no);
+  Effects step = effects.step(*this, id.to.no);
   Member& member = edit_member(id.to.no);
   if (!effects.guards(member.up(), "the addressee is up", {{"member", id.to.no}})) {
     if (id.from.kind == Address::Kind::Client) {
@@ -207,7 +207,7 @@ Result<void> World::act(Effects& effects, const Deliver& action) {
   return {};
 }
 
-Result<void> World::act(Effects& /*effects*/, const Drop& action) {
+Result<void> World::act(ActionContext& /*effects*/, const Drop& action) {
   if (network_.find(action.message) == nullptr) {
     return fail(Errc::WrongUse, text("{}: no such message in flight", to_text(Action(action))));
   }
@@ -218,7 +218,7 @@ Result<void> World::act(Effects& /*effects*/, const Drop& action) {
   return {};
 }
 
-Result<void> World::act(Effects& /*effects*/, const Duplicate& action) {
+Result<void> World::act(ActionContext& /*effects*/, const Duplicate& action) {
   const InFlight* message = network_.find(action.message);
   if (message == nullptr) {
     return fail(Errc::WrongUse, text("{}: no such message in flight", to_text(Action(action))));
@@ -231,7 +231,7 @@ Result<void> World::act(Effects& /*effects*/, const Duplicate& action) {
   return {};
 }
 
-Result<void> World::act(Effects& effects, const RunLane& action) {
+Result<void> World::act(ActionContext& effects, const RunLane& action) {
   if (action.member < 1 || action.member > members_.size()) {
     return fail(Errc::WrongUse, text("there is no member n{}", action.member));
   }
@@ -248,15 +248,15 @@ Result<void> World::act(Effects& effects, const RunLane& action) {
   const server::Slot* slot = member.find_slot(action.lane);
   if (slot != nullptr && slot->scheduled) {
     now_ = std::max(now_, slot->due);
-    agenda_.erase(AgendaKey{slot->due,
-                            {.kind = Subject::Kind::Lane,
-                             .channel = {},
-                             .owner = action.member,
-                             .lane = action.lane,
-                             .number = 0}});
+    event_queue_.erase(EventQueueKey{slot->due,
+                                     {.kind = Subject::Kind::Lane,
+                                      .channel = {},
+                                      .owner = action.member,
+                                      .lane = action.lane,
+                                      .number = 0}});
     member.edit_slot(action.lane).scheduled = false;
   }
-  Step step = effects.step(*this, action.member);
+  Effects step = effects.step(*this, action.member);
   try {
     server::run(step, member, action.lane);
   } catch (const server::MemberPanic& panic) {
@@ -267,10 +267,11 @@ Result<void> World::act(Effects& effects, const RunLane& action) {
   return {};
 }
 
-Result<void> World::act(Effects& effects, const Submit& action) {
+Result<void> World::act(ActionContext& effects, const Submit& action) {
   if (action.client == 0) return fail(Errc::WrongUse, "clients are named c1, c2, ...");
-  const auto* guest = get_if<client::GuestCommand>(&action.command);
-  if (guest != nullptr && holds_alternative<client::GuestLeft>(*guest)) return leave(action.client);
+  const auto* external_client = get_if<client::ExternalClientCommand>(&action.command);
+  if (external_client != nullptr && holds_alternative<client::ExternalClientLeft>(*external_client))
+    return leave(action.client);
   const std::string* new_name = client::new_watch_name(action.command);
   for (const auto& [no, other] : clients_) {
     if (new_name == nullptr) break;
@@ -278,43 +279,43 @@ Result<void> World::act(Effects& effects, const Submit& action) {
       return fail(Errc::WrongUse, text("there is a watch named {} already", *new_name));
     }
   }
-  Step step = effects.step(*this);
+  Effects step = effects.step(*this);
   edit_client(action.client).submit(step, action.command);
   run_errands(effects, step, action.client);
   return {};
 }
 
-Result<void> World::act(Effects& effects, const ClientTimeout& action) {
+Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
   const auto* client = clients_.find(action.client);
   if (client == nullptr || !(*client)->open_calls().contains(action.call)) {
     return fail(Errc::WrongUse, text("c{} has no call {} that waits", action.client, action.call));
   }
   now_ = std::max(now_, (*client)->calls().find(action.call)->deadline);
-  Step step = effects.step(*this);
+  Effects step = effects.step(*this);
   edit_client(action.client).time_out(step, action.call);
   run_errands(effects, step, action.client);
   return {};
 }
 
-Result<void> World::act(Effects& effects, const ClientWake& action) {
+Result<void> World::act(ActionContext& effects, const ClientWake& action) {
   const auto* client = clients_.find(action.client);
   const Nanos* due = client == nullptr ? nullptr : (*client)->timers().find(action.timer);
   if (due == nullptr) return fail(Errc::WrongUse, "the client waits for no such time");
   now_ = std::max(now_, *due);
-  Step step = effects.step(*this);
+  Effects step = effects.step(*this);
   edit_client(action.client).wake(step, action.timer);
   run_errands(effects, step, action.client);
   return {};
 }
 
-Result<void> World::act(Effects& effects, const Crash& action) {
+Result<void> World::act(ActionContext& effects, const Crash& action) {
   if (action.member < 1 || action.member > members_.size()) {
     return fail(Errc::WrongUse, text("there is no member n{}", action.member));
   }
   if (!member(action.member).up()) {
     return fail(Errc::WrongUse, text("n{} is down already", action.member));
   }
-  Step step = effects.step(*this, action.member);
+  Effects step = effects.step(*this, action.member);
   unschedule_member(action.member);
   server::crash(edit_member(action.member), action.survivors);
   break_connections(step, action.member);
@@ -323,19 +324,19 @@ Result<void> World::act(Effects& effects, const Crash& action) {
   return {};
 }
 
-Result<void> World::act(Effects& effects, const Restart& action) {
+Result<void> World::act(ActionContext& effects, const Restart& action) {
   if (action.member < 1 || action.member > members_.size()) {
     return fail(Errc::WrongUse, text("there is no member n{}", action.member));
   }
   if (member(action.member).up()) {
     return fail(Errc::WrongUse, text("n{} is up already", action.member));
   }
-  Step step = effects.step(*this, action.member);
-  if (action.as || action.quirks) {
+  Effects step = effects.step(*this, action.member);
+  if (action.as || action.bugs) {
     server::ClusterPlan plan = member(action.member).plan();
     if (action.as) plan.version = *action.as, plan.patch = action.patch;
-    plan.quirks = action.quirks.value_or(plan.quirks);
-    const auto fits = server::check_fits(plan.quirks, plan.version);
+    plan.bugs = action.bugs.value_or(plan.bugs);
+    const auto fits = server::check_fits(plan.bugs, plan.version);
     if (!fits) return fits;
     edit_member(action.member).set_plan(std::move(plan));
   }
@@ -349,15 +350,15 @@ Result<void> World::act(Effects& effects, const Restart& action) {
   return {};
 }
 
-void World::take_down(const Effects& effects, std::uint32_t no) {
-  Step step = effects.step(*this, no);
+void World::take_down(const ActionContext& effects, std::uint32_t no) {
+  Effects step = effects.step(*this, no);
   unschedule_member(no);
   break_connections(step, no);
   flush(step);
 }
 
-void World::start_new(const Effects& effects, std::uint32_t no) {
-  Step step = effects.step(*this, no);
+void World::start_new(const ActionContext& effects, std::uint32_t no) {
+  Effects step = effects.step(*this, no);
   server::join(step, edit_member(no));
   flush(step);
   refresh_member(no);
@@ -367,7 +368,7 @@ void World::panicked(std::uint32_t no, const std::string& text) {
   unschedule_member(no);
   server::panic(edit_member(no), text);
   const Guards guards;
-  Step step(now_, config_.seed, config_.settings, guards, nullptr);
+  Effects step(now_, config_.seed, config_.settings, guards, nullptr);
   break_connections(step, no);
   flush(step);
 }

@@ -4,7 +4,7 @@
 //            perform() is the only way anything changes. The agenda holds every action that may happen, by due time,
 //            so next() is its first row; it is derived from the state and kept in step with it.
 //   invariant 1: same configuration, same actions: same digest, on every machine and in every build.
-//   invariant 2: agenda_violations(world) is empty after every perform.
+//   invariant 2: event_queue_violations(world) is empty after every perform.
 //   note: if perform throws ContractViolation the world is spoilt; the timeline rebuilds the one before.
 #pragma once
 
@@ -15,20 +15,20 @@
 #include <string>
 #include <vector>
 
-#include "base/containers/ordered_map.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
 #include "base/guards.h"
 #include "base/result.h"
 #include "base/strong_types.h"
-#include "sim/client/client.h"
-#include "server/member.h"
 #include "server/effects.h"
+#include "server/member.h"
 #include "sim/action.h"
+#include "sim/client/client.h"
 #include "sim/clock.h"
 #include "sim/config.h"
-#include "sim/remote_members.h"
 #include "sim/network.h"
+#include "sim/remote_members.h"
 
 namespace orrery::sim {
 
@@ -46,12 +46,12 @@ struct Subject {
   friend auto operator<=>(const Subject&, const Subject&) = default;
 };
 
-struct AgendaKey {
+struct EventQueueKey {
   Nanos due;
   Subject subject;
 
   ORRERY_FIELDS(due, subject);
-  friend auto operator<=>(const AgendaKey&, const AgendaKey&) = default;
+  friend auto operator<=>(const EventQueueKey&, const EventQueueKey&) = default;
 };
 
 struct EnabledAction {
@@ -116,13 +116,13 @@ class World {
   // The client is there, has nothing under way, and no member works for it: it can leave the world.
   bool can_leave(std::uint32_t client) const;
   const Network& network() const { return network_; }
-  const OrderedMap<AgendaKey, bool>& agenda() const { return agenda_; }
+  const OrderedMap<EventQueueKey, bool>& event_queue() const { return event_queue_; }
   // What the default schedule leaves alone.
   const OrderedMap<Subject, bool>& held() const { return held_; }
   // What the last action had to say to guests: gone with the next one.
-  const std::vector<client::GuestNews>& told() const { return told_; }
+  const std::vector<client::ExternalClientNews>& told() const { return told_; }
   // Of members that live in processes of their own.
-  const Elsewhere& elsewhere() const { return elsewhere_; }
+  const RemoteMembers& elsewhere() const { return elsewhere_; }
   // The number of the member with this Raft id; 0 = none.
   std::uint32_t number_of(NodeId id) const;
 
@@ -131,7 +131,7 @@ class World {
   template <class F>
   void fields(F&& f) const {
     f("config", config_), f("now", now_), f("steps", steps_), f("members", members_);
-    f("clients", clients_), f("network", network_), f("agenda", agenda_), f("held", held_);
+    f("clients", clients_), f("network", network_), f("agenda", event_queue_), f("held", held_);
     // A world in which every clock goes right has the digest that it had before there were others.
     if (!clocks_.empty()) f("clocks", clocks_);
     if (!told_.empty()) f("told", told_);
@@ -140,50 +140,50 @@ class World {
   friend bool operator==(const World& a, const World& b);
 
  private:
-  friend std::vector<std::string> agenda_violations(const World& world);
+  friend std::vector<std::string> event_queue_violations(const World& world);
   friend struct Joined;
 
-  struct Effects;  // what one perform accumulates
+  struct ActionContext;  // what one perform accumulates
 
-  Result<void> act(Effects& effects, const Deliver& action);
-  Result<void> act(Effects& effects, const Drop& action);
-  Result<void> act(Effects& effects, const Duplicate& action);
-  Result<void> act(Effects& effects, const RunLane& action);
-  Result<void> act(Effects& effects, const Submit& action);
-  Result<void> act(Effects& effects, const ClientTimeout& action);
-  Result<void> act(Effects& effects, const ClientWake& action);
-  Result<void> act(Effects& effects, const Crash& action);
-  Result<void> act(Effects& effects, const Restart& action);
-  Result<void> act(Effects& effects, const Join& action);
-  Result<void> act(Effects& effects, const Install& action);
-  Result<void> act(Effects& effects, const Cut& action);
-  Result<void> act(Effects& effects, const Mend& action);
-  Result<void> act(Effects& effects, const Hold& action);
-  Result<void> act(Effects& effects, const LetGo& action);
-  Result<void> act(Effects& effects, const Delay& action);
-  Result<void> act(Effects& effects, const SetClock& action);
-  Result<void> act(Effects& effects, const Wait& action);
-  Result<void> act(Effects& effects, const Arrive& action);
-  Result<void> act(Effects& effects, const Reply& action);
+  Result<void> act(ActionContext& effects, const Deliver& action);
+  Result<void> act(ActionContext& effects, const Drop& action);
+  Result<void> act(ActionContext& effects, const Duplicate& action);
+  Result<void> act(ActionContext& effects, const RunLane& action);
+  Result<void> act(ActionContext& effects, const Submit& action);
+  Result<void> act(ActionContext& effects, const ClientTimeout& action);
+  Result<void> act(ActionContext& effects, const ClientWake& action);
+  Result<void> act(ActionContext& effects, const Crash& action);
+  Result<void> act(ActionContext& effects, const Restart& action);
+  Result<void> act(ActionContext& effects, const Join& action);
+  Result<void> act(ActionContext& effects, const Install& action);
+  Result<void> act(ActionContext& effects, const Cut& action);
+  Result<void> act(ActionContext& effects, const HealLink& action);
+  Result<void> act(ActionContext& effects, const Hold& action);
+  Result<void> act(ActionContext& effects, const ReleaseHold& action);
+  Result<void> act(ActionContext& effects, const Delay& action);
+  Result<void> act(ActionContext& effects, const SetClock& action);
+  Result<void> act(ActionContext& effects, const Wait& action);
+  Result<void> act(ActionContext& effects, const Arrive& action);
+  Result<void> act(ActionContext& effects, const Reply& action);
 
   Result<void> perform_guarded(const Action& action, const Guards& guards,
                                std::vector<std::string>* notes);
   void name_members(GuardRecord& record) const;
   Result<void> possible(const Deliver& action, const Guards& guards) const;
   server::Member& edit_member(std::uint32_t no);
-  server::Step step_of(const Effects& effects, std::uint32_t member) const;
+  server::Effects step_of(const ActionContext& effects, std::uint32_t member) const;
   client::Client& edit_client(std::uint32_t no);
   Result<void> leave(std::uint32_t client);
-  void flush(server::Step& step);
-  void transmit(server::Step& step, const server::Packet& packet);
+  void flush(server::Effects& step);
+  void transmit(server::Effects& step, const server::Packet& packet);
   // The process dies, its connections with it.
-  void take_down(const Effects& effects, std::uint32_t no);
-  void start_new(const Effects& effects, std::uint32_t no);
+  void take_down(const ActionContext& effects, std::uint32_t no);
+  void start_new(const ActionContext& effects, std::uint32_t no);
   bool is_up(const server::Address& address) const;  // a member that is there and runs
-  Nanos latency(const server::Step& step, const server::Packet& packet) const;
+  Nanos latency(const server::Effects& step, const server::Packet& packet) const;
   void panicked(std::uint32_t no, const std::string& text);
-  void break_connections(server::Step& step, std::uint32_t no);
-  const AgendaKey* first_row() const;
+  void break_connections(server::Effects& step, std::uint32_t no);
+  const EventQueueKey* first_row() const;
   void schedule_head(const ChannelId& id);
   void unschedule_head(const ChannelId& id);
   void refresh_member(std::uint32_t no);
@@ -192,7 +192,7 @@ class World {
                               const Guards& guards) const;
   void refresh_lane(std::uint32_t no, server::Member& member, const server::LaneId& lane);
   // What the client's step has left for the world to do, messages first.
-  void run_errands(Effects& effects, server::Step& step, std::uint32_t client);
+  void run_errands(ActionContext& effects, server::Effects& step, std::uint32_t client);
 
   WorldConfig config_;
   Nanos now_;
@@ -200,17 +200,17 @@ class World {
   std::vector<Shared<server::Member>> members_;  // n1 first
   OrderedMap<std::uint32_t, Shared<client::Client>> clients_;
   Network network_;
-  OrderedMap<AgendaKey, bool> agenda_;
+  OrderedMap<EventQueueKey, bool> event_queue_;
   OrderedMap<Subject, bool> held_;
   OrderedMap<std::uint32_t, Clock> clocks_;
-  std::vector<client::GuestNews> told_;
-  Elsewhere elsewhere_;
+  std::vector<client::ExternalClientNews> told_;
+  RemoteMembers elsewhere_;
 };
 
 static_assert(std::regular<World>);
 
 // Every difference between the agenda and what the state says may happen; empty when all is well.
-std::vector<std::string> agenda_violations(const World& world);
+std::vector<std::string> event_queue_violations(const World& world);
 
 // The action a row of the agenda stands for.
 Action action_of(const World& world, const Subject& subject);

@@ -11,11 +11,11 @@
 #include <QJsonDocument>
 #include <QScreen>
 
-#include "script/console/runs/run_file.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "platform/files.h"
-#include "platform/user_directories.h"
 #include "platform/sandbox/filesystem_jail.h"
+#include "platform/user_directories.h"
+#include "script/console/runs/run_file.h"
 
 namespace orrery::gui {
 
@@ -71,14 +71,14 @@ std::string seat_in(int argc, char** argv) {
 }
 
 Result<void> enclose(const std::string& folder) {
-  std::vector<std::string> readable = host::system_folders();
-  readable.push_back(host::share_folder());
+  std::vector<std::string> readable = platform::system_folders();
+  readable.push_back(platform::share_folder());
   const std::string cookie = qgetenv("XAUTHORITY").toStdString();
   if (!cookie.empty()) readable.push_back(cookie);
-  return host::stay_within(folder, readable);
+  return platform::stay_within(folder, readable);
 }
 
-Seat::Seat(MainWindow* window, Session* session, QString folder, int input)
+ClassroomClient::ClassroomClient(MainWindow* window, Session* session, QString folder, int input)
     : QObject(window),
       window_(window),
       session_(session),
@@ -86,10 +86,10 @@ Seat::Seat(MainWindow* window, Session* session, QString folder, int input)
       input_(input, QSocketNotifier::Read) {
   soon_.setSingleShot(true);
   later_.setSingleShot(true);
-  connect(&soon_, &QTimer::timeout, this, &Seat::tell);
-  connect(&later_, &QTimer::timeout, this, &Seat::keep);
-  connect(&input_, &QSocketNotifier::activated, this, &Seat::hear);
-  connect(session_, &Session::cursor_moved, this, &Seat::note_change);
+  connect(&soon_, &QTimer::timeout, this, &ClassroomClient::tell);
+  connect(&later_, &QTimer::timeout, this, &ClassroomClient::keep);
+  connect(&input_, &QSocketNotifier::activated, this, &ClassroomClient::hear);
+  connect(session_, &Session::cursor_moved, this, &ClassroomClient::note_change);
   connect(session_, &Session::lab_changed, this, [this] {
     // The reader has opened something else himself.
     if (!is_opening_ && is_visiting_) {
@@ -100,9 +100,9 @@ Seat::Seat(MainWindow* window, Session* session, QString folder, int input)
   });
 }
 
-void Seat::begin() {
+void ClassroomClient::begin() {
   const QScreen* screen = QGuiApplication::primaryScreen();
-  connect(screen, &QScreen::geometryChanged, this, &Seat::fill_screen);
+  connect(screen, &QScreen::geometryChanged, this, &ClassroomClient::fill_screen);
   fill_screen();
   window_->activateWindow();
   open_kept();
@@ -110,18 +110,18 @@ void Seat::begin() {
 }
 
 // No window manager does it, nor gives the window the keyboard.
-void Seat::fill_screen() {
+void ClassroomClient::fill_screen() {
   window_->setGeometry(QGuiApplication::primaryScreen()->geometry());
 }
 
-void Seat::note_change() {
+void ClassroomClient::note_change() {
   if (!soon_.isActive()) soon_.start(kTellAfter);
   if (!later_.isActive()) later_.start(kKeepAfter);
 }
 
 // -- what the class hears
 
-QJsonObject Seat::shown() const {
+QJsonObject ClassroomClient::shown() const {
   const OpenLab& lab = session_->lab();
   QJsonObject out{{u"visits"_s, is_visiting_}};
   if (window_->view() != WindowView::Start) out[u"members"_s] = members_in(session_->world());
@@ -136,7 +136,7 @@ QJsonObject Seat::shown() const {
   return out;
 }
 
-void Seat::tell() {
+void ClassroomClient::tell() {
   const QJsonObject now = shown();
   if (now == told_) return;
   told_ = now;
@@ -147,7 +147,7 @@ void Seat::tell() {
 
 // -- what the class says
 
-void Seat::hear() {
+void ClassroomClient::hear() {
   std::array<char, 4096> bytes{};
   const ssize_t count = ::read(static_cast<int>(input_.socket()), bytes.data(), bytes.size());
   if (count <= 0) {
@@ -164,19 +164,19 @@ void Seat::hear() {
   }
 }
 
-void Seat::do_line(const QString& line) {
+void ClassroomClient::do_line(const QString& line) {
   const QString file = path(line.section(u' ', 1));
   if (line.startsWith(u"save "_s)) save(file);
   if (line.startsWith(u"visit "_s)) visit(file);
 }
 
-void Seat::save(const QString& file) {
+void ClassroomClient::save(const QString& file) {
   const std::string run = lang::to_text(lang::record(session_->timeline()));
-  const auto saved = host::write_file(file.toStdString(), run);
+  const auto saved = platform::write_file(file.toStdString(), run);
   if (!saved) window_->notices().complain(saved.error());
 }
 
-void Seat::visit(const QString& file) {
+void ClassroomClient::visit(const QString& file) {
   keep();
   session_->stop();
   if (session_->is_busy()) {
@@ -198,7 +198,7 @@ void Seat::visit(const QString& file) {
 
 // -- what is found again
 
-void Seat::keep() {
+void ClassroomClient::keep() {
   if (is_visiting_) return;
   if (session_->is_busy()) return later_.start(kKeepAfter);
   QElapsedTimer taken;
@@ -214,14 +214,14 @@ void Seat::keep() {
                           {u"done"_s, flags(lab.done)},
                           {u"run"_s, has_run},
                           {u"view"_s, static_cast<int>(window_->view())}};
-  host::write_file(path(kPlace).toStdString(), QJsonDocument(place).toJson().toStdString());
+  platform::write_file(path(kPlace).toStdString(), QJsonDocument(place).toJson().toStdString());
   // A long run is written less often.
   later_.setInterval(std::max(kKeepAfter, static_cast<int>(20 * taken.elapsed())));
 }
 
-void Seat::open_kept() {
+void ClassroomClient::open_kept() {
   is_visiting_ = false;
-  const std::string bytes = host::read_file(path(kPlace).toStdString()).value_or("");
+  const std::string bytes = platform::read_file(path(kPlace).toStdString()).value_or("");
   const QJsonObject place = QJsonDocument::fromJson(QByteArray::fromStdString(bytes)).object();
   const LeftLab lab{.title = place[u"lab"_s].toString(),
                     .part = static_cast<std::size_t>(std::max(0, place[u"part"_s].toInt())),
@@ -230,7 +230,7 @@ void Seat::open_kept() {
                     .done = flags_in(place[u"done"_s])};
   Result<void> opened;
   if (!lab.title.isEmpty()) opened = session_->return_to(lab);
-  if (place[u"run"_s].toBool()) opened = session_->open(path(kRun), Crank::Reader);
+  if (place[u"run"_s].toBool()) opened = session_->open(path(kRun), Stepping::Reader);
   const int view = place[u"view"_s].toInt();
   const bool is_view = view >= 0 && view < static_cast<int>(kViewNames.size());
   if (is_view) window_->show_view(static_cast<WindowView>(view));

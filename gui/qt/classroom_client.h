@@ -1,4 +1,4 @@
-// Seat: this window is one of a class's: its reader sits at a browser, whoever started it sees how he gets on.
+// ClassroomClient: this window is one of a class's: its reader sits at a browser, whoever started it sees how he gets on.
 //   used by: main.cc (--seat)    uses: MainWindow, Session, host (filesystem_jail.h, disk_quota.h)
 //   ideas:   the class is told what is shown, a line of JSON on standard output whenever it changes, and says on
 //            standard input what to do: `save FILE`, `visit FILE`. The input's end is a farewell. What is open is kept
@@ -22,10 +22,10 @@ std::string seat_in(int argc, char** argv);
 // needs to run.
 Result<void> enclose(const std::string& folder);
 
-class Seat : public QObject {
+class ClassroomClient : public QObject {
  public:
   // `folder`: the reader's own. `input`: where the class speaks.
-  Seat(MainWindow* window, Session* session, QString folder, int input);
+  ClassroomClient(MainWindow* window, Session* session, QString folder, int input);
 
   // Opens what was open, and fills the screen from here on.
   void begin();

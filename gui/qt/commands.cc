@@ -4,15 +4,15 @@
 #include <QApplication>
 #include <QMenuBar>
 
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/base/panel_help.h"
-#include "gui/scene/views/view_registry.h"
 #include "gui/qt/dock/debugger_view.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/choice_menu.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
+#include "gui/scene/base/panel_help.h"
+#include "gui/scene/views/view_registry.h"
 
 namespace orrery::gui {
 
@@ -42,7 +42,7 @@ constexpr std::array kLayouts{LayoutWords{Layout::Start, "Layout Start", "Ctrl+1
                               LayoutWords{Layout::Watch, "Layout Watch", "Ctrl+3"},
                               LayoutWords{Layout::Storage, "Layout Storage", "Ctrl+4"},
                               LayoutWords{Layout::Services, "Layout Auth and leases", "Ctrl+5"},
-                              LayoutWords{Layout::Hunt, "Layout Bug hunt", "Ctrl+6"}};
+                              LayoutWords{Layout::Fuzz, "Layout Bug hunt", "Ctrl+6"}};
 
 struct PanelWords {
   const char* name;
@@ -115,11 +115,10 @@ void MainWindow::make_menus() {
 void MainWindow::fill_faults(QMenu* menu) {
   menu->clear();
   for (QMenu* old : menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly)) old->deleteLater();
-  add_choices(*menu, fault_choices(session_->world()), theme_,
-              [this](const pictures::Choice& choice) {
-                leave_start_for(Menu::Faults);
-                session_->take(choice);
-              });
+  add_choices(*menu, fault_choices(session_->world()), theme_, [this](const scene::Choice& choice) {
+    leave_start_for(Menu::Faults);
+    session_->take(choice);
+  });
   menu->addSeparator();
   fill_menu(menu, Menu::Faults);
 }
@@ -239,8 +238,8 @@ std::vector<ScreenPart> MainWindow::parts_on_screen() {
     part(history().panel(), u"history"_s);
     return out;
   }
-  if (view_ == WindowView::Parted) {
-    part(parted().logs(), u"parted"_s);
+  if (view_ == WindowView::Diverged) {
+    part(diverged().logs(), u"parted"_s);
     return out;
   }
   part(tools_, u"tools"_s);

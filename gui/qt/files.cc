@@ -13,20 +13,20 @@
 #include <QTemporaryDir>
 
 #include "base/text.h"
-#include "script/console/runs/run_file.h"
-#include "gui/qt/paint/painter.h"
-#include "gui/qt/paint/svg_device.h"
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/timeline/imported_members.h"
+#include "course/function_grader/failure_replay.h"
 #include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/lab_guide/lab_panel.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/open_dialog.h"
+#include "gui/qt/paint/painter.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/paint/svg_device.h"
 #include "gui/qt/panels/console_panel.h"
+#include "gui/scene/timeline/imported_members.h"
 #include "platform/user_directories.h"
-#include "course/function_grader/failure_replay.h"
-#include "tools/importer/run_to_script.h"
+#include "script/console/runs/run_file.h"
 #include "tools/export/formats.h"
+#include "tools/importer/run_to_script.h"
 
 namespace orrery::gui {
 
@@ -55,7 +55,7 @@ Print print_of(const Picture& picture, const Theme& theme) {
   for (QPaintDevice* device : std::initializer_list<QPaintDevice*>{&drawing, &pixels}) {
     QPainter painter(device);
     const QRectF all(QPointF(), q(picture.size));
-    painter.fillRect(all, theme.color(Ink::Card));
+    painter.fillRect(all, theme.color(Color::Card));
     paint(painter, picture, theme, all);
   }
   return {pixels, drawing.svg()};
@@ -70,7 +70,7 @@ void MainWindow::add_file_commands() {
   file.add("Open a run, a script, a snapshot, a history\u2026", {u"Ctrl+O"_s},
            [this] { ask_what_to_open(); });
   file.add("Open a lab or members' data directories\u2026", {u"Ctrl+Shift+O"_s},
-           [this] { ask_what_to_open(q(host::share_folder()) + u"/labs"_s); });
+           [this] { ask_what_to_open(q(platform::share_folder()) + u"/labs"_s); });
   file.add("Labs", {u"Shift+L"_s}, [this] {
     if (view_ != WindowView::Engine) return show_view(WindowView::Start);
     engine().raise_panel(u"lab"_s);
@@ -83,10 +83,10 @@ void MainWindow::add_file_commands() {
   add_export_commands();
   file.add("Share: copy the run", {}, [this] { copy_run(); });
   file.add_line();
-  const MenuPart door{commands_, WindowCommand::Menu::File, phrase("Real clients")};
-  door.add("Open front door", {}, [this] { session_->execute(u"door open"_s); });
-  door.add("Move it here", {}, [this] { session_->execute(u"door here"_s); });
-  door.add("Close it", {}, [this] { session_->execute(u"door close"_s); });
+  const MenuPart api_server{commands_, WindowCommand::Menu::File, phrase("Real clients")};
+  api_server.add("Open front door", {}, [this] { session_->execute(u"door open"_s); });
+  api_server.add("Move it here", {}, [this] { session_->execute(u"door here"_s); });
+  api_server.add("Close it", {}, [this] { session_->execute(u"door close"_s); });
   file.add_line();
   file.add("Quit", {u"Ctrl+Q"_s}, [this] { close(); });
 }
@@ -108,7 +108,7 @@ void MainWindow::fill_recent(QMenu* menu) {
 
 void MainWindow::new_cluster() {
   when_saved([this] {
-    session_->begin_anew();
+    session_->begin_again();
     show_view(WindowView::Story);
   });
 }
@@ -144,7 +144,7 @@ bool MainWindow::open_history(const QString& file) {
 
 bool MainWindow::open(const QStringList& paths) {
   if (paths.size() == 1 && holds_history(paths.front())) return open_history(paths.front());
-  const auto opened = session_->open(paths, Crank::Reader);
+  const auto opened = session_->open(paths, Stepping::Reader);
   const QString named = paths.join(u'\n');
   if (!opened) {
     // What is gone is offered no longer.
@@ -164,13 +164,13 @@ bool MainWindow::open(const QStringList& paths) {
 
 void MainWindow::tell_findings() {
   if (session_->findings().isEmpty()) return;
-  const auto found = pictures::opened_in(session_->timeline());
+  const auto found = scene::opened_in(session_->timeline());
   if (found && !found->logs.members.empty()) {
-    parted().show_account(*found);
-    show_view(WindowView::Parted);
+    diverged().show_account(*found);
+    show_view(WindowView::Diverged);
     return notices_->tell({.words = session_->findings(),
                            .act = phrase("How they parted"),
-                           .on_act = [this] { show_view(WindowView::Parted); }});
+                           .on_act = [this] { show_view(WindowView::Diverged); }});
   }
   const bool is_one = session_->world().member_count() == 1;
   notices_->tell({.words = session_->findings(),
@@ -211,9 +211,10 @@ void MainWindow::save_script() {
   const auto save = [this](const QString& file) {
     if (session_->is_busy()) return;
     Result<void> done;
-    session_->work(phrase("The script is written."), [&](const Patience& patience) {
-      done = lab::write_script(session_->timeline(), file.toStdString(), patience);
-    });
+    session_->work(
+        phrase("The script is written."), [&](const ProgressCallback& progress_callback) {
+          done = lab::write_script(session_->timeline(), file.toStdString(), progress_callback);
+        });
     if (done || done.error().code == Errc::Budget) return;
     notices_->complain(done.error());
   };
@@ -239,18 +240,18 @@ void MainWindow::save_picture() {
       this, {phrase("Save picture"), u"orrery.png"_s, phrase("Pictures (*.png *.svg)")}, save);
 }
 
-void MainWindow::export_to(const QString& file, const story::Format& format) {
+void MainWindow::export_to(const QString& file, const narration::Format& format) {
   if (session_->is_busy()) return;
   std::optional<std::string> bytes;
-  session_->work(phrase("The run is exported."), [&](const Patience& patience) {
-    bytes = format.write(session_->timeline(), patience);
+  session_->work(phrase("The run is exported."), [&](const ProgressCallback& progress_callback) {
+    bytes = format.write(session_->timeline(), progress_callback);
   });
   if (bytes) write_out(file, *bytes);
 }
 
 void MainWindow::add_export_commands() {
   const MenuPart exports{commands_, WindowCommand::Menu::File, phrase("Export")};
-  for (const story::Format& format : story::formats()) {
+  for (const narration::Format& format : narration::formats()) {
     const auto act = [this, &format] {
       const auto save = [this, &format](const QString& file) { export_to(file, format); };
       const QString ending = q(format.ending);
@@ -266,9 +267,9 @@ void MainWindow::add_export_commands() {
 void MainWindow::copy_run() {
   if (session_->is_busy()) return;
   std::string text;
-  session_->work(phrase("The run is copied."), [&](const Patience& patience) {
-    const lang::SavedRun run = lang::record(session_->timeline(), patience);
-    if (patience.lasts(0, 0)) text = lang::to_text(run);
+  session_->work(phrase("The run is copied."), [&](const ProgressCallback& progress_callback) {
+    const lang::SavedRun run = lang::record(session_->timeline(), progress_callback);
+    if (progress_callback.lasts(0, 0)) text = lang::to_text(run);
   });
   if (text.empty()) return;
   QApplication::clipboard()->setText(q(text));
@@ -296,7 +297,7 @@ void MainWindow::dropEvent(QDropEvent* event) {
 // -- what a crash of the program leaves
 
 void MainWindow::keep_run(const QString& folder) {
-  kept_ = new KeptRun(session_, folder, this);
+  kept_ = new Autosave(session_, folder, this);
   const QStringList left = kept_->left_behind();
   if (!left.isEmpty()) offer_left_run(left.front());
 }
@@ -310,7 +311,7 @@ void MainWindow::offer_left_run(const QString& file) {
          const auto opened = session_->open(file);
          if (!opened) return notices_->complain(opened.error(), phrase("This can't be opened. "));
          kept_->write_now();
-         KeptRun::discard(file);
+         Autosave::discard(file);
          if (!has_cluster()) show_view(WindowView::Story);
        }});
 }
@@ -326,14 +327,14 @@ void MainWindow::play_script(const QString& path) {
 
 // Up to there both functions say the same, so that the stage shows what the student's has made.
 void MainWindow::watch_function(const QString& run, const QString& why) {
-  const auto bytes = host::read_file(run.toStdString());
+  const auto bytes = platform::read_file(run.toStdString());
   if (!bytes) return notices_->complain(bytes.error());
   const auto agreed = lab::code::agreed_part(run.toStdString(), *bytes);
   if (!agreed) return notices_->complain(agreed.error());
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"watched.orrery"_s);
   const QString lab = q(session_->lab().source);
-  const auto written = host::write_file(file.toStdString(), lang::to_text(*agreed));
+  const auto written = platform::write_file(file.toStdString(), lang::to_text(*agreed));
   const auto opened = written ? session_->open(file) : fail(written.error());
   if (!opened) return notices_->complain(opened.error());
   show_view(WindowView::Story);
@@ -348,7 +349,7 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
                 u'\n' + why,
        .act = phrase("Back to your points"),
        .on_act = [this, lab] {
-         if (session_->open(lab, Crank::Reader)) show_view(WindowView::Result);
+         if (session_->open(lab, Stepping::Reader)) show_view(WindowView::Result);
        }});
   player_->play_until(session_->steps().marks().size());
 }
@@ -367,7 +368,7 @@ void MainWindow::take_way(const QString& way) {
   if (way == u"door"_s) {
     if (!session_->execute(u"door open"_s)) return;
     notices_->tell({.words = phrase("etcdctl --endpoints=%1 talks to this cluster now.")
-                                 .arg(session_->door_endpoints().join(u","_s))});
+                                 .arg(session_->api_endpoints().join(u","_s))});
   } else {
     engine().console()->line()->setFocus();
   }

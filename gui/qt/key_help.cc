@@ -3,8 +3,8 @@
 #include <QTextBrowser>
 #include <QVBoxLayout>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 

@@ -6,10 +6,10 @@
 #include <QMenu>
 #include <QPlainTextEdit>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/dock/debugger_view.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/choice_menu.h"
 #include "gui/qt/panels/next_steps_panel.h"
 
@@ -131,7 +131,7 @@ bool MainWindow::on_escape() {
   } else if (view_ == WindowView::History) {
     show_view(before_history_);
   } else if (view_ == WindowView::Storage || view_ == WindowView::Result ||
-             view_ == WindowView::Parted ||
+             view_ == WindowView::Diverged ||
              (view_ == WindowView::Story && !story().shows_cluster())) {
     show_view(WindowView::Story);
   } else if (view_ == WindowView::Story && session_->selected().kind != Ref::Kind::Nothing) {
@@ -196,15 +196,15 @@ bool MainWindow::on_choice_key(const QString& key) {
   if (!has_cluster()) return false;
   const sim::World& world = session_->world();
   Ref chosen = session_->selected();
-  std::vector<pictures::Choice> rows = choices_for(world, chosen).rows;
-  const pictures::Choice* choice = find_choice(rows, key.toStdString());
+  std::vector<scene::Choice> rows = choices_for(world, chosen).rows;
+  const scene::Choice* choice = find_choice(rows, key.toStdString());
   if (choice == nullptr && session_->chosen_member() != 0) {
     chosen = {.kind = Ref::Kind::Member, .member = session_->chosen_member()};
     rows = choices_for(world, chosen).rows;
     choice = find_choice(rows, key.toStdString());
   }
   if (choice != nullptr) {
-    const pictures::Choice taken = *choice;
+    const scene::Choice taken = *choice;
     if (taken.is_draft && view_ == WindowView::Engine) {
       engine().type_in_console(q(taken.command));
     } else {
@@ -212,12 +212,12 @@ bool MainWindow::on_choice_key(const QString& key) {
     }
     return true;
   }
-  for (const pictures::Choice& fault : fault_choices(world)) {
+  for (const scene::Choice& fault : fault_choices(world)) {
     if (q(fault.key) != key || fault.more.empty()) continue;
     auto* menu = new_popup(this);
     menu->addSection(q(fault.words));
     add_choices(*menu, fault.more, theme_,
-                [this](const pictures::Choice& taken) { session_->take(taken); });
+                [this](const scene::Choice& taken) { session_->take(taken); });
     menu->popup(mapToGlobal(rect().center()));
     menu->setActiveAction(menu->actions().value(1));
     return true;

@@ -22,13 +22,13 @@
 
 #include "base/allocator.h"
 #include "base/version_string.h"
+#include "gui/qt/classroom_client.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/render.h"
-#include "gui/qt/classroom_client.h"
-#include "platform/files.h"
-#include "platform/user_directories.h"
-#include "platform/sandbox/seccomp_filter.h"
 #include "platform/disk_quota.h"
+#include "platform/files.h"
+#include "platform/sandbox/seccomp_filter.h"
+#include "platform/user_directories.h"
 
 namespace orrery::gui {
 namespace {
@@ -127,7 +127,7 @@ int render_to_file(const RenderOrder& order) {
   if (order.out.endsWith(u".svg"_s, Qt::CaseInsensitive)) {
     const auto drawing = render_drawing(order);
     if (!drawing) return complain(q(drawing.error().detail));
-    const auto written = host::write_file(order.out.toStdString(), drawing->toStdString());
+    const auto written = platform::write_file(order.out.toStdString(), drawing->toStdString());
     return written ? 0 : complain(q(written.error().detail));
   }
   const auto image = render(order);
@@ -154,20 +154,20 @@ QSize fitting_size() {
 }
 
 // From here on nobody is talked to and nothing started; what the folder holds is limited.
-int open_seat(const QCommandLineParser& parser) {
+int open_classroom_client(const QCommandLineParser& parser) {
   bool fine = true;
   const std::uint64_t room = parser.value(u"room"_s).toULongLong(&fine);
   if (!fine || room == 0) return complain(phrase("--room: expected a number of megabytes"));
   const QString folder = parser.value(u"seat"_s);
-  host::limit_room(folder.toStdString(), room * 1'000'000);
-  if (!host::stand_alone()) return complain(q(host::why_not_confined()));
+  platform::limit_room(folder.toStdString(), room * 1'000'000);
+  if (!platform::stand_alone()) return complain(q(platform::why_not_sandboxed()));
   Session session;
   const Theme theme(Theme::Mode::Light);
   apply_theme(theme);
   MainWindow window(&session, theme);
   window.remember_settings();
   window.set_motion(Motion::Moves);
-  Seat seat(&window, &session, folder, STDIN_FILENO);
+  ClassroomClient seat(&window, &session, folder, STDIN_FILENO);
   window.show();
   seat.begin();
   return QApplication::exec();
@@ -191,7 +191,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   if (given.isEmpty() && !order.scenario.isEmpty()) given << order.scenario;
   // From a command line a wrong name ends the program, as everywhere.
   if (!given.isEmpty() && !window.open(given)) return complain(window.notices().words());
-  const QString home = q(host::data_home());
+  const QString home = q(platform::data_home());
   if (!home.isEmpty()) window.keep_run(home + u"/orrery/open"_s);
   if (order.stop && *order.stop > 0) session.begin_part(*order.stop - 1);
   if (order.view) window.show_view(*order.view);
@@ -260,7 +260,7 @@ int main(int argc, char** argv) {
   add_options(parser);
   parser.process(app);
   const bool wants_pictures = parser.isSet(u"pictures"_s);
-  if (!wants_pictures && parser.isSet(u"seat"_s)) return open_seat(parser);
+  if (!wants_pictures && parser.isSet(u"seat"_s)) return open_classroom_client(parser);
   RenderOrder order;
   if (const QString wrong = read_order(parser, order); !wrong.isEmpty()) return complain(wrong);
   if (wants_pictures) return render_lab(parser, order);

@@ -4,12 +4,12 @@
 #include <QMenuBar>
 #include <QScrollBar>
 
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/queries/describe.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/lab_guide/lab_panel.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/next_steps_panel.h"
+#include "gui/scene/queries/describe.h"
 
 namespace orrery::gui {
 
@@ -37,11 +37,11 @@ MainWindow::MainWindow(Session* session, const Theme& theme)
       player_(new Player(session, this)),
       notices_(new NoticeBar(&theme_, this)),
       pages_(new QStackedWidget(this)),
-      desk_(new QWidget(this)),
+      dock_area_(new QWidget(this)),
       beside_(new QBoxLayout(QBoxLayout::LeftToRight)),
-      tools_(new ToolBar(session, &theme_, desk_)),
-      views_(new QStackedWidget(desk_)),
-      guide_(new Guide(session, &theme_, desk_)),
+      tools_(new ToolBar(session, &theme_, dock_area_)),
+      views_(new QStackedWidget(dock_area_)),
+      guide_(new Guide(session, &theme_, dock_area_)),
       draft_(new DraftDialog(session, &theme_, this)),
       tour_(new PartsTour(&theme_, this)) {
   setWindowTitle(u"Orrery"_s);
@@ -62,13 +62,13 @@ MainWindow::~MainWindow() {
 
 // Colours and size by their values: a style sheet doesn't follow a palette that changes.
 void MainWindow::dress_menu() {
-  const auto color = [this](Ink ink) { return theme_.color(ink).name(); };
+  const auto color = [this](Color color) { return theme_.color(color).name(); };
   menuBar()->setFont(theme_.font(Face::Normal));
   menuBar()->setStyleSheet(
       u"QMenuBar { background: %1; color: %2; border-bottom: 1px solid %3; padding: 3px 6px; }"
       "QMenuBar::item { padding: 4px 10px; border-radius: 6px; }"
       "QMenuBar::item:selected { background: %4; }"_s.arg(
-          color(Ink::Card), color(Ink::Text), color(Ink::Line), color(Ink::SelectedTint)));
+          color(Color::Card), color(Color::Text), color(Color::Line), color(Color::SelectedTint)));
 }
 
 void MainWindow::lay_out() {
@@ -78,13 +78,13 @@ void MainWindow::lay_out() {
   auto* column = new_column(whole_window);
   column->addWidget(pages_, 1);
   setCentralWidget(whole_window);
-  auto* desk = new_column(desk_);
-  desk->addWidget(tools_);
+  auto* dock_area = new_column(dock_area_);
+  dock_area->addWidget(tools_);
   beside_->setSpacing(0);
   beside_->addWidget(views_, 1);
   beside_->addWidget(guide_);
-  desk->addLayout(beside_, 1);
-  pages_->addWidget(desk_);
+  dock_area->addLayout(beside_, 1);
+  pages_->addWidget(dock_area_);
   place_guide();
 }
 
@@ -128,7 +128,7 @@ void MainWindow::connect_session() {
     show_record();
   });
   connect(session_, &Session::cursor_moved, this, &MainWindow::follow_callers);
-  connect(session_, &Session::door_changed, this, &MainWindow::follow_callers);
+  connect(session_, &Session::api_changed, this, &MainWindow::follow_callers);
   connect(session_, &Session::console_changed, this, &MainWindow::follow_callers);
   connect(player_, &Player::changed, this, &MainWindow::follow_callers);
 }
@@ -181,11 +181,11 @@ StoryPage& MainWindow::story() {
   return *story_;
 }
 
-EngineView& MainWindow::engine() {
+DebuggerView& MainWindow::engine() {
   if (engine_ != nullptr) return *engine_;
   engine_page_ = new QWidget(views_);
   auto* column = new_column(engine_page_);
-  engine_ = new EngineView(session_, &theme_, engine_page_);
+  engine_ = new DebuggerView(session_, &theme_, engine_page_);
   column->addWidget(new StoryLine(session_, &theme_, StoryLine::Form::Slim, engine_page_));
   column->addWidget(engine_, 1);
   views_->addWidget(engine_page_);
@@ -221,20 +221,21 @@ HistoryPage& MainWindow::history() {
   return *history_;
 }
 
-PartedPage& MainWindow::parted() {
-  if (parted_ != nullptr) return *parted_;
-  parted_ = new PartedPage(session_, &theme_, this);
-  pages_->addWidget(parted_);
-  connect(parted_, &PartedPage::cluster_wanted, this, [this] { show_view(WindowView::Story); });
-  return *parted_;
+DivergencePage& MainWindow::diverged() {
+  if (diverged_ != nullptr) return *diverged_;
+  diverged_ = new DivergencePage(session_, &theme_, this);
+  pages_->addWidget(diverged_);
+  connect(diverged_, &DivergencePage::cluster_wanted, this,
+          [this] { show_view(WindowView::Story); });
+  return *diverged_;
 }
 
 QWidget* MainWindow::page_in_view() {
   if (view_ == WindowView::Start) return &start();
   if (view_ == WindowView::Symptoms) return &symptoms();
   if (view_ == WindowView::History) return &history();
-  if (view_ == WindowView::Parted) return &parted();
-  return view_ == WindowView::Lecture ? &lecture() : desk_;
+  if (view_ == WindowView::Diverged) return &diverged();
+  return view_ == WindowView::Lecture ? &lecture() : dock_area_;
 }
 
 QWidget* MainWindow::main_part() {
@@ -247,7 +248,7 @@ QWidget* MainWindow::main_part() {
     case WindowView::Result: return &result();
     case WindowView::Symptoms: return symptoms().seen().front();
     case WindowView::History: return history().panel();
-    case WindowView::Parted: return parted().logs();
+    case WindowView::Diverged: return diverged().logs();
   }
   return this;
 }

@@ -12,22 +12,22 @@
 #include <QMainWindow>
 #include <QStackedWidget>
 
-#include "gui/session/autosave.h"
-#include "gui/session/player.h"
 #include "gui/qt/command.h"
 #include "gui/qt/controls/notice_bar.h"
 #include "gui/qt/dock/debugger_view.h"
 #include "gui/qt/lab_guide/guide.h"
-#include "gui/qt/reports/history_page.h"
-#include "gui/qt/reports/divergence_page.h"
 #include "gui/qt/pages/command_dialog.h"
 #include "gui/qt/pages/lecture_page.h"
-#include "gui/qt/pages/ui_tour.h"
 #include "gui/qt/pages/result_page.h"
 #include "gui/qt/pages/story_page.h"
 #include "gui/qt/pages/tool_bar.h"
+#include "gui/qt/pages/ui_tour.h"
+#include "gui/qt/reports/divergence_page.h"
+#include "gui/qt/reports/history_page.h"
 #include "gui/qt/start_page/start_page.h"
 #include "gui/qt/start_page/symptoms_page.h"
+#include "gui/session/autosave.h"
+#include "gui/session/player.h"
 #include "tools/export/formats.h"
 
 namespace orrery::gui {
@@ -42,7 +42,7 @@ enum class WindowView : std::uint8_t {
   Result,
   Symptoms,
   History,
-  Parted  // opened members that don't hold the same
+  Diverged  // opened members that don't hold the same
 };
 
 // As the command line calls them, in the order of WindowView; to a history leads its file alone.
@@ -70,13 +70,13 @@ class MainWindow : public QMainWindow {
 
   // Made when first asked for.
   StoryPage& story();
-  EngineView& engine();
+  DebuggerView& engine();
   LecturePage& lecture();
   ResultPage& result();
   StartPage& start();
   SymptomsPage& symptoms();
   HistoryPage& history();
-  PartedPage& parted();
+  DivergencePage& diverged();
   // The one beside the stage; in Engine that of its panel.
   Guide& guide();
   ToolBar& tools() { return *tools_; }
@@ -117,7 +117,7 @@ class MainWindow : public QMainWindow {
   // A page on which no cluster is seen.
   bool has_cluster() const {
     return view_ != WindowView::Start && view_ != WindowView::Symptoms &&
-           view_ != WindowView::History && view_ != WindowView::Parted;
+           view_ != WindowView::History && view_ != WindowView::Diverged;
   }
 
   // -- notices.cc
@@ -190,7 +190,7 @@ class MainWindow : public QMainWindow {
   void save_script();
   void save_picture();
   void add_export_commands();
-  void export_to(const QString& file, const story::Format& format);
+  void export_to(const QString& file, const narration::Format& format);
   void offer_left_run(const QString& file);
   void copy_run();
   // Plays the lab up to the part.
@@ -212,7 +212,7 @@ class MainWindow : public QMainWindow {
   Player* player_;
   NoticeBar* notices_;
   QStackedWidget* pages_;  // start, symptoms, desk, lecture
-  QWidget* desk_;          // tools, the views, the guide
+  QWidget* dock_area_;     // tools, the views, the guide
   QBoxLayout* beside_;     // the views and the guide
   ToolBar* tools_;
   QStackedWidget* views_;  // story, engine
@@ -223,12 +223,12 @@ class MainWindow : public QMainWindow {
   StartPage* start_ = nullptr;
   SymptomsPage* symptoms_ = nullptr;
   StoryPage* story_ = nullptr;
-  EngineView* engine_ = nullptr;
+  DebuggerView* engine_ = nullptr;
   QWidget* engine_page_ = nullptr;  // it, with the story line on top
   LecturePage* lecture_ = nullptr;
   ResultPage* result_ = nullptr;
   HistoryPage* history_ = nullptr;
-  PartedPage* parted_ = nullptr;
+  DivergencePage* diverged_ = nullptr;
   QElapsedTimer busy_since_;
   QByteArray engine_left_as_;
   QStringList recent_;
@@ -238,7 +238,7 @@ class MainWindow : public QMainWindow {
   std::uint64_t watched_run_ = 0;  // the session's, with a student's function in it
   bool remembers_ = false;
   bool asks_ = false;
-  KeptRun* kept_ = nullptr;
+  Autosave* kept_ = nullptr;
 };
 
 }  // namespace orrery::gui

@@ -3,17 +3,18 @@
 
 #include <QMenuBar>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 
 namespace {
 
-bool somebody_outside_waits(const sim::World& world) {
-  return std::ranges::any_of(
-      world.clients(), [](const auto& client) { return !client.second->guests().calls().empty(); });
+bool external_client_waits(const sim::World& world) {
+  return std::ranges::any_of(world.clients(), [](const auto& client) {
+    return !client.second->external_clients().calls().empty();
+  });
 }
 
 }  // namespace
@@ -50,8 +51,8 @@ void MainWindow::follow_console() {
 }
 
 void MainWindow::follow_callers() {
-  const bool waits = !player_->is_playing() && !session_->door_endpoints().isEmpty() &&
-                     somebody_outside_waits(session_->world());
+  const bool waits = !player_->is_playing() && !session_->api_endpoints().isEmpty() &&
+                     external_client_waits(session_->world());
   if (!waits) return notices_->dismiss(Notice::Topic::Waiting);
   notices_->tell({.topic = Notice::Topic::Waiting,
                   .words = phrase("etcdctl waits for its answer. Play, or step it through."),

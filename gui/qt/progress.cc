@@ -3,11 +3,11 @@
 #include <chrono>
 #include <thread>
 
+#include "course/file_session.h"
+#include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/describe.h"
-#include "gui/qt/main_window.h"
 #include "platform/files.h"
-#include "course/file_session.h"
 
 namespace orrery::gui {
 
@@ -42,14 +42,14 @@ void MainWindow::rest() {
 bool MainWindow::do_elsewhere(const QString& words, const std::function<Result<void>()>& act) {
   if (session_->is_busy()) return false;
   Result<void> done;
-  session_->work(words, [&](const Patience& patience) {
+  session_->work(words, [&](const ProgressCallback& progress_callback) {
     std::atomic<bool> is_over = false;
     const std::jthread worker([&] {
       done = act();
       is_over = true;
     });
     while (!is_over) {
-      (void)patience.lasts(0, 0);
+      (void)progress_callback.lasts(0, 0);
       std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
   });
@@ -58,9 +58,9 @@ bool MainWindow::do_elsewhere(const QString& words, const std::function<Result<v
 }
 
 void MainWindow::write_out(const QString& file, const std::string& bytes) {
-  const host::Writing how{.is_private = lab::holds_disks(session_->timeline())};
+  const platform::Writing how{.is_private = lab::holds_disks(session_->timeline())};
   do_elsewhere(phrase("The file is written."),
-               [&] { return host::write_file(file.toStdString(), bytes, how); });
+               [&] { return platform::write_file(file.toStdString(), bytes, how); });
 }
 
 }  // namespace orrery::gui

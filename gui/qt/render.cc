@@ -6,8 +6,8 @@
 #include <QApplication>
 #include <QStringList>
 
-#include "gui/qt/paint/svg_device.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/paint/svg_device.h"
 
 namespace orrery::gui {
 namespace {
@@ -56,7 +56,7 @@ void settle_events() {
 WindowView view_of(const RenderOrder& order, const MainWindow& window) {
   if (order.view) return *order.view;
   if (order.layout) return WindowView::Engine;
-  if (window.view() == WindowView::Parted && !order.at) return WindowView::Parted;
+  if (window.view() == WindowView::Diverged && !order.at) return WindowView::Diverged;
   return order.scenario.isEmpty() && !order.at ? WindowView::Start : WindowView::Story;
 }
 
@@ -105,7 +105,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     take(window);
     return {};
   }
-  EngineView& engine = window.engine();
+  DebuggerView& engine = window.engine();
   if (engine.panel(order.panel) == nullptr) {
     return fail(Errc::WrongUse, "there is no panel " + order.panel.toStdString() + "; there are " +
                                     engine.panel_names().join(QStringLiteral(", ")).toStdString());

@@ -3,11 +3,11 @@
 
 #include <QMenu>
 
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/actions/run_targets.h"
 #include "gui/qt/dock/debugger_view.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/next_steps_panel.h"
+#include "gui/scene/actions/run_targets.h"
 #include "script/language/command_table.h"
 #include "sim/look_up.h"
 
@@ -21,7 +21,7 @@ using Menu = WindowCommand::Menu;
 
 std::int64_t newest_revision(const sim::World& world) {
   std::int64_t newest = 0;
-  for (const server::Running* run : sim::all_running(world)) {
+  for (const server::VolatileState* run : sim::all_running(world)) {
     newest = std::max(newest, run->store.current_revision());
   }
   return newest;
@@ -55,15 +55,15 @@ void MainWindow::draft_or_console(const QString& words, const QString& line) {
 void MainWindow::make_goals() {
   goals_ = new QMenu(phrase("Run to"), this);
   goals_->addAction(phrase("the next mark on the timeline"), this,
-                    [this] { session_->step_to(story::Rank::Landmark); });
-  for (const pictures::Goal& goal : pictures::goals()) {
+                    [this] { session_->step_to(narration::Rank::Landmark); });
+  for (const scene::Goal& goal : scene::goals()) {
     goals_->addAction(phrase(goal.words), this, [this, &goal] {
       session_->execute(q(goal.line(session_->world(), session_->shown_member())));
     });
     if (goal.ends_group) goals_->addSeparator();
   }
   goals_->addAction(phrase("a condition of your own\u2026"), this, [this] {
-    draft_or_console(phrase("Run until"), QString::fromLatin1(pictures::kOwnGoal));
+    draft_or_console(phrase("Run until"), QString::fromLatin1(scene::kOwnGoal));
   });
 }
 

@@ -6,8 +6,8 @@
 #include <QPushButton>
 #include <QSettings>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 

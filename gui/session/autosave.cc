@@ -32,16 +32,16 @@ bool is_running(const QString& process) {
 
 }  // namespace
 
-KeptRun::KeptRun(const Session* session, QString folder, QObject* parent)
+Autosave::Autosave(const Session* session, QString folder, QObject* parent)
     : QObject(parent), session_(session), folder_(std::move(folder)), follower_(kMostBytes) {
   timer_.setSingleShot(true);
-  connect(&timer_, &QTimer::timeout, this, &KeptRun::follow);
+  connect(&timer_, &QTimer::timeout, this, &Autosave::follow);
   connect(session, &Session::history_changed, this, [this] {
     if (!timer_.isActive()) timer_.start(kPause);
   });
 }
 
-QStringList KeptRun::left_behind() const {
+QStringList Autosave::left_behind() const {
   QStringList out;
   const QDir folder(folder_);
   for (const QFileInfo& file : folder.entryInfoList({u"*"_s + kEnding}, QDir::Files, QDir::Time)) {
@@ -50,48 +50,48 @@ QStringList KeptRun::left_behind() const {
   return out;
 }
 
-void KeptRun::discard(const QString& file) {
+void Autosave::discard(const QString& file) {
   QFile::remove(file);
 }
 
-void KeptRun::end() {
+void Autosave::end() {
   has_ended_ = true;
   timer_.stop();
   discard(QDir(folder_).filePath(q(::getpid()) + kEnding));
 }
 
-void KeptRun::begin_anew() {
+void Autosave::begin_again() {
   if (runs_ == session_->runs()) return;
   runs_ = session_->runs();
   follower_ = lang::RunFollower(kMostBytes);
 }
 
-void KeptRun::follow() {
+void Autosave::follow() {
   if (has_ended_) return;
   // While a command goes on, its steps are still to come.
   if (session_->is_busy()) return timer_.start(kPause);
-  begin_anew();
+  begin_again();
   const bool is_all = follower_.follow(session_->timeline(), kStepsAtOnce);
   if (!is_all) return timer_.start(kBetweenSlices);
   write();
 }
 
-void KeptRun::write_now() {
-  begin_anew();
+void Autosave::write_now() {
+  begin_again();
   while (!follower_.follow(session_->timeline(), kStepsAtOnce)) {
   }
   write();
 }
 
 // A crash while it is written leaves the one before.
-void KeptRun::write() {
+void Autosave::write() {
   if (follower_.has_given_up()) return;
   const std::string text = lang::to_text(follower_.run());
   if (text.size() > kMostBytes || !QDir().mkpath(folder_)) return;
   const QString place = QDir(folder_).filePath(q(::getpid()) + kEnding);
   // Who can't write there is not asked every second.
-  (void)host::write_file(QFile::encodeName(place).toStdString(), text,
-                         {.is_private = true, .is_synced = false});
+  (void)platform::write_file(QFile::encodeName(place).toStdString(), text,
+                             {.is_private = true, .is_synced = false});
 }
 
 }  // namespace orrery::gui

@@ -1,4 +1,4 @@
-// KeptRun: the run on disk while the window is open, so that a crash of the program loses none of it.
+// Autosave: the run on disk while the window is open, so that a crash of the program loses none of it.
 //   used by: MainWindow    uses: Session, incremental_save.h, host
 //   ideas:   the run is written in slices, when nothing else is to be done. Each program has a file of its own, named
 //            after its process; who ends as he should takes it away. A file whose process is gone was left by a crash.
@@ -7,15 +7,15 @@
 #include <QObject>
 #include <QTimer>
 
-#include "script/console/runs/incremental_save.h"
 #include "gui/session/session.h"
+#include "script/console/runs/incremental_save.h"
 
 namespace orrery::gui {
 
-class KeptRun : public QObject {
+class Autosave : public QObject {
  public:
   // `folder`: made when something is written there.
-  KeptRun(const Session* session, QString folder, QObject* parent);
+  Autosave(const Session* session, QString folder, QObject* parent);
 
   // What programs that are gone have left, the newest first.
   QStringList left_behind() const;
@@ -27,7 +27,7 @@ class KeptRun : public QObject {
   void write_now();
 
  private:
-  void begin_anew();
+  void begin_again();
   void follow();
   void write();
 

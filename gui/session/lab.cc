@@ -21,7 +21,7 @@ std::string without_slash(std::string path) {
 // Its first line, where that is a comment and short enough for a title; else its file.
 QString title_of_script(const std::string& path) {
   static const QRegularExpression title(QStringLiteral("^\\s*#+\\s*([^.:;\\n]+)"));
-  const auto bytes = host::read_file(path);
+  const auto bytes = platform::read_file(path);
   const QString own =
       bytes ? title.match(q(lang::utf8_text(*bytes))).captured(1).trimmed() : QString();
   return own.isEmpty() || own.size() > kLongestTitle ? q(path).section(QLatin1Char('/'), -1) : own;
@@ -62,7 +62,7 @@ OpenLab lab_head(const QString& title, const QString& text) {
 }
 
 std::optional<OpenLab> lab_after(const OpenLab& lab) {
-  const std::string shelf = host::folder_of(without_slash(lab.source));
+  const std::string shelf = platform::folder_of(without_slash(lab.source));
   for (const lab::Lab& one : lab::labs_in(shelf.empty() ? "." : without_slash(shelf))) {
     if (one.number <= lab.number) continue;
     const auto next = find_lab(one.folder);
@@ -80,7 +80,7 @@ Result<OpenLab> find_lab(const std::string& given) {
   }
   const auto found = lab::find_lab(path, lab::all_labs());
   if (!found) return fail(found.error());
-  const QString text = q(host::read_file(found->text()).value_or(""));
+  const QString text = q(platform::read_file(found->text()).value_or(""));
   OpenLab lab = lab_head(q(found->folder).section(QLatin1Char('/'), -1), text);
   lab.source = found->folder;
   return lab;

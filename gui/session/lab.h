@@ -14,14 +14,14 @@
 #include <QStringList>
 
 #include "base/result.h"
-#include "gui/session/status_text.h"
 #include "course/lab_catalog.h"
+#include "gui/session/status_text.h"
 #include "script/language/command.h"
 
 namespace orrery::gui {
 
 // Whose the crank is where a lab has a task: a script shows one way to do it and goes on by itself.
-enum class Crank : std::uint8_t { Script, Reader };
+enum class Stepping : std::uint8_t { Script, Reader };
 
 // How what the reader is to do stands at the cursor.
 struct TaskState {

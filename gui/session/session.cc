@@ -5,9 +5,9 @@
 
 #include "base/text.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/queries/inspect.h"
+#include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/origin.h"
 #include "script/language/parser.h"
 #include "sim/replay.h"
@@ -32,12 +32,12 @@ int deciding_of(const std::vector<GuardRecord>& guards) {
 }  // namespace
 
 Session::Session(QObject* parent)
-    : QObject(parent), own_run_(std::make_unique<lab::HostSession>()), run_(own_run_.get()) {
+    : QObject(parent), own_run_(std::make_unique<lab::FileSession>()), run_(own_run_.get()) {
   base_ = world();
   steps_.update(timeline());
   follow_story();
   connect(&server_, &WorldServer::activity, this, &Session::poll_server);
-  connect(&server_, &WorldServer::changed, this, &Session::door_changed);
+  connect(&server_, &WorldServer::changed, this, &Session::api_changed);
 }
 
 Session::~Session() {
@@ -71,9 +71,9 @@ bool Session::perform(const QString& line) {
   if (lab_.task) note_place();
   lang::Outcome outcome = run(*command, line.toStdString());
   if (const auto* wish = get_if<lang::Guidance>(&outcome.demand)) wish_ = *wish;
-  if (lab_.task && !wish_) note_deed(*command);
-  if (const auto* wish = get_if<lang::Door>(&outcome.demand)) {
-    const auto done = server_.run_door_command(*wish, run_->interpreter());
+  if (lab_.task && !wish_) note_operation(*command);
+  if (const auto* wish = get_if<lang::Listen>(&outcome.demand)) {
+    const auto done = server_.run_listen_command(*wish, run_->interpreter());
     if (done) outcome.add(lang::Piece::Kind::Output, done->toStdString() + "\n");
     if (!done) outcome.error = done.error();
   }
@@ -96,7 +96,7 @@ bool Session::perform(const QString& line) {
 lang::Outcome Session::run(const lang::Command& command, const std::string& line) {
   become_busy();
   run_->interpreter().set_look_up(&Session::look_up, this);
-  run_->set_patience(patience());
+  run_->set_progress_callback(progress_callback());
   lang::Outcome outcome = run_->execute(command, line);
   busy_ = false;
   return outcome;
@@ -210,7 +210,7 @@ void Session::forget_timeline() {
   ++runs_;
   timelines_ = interpreter().timelines();
   steps_ = {};
-  chronicle_ = {};
+  branch_summary_ = {};
   sampler_ = {};
 }
 
@@ -237,7 +237,7 @@ void Session::announce_branch() {
           .arg(q(now.name), q(now.fork), q(timeline().branches()[now.parent].name)));
 }
 
-bool Session::take(const pictures::Choice& choice) {
+bool Session::take(const scene::Choice& choice) {
   if (choice.command.empty()) {
     if (!choice.look.empty()) Q_EMIT look_wanted(q(choice.look));
     return !choice.look.empty();
@@ -324,7 +324,7 @@ const Why& Session::why() const {
 
 const std::vector<CheckLight>& Session::checks() const {
   if (checks_) return *checks_;
-  checks_ = pictures::lights_of(run_->interpreter(), hashes_);
+  checks_ = scene::lights_of(run_->interpreter(), hashes_);
   return *checks_;
 }
 

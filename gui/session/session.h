@@ -21,18 +21,18 @@
 #include <QStringList>
 
 #include "base/progress_callback.h"
+#include "course/file_session.h"
+#include "course/grade.h"
 #include "gui/qt/paint/theme.h"
-#include "gui/scene/base/step_granularity.h"
+#include "gui/scene/actions/context_actions.h"
 #include "gui/scene/base/picture.h"
+#include "gui/scene/base/step_granularity.h"
 #include "gui/scene/queries/cluster_checks.h"
 #include "gui/scene/queries/metric_samples.h"
 #include "gui/scene/queries/step_index.h"
-#include "gui/scene/actions/context_actions.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/session/lesson.h"
 #include "gui/session/world_server.h"
-#include "course/grade.h"
-#include "course/file_session.h"
 #include "sim/narration/branch_summary.h"
 
 namespace orrery::gui {
@@ -52,7 +52,7 @@ struct Why {
   int deciding = -1;  // of guards: the one that settled it
 };
 
-class Session : public QObject, public pictures::RunFacts {
+class Session : public QObject, public scene::RunFacts {
   Q_OBJECT
 
  public:
@@ -71,13 +71,13 @@ class Session : public QObject, public pictures::RunFacts {
   // A step of the size that the level of detail asks for, and back.
   bool step();
   // To the next step that matters so much.
-  bool step_to(story::Rank rank);
+  bool step_to(narration::Rank rank);
   bool back();
   // To where the cursor stood before the last act, be it on another branch, or to the run that was open before. Nothing
   // is discarded.
   bool undo();
   // What stands in a menu or in the reader's hand.
-  bool take(const pictures::Choice& choice);
+  bool take(const scene::Choice& choice);
   void select(const Ref& ref);
   // To what was looked at before (-1) or after that (1), whatever the time. False = there is nothing more.
   bool look_again(int by);
@@ -88,13 +88,13 @@ class Session : public QObject, public pictures::RunFacts {
   void unpin_base();
   // A lab, a script (*.crank), a saved run (*.orrery), a snapshot, or a data directory of etcd's, or a folder of some,
   // which members start from. Errors name the path and say what would be right; what was open before stays.
-  Result<void> open(const QString& path, Crank crank = Crank::Script);
+  Result<void> open(const QString& path, Stepping stepping = Stepping::Script);
   // Data directories of one cluster's members, too.
-  Result<void> open(const QStringList& paths, Crank crank = Crank::Script);
+  Result<void> open(const QStringList& paths, Stepping stepping = Stepping::Script);
   // Starts anew with this folder's scenario and text, or with a *.crank file alone.
-  Result<void> open_lab(const QString& path, Crank crank = Crank::Script);
+  Result<void> open_lab(const QString& path, Stepping stepping = Stepping::Script);
   // Three members that have just been started, and no lab.
-  void begin_anew();
+  void begin_again();
 
   // -- a lab
   // On to its next words, question or task; for base() that is one act. From a task that isn't done only when it is
@@ -129,7 +129,8 @@ class Session : public QObject, public pictures::RunFacts {
   void set_look_up(std::function<void()> look_up) { look_up_ = std::move(look_up); }
   bool is_busy() const { return busy_; }
   // The same for long work that is no command: it asks its Patience as often as it can. requires: !is_busy()
-  void work(const QString& words, const std::function<void(Patience patience)>& act);
+  void work(const QString& words,
+            const std::function<void(ProgressCallback progress_callback)>& act);
   // What goes on, and how far it has come; empty = a command.
   QString work_words() const;
   // The command ends at its next action.
@@ -162,7 +163,7 @@ class Session : public QObject, public pictures::RunFacts {
   const ToldHere& told() const;
   std::vector<SmallerStep> smaller_steps() const;
   // Of the current branch; a long one is caught up with in slices.
-  const story::Chronicle& chronicle() const { return chronicle_; }
+  const narration::BranchSummary& branch_summary() const { return branch_summary_; }
   const std::vector<CheckLight>& checks() const override;
   const StepIndex& steps() const { return steps_; }
   // The last one chosen, itself or by something of its own; 0 = none.
@@ -174,9 +175,11 @@ class Session : public QObject, public pictures::RunFacts {
   // The members' counts over time, up to the cursor.
   const Series& series() const override { return sampler_.update(timeline()); }
   // Of the front door, n1 first; empty = it is closed.
-  QStringList door_endpoints() const { return server_.endpoints(); }
+  QStringList api_endpoints() const { return server_.endpoints(); }
   lang::CompletionNames names() const { return interpreter().names(); }
-  const std::vector<lang::WatchedClaim>& claims() const { return interpreter().claims(); }
+  const std::vector<lang::WatchedInvariant>& invariants() const {
+    return interpreter().invariants();
+  }
 
  Q_SIGNALS:
   void cursor_moved();
@@ -184,7 +187,7 @@ class Session : public QObject, public pictures::RunFacts {
   void console_changed();
   void selection_changed();
   void lab_changed();
-  void door_changed();
+  void api_changed();
   // A step has let time pass, and nothing more will happen by itself.
   void idled();
   // Long work is over.
@@ -207,12 +210,12 @@ class Session : public QObject, public pictures::RunFacts {
 
   const lang::Interpreter& interpreter() const { return run_->interpreter(); }
   static bool look_up(void* session);
-  Patience patience();
+  ProgressCallback progress_callback();
   void become_busy();
   static tl::unexpected<Error> still_busy();
   bool refuse(const char* words);
   lang::Outcome run(const lang::Command& command, const std::string& line);
-  void begin(std::unique_ptr<lab::HostSession> run, std::unique_ptr<Lesson> lesson = nullptr);
+  void begin(std::unique_ptr<lab::FileSession> run, std::unique_ptr<Lesson> lesson = nullptr);
   void set_aside();
   bool bring_back();
   std::size_t length_of_all() const;
@@ -246,7 +249,7 @@ class Session : public QObject, public pictures::RunFacts {
   void take_grade(const lab::Grade& grade);
   void note_place();
   void note_answer(const std::string& words);
-  void note_deed(const lang::Command& command);
+  void note_operation(const lang::Command& command);
 
   void forget_derived();
   void follow_story();
@@ -255,7 +258,7 @@ class Session : public QObject, public pictures::RunFacts {
 
   // A run that another one has taken the place of, with its lab.
   struct Gone {
-    std::unique_ptr<lab::HostSession> run;
+    std::unique_ptr<lab::FileSession> run;
     std::unique_ptr<Lesson> lesson;
     OpenLab lab;
     QString findings;
@@ -265,10 +268,10 @@ class Session : public QObject, public pictures::RunFacts {
   std::unique_ptr<Gone> gone_;                 // null = there is none worth bringing back
   std::unique_ptr<Gone> leaving_;              // while the next one begins
   std::size_t saved_length_ = 0;               // of all branches
-  std::unique_ptr<lab::HostSession> own_run_;  // null = the lab's is run_
+  std::unique_ptr<lab::FileSession> own_run_;  // null = the lab's is run_
   std::unique_ptr<Lesson> lesson_;             // null = no lab is open
-  lab::HostSession* run_;
-  std::unique_ptr<lab::HostSession> left_;  // by the reader, when the lab went on
+  lab::FileSession* run_;
+  std::unique_ptr<lab::FileSession> left_;  // by the reader, when the lab went on
   bool is_another_run_ = false;             // than the one that was looked at last
   bool has_strayed_ = false;                // by the reader's acts, since the lab spoke
   WorldServer server_{nullptr};
@@ -293,7 +296,7 @@ class Session : public QObject, public pictures::RunFacts {
   std::optional<lang::Guidance> wish_;  // of the line that was typed
   std::uint64_t timelines_ = 0;         // the interpreter's, when the next two were begun
   StepIndex steps_;
-  story::Chronicle chronicle_;
+  narration::BranchSummary branch_summary_;
   bool follows_ = false;  // a slice of it is due
   std::function<void()> look_up_;
   QElapsedTimer since_look_;

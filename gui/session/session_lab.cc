@@ -60,7 +60,7 @@ bool Session::tell_next() {
   // Who plays a script to its end has nothing to press behind its last words.
   const bool is_end =
       lesson_->plays_way && lab_.is_last_part() && !lesson_->course.has_next_scene();
-  if (is_end && lesson_->crank == Crank::Script) lab_.over = true;
+  if (is_end && lesson_->stepping == Stepping::Script) lab_.over = true;
   return goes_on && !lab_.over;
 }
 
@@ -68,7 +68,7 @@ bool Session::stop_telling(const Error& why) {
   say(ConsoleLine::Kind::Error, q(why.detail));
   complaint_ = q(why.detail);
   lab_.said = phrase("The scenario stopped: the console says why.");
-  lab_.over = lesson_->crank == Crank::Script;
+  lab_.over = lesson_->stepping == Stepping::Script;
   lesson_->is_part_over = true;
   return false;
 }
@@ -95,7 +95,7 @@ bool Session::show_scene(const lab::LabScene& scene) {
 // Behind a part's beginning comes its reader's turn, or the script's own way; behind that the next part.
 bool Session::turn_page() {
   Lesson& at = *lesson_;
-  if (!at.plays_way && at.crank == Crank::Reader && !lab_.given.isEmpty()) {
+  if (!at.plays_way && at.stepping == Stepping::Reader && !lab_.given.isEmpty()) {
     hand_over();
     return false;
   }
@@ -125,7 +125,7 @@ bool Session::enter_part(std::size_t part) {
   lab_.given.clear();
   lesson_->plays_way = false;
   lesson_->is_part_over = false;
-  lesson_->has_deeds = false;
+  lesson_->has_operations = false;
   lesson_->was_shown = false;
   lesson_->told.clear();
   lesson_->earlier.clear();
@@ -150,7 +150,7 @@ void Session::answer_lab_in_words(const QString& words) {
 }
 
 void Session::note_answer(const std::string& words) {
-  if (lesson_->crank == Crank::Reader && !lab_.shows_way) {
+  if (lesson_->stepping == Stepping::Reader && !lab_.shows_way) {
     lesson_->record.add(lab::answer_line(*lab_.question, words));
     if (lesson_->course.parts()[lab_.at].asks) lesson_->course.answer(words);
   }
@@ -163,7 +163,7 @@ void Session::note_answer(const std::string& words) {
 void Session::leave_behind() {
   server_.close(run_->interpreter());
   if (!has_strayed_) return;
-  if (!lab_.task) left_ = std::make_unique<lab::HostSession>(*run_);
+  if (!lab_.task) left_ = std::make_unique<lab::FileSession>(*run_);
   stood_.clear();
   is_another_run_ = true;
 }

@@ -4,9 +4,9 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/session/session.h"
 #include "platform/files.h"
-#include "tools/importer/find_data_dirs.h"
 #include "script/language/parser.h"
 #include "sim/look_up.h"
+#include "tools/importer/find_data_dirs.h"
 
 namespace orrery::gui {
 
@@ -16,22 +16,22 @@ namespace {
 
 // At an earlier visit. Where nothing can be checked it is enough to have done something.
 bool was_done(const lab::Part& part, const lab::PartRecord& record) {
-  const auto is_deed = [](const lang::Command& one) {
+  const auto is_operation = [](const lang::Command& one) {
     return lang::arguments_of(one.body, "answer") == nullptr;
   };
   const bool is_free = part.goals.empty() && part.trials.empty() && !part.asks;
   return record.is_reached() || (is_free && record.hints == 0 &&
                                  std::ranges::any_of(record.attempts, [&](const auto& one) {
-                                   return std::ranges::any_of(one.commands, is_deed);
+                                   return std::ranges::any_of(one.commands, is_operation);
                                  }));
 }
 
 // What is broken in a run is said as soon as it is open. The cursor ends where it was.
-void look_through(lab::HostSession& run, const Patience& patience) {
+void look_through(lab::FileSession& run, const ProgressCallback& progress_callback) {
   constexpr std::size_t kAtOnce = 500;  // steps
   lang::Interpreter& at = run.interpreter();
   const std::size_t end = at.timeline().position();
-  for (std::size_t next = 0; next < end && patience.lasts(next, end); next += kAtOnce) {
+  for (std::size_t next = 0; next < end && progress_callback.lasts(next, end); next += kAtOnce) {
     if (!at.go_to(next)) break;
     at.report(false);
   }
@@ -40,7 +40,7 @@ void look_through(lab::HostSession& run, const Patience& patience) {
 
 bool is_large(const sim::World& world) {
   constexpr std::int64_t kLargeHistory = 100'000;  // revisions
-  for (const server::Running* run : sim::all_running(world)) {
+  for (const server::VolatileState* run : sim::all_running(world)) {
     if (run->store.current_revision() > kLargeHistory) return true;
   }
   return false;
@@ -48,7 +48,7 @@ bool is_large(const sim::World& world) {
 
 }  // namespace
 
-void Session::begin(std::unique_ptr<lab::HostSession> run, std::unique_ptr<Lesson> lesson) {
+void Session::begin(std::unique_ptr<lab::FileSession> run, std::unique_ptr<Lesson> lesson) {
   server_.close(run_->interpreter());
   if (leaving_) {
     leaving_->run = std::move(own_run_);
@@ -117,14 +117,14 @@ bool Session::has_unsaved() const {
   return !is_recorded && !stood_.empty() && length_of_all() != saved_length_;
 }
 
-void Session::begin_anew() {
+void Session::begin_again() {
   if (busy_) return;
   set_aside();
   lab_ = {};
-  begin(std::make_unique<lab::HostSession>());
+  begin(std::make_unique<lab::FileSession>());
 }
 
-Result<void> Session::open_lab(const QString& path, Crank crank) {
+Result<void> Session::open_lab(const QString& path, Stepping stepping) {
   if (busy_) return still_busy();
   auto lab = find_lab(path.toStdString());
   if (!lab) return fail(lab.error());
@@ -137,9 +137,9 @@ Result<void> Session::open_lab(const QString& path, Crank crank) {
   auto lesson = std::make_unique<Lesson>(Lesson{.course = std::move(*course)});
   lesson->course.set_look_up(&Session::look_up, this);
   const bool is_script = lab->source.ends_with(".crank");
-  lesson->crank = is_script ? Crank::Script : crank;
+  lesson->stepping = is_script ? Stepping::Script : stepping;
   QString trouble;
-  if (lesson->crank == Crank::Reader && keeps_records_) {
+  if (lesson->stepping == Stepping::Reader && keeps_records_) {
     std::string told;
     auto record = lab::LabRecord::open_usual(lab->record_name(), told);
     if (record) lesson->record = std::move(*record);
@@ -149,7 +149,7 @@ Result<void> Session::open_lab(const QString& path, Crank crank) {
   if (!begun) return begun;
   set_aside();
   lab_ = std::move(*lab);
-  lab_.has_points = lesson->crank == Crank::Reader;
+  lab_.has_points = lesson->stepping == Stepping::Reader;
   for (std::size_t i = 0; i < lesson->course.parts().size(); ++i) {
     lab_.done.push_back(was_done(lesson->course.parts()[i], lesson->record.part(i)));
   }
@@ -168,18 +168,19 @@ tl::unexpected<Error> Session::still_busy() {
   return fail(Errc::WrongUse, "a command still goes on; Escape stops it");
 }
 
-void Session::work(const QString& words, const std::function<void(Patience patience)>& act) {
+void Session::work(const QString& words,
+                   const std::function<void(ProgressCallback progress_callback)>& act) {
   become_busy();
   work_ = words;
   share_ = 0;
-  act(patience());
+  act(progress_callback());
   busy_ = false;
   stops_ = false;
   work_.clear();
   Q_EMIT rested();
 }
 
-Patience Session::patience() {
+ProgressCallback Session::progress_callback() {
   return {.go_on =
               [](void* session, std::uint64_t done, std::uint64_t all) {
                 static_cast<Session*>(session)->share_ = all == 0 ? 0 : done * 100 / all;
@@ -196,7 +197,7 @@ QString Session::work_words() const {
 
 // In a world of its own, so that what was open before is lost only when the new thing is there.
 Result<void> Session::take_over(const std::string& line, std::uint32_t members) {
-  auto run = std::make_unique<lab::HostSession>();
+  auto run = std::make_unique<lab::FileSession>();
   lang::Cluster new_world;
   new_world.members = members;
   const lang::Command cluster{.place = {}, .body = new_world};
@@ -204,11 +205,11 @@ Result<void> Session::take_over(const std::string& line, std::uint32_t members) 
   const auto command = lang::parse_command_text("", line);
   if (!command) return fail(command.error());
   lang::Outcome outcome;
-  work(phrase("It is opened."), [&](const Patience& patience) {
-    run->set_patience(patience);
+  work(phrase("It is opened."), [&](const ProgressCallback& progress_callback) {
+    run->set_progress_callback(progress_callback);
     run->interpreter().set_look_up(&Session::look_up, this);
     outcome = run->execute(*command, line);
-    if (!outcome.error) look_through(*run, patience);
+    if (!outcome.error) look_through(*run, progress_callback);
   });
   if (outcome.error) return fail(*outcome.error);
   set_aside();
@@ -220,9 +221,9 @@ Result<void> Session::take_over(const std::string& line, std::uint32_t members) 
   return {};
 }
 
-Result<void> Session::open(const QStringList& paths, Crank crank) {
+Result<void> Session::open(const QStringList& paths, Stepping stepping) {
   if (paths.isEmpty()) return fail(Errc::WrongUse, "nothing is named that could be opened");
-  return paths.size() == 1 ? open(paths.front(), crank) : open_members(paths);
+  return paths.size() == 1 ? open(paths.front(), stepping) : open_members(paths);
 }
 
 // The sentence that `open` begins with stands first.
@@ -250,20 +251,20 @@ Result<void> Session::open_run(const std::string& file) {
   return {};
 }
 
-Result<void> Session::open(const QString& path, Crank crank) {
+Result<void> Session::open(const QString& path, Stepping stepping) {
   if (busy_) return still_busy();
   const std::string name = path.toStdString();
   const bool is_run = name.ends_with(".orrery") || name.ends_with(".html");
   if (is_run) return open_run(name);
-  const bool is_file = host::file_exists(name);
-  const bool is_folder = host::folder_exists(name);
+  const bool is_file = platform::file_exists(name);
+  const bool is_folder = platform::folder_exists(name);
   const bool is_script = is_file && name.ends_with(".crank");
-  const bool is_lab = is_folder && host::file_exists(name + "/scenario.crank");
+  const bool is_lab = is_folder && platform::file_exists(name + "/scenario.crank");
   if (!is_script && !is_lab && lab::holds_members(name)) return open_members({path});
   if (!is_file && !is_folder && name.find('/') != std::string::npos) {
     return fail(Errc::WrongUse, name + ": there is no such file or folder");
   }
-  if (is_script || is_lab || (!is_file && !is_folder)) return open_lab(path, crank);
+  if (is_script || is_lab || (!is_file && !is_folder)) return open_lab(path, stepping);
   return fail(Errc::WrongUse,
               name + (is_folder ? ": this folder is no lab (it has no scenario.crank) and no data "
                                   "directory of etcd's (it has no member/wal)"
@@ -281,7 +282,7 @@ LeftLab Session::left_lab() const {
 }
 
 Result<void> Session::return_to(const LeftLab& left) {
-  const auto opened = open_lab(left.title, Crank::Reader);
+  const auto opened = open_lab(left.title, Stepping::Reader);
   if (!opened) return opened;
   if (left.part >= lab_.done.size() || !left.was_told) return {};
   for (std::size_t i = 0; i < std::min(left.done.size(), lab_.done.size()); ++i) {

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/password_hashing.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/session/session.h"
+#include "script/console/password_hashing.h"
 
 namespace orrery::gui {
 
@@ -22,11 +22,11 @@ void Session::note_place() {
   at.noted = now;
 }
 
-void Session::note_deed(const lang::Command& command) {
+void Session::note_operation(const lang::Command& command) {
   const auto body = lang::without_passwords(command.body, world());
   if (!body) return;
   lesson_->record.add(lang::to_text(*body));
-  lesson_->has_deeds = true;
+  lesson_->has_operations = true;
   lab_.task->is_left = false;
   // One that was stopped goes on when it is played again: the way back is noted then.
   lesson_->noted = stops_ ? Stand{.branch = stand().branch, .position = position() + 1} : stand();
@@ -34,7 +34,7 @@ void Session::note_deed(const lang::Command& command) {
 
 void Session::keep_record() {
   if (!lesson_ || lesson_->record.file().empty()) return;
-  if (lab_.task && lesson_->has_deeds) note_place();
+  if (lab_.task && lesson_->has_operations) note_place();
   const auto kept = lesson_->record.save();
   if (!kept) say(ConsoleLine::Kind::Error, q(kept.error().detail));
 }
@@ -42,7 +42,7 @@ void Session::keep_record() {
 Result<lab::Grade> Session::grade_lab() {
   if (busy_) return still_busy();
   if (!lesson_) return fail(Errc::WrongUse, "no lab is open");
-  if (lab_.task && lesson_->has_deeds) note_place();
+  if (lab_.task && lesson_->has_operations) note_place();
   keep_record();
   become_busy();
   auto grade = lab::grade(lesson_->course, lesson_->record);

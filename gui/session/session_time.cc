@@ -14,16 +14,16 @@ namespace {
 
 constexpr std::size_t kFollowedAtOnce = 1'000;  // steps
 
-story::Rank limit_of(Detail detail) {
-  if (detail == Detail::Student) return story::Rank::Story;
-  return detail == Detail::Storage ? story::Rank::Storage : story::Rank::Quiet;
+narration::Rank limit_of(Detail detail) {
+  if (detail == Detail::Student) return narration::Rank::Story;
+  return detail == Detail::Storage ? narration::Rank::Storage : narration::Rank::Quiet;
 }
 
 }  // namespace
 
 // The rest in slices, between whatever else there is to do.
 void Session::follow_story() {
-  if (chronicle_.follow(timeline(), kFollowedAtOnce) || follows_) return;
+  if (branch_summary_.follow(timeline(), kFollowedAtOnce) || follows_) return;
   follows_ = true;
   QMetaObject::invokeMethod(
       this,
@@ -41,17 +41,18 @@ bool Session::step() {
   return execute(timeline().at_tip() ? u"step phase"_s : u"forward"_s);
 }
 
-bool Session::step_to(story::Rank rank) {
+bool Session::step_to(narration::Rank rank) {
   if (busy_) return false;
   if (!timeline().at_tip()) {
-    return execute(u"forward "_s + q(chronicle_.stop_after(position(), rank) - position()));
+    return execute(u"forward "_s + q(branch_summary_.stop_after(position(), rank) - position()));
   }
-  const story::Press press = story::look_ahead(world(), rank, run_->interpreter().programs());
+  const narration::Press press =
+      narration::look_ahead(world(), rank, run_->interpreter().programs());
   // A member whose program isn't there can't go on: the command says so.
   const bool waits = world().awaited_program() != 0;
   if (press.steps() > 0 || waits) {
     const bool done = execute(u"step "_s + q(std::max<std::size_t>(press.steps(), 1)));
-    if (press.end() == story::Press::End::Idle) Q_EMIT idled();
+    if (press.end() == narration::Press::End::Idle) Q_EMIT idled();
     return done;
   }
   return refuse("Nothing more happens by itself.");
@@ -61,16 +62,16 @@ bool Session::back() {
   if (position() == 0) return false;
   if (detail_ == Detail::Engineer) return execute(u"back"_s);
   return execute(u"back "_s +
-                 q(position() - chronicle_.stop_before(position(), limit_of(detail_))));
+                 q(position() - branch_summary_.stop_before(position(), limit_of(detail_))));
 }
 
 const ToldHere& Session::told() const {
-  if (!told_) told_ = told_here(timeline(), chronicle_, limit_of(detail_));
+  if (!told_) told_ = told_here(timeline(), branch_summary_, limit_of(detail_));
   return *told_;
 }
 
 std::vector<SmallerStep> Session::smaller_steps() const {
-  return steps_along(timeline(), chronicle_, limit_of(detail_));
+  return steps_along(timeline(), branch_summary_, limit_of(detail_));
 }
 
 bool Session::jump(std::size_t position) {

@@ -10,19 +10,20 @@ namespace {
 // The file that lines by hand are from.
 constexpr std::string_view kTyped = "console";
 
-story::Telling beginning(const sim::World& world) {
+narration::Telling beginning(const sim::World& world) {
   const std::size_t members = world.member_count();
-  story::Telling out;
+  narration::Telling out;
   out.said.text = members == 1 ? "One member has been started."
                                : text("{} members have been started. Nobody leads yet.", members);
   out.said.why = "Whoever's time runs out first asks the others for their votes.";
   return out;
 }
 
-std::size_t last_told_step(std::size_t at, const story::Chronicle& chronicle, story::Rank limit) {
-  const auto& ranks = chronicle.ranks();
+std::size_t last_told_step(std::size_t at, const narration::BranchSummary& branch_summary,
+                           narration::Rank limit) {
+  const auto& ranks = branch_summary.ranks();
   const bool runs_along = at > 0 && at <= ranks.size() && ranks[at - 1] > limit;
-  return runs_along ? chronicle.stop_before(at, limit) : at;
+  return runs_along ? branch_summary.stop_before(at, limit) : at;
 }
 
 }  // namespace
@@ -41,33 +42,34 @@ sim::World world_before(const sim::Timeline& timeline) {
   return copy.world_at(timeline.position() == 0 ? 0 : timeline.position() - 1);
 }
 
-ToldHere told_here(const sim::Timeline& timeline, const story::Chronicle& chronicle,
-                   story::Rank limit) {
-  const std::size_t at = last_told_step(timeline.position(), chronicle, limit);
+ToldHere told_here(const sim::Timeline& timeline, const narration::BranchSummary& branch_summary,
+                   narration::Rank limit) {
+  const std::size_t at = last_told_step(timeline.position(), branch_summary, limit);
   if (at == 0) return {.telling = beginning(timeline.world())};
   sim::Timeline copy = timeline;
   const sim::World before = copy.world_at(at - 1);
-  ToldHere out{.telling = story::tell(before, timeline.action_before(at), copy.world_at(at)),
+  ToldHere out{.telling = narration::tell(before, timeline.action_before(at), copy.world_at(at)),
                .position = at};
-  const auto& ranks = chronicle.ranks();
-  for (std::size_t i = chronicle.stop_before(at, limit); i + 1 < at && i < ranks.size(); ++i) {
-    if (ranks[i] != story::Rank::Quiet) ++out.smaller;
+  const auto& ranks = branch_summary.ranks();
+  for (std::size_t i = branch_summary.stop_before(at, limit); i + 1 < at && i < ranks.size(); ++i) {
+    if (ranks[i] != narration::Rank::Quiet) ++out.smaller;
   }
   return out;
 }
 
 std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
-                                     const story::Chronicle& chronicle, story::Rank limit) {
+                                     const narration::BranchSummary& branch_summary,
+                                     narration::Rank limit) {
   std::vector<SmallerStep> out;
-  const auto& ranks = chronicle.ranks();
-  const std::size_t end = last_told_step(timeline.position(), chronicle, limit);
+  const auto& ranks = branch_summary.ranks();
+  const std::size_t end = last_told_step(timeline.position(), branch_summary, limit);
   sim::Timeline copy = timeline;
-  for (std::size_t i = chronicle.stop_before(end, limit); i + 1 < end; ++i) {
-    if (i < ranks.size() && ranks[i] == story::Rank::Quiet) continue;
+  for (std::size_t i = branch_summary.stop_before(end, limit); i + 1 < end; ++i) {
+    if (i < ranks.size() && ranks[i] == narration::Rank::Quiet) continue;
     const sim::World before = copy.world_at(i);
     const sim::Action& action = timeline.action_before(i + 1);
-    const std::string words = story::tell(before, action, copy.world_at(i + 1)).said.text;
-    out.push_back({i + 1, words.empty() ? pictures::action_words(before, action) : words});
+    const std::string words = narration::tell(before, action, copy.world_at(i + 1)).said.text;
+    out.push_back({i + 1, words.empty() ? scene::action_words(before, action) : words});
   }
   return out;
 }

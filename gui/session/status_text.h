@@ -31,7 +31,7 @@ sim::World world_before(const sim::Timeline& timeline);
 // -- the way there. Steps that matter less than `limit` run along; the chronicle may still be catching up.
 
 struct ToldHere {
-  story::Telling telling;
+  narration::Telling telling;
   std::size_t position = 0;  // of the step that it is about
   std::size_t smaller = 0;   // steps that ran along before it, beats and ticks apart
 };
@@ -42,12 +42,12 @@ struct SmallerStep {
 };
 
 // Where the last step is one that runs along, the last one that is told speaks.
-ToldHere told_here(const sim::Timeline& timeline, const story::Chronicle& chronicle,
-                   story::Rank limit = story::Rank::Story);
+ToldHere told_here(const sim::Timeline& timeline, const narration::BranchSummary& branch_summary,
+                   narration::Rank limit = narration::Rank::Story);
 // Those that it counts.
 std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
-                                     const story::Chronicle& chronicle,
-                                     story::Rank limit = story::Rank::Story);
+                                     const narration::BranchSummary& branch_summary,
+                                     narration::Rank limit = narration::Rank::Story);
 
 // -- lines
 

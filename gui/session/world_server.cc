@@ -1,7 +1,7 @@
 #include "gui/session/world_server.h"
 
-#include "net/server/stepped_server.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "net/server/stepped_server.h"
 
 namespace orrery::gui {
 namespace {
@@ -29,10 +29,10 @@ void WorldServer::listen() {
   clock_.start();
 }
 
-Result<QString> WorldServer::run_door_command(const lang::Door& command,
-                                              lang::Interpreter& interpreter) {
-  if (command.kind == lang::Door::Kind::Close) notifier_.reset();
-  const auto done = door::run_door_command(command, server_, interpreter);
+Result<QString> WorldServer::run_listen_command(const lang::Listen& command,
+                                                lang::Interpreter& interpreter) {
+  if (command.kind == lang::Listen::Kind::Close) notifier_.reset();
+  const auto done = net::run_listen_command(command, server_, interpreter);
   listen();
   Q_EMIT changed();
   if (!done) return fail(done.error());
@@ -43,7 +43,7 @@ QStringList WorldServer::poll(lang::Interpreter& interpreter) {
   QStringList lines;
   if (server_ == nullptr) return lines;
   if (!interpreter.live_line()) notifier_.reset();
-  for (const std::string& line : door::poll(server_, interpreter)) lines << q(line);
+  for (const std::string& line : net::poll(server_, interpreter)) lines << q(line);
   if (server_ == nullptr) {
     listen();
     Q_EMIT changed();

@@ -13,7 +13,7 @@
 #include "base/result.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::door {
+namespace orrery::net {
 class SteppedServer;
 }
 
@@ -26,8 +26,8 @@ class WorldServer : public QObject {
   explicit WorldServer(QObject* parent);
   ~WorldServer() override;
 
-  // Carries out `door ...`: what to say. Errors: as door::run_door_command.
-  Result<QString> run_door_command(const lang::Door& command, lang::Interpreter& interpreter);
+  // Carries out `door ...`: what to say. Errors: as door::run_listen_command.
+  Result<QString> run_listen_command(const lang::Listen& command, lang::Interpreter& interpreter);
   // Takes what has come and sends responses: a line for each.
   QStringList poll(lang::Interpreter& interpreter);
   // Calls that wait fail.
@@ -43,7 +43,7 @@ class WorldServer : public QObject {
  private:
   void listen();
 
-  std::unique_ptr<door::SteppedServer> server_;
+  std::unique_ptr<net::SteppedServer> server_;
   std::unique_ptr<QSocketNotifier> notifier_;
   QTimer clock_;
 };

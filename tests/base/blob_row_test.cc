@@ -1,9 +1,9 @@
 // Blobs that lie one after another in memory.
-#include "base/containers/contiguous_blobs.h"
-
 #include <memory>
 
 #include <gtest/gtest.h>
+
+#include "base/containers/contiguous_blobs.h"
 
 namespace orrery {
 namespace {

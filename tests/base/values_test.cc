@@ -14,11 +14,11 @@
 
 #include "base/blob.h"
 #include "base/bytes_head.h"
-#include "base/containers/one_of.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/one_of.h"
 #include "base/digest.h"
-#include "base/seeded_random.h"
 #include "base/field_reflection.h"
+#include "base/seeded_random.h"
 #include "base/strong_types.h"
 
 namespace orrery {

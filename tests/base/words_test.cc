@@ -12,8 +12,8 @@
 #include "base/json_string.h"
 #include "base/overloaded.h"
 #include "base/result.h"
-#include "base/text.h"
 #include "base/strings/excerpt.h"
+#include "base/text.h"
 
 namespace orrery {
 namespace {
@@ -124,7 +124,7 @@ TEST(Result, EveryErrorOfEtcdsHasItsWords) {
   }
 }
 
-TEST(Check, TellsTheClaimAndThePlace) {
+TEST(Check, TellsTheInvariantAndThePlace) {
   EXPECT_NO_THROW(check(true, "all is well"));
   try {
     check(1 + 1 == 3, "one and one make three");

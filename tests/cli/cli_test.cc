@@ -46,8 +46,8 @@ TEST(Program, SavesEqualFilesAndNamesAnAlteredLine) {
   const std::string b = scratch("b.orrery");
   ASSERT_EQ(orrery("play 1 --quiet --save " + a).status, 0);
   ASSERT_EQ(orrery("play 1 --quiet --save " + b).status, 0);
-  std::string bytes = host::read_file(a).value_or("");
-  EXPECT_EQ(host::read_file(b).value_or("?"), bytes);
+  std::string bytes = platform::read_file(a).value_or("");
+  EXPECT_EQ(platform::read_file(b).value_or("?"), bytes);
   const Ran accepted = orrery("replay " + a);
   EXPECT_EQ(accepted.status, 0) << accepted.err;
 
@@ -56,7 +56,7 @@ TEST(Program, SavesEqualFilesAndNamesAnAlteredLine) {
   ASSERT_NE(at, std::string::npos);
   bytes.replace(at + 2, line.size(), "c1 put hello worldX");
   const auto number = 1 + std::count(bytes.begin(), bytes.begin() + static_cast<long>(at), '\n');
-  ASSERT_TRUE(host::write_file(b, bytes));
+  ASSERT_TRUE(platform::write_file(b, bytes));
   const Ran refused = orrery("replay " + b);
 
   EXPECT_EQ(refused.status, 1);
@@ -71,7 +71,7 @@ TEST(Program, SavesEqualFilesAndNamesAnAlteredLine) {
 
 TEST(Program, AScriptThatCannotBeReadNamesThePlace) {
   const std::string file = scratch("bad.crank");
-  ASSERT_TRUE(host::write_file(file, "cluster 3\nstep fast\n"));
+  ASSERT_TRUE(platform::write_file(file, "cluster 3\nstep fast\n"));
 
   const Ran ran = orrery("play " + file);
 
@@ -84,16 +84,17 @@ TEST(Program, AScriptThatCannotBeReadNamesThePlace) {
 
 TEST(Program, StatusTellsWhatDoesNotHoldFromWhatRanOut) {
   const std::string file = scratch("s.crank");
-  ASSERT_TRUE(host::write_file(file, "cluster 3\nexpect leader != none\n"));
+  ASSERT_TRUE(platform::write_file(file, "cluster 3\nexpect leader != none\n"));
   EXPECT_EQ(orrery("play " + file).status, 1);
-  ASSERT_TRUE(host::write_file(file, "cluster 3\nsettle\ncrash n1\ncrash n2\nrun 3s\nsettle\n"));
+  ASSERT_TRUE(
+      platform::write_file(file, "cluster 3\nsettle\ncrash n1\ncrash n2\nrun 3s\nsettle\n"));
   EXPECT_EQ(orrery("play " + file).status, 3);
-  ASSERT_TRUE(host::write_file(file, "cluster 3\nrestart n1\n"));
+  ASSERT_TRUE(platform::write_file(file, "cluster 3\nrestart n1\n"));
   EXPECT_EQ(orrery("play " + file).status, 2);
   ::unlink(file.c_str());
 }
 
-TEST(Program, ListsTheDefectsAndNamesTheNearest) {
+TEST(Program, ListsTheKnownBugsAndNamesTheNearest) {
   const Ran all = orrery("quirks");
   EXPECT_EQ(all.status, 0);
   EXPECT_NE(
@@ -111,7 +112,7 @@ TEST(Program, ListsTheDefectsAndNamesTheNearest) {
   EXPECT_NE(unknown.err.find("there is no quirk \"auth_ops\""), std::string::npos);
 }
 
-TEST(Program, HuntsUntilAClaimBreaksAndSavesTheRun) {
+TEST(Program, HuntsUntilAInvariantBreaksAndSavesTheRun) {
   const std::string folder = scratch("found");
   const Ran found =
       orrery("hunt --quirk auth_ops_skip_ci_save --seeds 1..2 --save '" + folder + "'");
@@ -128,9 +129,9 @@ TEST(Program, HuntsUntilAClaimBreaksAndSavesTheRun) {
 }
 
 // Processes that share the seeds find what one would; a claim of one's own is looked at like the others.
-TEST(Program, HuntsWithWorkersAndOwnClaims) {
-  const std::string hunt = "hunt --only none --claim 'rev(n1) < 5' --members 1 --budget 900 --all ";
-  const Ran two = orrery(hunt + "--seeds 1..4 --workers 2");
+TEST(Program, HuntsWithWorkersAndOwnInvariants) {
+  const std::string fuzz = "hunt --only none --claim 'rev(n1) < 5' --members 1 --budget 900 --all ";
+  const Ran two = orrery(fuzz + "--seeds 1..4 --workers 2");
   EXPECT_EQ(two.status, 1) << two.err;
   EXPECT_NE(two.out.find("4 seeds, 4 violations"), std::string::npos) << two.out;
   for (int seed = 1; seed <= 4; ++seed) {
@@ -156,7 +157,7 @@ TEST(Program, TheConsoleTakesLinesFromAPipe) {
 
 TEST(Program, TheConsoleBeginsWithAScriptOrWithTheClusterOfALab) {
   const std::string file = scratch("five.crank");
-  ASSERT_TRUE(host::write_file(file, "cluster 5\nsettle\nput a 1\n"));
+  ASSERT_TRUE(platform::write_file(file, "cluster 5\nsettle\nput a 1\n"));
 
   const Ran script = orrery("console " + file, "print count(members)\nget a\n");
   const Ran lab = orrery("console log-repair", "print count(members)\nprint rev(n1)\n");
@@ -172,7 +173,7 @@ TEST(Program, TheConsoleBeginsWithAScriptOrWithTheClusterOfALab) {
 
 TEST(Program, RunsRaftScriptsAndRewritesThem) {
   const std::string file = scratch("why.txt");
-  ASSERT_TRUE(host::write_file(file, "vote cfg=(1,2,3) votes=(y,y,_)\n----\nVoteLost\n"));
+  ASSERT_TRUE(platform::write_file(file, "vote cfg=(1,2,3) votes=(y,y,_)\n----\nVoteLost\n"));
 
   const Ran ran = orrery("raft-script " + file);
   EXPECT_EQ(ran.status, 1);
@@ -184,11 +185,11 @@ TEST(Program, RunsRaftScriptsAndRewritesThem) {
 
 // Two programs share the seeds of one hunt; together they find what one would.
 TEST(Program, HuntsInPartsAreSummedUp) {
-  const std::string hunt = "hunt --quirk auth_ops_skip_ci_save --all --budget 3000 --json --seeds ";
+  const std::string fuzz = "hunt --quirk auth_ops_skip_ci_save --all --budget 3000 --json --seeds ";
   const auto part = [&](const std::string& seeds, const std::string& shard) {
     const std::string file = scratch("part" + shard.substr(0, 1) + seeds.substr(3));
-    const Ran ran = orrery(hunt + seeds + " --shard " + shard);
-    EXPECT_TRUE(host::write_file(file, ran.out)) << file;
+    const Ran ran = orrery(fuzz + seeds + " --shard " + shard);
+    EXPECT_TRUE(platform::write_file(file, ran.out)) << file;
     return file;
   };
   const std::string one = part("1..4", "1/2");
@@ -208,9 +209,9 @@ TEST(Program, HuntsInPartsAreSummedUp) {
   EXPECT_EQ(orrery("hunt --shard 3/2").status, 2);
 
   // A worker that was killed in the middle of a line.
-  const auto bytes = host::read_file(two);
+  const auto bytes = platform::read_file(two);
   ASSERT_TRUE(bytes);
-  ASSERT_TRUE(host::write_file(two, bytes->substr(0, bytes->size() - 9)));
+  ASSERT_TRUE(platform::write_file(two, bytes->substr(0, bytes->size() - 9)));
   const Ran cut = orrery("hunt --merge " + one + " " + two);
   EXPECT_NE(cut.err.find("was cut short"), std::string::npos) << cut.err;
   EXPECT_NE(cut.status, 2);
@@ -218,7 +219,7 @@ TEST(Program, HuntsInPartsAreSummedUp) {
 
 TEST(Program, AMergeCountsEmptyLinesWhenItNamesAWrongOne) {
   const std::string file = scratch("gaps.json");
-  ASSERT_TRUE(host::write_file(file, "\n\nnonsense\n"));
+  ASSERT_TRUE(platform::write_file(file, "\n\nnonsense\n"));
 
   const Ran ran = orrery("hunt --merge " + file);
 
@@ -226,12 +227,12 @@ TEST(Program, AMergeCountsEmptyLinesWhenItNamesAWrongOne) {
   EXPECT_NE(ran.err.find(file + ":3: expected a line"), std::string::npos) << ran.err;
 }
 
-TEST(Program, PartsOfHuntsForOtherClaimsAreNotSummedUp) {
+TEST(Program, PartsOfHuntsForOtherInvariantsAreNotSummedUp) {
   const auto part = [](const std::string& shard, const std::string& limit) {
     const std::string file = scratch("claim" + shard + limit);
     const Ran ran = orrery("hunt --only none --budget 50 --seeds 1..2 --json --shard " + shard +
                            "/2 --claim 'rev(n1) < " + limit + "'");
-    EXPECT_TRUE(host::write_file(file, ran.out)) << ran.err;
+    EXPECT_TRUE(platform::write_file(file, ran.out)) << ran.err;
     return file + " ";
   };
   const std::string one = part("1", "500");
@@ -254,7 +255,7 @@ TEST(Program, ARunIsSharedAsAPageThatOpensAgain) {
   EXPECT_EQ(orrery("share nothing.orrery").status, 2);
 }
 
-TEST(Program, SymptomsLeadToDefects) {
+TEST(Program, SymptomsLeadToKnownBugs) {
   const Ran told = orrery("symptoms --seen lost --release v3.5.4 --members 1 --restarted yes");
   EXPECT_EQ(told.status, 0);
   EXPECT_NE(told.out.find("raft_emits_unstable_committed"), std::string::npos) << told.out;

@@ -16,7 +16,7 @@ using testing::HasSubstr;
 // A shell's program that speaks with the cluster by its gateway, and says what it pleases.
 std::string program(const std::string& name, const std::string& lines) {
   const std::string file = scratch(name);
-  EXPECT_TRUE(host::write_file(file, lines));
+  EXPECT_TRUE(platform::write_file(file, lines));
   return text("hunt --members 1 --save {} --client 'sh {}'", scratch(name + ".found"), file);
 }
 
@@ -26,7 +26,7 @@ std::string told(int process, const char* type, const char* what, const std::str
               process, type, what, value);
 }
 
-TEST(ClientHunt, AHistoryWithoutAnOrderIsKeptWithItsRun) {
+TEST(ClientFuzz, AHistoryWithoutAnOrderIsKeptWithItsRun) {
   const std::string lines = told(1, "invoke", "write", "1") + told(1, "ok", "write", "1") +
                             told(2, "invoke", "read", "null") + told(2, "ok", "read", "2");
 
@@ -38,11 +38,11 @@ TEST(ClientHunt, AHistoryWithoutAnOrderIsKeptWithItsRun) {
   EXPECT_EQ(orrery("check-history " + scratch("bad.sh.found") + "/client.history").status, 1);
   const std::string run = scratch("bad.sh.found") + "/client.orrery";
   EXPECT_EQ(orrery("replay " + run).status, 0);
-  EXPECT_THAT(*host::read_file(run),
+  EXPECT_THAT(*platform::read_file(run),
               HasSubstr("No order fits what the program's clients were told: process 2 reads 2"));
 }
 
-TEST(ClientHunt, AProgramThatSaysNothingIsToldWhatIsExpected) {
+TEST(ClientFuzz, AProgramThatSaysNothingIsToldWhatIsExpected) {
   const Ran ran = orrery(program("silent.sh", "echo hello\n"));
 
   EXPECT_EQ(ran.status, 2) << ran.out;

@@ -22,7 +22,7 @@ Ran judged(const std::string& lines, const std::string& flags = "") {
   std::istringstream in(lines);
   std::string out;
   for (std::string line; std::getline(in, line);) out += "INFO  jepsen.util - " + line + "\n";
-  EXPECT_TRUE(host::write_file(file, out));
+  EXPECT_TRUE(platform::write_file(file, out));
   Ran ran = orrery(text("check-history {} {}", file, flags));
   std::filesystem::remove(file);
   return ran;
@@ -60,11 +60,12 @@ TEST(CheckHistory, ASwapTellsWhatWasThere) {
 
 TEST(CheckHistory, KeysAreJudgedByThemselves) {
   const std::string file = scratch("keys");
-  ASSERT_TRUE(host::write_file(file,
-                               "{:process 0, :type :invoke, :f :append, :key \"a\", :value \"x\"}\n"
-                               "{:process 0, :type :ok, :f :append, :key \"a\", :value \"x\"}\n"
-                               "{:process 1, :type :invoke, :f :get, :key \"b\", :value nil}\n"
-                               "{:process 1, :type :ok, :f :get, :key \"b\", :value \"x\"}\n"));
+  ASSERT_TRUE(
+      platform::write_file(file,
+                           "{:process 0, :type :invoke, :f :append, :key \"a\", :value \"x\"}\n"
+                           "{:process 0, :type :ok, :f :append, :key \"a\", :value \"x\"}\n"
+                           "{:process 1, :type :invoke, :f :get, :key \"b\", :value nil}\n"
+                           "{:process 1, :type :ok, :f :get, :key \"b\", :value \"x\"}\n"));
 
   const Ran ran = orrery("check-history --json " + file);
 
@@ -96,7 +97,7 @@ TEST(CheckHistory, AFileOfWindowsIsRead) {
                                   " {:process 0, :type :ok, :f :write, :value 1}]\r\n")) {
     utf16 += std::string{c, '\0'};
   }
-  ASSERT_TRUE(host::write_file(file, utf16));
+  ASSERT_TRUE(platform::write_file(file, utf16));
 
   EXPECT_THAT(orrery("check-history " + file).out, HasSubstr("there is an order for 1 operation"));
   std::filesystem::remove(file);
@@ -111,8 +112,8 @@ TEST(CheckHistory, WhatIsNoHistoryIsRefusedWithItsPlace) {
 }
 
 TEST(CheckHistory, PublicHistoriesHaveTheirVerdicts) {
-  if (!host::file_exists(kPublic + "/expected.tsv")) GTEST_SKIP() << "no " << kPublic;
-  std::istringstream expected(host::read_file(kPublic + "/expected.tsv").value_or(""));
+  if (!platform::file_exists(kPublic + "/expected.tsv")) GTEST_SKIP() << "no " << kPublic;
+  std::istringstream expected(platform::read_file(kPublic + "/expected.tsv").value_or(""));
   for (std::string line; std::getline(expected, line);) {
     const std::string file = line.substr(0, line.find('\t'));
     EXPECT_EQ(orrery(text("check-history {}/{}", kPublic, file)).status,

@@ -13,7 +13,7 @@
 namespace orrery {
 namespace {
 
-using door::testing::Terminal;
+using net::testing::Terminal;
 
 const std::string kProgram = "'" ORRERY_PROGRAM "'";
 
@@ -146,9 +146,9 @@ TEST(LabProgram, PlaySaysOnATerminalWhoHandsOverTheCrank) {
 
 TEST(LabProgram, AScriptThatBreaksAPromiseSaysSoLast) {
   const std::string file = scratch("broken.crank");
-  ASSERT_TRUE(host::write_file(file,
-                               "cluster 3 --quirk auth_ops_skip_ci_save --seed 2\nsettle\n"
-                               "put a 1\nsettle\nrole add r\nsettle\nrun 200ms\n"));
+  ASSERT_TRUE(platform::write_file(file,
+                                   "cluster 3 --quirk auth_ops_skip_ci_save --seed 2\nsettle\n"
+                                   "put a 1\nsettle\nrole add r\nsettle\nrun 200ms\n"));
   const Ran ran = orrery("play " + file);
   EXPECT_EQ(ran.status, 0);
   const std::size_t at = ran.err.find("A promise of etcd's was broken: CiCoupled, at step ");
@@ -157,7 +157,7 @@ TEST(LabProgram, AScriptThatBreaksAPromiseSaysSoLast) {
   EXPECT_NE(orrery("play --json " + file).out.find("\"broken\":[\"CiCoupled\"]}"),
             std::string::npos);
   EXPECT_EQ(orrery("play 1").err.find("promise"), std::string::npos);
-  ASSERT_TRUE(host::write_file(file, "cluster 3\nsettle\npartition n2\nput a 1\nsettle\n"));
+  ASSERT_TRUE(platform::write_file(file, "cluster 3\nsettle\npartition n2\nput a 1\nsettle\n"));
   EXPECT_EQ(orrery("play " + file).err.find("promise"), std::string::npos);
   ::unlink(file.c_str());
 }

@@ -58,7 +58,7 @@ std::map<std::string, std::pair<std::string, fs::file_time_type>> state_of(
   std::map<std::string, std::pair<std::string, fs::file_time_type>> out;
   for (const auto& one : fs::recursive_directory_iterator(folder)) {
     if (!one.is_regular_file()) continue;
-    out[one.path()] = {host::read_file(one.path()).value_or(""), one.last_write_time()};
+    out[one.path()] = {platform::read_file(one.path()).value_or(""), one.last_write_time()};
   }
   return out;
 }
@@ -162,7 +162,7 @@ TEST(OpenMembers, ATornLogIsCutOffAndTheMemberStarts) {
                                        "@/n1\n",
                                        value));
   const std::string log = log_of(found / "n1");
-  const std::string bytes = host::read_file(log).value_or("");
+  const std::string bytes = platform::read_file(log).value_or("");
   const std::size_t middle = bytes.find(value) + 1500;
   const std::size_t torn = middle - middle % 512;
   overwrite(log, torn, std::string(6000, '\0'));

@@ -11,8 +11,8 @@ namespace orrery {
 namespace {
 
 TEST(MonitorProgram, AMemberWithoutConnectionLeavesTheTableWhole) {
-  const door::testing::Serving up("--listen-client-port 0");
-  door::testing::Serving down("--listen-client-port 0");
+  const net::testing::Serving up("--listen-client-port 0");
+  net::testing::Serving down("--listen-client-port 0");
   const std::string gone = down.endpoints();
   ASSERT_FALSE(gone.empty());
   down.end();
@@ -35,16 +35,16 @@ TEST(MonitorProgram, AMemberWithoutConnectionLeavesTheTableWhole) {
 }
 
 TEST(MonitorProgram, BetweenTheRoundsItServesWhatItHasSeen) {
-  const door::testing::Serving up("--listen-client-port 0");
-  const door::testing::Scratch folder;
+  const net::testing::Serving up("--listen-client-port 0");
+  const net::testing::TempDirectory folder;
   const std::string flags = "--every 1 --endpoints " + up.endpoints() + " --metrics-port ";
-  const door::testing::Etcd monitor(folder.path(), flags + "0", "", "'" ORRERY_PROGRAM "' monitor");
+  const net::testing::Etcd monitor(folder.path(), flags + "0", "", "'" ORRERY_PROGRAM "' monitor");
   ASSERT_TRUE(monitor.says("/metrics\n")) << monitor.words();
   const std::string words = monitor.words();
   const std::size_t begin = words.find("http://") + 7;
   const std::string address = words.substr(begin, words.find("/metrics") - begin);
 
-  const std::string page = door::testing::answer(address, "GET /metrics", "Connection: close\r\n");
+  const std::string page = net::testing::answer(address, "GET /metrics", "Connection: close\r\n");
   const Ran second = orrery("monitor " + flags + address.substr(address.find(':') + 1));
 
   EXPECT_NE(page.find("\norrery_monitor_up{endpoint=\"" + up.endpoints() + "\"} 1\n"),

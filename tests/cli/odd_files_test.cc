@@ -20,7 +20,7 @@ class OddFiles : public testing::Test {
   std::string in(const std::string& name) const { return scratch_.folder() + "/" + name; }
 
   std::string file(const std::string& name, const std::string& bytes) const {
-    EXPECT_TRUE(host::write_file(in(name), bytes));
+    EXPECT_TRUE(platform::write_file(in(name), bytes));
     return in(name);
   }
 
@@ -32,7 +32,7 @@ class OddFiles : public testing::Test {
   }
 
  private:
-  host::Scratch scratch_;
+  platform::TempDirectory scratch_;
 };
 
 TEST_F(OddFiles, ASnapshotIsReadWithAndWithoutItsHashPackedOrNot) {
@@ -42,7 +42,7 @@ TEST_F(OddFiles, ASnapshotIsReadWithAndWithoutItsHashPackedOrNot) {
                 .status,
             0);
   ASSERT_EQ(orrery(text("snapshot save {} {}", in("n1"), in("a.db"))).status, 0);
-  const std::string bytes = host::read_file(in("a.db")).value_or("");
+  const std::string bytes = platform::read_file(in("a.db")).value_or("");
   file("b.db", bytes.substr(0, bytes.size() - 32));
   const std::string status = orrery("snapshot status " + in("a.db")).out;
   for (const std::string name : {"a.db", "b.db"}) {
@@ -94,9 +94,9 @@ TEST_F(OddFiles, WhatIsTooLongIsRefusedBeforeItIsRead) {
   const Ran script = orrery("play " + file("b.crank", std::string(10'000'001, '\n')));
   EXPECT_EQ(script.status, 2);
   EXPECT_THAT(script.err, EndsWith(": longer than 10 MB, the most that a script may have\n"));
-  const auto page = host::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/desk.md");
+  const auto page = platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/desk.md");
   EXPECT_THAT(page.value_or(""),
-              HasSubstr(text("histories | {} MB |", host::kMostRead / 1'000'000)));
+              HasSubstr(text("histories | {} MB |", platform::kMostRead / 1'000'000)));
   EXPECT_THAT(orrery("check-history /dev/zero").err, HasSubstr("/dev/zero: longer than 200 MB"));
 }
 

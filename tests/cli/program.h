@@ -29,7 +29,7 @@ inline std::string scratch(const std::string& name) {
 inline Ran orrery(const std::string& arguments, const std::string& input = "") {
   const std::string in = scratch("in");
   const std::string err = scratch("err");
-  EXPECT_TRUE(host::write_file(in, input));
+  EXPECT_TRUE(platform::write_file(in, input));
   const std::string line = text("cd '{}' && '{}' {} <'{}' 2>'{}'", ORRERY_SOURCE_DIR,
                                 ORRERY_PROGRAM, arguments, in, err);
   Ran ran;
@@ -40,7 +40,7 @@ inline Ran orrery(const std::string& arguments, const std::string& input = "") {
   }
   const int status = ::pclose(pipe);
   ran.status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-  ran.err = host::read_file(err).value_or("");
+  ran.err = platform::read_file(err).value_or("");
   ::unlink(in.c_str());
   ::unlink(err.c_str());
   return ran;

@@ -116,9 +116,9 @@ TEST(Storage, WhatHoldsAMembersDataIsItsOwnersAlone) {
 TEST(Storage, BadInputIsNamed) {
   const Ejected ejected("bad");
   const std::string db = ejected / "n1/member/snap/db";
-  std::string bytes = host::read_file(db).value_or("");
+  std::string bytes = platform::read_file(db).value_or("");
   bytes.resize(bytes.size() / 2);
-  ASSERT_TRUE(host::write_file(db, bytes));
+  ASSERT_TRUE(platform::write_file(db, bytes));
 
   EXPECT_EQ(orrery("check-db " + db).status, 1);
   EXPECT_EQ(orrery("dump-db " + db).status, 1);

@@ -26,14 +26,14 @@ class Teacher : public testing::Test {
 TEST_F(Teacher, AHandOutIsALabForItsStudent) {
   const Ran given = orrery("lab hand-out timed-out " + folder_ + "/given --student anna");
   ASSERT_EQ(given.status, 0) << given.err;
-  const std::string script = host::read_file(folder_ + "/given/scenario.crank").value_or("");
+  const std::string script = platform::read_file(folder_ + "/given/scenario.crank").value_or("");
   EXPECT_EQ(script.find("\ngoal "), std::string::npos);
   const Ran ran = orrery("lab " + folder_ + "/given --part 2", "show me\nquit\n");
   EXPECT_EQ(ran.status, 0) << ran.err;
   EXPECT_NE(ran.out.find("Task: "), std::string::npos) << ran.out;
   EXPECT_NE(ran.out.find("it shows no way"), std::string::npos) << ran.out;
   ASSERT_EQ(orrery("lab hand-out timed-out " + folder_ + "/given.zip").status, 0);
-  EXPECT_EQ(host::read_file(folder_ + "/given.zip").value_or("").substr(0, 2), "PK");
+  EXPECT_EQ(platform::read_file(folder_ + "/given.zip").value_or("").substr(0, 2), "PK");
 }
 
 TEST_F(Teacher, ALabIsCheckedBeforeItIsHandedOut) {
@@ -50,13 +50,13 @@ TEST_F(Teacher, ALabIsCheckedBeforeItIsHandedOut) {
 TEST_F(Teacher, WhatAFunctionPrintsIsShownAsPlainText) {
   const std::string file = folder_ + "/search.cc";
   ASSERT_TRUE(
-      host::write_file(file,
-                       "#include <cstdio>\n"
-                       "#include \"base/containers/range_search.h\"\n"
-                       "orrery::Turn orrery::turn_at(RangeNode node) {\n"
-                       "  static const int once = std::printf(\"a \\x1b[2Jnode\");\n"
-                       "  return {.here = once > 0 && !node.begins_later && !node.has_ended};\n"
-                       "}\n"));
+      platform::write_file(file,
+                           "#include <cstdio>\n"
+                           "#include \"base/containers/range_search.h\"\n"
+                           "orrery::Turn orrery::turn_at(RangeNode node) {\n"
+                           "  static const int once = std::printf(\"a \\x1b[2Jnode\");\n"
+                           "  return {.here = once > 0 && !node.begins_later && !node.has_ended};\n"
+                           "}\n"));
 
   const Ran ran = orrery("grade interval-tree " + file + " --save " + folder_);
 
@@ -67,24 +67,24 @@ TEST_F(Teacher, WhatAFunctionPrintsIsShownAsPlainText) {
 
 TEST_F(Teacher, AClassIsGradedWhateverOneOfThemHandsIn) {
   const std::string hand_ins = folder_ + "/hand-ins";
-  ASSERT_TRUE(host::write_file(hand_ins + "/=anna.crank",
-                               "# Part 1\nput ticket ann &\ncut n1->c1\nrun 6s\n"));
-  ASSERT_TRUE(host::write_file(hand_ins + "/ben.json", "{\"timed-out 1 li"));
-  ASSERT_TRUE(host::write_file(hand_ins + "/dora.crank", "repeat 100000000 put a %\n"));
-  ASSERT_TRUE(host::write_file(hand_ins + "/carla/course.json",
-                               "{\"student\":\"carla\",\"timed-out 1 lines\":\"step 1\\n\"}"));
+  ASSERT_TRUE(platform::write_file(hand_ins + "/=anna.crank",
+                                   "# Part 1\nput ticket ann &\ncut n1->c1\nrun 6s\n"));
+  ASSERT_TRUE(platform::write_file(hand_ins + "/ben.json", "{\"timed-out 1 li"));
+  ASSERT_TRUE(platform::write_file(hand_ins + "/dora.crank", "repeat 100000000 put a %\n"));
+  ASSERT_TRUE(platform::write_file(hand_ins + "/carla/course.json",
+                                   "{\"student\":\"carla\",\"timed-out 1 lines\":\"step 1\\n\"}"));
   const std::string line = "grade timed-out --class " + hand_ins + " --csv ";
   const Ran ran = orrery(line + folder_ + "/1.csv --html " + folder_ + "/1.html");
   EXPECT_EQ(ran.status, 0) << ran.err;
   EXPECT_NE(ran.out.find("this is no record"), std::string::npos) << ran.out;
-  const std::string csv = host::read_file(folder_ + "/1.csv").value_or("");
+  const std::string csv = platform::read_file(folder_ + "/1.csv").value_or("");
   EXPECT_NE(csv.find("\"'=anna\""), std::string::npos) << csv;
   EXPECT_NE(csv.find("Stopped: "), std::string::npos) << csv;
   EXPECT_NE(csv.find("\"carla\",\"carla\",0,"), std::string::npos) << csv;
   // A name that may begin with a dash stands behind two.
   ASSERT_EQ(
       orrery("grade --class " + hand_ins + " --csv " + folder_ + "/2.csv -- timed-out").status, 0);
-  EXPECT_EQ(host::read_file(folder_ + "/2.csv").value_or(""), csv);
+  EXPECT_EQ(platform::read_file(folder_ + "/2.csv").value_or(""), csv);
 }
 
 TEST_F(Teacher, AClassThatWroteAFunctionIsGradedForItToo) {
@@ -92,12 +92,12 @@ TEST_F(Teacher, AClassThatWroteAFunctionIsGradedForItToo) {
   const std::string lab = ORRERY_SOURCE_DIR "/labs/10-interval-tree/";
   fs::copy(lab + "key/search.cc", hand_ins + "/carla/search.cc");
   fs::copy(lab + "hand-out/search.cc", hand_ins + "/ben.cc");
-  ASSERT_TRUE(host::write_file(hand_ins + "/dora.crank", "# Part 1\nput fruit/x 1\n"));
+  ASSERT_TRUE(platform::write_file(hand_ins + "/dora.crank", "# Part 1\nput fruit/x 1\n"));
   const Ran ran =
       orrery("grade interval-tree --class " + hand_ins + " --csv " + folder_ + "/1.csv");
   EXPECT_EQ(ran.status, 0) << ran.err;
   EXPECT_NE(ran.out.find("9/9"), std::string::npos) << ran.out;
-  const std::string csv = host::read_file(folder_ + "/1.csv").value_or("");
+  const std::string csv = platform::read_file(folder_ + "/1.csv").value_or("");
   EXPECT_NE(csv.find(",part 3 typed,search.cc,of,"), std::string::npos) << csv;
   EXPECT_NE(csv.find("It was not handed in."), std::string::npos) << csv;
   EXPECT_NE(csv.find("It is as it was handed out. Nothing is written in it yet."),
@@ -116,10 +116,10 @@ TEST_F(Teacher, ARecordThatWasChangedByHandCountsForNothing) {
   const std::string line = "grade 1 --class " + folder_ + "/hand-ins";
   const Ran honest = orrery(line);
   EXPECT_EQ(honest.out.find("changed by hand"), std::string::npos) << honest.out;
-  std::string kept = host::read_file(record).value_or("");
+  std::string kept = platform::read_file(record).value_or("");
   const std::size_t at = kept.find("put hello world3");
   ASSERT_NE(at, std::string::npos) << kept;
-  ASSERT_TRUE(host::write_file(record, kept.replace(at, 16, "put hello world4")));
+  ASSERT_TRUE(platform::write_file(record, kept.replace(at, 16, "put hello world4")));
 
   const Ran changed = orrery(line);
 
@@ -138,10 +138,10 @@ TEST_F(Teacher, AClassGoesBackAsItCame) {
   const std::string ben = all + "Ben Li_13_assignsubmission_file_/";
   fs::create_directories(anna);
   fs::create_directories(ben);
-  ASSERT_TRUE(host::write_file(anna + "course (1).json.txt",
-                               "{\"student\":\"anna@example.org\",\"timed-out 1 lines\":\"put "
-                               "ticket ann &\\nrun 6s\\n\"}"));
-  ASSERT_TRUE(host::write_file(ben + "photo.jpg", "\xff\xd8"));
+  ASSERT_TRUE(platform::write_file(anna + "course (1).json.txt",
+                                   "{\"student\":\"anna@example.org\",\"timed-out 1 lines\":\"put "
+                                   "ticket ann &\\nrun 6s\\n\"}"));
+  ASSERT_TRUE(platform::write_file(ben + "photo.jpg", "\xff\xd8"));
 
   const Ran ran =
       orrery("grade timed-out --class " + all + " --moodle " + folder_ + "/moodle.csv --canvas " +
@@ -149,13 +149,13 @@ TEST_F(Teacher, AClassGoesBackAsItCame) {
 
   EXPECT_EQ(ran.status, 0) << ran.err;
   EXPECT_NE(ran.out.find("photo.jpg: it is no record"), std::string::npos) << ran.out;
-  const std::string moodle = host::read_file(folder_ + "/moodle.csv").value_or("");
+  const std::string moodle = platform::read_file(folder_ + "/moodle.csv").value_or("");
   EXPECT_NE(moodle.find("\r\nParticipant 12,\"Anna Smith\","), std::string::npos) << moodle;
   EXPECT_NE(moodle.find("\r\nParticipant 13,\"Ben Li\",,"), std::string::npos) << moodle;
   EXPECT_NE(ran.out.find("Not in " + folder_ + "/canvas.csv:\nBen Li: "), std::string::npos)
       << ran.out;
   const std::string file = folder_ + "/back/Anna Smith_12_assignsubmission_file/feedback.html";
-  const std::string page = host::read_file(file).value_or("");
+  const std::string page = platform::read_file(file).value_or("");
   EXPECT_NE(page.find("<h1>Lab 7"), std::string::npos) << page;
   // A platform hands each file out alone, under a name of its own choice.
   EXPECT_EQ(page.find("href=\"part-"), std::string::npos) << page;
@@ -174,10 +174,10 @@ TEST_F(Teacher, AClassOfProgramsGoesBackToo) {
                          "/moodle.csv --feedback " + folder_ + "/back");
 
   EXPECT_EQ(ran.status, 0) << ran.err;
-  const std::string moodle = host::read_file(folder_ + "/moodle.csv").value_or("");
+  const std::string moodle = platform::read_file(folder_ + "/moodle.csv").value_or("");
   EXPECT_NE(moodle.find("\r\nParticipant 12,\"Anna Smith\","), std::string::npos) << moodle;
   const std::string page =
-      host::read_file(folder_ + "/back/Anna Smith_12_assignsubmission_file/feedback.html")
+      platform::read_file(folder_ + "/back/Anna Smith_12_assignsubmission_file/feedback.html")
           .value_or("");
   EXPECT_NE(page.find("<h2>program</h2>"), std::string::npos) << page;
 }

@@ -44,7 +44,7 @@ std::string as_text(const Lines& lines) {
 // README.md and the tour, from the top of the checkout.
 Lines pages() {
   Lines out{"README.md"};
-  for (const std::string& name : host::names_in(ORRERY_SOURCE_DIR "/docs/tour")) {
+  for (const std::string& name : platform::names_in(ORRERY_SOURCE_DIR "/docs/tour")) {
     out.push_back("docs/tour/" + name);
   }
   return out;
@@ -162,7 +162,7 @@ class Page : public testing::TestWithParam<std::string> {};
 
 TEST_P(Page, SaysWhatItsLinesPrint) {
   const std::string file = std::string(ORRERY_SOURCE_DIR) + "/" + GetParam();
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   ASSERT_TRUE(bytes);
   const Lines page = lines_in(*bytes);
   Lines wanted;
@@ -182,7 +182,7 @@ TEST_P(Page, SaysWhatItsLinesPrint) {
   }
   if (wanted == page) return;
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    EXPECT_TRUE(host::write_file(file, as_text(wanted)));
+    EXPECT_TRUE(platform::write_file(file, as_text(wanted)));
     return;
   }
   const auto [here, there] = std::ranges::mismatch(page, wanted);

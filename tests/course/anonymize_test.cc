@@ -1,4 +1,4 @@
-// Disguise: a run goes on as before, and nothing of what was somebody's is left in the page, however it's written
+// Anonymizer: a run goes on as before, and nothing of what was somebody's is left in the page, however it's written
 // there.
 #include <algorithm>
 #include <filesystem>
@@ -9,12 +9,12 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "script/console/runs/run_file.h"
-#include "tools/anonymize/anonymize_run.h"
-#include "tools/anonymize/pseudonyms.h"
 #include "course/shared_page.h"
+#include "script/console/runs/run_file.h"
 #include "sim/narration/branch_summary.h"
 #include "tests/course/played.h"
+#include "tools/anonymize/anonymize_run.h"
+#include "tools/anonymize/pseudonyms.h"
 
 namespace orrery::lab {
 namespace {
@@ -24,10 +24,10 @@ std::string prefix_after(std::string text) {
   return text;
 }
 
-TEST(StandIns, KeepLengthOrderPrefixesAndSlashes) {
+TEST(Pseudonyms, KeepLengthOrderPrefixesAndSlashes) {
   const std::vector<std::string> keys{"",       "/pods/",   "/pods/a",  "/pods/ab", "/pods/b",
                                       "/pods0", "/secrets", "\x01\xfe", "kite",     "kites"};
-  StandIns words;
+  Pseudonyms words;
   for (const std::string& key : keys) words(Datum::Key, key);
   words.settle();
   for (const std::string& a : keys) {
@@ -43,8 +43,8 @@ TEST(StandIns, KeepLengthOrderPrefixesAndSlashes) {
   EXPECT_EQ(words(Datum::Key, "/pods0"), prefix_after(words(Datum::Key, "/pods/")));
 }
 
-TEST(StandIns, RootStaysRootAndInItsPlace) {
-  StandIns words;
+TEST(Pseudonyms, RootStaysRootAndInItsPlace) {
+  Pseudonyms words;
   const std::vector<std::string> names{"alice", "robert", "root", "rootless", "zoe"};
   for (const std::string& name : names) words(Datum::Name, name);
   words.settle();
@@ -96,8 +96,8 @@ void expect_nothing_of(const std::vector<std::string>& secrets, const std::strin
 
 void expect_same_story(const sim::Timeline& a, const sim::Timeline& b) {
   ASSERT_EQ(a.position(), b.position());
-  const auto told = story::last_told(a, 2000);
-  const auto now = story::last_told(b, 2000);
+  const auto told = narration::last_told(a, 2000);
+  const auto now = narration::last_told(b, 2000);
   ASSERT_EQ(told.size(), now.size());
   for (std::size_t i = 0; i < told.size(); ++i) {
     EXPECT_EQ(told[i].position, now[i].position);
@@ -123,8 +123,8 @@ sim::Timeline with_data() {
                  "settle"});
 }
 
-void expect_disguised(const sim::Timeline& timeline) {
-  const auto other = disguised(timeline);
+void expect_anonymized(const sim::Timeline& timeline) {
+  const auto other = anonymized(timeline);
   ASSERT_TRUE(other) << other.error().detail;
   expect_same_story(timeline, *other);
   const std::string page = shared_page("a run", *other);
@@ -138,12 +138,12 @@ void expect_disguised(const sim::Timeline& timeline) {
   EXPECT_EQ(again->world().digest(), other->world().digest());
 }
 
-TEST(Disguise, WhatWasTyped) {
-  expect_disguised(with_data());
+TEST(Anonymizer, WhatWasTyped) {
+  expect_anonymized(with_data());
 }
 
-TEST(Disguise, WhatATypedLineSaysBesideItsCall) {
-  expect_disguised(
+TEST(Anonymizer, WhatATypedLineSaysBesideItsCall) {
+  expect_anonymized(
       played({"cluster 3", "settle", "watch /private/wages/ --prefix &",
               "put /private/wages/anna fortythousand",
               "txn if value(\"/private/wages/anna\") = \"fortythousand\" then put "
@@ -154,7 +154,7 @@ TEST(Disguise, WhatATypedLineSaysBesideItsCall) {
               "run 1s", "get /private/wages/ /private/wages0"}));
 }
 
-TEST(Disguise, AnOpenedDirectory) {
+TEST(Anonymizer, AnOpenedDirectory) {
   const std::filesystem::path folder =
       std::filesystem::temp_directory_path() / text("orrery-disguise-{}", ::getpid());
   const std::string disk = (folder / "one").string();
@@ -172,17 +172,18 @@ TEST(Disguise, AnOpenedDirectory) {
                 .find("2 keys with their values, \"/private/wages/anna\" among them, and 2 users"),
             std::string::npos)
       << data_within(opened_one);
-  expect_disguised(opened_one);
+  expect_anonymized(opened_one);
 }
 
 // A program that talked to the cluster: its requests are bytes.
-TEST(Disguise, ARecordedProgram) {
+TEST(Anonymizer, ARecordedProgram) {
   sim::Timeline timeline = played({"cluster 3", "settle"});
   std::uint64_t ticket = 0;
   const auto ask = [&](rpc::Request request) {
-    const client::GuestAsk asked{
+    const client::ExternalClientAsk asked{
         .ticket = ++ticket, .via = 1, .request = std::move(request), .token = {}};
-    ASSERT_TRUE(timeline.perform(sim::Submit{.client = 1, .command = client::GuestCommand(asked)}));
+    ASSERT_TRUE(timeline.perform(
+        sim::Submit{.client = 1, .command = client::ExternalClientCommand(asked)}));
     for (int i = 0; i < 60; ++i) {
       const auto next = timeline.world().next();
       ASSERT_TRUE(next && timeline.perform(*next));
@@ -193,7 +194,7 @@ TEST(Disguise, ARecordedProgram) {
   ask(rpc::RangeRequest{.key = Blob("/private/wages/"), .range_end = Blob("/private/wages0")});
   ask(rpc::AuthRequest(rpc::AuthRoleAddRequest{"payroll"}));
   EXPECT_FALSE(data_within(timeline).empty());
-  expect_disguised(timeline);
+  expect_anonymized(timeline);
 }
 
 }  // namespace

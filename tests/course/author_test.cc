@@ -8,16 +8,16 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "platform/files.h"
-#include "platform/user_directories.h"
 #include "course/authoring/check_lab.h"
-#include "course/authoring/starter_package.h"
 #include "course/authoring/new_lab.h"
+#include "course/authoring/starter_package.h"
 #include "course/authoring/zip_writer.h"
-#include "course/lab_progress.h"
 #include "course/gradebook/class_table.h"
+#include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/student_variant.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
 
 namespace orrery::lab {
 namespace {
@@ -65,10 +65,10 @@ TEST_F(Author, ANewLabIsGood) {
 }
 
 TEST_F(Author, AMistakeHasItsLine) {
-  const std::string script = *host::read_file(lab_.scenario());
+  const std::string script = *platform::read_file(lab_.scenario());
   std::string wrong = script;
   wrong.replace(wrong.find("m.status == up"), 14, "m.status == down");
-  ASSERT_TRUE(host::write_file(lab_.scenario(), wrong));
+  ASSERT_TRUE(platform::write_file(lab_.scenario(), wrong));
   const LabReport report = check_lab(lab_);
   ASSERT_FALSE(report.mistakes.empty());
   EXPECT_NE(report.mistakes.front().find("scenario.crank:"), std::string::npos);
@@ -77,11 +77,11 @@ TEST_F(Author, AMistakeHasItsLine) {
 }
 
 TEST_F(Author, ALabCanBeInAnotherLanguage) {
-  ASSERT_TRUE(
-      host::write_file(lab_.text(),
-                       "# \xc3\x9c"
-                       "bung 1: Wer f\xc3\xbchrt?\n\n## Teil 1: Der Erste f\xc3\xa4llt aus\n\nEin "
-                       "Verbund.\n\n## Teil 2: Schreiben\n\nMit `put`.\n"));
+  ASSERT_TRUE(platform::write_file(
+      lab_.text(),
+      "# \xc3\x9c"
+      "bung 1: Wer f\xc3\xbchrt?\n\n## Teil 1: Der Erste f\xc3\xa4llt aus\n\nEin "
+      "Verbund.\n\n## Teil 2: Schreiben\n\nMit `put`.\n"));
   const auto course = Course::open(lab_.folder);
   ASSERT_TRUE(course);
   EXPECT_EQ(course->parts().front().name, "Der Erste f\xc3\xa4llt aus");
@@ -91,12 +91,12 @@ TEST_F(Author, ALabCanBeInAnotherLanguage) {
 
 // Who forgets to hold n3's messages back has done another thing, and a goal must tell them apart.
 TEST_F(Author, AGoalThatDoesNotNeedItsLineIsNamed) {
-  const std::string script = *host::read_file(lab_.scenario());
+  const std::string script = *platform::read_file(lab_.scenario());
   EXPECT_TRUE(check_lab(lab_).notes.empty()) << all_of(check_lab(lab_).notes);
   std::string loose = script;
   constexpr std::string_view kNeedsIt = " and not n3.exists(\"hello\")";
   loose.erase(loose.find(kNeedsIt), kNeedsIt.size());
-  ASSERT_TRUE(host::write_file(lab_.scenario(), loose));
+  ASSERT_TRUE(platform::write_file(lab_.scenario(), loose));
 
   const LabReport report = check_lab(lab_);
 
@@ -127,8 +127,8 @@ TEST_F(Author, StudentsWorldsDifferAndTheirTasksDoNot) {
 }
 
 TEST_F(Author, AHandOutTellsNoAnswerAndCanBeDone) {
-  ASSERT_TRUE(host::make_folder(lab_.folder + "/key"));
-  ASSERT_TRUE(host::write_file(lab_.folder + "/key/vote.cc", "secret"));
+  ASSERT_TRUE(platform::make_folder(lab_.folder + "/key"));
+  ASSERT_TRUE(platform::write_file(lab_.folder + "/key/vote.cc", "secret"));
   const auto files = hand_out_of(lab_, "anna");
   ASSERT_TRUE(files) << files.error().detail;
   std::string script;
@@ -138,8 +138,9 @@ TEST_F(Author, AHandOutTellsNoAnswerAndCanBeDone) {
   }
   EXPECT_EQ(script.find("restart"), std::string::npos) << script;
   EXPECT_EQ(script.find("Two of three"), std::string::npos) << script;
-  ASSERT_TRUE(host::make_folder("given"));
-  for (const auto& [name, bytes] : *files) ASSERT_TRUE(host::write_file("given/" + name, bytes));
+  ASSERT_TRUE(platform::make_folder("given"));
+  for (const auto& [name, bytes] : *files)
+    ASSERT_TRUE(platform::write_file("given/" + name, bytes));
   EXPECT_EQ(student_in("given/scenario.crank"), "anna");
   auto given = Course::open("given", "anna");
   auto whole = Course::open(lab_.folder, "anna");
@@ -158,11 +159,11 @@ TEST_F(Author, AHandOutTellsNoAnswerAndCanBeDone) {
 
 TEST_F(Author, AHandOutDoesNotSayWhichChoiceWillBeRight) {
   ASSERT_TRUE(
-      host::write_file(lab_.scenario(),
-                       "cluster 1\nquietly settle\ntask Write a.\n"
-                       "ask At which revision is it?\n* 2 | n1.rev == 2\n* 3 | n1.rev == 3\n"
-                       "= An empty store is at 1.\n\nput a 1\nreveal\n"
-                       "goal n1.exists(\"a\")\n"));
+      platform::write_file(lab_.scenario(),
+                           "cluster 1\nquietly settle\ntask Write a.\n"
+                           "ask At which revision is it?\n* 2 | n1.rev == 2\n* 3 | n1.rev == 3\n"
+                           "= An empty store is at 1.\n\nput a 1\nreveal\n"
+                           "goal n1.exists(\"a\")\n"));
 
   const auto files = hand_out_of(lab_, "");
 
@@ -202,8 +203,8 @@ TEST(Zip, ItsDirectoryLeadsToEachFile) {
 TEST_F(Author, ARecordOfOldIsTakenOverUntilThereIsANewOne) {
   std::string told;
   EXPECT_TRUE(LabRecord::open_usual("first", told)->commands_of(0).empty());
-  ASSERT_TRUE(host::make_folder("orrery/labs"));
-  ASSERT_TRUE(host::write_file("orrery/labs/first.crank", "# Part 1\nput a 1\nput a 2\n"));
+  ASSERT_TRUE(platform::make_folder("orrery/labs"));
+  ASSERT_TRUE(platform::write_file("orrery/labs/first.crank", "# Part 1\nput a 1\nput a 2\n"));
 
   auto record = LabRecord::open_usual("first", told);
   ASSERT_TRUE(record);
@@ -237,11 +238,11 @@ TEST_F(Author, ARecordKeepsAllLabsAndADamagedOneIsPutAside) {
   EXPECT_TRUE(back->part(1).is_reached());
   EXPECT_TRUE(back->commands_of(0).empty());
 
-  ASSERT_TRUE(host::write_file("course.json", "{\"first 1 li"));
+  ASSERT_TRUE(platform::write_file("course.json", "{\"first 1 li"));
   EXPECT_FALSE(LabRecord::open("course.json", "first"));
   EXPECT_TRUE(LabRecord::open_own("course.json", "first", told));
   EXPECT_NE(told.find("course.json.damaged"), std::string::npos) << told;
-  EXPECT_EQ(*host::read_file("course.json.damaged"), "{\"first 1 li");
+  EXPECT_EQ(*platform::read_file("course.json.damaged"), "{\"first 1 li");
 }
 
 TEST(Cohort, WhatStudentsWroteStaysText) {

@@ -1,12 +1,11 @@
 // Every part of every lab can be taken over: its world is built, its task is not done yet, and one way leads there.
-#include "course/lab_progress.h"
-
 #include <unistd.h>
 
 #include <gtest/gtest.h>
 
-#include "platform/files.h"
 #include "course/lab_catalog.h"
+#include "course/lab_progress.h"
+#include "platform/files.h"
 #include "script/language/parser.h"
 #include "source_dir.h"
 
@@ -110,10 +109,10 @@ TEST(Course, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
             std::vector<std::string>{"Committed first, then changed in the store, then answered."});
 
   const std::string file = testing::TempDir() + "orrery-closing.crank";
-  ASSERT_TRUE(
-      host::write_file(file,
-                       "cluster 1\nquietly settle\ntask Write a.\nput a 1\ngoal n1.exists(\"a\")\n"
-                       "say The store is at revision {n1.rev}.\nsay See for yourself:\nget a\n"));
+  ASSERT_TRUE(platform::write_file(
+      file,
+      "cluster 1\nquietly settle\ntask Write a.\nput a 1\ngoal n1.exists(\"a\")\n"
+      "say The store is at revision {n1.rev}.\nsay See for yourself:\nget a\n"));
   Course own = open_course(file);
   ASSERT_TRUE(own.begin(0, unseen));
   type(own, "put b 1");
@@ -124,7 +123,7 @@ TEST(Course, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
 
 TEST(Course, WhatHeldBeforeTheTaskBeganIsNotDone) {
   const std::string file = testing::TempDir() + "orrery-before.crank";
-  ASSERT_TRUE(host::write_file(
+  ASSERT_TRUE(platform::write_file(
       file, "cluster 1\nput a 1\ntask Lose a.\ndel a\ngoal not n1.exists(\"a\")\n"));
   Course course = open_course(file);
   ::unlink(file.c_str());
@@ -142,7 +141,8 @@ TEST(Course, WhatHeldBeforeTheTaskBeganIsNotDone) {
 
 TEST(Course, AnAnswerStaysWhenThePartBeginsAgain) {
   const std::string file = testing::TempDir() + "orrery-answer.crank";
-  ASSERT_TRUE(host::write_file(file, "cluster 1\nask Who leads?\n+ n1\n- nobody\n\ntask Look.\n"));
+  ASSERT_TRUE(
+      platform::write_file(file, "cluster 1\nask Who leads?\n+ n1\n- nobody\n\ntask Look.\n"));
   Course course = open_course(file);
   ::unlink(file.c_str());
   ASSERT_TRUE(course.begin(0, unseen));
@@ -169,7 +169,7 @@ TEST(Course, ThePartsFollowTheScriptFromWhereverOneBegins) {
 
 TEST(Course, AScriptWithoutTasksIsTheStudentsFromItsFirstWorldOn) {
   const std::string file = testing::TempDir() + "orrery-course.crank";
-  ASSERT_TRUE(host::write_file(file, "cluster 5\nput a 1\n\n# Part 2\nput a 2\n"));
+  ASSERT_TRUE(platform::write_file(file, "cluster 5\nput a 1\n\n# Part 2\nput a 2\n"));
   Course course = open_course(file);
   ASSERT_EQ(course.parts().size(), 2U);
   ASSERT_TRUE(course.begin(0, unseen));

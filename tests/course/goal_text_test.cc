@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "course/lab_progress.h"
 #include "course/lab_catalog.h"
+#include "course/lab_progress.h"
 #include "course/scoring/unmet_goals.h"
 #include "source_dir.h"
 
@@ -12,12 +12,12 @@ namespace orrery::lab {
 namespace {
 
 std::string wish(std::string_view condition) {
-  const auto read = lang::parse_claim(condition);
+  const auto read = lang::parse_invariant(condition);
   EXPECT_TRUE(read) << condition;
   return wish_of(*read);
 }
 
-TEST(Wishes, SayWhatPeopleWouldSay) {
+TEST(GoalText, SayWhatPeopleWouldSay) {
   EXPECT_EQ(wish("leader == n3"), "n3 leads");
   EXPECT_EQ(wish("all m: m.value(\"hello\") == \"world1\""), "every member has hello = world1");
   EXPECT_EQ(wish("not any m: m.exists(\"ticket\")"), "no member has the key ticket");
@@ -33,7 +33,7 @@ TEST(Wishes, SayWhatPeopleWouldSay) {
             "the last entry of n1's log is less than the last entry of n2's log");
 }
 
-TEST(Wishes, AreSentencesForAllThatTheLabsAskFor) {
+TEST(GoalText, AreSentencesForAllThatTheLabsAskFor) {
   std::size_t seen = 0;
   for (const Lab& lab : labs_in(ORRERY_SOURCE_DIR "/labs")) {
     const auto course = Course::open(lab.folder);

@@ -6,9 +6,9 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/files.h"
 #include "course/lab_catalog.h"
 #include "course/scoring/unmet_goals.h"
+#include "platform/files.h"
 #include "source_dir.h"
 #include "tests/course/played.h"
 
@@ -18,7 +18,7 @@ namespace {
 Grade graded(std::string_view record) {
   const std::string file =
       testing::TempDir() + "orrery-grade-" + std::to_string(::getpid()) + ".crank";
-  EXPECT_TRUE(host::write_file(file, record));
+  EXPECT_TRUE(platform::write_file(file, record));
   auto course = Course::open(std::string(ORRERY_SOURCE_DIR) + "/labs/01-first-watch");
   const auto read = LabRecord::open(file);
   EXPECT_TRUE(course && read);
@@ -125,7 +125,7 @@ TEST(Reasons, AFactIsToldOfEveryMemberAndWithWhatItWasAskedFor) {
   const sim::Timeline run = played({"cluster 3", "campaign n1", "until leader == n1 within 5s",
                                     "put a 1", "settle", "crash n3"});
   const auto facts = [&](std::string_view condition) {
-    return facts_behind(*lang::parse_claim(condition), run.world());
+    return facts_behind(*lang::parse_invariant(condition), run.world());
   };
 
   EXPECT_EQ(facts("n1.value(\"a\") == \"2\""), "Value of a: 1 at n1 and n2, unknown at n3.");
@@ -134,13 +134,13 @@ TEST(Reasons, AFactIsToldOfEveryMemberAndWithWhatItWasAskedFor) {
 
 // Five usual mistakes in part 2 do not look alike.
 TEST(Grade, DifferentMistakesLoseDifferentPoints) {
-  const std::string deeds =
+  const std::string operations =
       "put hello world2 &\nuntil leader.last == 6\nuntil leader.commit == 6\n";
   std::set<std::string> seen;
   for (const char* instead : {"step 1\n", "put hello world2 &\nuntil leader.last == 6\n",
                               "put hello world2 &\nuntil rev(n3) == 3\n", "put hello world2\n",
                               "put hello world2\nput hello world2\n"}) {
-    const Grade grade = graded(with(deeds, instead));
+    const Grade grade = graded(with(operations, instead));
     std::string what;
     for (const LostPoint& lost : grade.parts[1].lost) what += lost.why;
     EXPECT_FALSE(what.empty()) << instead;

@@ -1,16 +1,17 @@
 // What a class hands in, as platforms hand it out, and its points as they take them back.
+#include "course/gradebook/gradebook.h"
+
 #include <filesystem>
 #include <unistd.h>
 
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "platform/files.h"
 #include "course/authoring/zip_writer.h"
 #include "course/function_grader/unmodified_starter.h"
 #include "course/gradebook/plagiarism.h"
-#include "course/gradebook/gradebook.h"
 #include "course/gradebook/submissions.h"
+#include "platform/files.h"
 
 namespace orrery::lab {
 namespace {
@@ -61,7 +62,7 @@ class HandIns : public testing::Test {
 
   void write(const std::string& name, std::string_view bytes) const {
     fs::create_directories((home_ + name).substr(0, (home_ + name).rfind('/')));
-    ASSERT_TRUE(host::write_file(home_ + name, bytes));
+    ASSERT_TRUE(platform::write_file(home_ + name, bytes));
   }
 
   // "anna: 1 record, 1 function; ..."
@@ -69,7 +70,7 @@ class HandIns : public testing::Test {
     const auto all = hand_ins_of(home_ + place, "vote.cc");
     if (!all) return all.error().detail;
     std::string out;
-    for (const HandIn& one : *all) {
+    for (const StudentSubmission& one : *all) {
       out += text("{}: {} {}\n", one.owner.name, one.records.size(), one.functions.size());
       for (const std::string& why : one.unread) out += "  " + why + "\n";
     }

@@ -4,13 +4,13 @@
 
 #include <gtest/gtest.h>
 
+#include "course/authoring/zip_writer.h"
+#include "course/file_session.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
-#include "course/authoring/zip_writer.h"
-#include "tools/importer/import_cluster.h"
-#include "course/file_session.h"
 #include "script/language/parser.h"
 #include "tests/course/played.h"
+#include "tools/importer/import_cluster.h"
 
 namespace orrery::lab {
 namespace {
@@ -19,7 +19,7 @@ class FoundMembers : public testing::Test {
  protected:
   std::string in(const std::string& name) const { return scratch_.folder() + "/" + name; }
 
-  host::Scratch scratch_;
+  platform::TempDirectory scratch_;
 };
 
 TEST_F(FoundMembers, OfOneClusterGoOnWithTheirNamesAndAddresses) {
@@ -46,7 +46,7 @@ class FoundMember1 : public FoundMembers {
 
   // Does the member that is opened so have the key?
   bool has_key(const std::string& paths) const {
-    HostSession session;
+    FileSession session;
     for (const std::string& line : {"open " + paths, std::string("get key")}) {
       const auto command = lang::parse_command_text("", line);
       const lang::Outcome outcome = session.execute(*command, line);
@@ -93,10 +93,10 @@ TEST_F(FoundMember1, IsFoundInAnArchive) {
     // A log is made long before it's written.
     if (one.path().extension() == ".wal") std::filesystem::resize_file(one.path(), 200'000);
     files.emplace_back(std::filesystem::relative(one, in("")).string(),
-                       *host::read_file(one.path().string()));
+                       *platform::read_file(one.path().string()));
   }
-  ASSERT_TRUE(host::write_file(in("member.zip"), zip_of(files)));
-  ASSERT_TRUE(host::write_file(in("other.zip"), zip_of({{"notes.txt", "x"}})));
+  ASSERT_TRUE(platform::write_file(in("member.zip"), zip_of(files)));
+  ASSERT_TRUE(platform::write_file(in("other.zip"), zip_of({{"notes.txt", "x"}})));
 
   EXPECT_TRUE(has_key(in("member.zip")));
   const auto found = find_members({in("member.zip")});

@@ -7,11 +7,11 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "script/console/runs/run_file.h"
-#include "platform/files.h"
 #include "course/lab_catalog.h"
 #include "course/scene_output.h"
 #include "course/script_player.h"
+#include "platform/files.h"
+#include "script/console/runs/run_file.h"
 #include "source_dir.h"
 
 namespace orrery::lab {
@@ -84,7 +84,7 @@ TEST(Labs, AreFoundByNumberNameAndFolder) {
     ASSERT_TRUE(lab) << wanted << ": " << lab.error().detail;
     EXPECT_EQ(lab->number, 1);
     EXPECT_EQ(lab->name, "first-watch");
-    EXPECT_TRUE(host::file_exists(lab->text()));
+    EXPECT_TRUE(platform::file_exists(lab->text()));
   }
   const auto none = find_lab("second-watch");
   ASSERT_FALSE(none);
@@ -209,14 +209,14 @@ TEST(Narration, ErrorsAreRedAndNotesStandBack) {
 }
 
 TEST(Narration, ALandmarkHasItsReasonTheFirstTwoTimes) {
-  story::Told told;
+  narration::Told told;
   told.telling.said = {.kind = "leads",
-                       .rank = story::Rank::Landmark,
+                       .rank = narration::Rank::Landmark,
                        .text = "n1 leads.",
                        .why = "Two of three voted for it.",
                        .label = {},
                        .about = {}};
-  story::Reasons reasons;
+  narration::Reasons reasons;
 
   EXPECT_EQ(narrate({told, told, told}, reasons, Style()),
             "    n1 leads.\n      Two of three voted for it.\n"

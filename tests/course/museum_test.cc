@@ -1,10 +1,9 @@
 // The museum's page is made of its scripts' first lines and of the table of defects.
-#include "tools/bug_catalog/museum_page.h"
-
 #include <gtest/gtest.h>
 
 #include "platform/files.h"
 #include "platform/temp_directory.h"
+#include "tools/bug_catalog/museum_page.h"
 
 namespace orrery::lab {
 namespace {
@@ -12,13 +11,13 @@ namespace {
 class Museum : public testing::Test {
  protected:
   void write(const std::string& name, std::string_view words) {
-    ASSERT_TRUE(host::write_file(scratch_.folder() + "/" + name, words));
+    ASSERT_TRUE(platform::write_file(scratch_.folder() + "/" + name, words));
   }
 
-  host::Scratch scratch_;
+  platform::TempDirectory scratch_;
 };
 
-TEST_F(Museum, ShowsAScriptOnceAndTheDefectsOfEachRelease) {
+TEST_F(Museum, ShowsAScriptOnceAndTheKnownBugsOfEachRelease) {
   write("B1-gone.crank", "# A deletion\n# is lost.\n# Look at: the watch.\ncluster 1\n");
   write("B1-gone-fixed.crank", "cluster 1\n");
 

@@ -1,12 +1,11 @@
 // What people ask about etcd: each answer plays, holds, and marks its moment.
-#include "course/faq.h"
-
 #include <filesystem>
 #include <unistd.h>
 
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "course/faq.h"
 #include "course/script_player.h"
 #include "source_dir.h"
 

@@ -1,17 +1,16 @@
 // What a record keeps, and that it is worth the same whoever grades it: hand-outs, attempts, records of old.
-#include "course/lab_record.h"
-
 #include <filesystem>
 #include <unistd.h>
 
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "platform/files.h"
 #include "course/authoring/starter_package.h"
 #include "course/grade.h"
 #include "course/lab_catalog.h"
+#include "course/lab_record.h"
 #include "course/lab_record_format.h"
+#include "platform/files.h"
 #include "source_dir.h"
 
 namespace orrery::lab {
@@ -37,7 +36,7 @@ class Records : public testing::Test {
     EXPECT_TRUE(files) << files.error().detail;
     for (const auto& [name, bytes] : *files) {
       fs::create_directories(home_ + folder);
-      EXPECT_TRUE(host::write_file(home_ + folder + "/" + name, bytes));
+      EXPECT_TRUE(platform::write_file(home_ + folder + "/" + name, bytes));
     }
     return *find_lab(home_ + folder);
   }
@@ -120,7 +119,7 @@ TEST_F(Records, ARecordOfOldFromAHandOutCountsToo) {
   for (std::size_t i = 0; i < answers.size(); ++i) {
     json += text(",\"first-watch {} lines\":\"answer {}\\n\"", i + 1, answers[i]);
   }
-  ASSERT_TRUE(host::write_file(home_ + "course.json", json + "}"));
+  ASSERT_TRUE(platform::write_file(home_ + "course.json", json + "}"));
 
   EXPECT_EQ(wrong_answers(graded(record())), 0U);
 }
@@ -135,12 +134,12 @@ TEST_F(Records, WhatTheQuestionRefusedIsNoAnswer) {
 TEST_F(Records, ItIsOfItsLabWhateverTheFolderIsCalled) {
   EXPECT_EQ(handed_out_to("", "Lab 1 (2)").record_name(), "first-watch");
   // Older hand-outs didn't say it: what no lab is called is taken for this one.
-  ASSERT_TRUE(host::write_file(
+  ASSERT_TRUE(platform::write_file(
       home_ + "old.json", "{\"Lab 1 (2) 1 lines\":\"answer 3\\nput hello world1\\nsettle\\n\"}"));
   const auto old = record_of(*find_lab(kFirst), home_ + "old.json");
   ASSERT_TRUE(old) << old.error().detail;
   EXPECT_EQ(graded(*old).parts[0].lost.size(), 0U);
-  ASSERT_TRUE(host::write_file(home_ + "other.json", "{\"timed-out 1 lines\":\"step 1\\n\"}"));
+  ASSERT_TRUE(platform::write_file(home_ + "other.json", "{\"timed-out 1 lines\":\"step 1\\n\"}"));
   const auto other = record_of(*find_lab(kFirst), home_ + "other.json");
   ASSERT_TRUE(other);
   EXPECT_EQ(other->what_instead(),
@@ -148,12 +147,12 @@ TEST_F(Records, ItIsOfItsLabWhateverTheFolderIsCalled) {
 }
 
 // A few lines in an editor claim everything; the lines that are played again do nothing.
-TEST_F(Records, WhatAFileClaimsIsWorthNothing) {
+TEST_F(Records, WhatAFileInvariantsIsWorthNothing) {
   std::string json = "{\"format\":2,\"student\":\"anna\"";
   for (int part = 1; part <= 4; ++part) {
     json += text(",\"first-watch {0} lines\":\"step 1\\n\",\"first-watch {0} reached\":1", part);
   }
-  ASSERT_TRUE(host::write_file(home_ + "course.json", json + "}"));
+  ASSERT_TRUE(platform::write_file(home_ + "course.json", json + "}"));
   EXPECT_TRUE(record().part(3).is_reached());
   EXPECT_EQ(graded(record()).points(), 0U);
 }
@@ -226,7 +225,7 @@ TEST_F(Records, OfTheFirstFormatGivesThePointsThatItDeserves) {
   }
 }
 
-TEST_F(Records, OfTheFirstFormatLosesNothingWhenItIsWrittenAnew) {
+TEST_F(Records, OfTheFirstFormatLosesNothingWhenItIsWrittenAgain) {
   ASSERT_TRUE(fs::copy_file(kRecords + "first-format.json", home_ + "course.json"));
   const Grade before = graded(record());
   LabRecord mine = record();
@@ -234,7 +233,7 @@ TEST_F(Records, OfTheFirstFormatLosesNothingWhenItIsWrittenAnew) {
   mine.add("step 1");
   ASSERT_TRUE(mine.save());
 
-  const std::string json = *host::read_file(home_ + "course.json");
+  const std::string json = *platform::read_file(home_ + "course.json");
   EXPECT_NE(json.find("\"format\": 2"), std::string::npos) << json;
   const Grade after = graded(record());
   EXPECT_EQ(after.parts[0].points, before.parts[0].points);
@@ -306,12 +305,12 @@ TEST_F(Records, AreReadAsEditorsAndWebPagesLeaveThem) {
 
 TEST_F(Records, OfANewerOrreryIsLeftAlone) {
   const std::string newer = "{\"format\": 3, \"first-watch 1 lines\": \"put a 1\\n\"}";
-  ASSERT_TRUE(host::write_file(home_ + "course.json", newer));
+  ASSERT_TRUE(platform::write_file(home_ + "course.json", newer));
   std::string told;
   auto mine = LabRecord::open_own(home_ + "course.json", "first-watch", told);
   ASSERT_TRUE(mine);
   EXPECT_NE(told.find("a newer Orrery has written this record"), std::string::npos) << told;
-  EXPECT_EQ(*host::read_file(home_ + "course.json.damaged"), newer);
+  EXPECT_EQ(*platform::read_file(home_ + "course.json.damaged"), newer);
 }
 
 }  // namespace

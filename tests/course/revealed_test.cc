@@ -5,9 +5,9 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "platform/files.h"
-#include "course/lab_progress.h"
 #include "course/grade.h"
+#include "course/lab_progress.h"
+#include "platform/files.h"
 #include "script/language/parser.h"
 
 namespace orrery::lab {
@@ -26,7 +26,7 @@ class Revealed : public testing::Test {
   ~Revealed() override { ::unlink(file_.c_str()); }
 
   Course course(const std::string& script) {
-    EXPECT_TRUE(host::write_file(file_, script));
+    EXPECT_TRUE(platform::write_file(file_, script));
     auto out = Course::open(file_);
     EXPECT_TRUE(out) << out.error().detail;
     return std::move(*out);

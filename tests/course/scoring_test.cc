@@ -8,13 +8,13 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "script/console/runs/run_file.h"
-#include "script/console/runs/saved_run.h"
+#include "course/function_grader/checker.h"
+#include "course/function_grader/failure_replay.h"
 #include "platform/file_descriptor.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
-#include "course/function_grader/checker.h"
-#include "course/function_grader/failure_replay.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/runs/saved_run.h"
 #include "tests/course/played.h"
 
 namespace orrery::lab::code {
@@ -83,7 +83,7 @@ run 6s
 )"});
 }
 
-TEST(Judge, SaysWhichClaimBrokeWhereAndCallsMembersByTheirNames) {
+TEST(Judge, SaysWhichInvariantBrokeWhereAndCallsMembersByTheirNames) {
   const Verdict lost = of_two_majorities();
 
   const auto run = lang::read_run("lost.orrery", lost.run);
@@ -121,7 +121,7 @@ class InPlaceOf {
  public:
   InPlaceOf(int stream, const std::string& file) : stream_(stream), own_(::dup(stream)) {
     std::fflush(stdout);
-    const host::Descriptor opened(::open(file.c_str(), O_RDWR | O_CREAT, 0600));
+    const platform::Descriptor opened(::open(file.c_str(), O_RDWR | O_CREAT, 0600));
     ::dup2(opened.number(), stream_);
   }
   InPlaceOf(const InPlaceOf&) = delete;
@@ -131,14 +131,14 @@ class InPlaceOf {
 
  private:
   int stream_;
-  host::Descriptor own_;
+  platform::Descriptor own_;
 };
 
 TEST(Judge, OpensALostRunAtItsLastStepAndTakesLines) {
-  const host::Scratch scratch;
+  const platform::TempDirectory scratch;
   const std::string folder = scratch.folder() + "/";
-  ASSERT_TRUE(host::write_file(folder + "lost.orrery", of_two_majorities().run));
-  ASSERT_TRUE(host::write_file(folder + "typed", "print n3.role\nquit\nprint 1234\n"));
+  ASSERT_TRUE(platform::write_file(folder + "lost.orrery", of_two_majorities().run));
+  ASSERT_TRUE(platform::write_file(folder + "typed", "print n3.role\nquit\nprint 1234\n"));
   std::array<std::string, 3> words{"judge", "open", folder + "lost.orrery"};
   std::array<char*, 3> all{words[0].data(), words[1].data(), words[2].data()};
 
@@ -150,7 +150,7 @@ TEST(Judge, OpensALostRunAtItsLastStepAndTakesLines) {
   }
 
   EXPECT_EQ(status, 0);
-  const std::string said = host::read_file(folder + "said").value_or("");
+  const std::string said = platform::read_file(folder + "said").value_or("");
   EXPECT_TRUE(said.ends_with(" ends.\n\"leader\"\n")) << said;
 }
 

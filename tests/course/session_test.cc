@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/files.h"
 #include "course/script_player.h"
+#include "platform/files.h"
 
 namespace orrery::lab {
 namespace {
@@ -27,7 +27,7 @@ class BesideTheScript : public testing::Test {
   }
 
   void write(const std::string& name, std::string_view words) {
-    ASSERT_TRUE(host::write_file((folder_ / name).string(), words));
+    ASSERT_TRUE(platform::write_file((folder_ / name).string(), words));
   }
 
   // The error that ended the play; empty = none.
@@ -54,7 +54,7 @@ TEST_F(BesideTheScript, LoadTakesARunOrAScript) {
         "load \"near.crank\"\nexpect count(members) == 1 and n1.value(\"near\") == \"1\"\n"
         "save run.orrery\ncluster 3\nload run.orrery\nexpect n1.value(\"near\") == \"1\"\n");
   EXPECT_EQ(play("scripts/main.crank"), "");
-  EXPECT_TRUE(host::file_exists((folder_ / "elsewhere/run.orrery").string()));
+  EXPECT_TRUE(platform::file_exists((folder_ / "elsewhere/run.orrery").string()));
 
   // What a script has just saved is meant, not an old file beside it.
   write("scripts/run.orrery", "no run");

@@ -44,7 +44,7 @@ TEST(SharedPage, NamesWhatIsBroken) {
 }
 
 // No claim speaks of what a program from outside was told: whoever saved the run says it.
-TEST(SharedPage, TellsWhatIsWrongWhereNoClaimDoes) {
+TEST(SharedPage, TellsWhatIsWrongWhereNoInvariantDoes) {
   sim::Timeline run = played({"cluster 1", "until leader != none within 5s"});
   const std::size_t fault = run.position() + 1;
   run.begin_command("# The fault: crash n1");

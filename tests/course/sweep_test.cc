@@ -1,8 +1,7 @@
 // A crash after every step of a script: recovery always succeeds, and no acknowledged write is missing.
-#include "course/crash_sweep.h"
-
 #include <gtest/gtest.h>
 
+#include "course/crash_sweep.h"
 #include "course/script_player.h"
 #include "source_dir.h"
 

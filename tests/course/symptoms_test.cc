@@ -15,12 +15,12 @@ std::vector<std::string> cards_of(const Complaint& complaint) {
   EXPECT_TRUE(found) << found.error().detail;
   std::vector<std::string> out;
   if (!found) return out;
-  for (const SuspectedQuirk& one : *found) out.emplace_back(one.row->card);
+  for (const SuspectedBug& one : *found) out.emplace_back(one.row->card);
   return out;
 }
 
 TEST(Symptoms, WhoKnowsNothingIsShownAll) {
-  EXPECT_EQ(cards_of({}).size(), server::kQuirks);
+  EXPECT_EQ(cards_of({}).size(), server::kBugs);
 }
 
 TEST(Symptoms, AReleaseHasOnlyWhatItHad) {
@@ -32,7 +32,7 @@ TEST(Symptoms, AReleaseHasOnlyWhatItHad) {
   EXPECT_EQ(cards_of(later), std::vector<std::string>{"B3"});
 }
 
-TEST(Symptoms, WhatADefectNeedsAndIsNotThereSpeaksAgainstIt) {
+TEST(Symptoms, WhatAKnownBugNeedsAndIsNotThereSpeaksAgainstIt) {
   Complaint differ{.seen = Symptom::Differ, .release = "v3.4.3"};
   EXPECT_EQ(std::ranges::count(cards_of(differ), "A2"), 1);
   differ.auth = false;
@@ -42,18 +42,18 @@ TEST(Symptoms, WhatADefectNeedsAndIsNotThereSpeaksAgainstIt) {
   EXPECT_EQ(std::ranges::count(cards_of(differ), "B8"), 0);
 }
 
-TEST(Symptoms, EachDefectHasAScriptToPlay) {
+TEST(Symptoms, EachKnownBugHasAScriptToPlay) {
   const auto all = suspects_of({});
   ASSERT_TRUE(all);
-  for (const SuspectedQuirk& one : *all)
-    EXPECT_TRUE(host::file_exists(one.script)) << one.row->name;
+  for (const SuspectedBug& one : *all)
+    EXPECT_TRUE(platform::file_exists(one.script)) << one.row->name;
 }
 
-TEST(Symptoms, OfACardsScriptsTheOneWithTheDefectIsPlayed) {
+TEST(Symptoms, OfACardsScriptsTheOneWithTheKnownBugIsPlayed) {
   const auto all = suspects_of({.seen = Symptom::Watch});
   ASSERT_TRUE(all);
   const auto progress = std::ranges::find(*all, "progress_for_future_watch",
-                                          [](const SuspectedQuirk& one) { return one.row->name; });
+                                          [](const SuspectedBug& one) { return one.row->name; });
   ASSERT_NE(progress, all->end());
   EXPECT_TRUE(progress->script.ends_with("/B11a-progress-below-beginning.crank"))
       << progress->script;

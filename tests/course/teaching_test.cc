@@ -7,9 +7,9 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/files.h"
 #include "course/grade.h"
 #include "course/lab_catalog.h"
+#include "platform/files.h"
 #include "source_dir.h"
 
 namespace orrery::lab {
@@ -30,11 +30,11 @@ std::string key_in(const std::string& page) {
 class TeachersPage : public testing::TestWithParam<std::string> {};
 
 TEST_P(TeachersPage, HasAKeyThatReachesEveryGoal) {
-  const std::string key = key_in(host::read_file(kPages + GetParam() + ".md").value_or(""));
+  const std::string key = key_in(platform::read_file(kPages + GetParam() + ".md").value_or(""));
   ASSERT_FALSE(key.empty());
   const std::string file =
       testing::TempDir() + "orrery-key-" + std::to_string(::getpid()) + ".crank";
-  ASSERT_TRUE(host::write_file(file, key));
+  ASSERT_TRUE(platform::write_file(file, key));
   const auto record = LabRecord::open(file);
   ::unlink(file.c_str());
   const auto lab = find_lab(GetParam(), labs_in(kSources + "/labs"));
@@ -53,7 +53,7 @@ TEST_P(TeachersPage, HasAKeyThatReachesEveryGoal) {
 
 std::vector<std::string> labs_with_a_page() {
   std::vector<std::string> out;
-  for (const std::string& name : host::names_in(kPages)) {
+  for (const std::string& name : platform::names_in(kPages)) {
     if (name.ends_with(".md")) out.push_back(name.substr(0, name.size() - 3));
   }
   return out;

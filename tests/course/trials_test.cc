@@ -1,6 +1,4 @@
 // Claims are tried on runs with and without a defect: what they catch, and whom they accuse.
-#include "course/student_invariants.h"
-
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -8,20 +6,21 @@
 
 #include <gtest/gtest.h>
 
+#include "course/student_invariants.h"
 #include "script/language/parser.h"
 #include "source_dir.h"
 
 namespace orrery::lab {
 namespace {
 
-const std::string kHunt = std::string(ORRERY_SOURCE_DIR) + "/labs/20-hunt/";
+const std::string kFuzz = std::string(ORRERY_SOURCE_DIR) + "/labs/20-hunt/";
 
-std::vector<lang::WatchedClaim> claims(const std::string& line) {
+std::vector<lang::WatchedInvariant> invariants(const std::string& line) {
   lang::Interpreter student;
   const auto command = lang::parse_command_text("console", line);
   EXPECT_TRUE(command) << command.error().detail;
   EXPECT_FALSE(student.execute(*command).error);
-  return student.claims();
+  return student.invariants();
 }
 
 struct Score {
@@ -31,19 +30,19 @@ struct Score {
 };
 
 Score score(std::size_t part, const std::string& line) {
-  const auto trials = trials_of(kHunt, part);
+  const auto trials = trials_of(kFuzz, part);
   EXPECT_TRUE(trials) << trials.error().detail;
-  const auto verdicts = try_claims(*trials, claims(line));
+  const auto verdicts = try_invariants(*trials, invariants(line));
   EXPECT_TRUE(verdicts) << verdicts.error().detail;
   const auto broken = [&](bool is_bad) {
     return std::ranges::count_if(*verdicts, [&](const TrialResult& one) {
-      return one.trial.is_bad == is_bad && !one.claim.empty();
+      return one.trial.is_bad == is_bad && !one.invariant.empty();
     });
   };
   return {.caught = broken(true), .accused = broken(false)};
 }
 
-TEST(Trials, AClaimThatComparesWhatCanBeComparedIsJust) {
+TEST(Trials, AInvariantThatComparesWhatCanBeComparedIsJust) {
   EXPECT_EQ(score(0, "always same: all m: hashkv(m)@(m.rev) == hashkv(leader)@(m.rev)"),
             (Score{.caught = 2, .accused = 0}));
 }
@@ -53,12 +52,12 @@ TEST(Trials, TheKeyMayLieElsewhere) {
   namespace fs = std::filesystem;
   const std::string keys = testing::TempDir() + "orrery-keys-" + std::to_string(::getpid());
   fs::create_directories(keys + "/20-hunt/mutants");
-  fs::copy(kHunt + "key/mutants", keys + "/20-hunt/mutants", fs::copy_options::recursive);
+  fs::copy(kFuzz + "key/mutants", keys + "/20-hunt/mutants", fs::copy_options::recursive);
   ::setenv("ORRERY_KEYS", keys.c_str(), 1);
   const auto there = trials_of("public/20-hunt/", 0);
   const auto none = trials_of("public/21-it-answers/", 0);
   ::unsetenv("ORRERY_KEYS");
-  const auto own = trials_of(kHunt, 0);
+  const auto own = trials_of(kFuzz, 0);
   fs::remove_all(keys);
   ASSERT_TRUE(there && none && own);
   EXPECT_GT(own->size(), 0U);
@@ -66,12 +65,12 @@ TEST(Trials, TheKeyMayLieElsewhere) {
   EXPECT_EQ(none->size(), 0U);
 }
 
-TEST(Trials, AClaimInAHurryAccusesTheInnocent) {
+TEST(Trials, AInvariantInAHurryAccusesTheInnocent) {
   const Score hasty = score(0, "always same: all m: m.rev == leader.rev");
   EXPECT_EQ(hasty, (Score{.caught = 2, .accused = 3}));
 }
 
-TEST(Trials, AWeakClaimMissesARun) {
+TEST(Trials, AWeakInvariantMissesARun) {
   const std::string weak =
       "always once: all w in watches: w.events == 0 or "
       "w.events <= max(w.revisions) - min(w.revisions) + 1";
@@ -79,15 +78,16 @@ TEST(Trials, AWeakClaimMissesARun) {
 }
 
 TEST(Trials, TheScoreSaysWhatWasCaughtAndWhoWasAccused) {
-  const TrialResult caught{.trial = {.file = {}, .is_bad = true, .what = {}}, .claim = "mine"};
-  const TrialResult missed{.trial = {.file = {}, .is_bad = true, .what = {}}, .claim = {}};
-  const TrialResult accused{.trial = {.file = {}, .is_bad = false, .what = {}}, .claim = "mine"};
+  const TrialResult caught{.trial = {.file = {}, .is_bad = true, .what = {}}, .invariant = "mine"};
+  const TrialResult missed{.trial = {.file = {}, .is_bad = true, .what = {}}, .invariant = {}};
+  const TrialResult accused{.trial = {.file = {}, .is_bad = false, .what = {}},
+                            .invariant = "mine"};
   EXPECT_EQ(score_of({caught, missed, accused}),
             "Your claims catch 1 of 2 runs in which something is wrong, and accuse 1 of 1 in which "
             "nothing is.");
 }
 
-TEST(Trials, APartWithoutRunsAsksForNoClaims) {
+TEST(Trials, APartWithoutRunsAsksForNoInvariants) {
   const auto none = trials_of(std::string(ORRERY_SOURCE_DIR) + "/labs/01-first-watch/", 0);
   ASSERT_TRUE(none);
   EXPECT_TRUE(none->empty());

@@ -7,12 +7,12 @@
 #include "proto/rpc/rpc.h"
 #include "tests/fuzz/targets.h"
 
-namespace orrery::fuzz {
+namespace orrery::parser_fuzz {
 namespace {
 
-using door::LiveWorld;
-using door::RpcEvent;
-using door::Ticket;
+using net::LiveWorld;
+using net::RpcEvent;
+using net::Ticket;
 
 constexpr std::size_t kMostRequests = 24;
 constexpr Nanos kBetween = millis(20);
@@ -21,7 +21,7 @@ constexpr Nanos kBetween = millis(20);
 LiveWorld newborn(bool with_users) {
   sim::WorldConfig config;
   config.members = 1;
-  config.settings = door::live_settings();
+  config.settings = net::live_settings();
   config.settings.users.bcrypt_cost = 4;
   LiveWorld out(config, false);
   check(out.settle().has_value(), "one member elects itself");
@@ -32,8 +32,8 @@ LiveWorld newborn(bool with_users) {
       rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{.user = "root", .role = "root"}),
       rpc::AuthRequest(rpc::AuthEnableRequest{})};
   for (const rpc::Request& request : requests) {
-    const door::RpcRequest asked{
-        .ticket = door::new_ticket(), .caller = {.peer = "setup"}, .request = request};
+    const net::RpcRequest asked{
+        .ticket = net::new_ticket(), .caller = {.peer = "setup"}, .request = request};
     out.submit({asked}, out.world().now());
     (void)out.run_until(out.world().now() + 1'000);
   }
@@ -75,17 +75,17 @@ class Callers {
     const std::uint8_t what = reader.byte();
     const std::span<const rpc::Method> methods = rpc::methods();
     const rpc::Method& method = methods[what % methods.size()];
-    const door::Caller caller{.member = 1,
-                              .peer = std::string(1, static_cast<char>('a' + what % 3)),
-                              .token = what >= 128 ? std::string(reader.bytes()) : std::string(),
-                              .needs_leader = what % 5 == 0};
+    const net::Caller caller{.member = 1,
+                             .peer = std::string(1, static_cast<char>('a' + what % 3)),
+                             .token = what >= 128 ? std::string(reader.bytes()) : std::string(),
+                             .needs_leader = what % 5 == 0};
     const BytesView bytes = reader.bytes();
     if (what % 7 == 0) {
-      bring(door::RpcCancelled{.ticket = some(reader.byte())});
+      bring(net::RpcCancelled{.ticket = some(reader.byte())});
     } else if (method.shape == rpc::Streaming::Watch) {
       watch(caller, bytes, reader.byte());
     } else if (what % 11 == 0) {
-      bring(door::RpcBytesRead{.ticket = some(reader.byte()), .bytes = bytes.size()});
+      bring(net::RpcBytesRead{.ticket = some(reader.byte()), .bytes = bytes.size()});
     } else {
       ask(method, caller, bytes);
     }
@@ -97,13 +97,13 @@ class Callers {
     while (!live_.run_until(now_)) {
     }
     check(live_.world().member(1).status() == server::Status::Running, "the member lives");
-    for (const client::GuestNews& told : live_.take_told()) {
-      check(told.ticket < door::new_ticket(), "only who asked is told something");
+    for (const client::ExternalClientNews& told : live_.take_told()) {
+      check(told.ticket < net::new_ticket(), "only who asked is told something");
     }
   }
 
  private:
-  void ask(const rpc::Method& method, const door::Caller& caller, BytesView bytes) {
+  void ask(const rpc::Method& method, const net::Caller& caller, BytesView bytes) {
     auto request = method.decode(bytes);
     if (!request) {
       check(!request.error().detail.empty(), "a refusal has its reason");
@@ -111,23 +111,23 @@ class Callers {
     }
     const auto again = method.decode(method.encode(*request));
     check(again.has_value() && *again == *request, "a request that was read is written the same");
-    tickets_.push_back(door::new_ticket());
-    const client::GuestCommand line =
-        client::GuestAsk{.ticket = tickets_.back(), .via = 1, .request = *request, .token = {}};
-    const auto read = client::parse_guest(client::to_text(line));
+    tickets_.push_back(net::new_ticket());
+    const client::ExternalClientCommand line = client::ExternalClientAsk{
+        .ticket = tickets_.back(), .via = 1, .request = *request, .token = {}};
+    const auto read = client::parse_external_client(client::to_text(line));
     check(read.has_value() && *read == line, "what is let in can be recorded");
-    bring(door::RpcRequest{
+    bring(net::RpcRequest{
         .ticket = tickets_.back(), .caller = caller, .request = std::move(*request)});
   }
 
-  void watch(const door::Caller& caller, BytesView bytes, std::uint8_t on) {
+  void watch(const net::Caller& caller, BytesView bytes, std::uint8_t on) {
     auto request = rpc::decode<rpc::WatchRequest>(bytes);
     if (!request) return;
     const bool opens = on % 2 == 0 || streams_.empty();
-    if (opens) streams_.push_back(door::new_ticket());
-    bring(door::RpcWatchRequest{.ticket = streams_[on % streams_.size()],
-                                .caller = caller,
-                                .request = std::move(*request)});
+    if (opens) streams_.push_back(net::new_ticket());
+    bring(net::RpcWatchRequest{.ticket = streams_[on % streams_.size()],
+                               .caller = caller,
+                               .request = std::move(*request)});
   }
 
   Ticket some(std::uint8_t which) const {
@@ -159,7 +159,7 @@ Bytes request_of(std::string_view path, const Bytes& request) {
 
 }  // namespace
 
-std::vector<Bytes> door_seeds() {
+std::vector<Bytes> api_seeds() {
   rpc::PutRequest put;
   put.key = Blob("k");
   put.value = Blob("v");
@@ -178,7 +178,7 @@ std::vector<Bytes> door_seeds() {
   return {quiet + common, loud + common};
 }
 
-void run_door(BytesView input) {
+void run_api_server(BytesView input) {
   static const LiveWorld plain = newborn(false);
   static const LiveWorld guarded = newborn(true);
   Reader reader(input);
@@ -186,9 +186,9 @@ void run_door(BytesView input) {
   for (std::size_t i = 0; i < kMostRequests && !reader.empty(); ++i) callers.request(reader);
   callers.end();
   // Recipes read their own messages.
-  for (const auto method : {door::ExtraMethod::Lock, door::ExtraMethod::Proclaim}) {
-    (void)door::decode_extra_request(method, input);
+  for (const auto method : {net::ExtraMethod::Lock, net::ExtraMethod::Proclaim}) {
+    (void)net::decode_extra_request(method, input);
   }
 }
 
-}  // namespace orrery::fuzz
+}  // namespace orrery::parser_fuzz

@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "tests/fuzz/targets.h"
 
-namespace orrery::fuzz {
+namespace orrery::parser_fuzz {
 
 class FuzzTarget : public testing::TestWithParam<Target> {};
 
@@ -33,4 +33,4 @@ inline std::string name_of(const testing::TestParamInfo<Target>& one) {
   return std::string(one.param.name);
 }
 
-}  // namespace orrery::fuzz
+}  // namespace orrery::parser_fuzz

@@ -1,7 +1,7 @@
 // The parsers of what lies on a disk: whatever they are given, they read it or refuse it.
 #include "tests/fuzz/endure.h"
 
-namespace orrery::fuzz {
+namespace orrery::parser_fuzz {
 namespace {
 
 TEST_P(FuzzTarget, ReadsOrRefusesWhateverItIsGiven) {
@@ -12,4 +12,4 @@ INSTANTIATE_TEST_SUITE_P(Parsers, FuzzTarget,
                          testing::ValuesIn(file_targets().begin(), file_targets().end()), name_of);
 
 }  // namespace
-}  // namespace orrery::fuzz
+}  // namespace orrery::parser_fuzz

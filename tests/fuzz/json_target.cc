@@ -12,11 +12,11 @@
 #include "net/transport/schema.h"
 #include "tests/fuzz/targets.h"
 
-namespace orrery::fuzz {
+namespace orrery::parser_fuzz {
 namespace {
 
-using door::Incoming;
-using door::Ticket;
+using net::Incoming;
+using net::Ticket;
 
 constexpr std::size_t kMostJsonPieces = 64;
 constexpr std::size_t kMostJsonAnswers = 1'000;  // to one piece, or it never has said all
@@ -84,9 +84,9 @@ class JsonLine {
 
   // Any bytes that are a message of the method's.
   bool could_answer(BytesView bytes) const {
-    const auto method = door::find_json_method(path_, server_.options.version);
+    const auto method = net::find_json_method(path_, server_.options.version);
     if (!method) return false;
-    const auto& schema = door::Schema::of_the_door();
+    const auto& schema = net::Schema::of_api_server();
     return schema.read(schema.method(method->path)->output_type(), bytes) != nullptr;
   }
 
@@ -99,10 +99,10 @@ class JsonLine {
     check(server_.waiting.size() <= 1, "one connection, one call");
   }
 
-  door::Mailbox<Incoming> mailbox_;
-  door::GrpcServerState server_;
-  std::optional<door::JsonConnection> connection_;
-  door::HostTime now_{};
+  net::Mailbox<Incoming> mailbox_;
+  net::GrpcServerState server_;
+  std::optional<net::JsonConnection> connection_;
+  net::HostTime now_{};
   std::string_view path_;  // empty = the input has a head of its own
 };
 
@@ -129,4 +129,4 @@ void run_json(BytesView input) {
   JsonLine().feed(input);
 }
 
-}  // namespace orrery::fuzz
+}  // namespace orrery::parser_fuzz

@@ -13,8 +13,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 
 namespace {
 
-const orrery::fuzz::Target& target() {
-  static const orrery::fuzz::Target found = orrery::fuzz::find_target(ORRERY_FUZZ_TARGET).value();
+const orrery::parser_fuzz::Target& target() {
+  static const orrery::parser_fuzz::Target found =
+      orrery::parser_fuzz::find_target(ORRERY_FUZZ_TARGET).value();
   return found;
 }
 

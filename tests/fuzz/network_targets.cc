@@ -3,11 +3,11 @@
 
 #include "tests/fuzz/targets.h"
 
-namespace orrery::fuzz {
+namespace orrery::parser_fuzz {
 namespace {
 
 constexpr std::array kNetworkTargets{
-    Target{"door", run_door, door_seeds},
+    Target{"door", run_api_server, api_seeds},
     Target{"wire", run_wire, wire_seeds},
     Target{"json", run_json, json_seeds},
 };
@@ -30,4 +30,4 @@ std::optional<Target> find_target(std::string_view name) {
   return found == all.end() ? std::nullopt : std::optional(*found);
 }
 
-}  // namespace orrery::fuzz
+}  // namespace orrery::parser_fuzz

@@ -1,7 +1,7 @@
 // The front door and its wires: whatever comes over a connection, they answer or refuse it.
 #include "tests/fuzz/endure.h"
 
-namespace orrery::fuzz {
+namespace orrery::parser_fuzz {
 namespace {
 
 TEST_P(FuzzTarget, AnswersOrRefusesWhateverComes) {
@@ -13,4 +13,4 @@ INSTANTIATE_TEST_SUITE_P(Connections, FuzzTarget,
                          name_of);
 
 }  // namespace
-}  // namespace orrery::fuzz
+}  // namespace orrery::parser_fuzz

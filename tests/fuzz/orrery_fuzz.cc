@@ -12,7 +12,7 @@
 #include "base/text.h"
 #include "tests/fuzz/targets.h"
 
-namespace orrery::fuzz {
+namespace orrery::parser_fuzz {
 namespace {
 
 constexpr const char* kInput = "orrery-fuzz.input";
@@ -64,8 +64,8 @@ int run(int argc, char** argv) {
 }
 
 }  // namespace
-}  // namespace orrery::fuzz
+}  // namespace orrery::parser_fuzz
 
 int main(int argc, char** argv) {
-  return orrery::fuzz::run(argc, argv);
+  return orrery::parser_fuzz::run(argc, argv);
 }

@@ -13,10 +13,10 @@
 #include "datadir/disk_archive.h"
 #include "datadir/dump.h"
 #include "datadir/member_identity.h"
+#include "datadir/protobuf_dump.h"
 #include "datadir/restore.h"
 #include "datadir/snapshot_file.h"
 #include "datadir/v2_store.h"
-#include "datadir/protobuf_dump.h"
 #include "disk/disk.h"
 #include "mvcc/store.h"
 #include "proto/codec.h"
@@ -27,7 +27,7 @@
 #include "wal/snap.h"
 #include "wal/wal.h"
 
-namespace orrery::fuzz {
+namespace orrery::parser_fuzz {
 namespace {
 
 void nothing(const datadir::Tree& tree) {
@@ -265,4 +265,4 @@ Bytes mutated(const std::vector<Bytes>& corpus, std::uint64_t seed, std::uint64_
   return input;
 }
 
-}  // namespace orrery::fuzz
+}  // namespace orrery::parser_fuzz

@@ -14,7 +14,7 @@
 
 #include "base/blob.h"
 
-namespace orrery::fuzz {
+namespace orrery::parser_fuzz {
 
 struct Target {
   std::string_view name;
@@ -23,8 +23,8 @@ struct Target {
 };
 
 // door_target.cc
-void run_door(BytesView input);
-std::vector<Bytes> door_seeds();
+void run_api_server(BytesView input);
+std::vector<Bytes> api_seeds();
 // wire_target.cc
 void run_wire(BytesView input);
 std::vector<Bytes> wire_seeds();
@@ -51,4 +51,4 @@ std::vector<Bytes> corpus_of(const Target& target);
 // The `round`-th mutation of an input drawn from the corpus: flips, cuts, copies, splices, large numbers.
 Bytes mutated(const std::vector<Bytes>& corpus, std::uint64_t seed, std::uint64_t round);
 
-}  // namespace orrery::fuzz
+}  // namespace orrery::parser_fuzz

@@ -9,11 +9,11 @@
 #include "proto/rpc/rpc.h"
 #include "tests/fuzz/targets.h"
 
-namespace orrery::fuzz {
+namespace orrery::parser_fuzz {
 namespace {
 
-using door::Incoming;
-using door::Ticket;
+using net::Incoming;
+using net::Ticket;
 
 constexpr std::string_view kPreface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 constexpr std::size_t kMostPieces = 64;
@@ -107,10 +107,10 @@ class Line {
       check(++answers <= kMostAnswers, "what is to be sent comes to an end");
     }
     for (const Incoming& item : mailbox_.take(Nanos(0))) {
-      const auto* event = get_if<door::RpcEvent>(&item);
+      const auto* event = get_if<net::RpcEvent>(&item);
       if (event == nullptr) continue;
-      if (const auto* asked = get_if<door::RpcRequest>(event)) waiting_.push_back(asked->ticket);
-      if (const auto* watch = get_if<door::RpcWatchRequest>(event)) {
+      if (const auto* asked = get_if<net::RpcRequest>(event)) waiting_.push_back(asked->ticket);
+      if (const auto* watch = get_if<net::RpcWatchRequest>(event)) {
         waiting_.push_back(watch->ticket);
       }
     }
@@ -118,10 +118,10 @@ class Line {
     check(server_.waiting.size() <= 8, "no more calls wait than streams are allowed");
   }
 
-  door::Mailbox<Incoming> mailbox_;
-  door::GrpcServerState server_;
-  door::GrpcConnection connection_{server_, 1, 1, {}};
-  door::HostTime now_{};
+  net::Mailbox<Incoming> mailbox_;
+  net::GrpcServerState server_;
+  net::GrpcConnection connection_{server_, 1, 1, {}};
+  net::HostTime now_{};
   std::vector<Ticket> waiting_;
 };
 
@@ -153,4 +153,4 @@ void run_wire(BytesView input) {
   Line().feed(input);
 }
 
-}  // namespace orrery::fuzz
+}  // namespace orrery::parser_fuzz

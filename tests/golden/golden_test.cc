@@ -6,10 +6,10 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/files.h"
-#include "tools/bug_catalog/museum_page.h"
 #include "course/script_player.h"
+#include "platform/files.h"
 #include "source_dir.h"
+#include "tools/bug_catalog/museum_page.h"
 
 namespace orrery::lab {
 namespace {
@@ -19,7 +19,7 @@ const std::string kFolder = std::string(ORRERY_SOURCE_DIR) + "/tests/golden";
 std::vector<std::string> scripts() {
   std::vector<std::string> out;
   for (const char* folder : {"", "museum/", "museum/reports/"}) {
-    for (const std::string& name : host::names_in(kFolder + "/" + folder)) {
+    for (const std::string& name : platform::names_in(kFolder + "/" + folder)) {
       if (name.ends_with(".crank")) out.push_back(folder + name);
     }
   }
@@ -50,7 +50,7 @@ TEST_P(Golden, PrintsWhatStandsInTheFile) {
 
 TEST_P(Golden, RewrittenIsTheSameFile) {
   go_to_fresh_folder();
-  const auto bytes = host::read_file(kFolder + "/" + GetParam());
+  const auto bytes = platform::read_file(kFolder + "/" + GetParam());
   ASSERT_TRUE(bytes);
   auto script = lang::read_script(GetParam(), *bytes);
   ASSERT_TRUE(script) << script.error().detail;
@@ -67,18 +67,19 @@ INSTANTIATE_TEST_SUITE_P(Scripts, Golden, testing::ValuesIn(scripts()), [](const
   return name;
 });
 
-TEST(Museum, EveryScriptHasATwinWithoutTheDefect) {
-  for (const std::string& name : host::names_in(kFolder + "/museum")) {
+TEST(Museum, EveryScriptHasATwinWithoutTheKnownBug) {
+  for (const std::string& name : platform::names_in(kFolder + "/museum")) {
     if (!name.ends_with(".crank") || name.ends_with("-fixed.crank")) continue;
     const std::string twin = name.substr(0, name.size() - 6) + "-fixed.crank";
-    EXPECT_TRUE(host::file_exists(kFolder + "/museum/" + twin)) << twin;
+    EXPECT_TRUE(platform::file_exists(kFolder + "/museum/" + twin)) << twin;
   }
 }
 
 TEST(Museum, ItsPageIsMadeOfItsTableAndItsScripts) {
   const auto page = museum_page(kFolder + "/museum");
   ASSERT_TRUE(page) << page.error().detail;
-  EXPECT_EQ(host::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/museum.md").value_or(""), *page)
+  EXPECT_EQ(platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/museum.md").value_or(""),
+            *page)
       << "orrery quirks --page tests/golden/museum > docs/museum.md";
 }
 

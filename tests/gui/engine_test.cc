@@ -3,26 +3,26 @@
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
 
-#include "gui/qt/panels/refresh_coalescer.h"
 #include "gui/qt/panels/inspector_panel.h"
+#include "gui/qt/panels/refresh_coalescer.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {
 namespace {
 
 using namespace Qt::Literals::StringLiterals;
-using testing::Hands;
+using testing::ProgramApi;
 
 constexpr std::array kAllLayouts{Layout::Start,   Layout::Raft,     Layout::Watch,
-                                 Layout::Storage, Layout::Services, Layout::Hunt};
+                                 Layout::Storage, Layout::Services, Layout::Fuzz};
 
 // Each panel with where it is seen, or that it has a window of its own.
 std::string look_of(MainWindow& window) {
-  Hands::settle();
+  ProgramApi::settle();
   QStringList out;
-  Desk* desk = window.engine().desk();
+  DockArea* dock_area = window.engine().dock_area();
   for (const QString& name : window.engine().panel_names()) {
-    const StackCard* card = desk->card_of(name);
+    const PanelStack* card = dock_area->card_of(name);
     if (card == nullptr) {
       out << name + u": closed"_s;
       continue;
@@ -40,7 +40,7 @@ std::string look_of(MainWindow& window) {
 
 // By the name on its card, to a place in the window.
 void drag(MainWindow& window, const QString& panel, QPoint to) {
-  const StackCard* card = window.engine().desk()->card_of(panel);
+  const PanelStack* card = window.engine().dock_area()->card_of(panel);
   ASSERT_NE(card, nullptr);
   CardSign* tab = card->tab(panel);
   ASSERT_NE(tab, nullptr) << panel.toStdString();
@@ -52,11 +52,11 @@ void drag(MainWindow& window, const QString& panel, QPoint to) {
     QCoreApplication::sendEvent(tab, &moves);
   }
   QTest::mouseRelease(tab, Qt::LeftButton, Qt::NoModifier, tab->mapFrom(&window, to));
-  Hands::settle();
+  ProgramApi::settle();
 }
 
 QPoint place_in(MainWindow& window, const QString& panel, double across, double down) {
-  const StackCard* card = window.engine().desk()->card_of(panel);
+  const PanelStack* card = window.engine().dock_area()->card_of(panel);
   return card->mapTo(&window, QPoint(static_cast<int>(card->width() * across),
                                      static_cast<int>(card->height() * down)));
 }
@@ -76,7 +76,7 @@ class EngineLeft : public ::testing::Test {
     window->resize(1600, 1000);
     window->show();
     window->show_view(WindowView::Engine);
-    Hands::settle();
+    ProgramApi::settle();
     return window;
   }
 
@@ -94,16 +94,16 @@ TEST_F(EngineLeft, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
     EXPECT_TRUE(window->engine().panel(u"disk"_s)->isVisible());
     // Onto another card.
     drag(*window, u"inspector"_s, place_in(*window, u"next-steps"_s, 0.5, 0.5));
-    Desk* desk = window->engine().desk();
-    EXPECT_EQ(desk->card_of(u"inspector"_s), desk->card_of(u"next-steps"_s));
+    DockArea* dock_area = window->engine().dock_area();
+    EXPECT_EQ(dock_area->card_of(u"inspector"_s), dock_area->card_of(u"next-steps"_s));
     // Into a window of its own, and one closed.
     window->engine().raise_panel(u"pages"_s);
-    QTest::mouseClick(desk->card_of(u"pages"_s)->pin(), Qt::LeftButton);
-    Hands::settle();
-    ASSERT_TRUE(desk->card_of(u"pages"_s)->isWindow());
-    desk->card_of(u"pages"_s)->setGeometry(300, 200, 500, 400);
-    QTest::mouseClick(desk->card_of(u"console"_s)->cross(), Qt::LeftButton);
-    EXPECT_EQ(desk->card_of(u"console"_s), nullptr);
+    QTest::mouseClick(dock_area->card_of(u"pages"_s)->pin(), Qt::LeftButton);
+    ProgramApi::settle();
+    ASSERT_TRUE(dock_area->card_of(u"pages"_s)->isWindow());
+    dock_area->card_of(u"pages"_s)->setGeometry(300, 200, 500, 400);
+    QTest::mouseClick(dock_area->card_of(u"console"_s)->cross(), Qt::LeftButton);
+    EXPECT_EQ(dock_area->card_of(u"console"_s), nullptr);
     left = look_of(*window);
     EXPECT_NE(left, untouched);
     window->close();
@@ -111,11 +111,11 @@ TEST_F(EngineLeft, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
   auto again = start();
   EXPECT_EQ(look_of(*again), left);
   // And each goes back to where it had been.
-  Desk* desk = again->engine().desk();
-  QTest::mouseClick(desk->card_of(u"pages"_s)->pin(), Qt::LeftButton);
-  EXPECT_EQ(desk->card_of(u"pages"_s), desk->card_of(u"revisions"_s));
+  DockArea* dock_area = again->engine().dock_area();
+  QTest::mouseClick(dock_area->card_of(u"pages"_s)->pin(), Qt::LeftButton);
+  EXPECT_EQ(dock_area->card_of(u"pages"_s), dock_area->card_of(u"revisions"_s));
   again->engine().raise_panel(u"console"_s);
-  EXPECT_EQ(desk->card_of(u"console"_s), desk->card_of(u"source"_s));
+  EXPECT_EQ(dock_area->card_of(u"console"_s), dock_area->card_of(u"source"_s));
   again->close();
 }
 
@@ -139,18 +139,18 @@ TEST_F(EngineLeft, AGarbledOrOldStateChangesNothing) {
 
 TEST_F(EngineLeft, ASeamThatWasDraggedStaysThere) {
   auto window = start();
-  Desk* desk = window->engine().desk();
-  const int before = desk->card_of(u"next-steps"_s)->width();
-  const QRect card = desk->card_of(u"next-steps"_s)->geometry();
+  DockArea* dock_area = window->engine().dock_area();
+  const int before = dock_area->card_of(u"next-steps"_s)->width();
+  const QRect card = dock_area->card_of(u"next-steps"_s)->geometry();
   const QPoint seam(card.right() + 6, card.center().y());
-  QTest::mousePress(desk, Qt::LeftButton, Qt::NoModifier, seam);
-  QTest::mouseMove(desk, seam + QPoint(80, 0));
+  QTest::mousePress(dock_area, Qt::LeftButton, Qt::NoModifier, seam);
+  QTest::mouseMove(dock_area, seam + QPoint(80, 0));
   QMouseEvent moves(QEvent::MouseMove, QPointF(seam + QPoint(80, 0)),
-                    desk->mapToGlobal(QPointF(seam + QPoint(80, 0))), Qt::NoButton, Qt::LeftButton,
-                    Qt::NoModifier);
-  QCoreApplication::sendEvent(desk, &moves);
-  QTest::mouseRelease(desk, Qt::LeftButton, Qt::NoModifier, seam + QPoint(80, 0));
-  EXPECT_EQ(desk->card_of(u"next-steps"_s)->width(), before + 80);
+                    dock_area->mapToGlobal(QPointF(seam + QPoint(80, 0))), Qt::NoButton,
+                    Qt::LeftButton, Qt::NoModifier);
+  QCoreApplication::sendEvent(dock_area, &moves);
+  QTest::mouseRelease(dock_area, Qt::LeftButton, Qt::NoModifier, seam + QPoint(80, 0));
+  EXPECT_EQ(dock_area->card_of(u"next-steps"_s)->width(), before + 80);
   const std::string left = look_of(*window);
   window->close();
   window.reset();
@@ -169,11 +169,11 @@ const QStringList kPanelsThereWere{
     u"inspector"_s, u"source"_s,    u"checks"_s};
 
 TEST(Engine, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
-  Hands hands;
-  hands.session().begin_anew();
+  ProgramApi hands;
+  hands.session().begin_again();
   hands.session().execute(u"until leader != none"_s);
   hands.window().show_view(WindowView::Engine);
-  EngineView& engine = hands.window().engine();
+  DebuggerView& engine = hands.window().engine();
   for (const Layout layout : kAllLayouts) {
     for (const QString& name : kPanelsThereWere) {
       engine.set_layout(layout);
@@ -184,7 +184,7 @@ TEST(Engine, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
       ASSERT_NE(command, hands.window().commands().end()) << title.toStdString();
       const auto act = command->act;
       act();
-      Hands::settle();
+      ProgramApi::settle();
       const QWidget* panel = engine.panel(name);
       EXPECT_TRUE(panel->isVisible()) << name.toStdString() << " in " << static_cast<int>(layout);
       EXPECT_GE(panel->width(), 200) << name.toStdString() << " in " << static_cast<int>(layout);
@@ -195,7 +195,7 @@ TEST(Engine, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
 
 // What each of them did, by the words in the menus or in the list of keys.
 TEST(Engine, EveryKeyThatTheWindowHadIsInTheListOfKeys) {
-  Hands hands;
+  ProgramApi hands;
   QStringList keys;
   for (const WindowCommand& command : hands.window().commands()) keys << command.keys;
   for (const char* key :
@@ -211,8 +211,8 @@ TEST(Engine, EveryKeyThatTheWindowHadIsInTheListOfKeys) {
 // -- whose
 
 TEST(Engine, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
-  Hands hands(QSize(1920, 1080));
-  hands.session().begin_anew();
+  ProgramApi hands(QSize(1920, 1080));
+  hands.session().begin_again();
   for (const QString& line :
        {u"until leader != none"_s, u"put hello world1"_s,
         u"watch a --prefix --via n1 --client c2 &"_s, u"watch b --prefix --via n2 --client c3 &"_s,
@@ -220,7 +220,7 @@ TEST(Engine, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
     ASSERT_TRUE(hands.session().execute(line)) << line.toStdString();
   }
   hands.window().show_view(WindowView::Engine);
-  EngineView& engine = hands.window().engine();
+  DebuggerView& engine = hands.window().engine();
   std::map<QString, std::set<QString>> told;
   for (std::uint32_t no = 1; no <= 3; ++no) {
     hands.session().select({.kind = Ref::Kind::Member, .member = no});
@@ -228,8 +228,8 @@ TEST(Engine, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
       if (!row.of_one) continue;
       const QString name = QString::fromLatin1(row.name);
       engine.raise_panel(name);
-      Hands::settle();
-      EXPECT_EQ(engine.desk()->faces().at(name).note, u"n"_s + q(no));
+      ProgramApi::settle();
+      EXPECT_EQ(engine.dock_area()->faces().at(name).note, u"n"_s + q(no));
       auto* panel = qobject_cast<PicturePanel*>(engine.panel(name));
       const QSizeF room = panel->viewport()->size();
       Scene scene =
@@ -250,23 +250,23 @@ TEST(Engine, WhatIsNotSeenIsNotDrawn) {
   testing::application();
   Session session;
   const Theme theme;
-  Desk desk(&theme, nullptr);
+  DockArea dock_area(&theme, nullptr);
   std::map<QString, int> drawn;
   for (const QString& name : {u"seen"_s, u"behind"_s, u"closed"_s}) {
     const auto draw = [&drawn, name](const Session&, const Scene&) {
       ++drawn[name];
       return Picture{.size = plain(QSizeF(10, 10))};
     };
-    desk.add(name, {.title = name,
-                    .widget = new PicturePanel(&session, &theme, draw,
-                                               PicturePanel::Follow::Nothing, &desk)});
+    dock_area.add(name, {.title = name,
+                         .widget = new PicturePanel(&session, &theme, draw,
+                                                    PicturePanel::Follow::Nothing, &dock_area)});
   }
-  desk.set_plan({.root = stack_of({u"seen"_s, u"behind"_s})});
-  desk.resize(600, 400);
-  desk.show();
+  dock_area.set_plan({.root = stack_of({u"seen"_s, u"behind"_s})});
+  dock_area.resize(600, 400);
+  dock_area.show();
   for (int i = 0; i < 5; ++i) {
     session.execute(u"step"_s);
-    Hands::settle();
+    ProgramApi::settle();
   }
   EXPECT_GE(drawn[u"seen"_s], 5);
   EXPECT_EQ(drawn[u"behind"_s], 0);
@@ -274,13 +274,13 @@ TEST(Engine, WhatIsNotSeenIsNotDrawn) {
 }
 
 TEST(Engine, TheFrontPanelsNameIsSeenWithLargeTextToo) {
-  Hands hands;
+  ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.window().show_view(WindowView::Engine);
   hands.window().set_theme(Theme(Theme::Mode::Light, 200));
-  Hands::settle();
+  ProgramApi::settle();
   for (const QString& name : hands.window().engine().panel_names()) {
-    const StackCard* card = hands.window().engine().desk()->card_of(name);
+    const PanelStack* card = hands.window().engine().dock_area()->card_of(name);
     if (card == nullptr || card->front() != name || card->tab(name) == nullptr) continue;
     const CardSign* tab = card->tab(name);
     if (!tab->isVisible()) continue;  // the timeline has no names
@@ -289,12 +289,12 @@ TEST(Engine, TheFrontPanelsNameIsSeenWithLargeTextToo) {
 }
 
 TEST(Engine, TheLabsQuestionIsSeenWhereverTheLabStood) {
-  Hands hands;
+  ProgramApi hands;
   hands.window().show_view(WindowView::Engine);
-  hands.window().engine().desk()->close_panel(u"lab"_s);
+  hands.window().engine().dock_area()->close_panel(u"lab"_s);
   ASSERT_TRUE(hands.session().open_lab(testing::lab_path("01-first-watch")));
   while (!hands.session().lab().waits_for_answer()) ASSERT_TRUE(hands.session().continue_lab());
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_TRUE(hands.window().engine().panel(u"lab"_s)->isVisible());
 }
 

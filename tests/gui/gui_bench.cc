@@ -16,8 +16,8 @@
 #include <benchmark/benchmark.h>
 
 #include "base/text.h"
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
 #include "tests/gui/application.h"
 
@@ -339,7 +339,7 @@ void write_a_file(Person& person, const char* entry, const char* file) {
 }
 
 void export_all(Person& person) {
-  for (const story::Format& one : story::formats()) {
+  for (const narration::Format& one : narration::formats()) {
     write_a_file(person, std::string(one.words).c_str(), std::string(one.name).c_str());
   }
 }

@@ -8,13 +8,13 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
+#include "gui/qt/lab_guide/lab_panel.h"
 #include "gui/qt/paint/glossary.h"
 #include "gui/qt/paint/inline_code.h"
 #include "gui/scene/stage/cluster_summary.h"
 #include "gui/scene/timeline/branch_comparison.h"
 #include "gui/scene/timeline/landmarks.h"
 #include "gui/scene/timeline/traffic.h"
-#include "gui/qt/lab_guide/lab_panel.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/small_lab.h"
 #include "tests/gui/words.h"
@@ -24,8 +24,8 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
 using testing::kSmallLab;
+using testing::ProgramApi;
 using testing::SmallLab;
 
 bool is_seen(const QWidget* widget) {
@@ -33,7 +33,7 @@ bool is_seen(const QWidget* widget) {
 }
 
 // Somebody who has just opened the small lab.
-class Student : public Hands {
+class Student : public ProgramApi {
  public:
   explicit Student(const char* scenario = kSmallLab) : lab_(scenario) {
     EXPECT_TRUE(window().open(lab_.folder()));
@@ -159,10 +159,10 @@ TEST(GuideOfALab, ATaskCanBeLeftOpenAndItSaysSo) {
 }
 
 // Nothing happens between the question and the task: the reader himself makes the proof.
-TEST(GuideOfALab, ADeedProvesWhatWasAskedBeforeIt) {
+TEST(GuideOfALab, AOperationProvesWhatWasAskedBeforeIt) {
   Student hands;
   hands.session().begin_part(1);
-  Hands::settle();
+  ProgramApi::settle();
   ASSERT_TRUE(hands.lab().waits_for_answer());
   hands.press(Qt::Key_B);
   Guide& guide = hands.guide();
@@ -197,10 +197,10 @@ TEST(GuideOfALab, ATaskThatOnlyAsksIsDoneByItsAnswer) {
   Student hands;
   hands.open_lab("06-power-cut");
   hands.session().begin_part(1);
-  Hands::settle();
+  ProgramApi::settle();
   hands.go_on_to_question();
   hands.press(Qt::Key_Space);
-  Hands::settle();
+  ProgramApi::settle();
   auto* const field = hands.guide().question()->findChild<QLineEdit*>();
   ASSERT_TRUE(field != nullptr && field->isVisible());
   field->setFocus();
@@ -236,7 +236,7 @@ TEST(GuideOfALab, ThePartsWordsStayBesideItsTaskWhateverIsDone) {
   const QString told = u"A leader is elected.\nIt is written."_s;
   EXPECT_EQ(hands.guide().text(), told);
   hands.session().execute(u"crash n1"_s);
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_EQ(hands.guide().text(), told);
   hands.click(hands.guide().task()->again());
   EXPECT_EQ(hands.guide().text(), told);
@@ -268,10 +268,10 @@ TEST(GuideOfALab, ANewPartFindsTheHandEmpty) {
   Student hands;
   hands.go_on_to_task();
   hands.session().select({.kind = Ref::Kind::Link, .text = "c1->n1"});
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_FALSE(hands.guide().hand()->is_empty());
   hands.session().begin_part(1);
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_TRUE(hands.guide().hand()->is_empty());
 }
 
@@ -319,7 +319,7 @@ TEST(GuideOfALab, CodeIsShownAsCodeWhereverTheLabSpeaks) {
   Guide& guide = hands.guide();
   const LabPanel& panel = *hands.window().engine().lab();
   const auto expect_no_marks = [&](const char* when) {
-    Hands::settle();
+    ProgramApi::settle();
     EXPECT_EQ(raw_marks(guide), 0) << when;
     EXPECT_EQ(raw_marks(panel), 0) << when;
   };
@@ -330,7 +330,7 @@ TEST(GuideOfALab, CodeIsShownAsCodeWhereverTheLabSpeaks) {
   expect_no_marks("answered");
   hands.session().execute(u"campaign n2"_s);
   hands.session().execute(u"until leader == n2 within 1s"_s);
-  Hands::settle();
+  ProgramApi::settle();
   ASSERT_EQ(hands.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(&guide.verdict()));
   expect_no_marks("done");
@@ -375,7 +375,7 @@ TEST(GuideOfALab, StandsBelowTheStageWhereTextIsLargeAndTheStageIsStillSeen) {
   Student hands;
   for (const int scale : {150, 200}) {
     hands.window().set_theme(Theme(Theme::Mode::Light, scale));
-    Hands::settle();
+    ProgramApi::settle();
     Guide& guide = hands.guide();
     EXPECT_EQ(hands.window().size(), QSize(1280, 800)) << scale;
     EXPECT_GT(guide.mapTo(&hands.window(), QPoint()).y(), 300) << scale;
@@ -404,11 +404,11 @@ TEST(FirstMinutes, FirstActsAreButtonsWithTheirLinesBeside) {
   Student hands;
   hands.open_lab("01-first-watch");
   hands.go_on_to_task();
-  const std::vector<OfferedDeed> deeds = deeds_in(hands.lab().given);
-  ASSERT_EQ(deeds.size(), 1U);
-  EXPECT_EQ(deeds[0].words, u"Write hello = world1"_s);
-  EXPECT_EQ(deeds[0].line, u"put hello world1"_s);
-  const Deeds& offered = *hands.guide().task()->deeds();
+  const std::vector<OfferedAction> operations = operations_in(hands.lab().given);
+  ASSERT_EQ(operations.size(), 1U);
+  EXPECT_EQ(operations[0].words, u"Write hello = world1"_s);
+  EXPECT_EQ(operations[0].line, u"put hello world1"_s);
+  const ActionButtons& offered = *hands.guide().task()->operations();
   // What is done needs no more buttons.
   for (std::size_t i = 0; i < offered.buttons().size(); ++i) hands.click(offered.buttons()[i]);
   EXPECT_EQ(hands.lab().task->state, TaskState::State::Done) << "no line had to be typed";
@@ -424,7 +424,7 @@ TEST(FirstMinutes, AWordIsExplainedWhereItStands) {
 }
 
 TEST(GuideOfAScript, IsNamedAfterItsOwnFirstLine) {
-  Hands hands;
+  ProgramApi hands;
   const QTemporaryDir folder;
   const auto title_of = [&](const char* text) {
     const QString script = folder.filePath(u"mine.crank"_s);
@@ -464,7 +464,7 @@ TEST(Landmarks, EachCallAndEachLeaderHasItsLabel) {
   session.execute(u"put hello world1"_s);
   session.execute(u"settle"_s);
   const Scene scene = scene_of(session, Theme(), QSizeF(950, 88), {});
-  const Picture picture = draw_landmarks(session.timeline(), session.chronicle(), scene);
+  const Picture picture = draw_landmarks(session.timeline(), session.branch_summary(), scene);
   QStringList written;
   for (const Shape& one : picture.shapes) written << q(one.words);
   EXPECT_TRUE(written.filter(u"leads term 2"_s).size() == 1) << written.join(u'|').toStdString();
@@ -473,7 +473,7 @@ TEST(Landmarks, EachCallAndEachLeaderHasItsLabel) {
 }
 
 TEST(Branches, StandSideBySideFromWhereTheyPart) {
-  Hands hands;
+  ProgramApi hands;
   hands.click(hands.window().start().invitations()[1]);
   hands.session().execute(u"until leader != none within 5s"_s);
   hands.session().execute(u"settle"_s);
@@ -488,7 +488,7 @@ TEST(Branches, StandSideBySideFromWhereTheyPart) {
   EXPECT_TRUE(found.other.front().words.starts_with("n1 crashes"));
 
   PicturePanel* landmarks = hands.window().story().landmarks();
-  Hands::settle();
+  ProgramApi::settle();
   for (const Item& item : landmarks->picture().items) {
     if (!item.command.starts_with("switch")) continue;
     hands.click_at(landmarks->mapTo(&hands.window(), q(item.area.centre()).toPoint()));
@@ -527,15 +527,15 @@ TEST(Traffic, TellsWhatLedToACommitFromWhatHadNoPartInIt) {
     if (is_copy && one.tie == Tie::Cause) ++copies;
   }
   EXPECT_GE(copies, 1U) << "on one disk more it was committed";
-  const bool has_other =
-      std::ranges::any_of(traffic.deeds, [](const Deed& one) { return one.tie == Tie::None; });
+  const bool has_other = std::ranges::any_of(
+      traffic.operations, [](const TrafficEvent& one) { return one.tie == Tie::None; });
   EXPECT_TRUE(has_other) << "the third disk came later";
   EXPECT_GT(traffic.causes, 3U);
   EXPECT_GT(traffic.effects, 1U);
 }
 
 TEST(Traffic, IsOpenedFromTheRowBelowAndZoomed) {
-  Hands hands;
+  ProgramApi hands;
   hands.click(hands.window().start().invitations()[1]);
   hands.session().execute(u"until leader != none within 5s"_s);
   StoryPage& page = hands.window().story();
@@ -569,8 +569,8 @@ compact 3
 settle
 )";
 
-TEST(ABrokenPromise, IsSaidOverThePageWithTheWayToItsMoment) {
-  Hands hands;
+TEST(AViolation, IsSaidOverThePageWithTheWayToItsMoment) {
+  ProgramApi hands;
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"forgetful.crank"_s);
   QFile file(script);
@@ -578,10 +578,10 @@ TEST(ABrokenPromise, IsSaidOverThePageWithTheWayToItsMoment) {
   file.write(kForgetful);
   file.close();
   ASSERT_TRUE(hands.window().open(script));
-  PromiseBanner* banner = hands.window().story().banner();
-  Hands::settle();
+  ViolationBanner* banner = hands.window().story().banner();
+  ProgramApi::settle();
   EXPECT_FALSE(is_seen(banner)) << "all promises hold at the beginning";
-  while (hands.session().continue_lab()) Hands::settle();
+  while (hands.session().continue_lab()) ProgramApi::settle();
   ASSERT_TRUE(is_seen(banner));
   EXPECT_TRUE(banner->promise().startsWith(u"Broken promise: a watch"_s))
       << banner->promise().toStdString();
@@ -605,16 +605,16 @@ TEST(ABrokenPromise, IsSaidOverThePageWithTheWayToItsMoment) {
   EXPECT_FALSE(is_seen(banner)) << "it wasn't broken yet";
 }
 
-TEST(ABrokenPromise, IsNotGivenAwayInALabBeforeItsTaskIsDone) {
+TEST(AViolation, IsNotGivenAwayInALabBeforeItsTaskIsDone) {
   Student hands;
   hands.open_lab("17-lost-delete");
-  const PromiseBanner* banner = hands.window().story().banner();
+  const ViolationBanner* banner = hands.window().story().banner();
   EXPECT_FALSE(is_seen(banner)) << "it opens with a broken promise, and asks which";
   hands.go_on_to_task();
   EXPECT_FALSE(is_seen(banner));
   hands.session().execute(u"watch k1 --rev=7 --name mine"_s);
   hands.session().execute(u"run 1s"_s);
-  Hands::settle();
+  ProgramApi::settle();
   ASSERT_EQ(hands.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(banner));
 }
@@ -622,16 +622,16 @@ TEST(ABrokenPromise, IsNotGivenAwayInALabBeforeItsTaskIsDone) {
 // -- a line of the reader's
 
 TEST(ADraft, WhatAClientAnswersIsReadInItAndEnterLeavesIt) {
-  Hands hands;
+  ProgramApi hands;
   hands.click(hands.window().start().invitations()[1]);
   hands.session().execute(u"until leader != none within 5s"_s);
   hands.session().execute(u"put hello world1"_s);
   DraftDialog& draft = hands.window().draft();
   const auto ask = [&](const QString& line) {
     draft.begin(u"A client asks"_s, line);
-    Hands::settle();
+    ProgramApi::settle();
     QTest::keyClick(draft.line(), Qt::Key_Return);
-    Hands::settle();
+    ProgramApi::settle();
   };
   ask(u"member list"_s);
   EXPECT_TRUE(draft.isVisible());
@@ -649,7 +649,7 @@ TEST(ADraft, WhatAClientAnswersIsReadInItAndEnterLeavesIt) {
 // -- a lecture
 
 TEST(ALecture, HasNoBarsAndNoSmallWords) {
-  Hands hands(QSize(1920, 1080));
+  ProgramApi hands(QSize(1920, 1080));
   hands.session().execute(u"until leader != none within 5s"_s);
   hands.session().execute(u"put hello world1 &"_s);
   hands.press(Qt::Key_F11);

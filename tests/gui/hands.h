@@ -1,4 +1,4 @@
-// Hands: somebody at the window with a mouse and a keyboard: every act is an event, and is counted.
+// ProgramApi: somebody at the window with a mouse and a keyboard: every act is an event, and is counted.
 //   used by: tests/gui    uses: MainWindow, QtTest
 //   ideas:   clicks go to places of the window, so that what is covered or clipped can't be clicked. ORRERY_PICTURES
 //            names a folder that keeps a picture of the window after each act.
@@ -11,16 +11,16 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui::testing {
 
-class Hands {
+class ProgramApi {
  public:
-  explicit Hands(QSize size = QSize(1280, 800)) {
+  explicit ProgramApi(QSize size = QSize(1280, 800)) {
     application();
     session_ = std::make_unique<Session>();
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());

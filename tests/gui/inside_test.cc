@@ -4,11 +4,11 @@
 #include <QScrollBar>
 #include <gtest/gtest.h>
 
-#include "gui/scene/member_detail/storage_picture.h"
-#include "gui/scene/views/view_registry.h"
 #include "gui/qt/member_detail/inside_panels.h"
 #include "gui/qt/member_detail/panel_list.h"
 #include "gui/qt/member_detail/storage_view.h"
+#include "gui/scene/member_detail/storage_picture.h"
+#include "gui/scene/views/view_registry.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/readable.h"
 #include "tests/gui/words.h"
@@ -17,7 +17,7 @@ namespace orrery::gui {
 namespace {
 
 using namespace Qt::Literals::StringLiterals;
-using testing::Hands;
+using testing::ProgramApi;
 
 // Something to show in every panel, and different things at each member.
 const QStringList kLines{
@@ -101,8 +101,8 @@ TEST(Inside, TheStorageViewIsReadableAtAnySize) {
 }
 
 TEST(Inside, EveryPanelOfOneMemberShowsTheChosenOne) {
-  Hands hands;
-  hands.session().begin_anew();
+  ProgramApi hands;
+  hands.session().begin_again();
   play(hands.session());
   hands.window().show_view(WindowView::Story);
   for (const InsidePanel& row : all_panels()) {
@@ -110,13 +110,13 @@ TEST(Inside, EveryPanelOfOneMemberShowsTheChosenOne) {
     for (std::uint32_t no = 1; no <= 3; ++no) {
       hands.session().select({.kind = Ref::Kind::Member, .member = no});
       hands.window().story().show_inside(QString::fromLatin1(row.name));
-      Hands::settle();
+      ProgramApi::settle();
       InsideView* inside = hands.window().story().inside();
       EXPECT_EQ(inside->head()->members()->chosen(), static_cast<int>(no) - 1);
       auto* panel = qobject_cast<PicturePanel*>(inside->panel());
       ASSERT_NE(panel, nullptr) << row.name;
       panel->verticalScrollBar()->setValue(0);
-      Hands::settle();
+      ProgramApi::settle();
       Scene scene = scene_of(hands.session(), hands.window().theme(), panel->viewport()->size(),
                              QRectF(QPointF(), panel->viewport()->size()));
       scene.member = no;
@@ -129,13 +129,13 @@ TEST(Inside, EveryPanelOfOneMemberShowsTheChosenOne) {
 }
 
 TEST(Inside, TheListLeadsToEveryPanelAndEscapeBack) {
-  Hands hands;
-  hands.session().begin_anew();
+  ProgramApi hands;
+  hands.session().begin_again();
   hands.window().show_view(WindowView::Story);
   for (std::size_t i = 0; i < all_panels().size(); ++i) {
     hands.session().take(
         {.words = {}, .look = QString(QString::fromLatin1(kAllPanels)).toStdString()});
-    Hands::settle();
+    ProgramApi::settle();
     InsideView* inside = hands.window().story().inside();
     auto* list = qobject_cast<PanelList*>(inside->panel());
     ASSERT_NE(list, nullptr);
@@ -149,8 +149,8 @@ TEST(Inside, TheListLeadsToEveryPanelAndEscapeBack) {
 }
 
 TEST(Inside, TheSwitchOfTheStorageViewAsksWhatACrashWouldLeave) {
-  Hands hands;
-  hands.session().begin_anew();
+  ProgramApi hands;
+  hands.session().begin_again();
   play(hands.session());
   hands.press(Qt::Key_F6);
   auto* view = hands.window().findChild<StorageView*>();
@@ -170,8 +170,8 @@ TEST(Inside, TheSwitchOfTheStorageViewAsksWhatACrashWouldLeave) {
 }
 
 TEST(Inside, InTheStorageViewAStepIsAWriteASyncAPageOrAnEntryApplied) {
-  Hands hands;
-  hands.session().begin_anew();
+  ProgramApi hands;
+  hands.session().begin_again();
   play(hands.session());
   hands.press(Qt::Key_F6);
   QStringList kinds;

@@ -1,12 +1,11 @@
 // Where the panels of Engine stand, as plain values: moved, closed, brought back, kept, read back, laid out.
-#include "gui/qt/dock/dock_layout.h"
-
 #include <random>
 
 #include <gtest/gtest.h>
 
 #include "gui/qt/dock/debugger_view.h"
 #include "gui/qt/dock/dock_geometry.h"
+#include "gui/qt/dock/dock_layout.h"
 
 namespace orrery::gui {
 namespace {
@@ -14,7 +13,7 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 constexpr std::array kEveryLayout{Layout::Start,   Layout::Raft,     Layout::Watch,
-                                  Layout::Storage, Layout::Services, Layout::Hunt};
+                                  Layout::Storage, Layout::Services, Layout::Fuzz};
 constexpr QRect kFreePlace(12, 12, 1896, 900);
 
 QSize least(const Area&) {
@@ -42,11 +41,11 @@ QStringList all_panels_of(const Area& root) {
   return out;
 }
 
-TEST(DeskPlan, WhatIsClosedAndOpenedAgainStandsWhereItStood) {
+TEST(DockLayout, WhatIsClosedAndOpenedAgainStandsWhereItStood) {
   for (const Layout layout : kEveryLayout) {
     const Area root = arrangement_for(layout, false).root;
     for (const QString& panel : all_panels_of(root)) {
-      DeskPlan plan{.root = root};
+      DockLayout plan{.root = root};
       take_out(plan, panel);
       EXPECT_EQ(find_stack(plan.root, panel), nullptr);
       bring(plan, panel, {});
@@ -61,8 +60,8 @@ TEST(DeskPlan, WhatIsClosedAndOpenedAgainStandsWhereItStood) {
   }
 }
 
-TEST(DeskPlan, APanelIsPutBesideAnotherAndAmongItsTabs) {
-  DeskPlan plan{.root = row_of({stack_of({u"a"_s, u"b"_s}), stack_of({u"c"_s})})};
+TEST(DockLayout, APanelIsPutBesideAnotherAndAmongItsTabs) {
+  DockLayout plan{.root = row_of({stack_of({u"a"_s, u"b"_s}), stack_of({u"c"_s})})};
   put(plan, u"c"_s, {.panel = u"a"_s, .side = Side::Behind});
   EXPECT_EQ(plan.root.panels, QStringList({u"a"_s, u"c"_s, u"b"_s}));
   EXPECT_EQ(plan.root.front, u"c"_s);
@@ -73,8 +72,8 @@ TEST(DeskPlan, APanelIsPutBesideAnotherAndAmongItsTabs) {
   EXPECT_EQ(all_panels_of(plan.root), QStringList({u"b"_s, u"c"_s, u"a"_s}));
 }
 
-TEST(DeskPlan, TheLastPanelCanBeClosedAndAnyOneOpened) {
-  DeskPlan plan{.root = stack_of({u"a"_s})};
+TEST(DockLayout, TheLastPanelCanBeClosedAndAnyOneOpened) {
+  DockLayout plan{.root = stack_of({u"a"_s})};
   take_out(plan, u"a"_s);
   EXPECT_TRUE(plan.root.panels.isEmpty());
   bring(plan, u"b"_s, u"a"_s);
@@ -82,10 +81,10 @@ TEST(DeskPlan, TheLastPanelCanBeClosedAndAnyOneOpened) {
 }
 
 // Whatever a reader does, in any order.
-TEST(DeskPlan, AnyOrderOfActsKeepsEachPanelOnceAndCanBeReadBack) {
+TEST(DockLayout, AnyOrderOfActsKeepsEachPanelOnceAndCanBeReadBack) {
   std::mt19937 random(7);
   const QStringList names = all_panels_of(arrangement_for(Layout::Start, false).root);
-  DeskPlan plan{.root = arrangement_for(Layout::Start, false).root};
+  DockLayout plan{.root = arrangement_for(Layout::Start, false).root};
   const auto any = [&](qsizetype count) {
     return static_cast<qsizetype>(random() % 1'000) % count;
   };
@@ -108,14 +107,14 @@ TEST(DeskPlan, AnyOrderOfActsKeepsEachPanelOnceAndCanBeReadBack) {
       ASSERT_TRUE(stack->panels.isEmpty() || stack->panels.contains(stack->front)) << i;
     }
     if (i % 50 != 0 || all_panels_of(plan.root).isEmpty()) continue;
-    const std::optional<DeskPlan> again = read_plan(to_bytes(plan), names);
+    const std::optional<DockLayout> again = read_plan(to_bytes(plan), names);
     ASSERT_TRUE(again) << i;
     ASSERT_EQ(to_bytes(*again), to_bytes(plan)) << i;
   }
 }
 
-TEST(DeskPlan, WhatIsNoPlanIsRefusedAsAWhole) {
-  const Area root = arrangement_for(Layout::Hunt, false).root;
+TEST(DockLayout, WhatIsNoPlanIsRefusedAsAWhole) {
+  const Area root = arrangement_for(Layout::Fuzz, false).root;
   const QStringList known = all_panels_of(root);
   const QByteArray good = to_bytes({.root = root});
   ASSERT_TRUE(read_plan(good, known));
@@ -137,7 +136,7 @@ TEST(DeskPlan, WhatIsNoPlanIsRefusedAsAWhole) {
     QByteArray torn = good;
     torn[static_cast<qsizetype>(random() % static_cast<unsigned>(torn.size()))] =
         static_cast<char>(random() % 256);
-    const std::optional<DeskPlan> plan = read_plan(torn, known);
+    const std::optional<DockLayout> plan = read_plan(torn, known);
     if (!plan) continue;
     for (const auto& [name, at] : places(plan->root)) {
       EXPECT_TRUE(kFreePlace.contains(at)) << name.toStdString() << ' ' << torn.toStdString();
@@ -145,11 +144,11 @@ TEST(DeskPlan, WhatIsNoPlanIsRefusedAsAWhole) {
   }
 }
 
-TEST(DeskPlan, StacksFillTheRoomAndNeverLieOnEachOther) {
+TEST(DockLayout, StacksFillTheRoomAndNeverLieOnEachOther) {
   for (const Layout layout : kEveryLayout) {
     const Area root = arrangement_for(layout, true).root;
     for (const QRect& room : {kFreePlace, QRect(8, 8, 1264, 600), QRect(0, 0, 500, 300)}) {
-      const PlanGeometry geometry = lay_out_plan(root, room, 12, least);
+      const DockGeometry geometry = lay_out_plan(root, room, 12, least);
       for (std::size_t i = 0; i < geometry.stacks.size(); ++i) {
         EXPECT_TRUE(room.contains(geometry.stacks[i].at));
         for (std::size_t j = 0; j < i; ++j) {
@@ -160,7 +159,7 @@ TEST(DeskPlan, StacksFillTheRoomAndNeverLieOnEachOther) {
   }
 }
 
-TEST(DeskPlan, ASeamMovesAsFarAsItsNeighboursGiveWay) {
+TEST(DockLayout, ASeamMovesAsFarAsItsNeighboursGiveWay) {
   Area root = row_of({stack_of({u"a"_s}, 1), stack_of({u"b"_s}, 1), stack_of({u"c"_s}, 2)});
   const QRect room(0, 0, 824, 300);
   const auto widths = [&] {

@@ -22,14 +22,15 @@ struct Written {
 
 // Where the letters are; words that don't fit are cut, with a sign, when they are painted.
 inline std::vector<Written> written_in(const Picture& picture, int percent) {
-  const Ruler& ruler = font_ruler(percent);
+  const TextMeasurer& measurer = font_measurer(percent);
   std::vector<Written> out;
   for (std::size_t i = 0; i < picture.shapes.size(); ++i) {
     const Shape& shape = picture.shapes[i];
     if (shape.kind != Shape::Kind::Words) continue;
-    const double whole = ruler.width(shape.words, shape.face);
+    const double whole = measurer.width(shape.words, shape.face);
     const double wide = std::min(whole, shape.at.width());
-    const double high = ruler.height(shape.face) * 0.7;  // letters, without the space between lines
+    const double high =
+        measurer.height(shape.face) * 0.7;  // letters, without the space between lines
     Rect box(shape.at.left(), shape.at.centre().y() - high / 2, wide, high);
     if (shape.align == Align::Centre) box.move_centre(shape.at.centre());
     if (shape.align == Align::Right) box = box.translated(shape.at.right() - box.right(), 0);
@@ -45,7 +46,7 @@ inline bool is_covered(const Picture& picture, const Written& below, const Writt
                        const Rect& both) {
   for (std::size_t i = below.shape + 1; i < above.shape; ++i) {
     const Shape& shape = picture.shapes[i];
-    const bool fills = shape.fill != Ink::None && shape.alpha >= 1 &&
+    const bool fills = shape.fill != Color::None && shape.alpha >= 1 &&
                        (shape.kind == Shape::Kind::Box || shape.kind == Shape::Kind::Round);
     if (fills && shape.at.adjusted(-1, -1, 1, 1).contains(both)) return true;
   }

@@ -4,8 +4,8 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/qt/code_editor/code_editor.h"
 #include "course/lab_record.h"
+#include "gui/qt/code_editor/code_editor.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/small_lab.h"
 
@@ -14,21 +14,21 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 using testing::SmallLab;
 
 class LabPoints : public ::testing::Test {
  protected:
   void SetUp() override {
     qputenv("XDG_DATA_HOME", home_.path().toUtf8());
-    hands_ = std::make_unique<Hands>();
+    hands_ = std::make_unique<ProgramApi>();
     hands_->session().keep_records();
     ASSERT_TRUE(hands_->window().open(lab_.folder()));
-    Hands::settle();
+    ProgramApi::settle();
   }
 
   // The program ends, and begins again.
-  void begin_anew() {
+  void begin_again() {
     hands_.reset();
     SetUp();
   }
@@ -38,7 +38,7 @@ class LabPoints : public ::testing::Test {
     qunsetenv("XDG_DATA_HOME");
   }
 
-  Hands& hands() { return *hands_; }
+  ProgramApi& hands() { return *hands_; }
   const OpenLab& lab() { return hands_->session().lab(); }
 
   void go_to_task(Qt::Key answer) {
@@ -69,7 +69,7 @@ class LabPoints : public ::testing::Test {
     hands_->session().execute(u"crash n1"_s);
     hands_->session().execute(u"until leader != none within 5s"_s);
     hands_->session().execute(u"restart n1"_s);
-    Hands::settle();
+    ProgramApi::settle();
   }
 
   lab::Grade grade_by_terminal() {
@@ -85,7 +85,7 @@ class LabPoints : public ::testing::Test {
  private:
   QTemporaryDir home_;
   SmallLab lab_;
-  std::unique_ptr<Hands> hands_;
+  std::unique_ptr<ProgramApi> hands_;
 };
 
 TEST_F(LabPoints, SaysTheSameAsTheTerminal) {
@@ -151,7 +151,7 @@ TEST_F(LabPoints, OnlyWhatIsMissingIsVisitedAndTheRestStays) {
   go_to_task(Qt::Key_A);
   hands().session().execute(u"crash n2"_s);
   hands().session().execute(u"until leader != none within 5s"_s);
-  Hands::settle();
+  ProgramApi::settle();
   hands().press(Qt::Key_R, Qt::ControlModifier);
   const lab::Grade before = grade_by_terminal();
   EXPECT_EQ(before.points() + 1, before.most());
@@ -174,9 +174,9 @@ TEST_F(LabPoints, WhatWasDoneIsStillMarkedAfterARestart) {
   const std::size_t points = grade_by_terminal().points();
   EXPECT_GT(points, 0U);
   hands().session().begin_part(0);
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_TRUE(lab().done[0]) << "who looks again loses nothing";
-  begin_anew();
+  begin_again();
   EXPECT_TRUE(lab().done[0]);
   go_to_task(Qt::Key_A);
   EXPECT_EQ(hands().window().guide().continue_button()->text(), u"Go on to part 2"_s);
@@ -189,9 +189,9 @@ TEST_F(LabPoints, ADoubleClickOnContinueSkipsNothing) {
   const auto twice = [&] {
     QTest::mouseClick(hands().window().windowHandle(), Qt::LeftButton, Qt::NoModifier, place);
     QTest::mouseDClick(hands().window().windowHandle(), Qt::LeftButton, Qt::NoModifier, place);
-    Hands::settle();
+    ProgramApi::settle();
     hands().window().guide().proof().finish();
-    Hands::settle();
+    ProgramApi::settle();
   };
   for (int i = 0; i < 4; ++i) twice();
   ASSERT_TRUE(lab().waits_for_answer());

@@ -3,10 +3,10 @@
 
 #include <gtest/gtest.h>
 
+#include "gui/qt/panels/picture_panel.h"
 #include "gui/scene/queries/cluster_checks.h"
 #include "gui/scene/views/views.h"
 #include "gui/session/session.h"
-#include "gui/qt/panels/picture_panel.h"
 #include "tests/gui/application.h"
 #include "tests/gui/words.h"
 
@@ -78,8 +78,8 @@ TEST_F(ServiceViews, SamplesTellWhenMembersWereApart) {
   EXPECT_LE(series.samples.size(), kMostSamples);
   EXPECT_TRUE(names(members(), u"alert"_s));
 
-  Sampler anew;
-  EXPECT_EQ(anew.update(session_.timeline()).samples, series.samples);
+  Sampler once_again;
+  EXPECT_EQ(once_again.update(session_.timeline()).samples, series.samples);
   type({u"jump 20"_s});
   Sampler early;
   EXPECT_EQ(early.update(session_.timeline()).samples.back().position,

@@ -9,11 +9,11 @@
 #include <QPainter>
 #include <gtest/gtest.h>
 
-#include "script/console/interpreter.h"
 #include "gui/qt/paint/font_measurer.h"
 #include "gui/qt/paint/painter.h"
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/views/watch_groups.h"
+#include "script/console/interpreter.h"
 #include "script/language/parser.h"
 #include "tests/gui/application.h"
 #include "tests/gui/readable.h"
@@ -46,7 +46,7 @@ class StageParts : public ::testing::Test {
     return {.now = world(),
             .before = world(),
             .selected = selected,
-            .metrics = {.ruler = &font_ruler(100)},
+            .metrics = {.measurer = &font_measurer(100)},
             .room = plain(room),
             .visible = plain(QRectF(QPointF(), room))};
   }
@@ -85,7 +85,7 @@ class StageParts : public ::testing::Test {
     if (folder.isEmpty()) return;
     const Theme theme;
     QImage image(q(picture_.size).toSize(), QImage::Format_RGB32);
-    image.fill(theme.color(Ink::Card));
+    image.fill(theme.color(Color::Card));
     QPainter painter(&image);
     paint(painter, picture_, theme, QRectF(QPointF(), q(picture_.size)));
     painter.end();
@@ -132,7 +132,7 @@ TEST_F(StageParts, ADownMemberIsDashedAndHasNoColour) {
   EXPECT_TRUE(names(draw(), u"n2, down"_s));
   const Shape body = shapes_of(u"n2 body"_s)[0];
   EXPECT_TRUE(body.dashed);
-  EXPECT_EQ(body.fill, Ink::Faint);
+  EXPECT_EQ(body.fill, Color::Faint);
   EXPECT_TRUE(shapes_of(u"n2 ring"_s).empty());
 }
 
@@ -153,7 +153,7 @@ TEST_F(StageParts, WhatIsChosenHasAHalo) {
   perform({"settle"});
   draw({.kind = Ref::Kind::Member, .member = 2});
   ASSERT_EQ(shapes_of(u"n2 chosen"_s).size(), 1U);
-  EXPECT_EQ(shapes_of(u"n2 chosen"_s)[0].pen, Ink::Accent);
+  EXPECT_EQ(shapes_of(u"n2 chosen"_s)[0].pen, Color::Accent);
   EXPECT_TRUE(shapes_of(u"n1 chosen"_s).empty());
 }
 
@@ -239,7 +239,7 @@ TEST_F(StageParts, WhoReadsTooSlowlyWaitsAsideWithItsQueue) {
   ASSERT_NE(queue, groups.parts.end());
   EXPECT_TRUE(words_of(q(queue->name)).contains(u"When c2 reads again,"_s));
   for (const Shape& bar : shapes_of(q(queue->name))) {
-    EXPECT_TRUE(bar.kind != Shape::Kind::Round || bar.fill == Ink::Muted) << "it is full";
+    EXPECT_TRUE(bar.kind != Shape::Kind::Round || bar.fill == Color::Muted) << "it is full";
   }
 
   Scene elsewhere = scene();
@@ -253,7 +253,7 @@ TEST_F(StageParts, WhoReadsTooSlowlyWaitsAsideWithItsQueue) {
 
 TEST_F(StageParts, AVoteIsATickACrossOrADashedCircle) {
   perform({"campaign n1", "campaign n2", "campaign n3"});
-  std::set<std::pair<bool, Ink>> seen;  // dashed, colour
+  std::set<std::pair<bool, Color>> seen;  // dashed, colour
   for (int step = 0; step < 200 && seen.size() < 3; ++step) {
     perform({"step"});
     const Picture& now = draw();
@@ -264,9 +264,9 @@ TEST_F(StageParts, AVoteIsATickACrossOrADashedCircle) {
       }
     }
   }
-  EXPECT_TRUE(seen.contains({false, Ink::Good})) << "yes";
-  EXPECT_TRUE(seen.contains({false, Ink::Bad})) << "no";
-  EXPECT_TRUE(seen.contains({true, Ink::Muted})) << "not yet";
+  EXPECT_TRUE(seen.contains({false, Color::Good})) << "yes";
+  EXPECT_TRUE(seen.contains({false, Color::Bad})) << "no";
+  EXPECT_TRUE(seen.contains({true, Color::Muted})) << "not yet";
 }
 
 }  // namespace

@@ -10,8 +10,8 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/paint/font_measurer.h"
-#include "gui/scene/stage/selection.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/scene/stage/selection.h"
 #include "tests/gui/application.h"
 #include "tests/gui/readable.h"
 #include "tests/gui/words.h"
@@ -113,7 +113,7 @@ TEST(Stage, ThreeMembersAreWholeOnTheLeastStage) {
   testing::application();  // least_stage_height measures letters
   const World world = with_a_put_on_its_way();
   for (const int percent : {100, 150, 200}) {
-    const QSizeF room(1266, std::ceil(least_stage_height(font_ruler(percent))));
+    const QSizeF room(1266, std::ceil(least_stage_height(font_measurer(percent))));
     const Picture picture = draw_stage(scene_at(world, world, percent, room));
     EXPECT_EQ(q(picture.size), room) << percent << " %";
     testing::expect_whole(picture, percent);

@@ -8,11 +8,11 @@
 #include <QPainter>
 #include <gtest/gtest.h>
 
-#include "script/console/interpreter.h"
 #include "gui/qt/paint/painter.h"
+#include "gui/scene/actions/context_actions.h"
 #include "gui/scene/stage/selection.h"
 #include "gui/scene/stage/stage.h"
-#include "gui/scene/actions/context_actions.h"
+#include "script/console/interpreter.h"
 #include "script/language/parser.h"
 #include "tests/gui/application.h"
 #include "tests/gui/readable.h"
@@ -90,7 +90,7 @@ void save_stage(const Picture& picture, const QString& name, int percent) {
   if (folder.isEmpty()) return;
   const Theme theme(Theme::Mode::Light, percent);
   QImage image(q(picture.size).toSize(), QImage::Format_RGB32);
-  image.fill(theme.color(Ink::Card));
+  image.fill(theme.color(Color::Card));
   QPainter painter(&image);
   paint(painter, picture, theme, QRectF(QPointF(), q(picture.size)));
   painter.end();

@@ -108,7 +108,7 @@ struct Counted {
 };
 
 // Does the member still have what this item stands for?
-bool is_left(const Item& item, const server::Running& run) {
+bool is_left(const Item& item, const server::VolatileState& run) {
   if (item.ref.kind == Ref::Kind::Revision) {
     return static_cast<std::int64_t>(item.ref.number) <= run.store.current_revision();
   }
@@ -119,7 +119,7 @@ bool is_left(const Item& item, const server::Running& run) {
 void check_picture(const World& world, std::uint32_t no, Counted& counted) {
   const Picture picture = draw_storage(storage_scene(world, no), nullptr);
   const World after = crashed_and_started(world, no);
-  const server::Running& run = after.member(no).running();
+  const server::VolatileState& run = after.member(no).running();
   for (const Item& item : picture.items) {
     const bool is_safe = q(item.name).contains(u"a crash leaves it"_s);
     const bool is_gone = q(item.name).contains(u"'s memory only"_s);
@@ -145,7 +145,7 @@ TEST(StoragePicture, WhatIsOnDiskSurvivesACrashAndWhatIsInMemoryOnlyDoesNot) {
 
 // -- which entry made which revision
 
-TEST(Holdings, ARevisionIsSaidToBeOfTheEntryThatMadeIt) {
+TEST(MemberContents, ARevisionIsSaidToBeOfTheEntryThatMadeIt) {
   int said = 0;
   int revisions = 0;
   for (std::uint64_t seed = 11; seed <= 13; ++seed) {
@@ -157,13 +157,13 @@ TEST(Holdings, ARevisionIsSaidToBeOfTheEntryThatMadeIt) {
       const World& world = walk.world();
       for (std::uint32_t no = 1; no <= kMembers; ++no) {
         if (!world.member(no).up() || !before.member(no).up()) continue;
-        const server::Running& is = world.member(no).running();
+        const server::VolatileState& is = world.member(no).running();
         const std::int64_t revision = is.store.current_revision();
         if (revision == before.member(no).running().store.current_revision() + 1) {
           makers.emplace(revision, is.applying.value());
         }
         if (i % 20 != 0) continue;
-        const Holdings held = read_holdings(world, no, kMostShown);
+        const MemberContents held = read_holdings(world, no, kMostShown);
         for (const auto& changes : {held.saved, held.unsaved}) {
           for (const HeldChange& change : changes) {
             if (!makers.contains(change.revision)) continue;

@@ -10,7 +10,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
 constexpr int kMostActs = 15;
 
@@ -31,7 +31,7 @@ Ref member_ref(std::uint32_t member) {
 }
 
 // A cluster with a leader: three acts.
-void begin_with_leader(Hands& hands) {
+void begin_with_leader(ProgramApi& hands) {
   hands.click(hands.window().start().invitations()[1]);
   ASSERT_EQ(hands.window().view(), WindowView::Story);
   hands.click(hands.window().tools().run_to());
@@ -39,7 +39,7 @@ void begin_with_leader(Hands& hands) {
   ASSERT_NE(leader_of(hands.world()), 0U);
 }
 
-void run_to(Hands& hands, const QString& goal) {
+void run_to(ProgramApi& hands, const QString& goal) {
   hands.click(hands.window().tools().run_to());
   hands.choose(goal);
 }
@@ -51,7 +51,7 @@ bool has_answer(const sim::World& world, std::size_t call) {
 
 // The leader gets the first put and crashes before anybody else hears of it; the second is answered.
 TEST(Tales, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
-  Hands hands;
+  ProgramApi hands;
   begin_with_leader(hands);
   const std::uint32_t leader = leader_of(hands.world());
   hands.click_on_stage(member_ref(leader));
@@ -81,7 +81,7 @@ TEST(Tales, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
 }
 
 TEST(Tales, AnAnsweredPutOutlivesItsLeader) {
-  Hands hands;
+  ProgramApi hands;
   begin_with_leader(hands);
   const std::uint32_t leader = leader_of(hands.world());
   hands.press(Qt::Key_C);
@@ -99,7 +99,7 @@ TEST(Tales, AnAnsweredPutOutlivesItsLeader) {
 
 // All three stand at the same time, each votes for itself; then one of them is alone in time.
 TEST(Tales, VotesSplitAndNobodyWinsThenSomebodyDoes) {
-  Hands hands;
+  ProgramApi hands;
   hands.click(hands.window().start().invitations()[1]);
   for (std::uint32_t no = 1; no <= 3; ++no) {
     hands.click_on_stage(member_ref(no));
@@ -115,7 +115,7 @@ TEST(Tales, VotesSplitAndNobodyWinsThenSomebodyDoes) {
 }
 
 TEST(Tales, AWatchFromThePastIsBehindAndCatchesUp) {
-  Hands hands;
+  ProgramApi hands;
   begin_with_leader(hands);
   hands.press(Qt::Key_C);
   hands.press(Qt::Key_Return);
@@ -141,8 +141,8 @@ TEST(Tales, AWatchFromThePastIsBehindAndCatchesUp) {
 
 // -- what went wrong before
 
-TEST(Mended, EnterActsOnTheChosenMessageAndOnNoOtherAfterIt) {
-  Hands hands;
+TEST(Healed, EnterActsOnTheChosenMessageAndOnNoOtherAfterIt) {
+  ProgramApi hands;
   begin_with_leader(hands);
   hands.press(Qt::Key_C);
   hands.press(Qt::Key_Return);
@@ -157,8 +157,8 @@ TEST(Mended, EnterActsOnTheChosenMessageAndOnNoOtherAfterIt) {
   EXPECT_TRUE(hands.window().notices().words().startsWith(u"Nothing is chosen"_s));
 }
 
-TEST(Mended, ALongRunLeavesTheWindowAliveAndEscapeStopsIt) {
-  Hands hands;
+TEST(Healed, ALongRunLeavesTheWindowAliveAndEscapeStopsIt) {
+  ProgramApi hands;
   begin_with_leader(hands);
   int seen = 0;
   QTimer beat;
@@ -175,8 +175,8 @@ TEST(Mended, ALongRunLeavesTheWindowAliveAndEscapeStopsIt) {
   EXPECT_TRUE(hands.session().execute(u"step 3"_s)) << "the cluster goes on";
 }
 
-TEST(Mended, LettersDoNothingWhileAQuestionHasTheKeyboard) {
-  Hands hands;
+TEST(Healed, LettersDoNothingWhileAQuestionHasTheKeyboard) {
+  ProgramApi hands;
   hands.click(hands.window().start().invitations()[0]);
   while (!hands.session().lab().waits_for_answer()) hands.press(Qt::Key_L);
   ASSERT_TRUE(hands.window().guide().question()->has_keyboard());
@@ -192,7 +192,7 @@ TEST(Mended, LettersDoNothingWhileAQuestionHasTheKeyboard) {
   EXPECT_GT(hands.session().position(), before);
 }
 
-TEST(Mended, WhatIsChosenIsForgottenWhenItIsNotThereAnyMore) {
+TEST(Healed, WhatIsChosenIsForgottenWhenItIsNotThereAnyMore) {
   Session session;
   session.execute(u"until leader != none within 5s"_s);
   session.select({.kind = Ref::Kind::Step, .number = session.position()});
@@ -203,7 +203,7 @@ TEST(Mended, WhatIsChosenIsForgottenWhenItIsNotThereAnyMore) {
   EXPECT_EQ(session.selected(), member_ref(2));
 }
 
-TEST(Mended, PanelsOfOneMemberShowTheOneThatWasChosenLast) {
+TEST(Healed, PanelsOfOneMemberShowTheOneThatWasChosenLast) {
   Session session;
   session.execute(u"until leader != none within 5s"_s);
   session.execute(u"put hello world1 &"_s);
@@ -214,11 +214,11 @@ TEST(Mended, PanelsOfOneMemberShowTheOneThatWasChosenLast) {
   }
 }
 
-TEST(Mended, TheEngineStandsAsItWasLeft) {
+TEST(Healed, TheEngineStandsAsItWasLeft) {
   testing::application();
   Session session;
   const auto look = [](MainWindow& window) {
-    Hands::settle();
+    ProgramApi::settle();
     QStringList out;
     for (const QString& name : window.engine().panel_names()) {
       const QWidget* panel = window.engine().panel(name);
@@ -232,12 +232,12 @@ TEST(Mended, TheEngineStandsAsItWasLeft) {
     }
     return out.join(u"\n"_s).toStdString();
   };
-  for (const Layout layout : {Layout::Hunt, Layout::Watch, Layout::Start}) {
+  for (const Layout layout : {Layout::Fuzz, Layout::Watch, Layout::Start}) {
     MainWindow first(&session, Theme());
     first.resize(1600, 1000);
     first.show_view(WindowView::Engine);
     first.show();
-    Hands::settle();
+    ProgramApi::settle();
     first.engine().set_layout(layout);
     const std::string left = look(first);
     const QByteArray kept = first.engine().arrangement();
@@ -251,8 +251,8 @@ TEST(Mended, TheEngineStandsAsItWasLeft) {
   }
 }
 
-TEST(Mended, ACutIsMendedAloneByADoubleClickOnIt) {
-  Hands hands;
+TEST(Healed, ACutIsMendedAloneByADoubleClickOnIt) {
+  ProgramApi hands;
   hands.window().show_view(WindowView::Engine);
   hands.session().execute(u"cut n1<->n2"_s);
   hands.session().execute(u"cut n1<->n3"_s);
@@ -269,7 +269,7 @@ TEST(Mended, ACutIsMendedAloneByADoubleClickOnIt) {
 // -- what can't be opened
 
 TEST(Opening, SaysWhichFileAndWhatWouldBeRightAndThePageStaysUsable) {
-  Hands hands;
+  ProgramApi hands;
   QTemporaryDir folder;
   const QString picture = folder.filePath(u"holiday.png"_s);
   ASSERT_TRUE(QImage(4, 4, QImage::Format_RGB32).save(picture));
@@ -287,7 +287,7 @@ TEST(Opening, SaysWhichFileAndWhatWouldBeRightAndThePageStaysUsable) {
 }
 
 TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
-  Hands hands;
+  ProgramApi hands;
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"a.orrery"_s);
   const QString data = folder.filePath(u"n1.etcd"_s);
@@ -302,7 +302,7 @@ TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
     ASSERT_TRUE(hands.session().execute(q(line)));
   }
   ASSERT_TRUE(hands.session().execute(u"eject n1 "_s + data));
-  hands.session().begin_anew();
+  hands.session().begin_again();
   ASSERT_TRUE(hands.window().open(run)) << hands.window().notices().words().toStdString();
   EXPECT_EQ(hands.world(), before);
   ASSERT_TRUE(hands.window().open(data)) << hands.window().notices().words().toStdString();
@@ -313,7 +313,7 @@ TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
 // -- by keyboard alone
 
 TEST(ByKeys, TheStageIsGoneThroughAndEverythingHasAName) {
-  Hands hands;
+  ProgramApi hands;
   begin_with_leader(hands);
   PicturePanel* stage = hands.window().story().stage();
   ASSERT_TRUE(stage->hasFocus());
@@ -332,7 +332,7 @@ TEST(ByKeys, TheStageIsGoneThroughAndEverythingHasAName) {
 
 // The tale of the lost put without a mouse.
 TEST(ByKeys, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
-  Hands hands;
+  ProgramApi hands;
   const auto step_until = [&](const auto& is_so) {
     for (int i = 0; i < 60 && !is_so(); ++i) hands.press(Qt::Key_N);
     ASSERT_TRUE(is_so());
@@ -360,7 +360,7 @@ TEST(ByKeys, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
 }
 
 TEST(ByKeys, EachViewHasItsKeyAndEscapeLeadsBack) {
-  Hands hands;
+  ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   EXPECT_EQ(hands.window().view(), WindowView::Story);
   hands.press(Qt::Key_F6);
@@ -383,7 +383,7 @@ TEST(ByKeys, EachViewHasItsKeyAndEscapeLeadsBack) {
 }
 
 TEST(ByKeys, TheSearchFindsAKeyAndChoosesIt) {
-  Hands hands;
+  ProgramApi hands;
   begin_with_leader(hands);
   hands.session().execute(u"put color blue"_s);
   hands.session().execute(u"settle"_s);

@@ -58,7 +58,7 @@ Picture show(const std::function<Picture(const Scene&)>& draw, const World& now,
   for (const Theme::Mode mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
     const Theme theme(mode);
     QImage image(room.toSize(), QImage::Format_RGB32);
-    image.fill(theme.color(Ink::Page));
+    image.fill(theme.color(Color::Page));
     QPainter painter(&image);
     paint(painter, picture, theme, q(scene.visible));
     painter.end();

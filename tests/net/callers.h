@@ -10,7 +10,7 @@
 
 #include "net/server/live_world.h"
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 inline sim::WorldConfig live_config(std::uint32_t members, server::Version version) {
   sim::WorldConfig config;
@@ -76,25 +76,25 @@ class Callers {
     return ticket;
   }
 
-  std::vector<client::GuestNews> told_to(Ticket ticket) const {
-    std::vector<client::GuestNews> out;
-    for (const client::GuestNews& one : told_) {
+  std::vector<client::ExternalClientNews> told_to(Ticket ticket) const {
+    std::vector<client::ExternalClientNews> out;
+    for (const client::ExternalClientNews& one : told_) {
       if (one.ticket == ticket) out.push_back(one);
     }
     return out;
   }
 
   // What was said since the last time this was asked.
-  std::vector<client::GuestNews> news() {
-    std::vector<client::GuestNews> out(told_.begin() + static_cast<std::ptrdiff_t>(seen_),
-                                       told_.end());
+  std::vector<client::ExternalClientNews> news() {
+    std::vector<client::ExternalClientNews> out(told_.begin() + static_cast<std::ptrdiff_t>(seen_),
+                                                told_.end());
     seen_ = told_.size();
     return out;
   }
 
   // Null = not yet.
-  const client::GuestNews* answer_to(Ticket ticket) const {
-    for (const client::GuestNews& one : told_) {
+  const client::ExternalClientNews* answer_to(Ticket ticket) const {
+    for (const client::ExternalClientNews& one : told_) {
       if (one.ticket == ticket && one.is_last) return &one;
     }
     return nullptr;
@@ -102,7 +102,7 @@ class Callers {
 
   std::uint64_t events_for(Ticket ticket) const {
     std::uint64_t count = 0;
-    for (const client::GuestNews& one : told_to(ticket)) {
+    for (const client::ExternalClientNews& one : told_to(ticket)) {
       count += get<rpc::WatchResponse>(one.what).events.size();
     }
     return count;
@@ -119,14 +119,14 @@ class Callers {
 
  private:
   void hear() {
-    for (client::GuestNews& one : live_.take_told()) told_.push_back(std::move(one));
+    for (client::ExternalClientNews& one : live_.take_told()) told_.push_back(std::move(one));
   }
 
   LiveWorld live_;
   Nanos now_;
   bool settled_ = false;
   std::size_t seen_ = 0;
-  std::vector<client::GuestNews> told_;
+  std::vector<client::ExternalClientNews> told_;
 };
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

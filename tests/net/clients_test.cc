@@ -7,13 +7,13 @@
 #include "tests/net/peer/certificates.h"
 #include "tests/net/programs.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Output;
-using testing::Scratch;
 using testing::Serving;
 using testing::shell;
+using testing::TempDirectory;
 
 const std::string kHere = std::string(ORRERY_SOURCE_DIR) + "/tests/net/";
 
@@ -31,7 +31,7 @@ class Etcd3OfNpm : public ::testing::Test {
                  "' '" + folder_.path() + "' " + scenario);
   }
 
-  Scratch folder_;
+  TempDirectory folder_;
 };
 
 TEST_F(Etcd3OfNpm, PutsGetsAndMakesTransactions) {
@@ -107,7 +107,7 @@ class Secured : public ::testing::Test {
     return shell("timeout 120 " + command + " " + serving.endpoints() + " " + at + "ca.crt'");
   }
 
-  Scratch folder_;
+  TempDirectory folder_;
 };
 
 TEST_F(Secured, PythonsEtcd3DoesItsJob) {
@@ -147,4 +147,4 @@ TEST(Patroni, KeepsTwoPostgresServersWithOursAsItsStore) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -17,7 +17,7 @@
 
 #include "tests/net/programs.h"
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 inline constexpr std::string_view kReady = "ready to serve client requests";
 inline constexpr std::string_view kServing = "serving client traffic insecurely";
@@ -91,8 +91,8 @@ class Line {
     address.sin_port = ::htons(static_cast<std::uint16_t>(std::stoi(endpoint.substr(colon + 1))));
     ::inet_pton(AF_INET, endpoint.substr(0, colon).c_str(), &address.sin_addr);
     socket_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    const timeval patience{.tv_sec = 10, .tv_usec = 0};
-    ::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
+    const timeval time_limit{.tv_sec = 10, .tv_usec = 0};
+    ::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &time_limit, sizeof time_limit);
     is_open_ = ::connect(socket_, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
   }
   Line(const Line&) = delete;
@@ -139,4 +139,4 @@ inline std::string answer(const std::string& endpoint, const std::string& reques
   return whole.substr(9, 3) + " " + whole.substr(head + 4);
 }
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

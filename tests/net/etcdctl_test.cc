@@ -10,14 +10,14 @@
 #include "tests/net/with_etcdctl.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::etcdctl;
 using testing::Output;
-using testing::Scratch;
 using testing::Serving;
 using testing::shell;
+using testing::TempDirectory;
 
 const std::string kCases = std::string(ORRERY_SOURCE_DIR) + "/../shared/etcdctl-cases";
 
@@ -36,7 +36,7 @@ class Etcdctl : public testing::WithEtcdctl {
 };
 
 TEST_F(Etcdctl, HearsFromOneMemberWhatEtcdSays) {
-  if (const std::string why = stock::unavailable(); !why.empty()) GTEST_SKIP() << why;
+  if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
   Serving serving("--as v3.4.23 --listen-client-port 0");
 
   const Output ran = cases(serving);
@@ -47,7 +47,7 @@ TEST_F(Etcdctl, HearsFromOneMemberWhatEtcdSays) {
 }
 
 TEST_F(Etcdctl, HearsFromThreeMembersWhatEtcdSaysAndTheSessionPlaysAgain) {
-  if (const std::string why = stock::unavailable(); !why.empty()) GTEST_SKIP() << why;
+  if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
   const std::string file =
       (std::filesystem::temp_directory_path() / ("door-" + std::to_string(::getpid()))).string() +
       ".orrery";
@@ -64,7 +64,7 @@ TEST_F(Etcdctl, HearsFromThreeMembersWhatEtcdSaysAndTheSessionPlaysAgain) {
 }
 
 TEST_F(Etcdctl, WhatWasAcknowledgedIsThereAfterAKillAndARestart) {
-  const Scratch folder;
+  const TempDirectory folder;
   const std::string arguments =
       "--as v3.4.23 --listen-client-port 0 --data-dir '" + folder.path() + "'";
   {
@@ -85,13 +85,13 @@ TEST_F(Etcdctl, WhatWasAcknowledgedIsThereAfterAKillAndARestart) {
 }
 
 TEST_F(Etcdctl, AStockEtcdGoesOnFromTheDataDirectory) {
-  const Scratch folder;
+  const TempDirectory folder;
   Serving serving("--as v3.4.23 --listen-client-port 0 --data-dir '" + folder.path() + "'");
   EXPECT_EQ(ctl(serving, "put a 1").words, "OK\n");
   const std::string endpoint = serving.endpoints();
   EXPECT_EQ(serving.end(), 0);
 
-  const Output stock = shell(
+  const Output upstream = shell(
       "'" + std::string(ORRERY_STOCK_FOLDER) + "/usr/bin/etcd' --name n1 --data-dir '" +
       folder.path() + "' --listen-client-urls http://" + endpoint +
       " --advertise-client-urls http://" + endpoint +
@@ -99,7 +99,7 @@ TEST_F(Etcdctl, AStockEtcdGoesOnFromTheDataDirectory) {
       "for i in 1 2 3 4 5 6 7 8 9 10; do sleep 0.5; ETCDCTL_API=3 '" +
       etcdctl() + "' --endpoints " + endpoint + " get a 2>/dev/null && break; done; kill $pid");
 
-  EXPECT_NE(stock.words.find("a\n1\n"), std::string::npos) << stock.words;
+  EXPECT_NE(upstream.words.find("a\n1\n"), std::string::npos) << upstream.words;
 }
 
 Output monitor_once(const std::string& endpoints) {
@@ -148,7 +148,7 @@ TEST(ProgramEtcd, AnAddressForOthersIsRefusedUnlessItIsMeant) {
 }
 
 TEST(ProgramEtcd, UnderItsNameItSaysWhatTestSuitesWaitFor) {
-  const Scratch folder;
+  const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   std::filesystem::create_symlink(ORRERY_PROGRAM, folder.path() + "/etcd");
 
@@ -168,4 +168,4 @@ TEST(ProgramEtcd, UnderItsNameItSaysWhatTestSuitesWaitFor) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

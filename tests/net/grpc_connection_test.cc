@@ -9,7 +9,7 @@
 #include "proto/rpc/rpc.h"
 #include "tests/net/server_fixture.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using std::chrono::milliseconds;
@@ -413,4 +413,4 @@ TEST(ServerConnection, ThreadsMeetOnlyInTheMailbox) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 // What a call has been told so far.
 struct Heard {
@@ -197,4 +197,4 @@ class Http2Client {
   std::map<std::int32_t, Heard> heard_;
 };
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

@@ -12,7 +12,7 @@
 #include "proto/rpc/rpc.h"
 #include "tests/net/server_fixture.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using ::testing::ElementsAre;
@@ -297,4 +297,4 @@ TEST(Json, WhoSaysTooMuchIsSentAway) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -22,15 +22,15 @@
 #include "tests/net/with_etcdctl.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Output;
-using testing::Scratch;
 using testing::Serving;
 using testing::shell;
+using testing::TempDirectory;
 
-constexpr Nanos kPatience = seconds(10);
+constexpr Nanos kTimeLimit = seconds(10);
 constexpr int kUnauthenticated = 16;
 constexpr std::string_view kRefusal = "etcdserver: invalid auth token";
 
@@ -78,7 +78,7 @@ class SignedTokens : public testing::WithEtcdctl {
     const rpc::Request request =
         rpc::AuthRequest(rpc::AuthenticateRequest{.name = "root", .password = "pw"});
     const rpc::Method* method = rpc::method_of(request);
-    return GrpcClient(endpoints).ask(method->path, method->encode(request), kPatience);
+    return GrpcClient(endpoints).ask(method->path, method->encode(request), kTimeLimit);
   }
 
   static std::string token_of(const std::string& endpoints) {
@@ -91,7 +91,7 @@ class SignedTokens : public testing::WithEtcdctl {
   static GrpcClient::Reply get(const std::string& endpoints, const std::string& token) {
     rpc::RangeRequest request;
     request.key = Blob("a");
-    return GrpcClient(endpoints).ask("/etcdserverpb.KV/Range", rpc::encode(request), kPatience,
+    return GrpcClient(endpoints).ask("/etcdserverpb.KV/Range", rpc::encode(request), kTimeLimit,
                                      token);
   }
 
@@ -99,7 +99,7 @@ class SignedTokens : public testing::WithEtcdctl {
     rpc::WatchCreateRequest create;
     create.key = Blob("a");
     return GrpcClient(endpoints).ask_stream(
-        "/etcdserverpb.Watch/Watch", rpc::encode(rpc::WatchRequest(create)), kPatience, token);
+        "/etcdserverpb.Watch/Watch", rpc::encode(rpc::WatchRequest(create)), kTimeLimit, token);
   }
 
   static void expect_refused(const GrpcClient::Reply& reply) {
@@ -107,7 +107,7 @@ class SignedTokens : public testing::WithEtcdctl {
     EXPECT_EQ(reply.words, kRefusal);
   }
 
-  Scratch folder_;
+  TempDirectory folder_;
 };
 
 TEST_F(SignedTokens, EtcdctlLogsInByEveryMethod) {
@@ -163,8 +163,9 @@ TEST_F(SignedTokens, WhatAnotherKeyHasSignedIsRefusedByAllThatAskForAToken) {
     ASSERT_TRUE(jwt);
     expect_refused(get(one.endpoints(), auth::join_jwt(auth::jwt_body("none", jwt->claims), "")));
     // What the world itself takes is good for nobody outside.
-    const auto status = GrpcClient(one.endpoints())
-                            .call("/etcdserverpb.Maintenance/Status", BytesView(), kPatience, good);
+    const auto status =
+        GrpcClient(one.endpoints())
+            .call("/etcdserverpb.Maintenance/Status", BytesView(), kTimeLimit, good);
     ASSERT_TRUE(status);
     const std::uint64_t cluster = rpc::decode<rpc::StatusResponse>(*status)->header.cluster_id;
     expect_refused(
@@ -178,7 +179,7 @@ TEST_F(SignedTokens, TheMethodIsTheServersAndNotTheTokens) {
   const Serving serving("--as v3.4.23 --listen-client-port 0 " + flag("RS256", "rsa1.pem"));
   enable(serving.endpoints());
   const auto as_secret = TokenKey::make(
-      {.method = "HS256", .private_key = *host::read_file(file("rsa1.pub")), .public_key = ""});
+      {.method = "HS256", .private_key = *platform::read_file(file("rsa1.pub")), .public_key = ""});
   ASSERT_TRUE(as_secret);
   const auto forged =
       (*as_secret)->sign({.username = "root", .revision = 3, .expires = 4'000'000'000});
@@ -257,7 +258,7 @@ TEST_F(SignedTokens, NeitherKeyNorTokenIsInTheSavedRunAndItPlaysWithoutThem) {
   }
   std::filesystem::remove(file("rsa1.pem"));
 
-  const auto saved = host::read_file(record);
+  const auto saved = platform::read_file(record);
   ASSERT_TRUE(saved);
   const auto jwt = auth::parse_jwt(token);
   ASSERT_TRUE(jwt);
@@ -277,13 +278,13 @@ TEST_F(SignedTokens, AStockEtcdTakesOursAndWeTakeItsOwn) {
                                     std::array<std::string, 2>{"ES512", "ec512-1.pem"},
                                     std::array<std::string, 2>{"HS512", "secret1"}}) {
     SCOPED_TRACE(method);
-    const stock::Scratch place("jwt");
-    stock::Options options;
+    const upstream::TempDirectory place("jwt");
+    upstream::Options options;
     options.data_dir = place / "etcd";
     options.more = {"--auth-token=jwt,priv-key=" + file(key) + ",sign-method=" + method};
-    const stock::Stock stock(options);
-    ASSERT_TRUE(stock.healthy()) << stock.log();
-    const std::string there = stock.endpoint().substr(stock.endpoint().find("//") + 2);
+    const upstream::Upstream upstream(options);
+    ASSERT_TRUE(upstream.healthy()) << upstream.log();
+    const std::string there = upstream.endpoint().substr(upstream.endpoint().find("//") + 2);
     const Serving serving("--as v3.4.23 --listen-client-port 0 " + flag(method, key));
     enable(serving.endpoints());
     enable(there);
@@ -332,7 +333,7 @@ TEST_F(SignedTokens, AFlagThatCannotBeKeptIsRefusedByNameAndFile) {
 }
 
 // The token's end is the host's, whatever the world's clock shows.
-TEST_F(SignedTokens, AreGoodAtAPausedDoorToo) {
+TEST_F(SignedTokens, AreGoodAtAPausedApiToo) {
   testing::Terminal console(std::string("'") + ORRERY_PROGRAM +
                             "' serve --paused --listen-client-port 0 " + flag("RS256", "rsa1.pem"));
   ASSERT_TRUE(console.shows("ETCDCTL_ENDPOINTS=")) << console.shown();
@@ -374,4 +375,4 @@ TEST_F(SignedTokens, AnotherProgramMaySignForThoseWhoOnlyVerify) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

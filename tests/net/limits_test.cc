@@ -4,11 +4,11 @@
 
 #include <gtest/gtest.h>
 
-#include "net/etcd/serving/grpc_flags.h"
 #include "http2_client.h"
+#include "net/etcd/serving/grpc_flags.h"
 #include "programs.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Http2Client;
@@ -74,4 +74,4 @@ TEST(GrpcFlags, ConnectionsAreHeldToThem) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -7,12 +7,12 @@
 #include "script/console/runs/run_file.h"
 #include "tests/net/callers.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Callers;
 
-rpc::Response response_of(const client::GuestNews& told) {
+rpc::Response response_of(const client::ExternalClientNews& told) {
   return get<rpc::Response>(told.what);
 }
 
@@ -29,7 +29,7 @@ TEST(LiveWorld, APutIsAnsweredWithinTheTimeOfItsFsyncs) {
 
   const Ticket put = callers.put("hello", "world", 2);
 
-  const client::GuestNews* answer = callers.answer_to(put);
+  const client::ExternalClientNews* answer = callers.answer_to(put);
   ASSERT_NE(answer, nullptr);
   ASSERT_FALSE(answer->error);
   const auto put_response = get<rpc::PutResponse>(response_of(*answer));
@@ -92,12 +92,12 @@ TEST(LiveWorld, AClosedStreamLeavesNoWatcherBehind) {
 
   callers.bring(RpcCancelled{.ticket = watch});
 
-  const server::Running& run = callers.world().member(1).running();
+  const server::VolatileState& run = callers.world().member(1).running();
   EXPECT_EQ(run.watches.watchers().size(), 0U);
   EXPECT_TRUE(run.streams.empty());
   EXPECT_TRUE(run.connections.empty());
   EXPECT_EQ(callers.live().open_calls(), 0U);
-  EXPECT_TRUE(sim::agenda_violations(callers.world()).empty());
+  EXPECT_TRUE(sim::event_queue_violations(callers.world()).empty());
 }
 
 TEST(LiveWorld, AClosedStreamWithVictimsLeavesNothingBehind) {
@@ -111,7 +111,7 @@ TEST(LiveWorld, AClosedStreamWithVictimsLeavesNothingBehind) {
 
   EXPECT_TRUE(callers.world().member(1).running().streams.empty());
   EXPECT_FALSE(callers.world().member(1).running().watches.has_victims());
-  EXPECT_TRUE(sim::agenda_violations(callers.world()).empty());
+  EXPECT_TRUE(sim::event_queue_violations(callers.world()).empty());
 }
 
 TEST(LiveWorld, WhoGoesAwayIsNotWaitedFor) {
@@ -164,7 +164,9 @@ TEST(LiveWorld, CallersThatWereThereLeaveNoClientBehind) {
   }
 
   EXPECT_EQ(callers.world().clients().size(), 1U);
-  EXPECT_TRUE((*callers.world().clients().find(kFirstGuestClient + 299))->guests().empty());
+  EXPECT_TRUE((*callers.world().clients().find(kFirstExternalClientClient + 299))
+                  ->external_clients()
+                  .empty());
   EXPECT_EQ(callers.world().network().channels().size(), 2U);
 }
 
@@ -189,7 +191,7 @@ TEST(LiveWorld, AConnectionKeepsItsNameAndNoOtherGetsIt) {
   callers.put("a", "4");
 
   EXPECT_EQ(clients_in(callers.world()), (std::vector<std::uint32_t>{101, 103}));
-  EXPECT_TRUE(sim::agenda_violations(callers.world()).empty());
+  EXPECT_TRUE(sim::event_queue_violations(callers.world()).empty());
 }
 
 TEST(LiveWorld, ACallerStaysUntilItsLastWordsHaveArrived) {
@@ -202,9 +204,10 @@ TEST(LiveWorld, ACallerStaysUntilItsLastWordsHaveArrived) {
   callers.connect("second");
   callers.put("a", "1");
   EXPECT_EQ(clients_in(callers.world()), (std::vector<std::uint32_t>{101, 102}));
-  EXPECT_FALSE(callers.live().act(sim::Submit{101, client::GuestCommand(client::GuestLeft{})}));
+  EXPECT_FALSE(callers.live().act(
+      sim::Submit{101, client::ExternalClientCommand(client::ExternalClientLeft{})}));
 
-  ASSERT_TRUE(callers.live().act(sim::LetGo{link}));
+  ASSERT_TRUE(callers.live().act(sim::ReleaseHold{link}));
   callers.pass(millis(50));
   callers.connect("third");
   callers.put("a", "2");
@@ -372,4 +375,4 @@ TEST(LiveWorld, ALearnerTakesNoWatchesAndGivesItsSnapshot) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

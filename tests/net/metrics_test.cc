@@ -10,14 +10,14 @@
 #include "tests/net/with_etcdctl.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::etcdctl;
 using testing::Output;
-using testing::Scratch;
 using testing::Serving;
 using testing::shell;
+using testing::TempDirectory;
 
 const std::string kPrometheus = std::string(ORRERY_STOCK_FOLDER) + "/prometheus";
 
@@ -52,18 +52,18 @@ void call_some(const std::string& endpoints) {
 class Metrics : public testing::WithEtcdctl {};
 
 TEST_F(Metrics, EachOfEtcdsNamesHasItsTypeThere) {
-  if (const std::string why = stock::unavailable(); !why.empty()) GTEST_SKIP() << why;
-  const stock::Scratch folder("metrics");
-  stock::Options options;
+  if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
+  const upstream::TempDirectory folder("metrics");
+  upstream::Options options;
   options.data_dir = folder / "etcd";
-  const stock::Stock stock(options);
-  ASSERT_TRUE(stock.healthy()) << stock.log();
+  const upstream::Upstream upstream(options);
+  ASSERT_TRUE(upstream.healthy()) << upstream.log();
   const Serving serving("--as v3.4.23 --listen-client-port 0");
-  call_some(text("127.0.0.1:{}", stock.client_port()));
+  call_some(text("127.0.0.1:{}", upstream.client_port()));
   call_some(serving.endpoints());
 
   const auto theirs =
-      types_of(page_of(text("127.0.0.1:{}", stock.client_port()), "/metrics").words);
+      types_of(page_of(text("127.0.0.1:{}", upstream.client_port()), "/metrics").words);
   const auto ours = types_of(page_of(serving.endpoints(), "/metrics").words);
 
   ASSERT_GT(theirs.size(), 50U);
@@ -146,7 +146,7 @@ class Prometheus : public Metrics {
 TEST_F(Prometheus, PromtoolReadsThePageAndFindsNoNameOfOursUgly) {
   const Serving serving("--listen-client-port 0");
   call_some(serving.endpoints());
-  const Scratch folder;
+  const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/page";
   EXPECT_EQ(
@@ -165,7 +165,7 @@ TEST_F(Prometheus, PromtoolReadsThePageAndFindsNoNameOfOursUgly) {
 
 TEST_F(Prometheus, ARealOneScrapesEveryMember) {
   const Serving serving("--members 3 --listen-client-port 0,0,0");
-  const Scratch folder;
+  const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   std::string targets = serving.endpoints();
   for (std::size_t at = 0; (at = targets.find(',', at)) != std::string::npos; at += 3) {
@@ -197,4 +197,4 @@ TEST_F(Prometheus, ARealOneScrapesEveryMember) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

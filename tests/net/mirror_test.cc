@@ -12,13 +12,13 @@
 #include "tests/net/programs.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Output;
-using testing::Scratch;
 using testing::Serving;
 using testing::shell;
+using testing::TempDirectory;
 
 Output mirror(const std::string& file, const std::string& endpoints, const std::string& more = "") {
   return shell(std::string("'") + ORRERY_PROGRAM + "' mirror-script '" + file + "' --endpoints " +
@@ -37,11 +37,11 @@ class Mirrored : public ::testing::Test {
 
   std::string script(const std::string& lines) const {
     const std::string file = folder_.path() + "/script.crank";
-    EXPECT_TRUE(host::write_file(file, lines));
+    EXPECT_TRUE(platform::write_file(file, lines));
     return file;
   }
 
-  Scratch folder_;
+  TempDirectory folder_;
 };
 
 // All scripts of tests/golden and labs.
@@ -59,7 +59,7 @@ std::vector<std::string> all_scripts() {
 }
 
 // How long it takes about: the time that it lets pass, and calls by the hundred. units: seconds
-std::int64_t patience_for(const lang::Command& command) {
+std::int64_t time_limit_for(const lang::Command& command) {
   if (const auto* run = lang::arguments_of(command.body, "run")) {
     return run->duration("DURATION")->value() / seconds(1).value();
   }
@@ -69,8 +69,8 @@ std::int64_t patience_for(const lang::Command& command) {
 
 // What its cluster wants; none = it is not of clients alone, has defects, or takes long. How full a file is when is a
 // matter of time: a script with a quota is none of these either.
-std::optional<lang::Cluster> wishes_of(const std::string& file) {
-  const auto words = host::read_file(file);
+std::optional<lang::Cluster> goal_texts_of(const std::string& file) {
+  const auto words = platform::read_file(file);
   const auto script = words ? lang::read_script(file, *words) : fail(words.error());
   if (!script || !cli::is_of_clients_alone(*script)) return std::nullopt;
   constexpr std::int64_t kLongest = 15;
@@ -79,11 +79,11 @@ std::optional<lang::Cluster> wishes_of(const std::string& file) {
   for (const lang::ScriptBlock& block : script->blocks) {
     for (const lang::Command& command : block.commands) {
       if (const auto* wanted = get_if<lang::Cluster>(&command.body)) out = *wanted;
-      timeout += patience_for(command);
+      timeout += time_limit_for(command);
     }
   }
-  const bool has_defects = !out.preset.empty() || !out.quirks.empty();
-  const bool is_left_out = has_defects || out.quota_bytes != 0 || timeout > kLongest;
+  const bool has_known_bugs = !out.preset.empty() || !out.bugs.empty();
+  const bool is_left_out = has_known_bugs || out.quota_bytes != 0 || timeout > kLongest;
   return is_left_out ? std::nullopt : std::optional(out);
 }
 
@@ -94,12 +94,12 @@ bool wants_release(const lang::Cluster& wanted, std::string_view line) {
 class MirroredByStock : public Mirrored {
  protected:
   void SetUp() override {
-    if (const std::string why = stock::unavailable(); !why.empty()) GTEST_SKIP() << why;
+    if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
     Mirrored::SetUp();
   }
 
-  static stock::Options options(const stock::Scratch& place, const std::string& name) {
-    stock::Options out;
+  static upstream::Options options(const upstream::TempDirectory& place, const std::string& name) {
+    upstream::Options out;
     out.data_dir = place / name;
     return out;
   }
@@ -108,14 +108,14 @@ class MirroredByStock : public Mirrored {
 TEST_F(MirroredByStock, EveryScriptOfClientsAloneIsAnsweredAsByTheModel) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
-    const auto wanted = wishes_of(file);
+    const auto wanted = goal_texts_of(file);
     if (!wanted || !wants_release(*wanted, "v3.4")) continue;
     SCOPED_TRACE(file);
-    const stock::Scratch place("mirror");
-    const stock::Stock stock(options(place, "etcd"));
-    ASSERT_TRUE(stock.healthy()) << stock.log();
+    const upstream::TempDirectory place("mirror");
+    const upstream::Upstream upstream(options(place, "etcd"));
+    ASSERT_TRUE(upstream.healthy()) << upstream.log();
 
-    const Output ran = mirror(file, plain(stock.endpoint()), "--quiet");
+    const Output ran = mirror(file, plain(upstream.endpoint()), "--quiet");
 
     EXPECT_EQ(ran.status, 0) << ran.words;
     EXPECT_NE(ran.words.find(" 0 differ(s)"), std::string::npos) << ran.words;
@@ -125,18 +125,18 @@ TEST_F(MirroredByStock, EveryScriptOfClientsAloneIsAnsweredAsByTheModel) {
 }
 
 // A stock 3.4.23 has this defect (issue 18089): the model with it agrees, the mended model does not.
-TEST_F(MirroredByStock, ADefectThatTheClusterHasIsADifferenceUnlessTheModelHasItToo) {
+TEST_F(MirroredByStock, AKnownBugThatTheClusterHasIsADifferenceUnlessTheModelHasItToo) {
   const std::string story =
       "until leader != none within 5s\nput a 1\ndel a\nput b 1\ncompact 3 --physical\n"
       "watch a --rev=3\nput a 2\n";
   for (const bool has_it : {true, false}) {
-    const stock::Scratch place("mirror");
-    const stock::Stock stock(options(place, "etcd"));
-    ASSERT_TRUE(stock.healthy()) << stock.log();
+    const upstream::TempDirectory place("mirror");
+    const upstream::Upstream upstream(options(place, "etcd"));
+    ASSERT_TRUE(upstream.healthy()) << upstream.log();
     const std::string cluster = std::string("cluster 1 --as v3.4.23") +
                                 (has_it ? " --quirk compact_drops_tombstone_at_rev\n" : "\n");
 
-    const Output ran = mirror(script(cluster + story), plain(stock.endpoint()));
+    const Output ran = mirror(script(cluster + story), plain(upstream.endpoint()));
 
     EXPECT_EQ(ran.status, has_it ? 0 : 1) << ran.words;
     if (has_it) continue;
@@ -150,7 +150,7 @@ TEST_F(MirroredByStock, ADefectThatTheClusterHasIsADifferenceUnlessTheModelHasIt
 TEST_F(Mirrored, OurOwnServersAnswerAsTheModel) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
-    const auto wanted = wishes_of(file);
+    const auto wanted = goal_texts_of(file);
     if (!wanted) continue;
     SCOPED_TRACE(file);
     std::string flags = "--members " + std::to_string(wanted->members) + " --listen-client-port 0";
@@ -291,4 +291,4 @@ TEST_F(Mirrored, WhatCannotBeBegunSaysWhy) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -14,7 +14,7 @@
 #include "tests/net/peer/others.h"
 #include "wal/snap.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::answer;
@@ -131,14 +131,14 @@ TEST_F(Operators, AStoreWithKeysOfEtcd2IsRefusedBy36) {
   std::string changed;
   for (const auto& one : std::filesystem::directory_iterator(folder_.path() + "/a/member/snap")) {
     if (one.path().extension() != ".snap") continue;
-    auto snapshot = wal::decode_snap(host::read_file(one.path()).value_or(""));
+    auto snapshot = wal::decode_snap(platform::read_file(one.path()).value_or(""));
     ASSERT_TRUE(snapshot);
     std::string store(snapshot->data.view());
     const std::size_t at = store.rfind(R"("Children":{})");
     ASSERT_NE(at, std::string::npos) << store;
     store.replace(at, 13, R"("Children":{"k":{"Path":"/1/k","Value":"v"}})");
     snapshot->data = Blob(store);
-    ASSERT_TRUE(host::write_file(one.path(), wal::encode_snap(*snapshot)));
+    ASSERT_TRUE(platform::write_file(one.path(), wal::encode_snap(*snapshot)));
     changed = one.path();
   }
   ASSERT_NE(changed, "");
@@ -203,7 +203,7 @@ TEST(OperatorsFlags, OfAnotherReleaseAreTakenIfNoneIsNamed) {
   EXPECT_EQ(strict.status, 2);
   EXPECT_THAT(strict.words, HasSubstr("flag provided but not defined: -enable-v2"));
 
-  const testing::Scratch folder;
+  const testing::TempDirectory folder;
   const Etcd etcd(folder.path(), testing::kAnyPort + old);
   EXPECT_TRUE(etcd.says(kReady)) << etcd.words();
   EXPECT_THAT(etcd.words(), HasSubstr(R"("flag":"--enable-v2","etcd-version":"3.6.)"));
@@ -211,7 +211,7 @@ TEST(OperatorsFlags, OfAnotherReleaseAreTakenIfNoneIsNamed) {
 
 // The log is not there yet, so the terminal has the reason.
 TEST(OperatorsFlags, ALogThatCannotBeIsRefusedWhereItIsSeen) {
-  const testing::Scratch folder;
+  const testing::TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/log";
   const auto run = [&](const std::string& arguments) {
@@ -233,4 +233,4 @@ TEST(OperatorsFlags, ALogThatCannotBeIsRefusedWhereItIsSeen) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

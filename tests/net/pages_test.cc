@@ -8,7 +8,7 @@
 
 #include "tests/net/etcd_process.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::answer;
@@ -16,12 +16,12 @@ using testing::ask;
 using testing::Etcd;
 using testing::kAnyPort;
 using testing::Line;
-using testing::Scratch;
+using testing::TempDirectory;
 
 constexpr const char* kOk = "200 ok\n";
 
 TEST(Pages, HealthIsToldAsTheReleaseDoes) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd old(folder.path(), kAnyPort + "--data-dir a --as v3.4.23");
   const Etcd now(folder.path(), kAnyPort + "--data-dir b");
   ASSERT_TRUE(old.says("serving insecure client requests on ")) << old.words();
@@ -49,7 +49,7 @@ TEST(Pages, HealthIsToldAsTheReleaseDoes) {
 }
 
 TEST(Pages, AFullStoreIsIllUnlessSomebodyPassesOverThat) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--quota-backend-bytes=60000");
   const std::string at = etcd.endpoint();
   const std::string put = R"({"key":"YQ==","value":")" + std::string(16'000, 'A') + R"("})";
@@ -72,7 +72,7 @@ TEST(Pages, AFullStoreIsIllUnlessSomebodyPassesOverThat) {
 }
 
 TEST(Pages, HostsAndOriginsAreThoseOfTheFlags) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd etcd(folder.path(),
                   kAnyPort + "--host-whitelist=localhost,good --cors=http://good:80");
   const std::string at = etcd.endpoint();
@@ -90,7 +90,7 @@ TEST(Pages, HostsAndOriginsAreThoseOfTheFlags) {
 }
 
 TEST(Pages, VariablesTellHowTheProcessWasCalledAndWhatRaftBelieves) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--name 'a \"b\"'");
 
   const std::string said = answer(etcd.endpoint(), "GET /debug/vars");
@@ -102,7 +102,7 @@ TEST(Pages, VariablesTellHowTheProcessWasCalledAndWhatRaftBelieves) {
 }
 
 TEST(Pages, TheGatewayIsThereUnderItsOldNameToo) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd with(folder.path(), kAnyPort + "--data-dir a");
   const Etcd without(folder.path(), kAnyPort + "--data-dir b --enable-grpc-gateway=false");
   const std::string body = R"({"key":"YQ=="})";
@@ -113,7 +113,7 @@ TEST(Pages, TheGatewayIsThereUnderItsOldNameToo) {
 }
 
 TEST(Pages, HttpHasAddressesOfItsOwnIfItIsTold) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--listen-client-http-urls http://127.0.0.1:0");
   ASSERT_TRUE(etcd.says(R"("traffic":"grpc",)")) << etcd.words();
   const std::string words = etcd.words();
@@ -136,7 +136,7 @@ std::string frame(const std::string& payload) {
 }
 
 TEST(Pages, APageInABrowserWatchesOverAWebSocket) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort);
   const std::string at = etcd.endpoint();
   const Line line(at);
@@ -161,7 +161,7 @@ TEST(Pages, APageInABrowserWatchesOverAWebSocket) {
 
 // The gateway of 3.6 says in JSON what those before it say as text.
 TEST(Pages, WhatTheGatewayDoesNotKnowItRefusesInItsReleasesWords) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd older(folder.path(), kAnyPort + "--data-dir a --as v3.5.21");
   const Etcd newer(folder.path(), kAnyPort + "--data-dir b --as v3.6.4");
 
@@ -176,4 +176,4 @@ TEST(Pages, WhatTheGatewayDoesNotKnowItRefusesInItsReleasesWords) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

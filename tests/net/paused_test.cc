@@ -6,15 +6,15 @@
 
 #include "tests/net/with_etcdctl.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using ::testing::AnyOf;
 using testing::Background;
 using ::testing::HasSubstr;
 using testing::Output;
-using testing::Scratch;
 using testing::shell;
+using testing::TempDirectory;
 using testing::Terminal;
 
 std::string serve(const std::string& arguments) {
@@ -38,7 +38,7 @@ constexpr int kMostSteps = 500;
 constexpr int kEndMillis = 20'000;  // units: milliseconds
 
 TEST_F(Paused, ACallHangsUntilItsMessagesAreCrankedByHand) {
-  const Scratch folder;
+  const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/paused.orrery";
   Terminal console(serve("--members 3 --listen-client-port 0,0,0 --record '" + file + "'"));
@@ -112,7 +112,7 @@ TEST_F(Paused, WhoLooksAtThePastDisturbsNobody) {
   EXPECT_EQ(second.end().words, "OK\n");
 }
 
-TEST_F(Paused, TheDoorMovesAndWhoeverWaitedIsSentAway) {
+TEST_F(Paused, TheApiMovesAndWhoeverWaitedIsSentAway) {
   Terminal console(serve("--listen-client-port 0"));
   const std::string endpoints = endpoints_of(console);
   // A write is not tried again by clientv3.
@@ -178,7 +178,7 @@ TEST_F(Paused, AStreamThatWantsALeaderEndsWhenThereIsNone) {
   EXPECT_NE(ended.words.find("etcdserver: no leader"), std::string::npos) << ended.words;
 }
 
-TEST_F(Paused, AConsoleOpensAndClosesADoor) {
+TEST_F(Paused, AConsoleOpensAndClosesAApi) {
   Terminal console(std::string("'") + ORRERY_PROGRAM + "' console");
   console.type("settle");
   console.type("door close");
@@ -200,4 +200,4 @@ TEST(PausedServe, KeepsNoFilesOfTheHosts) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

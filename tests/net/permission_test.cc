@@ -17,7 +17,7 @@
 #include "tests/net/programs.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Callers;
@@ -289,7 +289,7 @@ Ask in_process(Callers& callers) {
     const auto told = callers.told_to(ticket);
     callers.bring(RpcCancelled{.ticket = ticket});
     if (told.empty()) return {.code = -2, .words = "no answer", .bytes = {}};
-    const client::GuestNews& first = told.front();
+    const client::ExternalClientNews& first = told.front();
     if (first.error) {
       return {.code = grpc_code(first.error->code), .words = first.error->detail, .bytes = {}};
     }
@@ -382,14 +382,14 @@ class BesideRelease : public ::testing::TestWithParam<const char*> {};
 
 TEST_P(BesideRelease, EveryMethodAnswersEveryKindOfCallerAsAStockEtcdDoes) {
   const std::string release = GetParam();
-  if (const std::string why = stock::unavailable(release); !why.empty()) GTEST_SKIP() << why;
-  const stock::Scratch folder("permissions");
-  stock::Options options;
+  if (const std::string why = upstream::unavailable(release); !why.empty()) GTEST_SKIP() << why;
+  const upstream::TempDirectory folder("permissions");
+  upstream::Options options;
   options.release = release;
   options.data_dir = folder / "etcd";
-  const stock::Stock stock(options);
-  ASSERT_TRUE(stock.healthy()) << stock.log();
-  GrpcClient stock_caller(text("127.0.0.1:{}", stock.client_port()));
+  const upstream::Upstream upstream(options);
+  ASSERT_TRUE(upstream.healthy()) << upstream.log();
+  GrpcClient stock_caller(text("127.0.0.1:{}", upstream.client_port()));
   const Serving serving(text("--as v{} --listen-client-port 0", release));
   GrpcClient our_caller(serving.endpoints());
 
@@ -411,7 +411,7 @@ TEST_P(BesideRelease, EveryMethodAnswersEveryKindOfCallerAsAStockEtcdDoes) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Releases, BesideRelease,
-                         ::testing::Values(stock::kDebians, "3.5.21", "3.6.4", "3.7.0"),
+                         ::testing::Values(upstream::kDebians, "3.5.21", "3.6.4", "3.7.0"),
                          [](const auto& release) {
                            std::string name = release.param;
                            std::ranges::replace(name, '.', '_');
@@ -419,4 +419,4 @@ INSTANTIATE_TEST_SUITE_P(Releases, BesideRelease,
                          });
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -20,7 +20,7 @@
 
 #include "source_dir.h"
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 struct Output {
   int status = -1;
@@ -103,16 +103,16 @@ inline Output fetch_stock() {
 }
 
 // A folder of this process that is gone when the object is.
-class Scratch {
+class TempDirectory {
  public:
-  Scratch()
+  TempDirectory()
       : path_((std::filesystem::temp_directory_path() / ("door-dir-" + std::to_string(::getpid())))
                   .string()) {
     std::filesystem::remove_all(path_);
   }
-  Scratch(const Scratch&) = delete;
-  Scratch& operator=(const Scratch&) = delete;
-  ~Scratch() { std::filesystem::remove_all(path_); }
+  TempDirectory(const TempDirectory&) = delete;
+  TempDirectory& operator=(const TempDirectory&) = delete;
+  ~TempDirectory() { std::filesystem::remove_all(path_); }
 
   const std::string& path() const { return path_; }
 
@@ -175,7 +175,7 @@ class Terminal {
   void press(char key) { (void)!::write(end_, &key, 1); }
 
   // Until the words have been shown since the last time; what was shown up to their end is behind then.
-  bool shows(const std::string& words, std::chrono::milliseconds timeout = kPatience) {
+  bool shows(const std::string& words, std::chrono::milliseconds timeout = kTimeLimit) {
     const auto until = Clock::now() + timeout;
     std::size_t at = shown_.find(words, seen_);
     while (at == std::string::npos && Clock::now() < until && read()) {
@@ -197,7 +197,7 @@ class Terminal {
 
   // Its exit status.
   int end() {
-    const auto until = Clock::now() + kPatience;
+    const auto until = Clock::now() + kTimeLimit;
     int status = 0;
     while (::waitpid(pid_, &status, WNOHANG) == 0 && Clock::now() < until) (void)read();
     pid_ = -1;
@@ -208,7 +208,7 @@ class Terminal {
 
  private:
   using Clock = std::chrono::steady_clock;
-  static constexpr std::chrono::milliseconds kPatience{20'000};
+  static constexpr std::chrono::milliseconds kTimeLimit{20'000};
 
   // Waits a little. False = nothing will come any more.
   bool read() {
@@ -236,9 +236,9 @@ class Background {
   ~Background() { (void)end(); }
 
   // Has it closed its output?
-  bool has_ended(int patience_ms = 0) {
+  bool has_ended(int time_limit_ms = 0) {
     pollfd wait{.fd = ::fileno(pipe_), .events = POLLIN, .revents = 0};
-    while (!over_ && ::poll(&wait, 1, patience_ms) > 0) {
+    while (!over_ && ::poll(&wait, 1, time_limit_ms) > 0) {
       std::array<char, 4096> buffer{};
       const ssize_t got = ::read(wait.fd, buffer.data(), buffer.size());
       if (got <= 0) over_ = true;
@@ -263,4 +263,4 @@ class Background {
   Output out_;
 };
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

@@ -1,15 +1,14 @@
 // Lock and Election over a live world, without a transport.
-#include "net/server/lock_election_services.h"
-
 #include <deque>
 
 #include <gtest/gtest.h>
 
+#include "net/server/lock_election_services.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 #include "tests/net/callers.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 class RecipeCallers {
@@ -46,7 +45,7 @@ class RecipeCallers {
         waiting.pop_front();
       }
       std::vector<RpcEvent> more;
-      for (const client::GuestNews& told : callers.news()) {
+      for (const client::ExternalClientNews& told : callers.news()) {
         (void)recipes.on_response({.events = more, .responses = responses}, told);
       }
       waiting.insert(waiting.end(), more.begin(), more.end());
@@ -123,7 +122,7 @@ TEST(Recipes, WhoWaitsNoLongerLeavesNoKeyBehind) {
   RecipeCallers service;
   service.call(ExtraMethod::Lock, named("m", service.lease(1)));
   const Ticket second = service.call(ExtraMethod::Lock, named("m", service.lease(2)));
-  const server::Running& run = service.callers.world().member(1).running();
+  const server::VolatileState& run = service.callers.world().member(1).running();
   ASSERT_EQ(run.lessor.keys_of(LeaseId(2)).size(), 1U);
 
   service.cancel(second);
@@ -184,4 +183,4 @@ TEST(SmallMessages, BytesThatEndTooEarlyAreRefused) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

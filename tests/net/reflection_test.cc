@@ -13,9 +13,9 @@
 #include <google/protobuf/dynamic_message.h>
 #include <gtest/gtest.h>
 
-#include "net/client/grpc_client.h"
 #include "net/api/extra_services.h"
 #include "net/api/field_reader.h"
+#include "net/client/grpc_client.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"
 #include "proto/rpc/rpc.h"
@@ -24,7 +24,7 @@
 #include "tests/net/with_etcdctl.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 namespace pb = google::protobuf;
@@ -56,7 +56,7 @@ std::multimap<std::uint64_t, std::string> fields_of(BytesView bytes) {
 }
 
 std::string answer_to(const std::string& request) {
-  const auto answer = Reflection::of_the_door().answer(request);
+  const auto answer = Reflection::of_api_server().answer(request);
   EXPECT_TRUE(answer) << answer.error().detail;
   return answer ? *answer : "";
 }
@@ -105,7 +105,7 @@ class Pool {
 TEST(Reflection, DescribesEveryMethodThatIsServedAndNoOther) {
   const Pool pool;
   std::size_t described = 0;
-  for (const std::string& name : Reflection::of_the_door().services()) {
+  for (const std::string& name : Reflection::of_api_server().services()) {
     const pb::ServiceDescriptor* service = (*pool).FindServiceByName(name);
     ASSERT_NE(service, nullptr) << name;
     for (int i = 0; i < service->method_count(); ++i) {
@@ -168,11 +168,11 @@ TEST(Reflection, FindsNamesWhereProtobufFindsThem) {
         "authpb.Permission.READ", "grpc.health.v1.Health.Watch", "v3lockpb.LockRequest.name"}) {
     const pb::FileDescriptor* file = (*pool).FindFileContainingSymbol(symbol);
     ASSERT_NE(file, nullptr) << symbol;
-    EXPECT_EQ(Reflection::of_the_door().file_of(symbol), file->name()) << symbol;
+    EXPECT_EQ(Reflection::of_api_server().file_of(symbol), file->name()) << symbol;
   }
   for (const char* symbol : {"", "etcdserverpb.RangeRequest.SortOrder.ASCEND",
                              "etcdserverpb.NONE.x", "KV", ".etcdserverpb.KV"}) {
-    EXPECT_EQ(Reflection::of_the_door().file_of(symbol), "") << symbol;
+    EXPECT_EQ(Reflection::of_api_server().file_of(symbol), "") << symbol;
     EXPECT_EQ((*pool).FindFileContainingSymbol(symbol), nullptr) << symbol;
   }
 }
@@ -200,7 +200,7 @@ TEST(Reflection, AnAnswerRepeatsTheRequestAndTheHost) {
 }
 
 TEST(Reflection, RequestsThatCannotBeAreRefused) {
-  const Reflection& reflection = Reflection::of_the_door();
+  const Reflection& reflection = Reflection::of_api_server();
 
   EXPECT_EQ(reflection.answer("").error().code, Errc::WrongUse);
   EXPECT_EQ(reflection.answer(asking(1, "host")).error().code, Errc::WrongUse);
@@ -286,18 +286,18 @@ TEST(ReflectionClients, PythonsGrpcReadsTheServices) {
 }
 
 TEST(ReflectionClients, AStockEtcdHasNone) {
-  if (const std::string why = stock::unavailable(); !why.empty()) GTEST_SKIP() << why;
-  const stock::Scratch place("reflection");
-  stock::Options options;
+  if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
+  const upstream::TempDirectory place("reflection");
+  upstream::Options options;
   options.data_dir = place / "etcd";
-  const stock::Stock stock(options);
-  ASSERT_TRUE(stock.healthy()) << stock.log();
+  const upstream::Upstream upstream(options);
+  ASSERT_TRUE(upstream.healthy()) << upstream.log();
 
-  const auto reply = GrpcClient(stock.endpoint().substr(stock.endpoint().find("//") + 2))
+  const auto reply = GrpcClient(upstream.endpoint().substr(upstream.endpoint().find("//") + 2))
                          .ask_stream(kPaths[1], asking(7, ""), seconds(5));
 
   EXPECT_EQ(reply.code, 12) << reply.words;
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

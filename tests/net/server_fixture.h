@@ -15,7 +15,7 @@
 #include "net/transport/grpc_server.h"
 #include "tests/net/http2_client.h"
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 // A server, and whoever owns the world behind it.
 class ServerFixture {
@@ -67,4 +67,4 @@ class ServerFixture {
   std::unique_ptr<GrpcServer> server_;
 };
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

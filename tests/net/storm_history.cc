@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 namespace {
 
@@ -99,4 +99,4 @@ std::string complaint(const std::vector<std::vector<Attempt>>& loops,
   return {};
 }
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 // One `etcdctl put` of a loop.
 struct Attempt {
@@ -34,4 +34,4 @@ std::vector<Change> read_changes(std::string_view log);
 std::string complaint(const std::vector<std::vector<Attempt>>& loops,
                       const std::vector<Change>& history);
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

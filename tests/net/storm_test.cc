@@ -19,7 +19,7 @@
 #include "tests/net/programs.h"
 #include "tests/net/storm_history.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Attempt;
@@ -28,8 +28,8 @@ using testing::Change;
 using testing::etcdctl;
 using testing::fetch_stock;
 using testing::Output;
-using testing::Scratch;
 using testing::shell;
+using testing::TempDirectory;
 using testing::Terminal;
 using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
@@ -50,8 +50,8 @@ std::string content_of(const std::string& file) {
 
 // Until it is so. False = not within the time.
 template <class Condition>
-bool becomes_true(Condition condition, milliseconds patience) {
-  for (const auto until = Clock::now() + patience; !condition();) {
+bool becomes_true(Condition condition, milliseconds time_limit) {
+  for (const auto until = Clock::now() + time_limit; !condition();) {
     if (Clock::now() >= until) return false;
     std::this_thread::sleep_for(milliseconds(100));
   }
@@ -105,7 +105,7 @@ class Weather {
  public:
   Weather(StormyCluster& cluster, std::uint64_t seed) : cluster_(&cluster), random_(seed) {}
 
-  void blow() {
+  void pending_fault() {
     const int first = draw(1, kMembers);
     const int second = first % kMembers + 1;
     switch (draw(1, 6)) {
@@ -221,7 +221,7 @@ class StormOfFaults : public ::testing::Test {
     return testing::read_changes(told.words);
   }
 
-  Scratch folder_;
+  TempDirectory folder_;
 };
 
 // "127.0.0.1:1, 3421" a line.
@@ -263,7 +263,7 @@ TEST_F(StormOfFaults, LosesNoAcknowledgedWriteAndTheWatcherSeesAll) {
   }
   for (const auto until = Clock::now() + std::chrono::seconds(seconds); Clock::now() < until;) {
     std::this_thread::sleep_for(milliseconds(700));
-    weather.blow();
+    weather.pending_fault();
   }
   std::ofstream(file("stop")).put('\n');
   std::vector<std::vector<Attempt>> loops;
@@ -309,4 +309,4 @@ TEST_F(StormOfFaults, LosesNoAcknowledgedWriteAndTheWatcherSeesAll) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

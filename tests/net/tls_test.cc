@@ -9,15 +9,15 @@
 #include "tests/net/peer/certificates.h"
 #include "tests/net/with_etcdctl.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::etcdctl;
 using testing::make_certificates;
 using testing::Output;
-using testing::Scratch;
 using testing::Serving;
 using testing::shell;
+using testing::TempDirectory;
 
 class Tls : public testing::WithEtcdctl {
  protected:
@@ -44,7 +44,7 @@ class Tls : public testing::WithEtcdctl {
                             "--cacert " + file("ca.crt") + shown + " --dial-timeout 2s " + command);
   }
 
-  Scratch folder_;
+  TempDirectory folder_;
 };
 
 // curl and Go's http client offer both.
@@ -292,4 +292,4 @@ TEST_F(Tls, WhoIsKeptOutStandsInTheLog) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -8,7 +8,7 @@
 
 #include "tests/net/programs.h"
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 class WithEtcdctl : public ::testing::Test {
  protected:
@@ -31,4 +31,4 @@ class WithEtcdctl : public ::testing::Test {
   }
 };
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

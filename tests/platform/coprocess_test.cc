@@ -9,34 +9,34 @@
 
 #include "platform/sandbox/seccomp_filter.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 class Companions : public ::testing::Test {
  protected:
   void SetUp() override {
-    if (!why_not_confined().empty()) GTEST_SKIP() << why_not_confined();
+    if (!why_not_sandboxed().empty()) GTEST_SKIP() << why_not_sandboxed();
   }
 
   // A shell is a program that reads and prints, too.
-  static Companion shell(const std::string& script, const Companion::Limits& limits = {}) {
-    auto out = Companion::start({"/bin/sh", "-c", script}, limits);
+  static Coprocess shell(const std::string& script, const Coprocess::Limits& limits = {}) {
+    auto out = Coprocess::start({"/bin/sh", "-c", script}, limits);
     EXPECT_TRUE(out) << out.error().detail;
     return std::move(*out);
   }
 };
 
 TEST_F(Companions, AnswerEachLineAndWriteBesideIt) {
-  Companion echo = shell("while read -r line; do echo \"$line!\"; echo beside >&2; done");
+  Coprocess echo = shell("while read -r line; do echo \"$line!\"; echo beside >&2; done");
 
   EXPECT_EQ(echo.ask("a\n", 1).lines, std::vector<std::string>{"a!"});
-  const Companion::Answers two = echo.ask("b\nc\n", 2);
+  const Coprocess::Answers two = echo.ask("b\nc\n", 2);
   EXPECT_EQ(two.lines, (std::vector<std::string>{"b!", "c!"}));
   EXPECT_NE(two.beside.find("beside"), std::string::npos);
 }
 
 TEST_F(Companions, TakeMoreAtOnceThanAPipeHolds) {
-  Companion echo = shell("while read -r line; do echo \"$line\"; done");
+  Coprocess echo = shell("while read -r line; do echo \"$line\"; done");
   std::string lines;
   for (int i = 0; i < 5'000; ++i) lines += "a line of some forty characters, and more\n";
 
@@ -44,9 +44,9 @@ TEST_F(Companions, TakeMoreAtOnceThanAPipeHolds) {
 }
 
 TEST_F(Companions, EndWithWhatTheySaidLast) {
-  Companion one = shell("read -r line; echo why >&2; exit 3");
+  Coprocess one = shell("read -r line; echo why >&2; exit 3");
 
-  const Companion::Answers end = one.ask("a\n", 1);
+  const Coprocess::Answers end = one.ask("a\n", 1);
 
   EXPECT_TRUE(end.has_ended);
   EXPECT_EQ(end.how, ProcessEnd::Exited);
@@ -55,18 +55,18 @@ TEST_F(Companions, EndWithWhatTheySaidLast) {
 }
 
 TEST_F(Companions, AreEndedWhenTheyComputeWaitOrTalkTooLong) {
-  const Companion::Limits little_time{.cpu_ms = 40, .idle_ms = 20'000};
-  const Companion::Limits little_patience{.cpu_ms = 20'000, .idle_ms = 40};
-  const Companion::Limits few_words{.line = 1000};
+  const Coprocess::Limits little_time{.cpu_ms = 40, .idle_ms = 20'000};
+  const Coprocess::Limits short_timeout{.cpu_ms = 20'000, .idle_ms = 40};
+  const Coprocess::Limits few_words{.line = 1000};
 
   EXPECT_EQ(shell("while :; do :; done", little_time).ask("a\n", 1).how, ProcessEnd::OutOfTime);
-  EXPECT_EQ(shell("read -r a; read -r b", little_patience).ask("a\n", 1).how, ProcessEnd::Waited);
+  EXPECT_EQ(shell("read -r a; read -r b", short_timeout).ask("a\n", 1).how, ProcessEnd::Waited);
   EXPECT_EQ(shell("while :; do printf aaaaaaaaaaaaaaaaaaaaaa; done", few_words).ask("a\n", 1).how,
             ProcessEnd::Talked);
 }
 
 TEST_F(Companions, HaveTheirLimitsWhateverTheyDoWithTheirStreams) {
-  const Companion::Limits little_time{.cpu_ms = 40, .idle_ms = 20'000};
+  const Coprocess::Limits little_time{.cpu_ms = 40, .idle_ms = 20'000};
 
   for (const char* script : {"while :; do echo here >&2; done", "exec 2>&-; while :; do :; done",
                              "exec >&-; while :; do :; done"}) {
@@ -75,10 +75,10 @@ TEST_F(Companions, HaveTheirLimitsWhateverTheyDoWithTheirStreams) {
 }
 
 TEST_F(Companions, MayEndBetweenTwoQuestions) {
-  Companion one = shell("read -r line; exec <&-; echo once; exit 3");
+  Coprocess one = shell("read -r line; exec <&-; echo once; exit 3");
   ASSERT_EQ(one.ask("a\n", 1).lines.size(), 1U);
 
-  const Companion::Answers end = one.ask("b\n", 1);
+  const Coprocess::Answers end = one.ask("b\n", 1);
 
   EXPECT_TRUE(end.has_ended);
   EXPECT_EQ(end.status, 3);
@@ -87,7 +87,7 @@ TEST_F(Companions, MayEndBetweenTwoQuestions) {
 TEST_F(Companions, WriteNoFileAndStartNobody) {
   const std::string file = ::testing::TempDir() + "/companion";
   std::filesystem::remove(file);
-  Companion one = shell("read -r line; (echo x > " + file + "); echo still there");
+  Coprocess one = shell("read -r line; (echo x > " + file + "); echo still there");
 
   (void)one.ask("a\n", 1);
 
@@ -95,4 +95,4 @@ TEST_F(Companions, WriteNoFileAndStartNobody) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -8,7 +8,7 @@
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 constexpr const char* kStore = "member/snap/db";
@@ -26,7 +26,7 @@ disk::Disk disk_with(const Bytes& store) {
 }
 
 TEST(DataDir, WhatIsWrittenIsRead) {
-  const Scratch scratch;
+  const TempDirectory scratch;
   const std::string folder = scratch.folder() + "/new/n1";
   const disk::Disk disk = disk_with(Bytes(10'000, 's'));
 
@@ -41,7 +41,7 @@ TEST(DataDir, WhatIsWrittenIsRead) {
 }
 
 TEST(DataDir, AFolderThatHoldsSomethingIsLeftAlone) {
-  const Scratch scratch;
+  const TempDirectory scratch;
   ASSERT_TRUE(write_file(scratch.folder() + "/letter", "dear"));
 
   const auto written = write_data_dir(disk_with("store"), scratch.folder());
@@ -52,7 +52,7 @@ TEST(DataDir, AFolderThatHoldsSomethingIsLeftAlone) {
 }
 
 TEST(DataDir, AMemberIsReplacedThoughTheLastAttemptWasCutOff) {
-  const Scratch scratch;
+  const TempDirectory scratch;
   const std::string& folder = scratch.folder();
   ASSERT_TRUE(write_data_dir(disk_with("old"), folder));
   for (const std::string left : {"/member.old", "/member.new"}) {
@@ -68,4 +68,4 @@ TEST(DataDir, AMemberIsReplacedThoughTheLastAttemptWasCutOff) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

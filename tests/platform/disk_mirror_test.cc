@@ -10,7 +10,7 @@
 #include "platform/data_dir.h"
 #include "platform/files.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 class MirrorFolder {
@@ -169,7 +169,7 @@ class Work {
  public:
   explicit Work(std::uint64_t seed) : seed_(seed) {}
 
-  void one_deed(disk::Disk& disk) {
+  void one_operation(disk::Disk& disk) {
     const std::string path = "member/wal/" + std::to_string(number(4));
     const std::string other = "member/snap/" + std::to_string(number(4));
     switch (number(9)) {
@@ -207,7 +207,7 @@ TEST(DiskMirror, RandomWorkIsFollowed) {
     disk::Disk disk;
     Work work(seed);
     for (int i = 0; i < 300; ++i) {
-      work.one_deed(disk);
+      work.one_operation(disk);
       const auto followed = follow(**mirror, disk);
       ASSERT_TRUE(followed) << followed.error().detail;
       if (i % 10 != 0 || !(*mirror)->has_member()) continue;
@@ -217,4 +217,4 @@ TEST(DiskMirror, RandomWorkIsFollowed) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -12,7 +12,7 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 class Folder {
@@ -135,4 +135,4 @@ TEST(Files, AFolderIsWhatStandsBeforeTheLastSlash) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -12,18 +12,18 @@
 
 #include <gtest/gtest.h>
 
+#include "platform/disk_quota.h"
 #include "platform/files.h"
 #include "platform/sandbox/seccomp_filter.h"
-#include "platform/disk_quota.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 namespace fs = std::filesystem;
 
-class Enclosure : public testing::Test {
+class FilesystemJail : public testing::Test {
  protected:
-  Enclosure() {
+  FilesystemJail() {
     std::string name = testing::TempDir() + "orrery-XXXXXX";
     folder_ = ::mkdtemp(name.data());
     fs::create_directories(folder_ + "/own/below");
@@ -35,7 +35,7 @@ class Enclosure : public testing::Test {
     fs::create_symlink(folder_ + "/others/theirs", folder_ + "/own/link");
   }
 
-  ~Enclosure() override { fs::remove_all(folder_); }
+  ~FilesystemJail() override { fs::remove_all(folder_); }
 
   // True = it holds for a process that stays within "own" and reads "given".
   bool holds_within(const std::function<bool()>& what) const {
@@ -52,19 +52,19 @@ class Enclosure : public testing::Test {
   std::string folder_;
 };
 
-TEST_F(Enclosure, ItsOwnFolderIsAsBefore) {
+TEST_F(FilesystemJail, ItsOwnFolderIsAsBefore) {
   EXPECT_TRUE(holds_within([this] { return read_file(folder_ + "/own/mine") == "words"; }));
   EXPECT_TRUE(
       holds_within([this] { return write_file(folder_ + "/own/below/new", "x").has_value(); }));
   EXPECT_TRUE(holds_within([this] { return fs::remove(folder_ + "/own/mine"); }));
 }
 
-TEST_F(Enclosure, WhatIsGivenIsReadAndNotWritten) {
+TEST_F(FilesystemJail, WhatIsGivenIsReadAndNotWritten) {
   EXPECT_TRUE(holds_within([this] { return read_file(folder_ + "/given/lab") == "words"; }));
   EXPECT_TRUE(holds_within([this] { return !write_file(folder_ + "/given/lab", "x"); }));
 }
 
-TEST_F(Enclosure, NothingElseIsReachedByAPathOrALink) {
+TEST_F(FilesystemJail, NothingElseIsReachedByAPathOrALink) {
   EXPECT_TRUE(holds_within([this] { return !read_file(folder_ + "/others/theirs"); }));
   EXPECT_TRUE(holds_within([this] { return !read_file(folder_ + "/own/link"); }));
   EXPECT_TRUE(holds_within([this] { return names_in(folder_ + "/others").empty(); }));
@@ -72,7 +72,7 @@ TEST_F(Enclosure, NothingElseIsReachedByAPathOrALink) {
   EXPECT_EQ(read_file(folder_ + "/own/link"), "words") << "without an enclosure it leads there";
 }
 
-TEST_F(Enclosure, NoProgramStarts) {
+TEST_F(FilesystemJail, NoProgramStarts) {
   EXPECT_TRUE(holds_within([] { return ::execl("/bin/true", "true", nullptr) == -1; }));
 }
 
@@ -90,22 +90,22 @@ TEST(Alone, ItOpensNoSocketAndStartsNothing) {
   EXPECT_TRUE(WIFEXITED(status) && WEXITSTATUS(status) == 0);
 }
 
-TEST_F(Enclosure, AFullFolderTakesNoMoreAndKeepsWhatItHas) {
+TEST_F(FilesystemJail, AFullFolderTakesNoMoreAndKeepsWhatItHas) {
   const std::string own = folder_ + "/own";
   limit_room(own, 1'000'000);
 
   EXPECT_TRUE(write_file(own + "/small", std::string(500'000, 'x')));
   const auto refused = write_file(own + "/large", std::string(600'000, 'x'));
-  const auto anew = write_file(own + "/small", std::string(700'000, 'x'));
+  const auto once_again = write_file(own + "/small", std::string(700'000, 'x'));
   limit_room("", 0);
 
   ASSERT_FALSE(refused);
   EXPECT_NE(refused.error().detail.find("/large: there is no room for it"), std::string::npos)
       << refused.error().detail;
   EXPECT_FALSE(file_exists(own + "/large"));
-  EXPECT_FALSE(anew);
+  EXPECT_FALSE(once_again);
   EXPECT_EQ(read_file(own + "/small")->size(), 500'000U);
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

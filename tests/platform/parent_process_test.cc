@@ -15,7 +15,7 @@
 #include "platform/interrupt.h"
 #include "platform/temp_directory.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 // In a folder of the test's own.
@@ -28,7 +28,7 @@ void listen_at(const std::string& path, const Descriptor& socket) {
 }
 
 TEST(Surroundings, TheServiceManagerIsToldWhereItListens) {
-  const Scratch scratch;
+  const TempDirectory scratch;
   const std::string path = scratch.folder() + "/notify";
   const Descriptor manager(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
   listen_at(path, manager);
@@ -68,4 +68,4 @@ TEST(Interrupt, ControlCIsNotedAndEndsNothing) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

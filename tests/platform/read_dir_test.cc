@@ -1,6 +1,4 @@
 // Directories of somebody else's, who may go on writing to them.
-#include "platform/archive/read_data_dir.h"
-
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -11,8 +9,9 @@
 #include "base/containers/contiguous_blobs.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
+#include "platform/archive/read_data_dir.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 constexpr const char* kDb = "member/snap/db";
@@ -96,4 +95,4 @@ TEST(ReadDir, WithoutRoomForCopiesFilesAreKeptInMemory) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -6,33 +6,33 @@
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 std::vector<std::string> shell(const std::string& script) {
   return {"/bin/sh", "-c", script};
 }
 
-TEST(Confined, AProgramsWordsAndItsStatusComeBack) {
-  const auto confined = run_confined(shell("echo out; exit 3"), {});
+TEST(Sandboxed, AProgramsWordsAndItsStatusComeBack) {
+  const auto sandboxed = run_sandboxed(shell("echo out; exit 3"), {});
   const auto limited = run_limited(shell("echo out; echo err >&2"), {});
 
-  ASSERT_TRUE(confined) << confined.error().detail;
-  EXPECT_EQ(confined->how, ProcessEnd::Exited);
-  EXPECT_EQ(confined->status, 3);
-  EXPECT_EQ(confined->printed, "out\n");
+  ASSERT_TRUE(sandboxed) << sandboxed.error().detail;
+  EXPECT_EQ(sandboxed->how, ProcessEnd::Exited);
+  EXPECT_EQ(sandboxed->status, 3);
+  EXPECT_EQ(sandboxed->printed, "out\n");
   ASSERT_TRUE(limited) << limited.error().detail;
   EXPECT_EQ(limited->printed, "out\nerr\n");
 }
 
-TEST(Confined, FilesAreReadAndNotWritten) {
-  const Scratch scratch;
+TEST(Sandboxed, FilesAreReadAndNotWritten) {
+  const TempDirectory scratch;
   const std::string file = scratch.folder() + "/file";
   ASSERT_TRUE(write_file(file, "words"));
 
-  const auto reads = run_confined({"/bin/cat", file}, {});
-  const auto writes = run_confined(shell("echo other > " + file), {});
-  const auto makes = run_confined(shell("echo other > " + file + ".new"), {});
+  const auto reads = run_sandboxed({"/bin/cat", file}, {});
+  const auto writes = run_sandboxed(shell("echo other > " + file), {});
+  const auto makes = run_sandboxed(shell("echo other > " + file + ".new"), {});
 
   ASSERT_TRUE(reads && writes && makes);
   EXPECT_EQ(reads->printed, "words");
@@ -42,14 +42,14 @@ TEST(Confined, FilesAreReadAndNotWritten) {
   EXPECT_EQ(names_in(scratch.folder()), std::vector<std::string>{"file"});
 }
 
-TEST(Confined, AProgramThatIsNotThereIsNamed) {
+TEST(Sandboxed, AProgramThatIsNotThereIsNamed) {
   const auto ended = run_limited({"/no/such/program"}, {});
 
   ASSERT_FALSE(ended);
   EXPECT_EQ(ended.error().detail, "/no/such/program: there is no such program");
 }
 
-TEST(Confined, WhoeverComputesTooLongIsEnded) {
+TEST(Sandboxed, WhoeverComputesTooLongIsEnded) {
   const auto ended = run_limited(shell("while :; do :; done"), {.cpu_ms = 100});
   const auto kernels = run_limited(shell("ulimit -t"), {.cpu_ms = 5'000});
 
@@ -58,7 +58,7 @@ TEST(Confined, WhoeverComputesTooLongIsEnded) {
   EXPECT_EQ(kernels->printed, "7\n") << "seconds, should nobody watch any more";
 }
 
-TEST(Confined, WhoeverWaitsTooLongIsEndedEvenIfItComputedBefore) {
+TEST(Sandboxed, WhoeverWaitsTooLongIsEndedEvenIfItComputedBefore) {
   const std::string computes = "i=0; while [ $i -lt 50000 ]; do i=$((i + 1)); done; ";
 
   const auto ended = run_limited(shell(computes + "exec sleep 3"), {.idle_ms = 200});
@@ -67,7 +67,7 @@ TEST(Confined, WhoeverWaitsTooLongIsEndedEvenIfItComputedBefore) {
   EXPECT_EQ(ended->how, ProcessEnd::Waited);
 }
 
-TEST(Confined, WhoeverPrintsTooMuchIsEnded) {
+TEST(Sandboxed, WhoeverPrintsTooMuchIsEnded) {
   const auto ended = run_limited(shell("while :; do echo words; done"), {.printed = 1'000});
 
   ASSERT_TRUE(ended);
@@ -75,8 +75,8 @@ TEST(Confined, WhoeverPrintsTooMuchIsEnded) {
   EXPECT_EQ(ended->printed.size(), 1'000U);
 }
 
-TEST(Confined, NoFileGrowsBeyondItsLimitAndNoProgramDoes) {
-  const Scratch scratch;
+TEST(Sandboxed, NoFileGrowsBeyondItsLimitAndNoProgramDoes) {
+  const TempDirectory scratch;
   const std::string file = scratch.folder() + "/file";
 
   const auto writes =
@@ -92,12 +92,12 @@ TEST(Confined, NoFileGrowsBeyondItsLimitAndNoProgramDoes) {
 }
 
 // As a compiler does that works for a stranger.
-TEST(Confined, AProgramThatStartsOthersStaysInItsRoomsWithThem) {
-  const Scratch own;
-  const Scratch others;
+TEST(Sandboxed, AProgramThatStartsOthersStaysInItsRoomsWithThem) {
+  const TempDirectory own;
+  const TempDirectory others;
   ASSERT_TRUE(write_file(own.folder() + "/mine", "my words"));
   ASSERT_TRUE(write_file(others.folder() + "/theirs", "a secret"));
-  const Rooms rooms{.own = own.folder(), .runnable = {"/usr", "/bin", "/lib", "/lib64"}};
+  const SandboxPaths rooms{.own = own.folder(), .runnable = {"/usr", "/bin", "/lib", "/lib64"}};
   const std::string script = "cat " + own.folder() + "/mine " + others.folder() + "/theirs; cp " +
                              own.folder() + "/mine " + own.folder() + "/copy; cp " + own.folder() +
                              "/mine " + others.folder() + "/copy";
@@ -111,8 +111,8 @@ TEST(Confined, AProgramThatStartsOthersStaysInItsRoomsWithThem) {
   EXPECT_EQ(names_in(others.folder()), std::vector<std::string>{"theirs"});
 }
 
-TEST(Confined, AtTheTerminalItWritesNoFileEither) {
-  const Scratch scratch;
+TEST(Sandboxed, AtTheTerminalItWritesNoFileEither) {
+  const TempDirectory scratch;
   const std::string file = scratch.folder() + "/file";
 
   EXPECT_EQ(run_at_terminal(shell("exit 7")), 7);
@@ -121,4 +121,4 @@ TEST(Confined, AtTheTerminalItWritesNoFileEither) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

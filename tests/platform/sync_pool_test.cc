@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 using File = std::shared_ptr<const Descriptor>;
@@ -76,4 +76,4 @@ TEST(SyncPool, LogsAndStoresAreTimedApart) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -17,7 +17,7 @@
 #include "platform/line_editor.h"
 #include "platform/parent_process.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 // libedit prints its prompt before it takes the terminal over; Ctrl-D in between would be lost.
@@ -87,7 +87,7 @@ TEST(Terminal, SomebodyTypesThereUnlessItIsAContainers) {
     return on_terminal("", [&] {
       ::unsetenv("KUBERNETES_SERVICE_HOST");
       if (in_kubernetes) ::setenv("KUBERNETES_SERVICE_HOST", "somewhere", 1);
-      std::printf("%d", is_typed_by_somebody());
+      std::printf("%d", is_typed_by_user());
     });
   };
 
@@ -185,4 +185,4 @@ TEST(Console, APipeIsReadLineByLine) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -14,7 +14,7 @@
 #include "platform/data_dir.h"
 #include "platform/files.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 using testing::ElementsAre;
@@ -97,7 +97,7 @@ class Unpack : public testing::Test {
   }
 
  private:
-  Scratch scratch_;
+  TempDirectory scratch_;
 };
 
 const std::vector<Packed> kFiles{{"member/snap/db", std::string(100'000, 'd') + "end"},
@@ -205,4 +205,4 @@ TEST_F(Unpack, ADamagedOneIsNeverReadBeyondItsEnd) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

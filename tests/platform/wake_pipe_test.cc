@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 bool is_awake(const WakePipe& pipe) {
@@ -26,4 +26,4 @@ TEST(WakePipe, WakesUntilItIsCleared) {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

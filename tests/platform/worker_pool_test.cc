@@ -8,17 +8,17 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
-TEST(Crew, EachJobIsDoneOrItsEndIsTold) {
-  Crew crew;
-  ASSERT_TRUE(crew.begin(1, [] { return std::string(300'000, 'x'); }));
-  ASSERT_TRUE(crew.begin(2, []() -> std::string { std::abort(); }));
-  ASSERT_TRUE(crew.begin(3, []() -> std::string { ::_exit(7); }));
-  std::map<std::size_t, Crew::Done> done;
-  while (crew.size() > 0) {
-    if (auto one = crew.wait(1'000)) done[one->job] = *one;
+TEST(WorkerPool, EachJobIsDoneOrItsEndIsTold) {
+  WorkerPool worker_pool;
+  ASSERT_TRUE(worker_pool.begin(1, [] { return std::string(300'000, 'x'); }));
+  ASSERT_TRUE(worker_pool.begin(2, []() -> std::string { std::abort(); }));
+  ASSERT_TRUE(worker_pool.begin(3, []() -> std::string { ::_exit(7); }));
+  std::map<std::size_t, WorkerPool::Done> done;
+  while (worker_pool.size() > 0) {
+    if (auto one = worker_pool.wait(1'000)) done[one->job] = *one;
   }
   EXPECT_EQ(done[1].bytes.size(), 300'000U);
   EXPECT_EQ(done[1].trouble, "");
@@ -26,17 +26,17 @@ TEST(Crew, EachJobIsDoneOrItsEndIsTold) {
   EXPECT_EQ(done[3].trouble, "ended with status 7");
 }
 
-TEST(Crew, NobodyOutlivesIt) {
+TEST(WorkerPool, NobodyOutlivesIt) {
   {
-    Crew crew;
-    ASSERT_TRUE(crew.begin(1, [] {
+    WorkerPool worker_pool;
+    ASSERT_TRUE(worker_pool.begin(1, [] {
       ::pause();
       return std::string();
     }));
-    EXPECT_FALSE(crew.wait(10));
+    EXPECT_FALSE(worker_pool.wait(10));
   }
   EXPECT_EQ(::waitpid(-1, nullptr, WNOHANG), -1);
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/invariants/world_checks.h"
 #include "datadir/disk_archive.h"
+#include "sim/invariants/world_checks.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::sim {
@@ -71,9 +71,9 @@ class DamagedMember : public ::testing::Test {
     ASSERT_TRUE(world_.member(3).up());
   }
 
-  bool has(const Violations& violations, std::string_view claim) const {
+  bool has(const Violations& violations, std::string_view invariant) const {
     for (const Violation& one : violations) {
-      if (one.claim == claim && one.sentence.find("n3") != std::string::npos) return true;
+      if (one.invariant == invariant && one.sentence.find("n3") != std::string::npos) return true;
     }
     return false;
   }
@@ -132,7 +132,7 @@ TEST(Checks, AReadOfAnotherLongValueIsNoticed) {
   EXPECT_TRUE(x.checks.run_violations(x.world).empty());
   const Violations found = x.checks.run_violations(y.world);
   ASSERT_FALSE(found.empty());
-  EXPECT_EQ(found.front().claim, "ReadsTellTheTruth");
+  EXPECT_EQ(found.front().invariant, "ReadsTellTheTruth");
 }
 
 }  // namespace

@@ -119,7 +119,7 @@ TEST(Clocks, AFastMemberTicksMoreOften) {
   EXPECT_GE(world.clock_of(follower) - before, seconds(5).value());
   const Nanos next = world.member(follower).running().node.next_tick;
   EXPECT_LE(next - world.clock_of(follower), millis(100).value());
-  EXPECT_TRUE(agenda_violations(world).empty());
+  EXPECT_TRUE(event_queue_violations(world).empty());
 }
 
 TEST(Clocks, AMemberWhoseClockStandsStillIsNoLeaderForLong) {
@@ -131,11 +131,11 @@ TEST(Clocks, AMemberWhoseClockStandsStillIsNoLeaderForLong) {
 
   EXPECT_NE(leader_of(world), 0U);
   EXPECT_NE(leader_of(world), leader);
-  EXPECT_TRUE(agenda_violations(world).empty());
+  EXPECT_TRUE(event_queue_violations(world).empty());
   bool says_why = false;
   for (const BlockedAction& one : world.blocked()) {
     for (const GuardRecord& reason : one.reasons) {
-      says_why = says_why || reason.claim.find("clock goes on") != std::string::npos;
+      says_why = says_why || reason.description.find("clock goes on") != std::string::npos;
     }
   }
   EXPECT_TRUE(says_why);
@@ -211,7 +211,7 @@ TEST(Clocks, ARestartedMemberKeepsItsMachinesClock) {
   ASSERT_TRUE(run_for(world, seconds(1)).empty());
 
   EXPECT_GE(world.clock_of(2) - shown, millis(2900).value());
-  EXPECT_TRUE(agenda_violations(world).empty());
+  EXPECT_TRUE(event_queue_violations(world).empty());
 }
 
 }  // namespace

@@ -24,7 +24,7 @@ void print(const Counts& counts) {
   std::fflush(stdout);
 }
 
-TEST(Jepsen, RandomRunsAgreeWithTheModelAndBreakNoClaim) {
+TEST(Jepsen, RandomRunsAgreeWithTheModelAndBreakNoInvariant) {
   const std::uint64_t first = setting("ORRERY_SEED", 1);
   const std::uint64_t count =
       setting("ORRERY_RUNS", std::getenv("ORRERY_LONG") == nullptr ? 25 : 20'000);
@@ -50,7 +50,7 @@ TEST(Jepsen, RandomRunsAgreeWithTheModelAndBreakNoClaim) {
 
 // 2361: a member that missed a join never answered the newcomer that led. 17128: one that missed its own removal kept a
 // lock waiting. 19525: a lease was revoked that a promotion had just given its time anew.
-TEST(Jepsen, RunsThatOnceBrokeAClaimHold) {
+TEST(Jepsen, RunsThatOnceBrokeAInvariantHold) {
   for (const std::uint64_t seed : {2361U, 17128U, 19525U}) {
     RandomRun run(seed);
     run.play(2500);

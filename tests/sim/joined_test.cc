@@ -1,12 +1,11 @@
 // Members that ran in worlds of their own, as one cluster.
-#include "sim/merged_cluster.h"
-
 #include <algorithm>
 #include <string>
 #include <vector>
 
 #include <gtest/gtest.h>
 
+#include "sim/merged_cluster.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::sim {

@@ -152,7 +152,7 @@ void LogModel::take(const rpc::InternalRequest& entry) {
   if (outcome.answer) state_ = std::move(outcome.state);
 }
 
-std::string LogModel::difference_in_auth(const server::Running& run) const {
+std::string LogModel::difference_in_auth(const server::VolatileState& run) const {
   if (run.auth.enabled() != enabled_) return "auth is on for one of them only";
   if (run.auth.revision() != auth_revision_) {
     return text("auth revision {}, the model says {}", run.auth.revision(), auth_revision_);
@@ -178,7 +178,7 @@ std::string LogModel::difference_in_auth(const server::Running& run) const {
 }
 
 std::string LogModel::difference_from(const server::Member& member) const {
-  const server::Running& run = member.running();
+  const server::VolatileState& run = member.running();
   const std::int64_t now = run.store.current_revision();
   if (state_.revision != now) return text("revision {}, the model says {}", now, state_.revision);
   for (const auto& [key, pair] : state_.keys) {

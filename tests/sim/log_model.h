@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/model/kv_model.h"
 #include "proto/rpc/rpc.h"
 #include "server/member.h"
+#include "sim/model/kv_model.h"
 
 namespace orrery::sim::testing {
 
@@ -42,7 +42,7 @@ class LogModel {
   bool change(const rpc::AuthRequest& request);
   bool grant(const std::string& user, const std::string& role);
   bool permit(const rpc::AuthRoleGrantPermissionRequest& request);
-  std::string difference_in_auth(const server::Running& run) const;
+  std::string difference_in_auth(const server::VolatileState& run) const;
 
   model::ModelState state_ = model::initial();
   bool enabled_ = false;

@@ -30,7 +30,7 @@ class Process {
   const World& world() const { return world_; }
   const std::vector<Action>& actions() const { return actions_; }
   NodeId id() const { return world_.member(1).id(); }
-  const server::Running& running() const { return world_.member(1).running(); }
+  const server::VolatileState& running() const { return world_.member(1).running(); }
 
  private:
   World world_;

@@ -29,7 +29,7 @@ const server::ProgramState& state(const World& world, std::uint32_t no) {
 // What waits there is answered with this line.
 void say(World& world, std::uint32_t no, const std::string& line) {
   ASSERT_TRUE(world.perform(Reply{.member = no, .said = line}));
-  EXPECT_EQ(agenda_violations(world), std::vector<std::string>{});
+  EXPECT_EQ(event_queue_violations(world), std::vector<std::string>{});
 }
 
 // All that waits, with nothing to do about it.
@@ -41,7 +41,7 @@ void step(World& world) {
   const auto next = world.next();
   ASSERT_TRUE(next);
   ASSERT_TRUE(world.perform(*next));
-  EXPECT_EQ(agenda_violations(world), std::vector<std::string>{});
+  EXPECT_EQ(event_queue_violations(world), std::vector<std::string>{});
 }
 
 World begun(const std::string& first) {
@@ -92,7 +92,7 @@ TEST(Programs, LoseInAPowerCutWhatWasOnItsWayToTheDisk) {
   EXPECT_EQ(all.network().in_flight(), 0U);
 }
 
-TEST(Programs, HaveTimersThatBeginAnewAndStop) {
+TEST(Programs, HaveTimersThatBeginAgainAndStop) {
   World world =
       begun(R"([{"set": "a", "ms": 50}, {"set": "b", "ms": [10, 20]}, {"set": "a", "ms": 5}])");
 
@@ -102,7 +102,7 @@ TEST(Programs, HaveTimersThatBeginAnewAndStop) {
   EXPECT_FALSE(world.next());
 }
 
-TEST(Programs, ShowWhatPicturesAndClaimsLookAt) {
+TEST(Programs, ShowWhatPicturesAndInvariantsLookAt) {
   const World world = begun(
       R"([{"show": {"role": "leader", "term": 3, "vote": "n1", "log": [[1, "a"], [3, "b"]], "commit": 1}}])");
 

@@ -214,7 +214,7 @@ void RandomRun::change_auth() {
 }
 
 void RandomRun::change_members() {
-  const server::Running* leader = leading(world_);
+  const server::VolatileState* leader = leading(world_);
   if (leader == nullptr) return;
   const std::uint32_t next = world_.member_count() + 1;
   const std::vector<rpc::Member> members = leader->membership.list();

@@ -21,19 +21,19 @@ const mvccpb::KeyValue* key_in(const Result<std::optional<mvccpb::KeyValue>>& fo
 
 }  // namespace
 
-const server::Running* leading(const World& world) {
+const server::VolatileState* leading(const World& world) {
   const std::uint32_t no = leader_of(world);
   return no == 0 ? nullptr : &world.member(no).running();
 }
 
 bool RandomRun::belongs(std::uint32_t no) const {
-  const server::Running* leader = leading(world_);
+  const server::VolatileState* leader = leading(world_);
   return leader != nullptr && leader->membership.find(world_.member(no).id()) != nullptr;
 }
 
 void RandomRun::stop_faults() {
   paused_ = 0;
-  mend_all();
+  heal_all();
   for (const auto& [no, clock] : OrderedMap(world_.clocks())) {
     if (clock.pace() != kRightPace) attempt(SetClock{.member = no, .pace = kRightPace});
   }
@@ -54,7 +54,7 @@ bool RandomRun::settled() {
       if (client->calls().find(number)->watches_on == 0) return false;
     }
   }
-  const server::Running* leader = leading(world_);
+  const server::VolatileState* leader = leading(world_);
   if (leader == nullptr || leader->applied != leader->raft.log().last_index()) return false;
   // Who has led its own removal leads for a second more.
   if (!belongs(leader_of(world_))) return false;
@@ -86,7 +86,7 @@ std::string RandomRun::standing() const {
       out += " down: " + member.panic_text();
       continue;
     }
-    const server::Running& run = member.running();
+    const server::VolatileState& run = member.running();
     const raft::Log& log = run.raft.log();
     out += text(" ({}) term {}, applied {}, committed {}, last {}, follows n{}",
                 raft::to_text(run.raft.role()), run.raft.term().value(), run.applied.value(),
@@ -151,7 +151,7 @@ void RandomRun::compare_with_model() {
 
 // Every element that was acknowledged is in the set.
 void RandomRun::judge_workloads() {
-  const server::Running& run = *leading(world_);
+  const server::VolatileState& run = *leading(world_);
   for (const auto& [no, client] : world_.clients()) {
     for (const auto& [number, call] : client->calls()) {
       const auto* put = get_if<rpc::PutRequest>(&call.request);
@@ -171,7 +171,7 @@ void RandomRun::judge_workloads() {
 
 // No element stands in the list twice, and each whose transaction succeeded stands there.
 void RandomRun::judge_list() {
-  const server::Running& run = *leading(world_);
+  const server::VolatileState& run = *leading(world_);
   const auto list =
       run.store.find(run.backend, backend::View::Read, "list", run.store.current_revision());
   std::set<std::string> seen;

@@ -73,7 +73,7 @@ void RandomRun::follow_schedule() {
     if (const auto action = world_.next()) attempt(*action);
     return;
   }
-  for (const auto& [key, on] : world_.agenda()) {
+  for (const auto& [key, on] : world_.event_queue()) {
     if (concerns(key.subject, paused_)) continue;
     return attempt(action_of(world_, key.subject));
   }
@@ -110,7 +110,7 @@ void RandomRun::nemesis() {
   if (dice < 4) return crash();
   if (dice < 11) return restart_one();
   if (dice < 13) return partition();
-  if (dice < 19) return mend_all();
+  if (dice < 19) return heal_all();
   if (dice < 24) return pause_or_go_on();
   if (dice < 28) return set_some_clock();
   lose_a_message();
@@ -152,11 +152,11 @@ void RandomRun::partition() {
   }
 }
 
-void RandomRun::mend_all() {
+void RandomRun::heal_all() {
   if (!world_.network().cuts().empty()) ++counts_["heal"];
   while (!world_.network().cuts().empty() && failure_.empty()) {
     const auto cut = world_.network().cuts().begin()->first;
-    attempt(Mend{cut.first, cut.second});
+    attempt(HealLink{cut.first, cut.second});
   }
 }
 
@@ -188,7 +188,7 @@ void RandomRun::lose_a_message() {
 
 void RandomRun::judge(const Violations& violations) {
   if (violations.empty()) return;
-  fail_with(violations.front().claim + ": " + violations.front().sentence);
+  fail_with(violations.front().invariant + ": " + violations.front().sentence);
 }
 
 void RandomRun::fail_with(const std::string& words, const Action* action) {

@@ -52,7 +52,7 @@ class RandomRun {
   void restart(std::uint32_t no);
   void restart_one();
   void partition();
-  void mend_all();
+  void heal_all();
   void pause_or_go_on();
   void set_some_clock();
   void lose_a_message();
@@ -104,6 +104,6 @@ class RandomRun {
 };
 
 // The member that leads with the highest term, as tests/sim/cluster.h has it; nullptr = none.
-const server::Running* leading(const World& world);
+const server::VolatileState* leading(const World& world);
 
 }  // namespace orrery::sim::testing

@@ -84,7 +84,7 @@ class Schedule {
     if (dice < 964) return attempt(Crash{.member = some_member(), .survivors = survivors()});
     if (dice < 974) return attempt(Restart{.member = some_member()});
     if (dice < 982) return attempt(Cut{address(), address()});
-    if (dice < 992) return mend_one();
+    if (dice < 992) return heal_one();
     lose_one();
   }
 
@@ -123,12 +123,12 @@ class Schedule {
 
   server::Address address() { return server::member_address(some_member()); }
 
-  void mend_one() {
+  void heal_one() {
     const auto& cuts = world_.network().cuts();
     if (cuts.empty()) return;
     auto it = cuts.begin();
     for (std::uint64_t skip = pick(cuts.size()); skip > 0; --skip) ++it;
-    attempt(Mend{it->first.first, it->first.second});
+    attempt(HealLink{it->first.first, it->first.second});
   }
 
   void lose_one() {
@@ -157,7 +157,7 @@ class Schedule {
 
   void judge(const Violations& violations) {
     if (violations.empty() || !failure_.empty()) return;
-    failure_ = violations.front().claim + ": " + violations.front().sentence;
+    failure_ = violations.front().invariant + ": " + violations.front().sentence;
     if (!actions_.empty()) report(actions_.back());
   }
 
@@ -169,7 +169,7 @@ class Schedule {
   void settle() {
     while (!world_.network().cuts().empty() && failure_.empty()) {
       const auto cut = world_.network().cuts().begin()->first;
-      attempt(Mend{cut.first, cut.second});
+      attempt(HealLink{cut.first, cut.second});
     }
     for (std::uint32_t no = 1; no <= world_.member_count(); ++no) attempt(Restart{.member = no});
     const auto settled = [](const World& w) {

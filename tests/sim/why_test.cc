@@ -16,9 +16,9 @@ namespace {
 using namespace testing;
 using Records = std::vector<GuardRecord>;
 
-const GuardRecord* find(const Records& records, std::string_view claim, bool held) {
+const GuardRecord* find(const Records& records, std::string_view description, bool held) {
   const auto at = std::ranges::find_if(records, [&](const GuardRecord& record) {
-    return record.held == held && record.claim.find(claim) != std::string::npos;
+    return record.held == held && record.description.find(description) != std::string::npos;
   });
   return at == records.end() ? nullptr : &*at;
 }
@@ -30,9 +30,9 @@ std::string listing(const Records& records) {
 }
 
 // The claim was decided so, in this file, and the record has this number under this name.
-void expect_decided(const Records& records, std::string_view claim, bool held,
+void expect_decided(const Records& records, std::string_view description, bool held,
                     std::string_view file, std::string_view number = "") {
-  const GuardRecord* record = find(records, claim, held);
+  const GuardRecord* record = find(records, description, held);
   ASSERT_NE(record, nullptr) << "no such guard among\n" << listing(records);
   EXPECT_TRUE(record->file.starts_with(file)) << record->file;
   EXPECT_GT(record->line, 0U);
@@ -109,8 +109,10 @@ TEST(Why, AVoteIsRefusedToALogThatIsBehind) {
     return w.now() > later && w.member(other).running().raft.leader() == NodeId(0);
   }));
   ASSERT_TRUE(world.perform(Hold{RunLane{other, {server::LaneKind::Node, 0, 0}}}));
-  ASSERT_TRUE(world.perform(Mend{server::member_address(behind), server::member_address(other)}));
-  ASSERT_TRUE(world.perform(Mend{server::member_address(other), server::member_address(behind)}));
+  ASSERT_TRUE(
+      world.perform(HealLink{server::member_address(behind), server::member_address(other)}));
+  ASSERT_TRUE(
+      world.perform(HealLink{server::member_address(other), server::member_address(behind)}));
 
   const Records why = explain_next(world, raftpb::MessageType::PreVote, other);
 

@@ -248,7 +248,7 @@ TEST(World, ACopyGoesItsOwnWay) {
   EXPECT_NE(copy.digest(), before);
 }
 
-TEST(World, TheAgendaSaysWhatMayHappen) {
+TEST(World, TheEventQueueSaysWhatMayHappen) {
   World world = elected();
 
   for (int i = 0; i < 2'000; ++i) {
@@ -259,7 +259,7 @@ TEST(World, TheAgendaSaysWhatMayHappen) {
       ASSERT_TRUE(world.perform(watch("k", 1, "w1")));
     }
     ASSERT_TRUE(world.perform(*world.next()));
-    const auto violations = agenda_violations(world);
+    const auto violations = event_queue_violations(world);
     ASSERT_TRUE(violations.empty()) << "step " << i << ": " << violations.front();
   }
 }
@@ -292,9 +292,9 @@ TEST(World, ALineIsAnActionOrSaysItsForm) {
         "wake c1 program", "wake c1 program#2 now", "crash n2 torn:3", "cut n1", "fly n1"}) {
     EXPECT_FALSE(parse_action(line)) << line;
   }
-  const auto with_quirks = parse_action("restart n2 as v3.5 quirks none");
-  ASSERT_TRUE(with_quirks) << with_quirks.error().detail;
-  EXPECT_TRUE(get<Restart>(*with_quirks).quirks);
+  const auto with_bugs = parse_action("restart n2 as v3.5 quirks none");
+  ASSERT_TRUE(with_bugs) << with_bugs.error().detail;
+  EXPECT_TRUE(get<Restart>(*with_bugs).bugs);
 }
 
 TEST(World, AnImpossibleActionIsRefusedAndChangesNothing) {
@@ -303,7 +303,7 @@ TEST(World, AnImpossibleActionIsRefusedAndChangesNothing) {
 
   EXPECT_FALSE(world.perform(Restart{.member = 1}));
   EXPECT_FALSE(world.perform(Crash{.member = 9, .survivors = {}}));
-  EXPECT_FALSE(world.perform(Mend{server::member_address(1), server::member_address(2)}));
+  EXPECT_FALSE(world.perform(HealLink{server::member_address(1), server::member_address(2)}));
 
   EXPECT_EQ(world.digest(), before);
 }

@@ -9,14 +9,14 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "sim/model/kv_model.h"
 #include "mvcc/request.h"
-#include "tests/sim/model/random_requests.h"
+#include "sim/model/kv_model.h"
 #include "tests/cluster/mvcc/kit.h"
+#include "tests/sim/model/random_requests.h"
 #include "tests/stock/gateway.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
 using Answer = Result<rpc::Response>;
@@ -130,17 +130,18 @@ class Answers : public BesideStock {};
 
 // With ORRERY_LONG 20,000 requests.
 TEST_F(Answers, AStockEtcdOurStoreAndTheModelGiveOneAnswer) {
-  const Scratch scratch("answers");
-  const Stock stock({.name = "n1", .data_dir = scratch / "theirs", .peer_url = "", .more = {}});
-  ASSERT_TRUE(stock.healthy()) << stock.log();
-  Three three(1, stock.client_port());
+  const TempDirectory scratch("answers");
+  const Upstream upstream(
+      {.name = "n1", .data_dir = scratch / "theirs", .peer_url = "", .more = {}});
+  ASSERT_TRUE(upstream.healthy()) << upstream.log();
+  Three three(1, upstream.client_port());
   three.grant_leases();
   const std::uint64_t wanted = std::getenv("ORRERY_LONG") == nullptr ? 2'000 : 20'000;
 
   for (std::uint64_t i = 0; three.tally().requests() < wanted; ++i) {
     three.step();
     if (i % 250 == 249) three.ask_live_revisions();
-    if (HasFatalFailure()) FAIL() << stock.log();
+    if (HasFatalFailure()) FAIL() << upstream.log();
   }
 
   const Tally& tally = three.tally();
@@ -157,4 +158,4 @@ TEST_F(Answers, AStockEtcdOurStoreAndTheModelGiveOneAnswer) {
 }
 
 }  // namespace
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -15,7 +15,7 @@
 #include "net/etcd/options/flag_rows.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
 class BesideRelease : public testing::TestWithParam<const char*> {
@@ -24,7 +24,7 @@ class BesideRelease : public testing::TestWithParam<const char*> {
     if (const std::string why = unavailable(GetParam()); !why.empty()) GTEST_SKIP() << why;
   }
 
-  static std::string stock() { return program_of(GetParam(), "etcd"); }
+  static std::string upstream() { return program_of(GetParam(), "etcd"); }
   static std::string ours() { return text("'{}' etcd --as v{}", ORRERY_PROGRAM, GetParam()); }
 };
 
@@ -41,7 +41,7 @@ std::string answers_to_words(const std::string& program, const std::string& file
 }
 
 TEST_P(BesideRelease, EveryFlagTakesAndRefusesTheSameWords) {
-  const Scratch scratch("flags");
+  const TempDirectory scratch("flags");
   std::filesystem::create_directories(scratch / "here");
   std::filesystem::current_path(scratch / "here");
   {
@@ -54,7 +54,7 @@ TEST_P(BesideRelease, EveryFlagTakesAndRefusesTheSameWords) {
     }
   }
 
-  std::istringstream theirs(answers_to_words("'" + stock() + "'", scratch / "words"));
+  std::istringstream theirs(answers_to_words("'" + upstream() + "'", scratch / "words"));
   std::istringstream ours_too(answers_to_words(ours(), scratch / "words"));
   std::filesystem::current_path(std::filesystem::temp_directory_path());
 
@@ -104,7 +104,7 @@ constexpr std::array kRefused{
 };
 
 TEST_P(BesideRelease, AStartThatCannotBeIsRefusedInTheSameWords) {
-  const Scratch scratch("refused");
+  const TempDirectory scratch("refused");
   for (const char* flags : kRefused) {
     const auto run = [&](const std::string& program) {
       const std::string here = scratch / "here";
@@ -112,7 +112,7 @@ TEST_P(BesideRelease, AStartThatCannotBeIsRefusedInTheSameWords) {
                                  here, program, flags));
       return text("{}, status {}", reason_in(ran.out), ran.status);
     };
-    EXPECT_EQ(run(ours()), run("'" + stock() + "'")) << flags;
+    EXPECT_EQ(run(ours()), run("'" + upstream() + "'")) << flags;
   }
 }
 
@@ -124,4 +124,4 @@ INSTANTIATE_TEST_SUITE_P(Releases, BesideRelease, testing::Values(kDebians, "3.5
                          });
 
 }  // namespace
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "tests/stock/gateway_json.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
 std::string path_of(const rpc::Request& request) {
@@ -50,9 +50,10 @@ bool Gateway::connected() {
   address.sin_family = AF_INET;
   address.sin_port = htons(port_);
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  const timeval patience = {.tv_sec = 60, .tv_usec = 0};  // a server that died must not hold a test
+  const timeval time_limit = {.tv_sec = 60,
+                              .tv_usec = 0};  // a server that died must not hold a test
   const int on = 1;
-  (void)::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof(patience));
+  (void)::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &time_limit, sizeof(time_limit));
   (void)::setsockopt(socket_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
   if (::connect(socket_, reinterpret_cast<sockaddr*>(&address), sizeof(address)) == 0) return true;
   ::close(socket_);
@@ -134,4 +135,4 @@ Result<void> Gateway::grant(LeaseId lease, std::int64_t ttl) {
   return {};
 }
 
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -11,7 +11,7 @@
 #include "base/result.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 
 class Gateway {
  public:
@@ -38,4 +38,4 @@ class Gateway {
   std::string pending_;  // received, not read
 };
 
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -8,7 +8,7 @@
 #include "base/overloaded.h"
 #include "base/text.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
 // ---- requests
@@ -197,4 +197,4 @@ rpc::Response response_from(const rpc::Request& request, const Json& json) {
       request);
 }
 
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -7,7 +7,7 @@
 
 #include "proto/rpc/rpc.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 
 using Json = nlohmann::json;
 
@@ -16,4 +16,4 @@ Json to_json(const rpc::Request& request);
 // The answer to `request`, which says of what kind it is.
 rpc::Response response_from(const rpc::Request& request, const Json& json);
 
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

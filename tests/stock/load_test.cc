@@ -6,21 +6,21 @@
 #include "tests/stock/ours.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
 class Load : public BesideStock {};
 
 TEST_F(Load, OurMemberGoesOnFromAStockEtcdKilledInMidWrite) {
-  const Scratch scratch("load");
+  const TempDirectory scratch("load");
   {
-    Stock stock({.name = "n1", .data_dir = scratch / "theirs", .peer_url = "", .more = {}});
-    ASSERT_TRUE(stock.healthy()) << stock.log();
-    put_under_load(stock, 4);
-    stock.kill_hard();
+    Upstream upstream({.name = "n1", .data_dir = scratch / "theirs", .peer_url = "", .more = {}});
+    ASSERT_TRUE(upstream.healthy()) << upstream.log();
+    put_under_load(upstream, 4);
+    upstream.kill_hard();
   }
   ASSERT_EQ(shell(text("cp -r '{}' '{}'", scratch / "theirs", scratch / "copy")).status, 0);
-  const auto disk = host::read_data_dir(scratch / "theirs");
+  const auto disk = platform::read_data_dir(scratch / "theirs");
   ASSERT_TRUE(disk) << disk.error().detail;
   sim::World world = world_of(1, server::Version::V3_4);
 
@@ -30,15 +30,15 @@ TEST_F(Load, OurMemberGoesOnFromAStockEtcdKilledInMidWrite) {
   ASSERT_TRUE(quiet(world));
   EXPECT_GT(revision(world), 20);
   {
-    const Stock again({.name = "n1", .data_dir = scratch / "copy", .peer_url = "", .more = {}});
+    const Upstream again({.name = "n1", .data_dir = scratch / "copy", .peer_url = "", .more = {}});
     ASSERT_TRUE(again.healthy()) << again.log();
     EXPECT_EQ(again.revision(), revision(world));
     EXPECT_EQ(again.hash_kv(), hash_kv(world));
     EXPECT_EQ(again.all_keys(), all_keys(world));
   }
   ASSERT_TRUE(work(world, 4, 300));
-  ASSERT_TRUE(host::write_data_dir(world.member(1).disk(), scratch / "ours"));
-  const Stock last({.name = "n1", .data_dir = scratch / "ours", .peer_url = "", .more = {}});
+  ASSERT_TRUE(platform::write_data_dir(world.member(1).disk(), scratch / "ours"));
+  const Upstream last({.name = "n1", .data_dir = scratch / "ours", .peer_url = "", .more = {}});
   ASSERT_TRUE(last.healthy()) << last.log();
   EXPECT_EQ(last.revision(), revision(world));
   EXPECT_EQ(last.hash_kv(), hash_kv(world));
@@ -46,4 +46,4 @@ TEST_F(Load, OurMemberGoesOnFromAStockEtcdKilledInMidWrite) {
 }
 
 }  // namespace
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

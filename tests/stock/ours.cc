@@ -5,7 +5,7 @@
 #include "tests/sim/cluster.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
 using sim::testing::answered;
@@ -103,13 +103,13 @@ std::int64_t revision(const sim::World& world, std::uint32_t member) {
 }
 
 std::uint32_t hash_kv(const sim::World& world, std::uint32_t member) {
-  const server::Running& run = world.member(member).running();
+  const server::VolatileState& run = world.member(member).running();
   const auto hash = run.store.hash_kv(run.backend, 0);
   return hash ? hash->hash : 0;
 }
 
 std::string all_keys(const sim::World& world, std::uint32_t member) {
-  const server::Running& run = world.member(member).running();
+  const server::VolatileState& run = world.member(member).running();
   rpc::RangeRequest all;
   all.key = Blob(BytesView("\0", 1));
   all.range_end = Blob(BytesView("\0", 1));
@@ -132,4 +132,4 @@ Result<void> load(sim::World& world, std::uint32_t member, const disk::Disk& dis
   return fail(Errc::Corrupt, world.member(member).panic_text());
 }
 
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -9,7 +9,7 @@
 #include "disk/disk.h"
 #include "sim/world.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 
 inline sim::World world_of(std::uint32_t members, server::Version version) {
   sim::WorldConfig config;
@@ -36,4 +36,4 @@ std::string all_keys(const sim::World& world, std::uint32_t member = 1);
 // Gives the member this disk and starts it.
 Result<void> load(sim::World& world, std::uint32_t member, const disk::Disk& disk);
 
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -14,23 +14,23 @@
 #include "script/language/parser.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
-class Defects : public BesideStock {};
+class KnownBugs : public BesideStock {};
 
 using Lines = std::vector<std::string>;
 
 constexpr const char* kAsDebian = "--preset v3.4.23";
-constexpr const char* kMended = "--preset fixed";
+constexpr const char* kHealed = "--preset fixed";
 
 // What the last line prints on a cluster of ours, and the two seconds after it.
 std::string on_ours(const std::string& cluster, const Lines& lines) {
-  lang::Interpreter crank;
+  lang::Interpreter stepping;
   const auto run = [&](const std::string& line) {
     const auto command = lang::parse_command_text("t.crank", line);
     EXPECT_TRUE(command) << command.error().detail;
-    return lang::output_of(crank.execute(*command));
+    return lang::output_of(stepping.execute(*command));
   };
   run("cluster " + cluster);
   run("until leader != none within 5s");
@@ -40,7 +40,7 @@ std::string on_ours(const std::string& cluster, const Lines& lines) {
 }
 
 // What one etcdctl hears that watches, line by line, half a second after each.
-std::string heard(const Stock& etcd, const Lines& lines) {
+std::string heard(const Upstream& etcd, const Lines& lines) {
   std::string typed;
   for (const std::string& line : lines) typed += text("printf '{}\\n'; sleep 0.5; ", line);
   return shell(text("( {} sleep 1 ) | ETCDCTL_API=3 timeout 60 '{}' --endpoints={} watch -i "
@@ -50,38 +50,38 @@ std::string heard(const Stock& etcd, const Lines& lines) {
 }
 
 // B1
-TEST_F(Defects, AWatchFromTheCompactionMissesTheDeletionHereAndThere) {
-  const Scratch scratch("defects-b1");
-  const Stock etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
+TEST_F(KnownBugs, AWatchFromTheCompactionMissesTheDeletionHereAndThere) {
+  const TempDirectory scratch("defects-b1");
+  const Upstream etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
   ASSERT_TRUE(etcd.healthy()) << etcd.log();
   Lines story{"put k 1", "put k 2", "put k 3", "del k", "put k 4", "compact 5"};
   for (const std::string& line : story) (void)etcd.etcdctl(line);
   (void)shell("sleep 1");
-  const std::string stock = heard(etcd, {"watch k --rev=5"});
+  const std::string upstream = heard(etcd, {"watch k --rev=5"});
 
   story.insert(story.end(), {"settle", "watch k --rev=5 --name w"});
-  EXPECT_EQ(stock, "PUT\nk\n4\n");
-  EXPECT_EQ(on_ours(text("1 {}", kAsDebian), story), stock);
-  EXPECT_EQ(on_ours(text("1 {}", kMended), story), "DELETE\nk\n\n" + stock);
+  EXPECT_EQ(upstream, "PUT\nk\n4\n");
+  EXPECT_EQ(on_ours(text("1 {}", kAsDebian), story), upstream);
+  EXPECT_EQ(on_ours(text("1 {}", kHealed), story), "DELETE\nk\n\n" + upstream);
 }
 
 // B8
-TEST_F(Defects, OneTransactionHasTwoOutcomesHereAndThere) {
-  const Scratch scratch("defects-b8");
+TEST_F(KnownBugs, OneTransactionHasTwoOutcomesHereAndThere) {
+  const TempDirectory scratch("defects-b8");
   std::array<std::string, 3> urls;
   std::string all = "--initial-cluster=";
   for (std::size_t i = 0; i < urls.size(); ++i) {
     urls.at(i) = text("http://127.0.0.1:{}", free_port());
     all += text("{}n{}={}", i == 0 ? "" : ",", i + 1, urls.at(i));
   }
-  std::vector<std::unique_ptr<Stock>> members;
+  std::vector<std::unique_ptr<Upstream>> members;
   for (std::size_t i = 0; i < urls.size(); ++i) {
     const std::string name = text("n{}", i + 1);
-    members.push_back(std::make_unique<Stock>(Options{.name = name,
-                                                      .data_dir = scratch / name,
-                                                      .peer_url = urls.at(i),
-                                                      .listens_there = true,
-                                                      .more = {all}}));
+    members.push_back(std::make_unique<Upstream>(Options{.name = name,
+                                                         .data_dir = scratch / name,
+                                                         .peer_url = urls.at(i),
+                                                         .listens_there = true,
+                                                         .more = {all}}));
   }
   for (const auto& one : members) ASSERT_TRUE(one->healthy()) << one->log();
   (void)members[0]->etcdctl("put k1 1");
@@ -89,10 +89,10 @@ TEST_F(Defects, OneTransactionHasTwoOutcomesHereAndThere) {
   const Ran refused = members[1]->etcdctl("txn", "\nget k1 --rev=100\nput k2 x\n\n\n");
   EXPECT_NE(refused.out.find("future revision"), std::string::npos) << refused.out;
   (void)shell("sleep 1");
-  std::string stock;
-  for (const auto& one : members) stock += text("{}\n", one->revision());
+  std::string upstream;
+  for (const auto& one : members) upstream += text("{}\n", one->revision());
 
-  EXPECT_EQ(stock, "3\n2\n3\n");
+  EXPECT_EQ(upstream, "3\n2\n3\n");
   const auto revisions = [](const char* as) {
     std::string out;
     for (int no = 1; no <= 3; ++no) {
@@ -104,37 +104,37 @@ TEST_F(Defects, OneTransactionHasTwoOutcomesHereAndThere) {
     }
     return out;
   };
-  EXPECT_EQ(revisions(kAsDebian), stock);
-  EXPECT_EQ(revisions(kMended), "2\n2\n2\n");
+  EXPECT_EQ(revisions(kAsDebian), upstream);
+  EXPECT_EQ(revisions(kHealed), "2\n2\n2\n");
 }
 
 // B11
-TEST_F(Defects, AWatchOfTheFutureIsToldOfProgressBelowItsBeginningHereAndThere) {
-  const Scratch scratch("defects-b11");
-  const Stock etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
+TEST_F(KnownBugs, AWatchOfTheFutureIsToldOfProgressBelowItsBeginningHereAndThere) {
+  const TempDirectory scratch("defects-b11");
+  const Upstream etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
   ASSERT_TRUE(etcd.healthy()) << etcd.log();
   (void)etcd.etcdctl("put a 1");
-  const std::string stock = heard(etcd, {"watch a --rev=10", "progress"});
+  const std::string upstream = heard(etcd, {"watch a --rev=10", "progress"});
 
   const Lines story{"put a 1", "watch a --rev=10 --name w", "settle", "progress w"};
-  EXPECT_EQ(stock, "progress notify: 2\n");
-  EXPECT_EQ(on_ours(text("1 {}", kAsDebian), story), stock);
-  EXPECT_EQ(on_ours(text("1 {}", kMended), story), "");
+  EXPECT_EQ(upstream, "progress notify: 2\n");
+  EXPECT_EQ(on_ours(text("1 {}", kAsDebian), story), upstream);
+  EXPECT_EQ(on_ours(text("1 {}", kHealed), story), "");
 }
 
 // B14
-TEST_F(Defects, AWatchFromRevisionMinusOneHearsNothingHereAndThere) {
-  const Scratch scratch("defects-b14");
-  const Stock etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
+TEST_F(KnownBugs, AWatchFromRevisionMinusOneHearsNothingHereAndThere) {
+  const TempDirectory scratch("defects-b14");
+  const Upstream etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
   ASSERT_TRUE(etcd.healthy()) << etcd.log();
   for (const char* line : {"put a 1", "put a 2"}) (void)etcd.etcdctl(line);
-  const std::string stock = heard(etcd, {"watch a --rev=-1"});
+  const std::string upstream = heard(etcd, {"watch a --rev=-1"});
 
   const Lines story{"put a 1", "put a 2", "watch a --rev=-1 --name w"};
-  EXPECT_EQ(stock, "");
-  EXPECT_EQ(on_ours(text("1 {}", kAsDebian), story), stock);
-  EXPECT_NE(on_ours(text("1 {}", kMended), story), stock);
+  EXPECT_EQ(upstream, "");
+  EXPECT_EQ(on_ours(text("1 {}", kAsDebian), story), upstream);
+  EXPECT_NE(on_ours(text("1 {}", kHealed), story), upstream);
 }
 
 }  // namespace
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -1,14 +1,13 @@
 // Shows: every record of a stock etcd's data directory passes our codecs unchanged.
-#include "datadir/wal_dump.h"
-
 #include <set>
 
 #include <gtest/gtest.h>
 
 #include "backend/inspect.h"
 #include "base/text.h"
-#include "datadir/dump.h"
 #include "datadir/bucket_dump.h"
+#include "datadir/dump.h"
+#include "datadir/wal_dump.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
 #include "tests/stock/stock.h"
@@ -16,31 +15,31 @@
 #include "wal/snap.h"
 #include "wal/wal.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
 class Records : public BesideStock {};
 
 // What one stock member wrote with everything it can do switched on.
-disk::Disk rich_directory(const Scratch& scratch) {
-  Stock stock({.name = "n1",
-               .data_dir = scratch / "rich",
-               .peer_url = "",
-               .more = {"--snapshot-count=50"}});
-  EXPECT_TRUE(stock.healthy()) << stock.log();
-  (void)stock.etcdctl("lease grant 600");
-  (void)stock.etcdctl("role add reader");
-  (void)stock.etcdctl("role grant-permission reader read a z");
-  (void)stock.etcdctl("user add alice:secret");
-  (void)stock.etcdctl("user grant-role alice reader");
-  (void)stock.etcdctl("txn", "version(\"a\") > \"0\"\n\nput a 1\n\nput b 2\ndel a\n\n");
-  (void)stock.etcdctl("alarm disarm");
-  (void)stock.etcdctl("member add later --peer-urls=http://127.0.0.1:1 --learner");
-  put_under_load(stock, 3);
-  (void)stock.etcdctl("user add root:secret");
-  (void)stock.etcdctl("auth enable");
-  stock.kill_hard();
-  auto disk = host::read_data_dir(scratch / "rich");
+disk::Disk rich_directory(const TempDirectory& scratch) {
+  Upstream upstream({.name = "n1",
+                     .data_dir = scratch / "rich",
+                     .peer_url = "",
+                     .more = {"--snapshot-count=50"}});
+  EXPECT_TRUE(upstream.healthy()) << upstream.log();
+  (void)upstream.etcdctl("lease grant 600");
+  (void)upstream.etcdctl("role add reader");
+  (void)upstream.etcdctl("role grant-permission reader read a z");
+  (void)upstream.etcdctl("user add alice:secret");
+  (void)upstream.etcdctl("user grant-role alice reader");
+  (void)upstream.etcdctl("txn", "version(\"a\") > \"0\"\n\nput a 1\n\nput b 2\ndel a\n\n");
+  (void)upstream.etcdctl("alarm disarm");
+  (void)upstream.etcdctl("member add later --peer-urls=http://127.0.0.1:1 --learner");
+  put_under_load(upstream, 3);
+  (void)upstream.etcdctl("user add root:secret");
+  (void)upstream.etcdctl("auth enable");
+  upstream.kill_hard();
+  auto disk = platform::read_data_dir(scratch / "rich");
   EXPECT_TRUE(disk);
   return disk ? std::move(*disk) : disk::Disk();
 }
@@ -75,7 +74,7 @@ void expect_records_pass(const disk::Disk& disk, std::set<std::string>& kinds, i
 }
 
 TEST_F(Records, EveryRecordOfAStockLogSnapshotAndStoreIsEncodedToTheSameBytes) {
-  const Scratch scratch("records");
+  const TempDirectory scratch("records");
   const disk::Disk disk = rich_directory(scratch);
   std::set<std::string> kinds;
   int records = 0;
@@ -114,4 +113,4 @@ TEST_F(Records, EveryRecordOfAStockLogSnapshotAndStoreIsEncodedToTheSameBytes) {
 }
 
 }  // namespace
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

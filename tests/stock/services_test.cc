@@ -8,13 +8,13 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "script/console/interpreter.h"
 #include "platform/data_dir.h"
+#include "script/console/interpreter.h"
 #include "script/language/parser.h"
 #include "tests/stock/ours.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
 class Services : public BesideStock {};
@@ -44,7 +44,7 @@ class Ours {
   }
 
   void eject(std::uint32_t no, const std::string& folder) const {
-    const auto done = host::write_data_dir(world().member(no).disk(), folder);
+    const auto done = platform::write_data_dir(world().member(no).disk(), folder);
     EXPECT_TRUE(done) << done.error().detail;
   }
 
@@ -54,8 +54,8 @@ class Ours {
   lang::Interpreter interpreter_;
 };
 
-std::unique_ptr<Stock> stock_on(const std::string& folder) {
-  return std::make_unique<Stock>(Options{
+std::unique_ptr<Upstream> stock_on(const std::string& folder) {
+  return std::make_unique<Upstream>(Options{
       .name = "n1", .data_dir = folder, .peer_url = "", .more = {"--quota-backend-bytes=600000"}});
 }
 
@@ -148,32 +148,32 @@ std::string answers_of(Ours& ours, const std::string& user = "") {
 }
 
 // Our errors stand on their own line as etcdctl's do; its log lines before them are left out.
-std::string answers_of(const Stock& stock, const std::string& user = "") {
+std::string answers_of(const Upstream& upstream, const std::string& user = "") {
   return answers(
       [&](const std::string& line) {
-        const std::string out = stock.etcdctl(line).out;
+        const std::string out = upstream.etcdctl(line).out;
         return std::regex_replace(out, std::regex("\\{\"level\":[^\n]*\n"), "");
       },
       user);
 }
 
 // `endpoint health` asks as nobody, whom a cluster with auth refuses.
-bool lets_in(const Stock& stock, const std::string& line) {
+bool lets_in(const Upstream& upstream, const std::string& line) {
   for (int i = 0; i < 100; ++i) {
-    if (stock.etcdctl(line).status == 0) return true;
+    if (upstream.etcdctl(line).status == 0) return true;
     (void)shell("sleep 0.2");
   }
   return false;
 }
 
-void expect_equal_stores(const Stock& stock, const sim::World& world, std::uint32_t no = 1) {
-  EXPECT_EQ(stock.revision(), revision(world, no));
-  EXPECT_EQ(stock.hash_kv(), hash_kv(world, no));
-  EXPECT_EQ(stock.all_keys(), all_keys(world, no));
+void expect_equal_stores(const Upstream& upstream, const sim::World& world, std::uint32_t no = 1) {
+  EXPECT_EQ(upstream.revision(), revision(world, no));
+  EXPECT_EQ(upstream.hash_kv(), hash_kv(world, no));
+  EXPECT_EQ(upstream.all_keys(), all_keys(world, no));
 }
 
 TEST_F(Services, AStockEtcdAnswersFromOurDiskAsOurMemberDoes) {
-  const Scratch scratch("services-eject");
+  const TempDirectory scratch("services-eject");
   Ours ours("1");
   const auto say = [&](const std::string& line) { return ours.say(line); };
   use_services(say);
@@ -214,19 +214,19 @@ TEST_F(Services, AStockEtcdAnswersFromOurDiskAsOurMemberDoes) {
 }
 
 TEST_F(Services, OurMemberGoesOnFromAStockEtcdsDisk) {
-  const Scratch scratch("services-load");
+  const TempDirectory scratch("services-load");
   std::string theirs;
   {
-    const auto stock = stock_on(scratch / "theirs");
-    ASSERT_TRUE(stock->healthy()) << stock->log();
-    const auto say = [&](const std::string& line) { return stock->etcdctl(line).out; };
+    const auto upstream = stock_on(scratch / "theirs");
+    ASSERT_TRUE(upstream->healthy()) << upstream->log();
+    const auto say = [&](const std::string& line) { return upstream->etcdctl(line).out; };
     use_services(say);
     fill(say);
-    stock->etcdctl("member add later --learner --peer-urls=http://127.0.0.1:42380");
-    theirs = answers_of(*stock);
-    stock->kill_hard();
+    upstream->etcdctl("member add later --learner --peer-urls=http://127.0.0.1:42380");
+    theirs = answers_of(*upstream);
+    upstream->kill_hard();
   }
-  const auto disk = host::read_data_dir(scratch / "theirs");
+  const auto disk = platform::read_data_dir(scratch / "theirs");
   ASSERT_TRUE(disk) << disk.error().detail;
   Ours ours("1");
 
@@ -251,7 +251,7 @@ TEST_F(Services, OurMemberGoesOnFromAStockEtcdsDisk) {
 }
 
 TEST_F(Services, MembersThatCameAndWentBootAsAStockCluster) {
-  const Scratch scratch("services-members");
+  const TempDirectory scratch("services-members");
   Ours ours("3");
   use_services([&](const std::string& line) { return ours.say(line); });
   ours.say("run 5s");
@@ -265,21 +265,21 @@ TEST_F(Services, MembersThatCameAndWentBootAsAStockCluster) {
   const std::string n2 = text("{:x}", ours.world().member(2).id().value());
   ASSERT_NE(ours.say("member remove " + n2).find("removed"), std::string::npos);
   ours.say("run 2s");
-  std::map<std::uint32_t, std::unique_ptr<Stock>> members;
+  std::map<std::uint32_t, std::unique_ptr<Upstream>> members;
   for (const std::uint32_t no : {1U, 3U, 4U}) {
     const std::string folder = scratch / text("n{}", no);
     ours.eject(no, folder);
-    members[no] = std::make_unique<Stock>(Options{.name = text("n{}", no),
-                                                  .data_dir = folder,
-                                                  .peer_url = server::peer_url_of(no),
-                                                  .listens_there = true,
-                                                  .more = {}});
+    members[no] = std::make_unique<Upstream>(Options{.name = text("n{}", no),
+                                                     .data_dir = folder,
+                                                     .peer_url = server::peer_url_of(no),
+                                                     .listens_there = true,
+                                                     .more = {}});
   }
 
-  for (const auto& [no, stock] : members) {
-    ASSERT_TRUE(stock->healthy()) << stock->log();
-    EXPECT_EQ(answers_of(*stock), answers_of(ours)) << "n" << no;
-    expect_equal_stores(*stock, ours.world(), no);
+  for (const auto& [no, upstream] : members) {
+    ASSERT_TRUE(upstream->healthy()) << upstream->log();
+    EXPECT_EQ(answers_of(*upstream), answers_of(ours)) << "n" << no;
+    expect_equal_stores(*upstream, ours.world(), no);
   }
   EXPECT_EQ(answers_of(ours).find(n2), std::string::npos);
   EXPECT_EQ(members[1]->etcdctl("put after boot").out, "OK\n");
@@ -288,4 +288,4 @@ TEST_F(Services, MembersThatCameAndWentBootAsAStockCluster) {
 }
 
 }  // namespace
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -21,12 +21,12 @@
 #include "tests/net/programs.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
-using door::testing::Background;
-using door::testing::Serving;
-using door::testing::Unanswered;
+using net::testing::Background;
+using net::testing::Serving;
+using net::testing::Unanswered;
 
 // Addresses at which nobody answers: $SILENT1 and so on.
 using SilentOnes = std::array<Unanswered, 6>;
@@ -270,16 +270,16 @@ TEST_P(SideBySide, EtcdctlHearsTheSame) {
   const Conversation what = read_conversation(case_folder() + "/" + GetParam() + ".txt", release);
   ASSERT_FALSE(what.lines.empty());
   if (release < what.since) GTEST_SKIP() << "for releases since " << what.since;
-  const Scratch scratch("side-by-side");
+  const TempDirectory scratch("side-by-side");
   std::filesystem::create_directories(scratch / "stock");
-  const StockCluster stock(scratch / "stock", release, what.members);
+  const StockCluster upstream(scratch / "stock", release, what.members);
   const std::string ports = what.members == 1 ? "0" : "0,0,0";
   const Serving serving(
       text("--as v{} --members {} --listen-client-port {}", release, what.members, ports));
-  ASSERT_TRUE(stock.is_healthy());
+  ASSERT_TRUE(upstream.is_healthy());
 
   const SilentOnes silent;
-  Speaker theirs(scratch / "theirs", release, stock.endpoints(), silent, what);
+  Speaker theirs(scratch / "theirs", release, upstream.endpoints(), silent, what);
   Speaker ours(scratch / "ours", release, serving.endpoints(), silent, what);
   EXPECT_EQ(theirs.finish(), "");
   EXPECT_EQ(ours.finish(), "");
@@ -294,4 +294,4 @@ INSTANTIATE_TEST_SUITE_P(Conversations, SideBySide, testing::ValuesIn(case_names
                          [](const auto& one) { return one.param; });
 
 }  // namespace
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

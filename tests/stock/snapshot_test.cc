@@ -11,7 +11,7 @@
 #include "tests/stock/ours.h"
 #include "tests/stock/stock.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
 class Snapshot : public BesideStock {};
@@ -40,7 +40,7 @@ void expect_equal(const datadir::SnapshotStatus& ours, const datadir::SnapshotSt
 }
 
 TEST_F(Snapshot, EtcdctlAcceptsOurs) {
-  const Scratch scratch("snapshot-ours");
+  const TempDirectory scratch("snapshot-ours");
   sim::World world = world_of(1, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));
   ASSERT_TRUE(work(world, 5, 400));
@@ -53,7 +53,7 @@ TEST_F(Snapshot, EtcdctlAcceptsOurs) {
   const auto snapshot = datadir::save_snapshot(datadir::blocks_of(*db));
   ASSERT_TRUE(snapshot) << snapshot.error().detail;
   const std::string file = scratch / "snapshot.db";
-  ASSERT_TRUE(host::write_file(file, *snapshot));
+  ASSERT_TRUE(platform::write_file(file, *snapshot));
 
   expect_equal(*datadir::snapshot_status(*snapshot), their_status(file));
   (void)etcdctl(
@@ -62,27 +62,29 @@ TEST_F(Snapshot, EtcdctlAcceptsOurs) {
            "--initial-advertise-peer-urls http://127.0.0.1:1",
            file, scratch / "restored"));
 
-  const Stock stock({.name = "n1", .data_dir = scratch / "restored", .peer_url = "", .more = {}});
-  ASSERT_TRUE(stock.healthy()) << stock.log();
-  EXPECT_EQ(stock.revision(), revision(world));
-  EXPECT_EQ(stock.all_keys(), all_keys(world));
+  const Upstream upstream(
+      {.name = "n1", .data_dir = scratch / "restored", .peer_url = "", .more = {}});
+  ASSERT_TRUE(upstream.healthy()) << upstream.log();
+  EXPECT_EQ(upstream.revision(), revision(world));
+  EXPECT_EQ(upstream.all_keys(), all_keys(world));
 }
 
 TEST_F(Snapshot, WeAcceptEtcdctls) {
-  const Scratch scratch("snapshot-theirs");
+  const TempDirectory scratch("snapshot-theirs");
   const std::string file = scratch / "snapshot.db";
   std::string keys;
   std::int64_t at = 0;
   {
-    const Stock stock({.name = "n1", .data_dir = scratch / "theirs", .peer_url = "", .more = {}});
-    ASSERT_TRUE(stock.healthy()) << stock.log();
-    for (int i = 0; i < 30; ++i) (void)stock.etcdctl(text("put key{} value{}", i % 9, i));
-    (void)stock.etcdctl("del key3");
-    (void)stock.etcdctl(text("snapshot save '{}'", file));
-    keys = stock.all_keys();
-    at = stock.revision();
+    const Upstream upstream(
+        {.name = "n1", .data_dir = scratch / "theirs", .peer_url = "", .more = {}});
+    ASSERT_TRUE(upstream.healthy()) << upstream.log();
+    for (int i = 0; i < 30; ++i) (void)upstream.etcdctl(text("put key{} value{}", i % 9, i));
+    (void)upstream.etcdctl("del key3");
+    (void)upstream.etcdctl(text("snapshot save '{}'", file));
+    keys = upstream.all_keys();
+    at = upstream.revision();
   }
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   ASSERT_TRUE(bytes);
 
   const auto ours = datadir::snapshot_status(*bytes);
@@ -93,11 +95,12 @@ TEST_F(Snapshot, WeAcceptEtcdctls) {
                                         .release = datadir::StorageVersion::V3_4};
   const auto restored = datadir::restore_snapshot(*bytes, options);
   ASSERT_TRUE(restored) << restored.error().detail;
-  ASSERT_TRUE(host::write_data_dir(*restored, scratch / "restored"));
-  const Stock stock({.name = "n1", .data_dir = scratch / "restored", .peer_url = "", .more = {}});
-  ASSERT_TRUE(stock.healthy()) << stock.log();
-  EXPECT_EQ(stock.revision(), at);
-  EXPECT_EQ(stock.all_keys(), keys);
+  ASSERT_TRUE(platform::write_data_dir(*restored, scratch / "restored"));
+  const Upstream upstream(
+      {.name = "n1", .data_dir = scratch / "restored", .peer_url = "", .more = {}});
+  ASSERT_TRUE(upstream.healthy()) << upstream.log();
+  EXPECT_EQ(upstream.revision(), at);
+  EXPECT_EQ(upstream.all_keys(), keys);
 
   // A member of ours starts from it too.
   sim::World world = world_of(1, server::Version::V3_4);
@@ -108,7 +111,7 @@ TEST_F(Snapshot, WeAcceptEtcdctls) {
 }
 
 TEST_F(Snapshot, WeStartFromWhatEtcdctlRestored) {
-  const Scratch scratch("restored-theirs");
+  const TempDirectory scratch("restored-theirs");
   sim::World world = world_of(1, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));
   ASSERT_TRUE(work(world, 6, 100));
@@ -117,13 +120,13 @@ TEST_F(Snapshot, WeStartFromWhatEtcdctlRestored) {
   }
   const auto db = world.member(1).disk().read_all("member/snap/db");
   const auto snapshot = datadir::save_snapshot(datadir::blocks_of(*db));
-  ASSERT_TRUE(host::write_file(scratch / "snapshot.db", *snapshot));
+  ASSERT_TRUE(platform::write_file(scratch / "snapshot.db", *snapshot));
   (void)etcdctl(
       text("snapshot restore '{}' --data-dir '{}' --name other "
            "--initial-cluster other=http://127.0.0.1:1 "
            "--initial-advertise-peer-urls http://127.0.0.1:1",
            scratch / "snapshot.db", scratch / "restored"));
-  const auto disk = host::read_data_dir(scratch / "restored");
+  const auto disk = platform::read_data_dir(scratch / "restored");
   ASSERT_TRUE(disk);
 
   sim::World other = world_of(1, server::Version::V3_4);
@@ -137,4 +140,4 @@ TEST_F(Snapshot, WeStartFromWhatEtcdctlRestored) {
 }
 
 }  // namespace
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -23,7 +23,7 @@
 #include "datadir/disk_archive.h"
 #include "source_dir.h"
 
-namespace orrery::stock {
+namespace orrery::upstream {
 namespace {
 
 const std::string kFolder = ORRERY_STOCK_FOLDER;
@@ -87,14 +87,14 @@ std::string unavailable(const std::string& release) {
   return text("the system's etcd is not {}: {}", release, said.out.substr(0, said.out.find('\n')));
 }
 
-Scratch::Scratch(const std::string& name)
+TempDirectory::TempDirectory(const std::string& name)
     : path_((std::filesystem::temp_directory_path() / text("orrery-{}-{}", name, ::getpid()))
                 .string()) {
   std::filesystem::remove_all(path_);
   std::filesystem::create_directories(path_);
 }
 
-Scratch::~Scratch() {
+TempDirectory::~TempDirectory() {
   std::error_code ignored;
   std::filesystem::remove_all(path_, ignored);
 }
@@ -111,7 +111,7 @@ Ran shell(const std::string& command) {
   return ran;
 }
 
-Stock::Stock(Options options)
+Upstream::Upstream(Options options)
     : options_(std::move(options)), client_port_(free_port()), peer_port_(free_port()) {
   log_path_ = options_.data_dir + ".log";
   const std::string peer =
@@ -131,18 +131,18 @@ Stock::Stock(Options options)
   pid_ = spawn(arguments, log_path_);
 }
 
-std::string Stock::endpoint() const {
+std::string Upstream::endpoint() const {
   return text("http://127.0.0.1:{}", client_port_);
 }
 
-Ran Stock::etcdctl(const std::string& arguments, const std::string& input) const {
+Ran Upstream::etcdctl(const std::string& arguments, const std::string& input) const {
   const std::string line = text("ETCDCTL_API=3 timeout 60 '{}' --endpoints={} {}",
                                 program_of(options_.release, "etcdctl"), endpoint(), arguments);
   if (input.empty()) return shell(line);
   return shell(text("printf '%s' '{}' | {}", input, line));
 }
 
-bool Stock::healthy() const {
+bool Upstream::healthy() const {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(60);
   while (std::chrono::steady_clock::now() < deadline) {
     if (etcdctl("endpoint health").status == 0) return true;
@@ -152,32 +152,32 @@ bool Stock::healthy() const {
   return false;
 }
 
-void Stock::end(int signal) {
+void Upstream::end(int signal) {
   if (pid_ <= 0) return;
   ::kill(pid_, signal);
   ::waitpid(pid_, nullptr, 0);
   pid_ = -1;
 }
 
-void Stock::kill_hard() {
+void Upstream::kill_hard() {
   end(SIGKILL);
 }
 
-void Stock::stop() {
+void Upstream::stop() {
   end(SIGTERM);
 }
 
-std::string Stock::log() const {
+std::string Upstream::log() const {
   return slurp(log_path_);
 }
 
-std::int64_t Stock::revision() const {
+std::int64_t Upstream::revision() const {
   const auto status = answer_in(etcdctl("endpoint status -w json").out);
   if (!status.is_array() || status.empty()) return -1;
   return status[0]["Status"]["header"].value("revision", std::int64_t{-1});
 }
 
-std::uint32_t Stock::hash_kv() const {
+std::uint32_t Upstream::hash_kv() const {
   const auto hash = answer_in(etcdctl("endpoint hashkv -w json").out);
   if (!hash.is_array() || hash.empty()) return 0;
   return hash[0]["HashKV"].value("hash", std::uint32_t{0});
@@ -188,7 +188,7 @@ std::string key_line(const std::string& key, const std::string& value, std::int6
   return text("{}={}@{}/{}\n", key, value, mod_revision, version);
 }
 
-std::string Stock::all_keys() const {
+std::string Upstream::all_keys() const {
   const auto answer = answer_in(etcdctl("get '' --prefix -w json").out);
   std::string out;
   if (!answer.is_object() || !answer.contains("kvs")) return out;
@@ -203,7 +203,7 @@ std::string Stock::all_keys() const {
 
 namespace {
 
-std::string load_line(const Stock& stock, int writer) {
+std::string load_line(const Upstream& upstream, int writer) {
   return text(
       "for i in $(seq 1 200); do "
       "ETCDCTL_API=3 '{0}/usr/bin/etcdctl' --endpoints={1} put w{2}-$((i % 20)) value-$i "
@@ -213,15 +213,15 @@ std::string load_line(const Stock& stock, int writer) {
       "[ $((i % 31)) = 0 ] && ETCDCTL_API=3 '{0}/usr/bin/etcdctl' --endpoints={1} compact $((i * "
       "2)) >/dev/null; "
       "done; true",
-      ORRERY_STOCK_FOLDER, stock.endpoint(), writer);
+      ORRERY_STOCK_FOLDER, upstream.endpoint(), writer);
 }
 
 }  // namespace
 
-void put_under_load(const Stock& stock, int seconds) {
+void put_under_load(const Upstream& upstream, int seconds) {
   std::string line;
-  for (int writer = 1; writer <= 4; ++writer) line += "( " + load_line(stock, writer) + " ) & ";
+  for (int writer = 1; writer <= 4; ++writer) line += "( " + load_line(upstream, writer) + " ) & ";
   (void)shell(text("{{ {} }} >/dev/null 2>&1; sleep {}", line, seconds));
 }
 
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

@@ -12,7 +12,7 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::stock {
+namespace orrery::upstream {
 
 inline constexpr const char* kDebians = "3.4.23";
 
@@ -30,12 +30,12 @@ class BesideStock : public testing::Test {
 };
 
 // A folder of this process that is gone when the object is.
-class Scratch {
+class TempDirectory {
  public:
-  explicit Scratch(const std::string& name);
-  Scratch(const Scratch&) = delete;
-  Scratch& operator=(const Scratch&) = delete;
-  ~Scratch();
+  explicit TempDirectory(const std::string& name);
+  TempDirectory(const TempDirectory&) = delete;
+  TempDirectory& operator=(const TempDirectory&) = delete;
+  ~TempDirectory();
 
   // A path inside it.
   std::string operator/(const std::string& name) const { return path_ + "/" + name; }
@@ -64,12 +64,12 @@ struct Options {
   std::vector<std::string> more;  // further flags
 };
 
-class Stock {
+class Upstream {
  public:
-  explicit Stock(Options options);
-  Stock(const Stock&) = delete;
-  Stock& operator=(const Stock&) = delete;
-  ~Stock() { stop(); }
+  explicit Upstream(Options options);
+  Upstream(const Upstream&) = delete;
+  Upstream& operator=(const Upstream&) = delete;
+  ~Upstream() { stop(); }
 
   // Answers a linearizable read within 20 seconds?
   bool healthy() const;
@@ -100,10 +100,10 @@ class Stock {
 
 // Starts several writers and lets them write for so long; they end with their server: puts, deletes, now and then a
 // compaction.
-void put_under_load(const Stock& stock, int seconds);
+void put_under_load(const Upstream& upstream, int seconds);
 
 // The same line for one pair, of whatever store.
 std::string key_line(const std::string& key, const std::string& value, std::int64_t mod_revision,
                      std::int64_t version);
 
-}  // namespace orrery::stock
+}  // namespace orrery::upstream

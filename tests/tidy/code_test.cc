@@ -239,7 +239,7 @@ TEST(Code, ThePageIsBuiltOfFilesThatAreThere) {
   EXPECT_GT(count, 0U);
 }
 
-TEST(Code, OnlyTheDoorKnowsLibprotobuf) {
+TEST(Code, OnlyTheApiKnowsLibprotobuf) {
   static const std::regex theirs(R"(^#include .*(\.pb\.h|google/protobuf))");
   for (const File& file : files()) {
     const bool is_ours = file.in("core") || file.in("gui");

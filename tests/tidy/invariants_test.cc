@@ -1,6 +1,4 @@
-// Claims: docs/claims.md is what base/invariant_catalog.h says, each has been seen broken, and no check makes up one of its own.
-#include "base/invariant_catalog.h"
-
+// InvariantFilter: docs/claims.md is what base/invariant_catalog.h says, each has been seen broken, and no check makes up one of its own.
 #include <array>
 #include <cstdlib>
 #include <fstream>
@@ -9,6 +7,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/invariant_catalog.h"
 #include "tests/tidy/tree.h"
 
 namespace orrery::tidy {
@@ -30,7 +29,7 @@ std::string pointer(std::string_view where) {
   return exists(where) ? "`" + std::string(where) + "`" : std::string(where);
 }
 
-std::string claims_page() {
+std::string invariants_page() {
   std::string out =
       "# Claims\n\n"
       "What must hold while a cluster runs. `show violations` lists the claims that are broken, "
@@ -40,19 +39,19 @@ std::string claims_page() {
       "This page is made from `core/base/invariant_catalog.h`; a test compares them. To make it "
       "anew:\n"
       "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='*ClaimsPage*'`.\n";
-  for (const ClaimGroup& group : kClaimGroups) {
+  for (const InvariantGroup& group : kInvariantGroups) {
     out += "\n## " + std::string(group.title) + "\n\nChecked " + std::string(group.when) +
            ".\n\n| claim | what it says | source | broken in |\n| --- | --- | --- | --- |\n";
-    for (const Claim& claim : group.claims) {
-      out += "| `" + std::string(claim.name) + "` | " + std::string(claim.says) + " | " +
-             pointer(claim.from) + " | " + pointer(claim.broken_in) + " |\n";
+    for (const Invariant& invariant : group.invariants) {
+      out += "| `" + std::string(invariant.name) + "` | " + std::string(invariant.says) + " | " +
+             pointer(invariant.from) + " | " + pointer(invariant.broken_in) + " |\n";
     }
   }
   return out;
 }
 
-TEST(Claims, ClaimsPageIsWhatTheTableSays) {
-  const std::string wanted = claims_page();
+TEST(InvariantFilter, InvariantsPageIsWhatTheTableSays) {
+  const std::string wanted = invariants_page();
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
     std::ofstream(root() + "/docs/claims.md") << wanted;
     return;
@@ -61,28 +60,28 @@ TEST(Claims, ClaimsPageIsWhatTheTableSays) {
   EXPECT_EQ(page == nullptr ? "" : joined(*page), wanted) << "rewrite with ORRERY_REWRITE=1";
 }
 
-TEST(Claims, EachHasANameOfItsOwn) {
+TEST(InvariantFilter, EachHasANameOfItsOwn) {
   std::set<std::string_view> names;
-  for (const ClaimGroup& group : kClaimGroups) {
-    for (const Claim& claim : group.claims) {
-      EXPECT_TRUE(names.insert(claim.name).second) << claim.name;
+  for (const InvariantGroup& group : kInvariantGroups) {
+    for (const Invariant& invariant : group.invariants) {
+      EXPECT_TRUE(names.insert(invariant.name).second) << invariant.name;
     }
   }
 }
 
 // A script expects the claim to be broken; a test names it, and fails when it is not.
-TEST(Claims, EachHasBeenSeenBroken) {
-  for (const ClaimGroup& group : kClaimGroups) {
-    for (const Claim& claim : group.claims) {
-      const File* file = find_file(claim.broken_in);
-      ASSERT_NE(file, nullptr) << claim.name << ": no " << claim.broken_in;
-      const std::string name = "\"" + std::string(claim.name) + "\"";
+TEST(InvariantFilter, EachHasBeenSeenBroken) {
+  for (const InvariantGroup& group : kInvariantGroups) {
+    for (const Invariant& invariant : group.invariants) {
+      const File* file = find_file(invariant.broken_in);
+      ASSERT_NE(file, nullptr) << invariant.name << ": no " << invariant.broken_in;
+      const std::string name = "\"" + std::string(invariant.name) + "\"";
       const std::string words = joined(*file);
       const bool named = file->is_script()
                              ? words.find("violations(" + name + ") > 0") != std::string::npos ||
                                    words.find("violations(" + name + ") == 1") != std::string::npos
                              : words.find(name) != std::string::npos;
-      EXPECT_TRUE(named) << claim.name << " is not broken in " << claim.broken_in;
+      EXPECT_TRUE(named) << invariant.name << " is not broken in " << invariant.broken_in;
     }
   }
 }
@@ -94,13 +93,14 @@ std::string literal_after(const std::string& words, std::size_t at) {
 }
 
 // Where a check says which claim is broken. Blanks are left out, for clang-format breaks lines as it likes.
-TEST(Claims, AViolationIsOfAClaimInTheTable) {
+TEST(InvariantFilter, AViolationIsOfAInvariantInTheTable) {
   static const std::array<std::string, 8> beginnings{
       "push_back({\"", "judge({{\"", "return{{\"",           ".what={\"",
       "broken(\"",     "holds(",     "expect_not_fallen(\"", "report_missing(\""};
   std::set<std::string> known;
-  for (const ClaimGroup& group : kClaimGroups) {
-    for (const Claim& claim : group.claims) known.insert(without_blanks(std::string(claim.name)));
+  for (const InvariantGroup& group : kInvariantGroups) {
+    for (const Invariant& invariant : group.invariants)
+      known.insert(without_blanks(std::string(invariant.name)));
   }
   std::set<std::string> found;
   for (const File& file : files()) {

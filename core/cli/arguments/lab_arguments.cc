@@ -1,6 +1,6 @@
 // The arguments of `orrery lab`, and of what authors and teachers do with labs.
-#include "cli/commands.h"
 #include "cli/arguments/program_commands.h"
+#include "cli/commands.h"
 
 namespace orrery::cli {
 

@@ -6,15 +6,15 @@
 
 #include <CLI/CLI.hpp>
 
-#include "base/assert.h"
 #include "base/allocator.h"
-#include "base/version_string.h"
+#include "base/assert.h"
 #include "base/text.h"
+#include "base/version_string.h"
+#include "cli/arguments/program_commands.h"
 #include "cli/commands.h"
 #include "cli/files/file_commands.h"
-#include "cli/print.h"
-#include "cli/arguments/program_commands.h"
 #include "cli/fuzz/fuzz.h"
+#include "cli/print.h"
 #include "net/etcd/etcd.h"
 #include "script/language/command.h"
 
@@ -133,9 +133,9 @@ void add_sweep(ProgramCommands& all) {
   command->footer("example: orrery sweep tests/golden/storage/sweep.crank --every 10");
 }
 
-void add_quirks(ProgramCommands& all) {
+void add_bugs(ProgramCommands& all) {
   const auto [command, options] =
-      all.add("quirks", quirks,
+      all.add("quirks", bugs,
               "lists the defects that etcd had, each a switch: issue, releases, claim it breaks");
   command->add_option("NAME", options.name, "one of them, or a preset");
   command->add_option("--page", options.page,
@@ -176,13 +176,13 @@ void add_share(ProgramCommands& all) {
   command->footer("example: orrery share found/RevMonotone-seed1.orrery");
 }
 
-void add_hunt(ProgramCommands& all) {
+void add_fuzz(ProgramCommands& all) {
   const auto [command, options] = all.add(
-      "hunt", hunt_seeds,
+      "hunt", fuzz_seeds,
       "plays random schedules, seed after seed, looks at every claim after every step, and stops "
       "at the first that breaks");
-  hunt::HuntOptions& world = options.options;
-  command->add_option("--quirk", world.quirks, "defects that every member has: orrery quirks");
+  fuzz::FuzzOptions& world = options.options;
+  command->add_option("--quirk", world.bugs, "defects that every member has: orrery quirks");
   command->add_option("--preset", world.preset, "a release with the defects it had");
   command->add_option("--as", world.release, "a release without its defects");
   command->add_option("--members", world.members, "how many; otherwise one or three, by the seed");
@@ -194,8 +194,9 @@ void add_hunt(ProgramCommands& all) {
       "what may happen beside reads and writes, all the time: crashes, cuts, stalls, "
       "delays, clocks, favours, compactions, watches, roles, passwords, leases, "
       "members, leaders, defrags; all; none. Otherwise a choice of these that changes");
-  command->add_option("--claim", options.claims, "a condition of your own that is to hold always");
-  command->add_option("--breaks", world.claims.alone,
+  command->add_option("--claim", options.invariants,
+                      "a condition of your own that is to hold always");
+  command->add_option("--breaks", world.invariants.alone,
                       "the claim that is to break: another one ends no run");
   command->add_option("--seeds", options.seeds, "A..B");
   command->add_option("--workers", options.workers, "how many processes share the seeds");
@@ -203,7 +204,7 @@ void add_hunt(ProgramCommands& all) {
   command->add_option("--save", options.save, "a folder for the run that breaks a claim");
   command->add_flag("--shrink", options.shrink,
                     "looks for a shorter run that breaks the same claim and writes it as a script");
-  command->add_option("--patience", options.patience,
+  command->add_option("--patience", options.time_limit,
                       "how many seconds --shrink may take for each run; otherwise 26");
   command->add_flag("--all", options.all, "goes on with the next seed after a violation");
   command->add_flag("--json", options.json, "one JSON object a line on stdout");
@@ -271,8 +272,8 @@ int run(int argc, char** argv) {
   add_replay(all);
   add_raft_script(all);
   add_sweep(all);
-  add_hunt(all);
-  add_quirks(all);
+  add_fuzz(all);
+  add_bugs(all);
   add_share(all);
   add_symptoms(all);
   add_storage_commands(all);

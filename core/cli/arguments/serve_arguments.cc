@@ -1,7 +1,7 @@
 // What `serve`, `monitor` and `mirror-script` are told on the command line.
+#include "cli/arguments/program_commands.h"
 #include "cli/mirror/mirror_script.h"
 #include "cli/monitor.h"
-#include "cli/arguments/program_commands.h"
 #include "cli/serve.h"
 #include "net/etcd/serving/auth_token.h"
 

@@ -1,6 +1,6 @@
 // The arguments of the commands over files.
-#include "cli/files/file_commands.h"
 #include "cli/arguments/program_commands.h"
+#include "cli/files/file_commands.h"
 #include "cli/storage.h"
 
 namespace orrery::cli {

@@ -1,18 +1,17 @@
 // orrery quirks: etcd's defects, as a list for people or for programs.
-#include "compat/bug_switches.h"
-
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
+#include "compat/bug_switches.h"
 #include "tools/bug_catalog/museum_page.h"
 
 namespace orrery::cli {
 namespace {
 
-using server::QuirkRow;
+using server::BugRow;
 
-std::string lines_of(const QuirkRow& row, const char* quote) {
+std::string lines_of(const BugRow& row, const char* quote) {
   std::string out;
   for (const server::Releases& one : row.lines) {
     out += text("{}{}{}{}", out.empty() ? "" : ", ", quote, server::to_text(one.line), quote);
@@ -20,30 +19,31 @@ std::string lines_of(const QuirkRow& row, const char* quote) {
   return out;
 }
 
-std::string json_names(const server::QuirkSet& quirks) {
+std::string json_names(const server::BugSet& bugs) {
   std::vector<std::string> names;
-  for (const server::Quirk one : quirks.list()) names.emplace_back(server::to_text(one));
+  for (const server::Bug one : bugs.list()) names.emplace_back(server::to_text(one));
   return json_list(names);
 }
 
-std::string json_of(const QuirkRow& row) {
+std::string json_of(const BugRow& row) {
   const auto field = [](const char* name, std::string_view value) {
     return text(R"("{}":{})", name, json_string(value));
   };
   return "{" + field("name", row.name) + "," + field("card", row.card) + "," +
          field("issue", row.issue) + "," + field("fix", row.fix) + "," +
          field("severity", server::to_text(row.severity)) + "," + field("affected", row.affected) +
-         "," + field("claim", row.claim) + "," + field("sentence", row.sentence) +
+         "," + field("claim", row.invariant) + "," + field("sentence", row.sentence) +
          text(R"(,"lines":[{}],"requires":{},"excludes":{}}})", lines_of(row, "\""),
               json_names(row.needs), json_names(row.bars)) +
          "\n";
 }
 
-std::string words_of_row(const QuirkRow& row) {
+std::string words_of_row(const BugRow& row) {
   std::string out =
       text("{:<4} {}\n     issue {}, fix {}, {}; {}\n     {}\n", row.card, row.name, row.issue,
            row.fix, server::to_text(row.severity), row.affected, row.sentence);
-  out += row.claim.empty() ? "     no claim finds it yet\n" : text("     breaks {}\n", row.claim);
+  out += row.invariant.empty() ? "     no claim finds it yet\n"
+                               : text("     breaks {}\n", row.invariant);
   out += text("     can be switched on in {}\n", lines_of(row, ""));
   if (!row.needs.empty()) out += text("     requires {}\n", server::to_text(row.needs));
   if (!row.bars.empty()) out += text("     excludes {}\n", server::to_text(row.bars));
@@ -52,7 +52,7 @@ std::string words_of_row(const QuirkRow& row) {
 
 std::string all_words() {
   std::string out;
-  for (const QuirkRow* row : server::quirks_by_card()) out += words_of_row(*row) + "\n";
+  for (const BugRow* row : server::bugs_by_card()) out += words_of_row(*row) + "\n";
   out += "presets:";
   for (const std::string_view name : server::preset_names()) out += text(" {}", name);
   return out + ", and any other release of 3.4 to 3.7\n";
@@ -76,20 +76,20 @@ int one_preset(const std::string& name, bool json) {
 }
 
 int one(const std::string& name, bool json) {
-  const auto quirks = server::parse_quirks(name);
-  if (!quirks) {
+  const auto bugs = server::parse_bugs(name);
+  if (!bugs) {
     // A release or the name of a preset; what is neither is answered as a quirk's name.
-    return server::preset_of(name, 3) ? one_preset(name, json) : stopped(quirks.error());
+    return server::preset_of(name, 3) ? one_preset(name, json) : stopped(bugs.error());
   }
-  for (const server::Quirk quirk : quirks->list()) {
-    out(json ? json_of(server::row_of(quirk)) : words_of_row(server::row_of(quirk)));
+  for (const server::Bug bug : bugs->list()) {
+    out(json ? json_of(server::row_of(bug)) : words_of_row(server::row_of(bug)));
   }
   return kHolds;
 }
 
 }  // namespace
 
-int quirks(const QuirksOptions& options) {
+int bugs(const BugsOptions& options) {
   if (!options.page.empty()) {
     const auto page = lab::museum_page(options.page);
     if (!page) return stopped(page.error());
@@ -101,7 +101,7 @@ int quirks(const QuirksOptions& options) {
     out(all_words());
     return kHolds;
   }
-  for (const QuirkRow& row : server::quirk_table()) out(json_of(row));
+  for (const BugRow& row : server::bug_table()) out(json_of(row));
   return kHolds;
 }
 

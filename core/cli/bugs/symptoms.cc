@@ -5,19 +5,19 @@
 #include <vector>
 
 #include "base/json_string.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
+#include "course/command_tokens.h"
 #include "platform/line_editor.h"
 #include "platform/terminal.h"
-#include "course/command_tokens.h"
 
 namespace orrery::cli {
 namespace {
 
 using lab::Complaint;
-using lab::SuspectedQuirk;
+using lab::SuspectedBug;
 
 Result<void> take_yes_or_no(std::optional<bool>& out, const std::string& word) {
   if (!lab::is_one_of(word, {"y", "yes", "n", "no"})) {
@@ -89,7 +89,7 @@ const std::vector<Question>& questions() {
 }
 
 // Until it is one. False = the input has ended.
-bool ask(host::Console& console, const Question& question, Complaint& complaint) {
+bool ask(platform::Console& console, const Question& question, Complaint& complaint) {
   out(question.words);
   while (true) {
     const auto line = console.read_line("Enter if you don't know > ");
@@ -101,21 +101,21 @@ bool ask(host::Console& console, const Question& question, Complaint& complaint)
   }
 }
 
-void show(const std::vector<SuspectedQuirk>& suspects) {
+void show(const std::vector<SuspectedBug>& suspects) {
   if (suspects.empty()) {
     out("No defect of the museum fits. `orrery hunt` looks for others.\n");
     return;
   }
   int number = 0;
-  for (const SuspectedQuirk& one : suspects) {
+  for (const SuspectedBug& one : suspects) {
     out(text("{:>3}  {}  {}\n     {}\n     etcd {} ({}), mended by {}\n", ++number, one.row->card,
              one.row->name, one.row->sentence, one.row->issue, one.row->affected, one.row->fix));
     if (!one.script.empty()) out(text("     orrery play {}\n", one.script));
   }
 }
 
-void show_json(const std::vector<SuspectedQuirk>& suspects) {
-  for (const SuspectedQuirk& one : suspects) {
+void show_json(const std::vector<SuspectedBug>& suspects) {
+  for (const SuspectedBug& one : suspects) {
     out(text(R"({{"card":{},"quirk":{},"issue":{},"affected":{},"sentence":{},"script":{}}})",
              json_string(one.row->card), json_string(one.row->name), json_string(one.row->issue),
              json_string(one.row->affected), json_string(one.row->sentence),
@@ -124,7 +124,7 @@ void show_json(const std::vector<SuspectedQuirk>& suspects) {
   }
 }
 
-void play_some(host::Console& console, const std::vector<SuspectedQuirk>& suspects) {
+void play_some(platform::Console& console, const std::vector<SuspectedBug>& suspects) {
   while (const auto line = console.read_line("Number to play, Enter to end > ")) {
     const auto number = leading_number<std::size_t>(*line);
     if (line->empty()) return;
@@ -152,9 +152,9 @@ int symptoms(const SymptomsOptions& options) {
   }
   // Who gives flags in a script is not asked for more.
   const bool asks =
-      !options.json && (host::is_terminal(host::StandardStream::In) || !says_something);
-  std::optional<host::Console> console;
-  if (asks) console.emplace("", [](const std::string&) { return host::Candidates{}; });
+      !options.json && (platform::is_terminal(platform::StandardStream::In) || !says_something);
+  std::optional<platform::Console> console;
+  if (asks) console.emplace("", [](const std::string&) { return platform::Candidates{}; });
   for (const Question& question : questions()) {
     if (!asks || !(options.*question.option).empty()) continue;
     if (!ask(*console, question, complaint)) break;

@@ -5,13 +5,13 @@
 
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/repl.h"
 #include "cli/print.h"
+#include "cli/repl.h"
 #include "cli/terminal_output.h"
+#include "course/faq.h"
+#include "course/script_player.h"
 #include "platform/temp_directory.h"
 #include "platform/terminal.h"
-#include "course/script_player.h"
-#include "course/faq.h"
 
 namespace orrery::cli {
 
@@ -39,7 +39,7 @@ class OwnFolder {
   bool is_entered() const { return is_entered_; }
 
  private:
-  host::Scratch own_;
+  platform::TempDirectory own_;
   fs::path before_;
   bool is_entered_ = false;
 };
@@ -70,14 +70,14 @@ int ask(const std::vector<std::string>& words) {
       return stopped(
           {Errc::Io, "no folder can be made for the answer; TMPDIR names another place"});
     }
-    story::Reasons reasons;
+    narration::Reasons reasons;
     while (!play->done()) {
       const lab::LabScene scene = play->next();
       if (!tell_scene(scene, *play, style, reasons)) return kHolds;
       if (scene.outcome.error) return stopped(*scene.outcome.error);
     }
   }
-  if (!host::is_terminal(host::StandardStream::In)) return kHolds;
+  if (!platform::is_terminal(platform::StandardStream::In)) return kHolds;
   Conversation conversation(play->session(), style);
   if (!conversation.take("jump here")) return conversation.status();
   return conversation.converse(

@@ -23,7 +23,7 @@ constexpr const char* kPython = "/usr/bin/python3";
 bool wants_window(const std::vector<std::string>& words) {
   const bool has_page = std::ranges::any_of(
       std::array{"/site/index.html", "/build/site/index.html"},
-      [](auto place) { return host::file_exists(host::share_folder() + place); });
+      [](auto place) { return platform::file_exists(platform::share_folder() + place); });
   return !has_page || std::ranges::any_of(words, [](const std::string& one) {
     return one == "--desktop" || one == "--alone";
   });
@@ -35,14 +35,14 @@ int classroom(const std::vector<std::string>& words) {
   std::error_code error;
   const std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe", error);
   const std::string window = own.parent_path() / "orrery-gui";
-  if (wants_window(words) && !host::file_exists(window)) {
+  if (wants_window(words) && !platform::file_exists(window)) {
     return stopped({Errc::WrongUse, text("{}: the window is missing. `./labs/start` builds it, and "
                                          "the package has it; with the page that `./labs/page` "
                                          "makes, no window is needed",
                                          window)});
   }
   // -B: nothing is written beside the program.
-  std::vector<std::string> all{kPython,     "-B",   host::share_folder() + "/gui/classroom",
+  std::vector<std::string> all{kPython,     "-B",   platform::share_folder() + "/gui/classroom",
                                "--window",  window, "--orrery",
                                own.string()};
   all.insert(all.end(), words.begin(), words.end());

@@ -11,8 +11,8 @@
 #include "cli/course/raft_submission.h"
 #include "cli/print.h"
 #include "cli/terminal_output.h"
-#include "platform/files.h"
 #include "course/lab_catalog.h"
+#include "platform/files.h"
 #include "script/language/command.h"
 
 namespace orrery::cli {
@@ -98,7 +98,7 @@ int grade(const GradeOptions& options) {
   if (options.files.empty()) return grade_one(options, *lab, "");
   int worst = kHolds;
   for (const std::string& file : options.files) {
-    if (!host::file_exists(file)) {
+    if (!platform::file_exists(file)) {
       return stopped({Errc::WrongUse, file + ": there is no such record"});
     }
     worst = std::max(worst, grade_one(options, *lab, file));

@@ -5,21 +5,21 @@
 #include <vector>
 
 #include "base/text.h"
-#include "cli/course/parallel_grading.h"
 #include "cli/course/graders.h"
+#include "cli/course/parallel_grading.h"
 #include "cli/course/raft_submission.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "platform/files.h"
-#include "platform/temp_directory.h"
 #include "course/authoring/zip_writer.h"
 #include "course/function_grader/submission.h"
-#include "course/lab_progress.h"
 #include "course/gradebook/class_table.h"
-#include "course/gradebook/plagiarism.h"
 #include "course/gradebook/feedback.h"
 #include "course/gradebook/gradebook.h"
+#include "course/gradebook/plagiarism.h"
 #include "course/gradebook/submissions.h"
+#include "course/lab_progress.h"
+#include "platform/files.h"
+#include "platform/temp_directory.h"
 
 namespace orrery::cli {
 
@@ -45,7 +45,7 @@ int tell_points(const GradeOptions& options, const std::string& title,
                                {options.moodle, moodle.csv},
                                {options.canvas, canvas.csv}};
   for (const auto& [file, bytes] : tables) {
-    const auto written = file.empty() ? Result<void>() : host::write_file(file, bytes);
+    const auto written = file.empty() ? Result<void>() : platform::write_file(file, bytes);
     if (!written) return stopped(written.error());
   }
   if (!options.feedback.empty()) {
@@ -59,10 +59,10 @@ int tell_points(const GradeOptions& options, const std::string& title,
 
 // -- members of their own: a folder each, with a file `start`
 
-lab::CohortPart graded_member(const lab::Lab& lab, const lab::ladder::Stage& stage,
+lab::CohortPart graded_member(const lab::Lab& lab, const lab::raft_grader::Stage& stage,
                               const std::string& folder) {
   lab::CohortPart out{.function = "program"};
-  for (const lab::ladder::StageRule& rule : stage.rules) out.most += rule.points;
+  for (const lab::raft_grader::StageRule& rule : stage.rules) out.most += rule.points;
   const auto grade = grade_hand_in(lab, stage, folder);
   if (!grade) {
     out.lost = grade.error().detail + "\n";
@@ -77,7 +77,7 @@ lab::CohortPart graded_member(const lab::Lab& lab, const lab::ladder::Stage& sta
 
 std::vector<std::string> folders_with_programs(const std::string& place) {
   std::vector<std::string> out;
-  for (const std::string& name : host::names_in(place)) {
+  for (const std::string& name : platform::names_in(place)) {
     if (is_hand_in(text("{}/{}", place, name))) out.push_back(name);
   }
   return out;
@@ -98,7 +98,7 @@ Result<lab::NamedFiles> pages_of_programs(const GradeOptions& options,
 }
 
 int grade_programs(const GradeOptions& options, const lab::Lab& lab,
-                   const lab::ladder::Stage& stage, const std::vector<std::string>& names) {
+                   const lab::raft_grader::Stage& stage, const std::vector<std::string>& names) {
   const std::string place = std::filesystem::absolute(options.folder);
   std::vector<lab::Owner> owners;
   for (const std::string& name : names) {
@@ -132,11 +132,11 @@ struct Recorded {
   std::string notes = {};
 };
 
-Recorded recorded_in(const lab::HandIn& one, const lab::Lab& lab) {
+Recorded recorded_in(const lab::StudentSubmission& one, const lab::Lab& lab) {
   Recorded out;
   bool is_read = one.records.empty();
   std::string instead;
-  for (const lab::HandedFile& file : one.records) {
+  for (const lab::SubmittedFile& file : one.records) {
     auto record = lab::record_of(lab, file.path, file.bytes);
     if (!record) {
       out.notes += record.error().detail + "\n";
@@ -160,14 +160,14 @@ Recorded recorded_in(const lab::HandIn& one, const lab::Lab& lab) {
 
 // Of several versions the best one counts. `folder`: for what the compiler makes.
 lab::CohortPart graded_function(const lab::Lab& lab, const lab::code::Task& task,
-                                const std::vector<lab::HandedFile>& versions) {
+                                const std::vector<lab::SubmittedFile>& versions) {
   lab::CohortPart out{.function = task.file(), .most = task.points.size()};
   if (versions.empty()) out.lost = "It was not handed in.\n";
   bool is_first = true;
-  for (const lab::HandedFile& one : versions) {
-    const host::Scratch scratch;
+  for (const lab::SubmittedFile& one : versions) {
+    const platform::TempDirectory scratch;
     const std::string file = text("{}/{}", scratch.folder(), task.file());
-    const auto kept = host::write_file(file, one.bytes);
+    const auto kept = platform::write_file(file, one.bytes);
     const auto grade = kept ? lab::code::grade_submission(
                                   task, file, {.given = lab::code::given_file(lab.folder, task)})
                             : fail(kept.error());
@@ -191,17 +191,17 @@ lab::CohortPart graded_function(const lab::Lab& lab, const lab::code::Task& task
 
 class Class {
  public:
-  Class(const GradeOptions& options, const lab::Lab& lab, std::vector<lab::HandIn> all)
+  Class(const GradeOptions& options, const lab::Lab& lab, std::vector<lab::StudentSubmission> all)
       : options_(options), lab_(lab), all_(std::move(all)) {
-    const bool has_functions =
-        std::ranges::any_of(all_, [](const lab::HandIn& one) { return !one.functions.empty(); });
+    const bool has_functions = std::ranges::any_of(
+        all_, [](const lab::StudentSubmission& one) { return !one.functions.empty(); });
     task_ = has_functions ? function_of(lab) : nullptr;
     if (!options.feedback.empty()) core_ = empty_page();
   }
 
   // In a process of its own.
   lab::CohortRow row_of(std::size_t at) const {
-    const lab::HandIn& one = all_[at];
+    const lab::StudentSubmission& one = all_[at];
     const Recorded done = recorded_in(one, lab_);
     lab::CohortRow row{.name = one.owner.name, .trouble = done.trouble};
     const std::string worlds = options_.student.empty() ? done.record.worlds() : options_.student;
@@ -237,7 +237,7 @@ class Class {
   lab::NamedFiles feedback() const {
     lab::NamedFiles out;
     for (std::size_t i = 0; i < all_.size(); ++i) {
-      auto page = host::read_file(page_of(i));
+      auto page = platform::read_file(page_of(i));
       if (page) out.emplace_back(all_[i].owner.place + "feedback.html", std::move(*page));
     }
     if (has_common_core()) out.emplace_back(kCore, core_);
@@ -246,7 +246,7 @@ class Class {
 
   std::vector<lab::Owner> owners() const {
     std::vector<lab::Owner> out;
-    for (const lab::HandIn& one : all_) out.push_back(one.owner);
+    for (const lab::StudentSubmission& one : all_) out.push_back(one.owner);
     return out;
   }
 
@@ -259,8 +259,8 @@ class Class {
       for (const char letter : all_[at].owner.place) living.core += letter == '/' ? "../" : "";
       living.core += kCore;
     }
-    (void)host::write_file(page_of(at), lab::feedback_page(course, row, grade, record, living),
-                           {.is_synced = false});
+    (void)platform::write_file(page_of(at), lab::feedback_page(course, row, grade, record, living),
+                               {.is_synced = false});
   }
 
   std::string page_of(std::size_t at) const { return text("{}/{}.html", pages_.folder(), at); }
@@ -274,16 +274,16 @@ class Class {
 
   const GradeOptions& options_;
   const lab::Lab& lab_;
-  std::vector<lab::HandIn> all_;
+  std::vector<lab::StudentSubmission> all_;
   std::string core_;  // the page in which clusters live; empty = there is none, or nobody needs it
   const lab::code::Task* task_ = nullptr;  // null = nobody has handed one in
-  host::Scratch pages_;
+  platform::TempDirectory pages_;
 };
 
 }  // namespace
 
 int grade_class(const GradeOptions& options, const lab::Lab& lab) {
-  const lab::ladder::Stage* stage = lab::ladder::find_stage(lab.number);
+  const lab::raft_grader::Stage* stage = lab::raft_grader::find_stage(lab.number);
   const std::vector<std::string> programs = folders_with_programs(options.folder);
   if (stage != nullptr && !programs.empty()) return grade_programs(options, lab, *stage, programs);
   const lab::code::Task* task = function_of(lab);
@@ -301,8 +301,8 @@ int grade_class(const GradeOptions& options, const lab::Lab& lab) {
   const std::vector<lab::Owner> owners = students.owners();
   const std::vector<lab::CohortRow> rows =
       rows_apart(owners, [&](std::size_t at) { return students.row_of(at); });
-  const std::string own =
-      host::read_file(lab.scenario()).value_or("") + host::read_file(lab.text()).value_or("");
+  const std::string own = platform::read_file(lab.scenario()).value_or("") +
+                          platform::read_file(lab.text()).value_or("");
   return tell_points(options, course->title(), rows, owners, lab::alike_in(rows, own),
                      students.feedback());
 }

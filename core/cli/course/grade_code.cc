@@ -6,20 +6,20 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "cli/repl.h"
 #include "cli/course/graders.h"
 #include "cli/course/raft_submission.h"
 #include "cli/print.h"
+#include "cli/repl.h"
 #include "cli/terminal_output.h"
-#include "script/console/show/show_story.h"
-#include "platform/files.h"
-#include "platform/user_directories.h"
-#include "platform/temp_directory.h"
 #include "course/function_grader/compiler.h"
 #include "course/function_grader/failure_replay.h"
 #include "course/function_grader/submission.h"
 #include "course/lab_catalog.h"
 #include "course/raft_grader/grade.h"
+#include "platform/files.h"
+#include "platform/temp_directory.h"
+#include "platform/user_directories.h"
+#include "script/console/show/show_story.h"
 #include "script/language/command.h"
 #include "sim/narration/naming.h"
 
@@ -38,7 +38,7 @@ class LostRuns {
   // `name`: with which those of the files begin
   LostRuns(const GradeOptions& options, const lab::Lab& lab, std::string_view name)
       : name_(name), folder_(options.save), is_wanted_(!options.save.empty()) {
-    const std::string home = host::data_home();
+    const std::string home = platform::data_home();
     if (!is_wanted_ && !home.empty()) folder_ = text("{}/orrery/graded/{}", home, lab.name);
   }
 
@@ -51,9 +51,9 @@ class LostRuns {
   // Errors: only of a place that somebody has asked for.
   Result<void> save(const CodeGrade& grade) const {
     if (!has_place() || grade.lost.empty()) return {};
-    Result<void> saved = host::make_folder(folder_);
+    Result<void> saved = platform::make_folder(folder_);
     for (std::size_t i = 0; saved && i < grade.lost.size(); ++i) {
-      if (!grade.lost[i].run.empty()) saved = host::write_file(file(i + 1), grade.lost[i].run);
+      if (!grade.lost[i].run.empty()) saved = platform::write_file(file(i + 1), grade.lost[i].run);
     }
     return is_wanted_ ? saved : Result<void>();
   }
@@ -103,7 +103,7 @@ std::string words_of(const GradeOptions& options, const CodeGrade& grade) {
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
     const LostRule& lost = grade.lost[i];
     const std::string worth =
-        lost.name.empty() ? "" : text(" ({})", story::count_words(lost.points, "point"));
+        lost.name.empty() ? "" : text(" ({})", narration::count_words(lost.points, "point"));
     out += text("{}. {}{}.\n   {}\n", i + 1, lost.rule, worth, lost.why);
     if (lost.run.empty()) continue;
     out += text("   To see it, in {}: {}\n",
@@ -119,7 +119,7 @@ std::string words_of(const GradeOptions& options, const CodeGrade& grade) {
 // The file's name says which function it is.
 Result<const Task*> task_of(const lab::Lab& lab, const std::string& file) {
   const std::vector<const Task*> tasks = lab::code::tasks_in(lab.folder);
-  const std::string_view name = std::string_view(file).substr(host::folder_of(file).size());
+  const std::string_view name = std::string_view(file).substr(platform::folder_of(file).size());
   std::string names;
   for (const Task* task : tasks) {
     if (name == task->file()) return task;
@@ -158,8 +158,8 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
                                                  .build = options.page,
                                                  .program = module});
   if (!made) return made;
-  const auto bytes = host::read_file(module);
-  return bytes ? host::write_file(options.save + "/orrery.wasm", *bytes) : fail(bytes.error());
+  const auto bytes = platform::read_file(module);
+  return bytes ? platform::write_file(options.save + "/orrery.wasm", *bytes) : fail(bytes.error());
 }
 
 // -- a member
@@ -186,7 +186,7 @@ int see_program(const GradeOptions& options, const std::string& file) {
   // There it is started from here on.
   std::error_code stays;
   if (options.program.empty()) std::filesystem::current_path(options.files.front(), stays);
-  lab::HostSession session;
+  lab::FileSession session;
   session.interpreter().adopt(*std::move(run));
   const sim::Timeline& timeline = session.interpreter().timeline();
   // The runs that are kept are those of whoever was graded last.
@@ -211,14 +211,14 @@ int grade_code(const GradeOptions& options, const lab::Lab& lab) {
   const std::string& file = options.files.front();
   const auto task = task_of(lab, file);
   if (!task) return stopped(task.error());
-  const host::Scratch scratch;
+  const platform::TempDirectory scratch;
   const auto program = Executable::make(
       **task, file, scratch.folder(),
       {.build = options.build, .given = lab::code::given_file(lab.folder, **task)});
   if (!program) return stopped(program.error());
   const LostRuns runs(options, lab, (*task)->name);
   if (options.see > 0) {
-    if (!host::file_exists(runs.file(options.see))) return no_such_run(options, file);
+    if (!platform::file_exists(runs.file(options.see))) return no_such_run(options, file);
     const auto status = program->open(runs.file(options.see));
     return status ? *status : stopped(status.error());
   }
@@ -235,7 +235,7 @@ int grade_code(const GradeOptions& options, const lab::Lab& lab) {
 }
 
 int grade_program(const GradeOptions& options, const lab::Lab& lab) {
-  const auto* stage = lab::ladder::find_stage(lab.number);
+  const auto* stage = lab::raft_grader::find_stage(lab.number);
   if (stage == nullptr) {
     return stopped(
         {Errc::WrongUse, text("lab {} has no program to write; labs 21 to 28 have", lab.name)});
@@ -243,12 +243,12 @@ int grade_program(const GradeOptions& options, const lab::Lab& lab) {
   const LostRuns runs(options, lab, "program");
   if (options.see > 0) {
     const std::string run = runs.file(options.see);
-    return host::file_exists(run) ? see_program(options, run)
-                                  : no_such_run(options, whose_program(options));
+    return platform::file_exists(run) ? see_program(options, run)
+                                      : no_such_run(options, whose_program(options));
   }
   const auto grade = options.program.empty()
                          ? grade_hand_in(lab, *stage, options.files.front())
-                         : lab::ladder::grade_program(lab, *stage, options.program);
+                         : lab::raft_grader::grade_program(lab, *stage, options.program);
   if (!grade) return stopped(grade.error());
   if (const auto saved = runs.save(*grade); !saved) return stopped(saved.error());
   out(options.json ? json_of_program(options, lab, *grade) : words_of(options, *grade));

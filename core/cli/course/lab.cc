@@ -4,16 +4,16 @@
 
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/repl.h"
 #include "cli/print.h"
+#include "cli/repl.h"
 #include "cli/terminal_output.h"
-#include "script/console/password_hashing.h"
-#include "platform/interrupt.h"
-#include "platform/terminal.h"
-#include "course/lab_progress.h"
 #include "course/grade.h"
 #include "course/lab_catalog.h"
+#include "course/lab_progress.h"
 #include "course/lab_record.h"
+#include "platform/interrupt.h"
+#include "platform/terminal.h"
+#include "script/console/password_hashing.h"
 #include "sim/narration/naming.h"
 
 namespace orrery::cli {
@@ -32,7 +32,7 @@ int list_labs() {
     const std::size_t colon = title.find(": ");
     out(text("{:>3}  {:<18} {} ({})\n", one.number, one.name,
              title.substr(colon == std::string::npos ? 0 : colon + 2),
-             story::count_words(course->parts().size(), "part")));
+             narration::count_words(course->parts().size(), "part")));
   }
   return kHolds;
 }
@@ -69,7 +69,7 @@ class Lesson {
     record_.begin(part, course_.worlds());
     open_question_.reset();
     skipped_ = 0;
-    has_crank_ = false;
+    has_control_ = false;
     over_ = 0;
     was_done_ = false;
     leads_there_ = true;
@@ -89,11 +89,11 @@ class Lesson {
   // follows: `answer 2`.
   void set_the_scene(const lab::LabScene& scene) {
     if (conversation_.is_left()) return;
-    has_crank_ = has_crank_ || lang::arguments_of(scene.command.body, "task") != nullptr;
+    has_control_ = has_control_ || lang::arguments_of(scene.command.body, "task") != nullptr;
     const auto* question = get_if<lang::Ask>(&scene.outcome.demand);
     if (question != nullptr) open_question_ = *question;
     if (question != nullptr && looks_back_) return;
-    if (question != nullptr && (has_crank_ || !conversation_.reader().is_interactive())) {
+    if (question != nullptr && (has_control_ || !conversation_.reader().is_interactive())) {
       out(lab::question_text(*question, terminal_style()) +
           "  Say `answer` and what you expect, when you know it.\n");
       return;
@@ -197,7 +197,7 @@ class Lesson {
   // world.
   void note_end(const lang::CommandBody& body, const std::string& kept) {
     const lang::Arguments* show = lang::arguments_of(body, "show");
-    const bool is_other = host::Interrupt::came() || kept != lang::to_text(body) ||
+    const bool is_other = platform::Interrupt::came() || kept != lang::to_text(body) ||
                           lab::is_command(body, {"load", "open", "include"}) ||
                           (show != nullptr && show->has("me"));
     leads_there_ = leads_there_ && !is_other;
@@ -227,8 +227,8 @@ class Lesson {
 
   // Where the task asks for claims, each new one is worth a word.
   void tell_score(const lang::Command& command) {
-    const bool is_claim = lang::arguments_of(command.body, "always") != nullptr;
-    if (!is_claim || course_.parts()[course_.part()].trials.empty()) return;
+    const bool is_invariant = lang::arguments_of(command.body, "always") != nullptr;
+    if (!is_invariant || course_.parts()[course_.part()].trials.empty()) return;
     const auto& verdicts = course_.verdicts();
     out((verdicts ? lab::score_of(*verdicts) : verdicts.error().detail) + "\n");
   }
@@ -240,11 +240,11 @@ class Lesson {
   std::optional<lang::Ask> open_question_;  // the world has not shown its answer
   std::size_t skipped_ = 0;                 // questions that were left open, and are not kept yet
   bool looks_back_ = false;
-  std::size_t attempt_ = 0;  // that is looked at
-  bool has_crank_ = false;   // the task has been told
-  std::size_t over_ = 0;     // limits, and said
-  bool is_done_ = false;     // and said
-  bool was_done_ = false;    // before `again`, too
+  std::size_t attempt_ = 0;   // that is looked at
+  bool has_control_ = false;  // the task has been told
+  std::size_t over_ = 0;      // limits, and said
+  bool is_done_ = false;      // and said
+  bool was_done_ = false;     // before `again`, too
   bool is_warned_ = false;
   bool leads_there_ = true;  // the part's lines lead to the same place when they are played again
 };
@@ -254,7 +254,7 @@ Result<lab::LabRecord> record_of(const LabOptions& options) {
   const auto lab = lab::find_lab(options.what);
   const std::string name = lab ? lab->record_name() : "";
   std::string told;
-  const bool is_typed = host::is_terminal(host::StandardStream::In) || options.step > 0;
+  const bool is_typed = platform::is_terminal(platform::StandardStream::In) || options.step > 0;
   const bool is_usual = options.record.empty() && lab && is_typed && !lab::usual_record().empty();
   auto record = is_usual ? lab::LabRecord::open_usual(name, told)
                          : lab::LabRecord::open_own(options.record, name, told);

@@ -5,8 +5,8 @@
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "course/authoring/check_lab.h"
-#include "course/authoring/starter_package.h"
 #include "course/authoring/new_lab.h"
+#include "course/authoring/starter_package.h"
 #include "sim/narration/naming.h"
 
 namespace orrery::cli {
@@ -45,7 +45,7 @@ int check_labs(const CheckLabOptions& options) {
     points += report.points;
     bad += report.mistakes.empty() ? 0U : 1U;
   }
-  out(text("{}, {} points, {}: {}\n", story::count_words(labs.size(), "lab"), points,
+  out(text("{}, {} points, {}: {}\n", narration::count_words(labs.size(), "lab"), points,
            seconds_since(begin), bad == 0 ? "all are good" : text("{} to mend", bad)));
   return bad == 0 ? kHolds : kDoesNotHold;
 }

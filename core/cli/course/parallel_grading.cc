@@ -7,8 +7,8 @@
 
 #include "base/text.h"
 #include "cli/print.h"
-#include "platform/worker_pool.h"
 #include "platform/terminal.h"
+#include "platform/worker_pool.h"
 
 namespace orrery::cli {
 
@@ -24,7 +24,7 @@ void limit_itself() {
   ::setrlimit(RLIMIT_AS, &bytes);
 }
 
-std::string why_stopped(const host::Crew::Done& done) {
+std::string why_stopped(const platform::WorkerPool::Done& done) {
   const bool is_late = done.signal != 0 && done.signal != SIGSEGV;
   return is_late ? text("stopped after {} seconds", kMostSeconds)
                  : "stopped: it took too much memory";
@@ -35,24 +35,24 @@ std::string why_stopped(const host::Crew::Done& done) {
 std::vector<lab::CohortRow> rows_apart(const std::vector<lab::Owner>& owners,
                                        const std::function<lab::CohortRow(std::size_t)>& row_of) {
   const std::size_t most = std::max(1U, std::thread::hardware_concurrency());
-  const bool is_watched = host::is_terminal(host::StandardStream::Err);
+  const bool is_watched = platform::is_terminal(platform::StandardStream::Err);
   std::vector<lab::CohortRow> rows;
   for (const lab::Owner& one : owners) rows.push_back({.name = one.name});
-  host::Crew crew;
-  for (std::size_t next = 0; next < rows.size() || crew.size() > 0;) {
-    for (; next < rows.size() && crew.size() < most; ++next) {
-      const bool begun = crew.begin(next, [&] {
+  platform::WorkerPool worker_pool;
+  for (std::size_t next = 0; next < rows.size() || worker_pool.size() > 0;) {
+    for (; next < rows.size() && worker_pool.size() < most; ++next) {
+      const bool begun = worker_pool.begin(next, [&] {
         limit_itself();
         return lab::to_line(row_of(next));
       });
       if (!begun) rows[next].trouble = "no process can be had for it";
     }
-    const auto done = crew.size() > 0 ? crew.wait(-1) : std::nullopt;
+    const auto done = worker_pool.size() > 0 ? worker_pool.wait(-1) : std::nullopt;
     if (!done) continue;
     lab::CohortRow& row = rows[done->job];
     if (done->trouble.empty()) row = lab::row_in(done->bytes).value_or(row);
     if (!done->trouble.empty()) row.trouble = why_stopped(*done);
-    if (is_watched) err(text("\r{} of {} ", next - crew.size(), rows.size()));
+    if (is_watched) err(text("\r{} of {} ", next - worker_pool.size(), rows.size()));
   }
   if (is_watched) err("\r                \r");
   return rows;

@@ -5,14 +5,14 @@
 #include <sys/resource.h>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "platform/files.h"
-#include "platform/user_directories.h"
-#include "platform/sandbox/sandbox.h"
 #include "platform/sandbox/interpreter_shims.h"
-#include "platform/temp_directory.h"
+#include "platform/sandbox/sandbox.h"
 #include "platform/system_calls.h"
+#include "platform/temp_directory.h"
+#include "platform/user_directories.h"
 #include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::cli {
@@ -34,7 +34,7 @@ std::vector<std::string> lines_that_say(const std::string& bytes) {
 std::string home_of(const std::string& language) {
   const fs::path home = fs::path(language).parent_path().parent_path();
   const std::string below = home == "/" ? "/" : home.string() + "/";
-  return (host::data_home() + "/").starts_with(below) ? language : home.string();
+  return (platform::data_home() + "/").starts_with(below) ? language : home.string();
 }
 
 // Compilers and interpreters, found where they are: the ways to them that pyenv and rustup lay lead through files that
@@ -45,11 +45,11 @@ class Languages {
     const std::vector<std::string> words = programs::words_of(line);
     // What is named with its place is the student's own, or none of theirs.
     if (words.empty() || words.front().find('/') != std::string::npos) return;
-    const std::string found = host::behind_shim(words.front());
+    const std::string found = platform::behind_shim(words.front());
     if (!found.starts_with('/')) return;
     runnable_.push_back(home_of(found));
     const std::string first = fs::path(found).parent_path();
-    ::setenv("PATH", text("{}:{}", first, host::variable("PATH")).c_str(), 1);
+    ::setenv("PATH", text("{}:{}", first, platform::variable("PATH")).c_str(), 1);
   }
 
   std::vector<std::string> runnable() const { return runnable_; }
@@ -61,22 +61,23 @@ class Languages {
 // What a compiler has to say, or why it was stopped; empty = it has done its work.
 std::string make_program(const std::string& line, const std::string& folder,
                          const Languages& languages) {
-  constexpr host::Limits kLimits{
+  constexpr platform::Limits kLimits{
       .cpu_ms = 60'000, .idle_ms = 30'000, .memory = std::uint64_t{8} << 30U};
-  const host::Rooms rooms{
+  const platform::SandboxPaths rooms{
       .own = folder, .readable = {"/etc", "/dev/null"}, .runnable = languages.runnable()};
-  const auto ended = host::run_limited(programs::words_of(line), kLimits, rooms);
+  const auto ended = platform::run_limited(programs::words_of(line), kLimits, rooms);
   if (!ended) return text("{}: {}\n", line, ended.error().detail);
-  if (ended->how == host::ProcessEnd::Exited && ended->status == 0) return "";
+  if (ended->how == platform::ProcessEnd::Exited && ended->status == 0) return "";
   return text("{} didn't work: {}\n", line, ended->printed.substr(0, 2'000));
 }
 
 // Nothing in there is a person's own, or another student's.
-host::Rooms rooms_of_member(const std::string& folder, const std::string& stories,
-                            const Languages& languages) {
-  host::Rooms out{.own = {}, .readable = host::system_folders(), .runnable = languages.runnable()};
+platform::SandboxPaths rooms_of_member(const std::string& folder, const std::string& stories,
+                                       const Languages& languages) {
+  platform::SandboxPaths out{
+      .own = {}, .readable = platform::system_folders(), .runnable = languages.runnable()};
   out.readable.insert(out.readable.end(), {stories, "/dev/null", "/dev/urandom", "/etc/ssl"});
-  for (const std::string& name : host::names_in("/etc")) {
+  for (const std::string& name : platform::names_in("/etc")) {
     if (name.starts_with("java")) out.readable.push_back("/etc/" + name);
   }
   out.runnable.push_back(folder);
@@ -92,12 +93,13 @@ void take_whole_limits() {
   ::setrlimit(RLIMIT_DATA, &kBytes);
 }
 
-Result<lab::code::CodeGrade> grade_here(const lab::Lab& lab, const lab::ladder::Stage& stage,
+Result<lab::code::CodeGrade> grade_here(const lab::Lab& lab, const lab::raft_grader::Stage& stage,
                                         const std::string& folder) {
   // Where compilers may write: Go keeps what it has compiled.
   ::setenv("GOCACHE", (folder + "/.cache").c_str(), 1);
   ::setenv("TMPDIR", folder.c_str(), 1);
-  std::vector<std::string> lines = lines_that_say(host::read_file(folder + "/start").value_or(""));
+  std::vector<std::string> lines =
+      lines_that_say(platform::read_file(folder + "/start").value_or(""));
   if (lines.empty()) {
     return fail(Errc::WrongUse,
                 "start: expected the line that starts a member, such as: python3 node.py");
@@ -112,24 +114,25 @@ Result<lab::code::CodeGrade> grade_here(const lab::Lab& lab, const lab::ladder::
   }
   take_whole_limits();
   Result<lab::code::CodeGrade> out;
-  host::do_within(rooms_of_member(folder, lab.folder + "/stories", languages),
-                  [&] { out = lab::ladder::grade_program(lab, stage, program); });
+  platform::do_within(rooms_of_member(folder, lab.folder + "/stories", languages),
+                      [&] { out = lab::raft_grader::grade_program(lab, stage, program); });
   return out;
 }
 
 }  // namespace
 
 bool is_hand_in(const std::string& folder) {
-  return host::file_exists(folder + "/start");
+  return platform::file_exists(folder + "/start");
 }
 
-Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& found, const lab::ladder::Stage& stage,
+Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& found,
+                                           const lab::raft_grader::Stage& stage,
                                            const std::string& handed_in) {
   std::error_code error;
   const fs::path before = fs::current_path(error);
   lab::Lab lab = found;
   lab.folder = fs::absolute(found.folder);
-  const host::Scratch scratch;
+  const platform::TempDirectory scratch;
   const std::string folder = scratch.folder() + "/own";
   fs::copy(handed_in, folder, fs::copy_options::recursive, error);
   if (!error) fs::current_path(folder, error);

@@ -15,7 +15,8 @@ namespace orrery::cli {
 bool is_hand_in(const std::string& folder);
 
 // Meanwhile the process stands in a copy of the folder. Errors: what is wrong with it, in lines that its author reads.
-Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& lab, const lab::ladder::Stage& stage,
+Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& lab,
+                                           const lab::raft_grader::Stage& stage,
                                            const std::string& folder);
 
 }  // namespace orrery::cli

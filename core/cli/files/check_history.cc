@@ -4,15 +4,15 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "tools/linearizability/checker.h"
-#include "tools/linearizability/run_history.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "platform/files.h"
-#include "platform/archive/unpack.h"
 #include "course/file_session.h"
+#include "platform/archive/unpack.h"
+#include "platform/files.h"
 #include "script/language/text/encoding.h"
 #include "sim/narration/naming.h"
+#include "tools/linearizability/checker.h"
+#include "tools/linearizability/run_history.h"
 
 namespace orrery::cli {
 namespace {
@@ -52,12 +52,12 @@ std::string words_of(const HistoryVerdict& verdict, const CheckHistoryOptions& o
   out += "\n";
   if (verdict.order == Order::Exists) return out;
   for (const KeyVerdict& one : verdict.keys) {
-    for (const checks::Misfit& misfit : one.misfits) {
-      out += "  " + checks::to_text(misfit) + "\n";
+    for (const checks::OrderViolation& order_violation : one.misfits) {
+      out += "  " + checks::to_text(order_violation) + "\n";
     }
     if (one.order != Order::NotKnown) continue;
     out += text("  {}{} of {} were put in order\n", key_words(one), one.ordered,
-                story::count_words(one.operations, "operation"));
+                narration::count_words(one.operations, "operation"));
   }
   return out;
 }
@@ -71,11 +71,11 @@ std::string json_of(const std::string& file, const HistoryVerdict& verdict) {
   std::string keys;
   for (const KeyVerdict& one : verdict.keys) {
     std::string misfits;
-    for (const checks::Misfit& misfit : one.misfits) {
-      misfits +=
-          text(R"({}{{"process":{},"invoked":{},"returned":{},"why":{}}})",
-               misfits.empty() ? "" : ",", misfit.operation.process, misfit.operation.invoked,
-               misfit.operation.returned, json_string(valid_utf8(checks::to_text(misfit))));
+    for (const checks::OrderViolation& order_violation : one.misfits) {
+      misfits += text(R"({}{{"process":{},"invoked":{},"returned":{},"why":{}}})",
+                      misfits.empty() ? "" : ",", order_violation.operation.process,
+                      order_violation.operation.invoked, order_violation.operation.returned,
+                      json_string(valid_utf8(checks::to_text(order_violation))));
     }
     keys += text(R"({}{{"key":{},"verdict":"{}","operations":{},"ordered":{},"misfits":[{}]{}}})",
                  keys.empty() ? "" : ",", json_string(valid_utf8(one.key)), order_text(one.order),
@@ -104,7 +104,7 @@ Result<checks::History> history_in(const std::string& file, const std::string& b
 int check_history(const CheckHistoryOptions& options) {
   int status = kHolds;
   for (const std::string& file : options.files) {
-    const auto bytes = host::read_unpacked(file, host::kMostRead);
+    const auto bytes = platform::read_unpacked(file, platform::kMostRead);
     if (!bytes) return stopped(bytes.error());
     const auto history = history_in(file, *bytes);
     if (!history) return stopped(history.error());

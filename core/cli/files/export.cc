@@ -2,10 +2,10 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "platform/files.h"
+#include "course/file_session.h"
 #include "course/lab_catalog.h"
 #include "course/script_player.h"
-#include "course/file_session.h"
+#include "platform/files.h"
 #include "tools/export/formats.h"
 
 namespace orrery::cli {
@@ -22,14 +22,14 @@ Result<sim::Timeline> run_of(const std::string& what) {
 
 std::string format_list() {
   std::string out;
-  for (const story::Format& one : story::formats()) {
+  for (const narration::Format& one : narration::formats()) {
     out += text("{}{}: {}", out.empty() ? "" : "\n", one.name, one.words);
   }
   return out;
 }
 
 int export_run(const ExportOptions& options) {
-  const story::Format* const format = story::find_format(options.format);
+  const narration::Format* const format = narration::find_format(options.format);
   if (format == nullptr) {
     return stopped({Errc::WrongUse, text("there is no format {}; there are\n{}",
                                          quoted(options.format), format_list())});
@@ -42,7 +42,7 @@ int export_run(const ExportOptions& options) {
     return kHolds;
   }
   const auto done =
-      host::write_file(options.to, written, {.is_private = lab::holds_disks(*timeline)});
+      platform::write_file(options.to, written, {.is_private = lab::holds_disks(*timeline)});
   return done ? kHolds : stopped(done.error());
 }
 

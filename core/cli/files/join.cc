@@ -4,15 +4,15 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
+#include "platform/files.h"
 #include "script/console/runs/join_runs.h"
 #include "script/console/runs/run_file.h"
-#include "platform/files.h"
 
 namespace orrery::cli {
 namespace {
 
 Result<lang::RecordedMember> read_record(const std::string& file) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
   const auto run = lang::read_run(file, *bytes);
   return run ? lang::read_member_record(file, *run) : fail(run.error());
@@ -37,7 +37,7 @@ int join_records(const JoinOptions& options) {
   const auto joined = join_files(options);
   if (!joined) return stopped(joined.error());
   const lang::SavedRun run = lang::record(joined->timeline);
-  const auto written = host::write_file(options.to, lang::to_text(run), {.is_private = true});
+  const auto written = platform::write_file(options.to, lang::to_text(run), {.is_private = true});
   if (!written) return stopped(written.error());
   for (std::size_t i = 0; i < joined->members.size(); ++i) {
     out(text("n{} is {}\n", i + 1, joined->members[i]));

@@ -2,11 +2,11 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
+#include "course/file_session.h"
+#include "course/shared_page.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 #include "tools/anonymize/anonymize_run.h"
-#include "course/file_session.h"
-#include "course/shared_page.h"
 
 namespace orrery::cli {
 namespace {
@@ -39,7 +39,7 @@ Error not_without_values(const Error& error) {
 
 std::string empty_page() {
   for (const char* place : {"/site/orrery.html", "/build/site/orrery.html"}) {
-    const auto found = host::read_file(host::share_folder() + place);
+    const auto found = platform::read_file(platform::share_folder() + place);
     if (found) return *found;
   }
   return {};
@@ -54,7 +54,7 @@ int share(const ShareOptions& options) {
   }
   const std::string data = lab::data_within(*timeline);
   if (options.without_values) {
-    timeline = lab::disguised(*timeline);
+    timeline = lab::anonymized(*timeline);
     if (!timeline) return stopped(not_without_values(timeline.error()));
   } else if (!data.empty()) {
     err(data + " --without-values puts others in their place.\n");
@@ -64,7 +64,7 @@ int share(const ShareOptions& options) {
   if (!page) return stopped(page.error());
   const std::string file = options.page.empty() ? name + ".html" : options.page;
   const bool is_private = !options.without_values && lab::holds_disks(*timeline);
-  const auto written = host::write_file(file, *page, {.is_private = is_private});
+  const auto written = platform::write_file(file, *page, {.is_private = is_private});
   if (!written) return stopped(written.error());
   out(text("{}: open it in any browser, or in Orrery: orrery console {}\n", file, file));
   return kHolds;

@@ -12,14 +12,14 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "script/console/conditional_faults.h"
+#include "mvcc/revision.h"
 #include "net/server/live_server.h"
 #include "platform/interrupt.h"
 #include "platform/system_calls.h"
-#include "script/language/parser.h"
-#include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "script/console/conditional_faults.h"
+#include "script/language/parser.h"
 #include "sim/look_up.h"
 
 namespace orrery::cli {
@@ -28,20 +28,20 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 // False: the time was over, or somebody has pressed Ctrl+C.
-bool read_to_end(const host::Descriptor& from, std::string& out) {
+bool read_to_end(const platform::Descriptor& from, std::string& out) {
   const auto until = Clock::now() + std::chrono::seconds(kMostSeconds);
   constexpr int kBetweenLooks = 200;
-  while (Clock::now() < until && !host::Interrupt::came()) {
+  while (Clock::now() < until && !platform::Interrupt::came()) {
     pollfd input{.fd = from.number(), .events = POLLIN, .revents = 0};
     if (::poll(&input, 1, kBetweenLooks) <= 0) continue;
-    if (!host::read_some(from.number(), out)) return true;
+    if (!platform::read_some(from.number(), out)) return true;
   }
   return false;
 }
 
 // A shell's command in a process group of its own, whose output is read to the end.
 Result<void> run_shell(const std::string& command, const std::string& endpoints, TriedClient& out) {
-  host::Pipe output(O_CLOEXEC);
+  platform::Pipe output(O_CLOEXEC);
   if (!output.from.is_open()) return fail(Errc::Io, std::strerror(errno));
   posix_spawn_file_actions_t files;
   ::posix_spawn_file_actions_init(&files);
@@ -78,7 +78,7 @@ Result<lang::Condition> condition_in(const std::string& line) {
 
 std::vector<std::pair<std::string, std::string>> puts_in(const sim::World& world) {
   std::vector<std::pair<std::string, std::string>> out;
-  const server::Running* const run = sim::find_furthest(world);
+  const server::VolatileState* const run = sim::find_furthest(world);
   if (run == nullptr) return out;
   run->backend.range(backend::View::Batch, backend::Bucket::Key, "", "", 0,
                      [&](BytesView key, BytesView value) {
@@ -90,13 +90,13 @@ std::vector<std::pair<std::string, std::string>> puts_in(const sim::World& world
   return out;
 }
 
-door::LiveServerOptions server_options(const sim::WorldConfig& config) {
-  door::LiveServerOptions out;
+net::LiveServerOptions server_options(const sim::WorldConfig& config) {
+  net::LiveServerOptions out;
   out.config = config;
-  out.config.settings = door::live_settings();
+  out.config.settings = net::live_settings();
   out.recording = true;
   for (std::uint32_t no = 1; no <= config.members; ++no) {
-    door::LiveServerOptions::Place place;
+    net::LiveServerOptions::Place place;
     place.addresses.clients = {{.host = "127.0.0.1", .port = 0, .is_secure = false}};
     out.places.push_back(std::move(place));
   }
@@ -113,22 +113,22 @@ Result<TriedClient> try_client(const std::string& program, const sim::WorldConfi
     if (!condition) return fail(condition.error());
     conditions.push_back(std::move(*condition));
   }
-  auto door = door::LiveServer::open(server_options(config));
-  if (!door) return fail(door.error());
+  auto api_server = net::LiveServer::open(server_options(config));
+  if (!api_server) return fail(api_server.error());
   TriedClient out;
-  (*door)->post([&](door::LiveWorld& live) {
+  (*api_server)->post([&](net::LiveWorld& live) {
     live.tell_faults([&](const std::string& said) { out.faults.push_back(said); });
     for (lang::Condition& one : conditions) live.await(std::move(one));
   });
   Result<void> served;
-  std::thread world([&] { served = (*door)->run(); });
-  const auto running = run_shell(program, joined((*door)->endpoints(), ","), out);
-  (*door)->stop();
+  std::thread world([&] { served = (*api_server)->run(); });
+  const auto running = run_shell(program, joined((*api_server)->endpoints(), ","), out);
+  (*api_server)->stop();
   world.join();
   if (!running) return fail(running.error());
   if (!served) return fail(served.error());
-  out.puts = puts_in((*door)->live().world());
-  auto run = (*door)->live().saved();
+  out.puts = puts_in((*api_server)->live().world());
+  auto run = (*api_server)->live().saved();
   if (!run) return fail(run.error());
   out.run = std::move(*run);
   return out;

@@ -8,16 +8,16 @@
 
 #include "base/invariant_catalog.h"
 #include "base/json_string.h"
-#include "base/version_string.h"
-#include "base/text.h"
 #include "base/strings/split.h"
-#include "cli/print.h"
+#include "base/text.h"
+#include "base/version_string.h"
 #include "cli/fuzz/fuzz_client.h"
 #include "cli/fuzz/fuzz_merge.h"
 #include "cli/fuzz/fuzz_seed.h"
-#include "platform/worker_pool.h"
+#include "cli/print.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
+#include "platform/worker_pool.h"
 #include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::cli {
@@ -53,52 +53,52 @@ double at_share(std::vector<double> times, double share) {
 }
 
 // What the seeds are seeds of, in the words of the command line.
-std::string world_of(const HuntCommand& command) {
-  const hunt::HuntOptions& options = command.options;
+std::string world_of(const FuzzCommand& command) {
+  const fuzz::FuzzOptions& options = command.options;
   std::string out;
   const auto say = [&](const char* name, const std::string& value) {
     if (!value.empty()) out += text("{}--{} {}", out.empty() ? "" : " ", name, value);
   };
   say("program", options.program), say("as", options.release), say("preset", options.preset),
-      say("quirk", options.quirks);
+      say("quirk", options.bugs);
   say("members", options.members == 0 ? "" : std::to_string(options.members));
-  say("only", command.only), say("claim", joined(command.claims, " --claim ")),
-      say("breaks", options.claims.alone);
+  say("only", command.only), say("claim", joined(command.invariants, " --claim ")),
+      say("breaks", options.invariants.alone);
   say("budget", std::to_string(options.budget));
   return out;
 }
 
 // In a process of its own, which can't share the members' processes with others.
-SeedReport hunt_apart(HuntCommand command, std::uint64_t seed) {
-  const programs::Company company;
-  command.options.claims.programs = company.programs();
-  return hunt_seed(command, seed);
+SeedReport fuzz_in_workers(FuzzCommand command, std::uint64_t seed) {
+  const programs::NodeProcessPool node_pool;
+  command.options.invariants.programs = node_pool.programs();
+  return fuzz_seed(command, seed);
 }
 
 // The whole hunt: what its seeds have come to, and how far it is.
-class Hunt {
+class Fuzz {
  public:
-  Hunt(const HuntCommand& command, const Seeds& seeds) : command_(command), seeds_(seeds) {}
+  Fuzz(const FuzzCommand& command, const Seeds& seeds) : command_(command), seeds_(seeds) {}
 
   void alone() {
     for (at_ = 0; at_ < seeds_.size() && goes_on(); ++at_) {
-      take(hunt_seed(command_, seeds_[at_], &Hunt::hear, this));
+      take(fuzz_seed(command_, seeds_[at_], &Fuzz::hear, this));
     }
   }
 
   // A process for each seed, several at a time.
   void with_workers() {
-    host::Crew crew;
+    platform::WorkerPool worker_pool;
     // Whoever is about to shorten a run when it is to end gives the shortest so far.
-    while (wants_more() && ((at_ < seeds_.size() && goes_on()) || crew.size() > 0)) {
-      while (at_ < seeds_.size() && crew.size() < command_.workers && goes_on()) {
+    while (wants_more() && ((at_ < seeds_.size() && goes_on()) || worker_pool.size() > 0)) {
+      while (at_ < seeds_.size() && worker_pool.size() < command_.workers && goes_on()) {
         const std::uint64_t seed = seeds_[at_++];
-        if (!crew.begin(seed, [&] { return to_bytes(hunt_apart(command_, seed)); })) {
+        if (!worker_pool.begin(seed, [&] { return to_bytes(fuzz_in_workers(command_, seed)); })) {
           lose(seed, "no process can be had for it");
         }
       }
-      if (crew.size() == 0) continue;
-      const auto done = crew.wait(kSignOfLife);
+      if (worker_pool.size() == 0) continue;
+      const auto done = worker_pool.wait(kSignOfLife);
       if (done) take(*done);
       show(0);
     }
@@ -114,9 +114,9 @@ class Hunt {
 
  private:
   bool wants_more() const { return trouble_.empty() && (times_.empty() || command_.all); }
-  bool goes_on() const { return wants_more() && !host::Interrupt::came(); }
+  bool goes_on() const { return wants_more() && !platform::Interrupt::came(); }
 
-  static void hear(void* hunt, std::uint64_t steps) { static_cast<Hunt*>(hunt)->show(steps); }
+  static void hear(void* fuzz, std::uint64_t steps) { static_cast<Fuzz*>(fuzz)->show(steps); }
 
   void take(const SeedReport& report) {
     if (shows_) err("\r");
@@ -127,7 +127,7 @@ class Hunt {
     trouble_ = report.trouble;
   }
 
-  void take(const host::Crew::Done& done) {
+  void take(const platform::WorkerPool::Done& done) {
     const auto report = report_from(done.bytes);
     if (report) return take(*report);
     lose(done.job, done.trouble.empty() ? "its report is not whole" : done.trouble);
@@ -179,11 +179,11 @@ class Hunt {
     out(line + "\n");
   }
 
-  const HuntCommand& command_;
+  const FuzzCommand& command_;
   Seeds seeds_;
   std::uint64_t at_ = 0;  // the next one
   Clock::time_point began_ = Clock::now();
-  bool shows_ = host::is_terminal(host::StandardStream::Err);
+  bool shows_ = platform::is_terminal(platform::StandardStream::Err);
   std::uint64_t done_ = 0;
   std::uint64_t lost_ = 0;
   std::uint64_t steps_ = 0;
@@ -191,8 +191,8 @@ class Hunt {
   std::string trouble_;
 };
 
-int merge(const HuntCommand& command) {
-  const auto merged = merge_hunts(command.merge);
+int merge(const FuzzCommand& command) {
+  const auto merged = merge_fuzz_reports(command.merge);
   if (!merged) return stopped(merged.error());
   for (const std::string& line : merged->violations) out(line + "\n");
   for (const std::string& remark : merged->remarks) err(remark + "\n");
@@ -206,10 +206,10 @@ int merge(const HuntCommand& command) {
 }
 
 // What the words of the command line say beyond themselves.
-Result<void> read_words(HuntCommand& command) {
+Result<void> read_words(FuzzCommand& command) {
   // Long runs find little in programs: what goes wrong goes wrong at an election.
   constexpr std::uint64_t kOfPrograms = 600;
-  const bool is_usual = command.options.budget == hunt::HuntOptions().budget;
+  const bool is_usual = command.options.budget == fuzz::FuzzOptions().budget;
   if (!command.options.program.empty() && is_usual) command.options.budget = kOfPrograms;
   if (command.options.budget == 0) {
     return fail(Errc::WrongUse, "--budget 0: expected how many steps to look at");
@@ -219,32 +219,32 @@ Result<void> read_words(HuntCommand& command) {
                                      command.workers, kMostWorkers));
   }
   if (!command.only.empty()) {
-    const auto only = hunt::parse_habits(command.only);
+    const auto only = fuzz::parse_features(command.only);
     if (!only) return fail(only.error());
     command.options.only = *only;
   }
-  for (const std::string& words : command.claims) {
-    auto claim = lang::parse_claim(words);
-    if (!claim) return fail(Errc::WrongUse, text("--claim: {}", claim.error().detail));
-    command.options.claims.own.push_back(*std::move(claim));
+  for (const std::string& words : command.invariants) {
+    auto invariant = lang::parse_invariant(words);
+    if (!invariant) return fail(Errc::WrongUse, text("--claim: {}", invariant.error().detail));
+    command.options.invariants.own.push_back(*std::move(invariant));
   }
-  const std::string& alone = command.options.claims.alone;
-  if (!alone.empty() && find_claim(alone) == nullptr) {
+  const std::string& alone = command.options.invariants.alone;
+  if (!alone.empty() && find_invariant(alone) == nullptr) {
     return fail(Errc::WrongUse,
                 text("--breaks {}: expected a claim of docs/claims.md, as StateEq", alone));
   }
-  const auto config = hunt::config_of(command.options, 1);
+  const auto config = fuzz::config_of(command.options, 1);
   return config ? Result<void>() : fail(config.error());
 }
 
 }  // namespace
 
-int hunt_seeds(const HuntCommand& asked) {
-  HuntCommand command = asked;
+int fuzz_seeds(const FuzzCommand& asked) {
+  FuzzCommand command = asked;
   if (!command.merge.empty()) return merge(command);
-  if (!command.client.empty()) return hunt_with_client(command);
-  const programs::Company company;
-  command.options.claims.programs = company.programs();
+  if (!command.client.empty()) return fuzz_with_client(command);
+  const programs::NodeProcessPool node_pool;
+  command.options.invariants.programs = node_pool.programs();
   auto seeds = seeds_of(command.seeds);
   if (!seeds) return stopped(seeds.error());
   const auto shard = parse_shard(command.shard.empty() ? "1/1" : command.shard);
@@ -254,10 +254,10 @@ int hunt_seeds(const HuntCommand& asked) {
   seeds->first += shard->no - 1;
   seeds->stride = shard->of;
   // Ctrl+C ends the hunt, and what it has found is told.
-  const host::Interrupt interrupt;
-  Hunt hunt(command, *seeds);
-  command.workers == 1 ? hunt.alone() : hunt.with_workers();
-  return hunt.end();
+  const platform::Interrupt interrupt;
+  Fuzz fuzz(command, *seeds);
+  command.workers == 1 ? fuzz.alone() : fuzz.with_workers();
+  return fuzz.end();
 }
 
 }  // namespace orrery::cli

@@ -5,14 +5,14 @@
 #include <utility>
 
 #include "base/text.h"
-#include "tools/linearizability/checker.h"
-#include "cli/print.h"
 #include "cli/fuzz/client_trial.h"
-#include "script/console/runs/run_file.h"
+#include "cli/print.h"
 #include "net/etcd/serving/release_flag.h"
 #include "platform/files.h"
-#include "platform/user_directories.h"
 #include "platform/interrupt.h"
+#include "platform/user_directories.h"
+#include "script/console/runs/run_file.h"
+#include "tools/linearizability/checker.h"
 
 namespace orrery::cli {
 namespace {
@@ -58,7 +58,7 @@ struct Judged {
   checks::Order order = checks::Order::NotKnown;
   std::size_t operations = 0;
   std::string words = {};
-  std::string misfit = {};  // the first answer that fits no order
+  std::string order_violation = {};  // the first answer that fits no order
 };
 
 Result<Judged> judge_printed(const std::string& printed) {
@@ -75,9 +75,9 @@ Result<Judged> judge_printed(const std::string& printed) {
              .operations = history->operations.size(),
              .words = checks::to_text(verdict) + "\n"};
   for (const checks::KeyVerdict& one : verdict.keys) {
-    for (const checks::Misfit& misfit : one.misfits) {
-      out.words += text("  {}\n", checks::to_text(misfit));
-      if (out.misfit.empty()) out.misfit = checks::to_text(misfit);
+    for (const checks::OrderViolation& order_violation : one.misfits) {
+      out.words += text("  {}\n", checks::to_text(order_violation));
+      if (out.order_violation.empty()) out.order_violation = checks::to_text(order_violation);
     }
   }
   return out;
@@ -88,7 +88,8 @@ bool is_fault(const lang::RecordedAction& action) {
 }
 
 // With two remarks: where the fault comes, and what is wrong in the end.
-lang::SavedRun explained(lang::SavedRun run, const std::string& line, const std::string& misfit) {
+lang::SavedRun explained(lang::SavedRun run, const std::string& line,
+                         const std::string& order_violation) {
   if (run.commands.empty()) return run;
   std::vector<lang::RecordedAction>& before = run.commands.back().actions;
   const auto fault = std::ranges::find_if(before, is_fault);
@@ -101,7 +102,7 @@ lang::SavedRun explained(lang::SavedRun run, const std::string& line, const std:
   std::vector<lang::RecordedAction>& last = run.commands.back().actions;
   if (last.empty()) return run;
   lang::RecordedCommand end{
-      .text = "# No order fits what the program's clients were told: " + misfit,
+      .text = "# No order fits what the program's clients were told: " + order_violation,
       .actions = {last.back()}};
   last.pop_back();
   run.commands.push_back(std::move(end));
@@ -109,10 +110,10 @@ lang::SavedRun explained(lang::SavedRun run, const std::string& line, const std:
 }
 
 // Everything that somebody else needs to see it.
-Result<void> keep(const HuntCommand& command, const std::string& line, const TriedClient& tried,
-                  const std::string& misfit) {
+Result<void> keep(const FuzzCommand& command, const std::string& line, const TriedClient& tried,
+                  const std::string& order_violation) {
   const std::string folder = command.save.empty() ? "." : command.save;
-  (void)host::make_folder(folder);
+  (void)platform::make_folder(folder);
   const std::string base = folder + "/client";
   const std::string script = text(
       "# Faults for `{}`, in a cluster that runs:\n"
@@ -121,9 +122,9 @@ Result<void> keep(const HuntCommand& command, const std::string& line, const Tri
   const std::array<std::pair<std::string, std::string>, 3> files{
       {{".crank", script},
        {".history", tried.printed},
-       {".orrery", lang::to_text(explained(tried.run, line, misfit))}}};
+       {".orrery", lang::to_text(explained(tried.run, line, order_violation))}}};
   for (const auto& [ending, bytes] : files) {
-    const auto done = host::write_file(base + ending, bytes, {.is_private = true});
+    const auto done = platform::write_file(base + ending, bytes, {.is_private = true});
     if (!done) return done;
   }
   out(
@@ -137,14 +138,14 @@ Result<void> keep(const HuntCommand& command, const std::string& line, const Tri
 
 }  // namespace
 
-int hunt_with_client(const HuntCommand& asked) {
-  HuntCommand command = asked;
+int fuzz_with_client(const FuzzCommand& asked) {
+  FuzzCommand command = asked;
   if (command.options.members == 0) command.options.members = 3;
   sim::WorldConfig config;
   config.members = command.options.members;
   if (const auto set = etcd::set_release(command.options.release, config); !set)
     return stopped(set.error());
-  const host::Interrupt interrupt;
+  const platform::Interrupt interrupt;
   const auto first = try_client(command.client, config, {});
   if (!first) return stopped(first.error());
   if (!first->has_ended) {
@@ -156,11 +157,11 @@ int hunt_with_client(const HuntCommand& asked) {
   if (!usual) return stopped(usual.error());
   out(text("without a fault: {}", usual->words));
   if (usual->order == checks::Order::None) {
-    const auto kept = keep(command, "# none is needed", *first, usual->misfit);
+    const auto kept = keep(command, "# none is needed", *first, usual->order_violation);
     return kept ? kDoesNotHold : stopped(kept.error());
   }
   const std::vector<std::string> lines = lines_to_try(*first, config.members);
-  for (std::size_t i = 0; i < lines.size() && !host::Interrupt::came(); ++i) {
+  for (std::size_t i = 0; i < lines.size() && !platform::Interrupt::came(); ++i) {
     err(text("{} of {}: {}\n", i + 1, lines.size(), lines[i]));
     const auto tried = try_client(command.client, config, {lines[i]});
     if (!tried) return stopped(tried.error());
@@ -169,11 +170,11 @@ int hunt_with_client(const HuntCommand& asked) {
         judge_printed(tried->printed.substr(0, tried->printed.find_last_of('\n') + 1));
     if (!judged || judged->order != checks::Order::None || tried->faults.empty()) continue;
     out(text("{}\n{}", lines[i], judged->words));
-    const auto kept = keep(command, lines[i], *tried, judged->misfit);
+    const auto kept = keep(command, lines[i], *tried, judged->order_violation);
     return kept ? kDoesNotHold : stopped(kept.error());
   }
   out(text("{} after {} faults: each history has an order\n",
-           host::Interrupt::came() ? "stopped" : "done", lines.size()));
+           platform::Interrupt::came() ? "stopped" : "done", lines.size()));
   return kHolds;
 }
 

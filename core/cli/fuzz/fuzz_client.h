@@ -10,6 +10,6 @@
 namespace orrery::cli {
 
 // 0 each history has an order; 1 one has none; 2 wrong use.
-int hunt_with_client(const HuntCommand& command);
+int fuzz_with_client(const FuzzCommand& command);
 
 }  // namespace orrery::cli

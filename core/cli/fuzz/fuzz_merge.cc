@@ -5,9 +5,9 @@
 #include <string_view>
 
 #include "base/json.h"
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
 #include "sim/narration/naming.h"
@@ -28,11 +28,11 @@ struct Campaign {
 std::string to_text(const Campaign& one) {
   return text("Orrery {}, {}, seeds {}, {}", one.release,
               one.world.empty() ? "the usual world" : one.world, one.seeds,
-              story::count_words(one.shards, "part"));
+              narration::count_words(one.shards, "part"));
 }
 
 struct Merge {
-  MergedHunt out;
+  MergedFuzzReport out;
   std::multimap<std::uint64_t, std::string> violations;  // by seed
   std::optional<Campaign> campaign;
   std::string first;                           // the file that said which campaign it is
@@ -70,7 +70,7 @@ tl::unexpected<Error> no_line(const std::string& file, std::size_t number, std::
 }
 
 Result<void> take_file(Merge& merge, const std::string& file) {
-  const auto read = host::read_file(file);
+  const auto read = platform::read_file(file);
   if (!read) return fail(read.error());
   const std::string bytes = lang::utf8_text(*read);
   const std::vector<std::string_view> lines = lines_in(bytes);
@@ -114,7 +114,7 @@ Result<Shard> parse_shard(const std::string& word) {
               text("--shard {}: expected K/N, as 2/8 for the second of eight", quoted(word)));
 }
 
-Result<MergedHunt> merge_hunts(const std::vector<std::string>& files) {
+Result<MergedFuzzReport> merge_fuzz_reports(const std::vector<std::string>& files) {
   Merge merge;
   for (const std::string& file : files) {
     const auto taken = take_file(merge, file);

@@ -22,7 +22,7 @@ struct Shard {
 // "2/8". Errors: WrongUse.
 Result<Shard> parse_shard(const std::string& word);
 
-struct MergedHunt {
+struct MergedFuzzReport {
   std::vector<std::string> violations;  // their lines, by seed
   std::vector<std::string> remarks;     // parts that are missing, or were cut short
   std::uint64_t seeds = 0;
@@ -31,6 +31,6 @@ struct MergedHunt {
 };
 
 // Errors: a file or line that cannot be read, parts of different worlds, releases or seeds, one part given twice.
-Result<MergedHunt> merge_hunts(const std::vector<std::string>& files);
+Result<MergedFuzzReport> merge_fuzz_reports(const std::vector<std::string>& files);
 
 }  // namespace orrery::cli

@@ -8,12 +8,12 @@
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/print.h"
-#include "script/console/runs/run_file.h"
-#include "script/console/runs/saved_run.h"
 #include "platform/files.h"
-#include "platform/user_directories.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
+#include "platform/user_directories.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/runs/saved_run.h"
 #include "tools/fuzz/script_writer.h"
 #include "tools/fuzz/shrink.h"
 
@@ -24,10 +24,10 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::uint64_t kStretch = 1'000;           // units: steps, between two signs of life
 constexpr std::uint64_t kShrinkBudget = 3'000'000;  // units: steps
-constexpr std::uint64_t kScribeBudget = 1'000'000;
+constexpr std::uint64_t kScriptWriterBudget = 1'000'000;
 // Of the time for a shorter run, how much goes into leaving things out; the rest finds the words.
-constexpr std::chrono::milliseconds shrinking(const HuntCommand& command) {
-  return std::chrono::seconds(command.patience) * 2 / 3;
+constexpr std::chrono::milliseconds shrinking(const FuzzCommand& command) {
+  return std::chrono::seconds(command.progress_callback) * 2 / 3;
 }
 constexpr std::chrono::milliseconds kBetweenSigns{500};
 
@@ -42,7 +42,7 @@ class Shortening {
     if (is_said_) err("\n");
   }
 
-  Patience patience() {
+  ProgressCallback progress_callback() {
     return {
         .go_on = [](void* self, std::uint64_t done,
                     std::uint64_t all) { return static_cast<Shortening*>(self)->lasts(done, all); },
@@ -58,25 +58,26 @@ class Shortening {
       said_ = now;
       is_said_ = true;
     }
-    return now < until_ && !host::Interrupt::came();
+    return now < until_ && !platform::Interrupt::came();
   }
 
   std::string_view what_;
   Clock::time_point until_;
   Clock::time_point said_ = Clock::now();
-  bool shows_ = host::is_terminal(host::StandardStream::Err);
+  bool shows_ = platform::is_terminal(platform::StandardStream::Err);
   bool is_said_ = false;
 };
 
-Result<std::string> keep_run(const HuntCommand& command, const hunt::Hunter& hunter,
+Result<std::string> keep_run(const FuzzCommand& command, const fuzz::Fuzzer& fuzzer,
                              std::uint64_t seed) {
   if (command.save.empty()) return std::string();
-  (void)host::make_folder(command.save);
-  const std::string file = text("{}/{}-seed{}.orrery", command.save, hunter.found()->claim, seed);
-  sim::Timeline run = hunter.timeline();
+  (void)platform::make_folder(command.save);
+  const std::string file =
+      text("{}/{}-seed{}.orrery", command.save, fuzzer.found()->invariant, seed);
+  sim::Timeline run = fuzzer.timeline();
   // Whoever opens it reads at once what it is about.
-  run.mark_last(text("# {}: {}", hunter.found()->claim, hunter.found()->sentence));
-  const auto written = host::write_file(file, lang::to_text(lang::record(run)));
+  run.mark_last(text("# {}: {}", fuzzer.found()->invariant, fuzzer.found()->sentence));
+  const auto written = platform::write_file(file, lang::to_text(lang::record(run)));
   if (!written) return fail(written.error());
   return file;
 }
@@ -91,47 +92,49 @@ struct Shrunk {
 };
 
 // The shorter run as a script: in a file beside the saved run, or to be printed.
-Result<Shrunk> shrink_run(const HuntCommand& command, const hunt::Hunter& hunter,
+Result<Shrunk> shrink_run(const FuzzCommand& command, const fuzz::Fuzzer& fuzzer,
                           std::uint64_t seed) {
-  const hunt::HuntStory whole = hunt::story_of(hunter.trial());
+  const fuzz::FuzzScenario whole = fuzz::story_of(fuzzer.trial());
   err(text("seed {}, step {}: {}: {}\nlooking for a shorter run, {} s at most\n", seed,
-           hunter.steps(), hunter.found()->claim, hunter.found()->sentence, command.patience));
+           fuzzer.steps(), fuzzer.found()->invariant, fuzzer.found()->sentence,
+           command.progress_callback));
   const auto shorter = [&] {
     Shortening shortening("leaving things out", shrinking(command));
-    return hunt::shrink(whole, kShrinkBudget, shortening.patience());
+    return fuzz::shrink(whole, kShrinkBudget, shortening.progress_callback());
   };
-  const hunt::HuntStory story = shorter();
+  const fuzz::FuzzScenario story = shorter();
   Shortening saying("finding plainer words",
-                    std::chrono::seconds(command.patience) - shrinking(command));
-  const hunt::WrittenScript written = hunt::write_script(
-      story, hunt::cluster_line(command.options, story.config), kScribeBudget, saying.patience());
-  Shrunk out{.from = hunt::length_of(whole),
+                    std::chrono::seconds(command.progress_callback) - shrinking(command));
+  const fuzz::WrittenScript written =
+      fuzz::write_script(story, fuzz::cluster_line(command.options, story.config),
+                         kScriptWriterBudget, saying.progress_callback());
+  Shrunk out{.from = fuzz::length_of(whole),
              .to = written.steps,
              .lines = written.lines,
              .script = written.script,
              .file = {}};
   if (command.save.empty()) return out;
-  out.file = text("{}/{}-seed{}.crank", command.save, story.found.claim, seed);
-  const auto kept = host::write_file(out.file, out.script);
+  out.file = text("{}/{}-seed{}.crank", command.save, story.found.invariant, seed);
+  const auto kept = platform::write_file(out.file, out.script);
   if (!kept) return fail(kept.error());
   return out;
 }
 
-std::string tell_violation(const HuntCommand& command, const hunt::Hunter& hunter,
+std::string tell_violation(const FuzzCommand& command, const fuzz::Fuzzer& fuzzer,
                            std::uint64_t seed, double took, const std::string& file,
                            const std::optional<Shrunk>& shrunk) {
-  const Violation& broken = *hunter.found();
+  const Violation& broken = *fuzzer.found();
   if (command.json) {
     const std::string shorter = shrunk ? text(R"(,"shrunk":{},"lines":{},"script":{})", shrunk->to,
                                               shrunk->lines, json_string(shrunk->script))
                                        : "";
     return text(R"({{"seed":{},"step":{},"seconds":{:.3f},"claim":{},"sentence":{},"saved":{}{}}})",
-                seed, hunter.steps(), took, json_string(broken.claim), json_string(broken.sentence),
-                json_string(file), shorter) +
+                seed, fuzzer.steps(), took, json_string(broken.invariant),
+                json_string(broken.sentence), json_string(file), shorter) +
            "\n";
   }
   std::string out =
-      text("seed {}, step {}: {}: {}\n", seed, hunter.steps(), broken.claim, broken.sentence);
+      text("seed {}, step {}: {}: {}\n", seed, fuzzer.steps(), broken.invariant, broken.sentence);
   if (!file.empty()) out += text("saved {}\n", file);
   if (!shrunk) return out;
   if (shrunk->file.empty()) return out + shrunk->script;
@@ -140,33 +143,34 @@ std::string tell_violation(const HuntCommand& command, const hunt::Hunter& hunte
 
 }  // namespace
 
-SeedReport hunt_seed(const HuntCommand& command, std::uint64_t seed, SeedProgress progress,
+SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgress progress,
                      void* whose) {
   SeedReport out;
   const Clock::time_point began = Clock::now();
-  const auto config = hunt::config_of(command.options, seed);
+  const auto config = fuzz::config_of(command.options, seed);
   if (!config) {
     out.trouble = config.error().detail;
     return out;
   }
-  hunt::Hunter hunter(*config, seed, command.options);
-  while (!hunter.found() && hunter.steps() < command.options.budget && !host::Interrupt::came()) {
-    hunter.play(std::min<std::uint64_t>(kStretch, command.options.budget - hunter.steps()));
-    if (progress != nullptr) progress(whose, hunter.steps());
+  fuzz::Fuzzer fuzzer(*config, seed, command.options);
+  while (!fuzzer.found() && fuzzer.steps() < command.options.budget &&
+         !platform::Interrupt::came()) {
+    fuzzer.play(std::min<std::uint64_t>(kStretch, command.options.budget - fuzzer.steps()));
+    if (progress != nullptr) progress(whose, fuzzer.steps());
   }
-  hunter.finish();
-  out.steps = hunter.steps();
-  if (!hunter.found()) return out;
+  fuzzer.finish();
+  out.steps = fuzzer.steps();
+  if (!fuzzer.found()) return out;
   out.seconds = std::chrono::duration<double>(Clock::now() - began).count();
-  const auto file = keep_run(command, hunter, seed);
+  const auto file = keep_run(command, fuzzer, seed);
   if (!file) out.trouble = file.error().detail;
   std::optional<Shrunk> shrunk;
   if (command.shrink) {
-    auto shorter = shrink_run(command, hunter, seed);
+    auto shorter = shrink_run(command, fuzzer, seed);
     if (!shorter) out.trouble = shorter.error().detail;
     if (shorter) shrunk = *std::move(shorter);
   }
-  out.words = tell_violation(command, hunter, seed, *out.seconds, file.value_or(""), shrunk);
+  out.words = tell_violation(command, fuzzer, seed, *out.seconds, file.value_or(""), shrunk);
   return out;
 }
 

@@ -23,7 +23,7 @@ struct SeedReport {
 using SeedProgress = void (*)(void* whose, std::uint64_t steps);
 
 // requires: the command's options are right
-SeedReport hunt_seed(const HuntCommand& command, std::uint64_t seed,
+SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed,
                      SeedProgress progress = nullptr, void* whose = nullptr);
 
 // From one process to another.

@@ -9,11 +9,11 @@ namespace orrery::cli {
 
 namespace {
 
-using door::GrpcClient;
-using door::Lines;
+using net::GrpcClient;
+using net::Lines;
 using Reply = GrpcClient::Reply;
 
-constexpr Nanos kPatience = seconds(10);
+constexpr Nanos kTimeLimit = seconds(10);
 constexpr Nanos kFirstResponse = seconds(5);
 constexpr std::string_view kNoAuth = "etcdserver: authentication is not enabled";
 
@@ -42,7 +42,7 @@ bool disarms_everything(rpc::Request& request) {
 }
 
 Result<rpc::StatusResponse> status_at(GrpcClient& caller) {
-  const auto bytes = caller.call("/etcdserverpb.Maintenance/Status", BytesView(), kPatience);
+  const auto bytes = caller.call("/etcdserverpb.Maintenance/Status", BytesView(), kTimeLimit);
   return bytes ? rpc::decode<rpc::StatusResponse>(*bytes) : fail(bytes.error());
 }
 
@@ -83,7 +83,7 @@ MirroredCluster::Ticket MirroredCluster::log_in(std::size_t endpoint, const clie
       rpc::AuthRequest(rpc::AuthenticateRequest{.name = who.name, .password = who.password});
   const Reply reply = send(endpoint, request, {});
   if (reply.words == kNoAuth) return {};
-  if (reply.code != 0) return {.token = {}, .refusal = door::error_lines(reply.code, reply.words)};
+  if (reply.code != 0) return {.token = {}, .refusal = net::error_lines(reply.code, reply.words)};
   const auto response = rpc::decode<rpc::AuthenticateResponse>(reply.bytes);
   return {.token = response ? response->token : "", .refusal = {}};
 }
@@ -94,9 +94,9 @@ Reply MirroredCluster::send(std::size_t endpoint, const rpc::Request& request,
   const Bytes bytes = method->encode(request);
   GrpcClient& caller = callers_[endpoint];
   if (method->shape == rpc::Streaming::Unary) {
-    return caller.ask(method->path, bytes, kPatience, token);
+    return caller.ask(method->path, bytes, kTimeLimit, token);
   }
-  return caller.ask_stream(method->path, bytes, kPatience, token);
+  return caller.ask_stream(method->path, bytes, kTimeLimit, token);
 }
 
 Reply MirroredCluster::enable_auth(std::size_t endpoint, const rpc::Request& request,
@@ -164,8 +164,8 @@ Lines MirroredCluster::ask(std::uint32_t via, const client::Login& login, rpc::R
                       : disarms_everything(request) ? disarm(endpoint, request, ticket.token)
                                                     : send(endpoint, request, ticket.token);
   learn(model, reply);
-  if (reply.code != 0) return door::error_lines(reply.code, reply.words);
-  return door::answer_lines(rpc::method_of(request)->path, reply.bytes);
+  if (reply.code != 0) return net::error_lines(reply.code, reply.words);
+  return net::answer_lines(rpc::method_of(request)->path, reply.bytes);
 }
 
 MirroredCluster::Stream MirroredCluster::watch(std::uint32_t via, const client::Login& login,
@@ -173,7 +173,7 @@ MirroredCluster::Stream MirroredCluster::watch(std::uint32_t via, const client::
   const std::size_t endpoint = endpoint_of(via);
   const Ticket ticket = log_in(endpoint, login);
   if (!ticket.refusal.empty()) return {.stream = nullptr, .refusal = ticket.refusal};
-  Stream out{.stream = std::make_unique<door::GrpcClientStream>(
+  Stream out{.stream = std::make_unique<net::GrpcClientStream>(
                  endpoints_[endpoint], "/etcdserverpb.Watch/Watch", ticket.token),
              .refusal = {}};
   (void)out.stream->write(rpc::encode(rpc::WatchRequest(request)));
@@ -182,9 +182,9 @@ MirroredCluster::Stream MirroredCluster::watch(std::uint32_t via, const client::
     const auto& ending = out.stream->ending();
     return {
         .stream = nullptr,
-        .refusal = ending ? door::error_lines(ending->code, ending->words) : Lines{"no response"}};
+        .refusal = ending ? net::error_lines(ending->code, ending->words) : Lines{"no response"}};
   }
-  out.refusal = door::watch_lines(*first);
+  out.refusal = net::watch_lines(*first);
   return out;
 }
 

@@ -14,11 +14,11 @@
 #include <vector>
 
 #include "base/result.h"
-#include "sim/client/login.h"
 #include "net/client/answer_lines.h"
 #include "net/client/grpc_client.h"
 #include "net/client/grpc_client_stream.h"
 #include "proto/rpc/rpc.h"
+#include "sim/client/login.h"
 
 namespace orrery::cli {
 
@@ -35,12 +35,12 @@ class MirroredCluster {
   void pair_members(const std::vector<std::uint64_t>& model_ids);
 
   // The answer of member `via` to a request of the model's, and of its model's answer.
-  door::Lines ask(std::uint32_t via, const client::Login& login, rpc::Request request,
-                  const rpc::Response* model);
+  net::Lines ask(std::uint32_t via, const client::Login& login, rpc::Request request,
+                 const rpc::Response* model);
   // A watch stream that has its first response; null = refused, and `refusal` says how.
   struct Stream {
-    std::unique_ptr<door::GrpcClientStream> stream;
-    door::Lines refusal;
+    std::unique_ptr<net::GrpcClientStream> stream;
+    net::Lines refusal;
   };
   Stream watch(std::uint32_t via, const client::Login& login,
                const rpc::WatchCreateRequest& request);
@@ -51,23 +51,23 @@ class MirroredCluster {
   std::size_t endpoint_of(std::uint32_t via) const { return (via - 1) % endpoints_.size(); }
   struct Ticket {
     std::string token;
-    door::Lines refusal;  // empty = it was let in
+    net::Lines refusal;  // empty = it was let in
   };
   Ticket log_in(std::size_t endpoint, const client::Login& login);
-  door::GrpcClient::Reply send(std::size_t endpoint, const rpc::Request& request,
-                               const std::string& token);
-  door::GrpcClient::Reply enable_auth(std::size_t endpoint, const rpc::Request& request,
-                                      const std::string& token);
-  door::GrpcClient::Reply disarm(std::size_t endpoint, const rpc::Request& request,
-                                 const std::string& token);
+  net::GrpcClient::Reply send(std::size_t endpoint, const rpc::Request& request,
+                              const std::string& token);
+  net::GrpcClient::Reply enable_auth(std::size_t endpoint, const rpc::Request& request,
+                                     const std::string& token);
+  net::GrpcClient::Reply disarm(std::size_t endpoint, const rpc::Request& request,
+                                const std::string& token);
   std::size_t leaders_endpoint();
   std::uint64_t there(std::uint64_t model_id) const;
   void translate(rpc::Request& request, const rpc::Response* model) const;
-  void learn(const rpc::Response* model, const door::GrpcClient::Reply& reply);
+  void learn(const rpc::Response* model, const net::GrpcClient::Reply& reply);
 
   std::vector<std::string> endpoints_;
-  std::vector<door::GrpcClient> callers_;  // by endpoint
-  std::vector<std::uint64_t> ids_;         // likewise: who answers there
+  std::vector<net::GrpcClient> callers_;  // by endpoint
+  std::vector<std::uint64_t> ids_;        // likewise: who answers there
   client::Login login_;
   std::string version_;
   std::map<std::uint64_t, std::uint64_t> members_;  // by the model's id: the cluster's

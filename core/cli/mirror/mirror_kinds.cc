@@ -28,7 +28,7 @@ MirrorKind kind_of_client(const client::ClientCommand& begun) {
 MirrorKind kind_of_row(const lang::CommandRow& row) {
   if (row.name == "repeat") return MirrorKind::Repeat;
   if (lab::is_one_of(row.name, {"until", "settle", "run", "step"})) return MirrorKind::OfTheModel;
-  const bool looks = row.group == lang::Group::Look || row.group == lang::Group::Claim ||
+  const bool looks = row.group == lang::Group::Look || row.group == lang::Group::Invariant ||
                      lab::is_one_of(row.name, {"next", "enabled", "mark", "branches", "save",
                                                "answer", "help", "version", "quit"});
   return looks ? MirrorKind::Look : MirrorKind::LeftOut;

@@ -15,16 +15,16 @@
 #include "cli/mirror/mirror_kinds.h"
 #include "cli/mirror/mirror_programs.h"
 #include "cli/print.h"
-#include "script/console/interpreter.h"
-#include "script/console/show/world_terms.h"
-#include "script/console/client_submission.h"
-#include "net/etcd/serving/release_flag.h"
 #include "course/file_session.h"
-#include "script/language/parser.h"
-#include "script/language/script.h"
+#include "net/etcd/serving/release_flag.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"
 #include "proto/rpc/rpc.h"
+#include "script/console/client_submission.h"
+#include "script/console/interpreter.h"
+#include "script/console/show/world_terms.h"
+#include "script/language/parser.h"
+#include "script/language/script.h"
 #include "sim/look_up.h"
 
 namespace orrery::cli {
@@ -32,12 +32,12 @@ namespace orrery::cli {
 namespace {
 
 using Clock = std::chrono::steady_clock;
-using door::Lines;
+using net::Lines;
 using Kind = MirrorKind;
 
 constexpr Nanos kLongestWait = seconds(60);
-constexpr Nanos kEventPatience = seconds(3);
-constexpr Nanos kSurplusPatience = millis(200);
+constexpr Nanos kEventTimeout = seconds(3);
+constexpr Nanos kSurplusTimeout = millis(200);
 
 // Answered before the next command, whatever the script says.
 lang::Command in_foreground(lang::Command command) {
@@ -51,8 +51,8 @@ lang::Command in_foreground(lang::Command command) {
 struct Pair {
   std::uint32_t line = 0;
   std::string words;
-  std::unique_ptr<door::GrpcClientStream> stream;  // null = refused
-  Lines heard;                                     // of the cluster
+  std::unique_ptr<net::GrpcClientStream> stream;  // null = refused
+  Lines heard;                                    // of the cluster
 };
 
 // "created" alone says nothing.
@@ -88,7 +88,7 @@ class Mirror {
       case Kind::Watch: return watch(command);
       case Kind::Cancel: return cancel(command);
       case Kind::Repeat: return repeat(command);
-      case Kind::OfTheModel: return turn_crank(command);
+      case Kind::OfTheModel: return advance_steps(command);
       case Kind::Look: return leave_out(command, "it only looks");
       case Kind::Program: return run_program(command);
       case Kind::LeftOut: return leave_out(command, "no client's command");
@@ -115,7 +115,7 @@ class Mirror {
     return version.empty() || (wanted && here && *wanted == *here);
   }
 
-  void turn_crank(lang::Command command) {
+  void advance_steps(lang::Command command) {
     if (auto* wanted = get_if<lang::Cluster>(&command.body)) {
       if (began_) return leave_out(command, "the cluster cannot begin anew");
       if (wanted->version.empty() && wanted->preset.empty()) {
@@ -219,9 +219,8 @@ class Mirror {
   static Lines lines_of(const rpc::Request& request,
                         const std::optional<server::CallAnswer>& answer) {
     if (!answer) return {"no answer"};
-    if (answer->error) return door::error_lines(*answer->error);
-    return door::answer_lines(rpc::method_of(request)->path,
-                              rpc::encode_response(answer->response));
+    if (answer->error) return net::error_lines(*answer->error);
+    return net::answer_lines(rpc::method_of(request)->path, rpc::encode_response(answer->response));
   }
 
   void call(const lang::Command& command) {
@@ -263,11 +262,11 @@ class Mirror {
   void compare(std::uint32_t line, const std::string& words, const Lines& model,
                const Lines& there) {
     ++compared_;
-    const bool is_same = door::are_same(model, there);
+    const bool is_same = net::are_same(model, there);
     if (!is_same) ++differing_;
     if (is_same && options_.quiet) return;
     out(text("{:>4} {}\n     {}\n", line, words, is_same ? "same" : "DIFFERS"));
-    if (!is_same) out(door::side_by_side(model, there));
+    if (!is_same) out(net::side_by_side(model, there));
   }
 
   // -- watches
@@ -296,28 +295,28 @@ class Mirror {
     if (found == nullptr) return out;
     for (const auto* responses : {&found->responses, &found->unread}) {
       for (const rpc::WatchResponse& response : *responses) {
-        add_heard(out, door::watch_lines(rpc::encode(response)));
+        add_heard(out, net::watch_lines(rpc::encode(response)));
       }
     }
     return out;
   }
 
   // Until it has heard so much, or nothing comes any more.
-  static void listen(Pair& pair, std::size_t wanted, Nanos patience) {
+  static void listen(Pair& pair, std::size_t wanted, Nanos time_limit) {
     if (pair.stream == nullptr) return;
     while (pair.heard.size() < wanted) {
-      const auto response = pair.stream->read(patience);
+      const auto response = pair.stream->read(time_limit);
       if (!response) return;
-      add_heard(pair.heard, door::watch_lines(*response));
+      add_heard(pair.heard, net::watch_lines(*response));
     }
   }
 
   // As much as the model has heard; and, a moment later, what came besides.
   void end_watches(const std::vector<std::string>& names) {
     for (const std::string& name : names) {
-      listen(pairs_.at(name), model_heard(name).size(), kEventPatience);
+      listen(pairs_.at(name), model_heard(name).size(), kEventTimeout);
     }
-    std::this_thread::sleep_for(std::chrono::nanoseconds(kSurplusPatience.value()));
+    std::this_thread::sleep_for(std::chrono::nanoseconds(kSurplusTimeout.value()));
     for (const std::string& name : names) {
       Pair& pair = pairs_.at(name);
       const Lines model = model_heard(name);

@@ -99,14 +99,14 @@ Violations violations(const AuthStore& store, const Backend& backend) {
     out.push_back({"AuthRowsCanBeRead", read.error().detail});
     return out;
   }
-  const auto claim = [&](bool equal, std::string_view what) {
+  const auto invariant = [&](bool equal, std::string_view what) {
     if (!equal) out.push_back({"AuthIsWhatItsRowsSay", text("the rows have other {}", what)});
   };
-  claim(again.enabled() == store.enabled(), "ideas of being enabled");
-  claim(again.revision() == store.revision(), "revisions");
-  claim(again.users() == store.users(), "users");
-  claim(again.roles() == store.roles(), "roles");
-  claim(again.cache() == store.cache(), "permissions");
+  invariant(again.enabled() == store.enabled(), "ideas of being enabled");
+  invariant(again.revision() == store.revision(), "revisions");
+  invariant(again.users() == store.users(), "users");
+  invariant(again.roles() == store.roles(), "roles");
+  invariant(again.cache() == store.cache(), "permissions");
   return out;
 }
 

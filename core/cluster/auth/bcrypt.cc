@@ -6,8 +6,8 @@
 
 #include "auth/blowfish.h"
 #include "base/digest.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
 namespace orrery::auth {
 namespace {

@@ -5,8 +5,8 @@
 #include "auth/jwt.h"
 #include "base/digest.h"
 #include "base/hashes/sha.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
 namespace orrery::auth {
 namespace {

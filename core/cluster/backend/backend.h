@@ -22,10 +22,10 @@
 #include <type_traits>
 #include <vector>
 
+#include "backend/buffer_key.h"
 #include "backend/free_list.h"
 #include "backend/inspect.h"
 #include "backend/page_file.h"
-#include "backend/buffer_key.h"
 #include "base/blob.h"
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"

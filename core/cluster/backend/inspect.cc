@@ -46,7 +46,7 @@ class Walk {
   BytesView block(PageId id) const;
   bool read_metas();
   bool check_length();
-  bool claim(PageId id, PageKind kind, const std::string& parent, const std::string& bucket);
+  bool invariant(PageId id, PageKind kind, const std::string& parent, const std::string& bucket);
   std::optional<PageView> read_page(PageId id, PageKind kind, const std::string& parent,
                                     const std::string& bucket);
   void visit_tree(const Visit& visit, std::optional<std::uint32_t>& leaf_depth);
@@ -115,7 +115,8 @@ bool Walk::check_length() {
 }
 
 // Marks a page as used; false when it cannot be: outside the file, or used already.
-bool Walk::claim(PageId id, PageKind kind, const std::string& parent, const std::string& bucket) {
+bool Walk::invariant(PageId id, PageKind kind, const std::string& parent,
+                     const std::string& bucket) {
   if (id.value() < 2 || id.value() >= high_water()) {
     blame(id, text("{} refers to it, but the file's pages are 2 to {}", parent, high_water() - 1));
     return false;
@@ -134,7 +135,7 @@ bool Walk::claim(PageId id, PageKind kind, const std::string& parent, const std:
 // Claims a page with its overflow and puts its bytes together; nothing when that is not possible.
 std::optional<PageView> Walk::read_page(PageId id, PageKind kind, const std::string& parent,
                                         const std::string& bucket) {
-  if (!claim(id, kind, parent, bucket)) return std::nullopt;
+  if (!invariant(id, kind, parent, bucket)) return std::nullopt;
   const PageView head(block(id));
   if (head.id() != id) {
     blame(id, text("its header says page {}", head.id().value()));
@@ -146,7 +147,7 @@ std::optional<PageView> Walk::read_page(PageId id, PageKind kind, const std::str
     return std::nullopt;
   }
   for (std::uint64_t i = 1; i <= overflow; ++i) {
-    if (!claim(id + i, PageKind::Overflow, text("page {}", id.value()), bucket)) {
+    if (!invariant(id + i, PageKind::Overflow, text("page {}", id.value()), bucket)) {
       return std::nullopt;
     }
   }

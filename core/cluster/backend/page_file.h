@@ -15,8 +15,8 @@
 
 #include "backend/page.h"
 #include "base/blob.h"
-#include "base/containers/sequence.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/sequence.h"
 #include "base/field_reflection.h"
 
 namespace orrery::backend {

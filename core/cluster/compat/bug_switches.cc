@@ -4,8 +4,8 @@
 #include <optional>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
 namespace orrery::server {
 namespace {
@@ -21,15 +21,15 @@ constexpr std::array kLines{V3_6, V3_5, V3_4};  // newest first
 
 std::string_view nearest(std::string_view word) {
   const auto best = std::ranges::min_element(
-      quirk_table(), {}, [&](const QuirkRow& row) { return letters_apart(word, row.name); });
+      bug_table(), {}, [&](const BugRow& row) { return letters_apart(word, row.name); });
   return best->name;
 }
 
-bool has_line(const QuirkRow& row, Version version) {
+bool has_line(const BugRow& row, Version version) {
   return std::ranges::any_of(row.lines, [&](const Releases& one) { return one.line == version; });
 }
 
-std::string lines_text(const QuirkRow& row) {
+std::string lines_text(const BugRow& row) {
   std::string out;
   for (const Releases& one : row.lines)
     out += (out.empty() ? "" : ", ") + std::string(to_text(one.line));
@@ -38,12 +38,12 @@ std::string lines_text(const QuirkRow& row) {
 
 // The last member is of 3.3, the others of 3.2.
 Preset mixed(std::uint32_t members) {
-  const QuirkSet both{Quirk::AuthOpsSkipCiSave, Quirk::CompactDropsTombstoneAtRev,
-                      Quirk::RestoreIgnoresScheduledCompact};
-  Preset out{.release = {.line = V3_4}, .members = std::vector<QuirkSet>(members, both)};
+  const BugSet both{Bug::AuthOpsSkipCiSave, Bug::CompactDropsTombstoneAtRev,
+                    Bug::RestoreIgnoresScheduledCompact};
+  Preset out{.release = {.line = V3_4}, .members = std::vector<BugSet>(members, both)};
   for (std::uint32_t i = 0; i < members; ++i) {
-    out.members[i].add(i + 1 == members ? Quirk::ApplyChecksLeasePerm
-                                        : Quirk::LeaseRevokeWithoutRootToken);
+    out.members[i].add(i + 1 == members ? Bug::ApplyChecksLeasePerm
+                                        : Bug::LeaseRevokeWithoutRootToken);
   }
   return out;
 }
@@ -55,17 +55,17 @@ std::pair<char, int> place_of(std::string_view card) {
 
 }  // namespace
 
-std::vector<const QuirkRow*> quirks_by_card() {
-  std::vector<const QuirkRow*> out;
-  for (const QuirkRow& row : quirk_table()) out.push_back(&row);
-  std::ranges::stable_sort(out, {}, [](const QuirkRow* row) { return place_of(row->card); });
+std::vector<const BugRow*> bugs_by_card() {
+  std::vector<const BugRow*> out;
+  for (const BugRow& row : bug_table()) out.push_back(&row);
+  std::ranges::stable_sort(out, {}, [](const BugRow* row) { return place_of(row->card); });
   return out;
 }
 
-std::vector<Quirk> QuirkSet::list() const {
-  std::vector<Quirk> out;
-  for (const QuirkRow& row : quirk_table()) {
-    if (has(row.quirk)) out.push_back(row.quirk);
+std::vector<Bug> BugSet::list() const {
+  std::vector<Bug> out;
+  for (const BugRow& row : bug_table()) {
+    if (has(row.bug)) out.push_back(row.bug);
   }
   return out;
 }
@@ -79,49 +79,49 @@ std::string_view to_text(Severity severity) {
   return "";
 }
 
-std::string_view to_text(Quirk quirk) {
-  return row_of(quirk).name;
+std::string_view to_text(Bug bug) {
+  return row_of(bug).name;
 }
 
-std::string to_text(const QuirkSet& quirks) {
+std::string to_text(const BugSet& bugs) {
   std::string out;
-  for (const Quirk one : quirks.list()) out += (out.empty() ? "" : ",") + std::string(to_text(one));
+  for (const Bug one : bugs.list()) out += (out.empty() ? "" : ",") + std::string(to_text(one));
   return out;
 }
 
-Result<QuirkSet> parse_quirks(std::string_view names) {
-  QuirkSet out;
+Result<BugSet> parse_bugs(std::string_view names) {
+  BugSet out;
   if (names == "none") return out;
-  const auto table = quirk_table();
+  const auto table = bug_table();
   while (true) {
     const std::size_t comma = names.find(',');
     const std::string_view name = names.substr(0, comma);
-    const auto row = std::ranges::find(table, name, &QuirkRow::name);
+    const auto row = std::ranges::find(table, name, &BugRow::name);
     if (row == table.end()) {
       return fail(Errc::WrongUse, text("there is no quirk {}; the nearest is {} (`orrery quirks` "
                                        "lists all)",
                                        quoted(name), nearest(name)));
     }
-    out.add(row->quirk);
+    out.add(row->bug);
     if (comma == std::string_view::npos) return out;
     names.remove_prefix(comma + 1);
   }
 }
 
-Result<QuirkSet> with_needs(QuirkSet quirks) {
-  for (const Quirk one : quirks.list()) quirks.add(row_of(one).needs);
-  for (const Quirk one : quirks.list()) {
-    for (const Quirk other : row_of(one).bars.list()) {
-      if (!quirks.has(other)) continue;
+Result<BugSet> with_needs(BugSet bugs) {
+  for (const Bug one : bugs.list()) bugs.add(row_of(one).needs);
+  for (const Bug one : bugs.list()) {
+    for (const Bug other : row_of(one).bars.list()) {
+      if (!bugs.has(other)) continue;
       return fail(Errc::WrongUse, text("{} and {} cannot stand together: no release had both",
                                        to_text(one), to_text(other)));
     }
   }
-  return quirks;
+  return bugs;
 }
 
-Result<void> check_fits(const QuirkSet& quirks, Version version) {
-  for (const Quirk one : quirks.list()) {
+Result<void> check_fits(const BugSet& bugs, Version version) {
+  for (const Bug one : bugs.list()) {
     if (has_line(row_of(one), version)) continue;
     return fail(Errc::WrongUse, text("{} is a defect of {}, not of {}", to_text(one),
                                      lines_text(row_of(one)), to_text(version)));
@@ -129,31 +129,31 @@ Result<void> check_fits(const QuirkSet& quirks, Version version) {
   return {};
 }
 
-Result<Version> fitting_version(const QuirkSet& quirks) {
+Result<Version> fitting_version(const BugSet& bugs) {
   for (const Version version : kLines) {
-    if (check_fits(quirks, version)) return version;
+    if (check_fits(bugs, version)) return version;
   }
-  return fail(Errc::WrongUse, text("no release line can have all of {}", to_text(quirks)));
+  return fail(Errc::WrongUse, text("no release line can have all of {}", to_text(bugs)));
 }
 
-QuirkSet defects_of(const Release& release) {
-  QuirkSet out;
-  for (const QuirkRow& row : quirk_table()) {
+BugSet known_bugs_of(const Release& release) {
+  BugSet out;
+  for (const BugRow& row : bug_table()) {
     for (const Releases& had : row.lines) {
       const bool in = release.patch && had.line == release.line && had.from <= *release.patch;
-      if (in && *release.patch < had.until) out.add(row.quirk);
+      if (in && *release.patch < had.until) out.add(row.bug);
     }
   }
   return out;
 }
 
 Result<Preset> preset_of(std::string_view name, std::uint32_t members) {
-  if (name == "fixed") return Preset{.release = {}, .members = std::vector<QuirkSet>(members)};
+  if (name == "fixed") return Preset{.release = {}, .members = std::vector<BugSet>(members)};
   if (name == "mixed-3.2-3.3") return mixed(members);
   const auto named = find_release(name);
   if (named && named->release.patch) {
     return Preset{.release = named->release,
-                  .members = std::vector<QuirkSet>(members, defects_of(named->release))};
+                  .members = std::vector<BugSet>(members, known_bugs_of(named->release))};
   }
   return fail(Errc::WrongUse,
               text("there is no preset {}; there are {}, and any other release of 3.4 to 3.7",
@@ -164,33 +164,33 @@ std::span<const std::string_view> preset_names() {
   return kPresets;
 }
 
-mvcc::Rules store_rules(const QuirkSet& quirks, Version version) {
-  return {.compact_drops_tombstone_at_rev = quirks.has(Quirk::CompactDropsTombstoneAtRev),
-          .restore_ignores_lone_tombstone = quirks.has(Quirk::RestoreIgnoresLoneTombstone),
-          .restore_ignores_scheduled_compact = quirks.has(Quirk::RestoreIgnoresScheduledCompact),
-          .compact_stops_at_generation_ending_at_rev =
-              quirks.has(Quirk::CompactStopsAtGenerationEndingAtRev),
-          .store_hash_after_interrupted_compaction =
-              quirks.has(Quirk::StoreHashAfterInterruptedCompaction),
-          .keys_only_from_index = version >= V3_7};
+mvcc::Rules store_rules(const BugSet& bugs, Version version) {
+  return {
+      .compact_drops_tombstone_at_rev = bugs.has(Bug::CompactDropsTombstoneAtRev),
+      .restore_ignores_lone_tombstone = bugs.has(Bug::RestoreIgnoresLoneTombstone),
+      .restore_ignores_scheduled_compact = bugs.has(Bug::RestoreIgnoresScheduledCompact),
+      .compact_stops_at_generation_ending_at_rev =
+          bugs.has(Bug::CompactStopsAtGenerationEndingAtRev),
+      .store_hash_after_interrupted_compaction = bugs.has(Bug::StoreHashAfterInterruptedCompaction),
+      .keys_only_from_index = version >= V3_7};
 }
 
-watch::WatchQuirks watch_quirks(const QuirkSet& quirks) {
-  return {.min_revision_stale_when_synced = quirks.has(Quirk::WatchMinrevStaleWhenSynced),
-          .restore_lowers_min_revision = quirks.has(Quirk::WatchRestoreLowersMinrev),
-          .progress_for_future_watch = quirks.has(Quirk::ProgressForFutureWatch),
-          .sync_marks_uncancelled_compacted = quirks.has(Quirk::WatchSyncMarksUncancelledCompacted),
-          .progress_bypasses_event_channel = quirks.has(Quirk::ProgressBypassesEventChannel),
-          .progress_deferred_to_next_event = quirks.has(Quirk::ProgressDeferredToNextEvent),
-          .accepts_negative_start = quirks.has(Quirk::WatchAcceptsRevMinusOne)};
+watch::WatchBugs watch_bugs(const BugSet& bugs) {
+  return {.min_revision_stale_when_synced = bugs.has(Bug::WatchMinrevStaleWhenSynced),
+          .restore_lowers_min_revision = bugs.has(Bug::WatchRestoreLowersMinrev),
+          .progress_for_future_watch = bugs.has(Bug::ProgressForFutureWatch),
+          .sync_marks_uncancelled_compacted = bugs.has(Bug::WatchSyncMarksUncancelledCompacted),
+          .progress_bypasses_event_channel = bugs.has(Bug::ProgressBypassesEventChannel),
+          .progress_deferred_to_next_event = bugs.has(Bug::ProgressDeferredToNextEvent),
+          .accepts_negative_start = bugs.has(Bug::WatchAcceptsRevMinusOne)};
 }
 
-raft::Quirks raft_quirks(const QuirkSet& quirks) {
-  return {.commits_unwritten = quirks.has(Quirk::RaftEmitsUnstableCommitted),
-          .reads_before_commit = quirks.has(Quirk::ReadindexBeforeTermCommit),
-          .drops_early_reads = quirks.has(Quirk::ReadindexDroppedUntilTimeout),
-          .ignores_old_pre_votes = quirks.has(Quirk::PrevoteIgnoresLowerTermSilently),
-          .learners_refuse_votes = quirks.has(Quirk::LearnerRefusesVote)};
+raft::Bugs raft_bugs(const BugSet& bugs) {
+  return {.commits_unwritten = bugs.has(Bug::RaftEmitsUnstableCommitted),
+          .reads_before_commit = bugs.has(Bug::ReadindexBeforeTermCommit),
+          .drops_early_reads = bugs.has(Bug::ReadindexDroppedUntilTimeout),
+          .ignores_old_pre_votes = bugs.has(Bug::PrevoteIgnoresLowerTermSilently),
+          .learners_refuse_votes = bugs.has(Bug::LearnerRefusesVote)};
 }
 
 }  // namespace orrery::server

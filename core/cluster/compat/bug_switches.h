@@ -1,4 +1,4 @@
-// Quirks: etcd's historic defects, each one a switch of a member; and the releases that had them.
+// Bugs: etcd's historic defects, each one a switch of a member; and the releases that had them.
 //   used by: member.h (ClusterPlan), lifecycle.cc (what they mean for store and watch), the apply and handler lanes,
 //            sim (configuration, restart with another binary), lang (cluster --quirk, --preset), cli (quirks, hunt)
 //   uses:    release.h, mvcc/compat_switches.h, watch/bug_switches.h, raft/config.h    also in: bug_table.cc (the rows)
@@ -19,14 +19,14 @@
 
 #include "base/field_reflection.h"
 #include "base/result.h"
+#include "compat/release.h"
 #include "mvcc/compat_switches.h"
 #include "raft/config.h"
-#include "compat/release.h"
 #include "watch/bug_switches.h"
 
 namespace orrery::server {
 
-enum class Quirk : std::uint8_t {
+enum class Bug : std::uint8_t {
   RestoreIgnoresLoneTombstone,
   AuthOpsSkipCiSave,
   LeaseRevokeWithoutRootToken,
@@ -72,35 +72,35 @@ enum class Quirk : std::uint8_t {
   AcceptMsgForOtherId,
 };
 
-inline constexpr std::size_t kQuirks = 43;
+inline constexpr std::size_t kBugs = 43;
 
 // Which quirks a member has.
-class QuirkSet {
+class BugSet {
  public:
-  constexpr QuirkSet() = default;
+  constexpr BugSet() = default;
 
-  constexpr QuirkSet(std::initializer_list<Quirk> quirks) {
-    for (const Quirk one : quirks) add(one);
+  constexpr BugSet(std::initializer_list<Bug> bugs) {
+    for (const Bug one : bugs) add(one);
   }
 
-  constexpr bool has(Quirk one) const { return (bits_ & bit(one)) != 0; }
+  constexpr bool has(Bug one) const { return (bits_ & bit(one)) != 0; }
 
   constexpr bool empty() const { return bits_ == 0; }
 
-  constexpr void add(Quirk one) { bits_ |= bit(one); }
+  constexpr void add(Bug one) { bits_ |= bit(one); }
 
-  constexpr void add(const QuirkSet& more) { bits_ |= more.bits_; }
+  constexpr void add(const BugSet& more) { bits_ |= more.bits_; }
 
-  constexpr void remove(Quirk one) { bits_ &= ~bit(one); }
+  constexpr void remove(Bug one) { bits_ &= ~bit(one); }
 
   // In the table's order.
-  std::vector<Quirk> list() const;
+  std::vector<Bug> list() const;
 
   ORRERY_FIELDS(bits_);
-  friend bool operator==(const QuirkSet&, const QuirkSet&) = default;
+  friend bool operator==(const BugSet&, const BugSet&) = default;
 
  private:
-  static constexpr std::uint64_t bit(Quirk one) {
+  static constexpr std::uint64_t bit(Bug one) {
     return std::uint64_t{1} << static_cast<unsigned>(one);
   }
 
@@ -125,45 +125,45 @@ struct Releases {
 
 inline constexpr int kOpen = 1'000'000;
 
-struct QuirkRow {
-  Quirk quirk = {};
+struct BugRow {
+  Bug bug = {};
   std::string_view name;
   std::string_view card;   // in the museum: "A1"
   std::string_view issue;  // "#19179"
   std::string_view fix;    // "#19188"
   Severity severity = {};
-  std::string_view affected;  // releases, in words
-  std::string_view claim;     // the check of core/sim/invariants that finds it; empty = none does
-  std::string_view sentence;  // what it does, in one
+  std::string_view affected;   // releases, in words
+  std::string_view invariant;  // the check of core/sim/invariants that finds it; empty = none does
+  std::string_view sentence;   // what it does, in one
   std::span<const Releases> lines;  // where it can be switched on
-  QuirkSet needs;                   // come with it
-  QuirkSet bars;                    // cannot stand beside it
+  BugSet needs;                     // come with it
+  BugSet bars;                      // cannot stand beside it
 };
 
-std::span<const QuirkRow> quirk_table();
+std::span<const BugRow> bug_table();
 // As the museum has them: A1, A2, ... B2, ... B10.
-std::vector<const QuirkRow*> quirks_by_card();
-const QuirkRow& row_of(Quirk quirk);
-std::string_view to_text(Quirk quirk);
+std::vector<const BugRow*> bugs_by_card();
+const BugRow& row_of(Bug bug);
+std::string_view to_text(Bug bug);
 // Names with commas between; empty = none.
-std::string to_text(const QuirkSet& quirks);
+std::string to_text(const BugSet& bugs);
 
 // Names with commas between, or "none". Errors: an unknown name, with the nearest one.
-Result<QuirkSet> parse_quirks(std::string_view names);
+Result<BugSet> parse_bugs(std::string_view names);
 // With what each of them needs. Errors: two that bar each other.
-Result<QuirkSet> with_needs(QuirkSet quirks);
+Result<BugSet> with_needs(BugSet bugs);
 // Can a member of this release line have them? Errors: one that it cannot, and which lines can.
-Result<void> check_fits(const QuirkSet& quirks, Version version);
+Result<void> check_fits(const BugSet& bugs, Version version);
 // The newest line that can have all of them. Errors: there is none.
-Result<Version> fitting_version(const QuirkSet& quirks);
+Result<Version> fitting_version(const BugSet& bugs);
 
 // Those that a patch release had; none of a line without a patch.
-QuirkSet defects_of(const Release& release);
+BugSet known_bugs_of(const Release& release);
 
 // A release with the defects it had; each member has its own where several releases meet.
 struct Preset {
   Release release;
-  std::vector<QuirkSet> members;  // n1 first
+  std::vector<BugSet> members;  // n1 first
 };
 
 // "v3.4.23" or any other release of 3.4 to 3.7, "mixed-3.2-3.3", "fixed". Errors: another name.
@@ -172,8 +172,8 @@ Result<Preset> preset_of(std::string_view name, std::uint32_t members);
 std::span<const std::string_view> preset_names();
 
 // What they mean inside the store, inside watch, and inside Raft.
-mvcc::Rules store_rules(const QuirkSet& quirks, Version version);
-watch::WatchQuirks watch_quirks(const QuirkSet& quirks);
-raft::Quirks raft_quirks(const QuirkSet& quirks);
+mvcc::Rules store_rules(const BugSet& bugs, Version version);
+watch::WatchBugs watch_bugs(const BugSet& bugs);
+raft::Bugs raft_bugs(const BugSet& bugs);
 
 }  // namespace orrery::server

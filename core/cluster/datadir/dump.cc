@@ -7,9 +7,9 @@
 
 #include "backend/backend.h"
 #include "base/text.h"
+#include "datadir/bucket_dump.h"
 #include "datadir/paths.h"
 #include "datadir/wal_dump.h"
-#include "datadir/bucket_dump.h"
 #include "mvcc/store.h"
 #include "proto/codec.h"
 #include "proto/walpb.h"

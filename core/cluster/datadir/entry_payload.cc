@@ -5,10 +5,10 @@
 #include <string_view>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/split.h"
-#include "datadir/v2_store.h"
+#include "base/text.h"
 #include "datadir/protobuf_dump.h"
+#include "datadir/v2_store.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 #include "proto/v2_request.h"

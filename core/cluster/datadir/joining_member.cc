@@ -9,7 +9,7 @@
 
 namespace orrery::datadir {
 
-Result<disk::Disk> newcomer_disk(NodeId member, std::uint64_t cluster) {
+Result<disk::Disk> joining_member_disk(NodeId member, std::uint64_t cluster) {
   disk::Disk disk;
   backend::Backend store = backend::Backend::create();
   store.end_tx();

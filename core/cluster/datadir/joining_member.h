@@ -1,4 +1,4 @@
-// Newcomer: the directory of a member that joins a cluster which is there already: it knows who it is, and nothing
+// JoiningMember: the directory of a member that joins a cluster which is there already: it knows who it is, and nothing
 // else; the leader fills its log.
 //   used by: door (etcd --initial-cluster-state existing)    uses: wal, backend
 //   from: etcd server/etcdserver/bootstrap.go (bootstrapNewWAL, with an existing cluster)
@@ -12,6 +12,6 @@
 
 namespace orrery::datadir {
 
-Result<disk::Disk> newcomer_disk(NodeId member, std::uint64_t cluster);
+Result<disk::Disk> joining_member_disk(NodeId member, std::uint64_t cluster);
 
 }  // namespace orrery::datadir

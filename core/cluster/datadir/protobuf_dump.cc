@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "proto/codecs/payload_fields.h"
 #include "proto/v2_request.h"
 #include "proto/wire.h"

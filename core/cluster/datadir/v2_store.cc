@@ -1,8 +1,8 @@
 #include "datadir/v2_store.h"
 
 #include "base/json.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
 namespace orrery::datadir {
 namespace {

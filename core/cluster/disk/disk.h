@@ -18,14 +18,14 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/containers/ordered_map.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/ordered_map.h"
 #include "base/digest.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
-#include "disk/file.h"
-#include "disk/directory_tree.h"
 #include "disk/crash_outcome.h"
+#include "disk/directory_tree.h"
+#include "disk/file.h"
 
 namespace orrery::disk {
 

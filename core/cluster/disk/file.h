@@ -15,8 +15,8 @@
 #include "base/containers/sequence.h"
 #include "base/digest.h"
 #include "base/field_reflection.h"
-#include "disk/file_content.h"
 #include "disk/crash_outcome.h"
+#include "disk/file_content.h"
 
 namespace orrery::disk {
 

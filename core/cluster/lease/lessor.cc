@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <limits>
 
-#include "base/big_endian.h"
 #include "base/assert.h"
+#include "base/big_endian.h"
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"

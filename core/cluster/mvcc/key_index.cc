@@ -173,8 +173,8 @@ std::string to_text(const KeyIndex& index) {
 
 Violations violations(const KeyIndex& index) {
   Violations out;
-  const auto broken = [&](std::string_view claim, std::string sentence) {
-    out.push_back({std::string(claim), std::move(sentence)});
+  const auto broken = [&](std::string_view invariant, std::string sentence) {
+    out.push_back({std::string(invariant), std::move(sentence)});
   };
   const auto& generations = index.generations();
   Revision previous;

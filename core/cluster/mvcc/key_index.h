@@ -19,8 +19,8 @@
 #include "base/field_reflection.h"
 #include "base/guards.h"
 #include "base/violation.h"
-#include "mvcc/revision.h"
 #include "mvcc/compat_switches.h"
+#include "mvcc/revision.h"
 
 namespace orrery::mvcc {
 

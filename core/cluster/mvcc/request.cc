@@ -171,9 +171,9 @@ Result<void> validate_txn(const rpc::TxnRequest& txn, std::size_t max_ops, const
   return {};
 }
 
-template <class Claim>
-bool all_ops(const rpc::TxnRequest& txn, Claim&& claim) {
-  return std::ranges::all_of(txn.success, claim) && std::ranges::all_of(txn.failure, claim);
+template <class Invariant>
+bool all_ops(const rpc::TxnRequest& txn, Invariant&& invariant) {
+  return std::ranges::all_of(txn.success, invariant) && std::ranges::all_of(txn.failure, invariant);
 }
 
 }  // namespace

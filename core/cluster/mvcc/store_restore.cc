@@ -7,8 +7,8 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "mvcc/restore_key_table.h"
 #include "mvcc/compaction_meta.h"
+#include "mvcc/restore_key_table.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 

@@ -117,7 +117,7 @@ Violations violations(const TreeIndex& index) {
       out.push_back({"NoEmptyHistory", quoted(key) + " has no revision but is in the tree"});
     }
     for (const Violation& broken : violations(history)) {
-      out.push_back({broken.claim, quoted(key) + ": " + broken.sentence});
+      out.push_back({broken.invariant, quoted(key) + ": " + broken.sentence});
     }
   }
   return out;

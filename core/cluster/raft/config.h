@@ -32,7 +32,7 @@ enum class ReadOnlyOption : std::uint8_t {
 };
 
 // Defects that Raft in etcd has had; docs/museum.md tells of them. All off = as it should be.
-struct Quirks {
+struct Bugs {
   // etcd #14370: a leader counts itself as having stored what it has only appended in memory.
   bool commits_unwritten = false;
   // etcd #7331: reads are answered before the leader has committed an entry of its own term.
@@ -46,7 +46,7 @@ struct Quirks {
 
   ORRERY_FIELDS(commits_unwritten, reads_before_commit, drops_early_reads, ignores_old_pre_votes,
                 learners_refuse_votes);
-  friend bool operator==(const Quirks&, const Quirks&) = default;
+  friend bool operator==(const Bugs&, const Bugs&) = default;
 };
 
 struct Config {
@@ -68,7 +68,7 @@ struct Config {
   bool disable_proposal_forwarding = false;     // a follower refuses proposals
   bool disable_conf_change_validation = false;  // the leader logs any configuration change
   bool step_down_on_removal = false;            // a leader that is no voter any more steps down
-  Quirks quirks = {};
+  Bugs bugs = {};
 
   template <class F>
   void fields(F&& f) const {
@@ -83,7 +83,7 @@ struct Config {
     f("disable_conf_change_validation", disable_conf_change_validation);
     f("step_down_on_removal", step_down_on_removal);
     // A member without defects has the digest that it had before there were any.
-    if (quirks != Quirks{}) f("quirks", quirks);
+    if (bugs != Bugs{}) f("quirks", bugs);
   }
   friend bool operator==(const Config&, const Config&) = default;
 };

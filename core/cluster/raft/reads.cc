@@ -43,9 +43,9 @@ void on_read_index(State& raft, const Io& io, const Message& m) {
                  {{"committed", raft.log.committed()},
                   {"term of that entry", raft.log.term_or_zero(raft.log.committed())},
                   {"term", raft.term}}) &&
-      !raft.config.quirks.reads_before_commit) {
+      !raft.config.bugs.reads_before_commit) {
     // etcd #12680: whoever asked was left to wait for the end of its time.
-    if (!raft.config.quirks.drops_early_reads) raft.postponed_reads.push_back(m);
+    if (!raft.config.bugs.drops_early_reads) raft.postponed_reads.push_back(m);
     return;
   }
   start_read(raft, m);

@@ -80,7 +80,7 @@ bool append_entries(State& raft, const Io& io, std::vector<raftpb::Entry> entrie
   }
   if (!reserve_uncommitted(raft, io, payload_bytes(entries))) return false;
   raft.log.append(io, entries);
-  if (raft.config.quirks.commits_unwritten) {
+  if (raft.config.bugs.commits_unwritten) {
     count_as_written(raft, io, index);
   } else {
     send(raft, MessageType::AppResp, raft.id()).index = index;

@@ -53,7 +53,7 @@ void reject_old_pre_vote(State& raft, const Io& io, const Message& m) {
 void on_lower_term(State& raft, const Io& io, const Message& m) {
   io.guards(false, "the message is of this member's term or a later one",
             {{"message term", m.term}, {"term", raft.term}, {"from", m.from}});
-  const bool silent = raft.config.quirks.ignores_old_pre_votes;  // a defect: etcd #8501
+  const bool silent = raft.config.bugs.ignores_old_pre_votes;  // a defect: etcd #8501
   const bool holds_back = raft.config.check_quorum || (raft.config.pre_vote && !silent);
   if (holds_back && (m.type == MessageType::Heartbeat || m.type == MessageType::App)) {
     // With pre-vote, or the leader's lease (election.h), this member's requests for votes depose nobody. So an old
@@ -69,7 +69,7 @@ void on_lower_term(State& raft, const Io& io, const Message& m) {
 
 // etcd's raft before 3.4: a learner kept its vote to itself, also one that had been promoted and did not know it yet.
 bool is_asked_in_vain(const State& raft, const Io& io) {
-  return raft.config.quirks.learners_refuse_votes &&
+  return raft.config.bugs.learners_refuse_votes &&
          !io.guards(!raft.cluster.is_learner(raft.id()), "this member is no learner");
 }
 

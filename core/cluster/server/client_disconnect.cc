@@ -37,7 +37,7 @@ bool can_be_left(HandlerPhase phase) {
 
 // What it has proposed is applied all the same.
 void leave_call(Context& context, const Address& client, std::uint64_t call) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   for (const auto& [no, known] : run.handlers) {
     if (known.client != client || known.call != call) continue;
     if (!can_be_left(known.phase)) return;
@@ -53,7 +53,7 @@ void leave_call(Context& context, const Address& client, std::uint64_t call) {
 
 void receive_reset(Context& context, const Address& client, const CallReset& reset) {
   if (!reset.is_watch) return leave_call(context, client, reset.number);
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const std::uint64_t* known = run.stream_numbers.find(std::pair(client, reset.number));
   if (known == nullptr) return;
   const std::uint64_t no = *known;
@@ -63,7 +63,7 @@ void receive_reset(Context& context, const Address& client, const CallReset& res
 }
 
 void close_stream(Context& context, std::uint64_t no) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   // One of its watchers may be a victim that is being retried: looked at again after that.
   if (!run.watches.close_stream(watch::StreamId(no), context.step.guards())) return;
   const StreamLane& lane = *run.streams.find(no);

@@ -4,8 +4,8 @@
 
 #include "base/big_endian.h"
 #include "base/hashes/sha.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "server/membership.h"
 
 namespace orrery::server {
@@ -69,7 +69,7 @@ ClusterPlan plan_cluster(std::uint32_t members, Version version,
                          const std::vector<PeerPlace>& places, const std::string& token) {
   ClusterPlan plan;
   plan.version = version;
-  plan.founders = members;
+  plan.initial_members = members;
   plan.token = token;
   std::vector<std::uint64_t> ids;
   for (std::uint32_t no = 1; no <= members; ++no) {

@@ -35,12 +35,13 @@ struct ClusterPlan {
   std::uint64_t cluster_id = 0;
   // n1 first; those that were added later, as known when this member started
   std::vector<Peer> peers;
-  std::uint32_t founders = 0;  // how many of them were there at birth
-  std::string token;           // of the cluster; empty = the usual one
-  QuirkSet quirks;             // this member's own, as its version is
-  std::vector<Peer> replaced;  // founders at whose address another member has come since
-  std::optional<int> patch;    // 4 of 3.6.4; none = the world names only the line: ../compat/patch_rules.h
-  std::string program = {};    // the command line of whoever plays the member; empty = etcd
+  std::uint32_t initial_members = 0;  // how many of them were there at birth
+  std::string token;                  // of the cluster; empty = the usual one
+  BugSet bugs;                        // this member's own, as its version is
+  std::vector<Peer> replaced;         // founders at whose address another member has come since
+  std::optional<int>
+      patch;  // 4 of 3.6.4; none = the world names only the line: ../compat/patch_rules.h
+  std::string program = {};  // the command line of whoever plays the member; empty = etcd
 
   Release release() const { return {.line = version, .patch = patch}; }
   // 1 for n1; 0 = not of this cluster
@@ -49,10 +50,10 @@ struct ClusterPlan {
   template <class F>
   void fields(F&& f) const {
     f("version", version), f("cluster_id", cluster_id), f("peers", peers);
-    f("founders", founders);
+    f("founders", initial_members);
     // What was added later counts only where it is set, so that old saved runs keep their digests.
     if (!token.empty()) f("token", token);
-    if (!quirks.empty()) f("quirks", quirks);
+    if (!bugs.empty()) f("quirks", bugs);
     if (!replaced.empty()) f("replaced", replaced);
     if (patch) f("patch", *patch);
     if (!program.empty()) f("program", program);

@@ -8,12 +8,12 @@
 #include <utility>
 
 #include "base/text.h"
+#include "compat/patch_rules.h"
+#include "compat/release.h"
 #include "datadir/paths.h"
+#include "server/effects.h"
 #include "server/lanes/watch/transport_lane.h"
 #include "server/member.h"
-#include "compat/release.h"
-#include "compat/patch_rules.h"
-#include "server/effects.h"
 
 namespace orrery::server {
 
@@ -22,16 +22,16 @@ using datadir::kSnapDir;
 using datadir::kWalDir;
 
 struct Context {
-  Step& step;  // the clock, the guards, the way out
+  Effects& step;  // the clock, the guards, the way out
   Member& member;
-  Running& run;  // the member's memory
+  VolatileState& run;  // the member's memory
 
-  Context(Step& s, Member& m) : step(s), member(m), run(m.edit_running()) {}
+  Context(Effects& s, Member& m) : step(s), member(m), run(m.edit_running()) {}
 
   const Settings& settings() const { return step.settings(); }
 
   // Does this member have the defect?
-  bool has(Quirk one) const { return member.plan().quirks.has(one); }
+  bool has(Bug one) const { return member.plan().bugs.has(one); }
 
   // Has its release this rule?
   bool follows(Rule rule) const { return server::follows(member.plan().release(), rule); }
@@ -55,17 +55,17 @@ struct Context {
 };
 
 // What a readiness function gets in place of a Context: it may look, and change nothing.
-struct Look {
+struct ConstContext {
   const Member& member;
-  const Running& run;
+  const VolatileState& run;
   const Guards& guards;
 
-  Look(const Member& m, const Guards& g) : member(m), run(m.running()), guards(g) {}
+  ConstContext(const Member& m, const Guards& g) : member(m), run(m.running()), guards(g) {}
 };
 
 // What a member can't go on without: it stops with the words of the failure.
 template <class T>
-T must(const Step& step, Result<T> result, std::string_view what) {
+T must(const Effects& step, Result<T> result, std::string_view what) {
   if (!result) step.panic(text("{}: {}", what, result.error().detail));
   if constexpr (!std::is_void_v<T>) return std::move(*result);
 }
@@ -82,13 +82,13 @@ const Kind* lease_request(const rpc::Request& request) {
 }
 
 // As far as the server has seen; Raft may know better by now.
-inline bool is_leader(const Running& run) {
+inline bool is_leader(const VolatileState& run) {
   return run.seen_role == raft::RoleName::Leader;
 }
 
 // -- locks.cc
-bool batch_tx_is_free(const Look& look);
-bool watch_mutex_is_free(const Look& look);
+bool batch_tx_is_free(const ConstContext& look);
+bool watch_mutex_is_free(const ConstContext& look);
 void acquire(Lock& lock, LaneKind owner);
 // The watch store's mutex also holds up the receive loops of streams with requests waiting: they are looked at again.
 void acquire_watch_mutex(Context& context, LaneKind owner);
@@ -103,12 +103,12 @@ void take_batch_tx_inside_apply(Context& context);
 bool end_batch_tx(Context& context);
 
 // -- recover.cc: what memory holds beside the disk, from a backend's rows. Each panics when the rows are broken.
-backend::Backend open_backend(const Step& step, const disk::Disk& disk, std::string_view path);
+backend::Backend open_backend(const Effects& step, const disk::Disk& disk, std::string_view path);
 // 0 = there is none yet.
 Index consistent_index_of(const backend::Backend& backend);
-void recover_index(Running& run, const backend::Backend& backend);
+void recover_index(VolatileState& run, const backend::Backend& backend);
 // All that the snapshot stands for counts as applied.
-void recover_position(Running& run, const raftpb::Snapshot& snapshot);
+void recover_position(VolatileState& run, const raftpb::Snapshot& snapshot);
 void recover_lessor(const Context& context, const backend::Backend& backend);
 // requires: the lessor was recovered
 void recover_store(const Context& context);
@@ -116,7 +116,7 @@ void recover_alarms(const Context& context);
 void recover_auth(const Context& context);
 void recover_membership(const Context& context);
 // Who was there at the cluster's birth.
-std::vector<rpc::Member> founders(const ClusterPlan& plan);
+std::vector<rpc::Member> initial_members(const ClusterPlan& plan);
 
 // -- membership.cc
 // The row of a member as it stands now; of a member that is gone, that it was removed.

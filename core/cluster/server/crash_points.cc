@@ -163,7 +163,7 @@ constexpr auto kPhases = std::to_array<std::pair<std::string_view, std::string_v
     {"stream-send", "response"},
 });
 
-bool finishes(const Running& run, const Settings& settings) {
+bool finishes(const VolatileState& run, const Settings& settings) {
   if (run.compact.jobs.empty()) return false;
   mvcc::Store store = run.store;
   backend::Backend backend = run.backend;
@@ -172,7 +172,7 @@ bool finishes(const Running& run, const Settings& settings) {
   return store.compact_batch(backend, job, limit).done;
 }
 
-bool nobody_to_tell(const Running& run) {
+bool nobody_to_tell(const VolatileState& run) {
   watch::WatchStore watches = run.watches;
   const mvcc::WriteTxn& txn = run.apply.txn.txn;
   return watches.begin_notify(txn.revision(), mvcc::events_of(txn), Guards()).done();
@@ -186,7 +186,7 @@ bool next_is_conf_change(const ApplyLane& lane) {
 }
 
 bool holds(const Member& member, Also also, const Settings& settings) {
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   switch (also) {
     case Also::Nothing: return true;
     case Also::Follower: return !run.raft_lane.leader;

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/seeded_random.h"
 #include "base/guards.h"
+#include "base/seeded_random.h"
 #include "base/strong_types.h"
 #include "server/packet.h"
 #include "server/settings.h"
@@ -22,10 +22,10 @@ struct MemberPanic {
   std::string text;
 };
 
-class Step {
+class Effects {
  public:
-  Step(Nanos now, std::uint64_t seed, const Settings& settings, const Guards& guards,
-       std::vector<std::string>* notes)
+  Effects(Nanos now, std::uint64_t seed, const Settings& settings, const Guards& guards,
+          std::vector<std::string>* notes)
       : now_(now), seed_(seed), settings_(settings), guards_(guards), notes_(notes) {}
 
   Nanos now() const { return now_; }

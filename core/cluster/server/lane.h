@@ -20,8 +20,8 @@ namespace orrery::server {
 
 // What a lane's functions are given: context.h, member.h.
 struct Context;
-struct Look;
-struct Running;
+struct ConstContext;
+struct VolatileState;
 
 // With what each does, and its header in lanes/. A put needs Handler, Raft and Apply.
 enum class LaneKind : std::uint8_t {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/big_endian.h"
 #include "base/assert.h"
+#include "base/big_endian.h"
 #include "base/text.h"
 #include "datadir/member_identity.h"
 #include "datadir/v2_store.h"
@@ -29,7 +29,7 @@ std::vector<raftpb::Entry> bootstrap_entries(const ClusterPlan& plan) {
   return datadir::founding_entries(members);
 }
 
-void make_wal(Step& step, Member& member, bool is_founder) {
+void make_wal(Effects& step, Member& member, bool is_founder) {
   const Bytes metadata = walpb::encode(
       walpb::Metadata{.node_id = member.id(), .cluster_id = member.plan().cluster_id});
   auto wal = must(step, wal::Wal::create(member.edit_disk(), kWalDir, metadata), "create WAL");
@@ -43,8 +43,8 @@ void make_wal(Step& step, Member& member, bool is_founder) {
 // Of a cluster that is here as a whole much is known at once. Where others live outside, now or later, the log says it:
 // each member for itself what clients call it, and the leader which version all speak.
 void write_members(Member& member, bool is_whole) {
-  Running& run = member.edit_running();
-  for (rpc::Member& row : founders(member.plan())) {
+  VolatileState& run = member.edit_running();
+  for (rpc::Member& row : initial_members(member.plan())) {
     if (!is_whole) row.client_urls.clear();
     run.backend.put(backend::Bucket::Members, text("{:x}", row.id.value()),
                     Blob(datadir::to_json(row)));
@@ -61,7 +61,7 @@ void write_members(Member& member, bool is_whole) {
 }
 
 // A backend whose ten buckets are committed, and its file.
-void make_db(Step& step, Member& member) {
+void make_db(Effects& step, Member& member) {
   disk::Disk& disk = member.edit_disk();
   must(step, disk.create(kDbPath), "create db");
   std::uint64_t number = 0;
@@ -83,7 +83,7 @@ void make_db(Step& step, Member& member) {
 
 // A crash may have come between a snapshot's record in the log and its file's taking the db's place.
 // from: etcd server/storage/backend.go (RecoverSnapshotBackend)
-backend::Backend open_newest_backend(const Step& step, Member& member,
+backend::Backend open_newest_backend(const Effects& step, Member& member,
                                      const std::optional<raftpb::Snapshot>& snapshot) {
   backend::Backend found = open_backend(step, member.disk(), kDbPath);
   if (!snapshot || snapshot->index <= consistent_index_of(found)) return found;
@@ -99,7 +99,7 @@ backend::Backend open_newest_backend(const Step& step, Member& member,
 // Leftovers of a file that was being received or defragmented.
 void remove_leftovers(Member& member) {
   disk::Disk& disk = member.edit_disk();
-  const bool keeps = member.plan().quirks.has(Quirk::DefragReusesTmpFile);
+  const bool keeps = member.plan().bugs.has(Bug::DefragReusesTmpFile);
   for (const std::string& name : disk.list(kSnapDir)) {
     if (!name.starts_with("tmp") && (keeps || !name.starts_with("db.tmp"))) continue;
     (void)disk.remove(text("{}/{}", kSnapDir, name));  // one that stays does no harm
@@ -107,10 +107,10 @@ void remove_leftovers(Member& member) {
 }
 
 // The configuration changes in the log are judged anew by what it began with.
-void recover_logged(Running& run, const ClusterPlan& plan,
+void recover_logged(VolatileState& run, const ClusterPlan& plan,
                     const std::optional<raftpb::Snapshot>& snapshot) {
   if (!snapshot) {
-    for (const rpc::Member& one : founders(plan)) run.logged.restore_member(one);
+    for (const rpc::Member& one : initial_members(plan)) run.logged.restore_member(one);
     return;
   }
   const auto members = datadir::read_v2_members(snapshot->data.view());
@@ -122,7 +122,7 @@ void recover_logged(Running& run, const ClusterPlan& plan,
 }
 
 // Who is a learner follows from the log, whatever the rows say; see trusts_log.
-void take_learners_from_log(Running& run) {
+void take_learners_from_log(VolatileState& run) {
   std::vector<rpc::Member> members = run.membership.list();
   for (rpc::Member& one : members) {
     if (run.logged.find(one.id) == nullptr) continue;
@@ -132,7 +132,7 @@ void take_learners_from_log(Running& run) {
 }
 
 // from: etcd server/etcdserver/api/membership/cluster.go (mustDetectDowngrade)
-void refuse_older_binary(const Step& step, const Member& member) {
+void refuse_older_binary(const Effects& step, const Member& member) {
   const Membership& members = member.running().membership;
   const std::string own = cluster_version_of(member.plan().version);
   if (members.version().empty() || !is_older(own, members.version())) return;
@@ -143,9 +143,9 @@ void refuse_older_binary(const Step& step, const Member& member) {
   step.panic(text("{}; server version is lower than determined cluster version", before));
 }
 
-void open_db(Step& step, Member& member, const std::optional<raftpb::Snapshot>& snapshot) {
+void open_db(Effects& step, Member& member, const std::optional<raftpb::Snapshot>& snapshot) {
   Context context(step, member);
-  Running& run = context.run;
+  VolatileState& run = context.run;
   remove_leftovers(member);
   run.backend = open_newest_backend(step, member, snapshot);
   recover_index(run, run.backend);
@@ -153,7 +153,7 @@ void open_db(Step& step, Member& member, const std::optional<raftpb::Snapshot>& 
   recover_store(context);
   recover_auth(context);
   // etcd #14355: nobody but root may do anything until users or roles change.
-  if (context.has(Quirk::AuthCacheNotRebuiltOnRestart)) run.auth.forget_permissions();
+  if (context.has(Bug::AuthCacheNotRebuiltOnRestart)) run.auth.forget_permissions();
   recover_alarms(context);
   recover_membership(context);
   refuse_older_binary(step, member);
@@ -162,24 +162,24 @@ void open_db(Step& step, Member& member, const std::optional<raftpb::Snapshot>& 
   run.node.tells_again = step.settings().later.believes_log && trusts_log(step, member.plan());
 }
 
-raft::Config raft_config(const Step& step, const Member& member) {
+raft::Config raft_config(const Effects& step, const Member& member) {
   raft::Config config;
   config.id = member.id();
   config.election_ticks = step.settings().raft.election_ticks;
   config.pre_vote = (member.plan().version != Version::V3_4) != step.settings().raft.flips_pre_vote;
   config.check_quorum = true;
-  config.quirks = raft_quirks(member.plan().quirks);
+  config.bugs = raft_bugs(member.plan().bugs);
   return config;
 }
 
 // The newest .snap file the log vouches for: before it, the log may be gone.
-std::optional<raftpb::Snapshot> load_snapshot(Step& step, Member& member) {
+std::optional<raftpb::Snapshot> load_snapshot(Effects& step, Member& member) {
   const auto known = must(step, wal::valid_snapshots(member.disk(), kWalDir), "open WAL");
   return wal::load_newest_snap(member.edit_disk(), kSnapDir, known).snapshot;
 }
 
-void open_wal(Step& step, Member& member, std::optional<raftpb::Snapshot> snapshot) {
-  Running& run = member.edit_running();
+void open_wal(Effects& step, Member& member, std::optional<raftpb::Snapshot> snapshot) {
+  VolatileState& run = member.edit_running();
   walpb::Snapshot at;
   if (snapshot) at = {snapshot->index, snapshot->term, {}};
   auto opened = must(step, wal::open_repairing(member.edit_disk(), kWalDir, at), "open WAL");
@@ -197,7 +197,7 @@ void open_wal(Step& step, Member& member, std::optional<raftpb::Snapshot> snapsh
 }
 
 // Ids never repeat over restarts: member, time of start, counter. from: etcd pkg/idutil (Generator)
-std::uint64_t first_request_id(const Step& step, const Member& member) {
+std::uint64_t first_request_id(const Effects& step, const Member& member) {
   const std::uint64_t milliseconds = static_cast<std::uint64_t>(step.now().value()) / 1'000'000;
   return ((member.id().value() & 0xffffU) << 48U) | ((milliseconds & 0xffffffffffU) << 8U) |
          (member.restarts() << 4U);
@@ -206,19 +206,19 @@ std::uint64_t first_request_id(const Step& step, const Member& member) {
 // What a process has in its memory ends with it.
 void forget_all(Member& member) {
   if (member.program() != nullptr) return stop_program(member);
-  member.edit_running() = Running{};
+  member.edit_running() = VolatileState{};
 }
 
 }  // namespace
 
-void boot(Step& step, Member& member) {
+void boot(Effects& step, Member& member) {
   if (!member.plan().program.empty()) return start_program(step, member);
   make_wal(step, member, true);
   make_db(step, member);
   restart(step, member);
 }
 
-void join(Step& step, Member& member) {
+void join(Effects& step, Member& member) {
   make_wal(step, member, false);
   make_db(step, member);
   restart(step, member);
@@ -232,7 +232,7 @@ void crash(Member& member, const disk::Survivors& survivors) {
 }
 
 void install(Member& member, disk::Disk disk, ClusterPlan plan) {
-  member.edit_running() = Running{};
+  member.edit_running() = VolatileState{};
   member.set_status(Status::Down);
   member.edit_disk() = std::move(disk);
   member.set_plan(std::move(plan));
@@ -245,14 +245,14 @@ void panic(Member& member, const std::string& text) {
   member.set_status(Status::Panicked, text);
 }
 
-void restart(Step& step, Member& member) {
+void restart(Effects& step, Member& member) {
   if (!member.plan().program.empty()) return start_program(step, member);
   member.count_restart();
-  member.edit_running() = Running{};
+  member.edit_running() = VolatileState{};
   member.set_status(Status::Running);
-  Running& run = member.edit_running();
-  run.store = mvcc::Store(store_rules(member.plan().quirks, member.plan().version));
-  run.watches = watch::WatchStore({}, watch_quirks(member.plan().quirks));
+  VolatileState& run = member.edit_running();
+  run.store = mvcc::Store(store_rules(member.plan().bugs, member.plan().version));
+  run.watches = watch::WatchStore({}, watch_bugs(member.plan().bugs));
   try {
     std::optional<raftpb::Snapshot> snapshot = load_snapshot(step, member);
     open_db(step, member, snapshot);
@@ -284,7 +284,7 @@ void restart(Step& step, Member& member) {
 // from: etcd server/etcdserver/server.go (Cleanup), server/storage/backend/backend.go (Close)
 Result<disk::Disk> close(Member member, const Settings& settings) {
   const Guards quiet;
-  Step step(Nanos(0), 0, settings, quiet, nullptr);
+  Effects step(Nanos(0), 0, settings, quiet, nullptr);
   Context context(step, member);
   try {
     must(context, context.run.wal.sync(member.edit_disk()), "cannot sync the log");

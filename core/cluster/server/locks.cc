@@ -4,8 +4,8 @@
 
 namespace orrery::server {
 namespace {
-bool is_free(const Look& look, const Lock& lock, std::string_view claim) {
-  return look.guards(lock.free(), claim,
+bool is_free(const ConstContext& look, const Lock& lock, std::string_view description) {
+  return look.guards(lock.free(), description,
                      {{"owner lane", lock.free() ? 0 : static_cast<int>(*lock.owner)}});
 }
 
@@ -22,11 +22,11 @@ void touch_receivers(Context& context) {
 
 }  // namespace
 
-bool batch_tx_is_free(const Look& look) {
+bool batch_tx_is_free(const ConstContext& look) {
   return is_free(look, look.run.batch_tx, "the batch tx lock is free");
 }
 
-bool watch_mutex_is_free(const Look& look) {
+bool watch_mutex_is_free(const ConstContext& look) {
   return is_free(look, look.run.watch_mutex, "the watch store's mutex is free");
 }
 

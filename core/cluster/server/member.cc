@@ -60,7 +60,7 @@ std::vector<std::pair<LaneId, Slot>> Member::slots() const {
 namespace {
 
 // Of its send loop; the ticker's case is the last.
-std::uint8_t stream_cases(const Running& run, std::uint64_t stream) {
+std::uint8_t stream_cases(const VolatileState& run, std::uint64_t stream) {
   const StreamLane* lane = run.streams.find(stream);
   return lane == nullptr || lane->progress_every != Nanos(0) ? 4 : 3;
 }
@@ -98,7 +98,7 @@ std::vector<LaneId> lanes(const Member& member) {
 
 namespace {
 
-Readiness stream_readiness(const Look& look, const LaneId& lane) {
+Readiness stream_readiness(const ConstContext& look, const LaneId& lane) {
   const StreamLane* stream = look.run.streams.find(lane.no);
   if (!look.guards(stream != nullptr, "the stream is open", {{"stream", lane.no}})) {
     return kBlocked;
@@ -158,7 +158,7 @@ void open_connection(Context& context, std::uint32_t client, const WatchCall& ca
 }
 
 void on_watch_call(Context& context, const Packet& packet, const WatchCall& call) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   open_connection(context, packet.from.no, call);
   const std::pair key{packet.from, call.stream};
   const std::uint64_t* known = run.stream_numbers.find(key);
@@ -214,7 +214,7 @@ void receive(Context& context, const Packet& packet) {
 
 Readiness readiness(const Member& member, const LaneId& lane, const Guards& guards) {
   if (member.program() != nullptr) return program_readiness(member, lane, guards);
-  const Look look(member, guards);
+  const ConstContext look(member, guards);
   const bool waits = awaits_initial_check(look.run) && lane.kind != LaneKind::Corruption;
   if (waits && !guards(false, "the corruption check of the start is over")) return kBlocked;
   switch (lane.kind) {
@@ -251,7 +251,7 @@ Readiness readiness(const Member& member, const LaneId& lane, const Guards& guar
   return kBlocked;
 }
 
-void run(Step& step, Member& member, const LaneId& lane) {
+void run(Effects& step, Member& member, const LaneId& lane) {
   if (member.program() != nullptr) return run_program_lane(step, member, lane);
   Context context(step, member);
   const bool was_free = context.run.batch_tx.free();
@@ -265,7 +265,7 @@ void run(Step& step, Member& member, const LaneId& lane) {
   for (const std::uint64_t no : context.run.waiting_defrags) context.touch_handler(no);
 }
 
-void deliver(Step& step, Member& member, const Packet& packet) {
+void deliver(Effects& step, Member& member, const Packet& packet) {
   if (member.program() != nullptr) return deliver_to_program(step, member, packet);
   Context context(step, member);
   try {
@@ -290,7 +290,7 @@ void fill_header(const Context& context, rpc::Response& response) {
 }
 
 std::string position_of(const Member& member, const LaneId& lane) {
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   const auto inside = [](std::string_view phase, const std::optional<CommitFrame>& frame) {
     return frame ? text("commit: {}", to_text(frame->phase)) : std::string(phase);
   };

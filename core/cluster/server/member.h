@@ -19,21 +19,27 @@
 
 #include "auth/auth_store.h"
 #include "backend/backend.h"
-#include "base/containers/ordered_map.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
 #include "disk/disk.h"
 #include "lease/lessor.h"
-#include "v2watch/watcher_hub.h"
 #include "mvcc/store.h"
 #include "raft/raft.h"
 #include "server/alarms.h"
 #include "server/cluster_plan.h"
+#include "server/effects.h"
 #include "server/http2.h"
 #include "server/lane.h"
 #include "server/lanes/apply_lane.h"
 #include "server/lanes/commit_lane.h"
 #include "server/lanes/handler_lane.h"
+#include "server/lanes/maintenance/compact_lane.h"
+#include "server/lanes/maintenance/compactor_lane.h"
+#include "server/lanes/maintenance/corruption_lane.h"
+#include "server/lanes/maintenance/lease_lane.h"
+#include "server/lanes/maintenance/token_lane.h"
+#include "server/lanes/maintenance/versions_lane.h"
 #include "server/lanes/node_lane.h"
 #include "server/lanes/raft_lane.h"
 #include "server/lanes/read_lane.h"
@@ -41,18 +47,12 @@
 #include "server/lanes/snapshots/snapshot_lane.h"
 #include "server/lanes/snapshots/snapshot_receive.h"
 #include "server/lanes/snapshots/snapshot_send.h"
-#include "server/lanes/maintenance/compact_lane.h"
-#include "server/lanes/maintenance/compactor_lane.h"
-#include "server/lanes/maintenance/corruption_lane.h"
-#include "server/lanes/maintenance/lease_lane.h"
-#include "server/lanes/maintenance/token_lane.h"
-#include "server/lanes/maintenance/versions_lane.h"
 #include "server/lanes/watch/stream_lanes.h"
 #include "server/lanes/watch/sync_lane.h"
 #include "server/lanes/watch/victim_lane.h"
 #include "server/membership.h"
 #include "server/program/state.h"
-#include "server/effects.h"
+#include "v2watch/watcher_hub.h"
 #include "wal/wal.h"
 #include "watch/store.h"
 
@@ -81,7 +81,7 @@ struct Lock {
 };
 
 // A member's memory.
-struct Running {
+struct VolatileState {
   raft::Raft raft;
   wal::Wal wal;
   raftpb::HardState saved_hard_state;  // as last written to the WAL
@@ -164,7 +164,7 @@ struct Running {
                 snap_send, snap_receive, purge, versions, corruption, handlers, streams,
                 stream_numbers, connections, old_watches, waiting_streams, waiters, waiting_tokens,
                 waiting_defrags, next_handler, next_stream, next_request_id);
-  friend bool operator==(const Running&, const Running&) = default;
+  friend bool operator==(const VolatileState&, const VolatileState&) = default;
 };
 
 class Member {
@@ -194,8 +194,8 @@ class Member {
     return program_.front().edit();
   }
   // Meaningful only while up().
-  const Running& running() const { return running_; }
-  Running& edit_running() { return running_; }
+  const VolatileState& running() const { return running_; }
+  VolatileState& edit_running() { return running_; }
 
   void set_status(Status status, std::string panic_text = {});
   void count_restart() { ++restarts_; }
@@ -235,7 +235,7 @@ class Member {
   std::uint64_t installs_ = 0;
   std::uint64_t draws_ = 0;
   disk::Disk disk_;
-  Running running_;
+  VolatileState running_;
   std::array<Slot, kFixedLanes> fixed_slots_{};
   OrderedMap<LaneId, Slot> slots_;             // of handlers and streams
   std::vector<LaneId> touched_;                // empty between two steps
@@ -245,9 +245,9 @@ class Member {
 // -- what the world calls. lifecycle.cc: start and end
 
 // A new member with an empty disk: data directory, WAL and backend are made and synced, raft is bootstrapped.
-void boot(Step& step, Member& member);
+void boot(Effects& step, Member& member);
 // A member that was added later: its log is empty, and the leader fills it.
-void join(Step& step, Member& member);
+void join(Effects& step, Member& member);
 // Memory is gone, the disk keeps what was synced and what `survivors` says.
 void crash(Member& member, const disk::Survivors& survivors);
 void panic(Member& member, const std::string& text);
@@ -256,16 +256,16 @@ Result<disk::Disk> close(Member member, const Settings& settings);
 // Another disk in the member's machine: memory is gone, and who the member is follows from `plan`.
 void install(Member& member, disk::Disk disk, ClusterPlan plan);
 // Opens the disk as etcd opens a data directory. Throws MemberPanic when it cannot.
-void restart(Step& step, Member& member);
+void restart(Effects& step, Member& member);
 
 // -- member.cc: while it runs
 
 // A packet reaches a running member. Errors are the member's own affair (answers, drops).
-void deliver(Step& step, Member& member, const Packet& packet);
+void deliver(Effects& step, Member& member, const Packet& packet);
 // May this case of this lane go on? Pure; explains itself through `guards`.
 Readiness readiness(const Member& member, const LaneId& lane, const Guards& guards);
 // One phase. requires: readiness(...).enabled
-void run(Step& step, Member& member, const LaneId& lane);
+void run(Effects& step, Member& member, const LaneId& lane);
 // Every case of every lane the member has now.
 std::vector<LaneId> lanes(const Member& member);
 // What the lane does next, in a few words: "wal-sync", "commit: write-meta", "idle".
@@ -274,9 +274,9 @@ std::string position_of(const Member& member, const LaneId& lane);
 // -- lanes/snapshots/snapshot_send.cc
 
 // A packet to a peer could not be sent.
-void peer_unreachable(Step& step, Member& member, const Packet& packet);
+void peer_unreachable(Effects& step, Member& member, const Packet& packet);
 // The peer's process has ended, and with it every connection to it.
-void peer_ended(Step& step, Member& member, std::uint32_t no);
+void peer_ended(Effects& step, Member& member, std::uint32_t no);
 
 // -- membership.cc
 

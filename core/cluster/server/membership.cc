@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/assert.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "datadir/member_identity.h"
 #include "server/context.h"
 
@@ -30,8 +30,8 @@ Started started_voters(const Membership& members, std::optional<NodeId> but) {
   return out;
 }
 
-Result<void> are_enough(Started then, std::string_view claim, const Guards& guards) {
-  const bool enough = guards(then.started >= then.all / 2 + 1, claim,
+Result<void> are_enough(Started then, std::string_view description, const Guards& guards) {
+  const bool enough = guards(then.started >= then.all / 2 + 1, description,
                              {{"started", then.started}, {"members then", then.all}});
   return enough ? Result<void>() : fail(Errc::NotEnoughStarted);
 }
@@ -181,7 +181,7 @@ std::optional<NodeId> id_of_row(std::string_view key) {
 }
 
 void write_member_row(Context& context, NodeId id) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const std::string key = text("{:x}", id.value());
   const rpc::Member* member = run.membership.find(id);
   if (member != nullptr) {

@@ -11,15 +11,15 @@
 #include <string>
 
 #include "base/blob.h"
+#include "base/containers/copy_on_write.h"
 #include "base/containers/one_of.h"
 #include "base/containers/sequence.h"
-#include "base/containers/copy_on_write.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "base/strong_types.h"
-#include "v2watch/messages.h"
 #include "proto/raftpb.h"
 #include "proto/rpc/rpc.h"
+#include "v2watch/messages.h"
 
 namespace orrery::server {
 

@@ -37,7 +37,7 @@ lease::LessorRules lease_rules(const Context& context) {
           .checkpoints = settings.leases.checkpoints,
           .checkpoint_interval = settings.leases.checkpoint_interval,
           .persist_checkpoints = settings.leases.checkpoints && keeps,
-          .first_leader_checkpoints_only = context.has(Quirk::LeaseCheckpointFirstLeaderOnly),
+          .first_leader_checkpoints_only = context.has(Bug::LeaseCheckpointFirstLeaderOnly),
           .reads_checkpoints = release.patch.has_value()};
 }
 
@@ -51,7 +51,7 @@ auth::AuthRules auth_rules(const Context& context) {
 
 }  // namespace
 
-backend::Backend open_backend(const Step& step, const disk::Disk& disk, std::string_view path) {
+backend::Backend open_backend(const Effects& step, const disk::Disk& disk, std::string_view path) {
   const std::uint64_t size = must(step, disk.size(path), "open db");
   return must(step, backend::Backend::open(blocks_of(disk, path, size)), "open db");
 }
@@ -60,14 +60,14 @@ Index consistent_index_of(const backend::Backend& backend) {
   return Index(meta_number(backend, "consistent_index"));
 }
 
-void recover_index(Running& run, const backend::Backend& backend) {
+void recover_index(VolatileState& run, const backend::Backend& backend) {
   run.consistent = consistent_index_of(backend);
   run.consistent_term = Term(meta_number(backend, "term"));
   run.consistent_in_tx = run.consistent;
   run.consistent_on_disk = run.consistent;
 }
 
-void recover_position(Running& run, const raftpb::Snapshot& snapshot) {
+void recover_position(VolatileState& run, const raftpb::Snapshot& snapshot) {
   run.applied = snapshot.index;
   run.applied_term = snapshot.term;
   run.conf_state = snapshot.conf_state;
@@ -81,7 +81,7 @@ void recover_lessor(const Context& context, const backend::Backend& backend) {
 }
 
 void recover_store(const Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   auto restored =
       must(context.step, run.store.restore(run.backend, context.step.guards()), "restore store");
   for (const auto& [key, lease] : restored.leases) {
@@ -104,7 +104,7 @@ void recover_auth(const Context& context) {
 }
 
 void recover_membership(const Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   Membership members;
   run.backend.range(backend::View::Batch, backend::Bucket::Members, "", "", 0,
                     [&](BytesView key, BytesView value) {
@@ -131,10 +131,10 @@ void recover_membership(const Context& context) {
   run.membership = std::move(members);
 }
 
-std::vector<rpc::Member> founders(const ClusterPlan& plan) {
+std::vector<rpc::Member> initial_members(const ClusterPlan& plan) {
   std::vector<rpc::Member> out;
   for (const ClusterPlan::Peer& now : plan.peers) {
-    if (out.size() == plan.founders) break;
+    if (out.size() == plan.initial_members) break;
     const auto before =
         std::ranges::find(plan.replaced, now.peer_url, &ClusterPlan::Peer::peer_url);
     const ClusterPlan::Peer& peer = before == plan.replaced.end() ? now : *before;

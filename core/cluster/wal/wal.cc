@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "proto/walpb.h"

@@ -1,4 +1,4 @@
-// WatchQuirks: the historic defects of watch, each one a visible condition in this folder.
+// WatchBugs: the historic defects of watch, each one a visible condition in this folder.
 //   used by: store.h, stream.h; the server sets them from a member's version and quirks
 //   ideas:   all off = etcd 3.6 as it is today. The comment of each names the issue; its condition stands
 //            in the function named after the colon.
@@ -8,7 +8,7 @@
 
 namespace orrery::watch {
 
-struct WatchQuirks {
+struct WatchBugs {
   // etcd #15271 (fixed 3.4.25, 3.5.8): a delivered revision does not raise min_revision, so an installed
   // snapshot makes the watcher read it again: notify.cc, send_one.
   bool min_revision_stale_when_synced = false;
@@ -35,7 +35,7 @@ struct WatchQuirks {
                 progress_bypasses_event_channel, progress_deferred_to_next_event,
                 accepts_negative_start);
 
-  friend bool operator==(const WatchQuirks&, const WatchQuirks&) = default;
+  friend bool operator==(const WatchBugs&, const WatchBugs&) = default;
 };
 
 }  // namespace orrery::watch

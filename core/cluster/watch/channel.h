@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/sequence.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/sequence.h"
 #include "base/field_reflection.h"
 #include "watch/watcher.h"
 

@@ -11,8 +11,8 @@
 
 #include "base/containers/hash_map.h"
 #include "base/field_reflection.h"
-#include "watch/watcher_id_set.h"
 #include "watch/range_index.h"
+#include "watch/watcher_id_set.h"
 
 namespace orrery::watch {
 

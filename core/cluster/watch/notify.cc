@@ -43,7 +43,7 @@ Sent WatchStore::send_one(NotifyPlan& plan, const Guards& guards) {
   }
   const SendKind kind = deliver(next.who, *watcher, next.events, plan.revision, guards);
   // What was handed over, or waits in a victim batch, must not be read again after a snapshot (#15271).
-  if (kind == SendKind::ChannelFull || !quirks_.min_revision_stale_when_synced) {
+  if (kind == SendKind::ChannelFull || !bugs_.min_revision_stale_when_synced) {
     watcher->min_revision = plan.revision + 1;
   }
   if (kind == SendKind::ChannelFull) {

@@ -132,7 +132,7 @@ bool WatchStore::is_in_sync(const Watcher& watcher, std::int64_t current_revisio
                             const Guards& guards) const {
   if (!guards(watcher.place == Place::Synced, "the watcher is synced")) return false;
   return guards(
-      current_revision >= watcher.start_revision || quirks_.progress_for_future_watch,
+      current_revision >= watcher.start_revision || bugs_.progress_for_future_watch,
       "the store has reached the watcher's start revision",
       {{"start revision", watcher.start_revision}, {"current revision", current_revision}});
 }

@@ -25,9 +25,9 @@
 #include "base/field_reflection.h"
 #include "base/guards.h"
 #include "base/result.h"
+#include "watch/bug_switches.h"
 #include "watch/channel.h"
 #include "watch/group.h"
-#include "watch/bug_switches.h"
 #include "watch/notify_rounds.h"
 #include "watch/watcher_map.h"
 
@@ -64,8 +64,7 @@ class WatchStore {
  public:
   WatchStore() = default;
 
-  explicit WatchStore(WatchLimits limits, WatchQuirks quirks = {})
-      : limits_(limits), quirks_(quirks) {}
+  explicit WatchStore(WatchLimits limits, WatchBugs bugs = {}) : limits_(limits), bugs_(bugs) {}
 
   // -- streams: store.cc
 
@@ -146,12 +145,12 @@ class WatchStore {
 
   const WatchLimits& limits() const { return limits_; }
 
-  const WatchQuirks& quirks() const { return quirks_; }
+  const WatchBugs& bugs() const { return bugs_; }
 
   // What finding watchers has cost since the member started, beside the naive scan.
   const MatchCost& match_cost() const { return match_cost_; }
 
-  ORRERY_FIELDS(limits_, quirks_, streams_, watchers_, synced_, unsynced_, turns_, victims_,
+  ORRERY_FIELDS(limits_, bugs_, streams_, watchers_, synced_, unsynced_, turns_, victims_,
                 sync_cursor_, match_cost_);
 
   friend bool operator==(const WatchStore&, const WatchStore&) = default;
@@ -174,7 +173,7 @@ class WatchStore {
                           const Guards& guards) const;
 
   WatchLimits limits_;
-  WatchQuirks quirks_;
+  WatchBugs bugs_;
   OrderedMap<StreamId, WatchStream> streams_{};
   WatcherMap watchers_{};
   WatcherGroup synced_{};

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "base/seeded_random.h"
 #include "base/overloaded.h"
+#include "base/seeded_random.h"
 #include "watch/fragment.h"
 
 namespace orrery::watch {
@@ -24,7 +24,7 @@ rpc::WatchResponse response_for(WatchId id, const rpc::ResponseHeader& header) {
 // Why the create request is not even offered to the store; empty = no reason.
 std::string refusal(const WatchStore& store, const rpc::WatchCreateRequest& request,
                     const StreamContext& context, const Guards& guards) {
-  if (!store.quirks().accepts_negative_start &&
+  if (!store.bugs().accepts_negative_start &&
       !guards(request.start_revision >= 0, "the start revision is not negative",
               {{"start revision", request.start_revision}})) {
     return std::string(wire_text(Errc::Compacted));
@@ -48,8 +48,8 @@ void on_create(Stream& stream, WatchStore& store, const rpc::WatchCreateRequest&
     }
   }
   answer.canceled = !answer.cancel_reason.empty();
-  const bool wishes = request.progress_notify || request.prev_kv || request.fragment;
-  if (wishes && !answer.canceled) {
+  const bool goal_texts = request.progress_notify || request.prev_kv || request.fragment;
+  if (goal_texts && !answer.canceled) {
     stream.options.put(answer.watch_id, WatchOptions{.progress_notify = request.progress_notify,
                                                      .progress_due = request.progress_notify,
                                                      .prev_kv = request.prev_kv,
@@ -72,7 +72,7 @@ Received on_cancel(Stream& stream, WatchStore& store, const rpc::WatchCancelRequ
 void on_progress(Stream& stream, WatchStore& store, const StreamContext& context,
                  const Guards& guards) {
   // The defect answered for the store, not for what the stream had been sent (#15220).
-  if (store.quirks().progress_bypasses_event_channel) {
+  if (store.bugs().progress_bypasses_event_channel) {
     stream.unsent = response_for(kInvalidWatchId, context.header);
     return;
   }
@@ -80,7 +80,7 @@ void on_progress(Stream& stream, WatchStore& store, const StreamContext& context
   const bool given = store.progress_all(stream.id, context.header.revision, guards);
   // Not given is forgotten: the client asks again. The defect kept it for an event that may never come
   // (#17507).
-  if (!given) stream.progress_deferred = store.quirks().progress_deferred_to_next_event;
+  if (!given) stream.progress_deferred = store.bugs().progress_deferred_to_next_event;
 }
 
 void append(Sequence<rpc::WatchResponse>& outbox, std::vector<rpc::WatchResponse> responses) {
@@ -131,7 +131,7 @@ namespace {
 
 // The control channel may be quicker than the event channel, and a new watch than an old answer.
 bool comes_too_late(const WatchStore& store, StreamId stream, const WatchBatch& batch) {
-  if (batch.watch_id != kInvalidWatchId || store.quirks().progress_for_future_watch) return false;
+  if (batch.watch_id != kInvalidWatchId || store.bugs().progress_for_future_watch) return false;
   return !store.watchers().visit_stream(stream, [&](WatcherKey, const Watcher& watcher) {
     return watcher.start_revision <= batch.revision;
   });

@@ -66,7 +66,7 @@ SyncRound WatchStore::choose_unsynced(std::int64_t current_revision, std::int64_
     round.chosen.push_back(who);
   }
   // As bytes, a negative revision sorts behind every row: the scan finds nothing, for anyone (#20693).
-  if (round.min_revision < 0 && quirks_.accepts_negative_start) round.min_revision = round.kNothing;
+  if (round.min_revision < 0 && bugs_.accepts_negative_start) round.min_revision = round.kNothing;
   return round;
 }
 
@@ -115,7 +115,7 @@ Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
     return {who, SendKind::NoticeSent};
   }
   // The defect took the one who could not be told for one who wants nothing (#17529).
-  if (quirks_.sync_marks_uncancelled_compacted) {
+  if (bugs_.sync_marks_uncancelled_compacted) {
     raise_min_revision(*watcher, round.current_revision, guards);
     move(who, *watcher, Place::Synced);
   }
@@ -127,7 +127,7 @@ void WatchStore::raise_min_revision(Watcher& watcher, std::int64_t current_revis
                                     const Guards& guards) const {
   const std::int64_t next = current_revision + 1;
   const bool future =
-      guards(watcher.min_revision > next && !quirks_.restore_lowers_min_revision,
+      guards(watcher.min_revision > next && !bugs_.restore_lowers_min_revision,
              "the watcher begins later than the next revision",
              {{"minRev", watcher.min_revision}, {"current revision", current_revision}});
   if (!future) watcher.min_revision = next;

@@ -1,14 +1,14 @@
 #include "course/authoring/check_lab.h"
 
-#include "base/text.h"
 #include "base/strings/split.h"
-#include "platform/files.h"
+#include "base/text.h"
 #include "course/authoring/mistake_checks.h"
-#include "course/lab_progress.h"
-#include "course/grade.h"
 #include "course/command_tokens.h"
+#include "course/grade.h"
+#include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/student_variant.h"
+#include "platform/files.h"
 
 namespace orrery::lab {
 
@@ -51,9 +51,9 @@ class Checker {
     if (!best) return stopped(best.error());
     if (!worst) return stopped(worst.error());
     compare(*course, *best, *worst);
-    const auto slips = slips_worth_points(*course, ways_);
-    if (!slips) return stopped(slips.error());
-    for (const Slip& one : *slips) tell(*course, one);
+    const auto common_mistakes = mistakes_worth_points(*course, ways_);
+    if (!common_mistakes) return stopped(common_mistakes.error());
+    for (const Mistake& one : *common_mistakes) tell(*course, one);
     // What stands behind the last goal is told by `orrery play` alone, and must hold too.
     if (const auto played = play->to_end(); !played)
       report_.mistakes.push_back(played.error().detail);
@@ -102,7 +102,7 @@ class Checker {
     }
     for (std::size_t i = part.turn; i < part.end; ++i) {
       if (is_told(commands_[i]->body)) continue;
-      ways_[at].deeds.push_back(commands_[i]);
+      ways_[at].operations.push_back(commands_[i]);
       key.add(lang::to_text(commands_[i]->body));
     }
     idle.add("step 1");
@@ -128,7 +128,7 @@ class Checker {
   }
 
   // Time alone must earn nothing. A line that may be missing is its author's to judge: there are several ways.
-  void tell(const Course& course, const Slip& one) {
+  void tell(const Course& course, const Mistake& one) {
     if (one.forgotten == nullptr) {
       mistake(place_of(course.parts()[one.part]),
               text("part {}: whoever answers wrongly and only lets time pass gets {} of {} points",
@@ -156,7 +156,7 @@ class Checker {
   }
 
   void look_at_text(const Course& course) {
-    const auto bytes = host::read_file(lab_.text());
+    const auto bytes = platform::read_file(lab_.text());
     if (!bytes) {
       report_.mistakes.push_back(bytes.error().detail);
       return;

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
-#include "course/grade.h"
 #include "course/command_tokens.h"
+#include "course/grade.h"
 #include "course/lab_record.h"
 
 namespace orrery::lab {
@@ -24,15 +24,16 @@ void add_all(const std::vector<std::string>& lines, LabRecord& to) {
 
 std::vector<const lang::Command*> forgettable(const Way& way) {
   std::vector<const lang::Command*> out;
-  std::ranges::copy_if(way.deeds, std::back_inserter(out),
+  std::ranges::copy_if(way.operations, std::back_inserter(out),
                        [](const lang::Command* one) { return !is_idle(*one); });
   return out;
 }
 
 }  // namespace
 
-Result<std::vector<Slip>> slips_worth_points(const Course& course, const std::vector<Way>& ways) {
-  std::vector<Slip> out;
+Result<std::vector<Mistake>> mistakes_worth_points(const Course& course,
+                                                   const std::vector<Way>& ways) {
+  std::vector<Mistake> out;
   LabRecord waiting;
   std::size_t most = 0;
   for (std::size_t part = 0; part < ways.size(); ++part) {
@@ -55,7 +56,7 @@ Result<std::vector<Slip>> slips_worth_points(const Course& course, const std::ve
       if (turn >= lines.size()) continue;
       record.begin(part);
       add_all(ways[part].right, record);
-      for (const lang::Command* one : ways[part].deeds) {
+      for (const lang::Command* one : ways[part].operations) {
         if (one != lines[turn]) record.add(lang::to_text(one->body));
       }
     }

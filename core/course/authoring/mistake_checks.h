@@ -19,10 +19,10 @@ namespace orrery::lab {
 struct Way {
   std::vector<std::string> right = {};  // answers
   std::vector<std::string> wrong = {};
-  std::vector<const lang::Command*> deeds = {};
+  std::vector<const lang::Command*> operations = {};
 };
 
-struct Slip {
+struct Mistake {
   std::size_t part = 0;
   const lang::Command* forgotten = nullptr;  // null = nothing but time has passed
   std::size_t points = 0;
@@ -30,6 +30,7 @@ struct Slip {
 };
 
 // Those that are worth something: all points for a forgotten line, any for waiting. Errors: the lab's own script.
-Result<std::vector<Slip>> slips_worth_points(const Course& course, const std::vector<Way>& ways);
+Result<std::vector<Mistake>> mistakes_worth_points(const Course& course,
+                                                   const std::vector<Way>& ways);
 
 }  // namespace orrery::lab

@@ -4,9 +4,9 @@
 #include <string_view>
 
 #include "base/text.h"
+#include "course/lab_catalog.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
-#include "course/lab_catalog.h"
 
 namespace orrery::lab {
 
@@ -88,16 +88,16 @@ Result<std::string> make_lab(const std::string& name) {
     if (one.name == name) return fail(Errc::WrongUse, one.folder + " is there already");
     number = std::max(number, one.number + 1);
   }
-  const std::string parent = labs.empty() ? "labs/" : host::folder_of(labs.front().folder);
+  const std::string parent = labs.empty() ? "labs/" : platform::folder_of(labs.front().folder);
   const std::string folder = parent + text("{:0>2}-{}", number, name);
   std::string title = name;
   std::ranges::replace(title, '-', ' ');
-  const auto made = host::make_folder(folder);
+  const auto made = platform::make_folder(folder);
   if (!made) return fail(made.error());
   const std::string page = text(kText, number, title);
-  const auto told = host::write_file(folder + "/lab.md", page);
+  const auto told = platform::write_file(folder + "/lab.md", page);
   if (!told) return fail(told.error());
-  const auto written = host::write_file(folder + "/scenario.crank", kScript);
+  const auto written = platform::write_file(folder + "/scenario.crank", kScript);
   if (!written) return fail(written.error());
   return folder;
 }

@@ -5,10 +5,10 @@
 #include "base/digest.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
+#include "course/command_tokens.h"
+#include "course/lab_progress.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
-#include "course/lab_progress.h"
-#include "course/command_tokens.h"
 
 namespace orrery::lab {
 
@@ -102,15 +102,15 @@ std::string without_answers(std::string text) {
 
 Result<void> add_files(const std::string& folder, const std::string& below,
                        const Variation& variation, NamedFiles& out) {
-  for (const std::string& name : host::names_in(folder + "/" + below)) {
+  for (const std::string& name : platform::names_in(folder + "/" + below)) {
     const std::string path = folder + "/" + below + name;
     if (name.starts_with('.') || (below.empty() && name == "key")) continue;
-    if (host::folder_exists(path)) {
+    if (platform::folder_exists(path)) {
       const auto added = add_files(folder, below + name + "/", variation, out);
       if (!added) return added;
       continue;
     }
-    auto bytes = host::read_file(path);
+    auto bytes = platform::read_file(path);
     if (!bytes) return fail(bytes.error());
     const bool is_text = name.ends_with(".md") || name.ends_with(".crank");
     out.emplace_back(below + name, is_text ? varied(*bytes, variation) : std::move(*bytes));
@@ -141,14 +141,14 @@ Result<NamedFiles> hand_out_of(const Lab& lab, const std::string& student) {
 Result<NamedFiles> hand_out_for(const Lab& lab, const std::string& language) {
   const std::string folder = lab.folder + "/hand-out/";
   std::string known;
-  for (const std::string& name : host::names_in(folder)) {
-    if (host::folder_exists(folder + name)) known += (known.empty() ? "" : ", ") + name;
+  for (const std::string& name : platform::names_in(folder)) {
+    if (platform::folder_exists(folder + name)) known += (known.empty() ? "" : ", ") + name;
   }
   if (known.empty()) {
     return fail(Errc::WrongUse,
                 text("lab {} has no program to write; lab 21 begins one", lab.name));
   }
-  if (language.empty() || !host::folder_exists(folder + language)) {
+  if (language.empty() || !platform::folder_exists(folder + language)) {
     return fail(Errc::WrongUse, text("{}: expected one of {}", language, known));
   }
   NamedFiles out;
@@ -156,9 +156,9 @@ Result<NamedFiles> hand_out_for(const Lab& lab, const std::string& language) {
   if (!added) return fail(added.error());
   const std::pair<std::string, std::string> pages[] = {
       {"README.md", folder + "README.md"},
-      {"protocol.md", host::share_folder() + "/docs/own-raft.md"}};
+      {"protocol.md", platform::share_folder() + "/docs/own-raft.md"}};
   for (const auto& [name, file] : pages) {
-    auto bytes = host::read_file(file);
+    auto bytes = platform::read_file(file);
     if (!bytes) return fail(bytes.error());
     out.emplace_back(name, *std::move(bytes));
   }

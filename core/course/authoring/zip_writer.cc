@@ -74,11 +74,11 @@ std::string zip_of(const NamedFiles& files) {
 }
 
 Result<void> write_files(const std::string& to, const NamedFiles& files) {
-  if (to.ends_with(".zip")) return host::write_file(to, zip_of(files));
+  if (to.ends_with(".zip")) return platform::write_file(to, zip_of(files));
   for (const auto& [name, bytes] : files) {
     const std::string file = text("{}/{}", to, name);
-    auto done = host::make_folder(host::folder_of(file));
-    if (done) done = host::write_file(file, bytes);
+    auto done = platform::make_folder(platform::folder_of(file));
+    if (done) done = platform::write_file(file, bytes);
     if (!done) return done;
   }
   return {};

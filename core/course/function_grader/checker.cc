@@ -6,15 +6,15 @@
 #include "base/assert.h"
 #include "base/invariant_catalog.h"
 #include "base/text.h"
-#include "script/console/interpreter.h"
-#include "script/console/runs/run_file.h"
-#include "tools/fuzz/fuzzer.h"
-#include "tools/fuzz/shrink.h"
+#include "course/file_session.h"
 #include "course/function_grader/failure_replay.h"
 #include "course/scoring/failure_text.h"
-#include "course/file_session.h"
+#include "script/console/interpreter.h"
+#include "script/console/runs/run_file.h"
 #include "script/language/script.h"
 #include "sim/look_up.h"
+#include "tools/fuzz/fuzzer.h"
+#include "tools/fuzz/shrink.h"
 
 namespace orrery::lab::code {
 
@@ -28,7 +28,7 @@ constexpr std::uint64_t kShrinkBudget = 100'000;  // units: steps
 // Claims know members by their ids; people by their names.
 std::string with_names(std::string sentence, const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::Running* run = sim::find_running(world, no);
+    const server::VolatileState* run = sim::find_running(world, no);
     if (run == nullptr) continue;
     const std::string id = text("{:x}", run->raft.id().value());
     for (std::size_t at = sentence.find(id); at != std::string::npos; at = sentence.find(id, at)) {
@@ -48,21 +48,22 @@ Verdict lost(std::string why, const sim::Timeline& run) {
 }
 
 // The claim as a sentence says it, without its full stop.
-std::string words_of_claim(const std::string& name) {
-  const Claim* claim = find_claim(name);
-  return claim == nullptr ? name : std::string(claim->says.substr(0, claim->says.size() - 1));
+std::string words_of_invariant(const std::string& name) {
+  const Invariant* invariant = find_invariant(name);
+  return invariant == nullptr ? name
+                              : std::string(invariant->says.substr(0, invariant->says.size() - 1));
 }
 
 // The run that was found, made short; what follows the last item comes by itself.
-sim::Timeline timeline_of(const hunt::HuntStory& story) {
+sim::Timeline timeline_of(const fuzz::FuzzScenario& story) {
   sim::Timeline out(story.config);
-  for (const hunt::StoryItem& item : story.items) {
+  for (const fuzz::StoryItem& item : story.items) {
     if (const auto* action = get_if<sim::Action>(&item)) {
       out.begin_command("perform " + sim::to_text(*action));
       (void)out.perform(*action);
       continue;
     }
-    const std::uint64_t steps = get<hunt::DefaultSteps>(item).steps;
+    const std::uint64_t steps = get<fuzz::DefaultSteps>(item).steps;
     out.begin_command(text("step phase {}", steps));
     for (std::uint64_t i = 0; i < steps && out.world().next(); ++i) {
       (void)out.perform(*out.world().next());
@@ -72,13 +73,13 @@ sim::Timeline timeline_of(const hunt::HuntStory& story) {
 }
 
 std::string broken_at(const Violation& found, std::size_t step, const sim::World& world) {
-  return text("\"{}\" was broken at step {}: {}.", words_of_claim(found.claim), step,
+  return text("\"{}\" was broken at step {}: {}.", words_of_invariant(found.invariant), step,
               with_names(found.sentence, world));
 }
 
 // The shortest run that breaks the claim which this one has broken. requires: trial.found()
-Verdict shortest(const GradedPoint& point, const hunt::Trial& trial) {
-  const hunt::HuntStory story = hunt::shrink(hunt::story_of(trial), kShrinkBudget);
+Verdict shortest(const GradedPoint& point, const fuzz::CheckedRun& trial) {
+  const fuzz::FuzzScenario story = fuzz::shrink(fuzz::story_of(trial), kShrinkBudget);
   const sim::Timeline run = timeline_of(story);
   const std::optional<Seen> seen = point.look != nullptr ? point.look(run) : std::nullopt;
   if (seen) return lost(seen->why, shown_up_to(run, seen->step));
@@ -108,7 +109,7 @@ Verdict play(const GradedPoint& point) {
     if (!stopped_by.empty()) break;
   }
   const sim::Timeline& run = player.timeline();
-  hunt::Trial trial(run.config());
+  fuzz::CheckedRun trial(run.config());
   for (std::size_t at = 1; at <= run.position() && !trial.found(); ++at) {
     trial.perform(run.action_before(at));
   }
@@ -127,7 +128,7 @@ Verdict play(const GradedPoint& point) {
 
 // Has anything become certain since the members were made?
 bool has_committed(const sim::World& world) {
-  return std::ranges::any_of(sim::all_running(world), [&](const server::Running* run) {
+  return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* run) {
     return run->raft.log().committed() > Index(world.member_count());
   });
 }
@@ -135,20 +136,20 @@ bool has_committed(const sim::World& world) {
 Verdict roam(const GradedPoint& point) {
   constexpr std::uint64_t kSeeds = 8;
   for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
-    hunt::HuntOptions options;
+    fuzz::FuzzOptions options;
     options.members = 3;
-    const auto config = hunt::config_of(options, seed);
+    const auto config = fuzz::config_of(options, seed);
     check(config.has_value(), "three members are a cluster");
-    hunt::Hunter hunter(*config, seed);
-    hunter.play(point.steps / kSeeds);
-    if (hunter.found()) return shortest(point, hunter.trial());
-    if (seed == 1 && !has_committed(hunter.world())) {
+    fuzz::Fuzzer fuzzer(*config, seed);
+    fuzzer.play(point.steps / kSeeds);
+    if (fuzzer.found()) return shortest(point, fuzzer.trial());
+    if (seed == 1 && !has_committed(fuzzer.world())) {
       return lost(text("In {} steps of a random schedule nobody led who could commit anything.",
-                       hunter.steps()),
-                  shown_up_to(hunter.timeline(), hunter.timeline().position()));
+                       fuzzer.steps()),
+                  shown_up_to(fuzzer.timeline(), fuzzer.timeline().position()));
     }
-    hunter.finish();
-    if (hunter.found()) return shortest(point, hunter.trial());
+    fuzzer.finish();
+    if (fuzzer.found()) return shortest(point, fuzzer.trial());
   }
   return {};
 }

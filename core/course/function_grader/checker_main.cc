@@ -5,16 +5,16 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "script/console/show/show_story.h"
-#include "platform/line_editor.h"
-#include "platform/interrupt.h"
-#include "platform/sandbox/seccomp_filter.h"
-#include "platform/system_calls.h"
-#include "platform/terminal.h"
+#include "course/file_session.h"
 #include "course/function_grader/checker.h"
 #include "course/function_grader/failure_replay.h"
 #include "course/scene_output.h"
-#include "course/file_session.h"
+#include "platform/interrupt.h"
+#include "platform/line_editor.h"
+#include "platform/sandbox/seccomp_filter.h"
+#include "platform/system_calls.h"
+#include "platform/terminal.h"
+#include "script/console/show/show_story.h"
 #include "script/language/completion.h"
 #include "script/language/parser.h"
 
@@ -22,15 +22,15 @@ namespace orrery::lab::code {
 
 namespace {
 
-using host::write_all;
+using platform::write_all;
 
 int tell_point(std::string_view task_name, std::size_t number) {
   const Task* task = find_task(task_name);
   if (task == nullptr || number >= task->points.size()) return 1;
   // A line that the function prints is out at once, however its process ends.
   std::setvbuf(stdout, nullptr, _IOLBF, BUFSIZ);
-  host::shut_in();
-  write_all(host::kTells, to_text(try_point(task->points[number])));
+  platform::shut_in();
+  write_all(platform::kTells, to_text(try_point(task->points[number])));
   std::fflush(stdout);
   // What else the program holds is not asked to end itself: its walls would refuse it.
   ::_exit(0);
@@ -43,19 +43,19 @@ void show(const lang::Outcome& outcome, const Style& style) {
 
 // The prompt, with the student's function in the cluster. Files and the door stay shut.
 int open_run(const std::string& file) {
-  const Style style{.colour = host::wants_colour(host::StandardStream::Out),
-                    .width = host::terminal_width(host::StandardStream::Out)};
-  HostSession session;
+  const Style style{.colour = platform::wants_colour(platform::StandardStream::Out),
+                    .width = platform::terminal_width(platform::StandardStream::Out)};
+  FileSession session;
   auto run = read_and_replay(file);
   if (!run) {
     write_all(STDERR_FILENO, "orrery: " + run.error().detail + "\n");
     return 2;
   }
   session.interpreter().adopt(std::move(*run));
-  session.interpreter().set_look_up([](void*) { return !host::Interrupt::came(); }, nullptr);
-  host::Console reader("", [&](const std::string& line) {
+  session.interpreter().set_look_up([](void*) { return !platform::Interrupt::came(); }, nullptr);
+  platform::Console reader("", [&](const std::string& line) {
     lang::Completion found = lang::complete(line, session.interpreter().names());
-    return host::Candidates{
+    return platform::Candidates{
         .begin = found.begin, .words = std::move(found.words), .hint = std::move(found.hint)};
   });
   const sim::Timeline& timeline = session.interpreter().timeline();
@@ -75,7 +75,7 @@ int open_run(const std::string& file) {
       write_all(STDERR_FILENO, "orrery: " + command.error().detail + "\n");
       continue;
     }
-    const host::Interrupt interrupt;
+    const platform::Interrupt interrupt;
     const lang::Outcome outcome = session.execute(*command, *line);
     if (holds_alternative<lang::Quit>(outcome.demand)) return 0;
     show(outcome, style);

@@ -4,11 +4,11 @@
 #include <array>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "platform/files.h"
-#include "platform/user_directories.h"
 #include "platform/sandbox/sandbox.h"
+#include "platform/user_directories.h"
 
 namespace orrery::lab::code {
 
@@ -23,16 +23,16 @@ constexpr unsigned kMostMemory = 3;      // of each of the compiler's parts. uni
 constexpr unsigned kMostWritten = 1024;  // a file. units: MB
 
 // c++ itself only waits for its parts; each of them has the limits on computing, memory and files.
-constexpr host::Limits kCompiling{.cpu_ms = 8'000,
-                                  .idle_ms = 300'000,
-                                  .memory = std::uint64_t{kMostMemory} << 30U,
-                                  .written = std::uint64_t{kMostWritten} << 20U,
-                                  .printed = 1 << 20};
+constexpr platform::Limits kCompiling{.cpu_ms = 8'000,
+                                      .idle_ms = 300'000,
+                                      .memory = std::uint64_t{kMostMemory} << 30U,
+                                      .written = std::uint64_t{kMostWritten} << 20U,
+                                      .printed = 1 << 20};
 
 constexpr std::array<std::string_view, 2> kIncludeRoots{"core", "core/cluster"};
 
 void add_archives(const std::string& folder, std::vector<std::string>& to) {
-  for (const std::string& name : host::names_in(folder)) {
+  for (const std::string& name : platform::names_in(folder)) {
     if (name.ends_with(".a")) to.push_back(text("{}/{}", folder, name));
   }
 }
@@ -40,11 +40,11 @@ void add_archives(const std::string& folder, std::vector<std::string>& to) {
 std::vector<std::string> libraries_in(const std::string& build) {
   std::vector<std::string> out;
   const std::string core = build + "/core";
-  for (const std::string& layer : host::names_in(core)) {
+  for (const std::string& layer : platform::names_in(core)) {
     if (layer == "net" || layer == "cli") continue;
     const std::string above = text("{}/{}", core, layer);
     add_archives(above, out);
-    for (const std::string& folder : host::names_in(above)) {
+    for (const std::string& folder : platform::names_in(above)) {
       add_archives(text("{}/{}", above, folder), out);
     }
   }
@@ -60,8 +60,8 @@ std::size_t line_named(std::string_view line, std::string_view file) {
 
 // `file`: the student's.
 bool is_allowed(std::string_view path, std::string_view file) {
-  const bool is_core = path.starts_with(host::share_folder() + "/core/") && path.ends_with(".h") &&
-                       path.find("/../") == std::string_view::npos;
+  const bool is_core = path.starts_with(platform::share_folder() + "/core/") &&
+                       path.ends_with(".h") && path.find("/../") == std::string_view::npos;
   return is_core || path.ends_with(':') || path == file;
 }
 
@@ -79,12 +79,12 @@ std::vector<std::string> compiler_folders() {
   return {"/usr", "/bin", "/lib", "/lib64", "/opt", "/nix/store"};
 }
 
-host::Rooms rooms_of(const Sources& sources) {
-  return {
-      .own = host::folder_of(sources.program),
-      .readable = {host::share_folder() + "/core", sources.build + "/core", sources.build + "/gui",
-                   sources.build + "/headers", "/etc/ld.so.cache", "/dev/null"},
-      .runnable = compiler_folders()};
+platform::SandboxPaths sandbox_paths_of(const Sources& sources) {
+  return {.own = platform::folder_of(sources.program),
+          .readable = {platform::share_folder() + "/core", sources.build + "/core",
+                       sources.build + "/gui", sources.build + "/headers", "/etc/ld.so.cache",
+                       "/dev/null"},
+          .runnable = compiler_folders()};
 }
 
 std::string first_line_with_error(std::string_view report) {
@@ -139,7 +139,7 @@ std::vector<std::string> command_for(const Sources& sources, const std::string& 
   std::vector<std::string> out{"env",
                                "LC_ALL=C",
                                "CCACHE_DISABLE=1",
-                               "TMPDIR=" + host::folder_of(sources.program),
+                               "TMPDIR=" + platform::folder_of(sources.program),
                                "c++",
                                "-std=c++20",
                                "-O1",
@@ -154,10 +154,10 @@ std::vector<std::string> command_for(const Sources& sources, const std::string& 
                                "-o",
                                sources.program};
   for (const std::string_view root : kIncludeRoots) {
-    out.push_back(text("-I{}/{}", host::share_folder(), root));
+    out.push_back(text("-I{}/{}", platform::share_folder(), root));
   }
   // Where there is one, this linker takes half of the time.
-  if (host::file_exists("/usr/bin/ld.gold")) out.emplace_back("-fuse-ld=gold");
+  if (platform::file_exists("/usr/bin/ld.gold")) out.emplace_back("-fuse-ld=gold");
   // Said once, only gold names the objects in a library.
   out.emplace_back("-Wl,--trace,--trace,--start-group");
   for (const std::string& library : libraries_in(sources.build)) out.push_back(library);
@@ -173,7 +173,7 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
   const std::string own = sources.build + "/gui/browser";
   std::vector<std::string> out{"env",
                                "LC_ALL=C",
-                               "TMPDIR=" + host::folder_of(sources.program),
+                               "TMPDIR=" + platform::folder_of(sources.program),
                                "clang++-19",
                                "--target=wasm32-wasi",
                                "-fwasm-exceptions",
@@ -193,7 +193,7 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
                                "-o",
                                sources.program};
   for (const std::string_view root : kIncludeRoots) {
-    out.push_back(text("-I{}/{}", host::share_folder(), root));
+    out.push_back(text("-I{}/{}", platform::share_folder(), root));
   }
   for (const std::string& library : libraries_in(sources.build)) out.push_back(library);
   add_archives(own, out);
@@ -230,13 +230,13 @@ std::string first_error(std::string_view report, std::string_view name, std::str
 }
 
 Result<void> compile_for_page(const Sources& sources) {
-  const auto source = host::read_file(sources.file);
+  const auto source = platform::read_file(sources.file);
   if (!source) return fail(source.error());
-  const std::string copy = host::folder_of(sources.program) + sources.name;
-  if (const auto written = host::write_file(copy, *source); !written) return written;
+  const std::string copy = platform::folder_of(sources.program) + sources.name;
+  if (const auto written = platform::write_file(copy, *source); !written) return written;
   const auto done =
-      host::run_limited(page_command_for(sources, copy), kCompiling, rooms_of(sources));
-  const bool is_made = done && done->how == host::ProcessEnd::Exited && done->status == 0;
+      platform::run_limited(page_command_for(sources, copy), kCompiling, sandbox_paths_of(sources));
+  const bool is_made = done && done->how == platform::ProcessEnd::Exited && done->status == 0;
   if (is_made) return {};
   return fail(Errc::WrongUse, text("{}: the page's core could not be linked: {}", sources.build,
                                    done ? first_line_with_error(done->printed) : "no clang++-19"));
@@ -246,7 +246,7 @@ Result<void> compile(const Sources& sources) {
   const auto refuse = [&](const std::string& why) {
     return fail(Errc::WrongUse, text("{}: {}", sources.file, why));
   };
-  const auto source = host::read_file(sources.file);
+  const auto source = platform::read_file(sources.file);
   if (!source) return fail(source.error());
   if (libraries_in(sources.build).empty()) {
     return fail(Errc::WrongUse, text("{}: no finished build is there; `./labs/start` makes one, "
@@ -256,16 +256,16 @@ Result<void> compile(const Sources& sources) {
   const std::string main = sources.program + ".main.cc";
   const std::string includes = sources.program + ".d";
   // A copy, so that nothing of what lies beside the student's file is taken for the core's.
-  const std::string copy = host::folder_of(sources.program) + sources.name;
-  if (const auto written = host::write_file(main, kMain); !written) return written;
-  if (const auto written = host::write_file(copy, *source); !written) return written;
-  const auto done =
-      host::run_limited(command_for(sources, main, copy, includes), kCompiling, rooms_of(sources));
+  const std::string copy = platform::folder_of(sources.program) + sources.name;
+  if (const auto written = platform::write_file(main, kMain); !written) return written;
+  if (const auto written = platform::write_file(copy, *source); !written) return written;
+  const auto done = platform::run_limited(command_for(sources, main, copy, includes), kCompiling,
+                                          sandbox_paths_of(sources));
   if (!done) {
     return fail(Errc::WrongUse, "there is no C++ compiler here (c++); install g++ and grade again");
   }
   const bool is_endless = done->printed.find("CPU time limit") != std::string::npos;
-  if (done->how != host::ProcessEnd::Exited || is_endless) {
+  if (done->how != platform::ProcessEnd::Exited || is_endless) {
     return refuse("the compiler came to no end with it");
   }
   if (done->status != 0 && has_run_out(done->printed)) {
@@ -294,7 +294,7 @@ Result<void> compile(const Sources& sources) {
     return fail(Errc::WrongUse,
                 text("{}:{}", sources.file, first_error(done->printed, sources.name, *source)));
   }
-  const auto rules = host::read_file(includes);
+  const auto rules = platform::read_file(includes);
   const std::string foreign = rules ? foreign_include(*rules, copy) : "";
   return foreign.empty() ? Result<void>() : refuse_include(foreign);
 }

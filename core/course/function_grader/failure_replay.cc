@@ -27,7 +27,8 @@ std::vector<std::size_t> stops_between(const sim::Timeline& run, std::size_t beg
     const sim::Action action = run.action_before(at);
     if (!world.perform(action)) break;
     if (at <= begin) continue;
-    if (story::tell(before, action, world).said.rank <= story::Rank::Story) out.push_back(at);
+    if (narration::tell(before, action, world).said.rank <= narration::Rank::Story)
+      out.push_back(at);
   }
   out.push_back(end);  // the last step, whatever it tells
   return out;

@@ -21,7 +21,7 @@ using Ranges = std::vector<std::string>;  // "bm" = from b up to m
 std::string words_of(const Ranges& ranges) {
   std::vector<std::string> all;
   for (const std::string& one : ranges) all.push_back(text("{} to {}", one[0], one[1]));
-  return all.empty() ? "none" : story::list_words(all);
+  return all.empty() ? "none" : narration::list_words(all);
 }
 
 // What a search for m finds. Their tree has the middle one at its top. requires: three ranges, ascending
@@ -112,7 +112,7 @@ const std::string kNearTheBeginning = kManyRanges + "put a1 1\n";
 std::optional<Seen> looks_at_most(const sim::Timeline& run) {
   constexpr std::uint64_t kEnough = 18;  // the core's own search looks at 13 at most
   if (!run.world().member(1).up()) return std::nullopt;
-  const server::Running& member = run.world().member(1).running();
+  const server::VolatileState& member = run.world().member(1).running();
   const std::int64_t now = member.store.current_revision();
   const auto events = member.store.events_in(member.backend, now, now + 1);
   if (!events || events->empty()) return std::nullopt;

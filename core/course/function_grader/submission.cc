@@ -3,52 +3,53 @@
 #include <utility>
 
 #include "base/text.h"
+#include "course/function_grader/compiler.h"
+#include "course/function_grader/unmodified_starter.h"
+#include "course/function_grader/verdict.h"
 #include "platform/files.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/temp_directory.h"
-#include "course/function_grader/compiler.h"
-#include "course/function_grader/unmodified_starter.h"
-#include "course/function_grader/verdict.h"
 
 namespace orrery::lab::code {
 
 namespace {
 
 // The core's own function takes a tenth of it.
-host::Limits limits_of(const GradedPoint& point) {
+platform::Limits limits_of(const GradedPoint& point) {
   return {.cpu_ms = point.steps > 0 ? 6'000U : 2'000U, .idle_ms = 4'000};
 }
 
 // Who has come to no end so often is not asked again.
-constexpr int kPatience = 2;
+constexpr int kTimeLimit = 2;
 
-bool took_too_long(const host::Ended& ended) {
-  return ended.how == host::ProcessEnd::OutOfTime || ended.how == host::ProcessEnd::Waited;
+bool took_too_long(const platform::Ended& ended) {
+  return ended.how == platform::ProcessEnd::OutOfTime || ended.how == platform::ProcessEnd::Waited;
 }
 
 // Why a point was lost without a verdict: what the limits have to say.
-std::string stopped_because(const host::Ended& ended, const host::Limits& limits) {
+std::string stopped_because(const platform::Ended& ended, const platform::Limits& limits) {
   switch (ended.how) {
-    case host::ProcessEnd::OutOfTime:
+    case platform::ProcessEnd::OutOfTime:
       return text("It was stopped: it had not come back after {} s of computing.",
                   limits.cpu_ms / 1000);
-    case host::ProcessEnd::Waited:
+    case platform::ProcessEnd::Waited:
       return "It was stopped: it waited for something that does not come.";
-    case host::ProcessEnd::Talked:
+    case platform::ProcessEnd::Talked:
       return text("It was stopped: it printed more than {} KB.", limits.printed / 1024);
-    case host::ProcessEnd::Overstepped: return text("It was stopped: it tried to {}.", ended.told);
-    case host::ProcessEnd::Crashed:
+    case platform::ProcessEnd::Overstepped:
+      return text("It was stopped: it tried to {}.", ended.told);
+    case platform::ProcessEnd::Crashed:
       return text(
           "It crashed (signal {}): a wrong index or pointer, or a recursion without an end.",
           ended.status);
-    case host::ProcessEnd::Exited: break;
+    case platform::ProcessEnd::Exited: break;
   }
   return "It ended the program before it answered.";
 }
 
-Verdict verdict_of(const host::Ended& ended, const host::Limits& limits) {
-  if (ended.how == host::ProcessEnd::Exited) {
+Verdict verdict_of(const platform::Ended& ended, const platform::Limits& limits) {
+  if (ended.how == platform::ProcessEnd::Exited) {
     if (auto verdict = read_verdict(ended.told)) return *std::move(verdict);
   }
   return {.why = stopped_because(ended, limits)};
@@ -58,7 +59,7 @@ Verdict verdict_of(const host::Ended& ended, const host::Limits& limits) {
 
 std::vector<const Task*> tasks_in(const std::string& lab_folder) {
   std::vector<const Task*> out;
-  for (const std::string& name : host::names_in(lab_folder + "/hand-out")) {
+  for (const std::string& name : platform::names_in(lab_folder + "/hand-out")) {
     if (!name.ends_with(".cc")) continue;
     const Task* task = find_task(std::string_view(name).substr(0, name.size() - 3));
     if (task != nullptr) out.push_back(task);
@@ -72,22 +73,23 @@ std::string given_file(const std::string& lab_folder, const Task& task) {
 
 Result<Executable> Executable::make(const Task& task, const std::string& file,
                                     const std::string& folder, const SubmissionOptions& options) {
-  const std::string why_not = host::why_not_confined();
+  const std::string why_not = platform::why_not_sandboxed();
   if (!why_not.empty()) {
     return fail(Errc::WrongUse, text("{}: it is not run, since nothing here would hold it back: {}",
                                      file, why_not));
   }
   const std::string path = folder + "/judge";
   Executable out(task, path);
-  const auto source = host::read_file(file);
-  const auto given = host::read_file(options.given);
+  const auto source = platform::read_file(file);
+  const auto given = platform::read_file(options.given);
   out.is_untouched_ = source && given && is_untouched(*source, *given);
   if (out.is_untouched_) return out;
-  const auto done = compile({.file = file,
-                             .name = task.file(),
-                             .function = std::string(task.function),
-                             .build = options.build.empty() ? host::build_folder() : options.build,
-                             .program = path});
+  const auto done =
+      compile({.file = file,
+               .name = task.file(),
+               .function = std::string(task.function),
+               .build = options.build.empty() ? platform::build_folder() : options.build,
+               .program = path});
   if (!done) return fail(done.error());
   return out;
 }
@@ -100,18 +102,18 @@ CodeGrade Executable::grade() const {
         {.rule = "It is as it was handed out", .why = "Nothing is written in it yet."});
     return out;
   }
-  host::Rooms rooms{.own = {}, .runnable = host::system_folders()};
+  platform::SandboxPaths rooms{.own = {}, .runnable = platform::system_folders()};
   rooms.runnable.push_back(path_);
   int endless = 0;
   for (std::size_t i = 0; i < task_->points.size(); ++i) {
     const std::string rule(task_->points[i].rule);
     ++out.most;
-    if (endless == kPatience) {
+    if (endless == kTimeLimit) {
       out.lost.push_back({.rule = rule, .why = "It was not asked: it had not come back before."});
       continue;
     }
-    const host::Limits limits = limits_of(task_->points[i]);
-    const auto ended = host::run_confined(
+    const platform::Limits limits = limits_of(task_->points[i]);
+    const auto ended = platform::run_sandboxed(
         {path_, "try", std::string(task_->name), std::to_string(i)}, limits, rooms);
     if (!ended) {
       out.lost.push_back({.rule = rule, .why = ended.error().detail});
@@ -130,12 +132,12 @@ CodeGrade Executable::grade() const {
 }
 
 Result<int> Executable::open(const std::string& run) const {
-  return host::run_at_terminal({path_, "open", run});
+  return platform::run_at_terminal({path_, "open", run});
 }
 
 Result<CodeGrade> grade_submission(const Task& task, const std::string& file,
                                    const SubmissionOptions& options) {
-  const host::Scratch scratch;
+  const platform::TempDirectory scratch;
   const auto program = Executable::make(task, file, scratch.folder(), options);
   if (!program) return fail(program.error());
   return program->grade();

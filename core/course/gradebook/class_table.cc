@@ -6,11 +6,11 @@
 
 #include "base/json.h"
 #include "base/json_string.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/console/runs/embedded_run.h"
-#include "tools/export/csv.h"
 #include "sim/narration/naming.h"
+#include "tools/export/csv.h"
 
 namespace orrery::lab {
 
@@ -66,8 +66,8 @@ std::size_t letters_in(std::string_view words) {
 }
 
 std::string begun(const CohortPart& part) {
-  return text("Begun {}, {}", story::count_words(part.tried, "time"),
-              story::count_words(part.hints, "hint"));
+  return text("Begun {}, {}", narration::count_words(part.tried, "time"),
+              narration::count_words(part.hints, "hint"));
 }
 
 std::string part_cell(const CohortPart& part) {

@@ -4,12 +4,12 @@
 #include <set>
 #include <string_view>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
+#include "course/shared_page.h"
 #include "script/console/runs/embedded_run.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
-#include "course/shared_page.h"
 
 namespace orrery::lab {
 

@@ -8,9 +8,9 @@
 
 #include <string>
 
-#include "course/lab_progress.h"
 #include "course/grade.h"
 #include "course/gradebook/class_table.h"
+#include "course/lab_progress.h"
 #include "course/lab_record.h"
 
 namespace orrery::lab {

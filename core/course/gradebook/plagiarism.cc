@@ -8,8 +8,8 @@
 #include <string_view>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/console/runs/embedded_run.h"
 
 namespace orrery::lab {

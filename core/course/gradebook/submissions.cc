@@ -9,14 +9,14 @@
 #include <set>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/split.h"
-#include "platform/files.h"
-#include "platform/archive/unpack.h"
+#include "base/text.h"
 #include "course/command_tokens.h"
 #include "course/lab_record_format.h"
-#include "script/language/text/encoding.h"
+#include "platform/archive/unpack.h"
+#include "platform/files.h"
 #include "script/language/text/ascii.h"
+#include "script/language/text/encoding.h"
 
 namespace orrery::lab {
 
@@ -41,7 +41,7 @@ std::string real_path(const std::string& path) {
 }
 
 struct Found {
-  HandedFile file;
+  SubmittedFile file;
   std::string trouble = {};  // empty = the bytes are there
 };
 
@@ -52,12 +52,12 @@ class Finder {
     // A link may lead back to where it lies.
     const std::string real = real_path(folder);
     if (real.empty() || !around_.insert(real).second) return;
-    for (const std::string& name : host::names_in(folder)) {
+    for (const std::string& name : platform::names_in(folder)) {
       const std::string path = text("{}/{}", folder, name);
-      if (host::folder_exists(path)) {
+      if (platform::folder_exists(path)) {
         add_folder(path, shown + name + "/");
       } else if (!is_litter(shown + name)) {
-        host::is_packed(path) ? add_packed(path, shown + name) : add_file(path, shown + name);
+        platform::is_packed(path) ? add_packed(path, shown + name) : add_file(path, shown + name);
       }
     }
     around_.erase(real);
@@ -69,13 +69,13 @@ class Finder {
       return fail(Errc::WrongUse, "there are too many archives in each other");
     }
     // The first may be a whole class's.
-    std::uint64_t all = host::kMostStored;
+    std::uint64_t all = platform::kMostStored;
     std::uint64_t own = kMostOfOne;
     std::uint64_t* const before = room_;
     if (depth_ == 0) room_ = &all;
     if (depth_ == 1) room_ = &own;
     ++depth_;
-    const auto unpacked = host::unpack_what_can_be(path, *room_);
+    const auto unpacked = platform::unpack_what_can_be(path, *room_);
     const auto added = unpacked ? add_unpacked(*unpacked, shown) : fail(unpacked.error());
     --depth_;
     room_ = before;
@@ -85,8 +85,8 @@ class Finder {
   std::vector<Found> found() && { return std::move(found_); }
 
  private:
-  Result<void> add_unpacked(const host::Unpacked& archive, const std::string& shown) {
-    for (const host::Unread& one : archive.unread) {
+  Result<void> add_unpacked(const platform::Unpacked& archive, const std::string& shown) {
+    for (const platform::Unread& one : archive.unread) {
       // Nobody knows who else is in it.
       if (one.name.empty() && shown.empty()) return fail(one.error);
       add_unread(shown, one);
@@ -102,7 +102,7 @@ class Finder {
   }
 
   void add_file(const std::string& path, const std::string& shown) {
-    const auto bytes = host::read_file(path, kLargest);
+    const auto bytes = platform::read_file(path, kLargest);
     Found one{.file = {.path = shown, .bytes = bytes.value_or("")}};
     if (!bytes) {
       one.trouble = bytes.error().code == Errc::Io ? "it can't be read" : "it is too large";
@@ -110,7 +110,7 @@ class Finder {
     found_.push_back(std::move(one));
   }
 
-  void add_unread(const std::string& shown, const host::Unread& one) {
+  void add_unread(const std::string& shown, const platform::Unread& one) {
     std::string name = shown + one.name;
     if (is_litter(name)) return;
     if (name.ends_with('/')) name.pop_back();
@@ -177,7 +177,7 @@ bool has_parts(const RecordText& record) {
 }
 
 // Lines of any script can be read; a record's name says that they are one, or its heads do.
-bool is_record(const HandedFile& file, const std::string& words) {
+bool is_record(const SubmittedFile& file, const std::string& words) {
   if (is_one_of(ending_of(file.path), {"json", "crank", "record"})) return true;
   if (words.find("\n# Part ") == std::string::npos && !words.starts_with("# Part ") &&
       !words.starts_with('{')) {
@@ -215,7 +215,7 @@ std::string text_of_html(std::string_view page) {
   return out.substr(begin);
 }
 
-Kind kind_of(HandedFile& file, const std::string& function) {
+Kind kind_of(SubmittedFile& file, const std::string& function) {
   std::string words = lang::utf8_text(file.bytes);
   if (is_one_of(ending_of(file.path), {"html", "htm"})) words = text_of_html(words);
   if (trimmed(words).empty()) file.bytes.clear();
@@ -226,7 +226,7 @@ Kind kind_of(HandedFile& file, const std::string& function) {
   return Kind::Record;
 }
 
-std::string why_not(const HandedFile& file, const std::string& function) {
+std::string why_not(const SubmittedFile& file, const std::string& function) {
   if (file.bytes.empty()) return "it is empty";
   if (file.bytes.starts_with("orrery ")) {
     return "it is a saved run; the record is asked for, ~/.local/share/orrery/course.json";
@@ -236,11 +236,12 @@ std::string why_not(const HandedFile& file, const std::string& function) {
 
 }  // namespace
 
-Result<std::vector<HandIn>> hand_ins_of(const std::string& place, const std::string& function) {
+Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
+                                                   const std::string& function) {
   Finder finder;
-  if (host::folder_exists(place)) {
+  if (platform::folder_exists(place)) {
     finder.add_folder(place, "");
-  } else if (host::is_packed(place)) {
+  } else if (platform::is_packed(place)) {
     const auto added = finder.add_archive(place, "");
     if (!added) return fail(Errc::WrongUse, text("{}: {}", place, added.error().detail));
   } else {
@@ -252,10 +253,10 @@ Result<std::vector<HandIn>> hand_ins_of(const std::string& place, const std::str
        common = common_folder(found, function)) {
     for (Found& one : found) one.file.path.erase(0, common.size());
   }
-  std::map<std::string, HandIn> all;
+  std::map<std::string, StudentSubmission> all;
   for (Found& one : found) {
     const Owner owner = owner_of(one.file.path).value_or(owner_by_place(one.file.path));
-    HandIn& of = all[owner.name + "\n" + owner.id];
+    StudentSubmission& of = all[owner.name + "\n" + owner.id];
     if (of.owner.name.empty()) of.owner = owner;
     const Kind kind = one.trouble.empty() ? kind_of(one.file, function) : Kind::Neither;
     if (kind == Kind::Record) of.records.push_back(std::move(one.file));
@@ -264,7 +265,7 @@ Result<std::vector<HandIn>> hand_ins_of(const std::string& place, const std::str
     const std::string why = one.trouble.empty() ? why_not(one.file, function) : one.trouble;
     of.unread.push_back(text("{}: {}", one.file.path, why));
   }
-  std::vector<HandIn> out;
+  std::vector<StudentSubmission> out;
   for (auto& [_, one] : all) out.push_back(std::move(one));
   return out;
 }

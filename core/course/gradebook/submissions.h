@@ -14,21 +14,22 @@
 
 namespace orrery::lab {
 
-struct HandedFile {
+struct SubmittedFile {
   std::string path;  // in what was handed in: "anna.zip/course.json"
   std::string bytes;
 };
 
-struct HandIn {
+struct StudentSubmission {
   Owner owner;  // at least its name is there
-  std::vector<HandedFile> records = {};
-  std::vector<HandedFile> functions = {};
+  std::vector<SubmittedFile> records = {};
+  std::vector<SubmittedFile> functions = {};
   std::vector<std::string> unread =
       {};  // "report.pdf: it's neither a record nor vote.cc", a sentence each
 };
 
 // `function`: the name of the file in which the lab's students write one, "vote.cc"; empty = they write none. By name.
 // Errors: there is no such folder or file.
-Result<std::vector<HandIn>> hand_ins_of(const std::string& place, const std::string& function);
+Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
+                                                   const std::string& function);
 
 }  // namespace orrery::lab

@@ -6,14 +6,14 @@
 #include "course/raft_grader/shrink.h"
 #include "sim/look_up.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 namespace {
 
 constexpr std::uint32_t kReader = 9;  // a client that asks for nothing else
 
-bool has_answer(const Drill& drill, std::uint32_t no) {
-  const client::Client* client = sim::find_client(drill.world(), no);
+bool has_answer(const TestCluster& test_cluster, std::uint32_t no) {
+  const client::Client* client = sim::find_client(test_cluster.world(), no);
   if (client == nullptr || client->calls().empty() || !client->open_calls().empty()) return false;
   const client::Call* last = client->calls().find(client->next_call() - 1);
   return last != nullptr && last->answer && !last->answer->error;
@@ -27,71 +27,71 @@ std::string everybody(const sim::World& world) {
 }
 
 // For its answer or an error, and nothing was found.
-bool waits(const Drill& drill, std::uint32_t no) {
-  const client::Client* client = sim::find_client(drill.world(), no);
-  return !drill.found() && client != nullptr && !client->open_calls().empty();
+bool waits(const TestCluster& test_cluster, std::uint32_t no) {
+  const client::Client* client = sim::find_client(test_cluster.world(), no);
+  return !test_cluster.found() && client != nullptr && !client->open_calls().empty();
 }
 
 // Of the default schedule. False = there is none, or something was found.
-bool take_next(Drill& drill) {
-  const auto next = drill.world().next();
-  return next && drill.perform(*next);
+bool take_next(TestCluster& test_cluster) {
+  const auto next = test_cluster.world().next();
+  return next && test_cluster.perform(*next);
 }
 
 // Somebody is asked, and answers within ten seconds. Otherwise that is what is found.
-void expect_answer(Drill& drill) {
-  const Nanos begin = drill.world().now();
+void expect_answer(TestCluster& test_cluster) {
+  const Nanos begin = test_cluster.world().now();
   const Nanos end = begin + 10'000 * kMillisecond;
-  while (!drill.found() && drill.world().now() < end) {
-    drill.run(Nanos(300 * kMillisecond));
-    const Nanos before = drill.world().now();
-    drill.ask(text("c{} get a --endpoints={}", kReader, everybody(drill.world())));
-    while (waits(drill, kReader) && take_next(drill)) {
+  while (!test_cluster.found() && test_cluster.world().now() < end) {
+    test_cluster.run(Nanos(300 * kMillisecond));
+    const Nanos before = test_cluster.world().now();
+    test_cluster.ask(text("c{} get a --endpoints={}", kReader, everybody(test_cluster.world())));
+    while (waits(test_cluster, kReader) && take_next(test_cluster)) {
     }
-    if (has_answer(drill, kReader)) return;
+    if (has_answer(test_cluster, kReader)) return;
     // Nothing happens any more.
-    if (drill.world().now() == before && !drill.world().next()) break;
+    if (test_cluster.world().now() == before && !test_cluster.world().next()) break;
   }
-  if (drill.found()) return;
-  drill.find(
+  if (test_cluster.found()) return;
+  test_cluster.find(
       {.what = Sight::Silence,
        .why = text(
            "c{} has asked for a for 10 seconds: a majority runs, the network is whole, and nobody "
            "answers.",
            kReader),
-       .step = drill.actions().size()});
+       .step = test_cluster.actions().size()});
 }
 
 // Any majority must know what was certain: one after the other doesn't come back, and now and then all do.
-void fail_everywhere(Drill& drill) {
-  const std::uint32_t members = drill.world().member_count();
-  const std::size_t gone = drill.actions().size() % (members + 1);
+void fail_everywhere(TestCluster& test_cluster) {
+  const std::uint32_t members = test_cluster.world().member_count();
+  const std::size_t gone = test_cluster.actions().size() % (members + 1);
   for (std::uint32_t no = 1; no <= members; ++no) {
-    drill.perform(sim::Crash{.member = no, .survivors = {}});
+    test_cluster.perform(sim::Crash{.member = no, .survivors = {}});
   }
   for (std::uint32_t no = 1; no <= members; ++no) {
-    if (no != gone) drill.perform(sim::Restart{.member = no});
+    if (no != gone) test_cluster.perform(sim::Restart{.member = no});
   }
 }
 
 }  // namespace
 
-std::optional<Drill> cut_power_everywhere(const std::string& program, sim::Programs programs,
-                                          std::uint64_t puts, std::int64_t room) {
-  Drill drill(config_for(program, 3, 1, room), programs);
-  expect_answer(drill);
-  for (std::uint64_t value = 1; value <= puts && !drill.found(); ++value) {
-    drill.ask(text("c1 put a {}", value));
-    while (waits(drill, 1)) {
-      Drill other = drill;
+std::optional<TestCluster> cut_power_everywhere(const std::string& program, sim::Programs programs,
+                                                std::uint64_t puts, std::int64_t room) {
+  TestCluster test_cluster(config_for(program, 3, 1, room), programs);
+  expect_answer(test_cluster);
+  for (std::uint64_t value = 1; value <= puts && !test_cluster.found(); ++value) {
+    test_cluster.ask(text("c1 put a {}", value));
+    while (waits(test_cluster, 1)) {
+      TestCluster other = test_cluster;
       fail_everywhere(other);
       expect_answer(other);
       if (other.found()) return other;
-      if (!take_next(drill)) break;
+      if (!take_next(test_cluster)) break;
     }
   }
-  if (drill.found()) return drill;
+  if (test_cluster.found()) return test_cluster;
   return std::nullopt;
 }
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

@@ -8,10 +8,10 @@
 
 #include "course/raft_grader/test_cluster.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 // The run that shows something; nothing = none does. `puts`: before the power fails; `room`: of each disk, in bytes.
-std::optional<Drill> cut_power_everywhere(const std::string& program, sim::Programs programs,
-                                          std::uint64_t puts, std::int64_t room);
+std::optional<TestCluster> cut_power_everywhere(const std::string& program, sim::Programs programs,
+                                                std::uint64_t puts, std::int64_t room);
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

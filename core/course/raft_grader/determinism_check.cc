@@ -5,7 +5,7 @@
 
 #include "tools/node_runner/node_process_pool.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 namespace {
 
@@ -22,8 +22,8 @@ std::vector<std::size_t> answers_of(const sim::Timeline& run, std::uint32_t no, 
 // What is wrong with the answer to the event that this one answered; a company that doesn't know the world tells the
 // program all that was before.
 std::string trouble_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
-                       const orrery::programs::Company& company) {
-  const auto reply = company.programs().ask(run.world_at(step - 1), no);
+                       const orrery::programs::NodeProcessPool& node_pool) {
+  const auto reply = node_pool.programs().ask(run.world_at(step - 1), no);
   return reply ? reply->trouble : reply.error().detail;
 }
 
@@ -36,7 +36,7 @@ Said say_again(sim::Timeline run, std::size_t end) {
     const std::vector<std::size_t> answers = answers_of(run, no, end);
     if (answers.size() < 2) continue;
     for (int i = 0; i < kProcesses && out.in_new_process.empty(); ++i) {
-      const orrery::programs::Company fresh;
+      const orrery::programs::NodeProcessPool fresh;
       out.step = answers.back();
       out.in_new_process = trouble_at(run, answers.back(), no, fresh);
       if (!out.in_new_process.empty()) return out;
@@ -48,4 +48,4 @@ Said say_again(sim::Timeline run, std::size_t end) {
   return out;
 }
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

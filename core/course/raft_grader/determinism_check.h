@@ -6,7 +6,7 @@
 
 #include "sim/timeline.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 struct Said {
   std::string in_new_process = {};  // what was different there; empty = nothing
@@ -17,4 +17,4 @@ struct Said {
 // Of what was said up to this step. requires: the run's members are a program
 Said say_again(sim::Timeline run, std::size_t end);
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

@@ -10,7 +10,7 @@
 #include "course/raft_grader/shrink.h"
 #include "sim/look_up.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 namespace {
 
@@ -31,14 +31,14 @@ bool has_answered(const sim::World& world) {
 
 class Schedule {
  public:
-  Schedule(const HuntPlan& aim, Drill& drill, std::uint64_t seed)
-      : aim_(aim), drill_(drill), seed_(seed) {}
+  Schedule(const FuzzPlan& aim, TestCluster& test_cluster, std::uint64_t seed)
+      : aim_(aim), test_cluster_(test_cluster), seed_(seed) {}
 
   void play() {
-    while (drill_.answers() < aim_.answers && !drill_.found()) {
+    while (test_cluster_.answers() < aim_.answers && !test_cluster_.found()) {
       start_again(false);
       ask();
-      if (chance(aim_.cuts, 1000)) cut_or_mend();
+      if (chance(aim_.cuts, 1000)) cut_or_heal();
       const auto next = world().next();
       if (!next && down_.empty()) return;
       if (next) take(*next);
@@ -47,7 +47,7 @@ class Schedule {
   }
 
  private:
-  const sim::World& world() const { return drill_.world(); }
+  const sim::World& world() const { return test_cluster_.world(); }
 
   std::uint64_t pick(std::uint64_t bound) {
     return below(draw(seed_, Purpose::Schedule, 0, draws_++), bound);
@@ -66,7 +66,7 @@ class Schedule {
     if (is_timer && !leads(world(), lane->member) && chance(aim_.meeting_timers)) {
       wake_others(lane->member);
     }
-    if (!drill_.perform(next)) return;
+    if (!test_cluster_.perform(next)) return;
     if (lane != nullptr) return cut_power(lane->member);
     const auto* letter = get_if<sim::Deliver>(&next);
     if (letter != nullptr && letter->message.to.kind == server::Address::Kind::Member) {
@@ -80,11 +80,12 @@ class Schedule {
     if (message.number <= known) return false;
     known = message.number;
     if (leads(world(), message.from.no)) {
-      return chance(aim_.lost_from_leader) && drill_.perform(sim::Drop{.message = message});
+      return chance(aim_.lost_from_leader) && test_cluster_.perform(sim::Drop{.message = message});
     }
-    if (chance(aim_.doubled)) drill_.perform(sim::Duplicate{.message = message});
+    if (chance(aim_.doubled)) test_cluster_.perform(sim::Duplicate{.message = message});
     const std::int64_t wait = (pick(2) == 0 ? 30 : 200) * kMillisecond;
-    return chance(aim_.late) && drill_.perform(sim::Delay{.message = message, .by = Nanos(wait)});
+    return chance(aim_.late) &&
+           test_cluster_.perform(sim::Delay{.message = message, .by = Nanos(wait)});
   }
 
   // Whose timer runs would run out soon lets it do so now.
@@ -94,14 +95,14 @@ class Schedule {
       const bool is_timer = lane != nullptr && lane->lane.kind == server::LaneKind::Timer;
       if (!is_timer || lane->member == first || leads(world(), lane->member)) continue;
       if (one.due > world().now() + 300 * kMillisecond || pick(4) == 0) continue;
-      if (!drill_.perform(one.action)) return;
+      if (!test_cluster_.perform(one.action)) return;
     }
   }
 
   // Of who is about to save something, or has just done so and told others.
   void cut_power(std::uint32_t no) {
-    if (drill_.found() || !world().member(no).up() || !chance(aim_.power_cuts)) return;
-    if (!drill_.perform(sim::Crash{.member = no, .survivors = {}})) return;
+    if (test_cluster_.found() || !world().member(no).up() || !chance(aim_.power_cuts)) return;
+    if (!test_cluster_.perform(sim::Crash{.member = no, .survivors = {}})) return;
     down_[no] = pick(10) < 7 ? 0 : pick(60);
   }
 
@@ -112,12 +113,12 @@ class Schedule {
         ++at;
         continue;
       }
-      drill_.perform(sim::Restart{.member = at->first});
+      test_cluster_.perform(sim::Restart{.member = at->first});
       at = down_.erase(at);
     }
   }
 
-  void cut_or_mend() {
+  void cut_or_heal() {
     const bool is_cut = !world().network().cuts().empty();
     const std::uint64_t alone = pick(world().member_count()) + 1;
     const std::uint64_t with = pick(world().member_count()) + 1;
@@ -126,8 +127,9 @@ class Schedule {
         const auto from = server::member_address(a);
         const auto to = server::member_address(b);
         const bool is_apart = (a == alone || a == with) != (b == alone || b == with);
-        if (is_cut && world().network().is_cut(from, to)) drill_.perform(sim::Mend{from, to});
-        if (!is_cut && is_apart) drill_.perform(sim::Cut{from, to});
+        if (is_cut && world().network().is_cut(from, to))
+          test_cluster_.perform(sim::HealLink{from, to});
+        if (!is_cut && is_apart) test_cluster_.perform(sim::Cut{from, to});
       }
     }
   }
@@ -137,7 +139,7 @@ class Schedule {
       const client::Client* client = sim::find_client(world(), no);
       const bool waits = client != nullptr && !client->open_calls().empty();
       if (waits || !chance(10)) continue;
-      drill_.ask(text("c{} {}", no, request()));
+      test_cluster_.ask(text("c{} {}", no, request()));
       if (aim_.asks_twice && chance(50)) ask_again(no);
     }
   }
@@ -162,14 +164,14 @@ class Schedule {
   void ask_again(std::uint32_t client) {
     for (const auto& [channel, state] : world().network().channels()) {
       if (channel.from != server::client_address(client) || state.queue.empty()) continue;
-      drill_.perform(sim::Duplicate{
+      test_cluster_.perform(sim::Duplicate{
           .message = {channel.from, channel.to, channel.channel, state.queue.back().number}});
       return;
     }
   }
 
-  const HuntPlan& aim_;
-  Drill& drill_;
+  const FuzzPlan& aim_;
+  TestCluster& test_cluster_;
   std::uint64_t seed_;
   std::uint64_t draws_ = 0;
   std::uint64_t values_ = 0;
@@ -179,16 +181,17 @@ class Schedule {
 
 }  // namespace
 
-Hunted hunt_for(const HuntPlan& aim, const std::string& program, sim::Programs programs) {
-  Hunted out;
+FuzzResult fuzz_for(const FuzzPlan& aim, const std::string& program, sim::Programs programs) {
+  FuzzResult out;
   for (std::uint64_t seed = 1; seed <= aim.runs && !out.found; ++seed) {
-    Drill drill(config_for(program, aim.members, seed, aim.room), programs);
-    Schedule(aim, drill, seed).play();
+    TestCluster test_cluster(config_for(program, aim.members, seed, aim.room), programs);
+    Schedule(aim, test_cluster, seed).play();
     out.says_something =
-        out.says_something || (aim.clients == 0 ? drill.has_led() : has_answered(drill.world()));
-    if (drill.found()) out.found = std::move(drill);
+        out.says_something ||
+        (aim.clients == 0 ? test_cluster.has_led() : has_answered(test_cluster.world()));
+    if (test_cluster.found()) out.found = std::move(test_cluster);
   }
   return out;
 }
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

@@ -10,10 +10,10 @@
 
 #include "course/raft_grader/test_cluster.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 // units: of 100, where nothing else is said
-struct HuntPlan {
+struct FuzzPlan {
   std::uint32_t members = 3;
   std::uint64_t runs = 0;
   std::uint64_t answers = 0;  // of the programs, in each run
@@ -29,13 +29,13 @@ struct HuntPlan {
   bool asks_twice = false;       // some requests come twice
 };
 
-struct Hunted {
-  std::optional<Drill> found;  // the first run that shows something
+struct FuzzResult {
+  std::optional<TestCluster> found;  // the first run that shows something
   // Somebody has led in one of them, and answered a client where there are some: a program that does nothing breaks
   // no rule.
   bool says_something = false;
 };
 
-Hunted hunt_for(const HuntPlan& aim, const std::string& program, sim::Programs programs);
+FuzzResult fuzz_for(const FuzzPlan& aim, const std::string& program, sim::Programs programs);
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

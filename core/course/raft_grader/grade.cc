@@ -6,17 +6,17 @@
 #include <set>
 #include <utility>
 
-#include "script/console/runs/run_file.h"
-#include "platform/files.h"
 #include "course/function_grader/failure_replay.h"
+#include "course/raft_grader/crash_sweeps.h"
 #include "course/raft_grader/determinism_check.h"
 #include "course/raft_grader/postconditions.h"
-#include "course/raft_grader/shrink.h"
 #include "course/raft_grader/scenarios.h"
-#include "course/raft_grader/crash_sweeps.h"
+#include "course/raft_grader/shrink.h"
+#include "platform/files.h"
+#include "script/console/runs/run_file.h"
 #include "tools/node_runner/node_process_pool.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 namespace {
 
@@ -30,20 +30,20 @@ class Grader {
 
   Result<CodeGrade> grade() {
     const std::string folder = lab_.folder + "/stories/";
-    for (const std::string& name : host::names_in(folder)) {
+    for (const std::string& name : platform::names_in(folder)) {
       if (!name.ends_with(".crank")) continue;
       const auto done = tell(folder + name);
       if (!done) return fail(done.error());
       if (is_dumb_) return sum();
     }
     if (!stage_.dark.rule.empty() && !is_lost(stage_.dark.rule)) {
-      take(stage_.dark.rule,
-           cut_power_everywhere(program_, company_.programs(), stage_.dark.puts, stage_.dark.room));
+      take(stage_.dark.rule, cut_power_everywhere(program_, node_pool_.programs(), stage_.dark.puts,
+                                                  stage_.dark.room));
     }
     for (const Search& search : stage_.searches) {
       if (is_lost(search.rule) || is_lost(search.unless)) continue;
-      const Hunted hunted = hunt_for(search.aim, program_, company_.programs());
-      if (hunted.says_something || hunted.found) take(search.rule, hunted.found);
+      const FuzzResult fuzzed = fuzz_for(search.aim, program_, node_pool_.programs());
+      if (fuzzed.says_something || fuzzed.found) take(search.rule, fuzzed.found);
     }
     return sum();
   }
@@ -52,7 +52,7 @@ class Grader {
   bool is_lost(std::string_view rule) const { return lost_.contains(std::string(rule)); }
 
   Result<void> tell(const std::string& file) {
-    auto told = tell_story(file, program_, company_.programs());
+    auto told = tell_story(file, program_, node_pool_.programs());
     if (!told) return fail(told.error());
     // It can't even be started.
     if (told->found && told->sections.empty()) return fail(Errc::WrongUse, told->found->why);
@@ -102,12 +102,12 @@ class Grader {
     return std::string(found == stage_.meanings.end() ? otherwise : found->rule);
   }
 
-  void take(std::string_view rule, const std::optional<Drill>& shown) {
+  void take(std::string_view rule, const std::optional<TestCluster>& shown) {
     tried_.insert(std::string(rule));
     if (!shown) return;
     const std::string broken = meaning_of(shown->found()->what, rule);
     if (is_lost(broken)) return;
-    const Drill brief = shorter(*shown, company_.programs());
+    const TestCluster brief = shorter(*shown, node_pool_.programs());
     lose(broken, *brief.found(), brief.timeline(), 0);
   }
 
@@ -149,7 +149,7 @@ class Grader {
   const Lab& lab_;
   const Stage& stage_;
   std::string program_;
-  orrery::programs::Company company_;
+  orrery::programs::NodeProcessPool node_pool_;
   std::set<std::string> tried_;
   std::map<std::string, LostRule> lost_;
   bool is_dumb_ = false;  // it has never answered: nobody waits for that again and again
@@ -161,4 +161,4 @@ Result<CodeGrade> grade_program(const Lab& lab, const Stage& stage, const std::s
   return Grader(lab, stage, program).grade();
 }
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

@@ -10,11 +10,11 @@
 #include "course/lab_catalog.h"
 #include "course/raft_grader/stages.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 // `program`: the words that start it. What is lost stands as the lab's text has the rules.
 // Errors: there is no such program; a story can't be read.
 Result<code::CodeGrade> grade_program(const Lab& lab, const Stage& stage,
                                       const std::string& program);
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

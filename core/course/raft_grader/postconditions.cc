@@ -7,7 +7,7 @@
 
 #include "base/text.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 namespace {
 
@@ -119,4 +119,4 @@ std::string look_at_section(std::string_view rule, sim::Timeline run, std::size_
   return one->look(section);
 }
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

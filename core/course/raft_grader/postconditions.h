@@ -9,7 +9,7 @@
 
 #include "sim/timeline.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 // Between members, ever.
 std::uint64_t messages_in(const sim::World& world);
@@ -18,4 +18,4 @@ std::uint64_t messages_in(const sim::World& world);
 // `begin`: the step where the rule's section begins
 std::string look_at_section(std::string_view rule, sim::Timeline run, std::size_t begin);
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

@@ -2,16 +2,16 @@
 
 #include <algorithm>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
+#include "base/text.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 namespace {
 
 bool is_saving(const server::ProgramState& program) {
-  const auto is_save = [](const server::ProgramDeed& deed) {
-    return deed.kind == server::ProgramDeed::Kind::Save;
+  const auto is_save = [](const server::ProgramOperation& operation) {
+    return operation.kind == server::ProgramOperation::Kind::Save;
   };
   return std::ranges::any_of(program.waiting, is_save);
 }
@@ -34,12 +34,12 @@ bool keeps_its_own(const sim::World& world, std::uint32_t no, Index index) {
 
 }  // namespace
 
-Sight Witness::what_differs(const Entry& first, Term now) {
+Sight SafetyMonitor::what_differs(const Entry& first, Term now) {
   if (first.is_old) return Sight::OldTermEntry;
   return now > Term(0) && first.term > now ? Sight::KeptEntry : Sight::OtherEntry;
 }
 
-std::optional<Sighting> Witness::look(const sim::World& world) {
+std::optional<Sighting> SafetyMonitor::look(const sim::World& world) {
   ++step_;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (auto found = look_at(world, no)) return found;
@@ -47,7 +47,7 @@ std::optional<Sighting> Witness::look(const sim::World& world) {
   return std::nullopt;
 }
 
-std::optional<Sighting> Witness::look_at(const sim::World& world, std::uint32_t no) {
+std::optional<Sighting> SafetyMonitor::look_at(const sim::World& world, std::uint32_t no) {
   const server::Member& member = world.member(no);
   Seen& seen = members_[no];
   if (member.status() == server::Status::Panicked) {
@@ -61,7 +61,7 @@ std::optional<Sighting> Witness::look_at(const sim::World& world, std::uint32_t 
   return found ? found : apply(world, no);
 }
 
-void Witness::note_vote(const sim::World& world, std::uint32_t no) {
+void SafetyMonitor::note_vote(const sim::World& world, std::uint32_t no) {
   const raft::Raft& raft = world.member(no).running().raft;
   const std::uint32_t whom = world.number_of(raft.state().vote);
   if (whom == 0) return;
@@ -72,7 +72,7 @@ void Witness::note_vote(const sim::World& world, std::uint32_t no) {
   members_[no].has_promised = true;
 }
 
-void Witness::note_kept(const server::ProgramState& program, std::uint32_t no) {
+void SafetyMonitor::note_kept(const server::ProgramState& program, std::uint32_t no) {
   if (!members_[no].has_promised || is_saving(program)) return;
   members_[no].has_promised = false;
   for (auto& [whose, votes] : votes_) {
@@ -80,7 +80,7 @@ void Witness::note_kept(const server::ProgramState& program, std::uint32_t no) {
   }
 }
 
-std::optional<Sighting> Witness::lead(const sim::World& world, std::uint32_t no) {
+std::optional<Sighting> SafetyMonitor::lead(const sim::World& world, std::uint32_t no) {
   const raft::Raft& raft = world.member(no).running().raft;
   if (!raft.is_leader()) return std::nullopt;
   const std::uint32_t first = leaders_.try_emplace(raft.term().value(), no).first->second;
@@ -88,7 +88,8 @@ std::optional<Sighting> Witness::lead(const sim::World& world, std::uint32_t no)
   return two_leaders(raft.term().value(), first, no);
 }
 
-Sighting Witness::two_leaders(std::uint64_t term, std::uint32_t first, std::uint32_t second) const {
+Sighting SafetyMonitor::two_leaders(std::uint64_t term, std::uint32_t first,
+                                    std::uint32_t second) const {
   Sighting out{.what = Sight::TwoLeaders,
                .why = text("n{} and n{} both led term {}.", first, second, term),
                .step = step_};
@@ -117,7 +118,7 @@ Sighting Witness::two_leaders(std::uint64_t term, std::uint32_t first, std::uint
   return out;
 }
 
-std::optional<Sighting> Witness::apply(const sim::World& world, std::uint32_t no) {
+std::optional<Sighting> SafetyMonitor::apply(const sim::World& world, std::uint32_t no) {
   const server::Member& member = world.member(no);
   const raft::Raft& raft = member.running().raft;
   const auto& applied = member.program()->applied;
@@ -146,4 +147,4 @@ std::optional<Sighting> Witness::apply(const sim::World& world, std::uint32_t no
   return std::nullopt;
 }
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

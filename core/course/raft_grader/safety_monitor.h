@@ -1,4 +1,4 @@
-// Witness: sees what members that are somebody's programs do wrong together, and says who did what, and when.
+// SafetyMonitor: sees what members that are somebody's programs do wrong together, and says who did what, and when.
 //   used by: test_cluster.h (after each action)    uses: sim, server/program/state.h
 //   ideas:   only what comes of a mistake is held against a program: two leaders in a term, two entries at one place.
 //            What it shows of itself besides, such as votes, tells why.
@@ -15,7 +15,7 @@
 
 #include "sim/world.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 enum class Sight : std::uint8_t {
   Stopped,        // it did what the protocol forbids, or ended
@@ -35,7 +35,7 @@ struct Sighting {
   std::size_t step = 0;  // after which it shows
 };
 
-class Witness {
+class SafetyMonitor {
  public:
   // The world after its next action.
   std::optional<Sighting> look(const sim::World& world);
@@ -78,4 +78,4 @@ class Witness {
   std::map<std::uint64_t, Entry> entries_;  // by index
 };
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

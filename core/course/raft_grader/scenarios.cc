@@ -3,14 +3,14 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/interpreter.h"
-#include "course/raft_grader/test_cluster.h"
-#include "course/raft_grader/postconditions.h"
-#include "course/scoring/failure_text.h"
 #include "course/file_session.h"
+#include "course/raft_grader/postconditions.h"
+#include "course/raft_grader/test_cluster.h"
+#include "course/scoring/failure_text.h"
+#include "script/console/interpreter.h"
 #include "script/language/script.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 namespace {
 
@@ -66,12 +66,12 @@ class Teller {
 
   // What the witness sees in it comes before whatever the script misses later.
   void look_again(PlayedStory& out) const {
-    Drill drill(out.run.config(), {});
+    TestCluster test_cluster(out.run.config(), {});
     for (std::size_t at = 1; at <= out.run.position(); ++at) {
-      if (!drill.repeat(out.run.action_before(at))) break;
+      if (!test_cluster.repeat(out.run.action_before(at))) break;
     }
-    if (!drill.found()) return;
-    out.found = drill.found();
+    if (!test_cluster.found()) return;
+    out.found = test_cluster.found();
     out.is_seen = true;
     while (out.sections.size() > 1 && out.sections.back().begin >= out.found->step)
       out.sections.pop_back();
@@ -96,4 +96,4 @@ Result<PlayedStory> tell_story(const std::string& file, const std::string& progr
   return std::move(teller).told();
 }
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

@@ -14,7 +14,7 @@
 #include "sim/external_nodes.h"
 #include "sim/timeline.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 struct Section {
   std::string rule;
@@ -32,4 +32,4 @@ struct PlayedStory {
 Result<PlayedStory> tell_story(const std::string& file, const std::string& program,
                                sim::Programs programs);
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

@@ -8,7 +8,7 @@
 #include "script/console/interpreter.h"
 #include "tools/fuzz/shrink.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 namespace {
 
@@ -17,12 +17,12 @@ constexpr std::size_t kMostAnswers = 20'000;  // that are spent on it
 // Nothing = what the default schedule does next.
 using Moves = std::vector<std::optional<sim::Action>>;
 
-Moves moves_of(const Drill& run) {
+Moves moves_of(const TestCluster& run) {
   Moves out;
   sim::World world(run.world().config());
   for (const sim::Action& action : run.actions()) {
     if (!holds_alternative<sim::Reply>(action)) {
-      out.push_back(hunt::is_next(world, action) ? std::nullopt : std::optional(action));
+      out.push_back(fuzz::is_next(world, action) ? std::nullopt : std::optional(action));
     }
     (void)world.perform(action);
   }
@@ -31,10 +31,10 @@ Moves moves_of(const Drill& run) {
 
 class Shortener {
  public:
-  Shortener(const Drill& found, sim::Programs programs)
+  Shortener(const TestCluster& found, sim::Programs programs)
       : best_(found), programs_(programs), moves_(moves_of(found)) {}
 
-  Drill shortest() && {
+  TestCluster shortest() && {
     for (std::size_t before = 0; before != moves_.size();) {
       before = moves_.size();
       for (std::size_t piece = std::max<std::size_t>(moves_.size() / 2, 1); piece > 0; piece /= 2) {
@@ -53,7 +53,7 @@ class Shortener {
     for (std::size_t i = 0; i < moves_.size(); ++i) {
       if (i < at || i >= at + piece) rest.push_back(moves_[i]);
     }
-    Drill trial(best_.world().config(), programs_);
+    TestCluster trial(best_.world().config(), programs_);
     Moves played;
     for (const auto& move : rest) {
       const auto action = move ? move : trial.world().next();
@@ -70,7 +70,7 @@ class Shortener {
     return true;
   }
 
-  Drill best_;
+  TestCluster best_;
   sim::Programs programs_;
   Moves moves_;
   std::size_t spent_ = 0;
@@ -88,8 +88,8 @@ sim::WorldConfig config_for(const std::string& program, std::uint32_t members, s
   return out;
 }
 
-Drill shorter(const Drill& found, sim::Programs programs) {
+TestCluster shorter(const TestCluster& found, sim::Programs programs) {
   return Shortener(found, programs).shortest();
 }
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

@@ -10,13 +10,13 @@
 
 #include "course/raft_grader/test_cluster.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 // A world of so many members that are this program. `room`: of each disk, in bytes; 0 = enough
 sim::WorldConfig config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
                             std::int64_t room = 0);
 
 // requires: found.found(). The same thing is seen in it.
-Drill shorter(const Drill& found, sim::Programs programs);
+TestCluster shorter(const TestCluster& found, sim::Programs programs);
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 namespace {
 
@@ -26,7 +26,7 @@ constexpr std::array kLeaderMeanings{
     Meaning{Sight::VoteForgotten, "single"},
     Meaning{Sight::VoteUnsaved, "single"},
 };
-constexpr HuntPlan kElections{.members = 3,
+constexpr FuzzPlan kElections{.members = 3,
                               .runs = 200,
                               .answers = 200,
                               .lost_from_leader = 90,
@@ -44,7 +44,7 @@ constexpr std::array kVoteMeanings{
     Meaning{Sight::VoteForgotten, "vote"},
     Meaning{Sight::VoteUnsaved, "saved"},
 };
-constexpr HuntPlan kPowerCuts{.members = 3,
+constexpr FuzzPlan kPowerCuts{.members = 3,
                               .runs = 200,
                               .answers = 200,
                               .lost_from_leader = 90,
@@ -73,7 +73,7 @@ constexpr std::array kLogMeanings{
     Meaning{Sight::KeptEntry, "give-way"},
     Meaning{Sight::OtherEntry, "safety"},
 };
-constexpr HuntPlan kHalfSent{.members = 5,
+constexpr FuzzPlan kHalfSent{.members = 5,
                              .runs = 150,
                              .answers = 400,
                              .lost_from_leader = 40,
@@ -89,7 +89,7 @@ constexpr std::array kPower{
     StageRule{"one-by-one", 3, "Also when one after the other loses power"},
     StageRule{"network", 3, "Also when messages are lost, late and doubled"},
 };
-constexpr HuntPlan kBadNetwork{.members = 3,
+constexpr FuzzPlan kBadNetwork{.members = 3,
                                .runs = 150,
                                .answers = 400,
                                .lost_from_leader = 15,
@@ -106,8 +106,8 @@ constexpr std::array kStore{
     StageRule{"nothing-old", 3, "A leader that was cut off tells nothing old"},
     StageRule{"answered", 3, "Whoever asks a majority gets an answer"},
 };
-constexpr HuntPlan kClients{.members = 3, .runs = 50, .answers = 500, .late = 10, .clients = 3};
-constexpr HuntPlan kAskingTwice{
+constexpr FuzzPlan kClients{.members = 3, .runs = 50, .answers = 500, .late = 10, .clients = 3};
+constexpr FuzzPlan kAskingTwice{
     .members = 3, .runs = 50, .answers = 500, .late = 10, .clients = 3, .asks_twice = true};
 constexpr std::array kStoreSearches{Search{"one-order", kClients},
                                     Search{"once", kAskingTwice, "one-order"}};
@@ -120,7 +120,7 @@ constexpr std::array kShort{
     StageRule{"power", 3, "A power cut anywhere in that does no harm"},
     StageRule{"same", 4, "All of lab 27, on such disks"},
 };
-constexpr HuntPlan kSmallDisks{.members = 3,
+constexpr FuzzPlan kSmallDisks{.members = 3,
                                .runs = 100,
                                .answers = 500,
                                .lost_from_leader = 10,
@@ -155,4 +155,4 @@ const Stage* find_stage(int lab) {
   return found == kStages.end() ? nullptr : &*found;
 }
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

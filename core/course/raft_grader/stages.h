@@ -12,7 +12,7 @@
 #include "course/raft_grader/fuzz_runs.h"
 #include "course/raft_grader/safety_monitor.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 struct StageRule {
   std::string_view name;  // as stories mark it: "mark found"
@@ -29,7 +29,7 @@ struct Meaning {
 // Many short runs. What they find without another meaning breaks this rule.
 struct Search {
   std::string_view rule;
-  HuntPlan aim;
+  FuzzPlan aim;
   std::string_view unless = {};  // where this rule is broken, the search would only find that again
 };
 
@@ -51,4 +51,4 @@ struct Stage {
 // Null = this lab has no program to write.
 const Stage* find_stage(int lab);
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

@@ -1,23 +1,23 @@
 #include "course/raft_grader/test_cluster.h"
 
-#include "sim/invariants/external_node_invariants.h"
 #include "script/console/client_submission.h"
+#include "sim/invariants/external_node_invariants.h"
 #include "tools/fuzz/shrink.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
-Drill::Drill(const sim::WorldConfig& config, sim::Programs programs)
+TestCluster::TestCluster(const sim::WorldConfig& config, sim::Programs programs)
     : world_(config), programs_(programs) {
   hear();
 }
 
-bool Drill::perform(const sim::Action& action) {
+bool TestCluster::perform(const sim::Action& action) {
   if (!repeat(action)) return false;
   hear();
   return !found_;
 }
 
-bool Drill::repeat(const sim::Action& action) {
+bool TestCluster::repeat(const sim::Action& action) {
   if (found_ || !world_.perform(action)) return false;
   actions_.push_back(action);
   answers_ += holds_alternative<sim::Reply>(action) ? 1U : 0U;
@@ -33,7 +33,7 @@ bool Drill::repeat(const sim::Action& action) {
   return !found_;
 }
 
-void Drill::hear() {
+void TestCluster::hear() {
   while (!found_ && programs_.answer != nullptr) {
     const std::uint32_t no = world_.awaited_program();
     if (no == 0) return;
@@ -45,7 +45,7 @@ void Drill::hear() {
   }
 }
 
-void Drill::run(Nanos time) {
+void TestCluster::run(Nanos time) {
   const Nanos end = world_.now() + time.value();
   while (!found_) {
     const auto due = world_.next_due();
@@ -54,17 +54,17 @@ void Drill::run(Nanos time) {
   }
 }
 
-bool Drill::ask(std::string_view line) {
+bool TestCluster::ask(std::string_view line) {
   const auto action = lang::parse_any_action(line, world_);
   return action && perform(*action);
 }
 
-sim::Timeline Drill::timeline() const {
+sim::Timeline TestCluster::timeline() const {
   sim::Timeline out(world_.config());
   std::size_t steps = 0;
   for (const sim::Action& action : actions_) {
     if (!holds_alternative<sim::Reply>(action)) {
-      const bool is_next = hunt::is_next(out.world(), action);
+      const bool is_next = fuzz::is_next(out.world(), action);
       if (!is_next) {
         out.begin_command("perform " + sim::to_text(action));
       } else if (steps == 0) {
@@ -77,4 +77,4 @@ sim::Timeline Drill::timeline() const {
   return out;
 }
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

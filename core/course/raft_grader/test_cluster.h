@@ -1,4 +1,4 @@
-// Drill: a cluster whose members are somebody's program, cranked action by action, with a witness beside it.
+// TestCluster: a cluster whose members are somebody's program, cranked action by action, with a witness beside it.
 //   used by: scenarios.cc, fuzz_runs.cc, crash_sweeps.cc    uses: safety_monitor.h, sim/external_nodes.h
 //   ideas:   a copy goes on by itself, from the same moment and with the same memory of who said what.
 //   invariant: behind each action the programs have answered all that waits for them.
@@ -12,14 +12,14 @@
 #include "sim/external_nodes.h"
 #include "sim/timeline.h"
 
-namespace orrery::lab::ladder {
+namespace orrery::lab::raft_grader {
 
 inline constexpr std::int64_t kMillisecond = 1'000'000;  // units: ns
 
-class Drill {
+class TestCluster {
  public:
   // `programs`: none = what is repeated has its answers.
-  Drill(const sim::WorldConfig& config, sim::Programs programs);
+  TestCluster(const sim::WorldConfig& config, sim::Programs programs);
 
   // False = that may not happen now, or something was found.
   bool perform(const sim::Action& action);
@@ -45,10 +45,10 @@ class Drill {
 
   sim::World world_;
   sim::Programs programs_;
-  Witness witness_;
+  SafetyMonitor witness_;
   std::vector<sim::Action> actions_;
   std::size_t answers_ = 0;
   std::optional<Sighting> found_;
 };
 
-}  // namespace orrery::lab::ladder
+}  // namespace orrery::lab::raft_grader

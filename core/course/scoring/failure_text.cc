@@ -3,9 +3,9 @@
 #include <vector>
 
 #include "base/text.h"
-#include "script/console/show/world_terms.h"
-#include "course/scoring/unmet_goals.h"
 #include "course/scoring/goal_text.h"
+#include "course/scoring/unmet_goals.h"
+#include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 
 namespace orrery::lab {
@@ -26,9 +26,9 @@ lang::Expression condition_of(const lang::Command& command) {
   }
   const auto* expect = lang::arguments_of(command.body, "expect");
   if (expect == nullptr || expect->has("output")) return {};
-  lang::Expression claim = expect->expression("CLAIM");
-  if (lang::eventually_within(claim)) claim.nodes.pop_back();
-  return claim;
+  lang::Expression invariant = expect->expression("CLAIM");
+  if (lang::eventually_within(invariant)) invariant.nodes.pop_back();
+  return invariant;
 }
 
 }  // namespace
@@ -37,15 +37,15 @@ std::string missed_words(const lang::Command& command, const std::string& error,
                          const sim::World& world) {
   const lang::Expression wanted = condition_of(command);
   if (wanted.empty()) return without_place(error, command.place.file) + ".";
-  std::vector<std::string> wishes;
+  std::vector<std::string> goal_texts;
   std::vector<std::string> facts;
   for (const lang::Expression& one : conditions_in(wanted)) {
     const auto is_so = lang::holds(one, lang::WorldTerms(world));
     if (is_so && *is_so) continue;
-    wishes.push_back(wish_of(one));
+    goal_texts.push_back(wish_of(one));
     facts.push_back(facts_behind(one, world));
   }
-  return text("this wasn't reached: {}. {}", joined(wishes, " and "), joined(facts, " "));
+  return text("this wasn't reached: {}. {}", joined(goal_texts, " and "), joined(facts, " "));
 }
 
 }  // namespace orrery::lab

@@ -103,7 +103,7 @@ std::string unquoted(const lang::Value& value) {
   if (items == nullptr) return lang::to_text(value);
   std::vector<std::string> all;
   for (const lang::Value& one : *items) all.push_back(unquoted(one));
-  return story::list_words(all);
+  return narration::list_words(all);
 }
 
 std::string_view relation(BinaryOp op) {
@@ -168,7 +168,7 @@ class Teller {
     if (const auto* list = get_if<lang::ListOf>(&what)) {
       std::vector<std::string> all;
       for (const NodeIndex one : list->items) all.push_back(name(one));
-      return all.empty() ? "nothing" : story::list_words(all);
+      return all.empty() ? "nothing" : narration::list_words(all);
     }
     if (const auto* both = get_if<lang::Binary>(&what)) {
       const bool is_less = both->op == BinaryOp::Subtract;

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "script/console/interpreter.h"
 #include "course/scoring/lost_point.h"
+#include "script/console/interpreter.h"
 #include "script/language/command.h"
 
 namespace orrery::lab {

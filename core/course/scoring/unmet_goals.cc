@@ -106,7 +106,7 @@ std::string of_members(const Fact& fact, const sim::World& world) {
   for (std::size_t i = 0; i < values.size(); ++i) {
     out += text("{} {}{} at {}", i == 0 ? ":" : ",",
                 is_known && values[i].first != "unknown" ? known->before : "", values[i].first,
-                story::list_words(values[i].second));
+                narration::list_words(values[i].second));
   }
   return out;
 }

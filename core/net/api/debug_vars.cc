@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "net/api/go_formatting.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -17,7 +17,7 @@ std::string progress_text(const raft::ProgressMap* all) {
   return out;
 }
 
-std::string raft_status(const server::Running& run) {
+std::string raft_status(const server::VolatileState& run) {
   const raft::Raft& raft = run.raft;
   const NodeId heir = raft.is_leader() ? raft.state().leader().transferee : NodeId(0);
   return text(R"({{"id":"{:x}","term":{},"vote":"{:x}","commit":{},"lead":"{:x}","raftState":"{}",)"
@@ -40,4 +40,4 @@ HttpResponse debug_vars_page(const sim::World& world, std::uint32_t member,
                        process.resident_bytes, raft)};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

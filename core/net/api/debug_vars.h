@@ -6,9 +6,9 @@
 
 #include "net/api/http_pages.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 HttpResponse debug_vars_page(const sim::World& world, std::uint32_t member,
                              const ProcessFacts& process);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -10,7 +10,7 @@
 #include "proto/rpc/rpc.h"
 #include "proto/wire.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -119,4 +119,4 @@ Bytes encode_health(Serving status) {
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -13,7 +13,7 @@
 #include "base/result.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // What a caller of Lock or Election may say: each method uses some of the fields.
 //   Lock      name lease        Campaign  name lease value     Leader, Observe  name
@@ -61,4 +61,4 @@ Bytes encode_campaign_response(const rpc::ResponseHeader& header,
 enum class Serving : std::uint8_t { Unknown = 0, Serving = 1, NotServing = 2, ServiceUnknown = 3 };
 Bytes encode_health(Serving status);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -4,7 +4,7 @@
 
 #include "proto/wire.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 using wire::Field;
 
@@ -27,4 +27,4 @@ class FieldReader {
   bool broken_ = false;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

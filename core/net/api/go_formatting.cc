@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 std::string uncapitalised(std::string words) {
   if (!words.empty()) words.front() = static_cast<char>(std::tolower(words.front()));
@@ -43,4 +43,4 @@ std::string log_field(std::string_view name, std::string_view value) {
   return text(R"(,"{}":{})", name, quoted(value));
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

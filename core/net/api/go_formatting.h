@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery::door {
+namespace orrery::net {
 
 // Go's errors begin with a small letter.
 std::string uncapitalised(std::string words);
@@ -22,4 +22,4 @@ std::string percent_encoded(std::string_view words, bool (*stays)(char one));
 // ,"name":"value" of zap's JSON.
 std::string log_field(std::string_view name, std::string_view value);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 bool HttpAccess::lets_in(std::string_view host) const {
   return hosts.empty() || hosts.contains("*") || hosts.contains(host_name_of(host));
@@ -41,4 +41,4 @@ This requirement has been added to help prevent "DNS Rebinding" attacks (CVE-201
           .origin = ""};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -12,7 +12,7 @@
 
 #include "net/api/http_pages.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct HttpAccess {
   std::set<std::string, std::less<>> hosts{"*"};
@@ -30,4 +30,4 @@ std::string_view host_name_of(std::string_view host);
 // For who names a host that is not on the list.
 HttpResponse unknown_host_page(std::string_view host);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

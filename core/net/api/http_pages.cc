@@ -3,18 +3,18 @@
 #include <array>
 
 #include "base/text.h"
+#include "compat/release.h"
 #include "net/api/metrics_text.h"
 #include "net/api/peer_metrics.h"
 #include "net/api/placeholder_metrics.h"
 #include "proto/rpc/methods.h"
-#include "compat/release.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
 using server::Member;
-using server::Running;
+using server::VolatileState;
 
 // "3.4" of "3.4.0"
 std::string without_patch(const std::string& version) {
@@ -22,7 +22,7 @@ std::string without_patch(const std::string& version) {
 }
 
 void add_server(MetricsText& out, const Member& member, std::int64_t quota) {
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   out.label("etcd_cluster_version", "The version all members speak.", "cluster_version",
             without_patch(run.membership.version()));
   out.gauge("etcd_server_has_leader", "Whether a leader is known.",
@@ -86,7 +86,7 @@ void add_features(MetricsText& out, const server::Settings& settings, server::Ve
   }
 }
 
-void add_store(MetricsText& out, const Running& run, server::Version version) {
+void add_store(MetricsText& out, const VolatileState& run, server::Version version) {
   if (version == server::Version::V3_4) {
     out.gauge("etcd_debugging_mvcc_db_total_size_in_bytes", "The size of the backend's file.",
               run.backend.size());
@@ -151,7 +151,7 @@ void add_operations(MetricsText& out, const ServerMetrics& metrics, server::Vers
               operations.leases_revoked);
 }
 
-void add_watches(MetricsText& out, const Running& run) {
+void add_watches(MetricsText& out, const VolatileState& run) {
   out.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", run.streams.size());
   out.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", run.watches.watchers().size());
   out.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that are behind.",
@@ -329,4 +329,4 @@ HttpResponse wrong_method_page(std::string_view method) {
   return {.status = 405, .body = "Method Not Allowed\n", .allowed = std::string(method)};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

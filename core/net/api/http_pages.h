@@ -19,7 +19,7 @@
 #include "platform/histogram.h"
 #include "sim/world.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct HttpResponse {
   int status = 200;
@@ -85,4 +85,4 @@ HttpResponse not_found_page();
 // The right one is given.
 HttpResponse wrong_method_page(std::string_view method);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "platform/histogram.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 inline constexpr std::string_view kGauge = "gauge";
 inline constexpr std::string_view kCounter = "counter";
@@ -93,4 +93,4 @@ class MetricsText {
   std::set<std::string, std::less<>> names_;  // those whose head was said
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -1,6 +1,6 @@
 #include "net/api/operation_count.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -43,7 +43,7 @@ void OperationCount::see(const sim::World& world) {
   if (members_.size() < world.member_count()) members_.resize(world.member_count());
   for (std::uint32_t no = 1; no <= members_.size(); ++no) {
     if (!world.member(no).up()) continue;
-    const server::Running& run = world.member(no).running();
+    const server::VolatileState& run = world.member(no).running();
     Counted& counted = members_[no - 1];
     if (run.apply.phase != ApplyLane::Phase::TakeTx || run.applying == counted.entry) continue;
     counted.entry = run.applying;
@@ -55,4 +55,4 @@ Operations OperationCount::of(std::uint32_t member) const {
   return member <= members_.size() ? members_[member - 1].operations : Operations{};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

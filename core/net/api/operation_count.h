@@ -12,7 +12,7 @@
 #include "base/strong_types.h"
 #include "sim/world.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // A range delete is one, whatever it finds.
 struct Operations {
@@ -41,4 +41,4 @@ class OperationCount {
   std::vector<Counted> members_;  // n1 first
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -1,4 +1,4 @@
-// PeerFigures: what a member's connections to another one have carried, for /metrics.
+// PeerCounters: what a member's connections to another one have carried, for /metrics.
 //   used by: peer_context.h (counts), http_pages.h (shows)    uses: host (Histogram)
 //   from: etcd server/etcdserver/api/rafthttp/metrics.go
 //   differs: with TLS a round trip has the handshake in it.
@@ -10,9 +10,9 @@
 #include "base/strong_types.h"
 #include "platform/histogram.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
-struct PeerFigures {
+struct PeerCounters {
   // One way.
   struct Snapshots {
     std::uint64_t successes = 0;
@@ -38,6 +38,6 @@ struct PeerFigures {
   Snapshots received;
 };
 
-using FiguresByPeer = std::map<NodeId, PeerFigures>;
+using FiguresByPeer = std::map<NodeId, PeerCounters>;
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -18,39 +18,40 @@ struct CountRow {
   std::string_view name;
   std::string_view help;
   std::string_view label;  // "To" the other member, or "From" it
-  std::uint64_t (*count)(const PeerFigures& figures);
+  std::uint64_t (*count)(const PeerCounters& figures);
 };
 
 constexpr std::array kCounts{
     CountRow{"etcd_network_peer_sent_bytes_total", "Bytes sent to the member.", "To",
-             [](const PeerFigures& one) { return one.sent_bytes; }},
+             [](const PeerCounters& one) { return one.sent_bytes; }},
     CountRow{"etcd_network_peer_received_bytes_total", "Bytes that came from the member.", "From",
-             [](const PeerFigures& one) { return one.received_bytes; }},
+             [](const PeerCounters& one) { return one.received_bytes; }},
     CountRow{"etcd_network_peer_sent_failures_total", "Messages that did not arrive.", "To",
-             [](const PeerFigures& one) { return one.failed_sends; }},
+             [](const PeerCounters& one) { return one.failed_sends; }},
     CountRow{"etcd_network_snapshot_send_success", "Snapshots that have arrived.", "To",
-             [](const PeerFigures& one) { return one.sent.successes; }},
+             [](const PeerCounters& one) { return one.sent.successes; }},
     CountRow{"etcd_network_snapshot_send_failures", "Snapshots that have not.", "To",
-             [](const PeerFigures& one) { return one.sent.failures; }},
+             [](const PeerCounters& one) { return one.sent.failures; }},
     CountRow{"etcd_network_snapshot_receive_success", "Snapshots that were taken.", "From",
-             [](const PeerFigures& one) { return one.received.successes; }},
+             [](const PeerCounters& one) { return one.received.successes; }},
     CountRow{"etcd_network_snapshot_receive_failures", "Snapshots that were not.", "From",
-             [](const PeerFigures& one) { return one.received.failures; }}};
+             [](const PeerCounters& one) { return one.received.failures; }}};
 
 struct TimeRow {
   std::string_view name;
   std::string_view help;
   std::string_view label;
-  const Histogram& (*times)(const PeerFigures& figures);
+  const Histogram& (*times)(const PeerCounters& figures);
 };
 
 constexpr std::array kTimes{
     TimeRow{"etcd_network_peer_round_trip_time_seconds", "From a question to its answer.", "To",
-            [](const PeerFigures& one) -> const Histogram& { return one.round_trips; }},
+            [](const PeerCounters& one) -> const Histogram& { return one.round_trips; }},
     TimeRow{"etcd_network_snapshot_send_total_duration_seconds", "How long snapshots take.", "To",
-            [](const PeerFigures& one) -> const Histogram& { return one.sent.times; }},
+            [](const PeerCounters& one) -> const Histogram& { return one.sent.times; }},
     TimeRow{"etcd_network_snapshot_receive_total_duration_seconds", "How long snapshots take.",
-            "From", [](const PeerFigures& one) -> const Histogram& { return one.received.times; }}};
+            "From",
+            [](const PeerCounters& one) -> const Histogram& { return one.received.times; }}};
 
 void add_links(MetricsText& out, const std::string& self, const FiguresByPeer& others) {
   constexpr Metric kActive{"etcd_network_active_peers", kGauge, "Members that are connected."};
@@ -96,4 +97,4 @@ void add_peer_metrics(MetricsText& out, const server::Member& member, const Figu
   }
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -7,9 +7,9 @@
 #include "net/api/peer_counters.h"
 #include "server/member.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // Of members that live in the same process nothing is measured: `others` is empty then.
 void add_peer_metrics(MetricsText& out, const server::Member& member, const FiguresByPeer& others);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -134,4 +134,4 @@ void add_unmeasured_names(MetricsText& out, const server::Member& member) {
   out.counter("etcd_grpc_proxy_events_coalescing_total", "Of a proxy, which this is not.", 0);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

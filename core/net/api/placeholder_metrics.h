@@ -8,9 +8,9 @@
 #include "net/api/metrics_text.h"
 #include "server/member.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // Behind all others: names that are there already are left out.
 void add_unmeasured_names(MetricsText& out, const server::Member& member);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

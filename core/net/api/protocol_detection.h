@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace orrery::door {
+namespace orrery::net {
 
 enum class Protocol : std::uint8_t {
   Unknown,  // it has said too little
@@ -45,4 +45,4 @@ constexpr Protocol protocol_of(std::string_view said) {
   return may_be_grpc ? Protocol::Grpc : Protocol::Json;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

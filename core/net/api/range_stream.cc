@@ -4,7 +4,7 @@
 
 #include "net/api/field_reader.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -61,4 +61,4 @@ std::vector<Bytes> range_parts(BytesView response, std::size_t wanted_bytes) {
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -12,7 +12,7 @@
 #include "base/blob.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // Why such a request cannot be answered in parts; empty = it can.
 std::string_view refusal_of_parts(const rpc::RangeRequest& request);
@@ -20,4 +20,4 @@ std::string_view refusal_of_parts(const rpc::RangeRequest& request);
 // Messages RangeStreamResponse. requires: `response` is an encoded RangeResponse
 std::vector<Bytes> range_parts(BytesView response, std::size_t wanted_bytes);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

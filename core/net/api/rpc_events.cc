@@ -2,11 +2,11 @@
 
 #include <atomic>
 
-namespace orrery::door {
+namespace orrery::net {
 
 Ticket new_ticket() {
   static std::atomic<Ticket> next{1};
   return next.fetch_add(1);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -1,5 +1,5 @@
 // RpcEvents: what passes between the threads of a transport and the one thread that owns the world.
-//   used by: grpc_call.h, live_server.h, live_world.h, tests    uses: client (GuestNews), proto
+//   used by: grpc_call.h, live_server.h, live_world.h, tests    uses: client (ExternalClientNews), proto
 //   ideas:   values only, through mailboxes; no thread ever sees what another owns.
 #pragma once
 
@@ -16,11 +16,11 @@
 
 #include "base/containers/one_of.h"
 #include "base/strong_types.h"
-#include "sim/client/external_clients.h"
 #include "net/api/extra_services.h"
 #include "proto/rpc/rpc.h"
+#include "sim/client/external_clients.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 using client::Ticket;
 
@@ -136,4 +136,4 @@ class Mailbox {
   std::function<void()> after_put_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

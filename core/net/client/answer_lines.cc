@@ -11,7 +11,7 @@
 #include "net/transport/grpc_status.h"
 #include "net/transport/schema.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -125,7 +125,7 @@ bool is_same_line(const std::string& model, const std::string& cluster) {
 }  // namespace
 
 Lines answer_lines(std::string_view method, BytesView bytes) {
-  const Schema& schema = Schema::of_the_door();
+  const Schema& schema = Schema::of_api_server();
   const pb::MethodDescriptor* known = schema.method(method);
   const auto message = known == nullptr ? nullptr : schema.read(known->output_type(), bytes);
   if (message == nullptr) return unreadable(bytes);
@@ -150,7 +150,7 @@ Lines error_lines(const Error& error) {
 }
 
 Lines watch_lines(BytesView bytes) {
-  const Schema& schema = Schema::of_the_door();
+  const Schema& schema = Schema::of_api_server();
   const auto message = schema.read(schema.type("etcdserverpb.WatchResponse"), bytes);
   if (message == nullptr) return unreadable(bytes);
   clear_what_differs(*message);
@@ -183,4 +183,4 @@ std::string side_by_side(const Lines& model, const Lines& cluster) {
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

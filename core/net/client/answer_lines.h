@@ -14,7 +14,7 @@
 #include "base/blob.h"
 #include "base/result.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 using Lines = std::vector<std::string>;
 
@@ -31,4 +31,4 @@ bool are_same(const Lines& model, const Lines& cluster);
 // A line of the model's, a line of the cluster's beside it, those that differ marked.
 std::string side_by_side(const Lines& model, const Lines& cluster);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -9,7 +9,7 @@
 
 #include "base/blob.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 inline Bytes bytes_of(const grpc::ByteBuffer& buffer) {
   std::vector<grpc::Slice> slices;
@@ -26,4 +26,4 @@ inline grpc::ByteBuffer buffer_of(BytesView bytes) {
   return {&slice, 1};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -10,7 +10,7 @@
 
 #include "net/client/grpc_bytes.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -117,4 +117,4 @@ Result<Bytes> GrpcClient::call(std::string_view method, BytesView request, Nanos
   return std::move(reply.bytes);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

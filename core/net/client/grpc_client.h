@@ -16,7 +16,7 @@ namespace grpc {
 class Channel;
 }
 
-namespace orrery::door {
+namespace orrery::net {
 
 // How a client trusts and shows itself: PEM, empty = the system's authorities, no certificate of its own.
 struct ClientTls {
@@ -52,4 +52,4 @@ class GrpcClient {
   std::shared_ptr<grpc::Channel> channel_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -9,7 +9,7 @@
 
 #include "net/client/grpc_bytes.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -119,4 +119,4 @@ const std::optional<GrpcClient::Reply>& GrpcClientStream::ending() const {
   return impl_->ending;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -12,7 +12,7 @@
 #include "base/strong_types.h"
 #include "net/client/grpc_client.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class GrpcClientStream {
  public:
@@ -36,4 +36,4 @@ class GrpcClientStream {
   std::unique_ptr<Impl> impl_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "net/server/live_server.h"
+#include "compat/release.h"
 #include "net/etcd/etcd_checks.h"
 #include "net/etcd/etcd_discovery.h"
 #include "net/etcd/etcd_flags.h"
@@ -20,10 +20,10 @@
 #include "net/etcd/serving/release_flag.h"
 #include "net/etcd/serving/server_process.h"
 #include "net/etcd/start_log.h"
+#include "net/server/live_server.h"
 #include "platform/files.h"
-#include "platform/print.h"
 #include "platform/parent_process.h"
-#include "compat/release.h"
+#include "platform/print.h"
 
 namespace orrery::etcd {
 
@@ -47,11 +47,11 @@ GoFlags::Variables variables_of_process() {
 }
 
 int print_version(const server::Release& release) {
-  host::out(
+  platform::out(
       text("etcd Version: {}\nGit SHA: none, this is Orrery 0.1.0\nGo Version: none, C++20\n"
            "Go OS/Arch: linux/amd64\n",
            server::release_of(release)));
-  return host::kHolds;
+  return platform::kHolds;
 }
 
 // Flags that can be read, and ask for what cannot be.
@@ -59,7 +59,7 @@ int refuse_flags(const EtcdLog& log, const std::string& why) {
   log.say(log.is_plain() ? ZapLevel::Error : ZapLevel::Warn, "etcdmain",
           text("error verifying flags, {}. See 'etcd --help'.", why), "failed to verify flags",
           log_field("error", why));
-  return host::kDoesNotHold;
+  return platform::kDoesNotHold;
 }
 
 // Who was removed has nothing more to do, and that is no failure.
@@ -68,7 +68,7 @@ int end_removed(const EtcdLog& log, const Error& error) {
           log_field("error", error.detail));
   log.say(ZapLevel::Warn, "etcdserver", "the data-dir used by this member must be removed.",
           "data-dir used by this member must be removed", "");
-  return host::kHolds;
+  return platform::kHolds;
 }
 
 // A full disk, or a broken one, as Go names it: "write a/member/snap/db: no space left on device". Empty = it is
@@ -78,7 +78,7 @@ std::string unwritten(const Error& error) {
     const std::string cannot = text(": cannot {}: ", what);
     const std::size_t at = error.detail.find(cannot);
     if (error.code != Errc::Io || at == std::string::npos) continue;
-    const std::string why = door::uncapitalised(error.detail.substr(at + cannot.size()));
+    const std::string why = net::uncapitalised(error.detail.substr(at + cannot.size()));
     return text("{} {}: {}", what, error.detail.substr(0, at), why);
   }
   return {};
@@ -94,7 +94,7 @@ int end_unwritten(const EtcdLog& log, const std::string& why) {
     log.say(ZapLevel::Fatal, "mvcc/backend", text("cannot commit tx ({})", why),
             "failed to commit tx", field);
   }
-  return host::kDoesNotHold;
+  return platform::kDoesNotHold;
 }
 
 // differs: etcd has said the same a line before, as "bootstrap failed".
@@ -102,19 +102,19 @@ int end_fatally(const EtcdLog& log, const Error& error) {
   constexpr std::string_view kPanic = "panic: ";
   if (error.detail.starts_with(kPanic)) say_panic(log, error.detail.substr(kPanic.size()));
   if (const std::string why = unwritten(error); !why.empty()) return end_unwritten(log, why);
-  if (error.code == Errc::WrongUse) return host::stopped(error);
+  if (error.code == Errc::WrongUse) return platform::stopped(error);
   if (error.code == Errc::Stopped && error.detail.find("removed") != std::string::npos) {
     return end_removed(log, error);
   }
   log.say(ZapLevel::Fatal, "etcdmain", error.detail, "discovery failed",
           log_field("error", error.detail));
-  return host::kDoesNotHold;
+  return platform::kDoesNotHold;
 }
 
 int end_undiscovered(const EtcdLog& log, const EtcdOptions& options, const Error& error) {
   if (!error.detail.starts_with("failed to join discovery cluster")) return end_fatally(log, error);
   say_undiscovered(log, options, error.detail);
-  return host::kDoesNotHold;
+  return platform::kDoesNotHold;
 }
 
 // Of who was asked to end: none = nobody was.
@@ -131,18 +131,18 @@ std::optional<int> pending_signal() {
 // As whoever sent it expects: the process has died of it; but the first process of a container just ends. 0 = nobody
 // has sent one.
 int end_by(int signal) {
-  if (signal == 0 || ::getpid() == 1) return host::kHolds;
+  if (signal == 0 || ::getpid() == 1) return platform::kHolds;
   sigset_t only;
   sigemptyset(&only);
   sigaddset(&only, signal);
   std::signal(signal, SIG_DFL);
   ::raise(signal);
   ::pthread_sigmask(SIG_UNBLOCK, &only, nullptr);
-  return host::kHolds;
+  return platform::kHolds;
 }
 
 // Another process has the directory: it is waited for, as a restart may come before the end of who was there.
-host::DiskMirror::KeepWaiting wait_for_folder(const EtcdLog& log, const std::string& folder) {
+platform::DiskMirror::KeepWaiting wait_for_folder(const EtcdLog& log, const std::string& folder) {
   return [&log, folder, since = std::chrono::steady_clock::now(), is_told = false]() mutable {
     if (!is_told && std::chrono::steady_clock::now() - since >= kSilence) {
       is_told = true;
@@ -158,32 +158,32 @@ host::DiskMirror::KeepWaiting wait_for_folder(const EtcdLog& log, const std::str
 }
 
 // The signal that has ended it. Errors: as LiveServer::open and run.
-Result<int> serve_etcd(const EtcdLog& log, const door::LiveServerOptions& options,
+Result<int> serve_etcd(const EtcdLog& log, const net::LiveServerOptions& options,
                        bool has_console) {
-  auto door = door::LiveServer::open(options);
-  if (!door) {
+  auto api_server = net::LiveServer::open(options);
+  if (!api_server) {
     if (const auto signal = pending_signal()) return *signal;
-    return fail(door.error());
+    return fail(api_server.error());
   }
-  if (!(*door)->why_alone().empty()) {
-    log.say(ZapLevel::Info, "embed", "no other member can join: " + (*door)->why_alone(),
-            "no other member can join", log_field("error", (*door)->why_alone()));
+  if (!(*api_server)->why_alone().empty()) {
+    log.say(ZapLevel::Info, "embed", "no other member can join: " + (*api_server)->why_alone(),
+            "no other member can join", log_field("error", (*api_server)->why_alone()));
   }
-  if (options.defrag_bytes > 0 && !(*door)->has_defragmented()) {
+  if (options.defrag_bytes > 0 && !(*api_server)->has_defragmented()) {
     log.say(ZapLevel::Info, "etcdserver", "Skipping defragmentation", "Skipping defragmentation",
             text(R"(,"bootstrap-defrag-threshold-bytes":{})", options.defrag_bytes));
   }
-  if (const std::string record = (*door)->record(); !record.empty()) {
+  if (const std::string record = (*api_server)->record(); !record.empty()) {
     log.say(ZapLevel::Info, "embed", "the run is recorded in " + record, "the run is recorded",
             log_field("path", record));
   }
-  say_ready(log, **door);
-  if (host::tell_service_manager("READY=1")) {
+  say_ready(log, **api_server);
+  if (platform::tell_service_manager("READY=1")) {
     log.say(ZapLevel::Info, "etcdmain", "notified init daemon", "successfully notified init daemon",
             "");
   }
-  const auto console = has_console ? std::make_unique<LiveConsole>(**door) : nullptr;
-  const auto signal = run_until_signal(**door);
+  const auto console = has_console ? std::make_unique<LiveConsole>(**api_server) : nullptr;
+  const auto signal = run_until_signal(**api_server);
   if (!signal) return fail(signal.error());
   if (*signal == 0) return 0;
   const std::string_view name = *signal == SIGINT ? "interrupt" : "terminated";
@@ -192,7 +192,7 @@ Result<int> serve_etcd(const EtcdLog& log, const door::LiveServerOptions& option
   return signal;
 }
 
-void say_trouble(const EtcdLog& log, const door::Trouble& trouble) {
+void say_trouble(const EtcdLog& log, const net::Trouble& trouble) {
   const bool is_error = log.is_plain() ? trouble.is_plain_error : trouble.is_error;
   log.say(is_error ? ZapLevel::Error : ZapLevel::Warn, trouble.package, trouble.plain,
           trouble.words, trouble.fields);
@@ -206,7 +206,7 @@ Result<EtcdOptions> with_members_found(const EtcdLog& log, const EtcdOptions& op
   const auto say = [&](ZapLevel level, const std::string& words) {
     log.say(level, has_url ? "discovery" : "v3discovery", words, words, "");
   };
-  if (host::folder_exists(data_dir_of(options) + "/member")) {
+  if (platform::folder_exists(data_dir_of(options) + "/member")) {
     say(ZapLevel::Warn,
         "discovery token is ignored since cluster already initialized; valid logs are found");
     return options;
@@ -230,18 +230,18 @@ Result<EtcdOptions> with_members_found(const EtcdLog& log, const EtcdOptions& op
 // word of his own. Whatever else starts a server says what it means.
 EtcdOptions meant_options(const EtcdFlags& flags) {
   EtcdOptions out = flags.options();
-  if (!host::is_typed_by_somebody()) out.listen_any = true;
+  if (!platform::is_typed_by_user()) out.listen_any = true;
   return out;
 }
 
 // 3.4 has no such line.
 void tell_slow_calls(const EtcdLog& log, const EtcdOptions& options, server::Version version,
-                     door::GrpcOptions& grpc) {
+                     net::GrpcOptions& grpc) {
   const Nanos asked = options.warning_unary_request_duration;
   const Nanos most = asked > Nanos(0) ? asked : millis(300);
   if (version == server::Version::V3_4) return;
   grpc.slow_time = std::chrono::nanoseconds(most.value());
-  grpc.on_slow = [&log](const door::SlowCall& call) {
+  grpc.on_slow = [&log](const net::SlowCall& call) {
     const double spent = static_cast<double>(call.time.count()) / 1e6;
     log.say(ZapLevel::Warn, "etcdserver/api/v3rpc", "request stats", "request stats",
             text(R"(,"time spent":"{}ms","method":"{}","request size":{},"response size":{})",
@@ -259,7 +259,7 @@ int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version
   if (!begun) return refuse_flags(log.at_terminal(), begun.error().detail);
   const auto verified = verify_flags(options, version, must_advertise);
   if (!verified) return refuse_flags(log, verified.error().detail);
-  if (const auto reach = check_reach_of(options); !reach) return host::stopped(reach.error());
+  if (const auto reach = check_reach_of(options); !reach) return platform::stopped(reach.error());
   say_start(log, flags, version);
   const auto found = with_members_found(log, options, version);
   if (!found) return end_undiscovered(log, options, found.error());
@@ -267,13 +267,13 @@ int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version
   if (!wanted) return end_fatally(log, wanted.error());
   // etcd's own status for this, where its other flags have 2.
   if (const auto set = set_auth_token(options.auth_token, *wanted); !set) {
-    (void)host::stopped(set.error());
-    return host::kDoesNotHold;
+    (void)platform::stopped(set.error());
+    return platform::kDoesNotHold;
   }
   tell_slow_calls(log, options, version, wanted->grpc);
   wanted->grpc.on_full = [&log] { say_full(log); };
   wanted->tls.on_refusal = [&log](const auto& refusal) {
-    say_trouble(log, door::kept_out("client", refusal.address, refusal.reason));
+    say_trouble(log, net::kept_out("client", refusal.address, refusal.reason));
   };
   wanted->on_snapshot = [&log, version](Index newest) { say_snapshot(log, version, newest); };
   wanted->record = options.record;
@@ -336,9 +336,10 @@ int run(const std::vector<std::string>& words) {
   // Which release is meant decides which flags there are.
   EtcdFlags all;
   (void)all.parse(words);
-  if (const auto own = all.read_own_variables(variables); !own) return host::stopped(own.error());
+  if (const auto own = all.read_own_variables(variables); !own)
+    return platform::stopped(own.error());
   const auto asked = release_asked(all.options().as);
-  if (!asked) return host::stopped(asked.error());
+  if (!asked) return platform::stopped(asked.error());
   say_instead(all.options().as);
   const server::Version version = asked->release.line;
   // Who has named none may have the flags of another.
@@ -347,12 +348,12 @@ int run(const std::vector<std::string>& words) {
   EtcdFlags flags(version, known, asked->release.patch);
   const auto parsed = flags.parse(words);
   if (!parsed) {
-    host::err(text("{}\n{}", parsed.error().detail, kUsage));
-    return host::kWrongUse;
+    platform::err(text("{}\n{}", parsed.error().detail, kUsage));
+    return platform::kWrongUse;
   }
   if (parsed->wants_help) {
-    host::out(EtcdFlags(version, EtcdFlags::Known::ToRelease, asked->release.patch).help());
-    return host::kHolds;
+    platform::out(EtcdFlags(version, EtcdFlags::Known::ToRelease, asked->release.patch).help());
+    return platform::kHolds;
   }
   (void)flags.read_own_variables(variables);
   const EtcdLog early(flags.options(), version);
@@ -364,13 +365,13 @@ int run(const std::vector<std::string>& words) {
   if (flags.wants_version()) return print_version(asked->release);
   const std::string file = config_file_of(flags, variables);
   if (file.empty()) {
-    if (!read_surroundings(flags, variables, early)) return host::kDoesNotHold;
+    if (!read_surroundings(flags, variables, early)) return platform::kDoesNotHold;
     return run_etcd(flags, EtcdLog(flags.options(), version), version);
   }
   if (const auto read = flags.read_file(file); !read) {
     if (read.error().code == Errc::Unmapped) {
-      host::err(read.error().detail + "\n");
-      return host::kDoesNotHold;
+      platform::err(read.error().detail + "\n");
+      return platform::kDoesNotHold;
     }
     if (early.is_plain()) say_loaded(early, file);
     return refuse_flags(early, read.error().detail);

@@ -4,11 +4,11 @@
 #include <vector>
 
 #include "base/text.h"
-#include "net/transport/sockets.h"
 #include "net/etcd/etcd_flags.h"
 #include "net/etcd/options/etcd_urls.h"
 #include "net/etcd/options/feature_gates.h"
 #include "net/etcd/options/flag_rows.h"
+#include "net/transport/sockets.h"
 
 namespace orrery::etcd {
 
@@ -23,7 +23,7 @@ Result<void> check_binding(const std::string& urls) {
   const auto parsed = parse_urls(urls);
   if (!parsed) return etcd_says(parsed.error().detail);
   for (const EtcdUrl& url : *parsed) {
-    const bool may_bind = url.is_file() || url.host == "localhost" || door::is_ip_address(url.host);
+    const bool may_bind = url.is_file() || url.host == "localhost" || net::is_ip_address(url.host);
     if (!may_bind) return etcd_says(text("expected IP in URL for binding ({})", url.words));
   }
   return {};
@@ -128,7 +128,7 @@ Result<void> check_discovery(const EtcdOptions& options, Version version) {
   return {};
 }
 
-Result<void> check_tls_versions(const door::TlsOptions& tls) {
+Result<void> check_tls_versions(const net::TlsOptions& tls) {
   for (const std::string& version : {tls.min_version, tls.max_version}) {
     if (version.empty() || version == "TLS1.2" || version == "TLS1.3") continue;
     return etcd_says(

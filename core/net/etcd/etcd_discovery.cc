@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "datadir/member_identity.h"
 #include "net/client/grpc_client.h"
 #include "net/etcd/discovery/retries.h"
@@ -24,11 +24,11 @@ namespace {
 constexpr auto kRegistryLook = std::chrono::milliseconds(250);
 
 Result<std::string> pem_in(const std::string& file) {
-  return file.empty() ? Result<std::string>(std::string()) : host::read_file(file);
+  return file.empty() ? Result<std::string>(std::string()) : platform::read_file(file);
 }
 
 // None = it goes plain.
-Result<std::optional<door::ClientTls>> tls_towards(const DiscoveryOptions& service) {
+Result<std::optional<net::ClientTls>> tls_towards(const DiscoveryOptions& service) {
   const bool has_files =
       !service.cert_file.empty() || !service.key_file.empty() || !service.trusted_ca_file.empty();
   if (!has_files && service.is_plain && !service.believes_all) return std::nullopt;
@@ -38,10 +38,10 @@ Result<std::optional<door::ClientTls>> tls_towards(const DiscoveryOptions& servi
   for (const auto* file : {&authorities, &certificate, &key}) {
     if (!*file) return fail(file->error());
   }
-  return door::ClientTls{.authorities = std::move(*authorities),
-                         .certificate = std::move(*certificate),
-                         .key = std::move(*key),
-                         .believes_all = service.believes_all};
+  return net::ClientTls{.authorities = std::move(*authorities),
+                        .certificate = std::move(*certificate),
+                        .key = std::move(*key),
+                        .believes_all = service.believes_all};
 }
 
 struct Registered {
@@ -53,7 +53,7 @@ struct Registered {
 // The keys of one new cluster in the etcd that is asked.
 class Registry {
  public:
-  Registry(const DiscoveryOptions& service, const std::optional<door::ClientTls>& tls)
+  Registry(const DiscoveryOptions& service, const std::optional<net::ClientTls>& tls)
       : service_(&service), folder_(text("/_etcd/registry/{}", service.token)) {
     for (const std::string& endpoint : split_list(service.endpoints)) {
       clients_.emplace_back(endpoint, endpoint.starts_with("http://") ? std::nullopt : tls);
@@ -107,7 +107,7 @@ class Registry {
   // Of the first that answers.
   Result<Bytes> call(std::string_view method, BytesView request) {
     Error last{.code = Errc::Unavailable, .detail = "no endpoints"};
-    for (door::GrpcClient& client : clients_) {
+    for (net::GrpcClient& client : clients_) {
       auto token = log_in(client);
       auto answer = token ? client.call(method, request, timeout(), *token) : fail(token.error());
       if (answer) return answer;
@@ -116,7 +116,7 @@ class Registry {
     return fail(last);
   }
 
-  Result<std::string> log_in(door::GrpcClient& client) const {
+  Result<std::string> log_in(net::GrpcClient& client) const {
     if (service_->user.empty()) return std::string();
     const std::size_t colon = service_->user.find(':');
     const bool has_both = service_->password.empty() && colon != std::string::npos;
@@ -134,7 +134,7 @@ class Registry {
 
   const DiscoveryOptions* service_;
   std::string folder_;
-  std::vector<door::GrpcClient> clients_;
+  std::vector<net::GrpcClient> clients_;
 };
 
 // One look at the registry. None = the cluster is not whole yet.

@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "base/text.h"
+#include "compat/patch_rules.h"
 #include "net/etcd/etcd_settings.h"
 #include "net/etcd/options/feature_gates.h"
 #include "net/etcd/serving/grpc_flags.h"
 #include "platform/files.h"
-#include "compat/patch_rules.h"
 
 namespace orrery::etcd {
 
@@ -139,9 +139,9 @@ Result<void> EtcdFlags::read_own_variables(const GoFlags::Variables& variables) 
 }
 
 Result<void> EtcdFlags::read_file(const std::string& path) {
-  if (host::folder_exists(path)) return fail(Errc::Io, text("read {}: is a directory", path));
-  const auto bytes = host::read_file(path);
-  if (!bytes && !host::file_exists(path)) {
+  if (platform::folder_exists(path)) return fail(Errc::Io, text("read {}: is a directory", path));
+  const auto bytes = platform::read_file(path);
+  if (!bytes && !platform::file_exists(path)) {
     return fail(Errc::Io, text("open {}: no such file or directory", path));
   }
   if (!bytes) return fail(bytes.error());

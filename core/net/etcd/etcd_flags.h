@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
+#include "compat/version.h"
 #include "net/etcd/options/etcd_options.h"
 #include "net/etcd/options/flag_rows.h"
 #include "net/etcd/options/go_flags.h"
-#include "compat/version.h"
 
 namespace orrery::etcd {
 

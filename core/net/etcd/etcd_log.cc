@@ -46,9 +46,9 @@ std::string place_of(const std::source_location& caller) {
 }
 
 void write_to(const std::string& output, const std::string& line) {
-  if (output == "stdout") return host::out(line);
+  if (output == "stdout") return platform::out(line);
   const bool is_standard = output == "default" || output == "stderr" || output == "systemd/journal";
-  if (is_standard) return host::err(line);
+  if (is_standard) return platform::err(line);
   std::ofstream(output, std::ios::app) << line;
 }
 
@@ -72,7 +72,7 @@ std::string EtcdLog::stamp() const {
   std::timespec now{};
   std::timespec_get(&now, TIME_UTC);
   const std::string second =
-      door::utc_text(now.tv_sec, zap_ ? "%Y-%m-%dT%H:%M:%S" : "%Y-%m-%d %H:%M:%S");
+      net::utc_text(now.tv_sec, zap_ ? "%Y-%m-%dT%H:%M:%S" : "%Y-%m-%d %H:%M:%S");
   if (!zap_) return text("{}.{:06}", second, now.tv_nsec / 1'000);
   if (version_ >= server::Version::V3_6) return text("{}.{:06}Z", second, now.tv_nsec / 1'000);
   return text("{}.{:03}Z", second, now.tv_nsec / 1'000'000);

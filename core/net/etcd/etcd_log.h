@@ -11,13 +11,13 @@
 #include <string>
 #include <string_view>
 
+#include "compat/version.h"
 #include "net/api/go_formatting.h"
 #include "net/etcd/options/etcd_options.h"
-#include "compat/version.h"
 
 namespace orrery::etcd {
 
-using door::log_field;
+using net::log_field;
 
 enum class ZapLevel : std::uint8_t { Debug, Info, Warn, Error, Panic, Fatal };
 

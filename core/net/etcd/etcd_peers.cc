@@ -20,23 +20,23 @@ Result<void> check_pair(const std::string& certificate, const std::string& key,
     return etcd_says(text("{}key: {}, cert: {}]", complaint, key, certificate));
   }
   for (const std::string& file : {certificate, key}) {
-    if (file.empty() || host::file_exists(file)) continue;
+    if (file.empty() || platform::file_exists(file)) continue;
     return etcd_says(text("open {}: no such file or directory", file));
   }
   return {};
 }
 
-Result<door::PeerTlsOptions> peer_tls_of(const EtcdOptions& options) {
-  door::PeerTlsOptions out = options.peer_tls;
+Result<net::PeerTlsOptions> peer_tls_of(const EtcdOptions& options) {
+  net::PeerTlsOptions out = options.peer_tls;
   if (out.own.empty() && options.peer_auto_tls) {
     std::vector<std::string> hosts;
     const auto urls = parse_urls(options.listen_peer_urls);
     if (!urls) return fail(urls.error());
     for (const EtcdUrl& url : *urls) hosts.push_back(url.host);
-    const auto made = door::self_signed(data_dir_of(options) + "/fixtures/peer", hosts,
-                                        options.self_signed_cert_validity);
+    const auto made = net::self_signed(data_dir_of(options) + "/fixtures/peer", hosts,
+                                       options.self_signed_cert_validity);
     if (!made) return fail(made.error());
-    out = door::PeerTlsOptions{.is_self_made = true};
+    out = net::PeerTlsOptions{.is_self_made = true};
     out.own.cert_file = made->cert_file;
     out.own.key_file = made->key_file;
   }
@@ -49,7 +49,7 @@ Result<door::PeerTlsOptions> peer_tls_of(const EtcdOptions& options) {
 }  // namespace
 
 Result<void> check_peer_tls(const EtcdOptions& options) {
-  const door::PeerTlsOptions& tls = options.peer_tls;
+  const net::PeerTlsOptions& tls = options.peer_tls;
   const bool has_none = tls.own.cert_file.empty() && tls.own.key_file.empty();
   const auto urls = parse_urls(options.listen_peer_urls);
   if (has_none && !options.peer_auto_tls && urls) {
@@ -69,23 +69,23 @@ Result<void> check_peer_tls(const EtcdOptions& options) {
   if (tls.own.allowed_names.empty() || tls.own.allowed_hostnames.empty()) return {};
   return etcd_says(
       text("AllowedCNs and AllowedHostnames are mutually exclusive (cns={}, hostnames={})",
-           door::quoted_list(split_list(tls.own.allowed_names), " "),
-           door::quoted_list(split_list(tls.own.allowed_hostnames), " ")));
+           net::quoted_list(split_list(tls.own.allowed_names), " "),
+           net::quoted_list(split_list(tls.own.allowed_hostnames), " ")));
 }
 
 // Where it may not listen for others it does without, as long as it is the whole cluster.
-Result<door::LiveServerOptions::Others> others_of(const EtcdOptions& options,
-                                                  const EtcdCluster& cluster) {
+Result<net::LiveServerOptions::Others> others_of(const EtcdOptions& options,
+                                                 const EtcdCluster& cluster) {
   const auto urls = parse_urls(options.listen_peer_urls);
   if (!urls) return fail(urls.error());
   auto tls = peer_tls_of(options);
   if (!tls) return fail(tls.error());
-  door::LiveServerOptions::Others out{.listen = {},
-                                      .urls = split_list(options.initial_advertise_peer_urls),
-                                      .cluster = cluster,
-                                      .joins = options.initial_cluster_state == "existing",
-                                      .name = options.name,
-                                      .tls = std::move(*tls)};
+  net::LiveServerOptions::Others out{.listen = {},
+                                     .urls = split_list(options.initial_advertise_peer_urls),
+                                     .cluster = cluster,
+                                     .joins = options.initial_cluster_state == "existing",
+                                     .name = options.name,
+                                     .tls = std::move(*tls)};
   for (const EtcdUrl& url : *urls) {
     if (options.listen_any || url.is_local()) {
       out.listen.push_back(url.address());

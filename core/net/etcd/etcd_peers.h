@@ -5,16 +5,16 @@
 #pragma once
 
 #include "base/result.h"
-#include "net/server/live_server.h"
 #include "net/etcd/options/etcd_options.h"
 #include "net/etcd/options/etcd_urls.h"
+#include "net/server/live_server.h"
 
 namespace orrery::etcd {
 
 // Are there the certificates that the URLs and the other flags need?
 Result<void> check_peer_tls(const EtcdOptions& options);
 // Makes certificates where --peer-auto-tls says so.
-Result<door::LiveServerOptions::Others> others_of(const EtcdOptions& options,
-                                                  const EtcdCluster& cluster);
+Result<net::LiveServerOptions::Others> others_of(const EtcdOptions& options,
+                                                 const EtcdCluster& cluster);
 
 }  // namespace orrery::etcd

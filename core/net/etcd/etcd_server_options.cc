@@ -8,13 +8,13 @@
 #include <utility>
 
 #include "base/text.h"
-#include "net/tls/self_signed.h"
 #include "net/etcd/etcd_peers.h"
 #include "net/etcd/options/etcd_urls.h"
 #include "net/etcd/options/go_flags.h"
 #include "net/etcd/serving/auth_token.h"
 #include "net/etcd/serving/release_flag.h"
 #include "net/etcd/serving/server_process.h"
+#include "net/tls/self_signed.h"
 #include "platform/files.h"
 
 namespace orrery::etcd {
@@ -27,10 +27,10 @@ tl::unexpected<Error> not_here(std::string words) {
   return fail(Errc::WrongUse, std::move(words));
 }
 
-Result<std::vector<door::SocketAddress>> addresses_of(const EtcdOptions& options,
-                                                      const std::string& flag,
-                                                      const std::string& urls) {
-  std::vector<door::SocketAddress> out;
+Result<std::vector<net::SocketAddress>> addresses_of(const EtcdOptions& options,
+                                                     const std::string& flag,
+                                                     const std::string& urls) {
+  std::vector<net::SocketAddress> out;
   if (urls.empty()) return out;
   const auto parsed = parse_urls(urls);
   if (!parsed) return fail(parsed.error());
@@ -70,7 +70,7 @@ Result<void> set_compaction(server::Settings& settings, const EtcdOptions& optio
 }
 
 Result<server::Settings> world_settings(const EtcdOptions& options) {
-  server::Settings settings = door::live_settings();
+  server::Settings settings = net::live_settings();
   settings.raft.tick = millis(options.heartbeat_interval);
   settings.raft.election_ticks =
       static_cast<int>(options.election_timeout / options.heartbeat_interval);
@@ -159,16 +159,16 @@ bool has_certificate(const EtcdOptions& options) {
   return !options.tls.empty() && !options.tls.key_file.empty();
 }
 
-Result<door::TlsOptions> tls_of(const EtcdOptions& options,
-                                const std::vector<door::SocketAddress>& clients) {
+Result<net::TlsOptions> tls_of(const EtcdOptions& options,
+                               const std::vector<net::SocketAddress>& clients) {
   if (has_certificate(options)) return options.tls;
   std::vector<std::string> hosts;
   hosts.reserve(clients.size());
-  for (const door::SocketAddress& address : clients) hosts.push_back(address.host);
-  const auto made = door::self_signed(data_dir_of(options) + "/fixtures/client", hosts,
-                                      options.self_signed_cert_validity);
+  for (const net::SocketAddress& address : clients) hosts.push_back(address.host);
+  const auto made = net::self_signed(data_dir_of(options) + "/fixtures/client", hosts,
+                                     options.self_signed_cert_validity);
   if (!made) return fail(made.error());
-  door::TlsOptions out = options.tls;
+  net::TlsOptions out = options.tls;
   out.cert_file = made->cert_file;
   out.key_file = made->key_file;
   return out;
@@ -229,14 +229,14 @@ Result<EtcdCluster> cluster_of(const EtcdOptions& options) {
 
 // The first member is where the flags say, with the name they say; the others where there is room. Members of one
 // world find each other by the peer URLs that it gives them: those of the flags count for a lone one.
-void add_places(door::LiveServerOptions& out, const EtcdOptions& options,
-                const EtcdCluster& cluster, door::MemberAddresses addresses) {
+void add_places(net::LiveServerOptions& out, const EtcdOptions& options, const EtcdCluster& cluster,
+                net::MemberAddresses addresses) {
   const std::string folder = data_dir_of(options);
   const bool is_alone = options.members == 1;
-  const door::SocketAddress& first = addresses.clients.front();
-  const door::SocketAddress free{.host = first.host.starts_with("unix:") ? "127.0.0.1" : first.host,
-                                 .port = 0,
-                                 .is_secure = first.is_secure};
+  const net::SocketAddress& first = addresses.clients.front();
+  const net::SocketAddress free{.host = first.host.starts_with("unix:") ? "127.0.0.1" : first.host,
+                                .port = 0,
+                                .is_secure = first.is_secure};
   out.places.push_back({.addresses = std::move(addresses),
                         .data_dir = is_alone ? folder : folder + "/n1",
                         .wal_dir = is_alone ? options.wal_dir : std::string()});
@@ -258,7 +258,7 @@ void add_places(door::LiveServerOptions& out, const EtcdOptions& options,
 }
 
 // One member alone in its process speaks with others, whether there are some already or not.
-Result<void> add_others(door::LiveServerOptions& out, const EtcdOptions& options,
+Result<void> add_others(net::LiveServerOptions& out, const EtcdOptions& options,
                         const EtcdCluster& cluster) {
   auto others = others_of(options, cluster);
   if (!others) return fail(others.error());
@@ -269,8 +269,8 @@ Result<void> add_others(door::LiveServerOptions& out, const EtcdOptions& options
   return {};
 }
 
-Result<door::MemberAddresses> member_addresses(const EtcdOptions& options) {
-  door::MemberAddresses out;
+Result<net::MemberAddresses> member_addresses(const EtcdOptions& options) {
+  net::MemberAddresses out;
   for (const auto& [flag, urls, list] :
        {std::tuple("listen-client-urls", &options.listen_client_urls, &out.clients),
         std::tuple("listen-client-http-urls", &options.listen_client_http_urls, &out.http),
@@ -284,7 +284,7 @@ Result<door::MemberAddresses> member_addresses(const EtcdOptions& options) {
 
 // A directory that has a member knows its cluster.
 Result<EtcdCluster> newborn_cluster(const EtcdOptions& options) {
-  if (options.members == 1 && host::folder_exists(data_dir_of(options) + "/member")) {
+  if (options.members == 1 && platform::folder_exists(data_dir_of(options) + "/member")) {
     return EtcdCluster();
   }
   auto named = cluster_of(options);
@@ -293,7 +293,7 @@ Result<EtcdCluster> newborn_cluster(const EtcdOptions& options) {
   return named;
 }
 
-door::HttpAccess http_access_of(const EtcdOptions& options) {
+net::HttpAccess http_access_of(const EtcdOptions& options) {
   const auto set_of = [](const std::string& list) {
     const std::vector<std::string> words = split_list(list);
     return std::set<std::string, std::less<>>(words.begin(), words.end());
@@ -310,7 +310,7 @@ Result<void> check_reach_of(const EtcdOptions& options) {
   return addresses ? Result<void>() : fail(addresses.error());
 }
 
-Result<door::LiveServerOptions> etcd_server_options(const EtcdOptions& options) {
+Result<net::LiveServerOptions> etcd_server_options(const EtcdOptions& options) {
   if (const auto checked = check_here(options); !checked) return fail(checked.error());
   const auto settings = world_settings(options);
   if (!settings) return fail(settings.error());
@@ -320,12 +320,12 @@ Result<door::LiveServerOptions> etcd_server_options(const EtcdOptions& options) 
   if (!cluster) return fail(cluster.error());
   const auto grpc = grpc_options_of(options.grpc);
   if (!grpc) return fail(grpc.error());
-  door::LiveServerOptions out;
+  net::LiveServerOptions out;
   out.grpc = *grpc;
   out.grpc.http = http_access_of(options);
   out.grpc.counts_times = options.metrics == "extensive";
   const auto has_secure = [](const auto& list) {
-    return std::ranges::any_of(list, &door::SocketAddress::is_secure);
+    return std::ranges::any_of(list, &net::SocketAddress::is_secure);
   };
   if (has_secure(addresses->clients) || has_secure(addresses->http) ||
       has_secure(addresses->metrics)) {

@@ -5,13 +5,13 @@
 #pragma once
 
 #include "base/result.h"
-#include "net/server/live_server.h"
 #include "net/etcd/options/etcd_options.h"
+#include "net/server/live_server.h"
 
 namespace orrery::etcd {
 
 // Would others reach it, without being told that this is meant? Errors: WrongUse.
 Result<void> check_reach_of(const EtcdOptions& options);
-Result<door::LiveServerOptions> etcd_server_options(const EtcdOptions& options);
+Result<net::LiveServerOptions> etcd_server_options(const EtcdOptions& options);
 
 }  // namespace orrery::etcd

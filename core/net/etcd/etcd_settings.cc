@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "net/etcd/options/flag_rows.h"
 #include "net/etcd/options/settings_file.h"
 

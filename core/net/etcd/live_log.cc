@@ -14,7 +14,7 @@ void say_snapshot(const EtcdLog& log, server::Version version, Index newest) {
 }
 
 void say_full(const EtcdLog& log) {
-  const door::ProcessFacts facts = door::facts_of_process();
+  const net::ProcessFacts facts = net::facts_of_process();
   log.say(ZapLevel::Warn, "etcdserver",
           text("80% of the file descriptor limit is used [used = {}, limit = {}]", facts.open_files,
                facts.most_files),

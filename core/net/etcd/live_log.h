@@ -5,8 +5,8 @@
 #pragma once
 
 #include "base/strong_types.h"
-#include "net/etcd/etcd_log.h"
 #include "compat/version.h"
+#include "net/etcd/etcd_log.h"
 
 namespace orrery::etcd {
 

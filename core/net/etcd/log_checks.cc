@@ -27,7 +27,7 @@ Result<void> check_plain_log(const EtcdOptions& options) {
   const std::vector<std::string> outputs = split_list(options.log_outputs);
   if (outputs.size() != 1) {
     return etcd_says(text("--logger=capnslog supports only 1 value in '--log-outputs', got {}",
-                          door::quoted_list(outputs, " ")));
+                          net::quoted_list(outputs, " ")));
   }
   const std::string& output = outputs.front();
   if (output == "default" || output == "stderr" || output == "stdout") return {};
@@ -97,10 +97,10 @@ Result<void> check_files(const std::vector<std::string>& outputs, Version versio
   for (const std::string& output : outputs) {
     if (!is_file(output)) continue;
     constexpr int kMode = 0644;
-    const host::Descriptor file(
+    const platform::Descriptor file(
         ::open(output.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, kMode));
     if (file.is_open()) continue;
-    const std::string why = door::go_error(errno);
+    const std::string why = net::go_error(errno);
     const std::string_view cannot = version == Version::V3_5 ? "couldn't open" : "open";
     return etcd_says(text("{} sink {}: open {}: {}", cannot, quoted(output), output, why));
   }

@@ -6,8 +6,8 @@
 #pragma once
 
 #include "base/result.h"
-#include "net/etcd/options/etcd_options.h"
 #include "compat/version.h"
+#include "net/etcd/options/etcd_options.h"
 
 namespace orrery::etcd {
 

@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "base/text.h"
+#include "compat/release.h"
 #include "net/etcd/options/etcd_urls.h"
 #include "net/etcd/serving/release_flag.h"
 #include "platform/files.h"
-#include "compat/release.h"
 
 namespace orrery::etcd {
 
@@ -28,7 +28,7 @@ std::string bare_field(std::string_view name, const auto& value) {
 }
 
 std::string list_field(std::string_view name, const std::string& list) {
-  return bare_field(name, door::quoted_list(split_list(list), ","));
+  return bare_field(name, net::quoted_list(split_list(list), ","));
 }
 
 std::string gates_of(const EtcdOptions& options) {
@@ -50,7 +50,7 @@ std::string settings_of(const EtcdOptions& options, Version version) {
   const std::uint64_t count = options.snapshot_count;
   const std::int64_t quota = options.quota_backend_bytes;
   std::string out = log_field("etcd-version", number_of(options));
-  out += bare_field("member-initialized", host::folder_exists(folder + "/member"));
+  out += bare_field("member-initialized", platform::folder_exists(folder + "/member"));
   out += log_field("name", options.name);
   out += log_field("data-dir", folder);
   out += log_field("wal-dir", options.wal_dir);
@@ -89,7 +89,7 @@ std::string settings_of(const EtcdOptions& options, Version version) {
 
 // A certificate does nothing for these. `whose`: "client" or "peer".
 void say_ignored_certificates(const EtcdLog& log, const std::string& whose,
-                              const std::string& listening, const door::TlsOptions& tls) {
+                              const std::string& listening, const net::TlsOptions& tls) {
   const auto urls = parse_urls(listening);
   if (!urls) return;
   const bool is_peers = whose == "peer";
@@ -141,13 +141,13 @@ void say_published(const EtcdLog& log, const sim::World& world) {
           "enabled capabilities for version", text(R"(,"cluster-version":"{}")", version));
 }
 
-std::string shown_address(const door::SocketAddress& address) {
+std::string shown_address(const net::SocketAddress& address) {
   constexpr std::string_view kFile = "unix:";
   if (address.host.starts_with(kFile)) return address.host.substr(kFile.size());
   return text("{}:{}", address.host, address.port);
 }
 
-void say_serving(const EtcdLog& log, const door::SocketAddress& address, std::string_view traffic) {
+void say_serving(const EtcdLog& log, const net::SocketAddress& address, std::string_view traffic) {
   const std::string where = shown_address(address);
   const std::string fields = text(R"(,"traffic":"{}","address":"{}")", traffic, where);
   if (address.is_secure) {
@@ -186,26 +186,26 @@ void say_start(const EtcdLog& log, const EtcdFlags& flags, Version version) {
           settings_of(options, version));
 }
 
-void say_ready(const EtcdLog& log, const door::LiveServer& door) {
-  const sim::World& world = door.live().world();
-  if (!door.lost_log().empty()) {
-    log.say(ZapLevel::Warn, "orrery", door.lost_log(), door.lost_log(), "");
+void say_ready(const EtcdLog& log, const net::LiveServer& api_server) {
+  const sim::World& world = api_server.live().world();
+  if (!api_server.lost_log().empty()) {
+    log.say(ZapLevel::Warn, "orrery", api_server.lost_log(), api_server.lost_log(), "");
   }
   say_published(log, world);
   // Who waits for it may ask at once.
   log.say(ZapLevel::Info, "embed", "ready to serve client requests",
           "ready to serve client requests", "");
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const door::MemberAddresses& addresses = door.addresses_of(no);
-    for (const door::SocketAddress& metrics : addresses.metrics) {
+    const net::MemberAddresses& addresses = api_server.addresses_of(no);
+    for (const net::SocketAddress& metrics : addresses.metrics) {
       const std::string url =
           text("{}://{}", metrics.is_secure ? "https" : "http", shown_address(metrics));
       log.say(ZapLevel::Info, "embed", "listening for metrics on " + url, "serving metrics",
               text(R"(,"address":"{}")", url));
     }
-    for (const door::SocketAddress& http : addresses.http) say_serving(log, http, "http");
+    for (const net::SocketAddress& http : addresses.http) say_serving(log, http, "http");
     const std::string_view traffic = addresses.http.empty() ? "grpc+http" : "grpc";
-    for (const door::SocketAddress& client : addresses.clients) say_serving(log, client, traffic);
+    for (const net::SocketAddress& client : addresses.clients) say_serving(log, client, traffic);
   }
 }
 

@@ -3,16 +3,16 @@
 //   from: etcd server/embed/etcd.go (print, serveClients, serveMetrics), serve.go (serve), etcdmain/etcd.go
 #pragma once
 
-#include "net/server/live_server.h"
 #include "net/etcd/etcd_flags.h"
 #include "net/etcd/etcd_log.h"
+#include "net/server/live_server.h"
 
 namespace orrery::etcd {
 
 // Before anything is begun: flags that the release gives up, flags without an effect, and all that counts.
 void say_start(const EtcdLog& log, const EtcdFlags& flags, server::Version version);
 // Once everybody can ask. The last line is what test suites wait for.
-void say_ready(const EtcdLog& log, const door::LiveServer& door);
+void say_ready(const EtcdLog& log, const net::LiveServer& api_server);
 
 // What to do where a discovery service had no place for this member. `why` is its last word.
 void say_undiscovered(const EtcdLog& log, const EtcdOptions& options, const std::string& why);

@@ -4,11 +4,11 @@
 #include <string_view>
 
 #include "base/json.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "net/api/go_formatting.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -69,4 +69,4 @@ std::optional<nanoseconds> ahead_of(const std::string& page) {
   return time ? std::optional(unix_time() - *time) : std::nullopt;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

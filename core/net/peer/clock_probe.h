@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace orrery::door {
+namespace orrery::net {
 
 // Of this host, now.
 std::string clock_page();
@@ -15,4 +15,4 @@ std::string clock_page();
 // How far this host's clock is ahead of the one that a page shows; below 0 = it is behind. None = it shows none.
 std::optional<std::chrono::nanoseconds> ahead_of(const std::string& page);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "net/peer/outgoing_connection.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -19,11 +19,11 @@ std::vector<std::string> sorted(std::vector<std::string> urls) {
 }  // namespace
 
 Result<ClusterView> ask_for_cluster(const std::vector<std::string>& peer_urls, PeerTls* tls,
-                                    std::chrono::milliseconds patience) {
+                                    std::chrono::milliseconds time_limit) {
   for (const std::string& url : peer_urls) {
     const std::string request =
         text("GET /members HTTP/1.1\r\nHost: {}\r\nContent-Length: 0\r\n\r\n", without_scheme(url));
-    const PeerAnswer answer = wait_for_answer({.url = url, .tls = tls}, request, patience);
+    const PeerAnswer answer = wait_for_answer({.url = url, .tls = tls}, request, time_limit);
     const auto id = read_id(answer.cluster);
     auto members = members_in(answer);
     if (!id || !members) continue;
@@ -57,4 +57,4 @@ Result<rpc::Member> find_self(const ClusterView& view, const NamedUrls& named,
   return std::move(*out);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -13,7 +13,7 @@
 #include "net/tls/peer_tls.h"
 #include "proto/rpc/cluster_messages.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct ClusterView {
   std::uint64_t cluster = 0;
@@ -22,7 +22,7 @@ struct ClusterView {
 
 // Of the first of these that answers; each has so much time. `tls`: for https. Errors: Unavailable, in etcd's words.
 Result<ClusterView> ask_for_cluster(const std::vector<std::string>& peer_urls, PeerTls* tls,
-                                    std::chrono::milliseconds patience);
+                                    std::chrono::milliseconds time_limit);
 
 // Each member with its URLs, as --initial-cluster names them.
 using NamedUrls = std::vector<std::pair<std::string, std::vector<std::string>>>;
@@ -30,4 +30,4 @@ using NamedUrls = std::vector<std::pair<std::string, std::vector<std::string>>>;
 Result<rpc::Member> find_self(const ClusterView& view, const NamedUrls& named,
                               const std::string& name);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "net/api/go_formatting.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 HostAndPort host_and_port(std::string_view url) {
   url = without_scheme(url);
@@ -42,7 +42,7 @@ Dial::Dial(const std::string& url) : found_(std::make_shared<Found>()) {
 Dial::State Dial::connect() {
   if (!found_->name) return fail("lookup: no such host");
   const SocketName& name = *found_->name;
-  socket_ = host::Descriptor(
+  socket_ = platform::Descriptor(
       ::socket(name.bytes.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
   const int on = 1;
   ::setsockopt(descriptor(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
@@ -69,4 +69,4 @@ Dial::State Dial::step() {
   return state_;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

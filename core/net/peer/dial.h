@@ -11,7 +11,7 @@
 #include "net/transport/sockets.h"
 #include "platform/file_descriptor.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct HostAndPort {
   std::string host;
@@ -32,7 +32,7 @@ class Dial {
   // To be polled for output; below 0 = there is none yet.
   int descriptor() const { return socket_.number(); }
   // Of a connection that stands.
-  host::Descriptor take() { return std::move(socket_); }
+  platform::Descriptor take() { return std::move(socket_); }
   // Why it has failed, in Go's words.
   const std::string& why() const { return why_; }
 
@@ -49,7 +49,7 @@ class Dial {
   std::string whom_;  // "tcp 127.0.0.1:2380"
   std::string why_;
   std::shared_ptr<Found> found_;
-  host::Descriptor socket_;
+  platform::Descriptor socket_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -10,7 +10,7 @@
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -31,22 +31,22 @@ bool is_of_another_cluster(const PeerIdentity& self, std::string_view head) {
 
 }  // namespace
 
-bool IncomingLine::serve(short happened, PeerClock::time_point now) {
-  if (!PeerLine::serve(happened, now)) return false;
+bool IncomingConnection::serve(short happened, PeerClock::time_point now) {
+  if (!PeerConnection::serve(happened, now)) return false;
   if (stream_ || ticket_ != 0) return true;
   const bool is_last = closes_ && waiting() == 0;
   return !is_last && now - heard_at() < kIdleTime;
 }
 
-void IncomingLine::refuse(int status, std::string_view why) {
+void IncomingConnection::refuse(int status, std::string_view why) {
   answer({.status = status, .body = std::string(why) + "\n"});
 }
 
-void IncomingLine::answer(const PeerAnswer& answer) {
+void IncomingConnection::answer(const PeerAnswer& answer) {
   ticket_ = 0;
   if (const NodeId from = std::exchange(snapshot_from_, NodeId(0)); from != NodeId(0)) {
     const auto time = std::chrono::nanoseconds(PeerClock::now() - since_).count();
-    desk_->figures[from].received.end(answer.status == 204, time);
+    dock_area_->figures[from].received.end(answer.status == 204, time);
   }
   closes_ = header_in(head_, "connection") == "close";
   const std::string_view allowed = answer.status != 405 ? ""
@@ -56,31 +56,31 @@ void IncomingLine::answer(const PeerAnswer& answer) {
   std::string head = text("HTTP/1.1 {} {}\r\n", answer.status, reason_of(answer.status));
   if (!allowed.empty()) head += text("Allow: {}\r\n", allowed);
   if (answer.status >= 400) head += "X-Content-Type-Options: nosniff\r\n";
-  head += text("X-Etcd-Cluster-ID: {}\r\nX-Server-Version: {}\r\n", id_text(desk_->self.cluster),
-               desk_->self.release);
+  head += text("X-Etcd-Cluster-ID: {}\r\nX-Server-Version: {}\r\n",
+               id_text(dock_area_->self.cluster), dock_area_->self.release);
   if (answer.status != 204) {
     head += text("Content-Type: {}\r\nContent-Length: {}\r\n", answer.type, answer.body.size());
   }
   say(head + "\r\n" + answer.body);
 }
 
-bool IncomingLine::refuse() {
-  const std::string why = why_refused(desk_->self, head_);
+bool IncomingConnection::refuse() {
+  const std::string why = why_refused(dock_area_->self, head_);
   if (why.empty()) return false;
-  desk_->tell(turned_away(desk_->self, head_, why));
+  dock_area_->tell(turned_away(dock_area_->self, head_, why));
   refuse(412, why);
   return true;
 }
 
 // from: etcd rafthttp util.go (addRemoteFromRequest)
-void IncomingLine::meet_sender() {
+void IncomingConnection::meet_sender() {
   const auto id = read_id(header_in(head_, "x-server-from"));
   const auto urls = split_list(header_in(head_, "x-peerurls"));
-  if (!id || urls.empty() || desk_->table.members.contains(NodeId(*id))) return;
-  desk_->strangers[NodeId(*id)] = urls;
+  if (!id || urls.empty() || dock_area_->table.members.contains(NodeId(*id))) return;
+  dock_area_->strangers[NodeId(*id)] = urls;
 }
 
-void IncomingLine::open_stream() {
+void IncomingConnection::open_stream() {
   if (request_.method != "GET") return refuse(405, "Method Not Allowed");
   if (refuse()) return;
   const std::string_view rest = std::string_view(request_.path).substr(kStreams.size());
@@ -89,48 +89,48 @@ void IncomingLine::open_stream() {
   if (kind != "msgapp" && kind != "message") return refuse(404, "invalid path");
   const auto from = read_id(rest.substr(std::min(slash + 1, rest.size())));
   if (!from) return refuse(404, "invalid from");
-  if (desk_->table.removed.contains(NodeId(*from))) return refuse(410, "removed member");
-  if (!desk_->table.members.contains(NodeId(*from))) {
+  if (dock_area_->table.removed.contains(NodeId(*from))) return refuse(410, "removed member");
+  if (!dock_area_->table.members.contains(NodeId(*from))) {
     meet_sender();
-    desk_->tell(unknown_caller(desk_->self, NodeId(*from)));
+    dock_area_->tell(unknown_caller(dock_area_->self, NodeId(*from)));
     return refuse(404, "error sender not found");
   }
-  if (header_in(head_, "x-raft-to") != id_text(desk_->self.id)) {
+  if (header_in(head_, "x-raft-to") != id_text(dock_area_->self.id)) {
     return refuse(412, "to field mismatch");
   }
   const StreamKind carries = kind == "msgapp" ? StreamKind::Appends : StreamKind::Others;
   say(
       text("HTTP/1.1 200 OK\r\nX-Etcd-Cluster-ID: {}\r\nX-Server-Version: {}\r\n"
            "Transfer-Encoding: chunked\r\n\r\n",
-           id_text(desk_->self.cluster), desk_->self.release));
+           id_text(dock_area_->self.cluster), dock_area_->self.release));
   stream_ = Stream{.to = NodeId(*from), .kind = carries, .writer = StreamWriter(carries)};
-  desk_->news.met.push_back(NodeId(*from));
+  dock_area_->news.met.push_back(NodeId(*from));
 }
 
 // Who was removed is told so. What is meant for somebody else is no fault of whoever sends it: told the same, he would
 // take himself for removed and end.
 // from: etcd server.go (Process), rafthttp http.go (pipelineHandler)
-void IncomingLine::take_message() {
+void IncomingConnection::take_message() {
   auto message = raftpb::decode<raftpb::Message>(bytes_);
   if (!message) {
     const NodeId whom(read_id(header_in(head_, "x-server-from")).value_or(0));
-    desk_->tell(not_understood(desk_->self, whom, message.error().detail));
+    dock_area_->tell(not_understood(dock_area_->self, whom, message.error().detail));
     return refuse(400, "error unmarshalling raft message");
   }
-  if (desk_->table.removed.contains(message->from)) {
+  if (dock_area_->table.removed.contains(message->from)) {
     return refuse(403, "cannot process message from removed member");
   }
-  if (message->to != desk_->self.id) {
-    desk_->tell(meant_for_another(desk_->self, message->from, message->to));
+  if (message->to != dock_area_->self.id) {
+    dock_area_->tell(meant_for_another(dock_area_->self, message->from, message->to));
     return refuse(500, "error processing raft message");
   }
   const NodeId from = message->from;
-  desk_->figures[from].received_bytes += bytes_.size();
-  if (!is_local(message->type)) desk_->news.messages.push_back({from, std::move(*message)});
+  dock_area_->figures[from].received_bytes += bytes_.size();
+  if (!is_local(message->type)) dock_area_->news.messages.push_back({from, std::move(*message)});
   answer({.status = 204});
 }
 
-void IncomingLine::take_snapshot() {
+void IncomingConnection::take_snapshot() {
   constexpr std::size_t kLength = 8;
   const auto size = from_big_endian(BytesView(bytes_).substr(0, kLength));
   if (!size || *size > bytes_.size() - kLength) {
@@ -141,30 +141,30 @@ void IncomingLine::take_snapshot() {
     return refuse(400, text("failed to decode raft message ({})", message.error().detail));
   }
   if (message->type != raftpb::MessageType::Snap) return refuse(400, "wrong raft message type");
-  if (desk_->table.removed.contains(message->from)) {
+  if (dock_area_->table.removed.contains(message->from)) {
     return refuse(403, "cannot process message from removed member");
   }
-  if (message->to != desk_->self.id) {
-    desk_->tell(meant_for_another(desk_->self, message->from, message->to));
+  if (message->to != dock_area_->self.id) {
+    dock_area_->tell(meant_for_another(dock_area_->self, message->from, message->to));
     return refuse(500,
                   "failed to process raft message (cannot process message to mismatch member)");
   }
   ticket_ = new_ticket();
   snapshot_from_ = message->from;
-  PeerFigures& figures = desk_->figures[message->from];
+  PeerCounters& figures = dock_area_->figures[message->from];
   figures.received_bytes += bytes_.size();
   ++figures.received.under_way;
   bytes_.erase(0, kLength + *size);
-  desk_->news.snapshots.push_back(
+  dock_area_->news.snapshots.push_back(
       {.ticket = ticket_, .message = std::move(*message), .db = std::exchange(bytes_, {})});
 }
 
-void IncomingLine::end_request() {
+void IncomingConnection::end_request() {
   if (request_.path.starts_with(kStreams)) return open_stream();
   if (request_.path == kProbe) {
     return answer({.status = 200, .type = "text/plain; charset=utf-8", .body = clock_page()});
   }
-  if (request_.path == kHashes && is_of_another_cluster(desk_->self, head_)) {
+  if (request_.path == kHashes && is_of_another_cluster(dock_area_->self, head_)) {
     return refuse(412, "cluster ID mismatch");
   }
   if (request_.path == kHashes && request_.method != "GET") {
@@ -173,7 +173,7 @@ void IncomingLine::end_request() {
   if (request_.path != kPosted && request_.path != kPostedSnapshot) {
     request_.body = std::exchange(bytes_, {});
     ticket_ = new_ticket();
-    desk_->news.pages.push_back({.ticket = ticket_, .request = request_});
+    dock_area_->news.pages.push_back({.ticket = ticket_, .request = request_});
     return;
   }
   if (request_.method != "POST") return refuse(405, "Method Not Allowed");
@@ -182,7 +182,7 @@ void IncomingLine::end_request() {
   request_.path == kPosted ? take_message() : take_snapshot();
 }
 
-bool IncomingLine::begin_request() {
+bool IncomingConnection::begin_request() {
   auto head = take_head(come_);
   if (!head) return false;
   head_ = std::move(*head);
@@ -202,7 +202,7 @@ bool IncomingLine::begin_request() {
 }
 
 // Whoever hears a stream has nothing to say on it.
-bool IncomingLine::receive() {
+bool IncomingConnection::receive() {
   while (!stream_ && ticket_ == 0 && !is_over()) {
     if (!body_ && !begin_request()) return !is_over() && come_.size() <= kLongestHead;
     if (!body_->take(come_, bytes_)) return false;
@@ -214,17 +214,17 @@ bool IncomingLine::receive() {
   return !is_over();
 }
 
-std::size_t IncomingLine::write(const raftpb::Message& message) {
+std::size_t IncomingConnection::write(const raftpb::Message& message) {
   Bytes bytes;
   stream_->writer.write(bytes, message);
   say(http_chunk(bytes));
   return bytes.size();
 }
 
-void IncomingLine::write_sign() {
+void IncomingConnection::write_sign() {
   Bytes bytes;
   stream_->writer.write_sign(bytes);
   say(http_chunk(bytes));
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -1,4 +1,4 @@
-// IncomingLine: a connection that another member, or anybody, has made to a member's peer address.
+// IncomingConnection: a connection that another member, or anybody, has made to a member's peer address.
 //   used by: peer_transport.h    uses: http_text.h, message_stream.h, peer_identity.h
 //   ideas:   one request after the other, until one asks for a stream: from then on the line carries what this member
 //            has to say to that one, as an answer without an end.
@@ -12,9 +12,9 @@
 #include "net/peer/peer_connection.h"
 #include "net/transport/http_text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
-class IncomingLine : public PeerLine {
+class IncomingConnection : public PeerConnection {
  public:
   struct Stream {
     NodeId to;
@@ -22,8 +22,8 @@ class IncomingLine : public PeerLine {
     StreamWriter writer;
   };
 
-  IncomingLine(int descriptor, std::unique_ptr<TlsStream> tls, PeerDesk& desk)
-      : PeerLine(descriptor, std::move(tls)), desk_(&desk) {}
+  IncomingConnection(int descriptor, std::unique_ptr<TlsStream> tls, PeerContext& dock_area)
+      : PeerConnection(descriptor, std::move(tls)), dock_area_(&dock_area) {}
 
   bool serve(short happened, PeerClock::time_point now) override;
 
@@ -55,7 +55,7 @@ class IncomingLine : public PeerLine {
   NodeId snapshot_from_;
   PeerClock::time_point since_;  // the request at hand
 
-  PeerDesk* desk_;
+  PeerContext* dock_area_;
   std::string head_;              // of the request at hand; empty = none yet
   std::optional<HttpBody> body_;  // likewise
   std::string bytes_;             // of its body
@@ -65,4 +65,4 @@ class IncomingLine : public PeerLine {
   std::optional<Stream> stream_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

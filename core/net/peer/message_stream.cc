@@ -10,7 +10,7 @@
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -169,4 +169,4 @@ bool is_local(raftpb::MessageType type) {
   return std::ranges::find(kLocal, type) != kLocal.end();
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

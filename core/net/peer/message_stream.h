@@ -16,7 +16,7 @@
 #include "base/strong_types.h"
 #include "proto/raftpb.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 enum class StreamKind : std::uint8_t { Appends, Others };
 
@@ -73,4 +73,4 @@ void write_whole(Bytes& out, const raftpb::Message& message);
 // from: etcd raft util.go (IsLocalMsg)
 bool is_local(raftpb::MessageType type);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -3,10 +3,10 @@
 #include <string_view>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -37,15 +37,15 @@ std::string request_text(const PeerIdentity& self, const std::string& url, const
          asked.body;
 }
 
-short OutgoingLine::events() const {
-  return dial_ == nullptr ? PeerLine::events() : short{POLLOUT};
+short OutgoingConnection::events() const {
+  return dial_ == nullptr ? PeerConnection::events() : short{POLLOUT};
 }
 
-void OutgoingLine::tell(bool is_whole) {
+void OutgoingConnection::tell(bool is_whole) {
   if (!std::exchange(is_told_, true)) hear_all(is_whole);
 }
 
-bool OutgoingLine::secure() {
+bool OutgoingConnection::secure() {
   if (!callee_.url.starts_with("https://") && !callee_.url.starts_with("unixs://")) return true;
   auto tls = callee_.tls == nullptr
                  ? nullptr
@@ -55,7 +55,7 @@ bool OutgoingLine::secure() {
   return true;
 }
 
-bool OutgoingLine::serve_dial(PeerClock::time_point now) {
+bool OutgoingConnection::serve_dial(PeerClock::time_point now) {
   const Dial::State state = dial_->step();
   if (state != Dial::State::Connected) {
     unreached_ = dial_->why();
@@ -71,7 +71,7 @@ bool OutgoingLine::serve_dial(PeerClock::time_point now) {
   return true;
 }
 
-bool OutgoingLine::serve(short happened, PeerClock::time_point now) {
+bool OutgoingConnection::serve(short happened, PeerClock::time_point now) {
   if (dial_ != nullptr) {
     const bool goes_on = serve_dial(now);
     if (!goes_on) tell(false);
@@ -79,14 +79,14 @@ bool OutgoingLine::serve(short happened, PeerClock::time_point now) {
   }
   // While something goes out, the other side has nothing to say.
   if (std::exchange(waited_, waiting()) != waiting()) began_ = now;
-  const bool is_there = PeerLine::serve(happened, now);
-  is_silent_ = is_there && now - std::max(heard_at(), began_) >= patience_;
+  const bool is_there = PeerConnection::serve(happened, now);
+  is_silent_ = is_there && now - std::max(heard_at(), began_) >= time_limit_;
   const bool goes_on = is_there && !is_silent_;
   if (!goes_on) tell(false);
   return goes_on;
 }
 
-bool OutgoingLine::receive() {
+bool OutgoingConnection::receive() {
   if (!body_) {
     auto head = take_head(come_);
     if (!head) return come_.size() <= kLongestHead;
@@ -105,7 +105,7 @@ bool OutgoingLine::receive() {
   return false;
 }
 
-void OutgoingLine::hear_end() {
+void OutgoingConnection::hear_end() {
   tell(body_ && body_->ends_with_connection());
 }
 
@@ -129,11 +129,11 @@ void QuestionLine::hear_all(bool is_whole) {
 }
 
 PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
-                           std::chrono::milliseconds patience) {
+                           std::chrono::milliseconds time_limit) {
   constexpr int kLook = 10;  // units: milliseconds
   std::optional<PeerAnswer> out;
-  QuestionLine line(callee, request, patience, [&](const PeerAnswer& answer) { out = answer; });
-  const auto until = PeerClock::now() + patience;
+  QuestionLine line(callee, request, time_limit, [&](const PeerAnswer& answer) { out = answer; });
+  const auto until = PeerClock::now() + time_limit;
   while (!out && PeerClock::now() < until) {
     pollfd polled = waiting_for(line.polled(), line.events());
     (void)::poll(&polled, 1, kLook);
@@ -143,12 +143,12 @@ PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
   return {.status = 0, .body = line.why_unreached()};
 }
 
-StreamLine::StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerDesk& desk)
-    : OutgoingLine(callee, stream_request(desk.self, callee.url, kind, from), kSilence),
-      desk_(&desk),
+StreamLine::StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerContext& dock_area)
+    : OutgoingConnection(callee, stream_request(dock_area.self, callee.url, kind, from), kSilence),
+      dock_area_(&dock_area),
       from_(from),
       kind_(kind),
-      reader_(kind, desk.self.id, from) {}
+      reader_(kind, dock_area.self.id, from) {}
 
 std::string StreamLine::cluster() const {
   return std::string(header_in(head_, "x-etcd-cluster-id"));
@@ -156,9 +156,9 @@ std::string StreamLine::cluster() const {
 
 bool StreamLine::hear_head(int status) {
   constexpr int kTurnedAway = 412;
-  if (status == 410) desk_->news.is_removed = true;
+  if (status == 410) dock_area_->news.is_removed = true;
   is_open_ = status == 200;
-  if (is_open_) desk_->news.met.push_back(from_);
+  if (is_open_) dock_area_->news.met.push_back(from_);
   return is_open_ || status == kTurnedAway;
 }
 
@@ -172,7 +172,7 @@ void StreamLine::hear_all(bool is_whole) {
 bool StreamLine::hear_body() {
   constexpr std::size_t kLongestRefusal = 4'096;
   if (!is_open_) return bytes_.size() <= kLongestRefusal;
-  desk_->figures[from_].received_bytes += bytes_.size();
+  dock_area_->figures[from_].received_bytes += bytes_.size();
   reader_.feed(bytes_);
   bytes_.clear();
   for (;;) {
@@ -183,8 +183,8 @@ bool StreamLine::hear_body() {
     }
     if (!*message) return true;
     if (is_local((*message)->type)) continue;
-    desk_->news.messages.push_back({from_, std::move(**message)});
+    dock_area_->news.messages.push_back({from_, std::move(**message)});
   }
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -1,4 +1,4 @@
-// OutgoingLine: a connection that a member makes to another: one request, and what is answered.
+// OutgoingConnection: a connection that a member makes to another: one request, and what is answered.
 //   used by: peer_transport.h, cluster_view.cc, cli (key_service.h)
 //   uses:    dial.h, http_text.h, message_stream.h, peer_tls.h
 //   from: etcd server/etcdserver/api/rafthttp stream.go (streamReader), pipeline.go, snapshot_sender.go
@@ -15,7 +15,7 @@
 #include "net/tls/peer_tls.h"
 #include "net/transport/http_text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // Whom a line is to reach.
 struct Callee {
@@ -23,15 +23,15 @@ struct Callee {
   PeerTls* tls = nullptr;  // for https
 };
 
-class OutgoingLine : public PeerLine {
+class OutgoingConnection : public PeerConnection {
  public:
   // `patience`: how long the other side may be silent.
-  OutgoingLine(Callee callee, std::string request, PeerClock::duration patience)
-      : PeerLine(-1),
+  OutgoingConnection(Callee callee, std::string request, PeerClock::duration time_limit)
+      : PeerConnection(-1),
         callee_(std::move(callee)),
         dial_(std::make_unique<Dial>(callee_.url)),
         request_(std::move(request)),
-        patience_(patience),
+        time_limit_(time_limit),
         began_(PeerClock::now()) {}
 
   short events() const override;
@@ -70,7 +70,7 @@ class OutgoingLine : public PeerLine {
   std::unique_ptr<Dial> dial_;  // null = it stands
   std::string unreached_;
   std::string request_;
-  PeerClock::duration patience_;
+  PeerClock::duration time_limit_;
   PeerClock::time_point began_;
   std::size_t waited_ = 0;  // bytes that were to go out when it was last looked at
   std::optional<HttpBody> body_;
@@ -79,12 +79,13 @@ class OutgoingLine : public PeerLine {
 };
 
 // A request whose answer somebody wants to know.
-class QuestionLine : public OutgoingLine {
+class QuestionLine : public OutgoingConnection {
  public:
   using Done = std::function<void(const PeerAnswer& answer)>;
 
-  QuestionLine(Callee callee, std::string request, PeerClock::duration patience, Done done)
-      : OutgoingLine(std::move(callee), std::move(request), patience), done_(std::move(done)) {}
+  QuestionLine(Callee callee, std::string request, PeerClock::duration time_limit, Done done)
+      : OutgoingConnection(std::move(callee), std::move(request), time_limit),
+        done_(std::move(done)) {}
 
  private:
   bool hear_head(int status) override;
@@ -97,12 +98,12 @@ class QuestionLine : public OutgoingLine {
 
 // Asks, and waits for the answer. Status 0: there was none; the body is then why, in Go's words, or empty.
 PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
-                           std::chrono::milliseconds patience);
+                           std::chrono::milliseconds time_limit);
 
 // What another member has to say, as long as the line holds.
-class StreamLine : public OutgoingLine {
+class StreamLine : public OutgoingConnection {
  public:
-  StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerDesk& desk);
+  StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerContext& dock_area);
 
   // Has it ever carried anything? If not, the member may have another address.
   bool is_open() const { return is_open_; }
@@ -118,7 +119,7 @@ class StreamLine : public OutgoingLine {
   bool hear_body() override;
   void hear_all(bool is_whole) override;
 
-  PeerDesk* desk_;
+  PeerContext* dock_area_;
   NodeId from_;
   StreamKind kind_;
   StreamReader reader_;
@@ -130,4 +131,4 @@ class StreamLine : public OutgoingLine {
 std::string request_text(const PeerIdentity& self, const std::string& url, const PeerRequest& asked,
                          const std::string& more = "");
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -4,14 +4,14 @@
 #include <vector>
 
 #include "base/json.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "datadir/member_identity.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 #include "proto/wire.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -261,4 +261,4 @@ PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer) {
                        hash->header.revision, hash->hash, hash->compact_revision, revision)};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -12,7 +12,7 @@
 #include "proto/rpc/rpc.h"
 #include "server/packet.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // A request of any kind on a peer's address.
 struct PeerRequest {
@@ -44,4 +44,4 @@ server::CallAnswer answer_in(const rpc::Request& request, const PeerAnswer& answ
 std::optional<rpc::Request> request_in(const PeerRequest& asked);
 PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -4,7 +4,7 @@
 
 #include "net/transport/sockets.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -13,17 +13,17 @@ constexpr int kReads = 16;  // before the others have their turn
 
 }  // namespace
 
-short PeerLine::events() const {
+short PeerConnection::events() const {
   if (tls_ != nullptr) return tls_->events(waiting() > 0);
   return static_cast<short>(POLLIN | (waiting() == 0 ? 0 : POLLOUT));
 }
 
-ssize_t PeerLine::send_now(std::string_view words) {
+ssize_t PeerConnection::send_now(std::string_view words) {
   if (tls_ != nullptr) return tls_->send(words);
   return ::send(descriptor(), words.data(), words.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
 }
 
-void PeerLine::flush() {
+void PeerConnection::flush() {
   while (waiting() > 0) {
     const ssize_t gone = send_now(std::string_view(to_go_).substr(gone_));
     if (gone < 0 && errno == EINTR) continue;
@@ -37,13 +37,13 @@ void PeerLine::flush() {
   gone_ = 0;
 }
 
-void PeerLine::say(std::string_view words) {
+void PeerConnection::say(std::string_view words) {
   const bool is_free = waiting() == 0;
   to_go_ += words;
   if (is_free && socket_.is_open()) flush();
 }
 
-bool PeerLine::read(PeerClock::time_point now) {
+bool PeerConnection::read(PeerClock::time_point now) {
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): filled before it is read
   std::array<char, kRead> piece;
   for (int i = 0; i < kReads; ++i) {
@@ -63,7 +63,7 @@ bool PeerLine::read(PeerClock::time_point now) {
   return true;
 }
 
-bool PeerLine::serve(short happened, PeerClock::time_point now) {
+bool PeerConnection::serve(short happened, PeerClock::time_point now) {
   if (is_over_) return false;
   // TLS may have to write before it can read, and the other way round.
   const bool is_tls_due = tls_ != nullptr && (happened != 0 || events() == 0);
@@ -73,4 +73,4 @@ bool PeerLine::serve(short happened, PeerClock::time_point now) {
   return !is_over_;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -1,4 +1,4 @@
-// PeerLine: one connection between members, whoever began it: bytes in, bytes out.
+// PeerConnection: one connection between members, whoever began it: bytes in, bytes out.
 //   used by: incoming_connection.h, outgoing_connection.h, peer_transport.h    uses: sockets.h, tls_stream.h
 //   ideas:   never waits: what cannot go out at once goes when the socket takes it.
 #pragma once
@@ -11,14 +11,14 @@
 #include "net/tls/tls_stream.h"
 #include "platform/file_descriptor.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
-class PeerLine {
+class PeerConnection {
  public:
   // Takes over the descriptor; below 0 = there is none yet.
-  explicit PeerLine(int descriptor, std::unique_ptr<TlsStream> tls = nullptr)
+  explicit PeerConnection(int descriptor, std::unique_ptr<TlsStream> tls = nullptr)
       : socket_(descriptor), tls_(std::move(tls)), heard_at_(PeerClock::now()) {}
-  virtual ~PeerLine() = default;
+  virtual ~PeerConnection() = default;
 
   int descriptor() const { return socket_.number(); }
   // What it waits for, as poll() has it. 0 = for nothing of the socket's: it must be served again soon.
@@ -38,7 +38,7 @@ class PeerLine {
   virtual bool receive() = 0;
   // The other side has closed.
   virtual void hear_end() {}
-  void set_socket(host::Descriptor socket) { socket_ = std::move(socket); }
+  void set_socket(platform::Descriptor socket) { socket_ = std::move(socket); }
   void set_tls(std::unique_ptr<TlsStream> tls) { tls_ = std::move(tls); }
   PeerClock::time_point heard_at() const { return heard_at_; }
 
@@ -49,7 +49,7 @@ class PeerLine {
   bool read(PeerClock::time_point now);
   void flush();
 
-  host::Descriptor socket_;
+  platform::Descriptor socket_;
   std::unique_ptr<TlsStream> tls_;  // ends first: it still has a last word
   std::string to_go_;
   std::size_t gone_ = 0;  // of it
@@ -57,4 +57,4 @@ class PeerLine {
   bool is_over_ = false;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -1,4 +1,4 @@
-// PeerDesk: what the connections of one member to the others work on, and what they have for the world's thread.
+// PeerContext: what the connections of one member to the others work on, and what they have for the world's thread.
 //   used by: incoming_connection.h, outgoing_connection.h, peer_transport.h    uses: peer_calls.h, peer_identity.h, peer_warnings.h
 //   ideas:   guarded by the transport's mutex. What goes to the world's thread is made here and given away whole, for
 //            a Blob has one owner's thread.
@@ -20,7 +20,7 @@
 #include "net/peer/peer_warnings.h"
 #include "proto/raftpb.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 using PeerClock = std::chrono::steady_clock;
 
@@ -64,7 +64,7 @@ struct PeerTable {
   friend bool operator==(const PeerTable&, const PeerTable&) = default;
 };
 
-struct PeerDesk {
+struct PeerContext {
   PeerIdentity self;
   PeerTable table;
   // Members that this one does not know yet and that have spoken, with what they say of themselves: they must be
@@ -86,4 +86,4 @@ struct PeerDesk {
   }
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

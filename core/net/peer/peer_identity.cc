@@ -3,11 +3,11 @@
 #include <charconv>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "net/transport/http_text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -68,4 +68,4 @@ std::string why_refused(const PeerIdentity& self, std::string_view head) {
   return is_same ? "" : "cluster ID mismatch";
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

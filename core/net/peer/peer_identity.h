@@ -12,7 +12,7 @@
 
 #include "base/strong_types.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct PeerIdentity {
   NodeId id;
@@ -37,4 +37,4 @@ std::string identity_lines(const PeerIdentity& self);
 // What is wrong with whoever asks, in etcd's words; empty = nothing.
 std::string why_refused(const PeerIdentity& self, std::string_view head);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

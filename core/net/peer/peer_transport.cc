@@ -9,7 +9,7 @@
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -33,7 +33,7 @@ constexpr std::array kStreamKinds{StreamKind::Appends, StreamKind::Others};
 PeerTransport::PeerTransport(const PeerIdentity& self, std::shared_ptr<PeerTls> tls,
                              std::function<void()> on_news)
     : tls_(std::move(tls)), on_news_(std::move(on_news)) {
-  desk_.self = self;
+  dock_area_.self = self;
   thread_ = std::thread([this] { run(); });
 }
 
@@ -49,13 +49,13 @@ PeerTransport::~PeerTransport() {
 
 PeerNews PeerTransport::take() {
   const std::lock_guard lock(mutex_);
-  return std::exchange(desk_.news, {});
+  return std::exchange(dock_area_.news, {});
 }
 
 FiguresByPeer PeerTransport::figures() {
   const std::lock_guard lock(mutex_);
-  FiguresByPeer out = desk_.figures;
-  for (const auto& [id, urls] : desk_.table.members) out[id].is_active = is_linked(id);
+  FiguresByPeer out = dock_area_.figures;
+  for (const auto& [id, urls] : dock_area_.table.members) out[id].is_active = is_linked(id);
   return out;
 }
 
@@ -67,7 +67,8 @@ void PeerTransport::adopt(int descriptor, bool is_secure) {
       ::close(descriptor);
       return;
     }
-    incoming_.push_back(std::make_unique<IncomingLine>(descriptor, std::move(tls), desk_));
+    incoming_.push_back(
+        std::make_unique<IncomingConnection>(descriptor, std::move(tls), dock_area_));
   }
   wake_pipe_.wake();
 }
@@ -75,11 +76,11 @@ void PeerTransport::adopt(int descriptor, bool is_secure) {
 void PeerTransport::follow(const PeerTable& table) {
   {
     const std::lock_guard lock(mutex_);
-    if (table == desk_.table) return;
-    desk_.table = table;
+    if (table == dock_area_.table) return;
+    dock_area_.table = table;
     std::erase_if(peers_, [&](const auto& one) { return !table.members.contains(one.first); });
     for (const auto& [id, urls] : table.members) {
-      desk_.strangers.erase(id);
+      dock_area_.strangers.erase(id);
       peers_[id].urls = urls;
     }
     for (const auto& [key, line] : streams_) {
@@ -90,8 +91,8 @@ void PeerTransport::follow(const PeerTable& table) {
 }
 
 PeerTransport::Peer* PeerTransport::find(NodeId id) {
-  const auto stranger = desk_.strangers.find(id);
-  if (stranger != desk_.strangers.end()) peers_[id].urls = stranger->second;
+  const auto stranger = dock_area_.strangers.find(id);
+  if (stranger != dock_area_.strangers.end()) peers_[id].urls = stranger->second;
   const auto found = peers_.find(id);
   return found == peers_.end() || found->second.urls.empty() ? nullptr : &found->second;
 }
@@ -102,10 +103,10 @@ void PeerTransport::send(NodeId to, const raftpb::Message& message) {
   if (message.type == raftpb::MessageType::App) found = streams_.find({to, StreamKind::Appends});
   if (found == streams_.end()) found = streams_.find({to, StreamKind::Others});
   if (found == streams_.end()) return post(to, raftpb::encode(message));
-  IncomingLine& line = *found->second;
-  desk_.figures[to].sent_bytes += line.write(message);
+  IncomingConnection& line = *found->second;
+  dock_area_.figures[to].sent_bytes += line.write(message);
   if (line.waiting() > kMostWaitingBytes) {
-    ++desk_.figures[to].failed_sends;
+    ++dock_area_.figures[to].failed_sends;
     line.end();
   }
   if (line.waiting() > 0 || line.is_over()) wake_pipe_.wake();
@@ -115,8 +116,8 @@ void PeerTransport::post(NodeId to, const Bytes& message) {
   Peer* peer = find(to);
   if (peer == nullptr) return;
   if (peer->posts.size() >= kMostPosts) {
-    ++desk_.figures[to].failed_sends;
-    desk_.news.lost.push_back(to);
+    ++dock_area_.figures[to].failed_sends;
+    dock_area_.news.lost.push_back(to);
     return wake_pipe_.wake();
   }
   peer->posts.push_back(message);
@@ -129,21 +130,22 @@ void PeerTransport::begin_posts(NodeId to) {
     ++peer->posting;
     PeerRequest request{.method = "POST", .path = "/raft", .type = "application/protobuf"};
     request.body = std::move(peer->posts.front());
-    desk_.figures[to].sent_bytes += request.body.size();
+    dock_area_.figures[to].sent_bytes += request.body.size();
     peer->posts.pop_front();
     begin_request(to, request, [this, to](const PeerAnswer& answer) { on_posted(to, answer); });
   }
 }
 
 void PeerTransport::on_posted(NodeId to, const PeerAnswer& answer) {
-  if (answer.status == 403) desk_.news.is_removed = true;
+  if (answer.status == 403) dock_area_.news.is_removed = true;
   if (answer.status == 412) {
     const std::string why = answer.body.substr(0, answer.body.find('\n'));
-    desk_.tell(refused_post(desk_.self, {.whom = to, .why = why, .cluster = answer.cluster}));
+    dock_area_.tell(
+        refused_post(dock_area_.self, {.whom = to, .why = why, .cluster = answer.cluster}));
   }
   if (answer.status != 204) {
-    ++desk_.figures[to].failed_sends;
-    desk_.news.lost.push_back(to);
+    ++dock_area_.figures[to].failed_sends;
+    dock_area_.news.lost.push_back(to);
   }
   Peer* peer = find(to);
   if (peer == nullptr) return;
@@ -158,13 +160,13 @@ void PeerTransport::begin_request(NodeId to, const PeerRequest& request, Questio
   if (peer == nullptr) return done({.status = 0, .type = {}});
   const auto time = request.path == "/raft/snapshot" ? kSnapshotTime : kPostTime;
   outgoing_.push_back(std::make_unique<QuestionLine>(
-      callee(*peer), request_text(desk_.self, peer->url(), request), time, std::move(done)));
+      callee(*peer), request_text(dock_area_.self, peer->url(), request), time, std::move(done)));
 }
 
 void PeerTransport::ask(NodeId to, Ticket ticket, const PeerRequest& request) {
   const std::lock_guard lock(mutex_);
   begin_request(to, request, [this, ticket](const PeerAnswer& answer) {
-    desk_.news.answers.push_back({ticket, answer});
+    dock_area_.news.answers.push_back({ticket, answer});
   });
 }
 
@@ -175,15 +177,15 @@ void PeerTransport::post_snapshot(NodeId to, Ticket ticket, const raftpb::Messag
   write_whole(request.body, message);
   request.body += db;
   const std::lock_guard lock(mutex_);
-  ++desk_.figures[to].sent.under_way;
+  ++dock_area_.figures[to].sent.under_way;
   const auto since = PeerClock::now();
   const std::size_t size = request.body.size();
   begin_request(to, request, [this, to, ticket, since, size](const PeerAnswer& answer) {
     const bool is_good = answer.status == 204;
-    PeerFigures& figures = desk_.figures[to];
+    PeerCounters& figures = dock_area_.figures[to];
     figures.sent.end(is_good, std::chrono::nanoseconds(PeerClock::now() - since).count());
     is_good ? figures.sent_bytes += size : ++figures.failed_sends;
-    desk_.news.answers.push_back({ticket, answer});
+    dock_area_.news.answers.push_back({ticket, answer});
   });
 }
 
@@ -213,41 +215,41 @@ bool PeerTransport::is_linked(NodeId id) const {
 }
 
 void PeerTransport::dial_streams(PeerClock::time_point now) {
-  for (const auto& [id, urls] : desk_.table.members) {
+  for (const auto& [id, urls] : dock_area_.table.members) {
     Peer* peer = find(id);
     for (std::size_t i = 0; peer != nullptr && i < kKinds; ++i) {
       if (peer->next_dial.at(i) > now || hears(id, kStreamKinds.at(i))) continue;
       peer->next_dial.at(i) = now + kRedial;
       outgoing_.push_back(
-          std::make_unique<StreamLine>(callee(*peer), kStreamKinds.at(i), id, desk_));
+          std::make_unique<StreamLine>(callee(*peer), kStreamKinds.at(i), id, dock_area_));
     }
   }
 }
 
 // One stream of a kind for each member: the newest.
-void PeerTransport::attach(IncomingLine& line) {
+void PeerTransport::attach(IncomingConnection& line) {
   const StreamKey key{line.stream()->to, line.stream()->kind};
-  IncomingLine*& known = streams_[key];
+  IncomingConnection*& known = streams_[key];
   if (known == &line) return;
-  std::erase_if(desk_.told, [&](const auto& trouble) { return trouble.first == key.first; });
+  std::erase_if(dock_area_.told, [&](const auto& trouble) { return trouble.first == key.first; });
   if (known != nullptr) known->end();
   known = &line;
 }
 
-void PeerTransport::detach(const IncomingLine& line) {
+void PeerTransport::detach(const IncomingConnection& line) {
   if (!line.stream()) return;
   const auto found = streams_.find({line.stream()->to, line.stream()->kind});
   if (found != streams_.end() && found->second == &line) streams_.erase(found);
   const NodeId whom = line.stream()->to;
-  if (!is_linked(whom)) ++desk_.figures[whom].breaks;
-  if (line.waiting() > 0 || !is_linked(whom)) desk_.news.lost.push_back(whom);
+  if (!is_linked(whom)) ++dock_area_.figures[whom].breaks;
+  if (line.waiting() > 0 || !is_linked(whom)) dock_area_.news.lost.push_back(whom);
 }
 
 void PeerTransport::serve_incoming(const std::vector<pollfd>& polled, std::size_t count) {
   const auto now = PeerClock::now();
   std::size_t at = 1;
   for (auto one = incoming_.begin(); one != incoming_.end(); ++at) {
-    IncomingLine& line = **one;
+    IncomingConnection& line = **one;
     if (line.serve(at <= count ? polled[at].revents : short{0}, now)) {
       if (line.stream()) attach(line);
       ++one;
@@ -255,7 +257,7 @@ void PeerTransport::serve_incoming(const std::vector<pollfd>& polled, std::size_
       detach(line);
       if (line.tls() != nullptr && !line.stream()) {
         const std::string why = line.tls()->why();
-        if (!why.empty()) desk_.tell(kept_out("peer", line.tls()->address(), why));
+        if (!why.empty()) dock_area_.tell(kept_out("peer", line.tls()->address(), why));
       }
       one = incoming_.erase(one);
     }
@@ -270,7 +272,7 @@ void PeerTransport::serve_outgoing(const std::vector<pollfd>& polled, std::size_
       ++one;
       continue;
     }
-    const std::unique_ptr<OutgoingLine> ended = std::move(*one);
+    const std::unique_ptr<OutgoingConnection> ended = std::move(*one);
     one = outgoing_.erase(one);
     if (const auto* stream = dynamic_cast<const StreamLine*>(ended.get())) end_stream(*stream);
   }
@@ -282,14 +284,16 @@ void PeerTransport::end_stream(const StreamLine& stream) {
   if (peer == nullptr) return;
   const std::string& why = stream.why_over();
   if (stream.is_open() && !is_linked(whom)) {
-    ++desk_.figures[whom].breaks;
-    desk_.news.lost.push_back(whom);
+    ++dock_area_.figures[whom].breaks;
+    dock_area_.news.lost.push_back(whom);
   }
-  if (stream.is_open()) return desk_.tell(lost_stream(desk_.self, whom, stream.kind(), why));
+  if (stream.is_open())
+    return dock_area_.tell(lost_stream(dock_area_.self, whom, stream.kind(), why));
   ++peer->picked;
-  desk_.tell(refused_dial(desk_.self, {.whom = whom, .why = why, .cluster = stream.cluster()}));
+  dock_area_.tell(
+      refused_dial(dock_area_.self, {.whom = whom, .why = why, .cluster = stream.cluster()}));
   const std::string unreached_for = stream.why_unreached();
-  if (!unreached_for.empty()) desk_.tell(unreached(whom, unreached_for));
+  if (!unreached_for.empty()) dock_area_.tell(unreached(whom, unreached_for));
 }
 
 void PeerTransport::write_signs(PeerClock::time_point now) {
@@ -303,23 +307,23 @@ void PeerTransport::write_signs(PeerClock::time_point now) {
 void PeerTransport::compare_clocks(PeerClock::time_point now) {
   if (now < next_look_) return;
   next_look_ = now + kLooks;
-  for (const auto& [id, urls] : desk_.table.members) {
+  for (const auto& [id, urls] : dock_area_.table.members) {
     begin_request(id, {.path = "/raft/probing"}, [this, id = id, now](const PeerAnswer& answer) {
-      if (answer.status == 200) desk_.figures[id].round_trips.add(answer.time.count());
+      if (answer.status == 200) dock_area_.figures[id].round_trips.add(answer.time.count());
       const auto shown = answer.status == 200 ? ahead_of(answer.body) : std::nullopt;
       if (!shown) return;
       const auto ahead = *shown - (PeerClock::now() - now) / 2;
-      if (ahead > kMostAhead) desk_.tell(clock_behind(id, ahead));
+      if (ahead > kMostAhead) dock_area_.tell(clock_behind(id, ahead));
     });
   }
 }
 
 // units: milliseconds
-int PeerTransport::patience() const {
+int PeerTransport::progress_callback() const {
   const bool is_settled =
       std::ranges::all_of(outgoing_, [](const auto& line) { return line->descriptor() >= 0; }) &&
       std::ranges::all_of(incoming_, [](const auto& line) { return line->events() != 0; });
-  const bool hears_all = outgoing_.size() >= kKinds * desk_.table.members.size();
+  const bool hears_all = outgoing_.size() >= kKinds * dock_area_.table.members.size();
   return is_settled && hears_all ? 1'000 : 50;
 }
 
@@ -338,7 +342,7 @@ void PeerTransport::run() {
       count = incoming_.size();
       for (const auto& line : outgoing_)
         polled.push_back(waiting_for(line->polled(), line->events()));
-      timeout = patience();
+      timeout = progress_callback();
     }
     (void)::poll(polled.data(), polled.size(), timeout);
     bool has_news = false;
@@ -348,10 +352,10 @@ void PeerTransport::run() {
       serve_incoming(polled, count);
       serve_outgoing(polled, count + 1);
       write_signs(PeerClock::now());
-      has_news = !desk_.news.empty();
+      has_news = !dock_area_.news.empty();
     }
     if (has_news) on_news_();
   }
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -25,7 +25,7 @@
 
 struct pollfd;
 
-namespace orrery::door {
+namespace orrery::net {
 
 class PeerTransport {
  public:
@@ -79,27 +79,27 @@ class PeerTransport {
   bool is_linked(NodeId id) const;
   void serve_incoming(const std::vector<pollfd>& polled, std::size_t count);
   void serve_outgoing(const std::vector<pollfd>& polled, std::size_t from);
-  void attach(IncomingLine& line);
-  void detach(const IncomingLine& line);
+  void attach(IncomingConnection& line);
+  void detach(const IncomingConnection& line);
   void write_signs(PeerClock::time_point now);
   void compare_clocks(PeerClock::time_point now);
   void end_stream(const StreamLine& stream);
   Callee callee(const Peer& peer) const { return {.url = peer.url(), .tls = tls_.get()}; }
-  int patience() const;
+  int progress_callback() const;
 
   std::mutex mutex_;  // guards all below but the thread
   std::shared_ptr<PeerTls> tls_;
-  PeerDesk desk_;
+  PeerContext dock_area_;
   std::map<NodeId, Peer> peers_;
-  std::list<std::unique_ptr<IncomingLine>> incoming_;
-  std::list<std::unique_ptr<OutgoingLine>> outgoing_;
-  std::map<StreamKey, IncomingLine*> streams_;  // on which others hear this member
+  std::list<std::unique_ptr<IncomingConnection>> incoming_;
+  std::list<std::unique_ptr<OutgoingConnection>> outgoing_;
+  std::map<StreamKey, IncomingConnection*> streams_;  // on which others hear this member
   PeerClock::time_point next_sign_;
   PeerClock::time_point next_look_ = PeerClock::now() + kFirstLook;  // at the others' clocks
   bool stopping_ = false;
   std::function<void()> on_news_;
-  host::WakePipe wake_pipe_;
+  platform::WakePipe wake_pipe_;
   std::thread thread_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

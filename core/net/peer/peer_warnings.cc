@@ -4,7 +4,7 @@
 #include "net/api/go_formatting.h"
 #include "net/transport/http_text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -190,16 +190,16 @@ std::vector<Trouble> lost_stream(const PeerIdentity& self, NodeId whom, StreamKi
 }
 
 Trouble unpublished(NodeId self, const std::string& name, const std::vector<std::string>& urls,
-                    std::chrono::seconds patience) {
+                    std::chrono::seconds time_limit) {
   return {.with = self,
           .words = "failed to publish local member to cluster through raft",
           .fields = local_member(self) +
                     log_field("local-member-attributes",
                               text("{{Name:{} ClientURLs:[{}]}}", name, joined(urls, " "))) +
-                    log_field("publish-timeout", text("{}s", patience.count())) +
+                    log_field("publish-timeout", text("{}s", time_limit.count())) +
                     log_field("error", "context deadline exceeded"),
           .plain = "publish error: etcdserver: request timed out",
           .package = "etcdserver"};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

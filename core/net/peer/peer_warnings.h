@@ -14,7 +14,7 @@
 #include "net/peer/message_stream.h"
 #include "net/peer/peer_identity.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct Trouble {
   NodeId with;                 // 0 = somebody who called and isn't known
@@ -58,6 +58,6 @@ std::vector<Trouble> lost_stream(const PeerIdentity& self, NodeId whom, StreamKi
 
 // Nobody could be told yet that this member is there, for there is no leader.
 Trouble unpublished(NodeId self, const std::string& name, const std::vector<std::string>& urls,
-                    std::chrono::seconds patience);
+                    std::chrono::seconds time_limit);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

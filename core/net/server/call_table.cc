@@ -6,19 +6,19 @@
 #include "script/console/password_hashing.h"
 #include "sim/look_up.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
 bool lacks_leader(const Caller& caller, const sim::World& world) {
   if (!caller.needs_leader || caller.member > world.member_count()) return false;
-  const server::Running* run = sim::find_running(world, caller.member);
+  const server::VolatileState* run = sim::find_running(world, caller.member);
   return run == nullptr || run->raft.leader() == NodeId(0);
 }
 
 // A learner has no streams but for snapshots.
 bool is_learner(const Caller& caller, const sim::World& world) {
-  const server::Running* run = sim::find_running(world, caller.member);
+  const server::VolatileState* run = sim::find_running(world, caller.member);
   return run != nullptr && run->membership.is_learner(world.member(caller.member).id());
 }
 
@@ -41,11 +41,11 @@ CallTable::MaybeAction CallTable::on(const RpcRequest& call, const sim::World& w
   auto request = lang::without_passwords(call.request, world);
   if (!request) return fail(request.error());
   const std::uint32_t client = client_for(call.ticket, call.caller, world);
-  client::GuestAsk ask{.ticket = call.ticket,
-                       .via = call.caller.member,
-                       .request = std::move(*request),
-                       .token = call.caller.token};
-  return sim::Submit{.client = client, .command = client::GuestCommand(std::move(ask))};
+  client::ExternalClientAsk ask{.ticket = call.ticket,
+                                .via = call.caller.member,
+                                .request = std::move(*request),
+                                .token = call.caller.token};
+  return sim::Submit{.client = client, .command = client::ExternalClientCommand(std::move(ask))};
 }
 
 CallTable::MaybeAction CallTable::on(const RpcWatchRequest& call, const sim::World& world) {
@@ -53,18 +53,18 @@ CallTable::MaybeAction CallTable::on(const RpcWatchRequest& call, const sim::Wor
   if (is_new && is_learner(call.caller, world)) return fail(Errc::NotForLearner);
   if (is_new && lacks_leader(call.caller, world)) return fail(Errc::NoLeader);
   const std::uint32_t client = client_for(call.ticket, call.caller, world);
-  client::GuestWatch watch{.ticket = call.ticket,
-                           .via = call.caller.member,
-                           .request = call.request,
-                           .token = call.caller.token};
-  return sim::Submit{.client = client, .command = client::GuestCommand(std::move(watch))};
+  client::ExternalClientWatch watch{.ticket = call.ticket,
+                                    .via = call.caller.member,
+                                    .request = call.request,
+                                    .token = call.caller.token};
+  return sim::Submit{.client = client, .command = client::ExternalClientCommand(std::move(watch))};
 }
 
 CallTable::MaybeAction CallTable::on(const RpcBytesRead& read_bytes, const sim::World& /*world*/) {
   const std::uint32_t client = client_of(read_bytes.ticket);
   if (client == 0) return std::nullopt;
-  const client::GuestRead read{.ticket = read_bytes.ticket, .bytes = read_bytes.bytes};
-  return sim::Submit{.client = client, .command = client::GuestCommand(read)};
+  const client::ExternalClientRead read{.ticket = read_bytes.ticket, .bytes = read_bytes.bytes};
+  return sim::Submit{.client = client, .command = client::ExternalClientCommand(read)};
 }
 
 CallTable::MaybeAction CallTable::on(const RpcCancelled& cancelled, const sim::World& /*world*/) {
@@ -73,17 +73,18 @@ CallTable::MaybeAction CallTable::on(const RpcCancelled& cancelled, const sim::W
   if (client == 0) return std::nullopt;
   tickets_.erase(cancelled.ticket);
   return sim::Submit{.client = client,
-                     .command = client::GuestCommand(client::GuestEnd{.ticket = cancelled.ticket})};
+                     .command = client::ExternalClientCommand(
+                         client::ExternalClientEnd{.ticket = cancelled.ticket})};
 }
 
-std::optional<client::GuestNews> CallTable::own_answer(const server::Packet& packet) {
+std::optional<client::ExternalClientNews> CallTable::own_answer(const server::Packet& packet) {
   const auto* answer = get_if<server::CallAnswer>(&packet.payload);
   if (answer == nullptr || own_.erase(answer->call) == 0) return std::nullopt;
-  return client::GuestNews{
+  return client::ExternalClientNews{
       .ticket = answer->call, .what = answer->response, .error = answer->error};
 }
 
-void CallTable::on_response(const client::GuestNews& told) {
+void CallTable::on_response(const client::ExternalClientNews& told) {
   if (told.is_last) tickets_.erase(told.ticket);
 }
 
@@ -97,7 +98,7 @@ std::uint32_t CallTable::client_for(Ticket ticket, const Caller& caller, const s
   if (connection.client == 0) {
     // A run may have had callers before this door was opened.
     if (const auto* last = world.clients().last()) next_ = std::max(next_, last->first + 1);
-    next_ = std::max(next_, kFirstGuestClient);
+    next_ = std::max(next_, kFirstExternalClientClient);
     connection.client = next_++;
     if (caller.presence) connection.presence = caller.presence;
     has_newcomer_ = true;
@@ -114,11 +115,11 @@ std::vector<sim::Action> CallTable::departures(const sim::World& world) {
     const auto& [no, presence] = entry.second;
     if (!presence || !presence->expired()) return false;
     if (!world.can_leave(no)) return !world.clients().contains(no);
-    out.emplace_back(
-        sim::Submit{.client = no, .command = client::GuestCommand(client::GuestLeft{})});
+    out.emplace_back(sim::Submit{
+        .client = no, .command = client::ExternalClientCommand(client::ExternalClientLeft{})});
     return true;
   });
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

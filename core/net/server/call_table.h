@@ -20,9 +20,9 @@
 #include "sim/action.h"
 #include "sim/world.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
-inline constexpr std::uint32_t kFirstGuestClient = 101;
+inline constexpr std::uint32_t kFirstExternalClientClient = 101;
 
 class CallTable {
  public:
@@ -31,10 +31,10 @@ class CallTable {
   // To be asked behind these actions, and performed.
   std::vector<sim::Action> departures(const sim::World& world);
   // To be called with every response of the world's to a guest.
-  void on_response(const client::GuestNews& told);
+  void on_response(const client::ExternalClientNews& told);
 
   // What a member has asked itself leaves the world as an answer to another member does. None = it is none of these.
-  std::optional<client::GuestNews> own_answer(const server::Packet& packet);
+  std::optional<client::ExternalClientNews> own_answer(const server::Packet& packet);
 
   std::size_t open() const { return tickets_.size(); }
   // Of an open call; 0 = there is none.
@@ -59,8 +59,8 @@ class CallTable {
   std::map<std::string, Connection> connections_;  // by the transport's name
   std::map<Ticket, std::uint32_t> tickets_;        // of which client
   std::set<Ticket> own_;                           // of members that ask themselves
-  std::uint32_t next_ = kFirstGuestClient;
+  std::uint32_t next_ = kFirstExternalClientClient;
   bool has_newcomer_ = false;  // since departures() was asked
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -24,7 +24,7 @@
 #include "platform/disk_mirror/sync_pool.h"
 #include "sim/world.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class Dispatcher {
  public:
@@ -36,7 +36,7 @@ class Dispatcher {
   }
 
   // Whose times are shown among the metrics. The pool outlives the dispatcher.
-  void show_syncs(const host::SyncPool& pool) { syncs_ = &pool; }
+  void show_syncs(const platform::SyncPool& pool) { syncs_ = &pool; }
 
   // What connections to the members of other processes have carried is shown there, too.
   void show_others(std::function<FiguresByPeer()> figures) { others_ = std::move(figures); }
@@ -45,7 +45,7 @@ class Dispatcher {
   // something are answered at once. `now` is the host's time.
   std::vector<RpcEvent> dispatch(std::vector<Incoming> incoming, const sim::World& world,
                                  Nanos now);
-  void on_response(const client::GuestNews& told, const sim::World& world);
+  void on_response(const client::ExternalClientNews& told, const sim::World& world);
   // All responses go out.
   void send();
   // What callers wait for goes out at once; watchers' events with the next Endpoints::take().
@@ -74,8 +74,8 @@ class Dispatcher {
                   std::vector<RpcEvent>& events);
 
   Endpoints* endpoints_;
-  const host::SyncPool* syncs_ = nullptr;  // null = nothing is synced
-  std::function<FiguresByPeer()> others_;  // empty = there are none
+  const platform::SyncPool* syncs_ = nullptr;  // null = nothing is synced
+  std::function<FiguresByPeer()> others_;      // empty = there are none
   TokenExchange tokens_;
   Probes probes_;
   Recipes recipes_;
@@ -86,4 +86,4 @@ class Dispatcher {
   std::map<std::uint32_t, Nanos> ends_;  // members without a leader: when their streams end
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

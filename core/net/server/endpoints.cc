@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "net/server/process_metrics.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -225,4 +225,4 @@ std::vector<std::string> Endpoints::metrics_addresses() const {
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

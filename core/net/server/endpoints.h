@@ -23,7 +23,7 @@
 #include "net/transport/http_server.h"
 #include "sim/world.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // Where one member is reached.
 struct MemberAddresses {
@@ -118,4 +118,4 @@ class Endpoints {
   std::thread reader_;  // of gRPC, when the world is cranked
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

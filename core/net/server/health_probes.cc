@@ -3,18 +3,18 @@
 #include <algorithm>
 #include <array>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "compat/patch_rules.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
 using server::Version;
 
 // Until a read that is not answered counts as failed: 3.4 waits so long, later releases as long as any request.
-constexpr Nanos kOldPatience = seconds(1);
+constexpr Nanos kOldTimeout = seconds(1);
 
 constexpr std::string_view kSerializable = "serializable_read";
 constexpr std::string_view kLinearizable = "linearizable_read";
@@ -56,7 +56,7 @@ std::pair<std::string_view, std::string_view> cut_path(std::string_view path) {
 }
 
 // That the read is not allowed to nobody shows that the member lives.
-std::string trouble_in(const client::GuestNews& told) {
+std::string trouble_in(const client::ExternalClientNews& told) {
   if (!told.error) return {};
   const bool is_refusal =
       told.error->code == Errc::UserEmpty || told.error->code == Errc::PermissionDenied;
@@ -77,7 +77,7 @@ bool Probes::is_probe(std::string_view path, const server::Release& release) {
 std::string Probes::trouble_of(std::string_view check, const sim::World& world, std::uint32_t no) {
   const server::Member& member = world.member(no);
   if (!member.up()) return "the member is down";
-  const server::Running& run = member.running();
+  const server::VolatileState& run = member.running();
   if (check == kCorruption && run.alarms.any(rpc::AlarmType::Corrupt)) {
     return "alarm activated: CORRUPT";
   }
@@ -107,9 +107,9 @@ void Probes::add_health_checks(Probe& probe, const sim::World& world,
   const HttpRequest& request = probe.request;
   const server::Member& member = world.member(request.member);
   const std::vector<std::string> excluded = values_in(request.query, "exclude");
-  const std::vector<std::string> wishes = values_in(request.query, "serializable");
+  const std::vector<std::string> goal_texts = values_in(request.query, "serializable");
   const bool is_old = !follows(release_in(world, request.member), server::Rule::HealthPages);
-  const bool is_serializable = !is_old && !wishes.empty() && wishes.front() == "true";
+  const bool is_serializable = !is_old && !goal_texts.empty() && goal_texts.front() == "true";
   Check alarms{.name = kAlarms, .read = {}};
   for (const auto& [type, name] : {std::pair(rpc::AlarmType::NoSpace, "NOSPACE"),
                                    std::pair(rpc::AlarmType::Corrupt, "CORRUPT")}) {
@@ -147,9 +147,9 @@ void Probes::add_named_checks(Probe& probe, const sim::World& world,
 std::optional<HttpResponse> Probes::begin(const HttpRequest& request, const sim::World& world,
                                           Nanos now, std::vector<RpcEvent>& events) {
   const Version version = world.config().version;
-  const Nanos patience =
-      version == Version::V3_4 ? kOldPatience : world.config().settings.calls.request_timeout;
-  Probe probe{.request = request, .checks = {}, .deadline = now + patience.value()};
+  const Nanos time_limit =
+      version == Version::V3_4 ? kOldTimeout : world.config().settings.calls.request_timeout;
+  Probe probe{.request = request, .checks = {}, .deadline = now + time_limit.value()};
   if (request.path == "/health") {
     add_health_checks(probe, world, events);
   } else {
@@ -162,7 +162,7 @@ std::optional<HttpResponse> Probes::begin(const HttpRequest& request, const sim:
   return std::nullopt;
 }
 
-std::optional<Probes::Answer> Probes::on_response(const client::GuestNews& told,
+std::optional<Probes::Answer> Probes::on_response(const client::ExternalClientNews& told,
                                                   const sim::World& world) {
   const std::uint64_t number = reads_.at(told.ticket);
   reads_.erase(told.ticket);
@@ -242,4 +242,4 @@ HttpResponse Probes::answer(const Probe& probe, Version version) {
   return {.status = 200, .body = is_verbose ? words + "ok\n" : "ok\n"};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

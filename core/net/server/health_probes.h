@@ -14,12 +14,12 @@
 #include <utility>
 #include <vector>
 
-#include "sim/client/external_clients.h"
 #include "net/api/http_pages.h"
 #include "net/api/rpc_events.h"
+#include "sim/client/external_clients.h"
 #include "sim/world.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class Probes {
  public:
@@ -33,7 +33,8 @@ class Probes {
                                     std::vector<RpcEvent>& events);
   bool owns(Ticket read) const { return reads_.contains(read); }
   // requires: owns(told.ticket)
-  std::optional<Answer> on_response(const client::GuestNews& told, const sim::World& world);
+  std::optional<Answer> on_response(const client::ExternalClientNews& told,
+                                    const sim::World& world);
   // Those whose reads nobody has answered in time. The reads are given up.
   std::vector<Answer> end_late(const sim::World& world, Nanos now, std::vector<RpcEvent>& events);
 
@@ -71,4 +72,4 @@ class Probes {
   std::uint64_t next_ = 1;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -5,15 +5,15 @@
 
 #include "base/assert.h"
 #include "datadir/disk_archive.h"
-#include "datadir/member_identity.h"
 #include "datadir/force_new_cluster.h"
-#include "tools/diagnose/directory_scan.h"
+#include "datadir/member_identity.h"
 #include "datadir/v2_content.h"
 #include "net/server/missing_wal.h"
 #include "platform/data_dir.h"
 #include "platform/parent_process.h"
+#include "tools/diagnose/directory_scan.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -68,18 +68,18 @@ Result<void> check_same_cluster(const server::Member& member) {
 }  // namespace
 
 Result<std::unique_ptr<LiveServer>> LiveServer::open(const LiveServerOptions& options) {
-  host::allow_most_open_files();
-  std::unique_ptr<LiveServer> door(new LiveServer());
-  const auto started = door->start(options);
+  platform::allow_most_open_files();
+  std::unique_ptr<LiveServer> api_server(new LiveServer());
+  const auto started = api_server->start(options);
   if (!started) return fail(started.error());
-  return door;
+  return api_server;
 }
 
 Result<void> LiveServer::open_mirrors(const LiveServerOptions& options) {
   for (const LiveServerOptions::Place& place : options.places) {
     mirrors_.emplace_back();
     if (place.data_dir.empty()) continue;
-    auto mirror = host::DiskMirror::open(place.data_dir, options.keep_waiting);
+    auto mirror = platform::DiskMirror::open(place.data_dir, options.keep_waiting);
     if (!mirror) return fail(mirror.error());
     if (!place.wal_dir.empty()) {
       if (const auto led = (*mirror)->lead_log_to(place.wal_dir); !led) return led;
@@ -175,8 +175,8 @@ void LiveServer::defragment_from(std::uint64_t unused_bytes) {
 }
 
 Result<void> LiveServer::load_disk(std::uint32_t no, bool goes_on_alone) {
-  host::DiskMirror& mirror = *mirrors_[no - 1];
-  auto disk = host::read_data_dir(mirror.folder());
+  platform::DiskMirror& mirror = *mirrors_[no - 1];
+  auto disk = platform::read_data_dir(mirror.folder());
   if (!disk) return fail(disk.error());
   // from: etcd server/storage/util.go (AssertNoV2StoreContent); 3.7 doesn't look any more
   if (live_->world().config().version == server::Version::V3_6 &&
@@ -186,8 +186,8 @@ Result<void> LiveServer::load_disk(std::uint32_t no, bool goes_on_alone) {
                 "--v2-deprecation=write-only");
   }
   if (goes_on_alone) {
-    auto left = datadir::leave_alone(*disk, datadir::survey("", *disk).store.applied);
-    if (left) left = host::replace_data_dir(*disk, mirror.folder());
+    auto left = datadir::leave_alone(*disk, datadir::directory_scan("", *disk).store.applied);
+    if (left) left = platform::replace_data_dir(*disk, mirror.folder());
     if (!left) return left;
   }
   const auto installed = live_->act(sim::Install{.member = no, .archive = datadir::Archive(*disk)});
@@ -196,7 +196,7 @@ Result<void> LiveServer::load_disk(std::uint32_t no, bool goes_on_alone) {
 }
 
 Result<bool> LiveServer::has_files(std::uint32_t no, const LiveServerOptions& options) {
-  const host::DiskMirror* mirror = mirrors_[no - 1].get();
+  const platform::DiskMirror* mirror = mirrors_[no - 1].get();
   if (mirror == nullptr) return false;
   const bool is_among_others =
       options.others && (options.others->joins || options.others->cluster.size() > 1);
@@ -360,8 +360,9 @@ void LiveServer::handle(std::vector<Incoming> incoming) {
     sync_disks();
     if (broken_) return;
     write_record();
-    const std::vector<client::GuestNews> all = live_->take_told();
-    for (const client::GuestNews& told : all) dispatcher_.on_response(told, live_->world());
+    const std::vector<client::ExternalClientNews> all = live_->take_told();
+    for (const client::ExternalClientNews& told : all)
+      dispatcher_.on_response(told, live_->world());
     dispatcher_.send_answers();
     has_more = !is_done && all.size() >= kToldAtOnce;
   }
@@ -374,4 +375,4 @@ void LiveServer::stop() {
   endpoints_.wake();
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

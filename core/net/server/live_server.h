@@ -22,11 +22,11 @@
 #include "net/server/dispatcher.h"
 #include "net/server/endpoints.h"
 #include "net/server/live_world.h"
-#include "net/server/remote_members.h"
 #include "net/server/record_file.h"
+#include "net/server/remote_members.h"
 #include "platform/disk_mirror/disk_mirror.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // Where one member is reached, and where its files are.
 struct LiveServerOptions {
@@ -48,7 +48,7 @@ struct LiveServerOptions {
   // A member has a snapshot of its log on disk, up to this entry. Of the server's thread.
   std::function<void(Index)> on_snapshot = {};
   // While another process works in a data directory: shall we go on waiting for it? Empty = no.
-  host::DiskMirror::KeepWaiting keep_waiting;
+  platform::DiskMirror::KeepWaiting keep_waiting;
   // A directory's member goes on without the others it knows (datadir/force_new_cluster.h).
   bool force_new_cluster = false;
   // A member's store is defragmented at its start if that frees so much; 0 = never. units: bytes
@@ -153,9 +153,9 @@ class LiveServer {
   std::unique_ptr<RecordFile> record_;  // null = none
   std::function<void(const Error&)> on_record_lost_;
   std::function<void(Index)> on_snapshot_;
-  std::map<std::uint32_t, Index> snapshots_;                // that were told, by member
-  std::vector<std::unique_ptr<host::DiskMirror>> mirrors_;  // by member; null = in memory alone
-  host::SyncPool sync_pool_;
+  std::map<std::uint32_t, Index> snapshots_;                    // that were told, by member
+  std::vector<std::unique_ptr<platform::DiskMirror>> mirrors_;  // by member; null = in memory alone
+  platform::SyncPool sync_pool_;
   Nanos written_at_;  // the moment of the world whose writes the pool has
   std::chrono::steady_clock::time_point began_;
   Nanos began_at_;  // what the world's clock showed then
@@ -165,4 +165,4 @@ class LiveServer {
   std::string lost_log_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

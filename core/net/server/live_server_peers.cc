@@ -8,13 +8,12 @@
 #include "datadir/joining_member.h"
 #include "net/server/live_server.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
-constexpr auto kNewPatience =
-    std::chrono::milliseconds(1'000);  // for each member that may be there
-constexpr auto kJoinPatience = std::chrono::seconds(10);
+constexpr auto kNewTimeout = std::chrono::milliseconds(1'000);  // for each member that may be there
+constexpr auto kJoinTimeout = std::chrono::seconds(10);
 
 std::vector<std::string> urls_of_others(const LiveServerOptions::Others& others) {
   std::vector<std::string> out;
@@ -48,11 +47,11 @@ Result<void> LiveServer::listen_to_others(const LiveServerOptions::Others& other
 }
 
 Result<void> LiveServer::join_cluster(const LiveServerOptions::Others& others) {
-  const auto view = ask_for_cluster(urls_of_others(others), outside_->tls(), kJoinPatience);
+  const auto view = ask_for_cluster(urls_of_others(others), outside_->tls(), kJoinTimeout);
   if (!view) return fail(view.error());
   const auto self = find_self(*view, others.cluster, others.name);
   if (!self) return fail(self.error());
-  const auto disk = datadir::newcomer_disk(self->id, view->cluster);
+  const auto disk = datadir::joining_member_disk(self->id, view->cluster);
   if (!disk) return fail(disk.error());
   return live_->act(sim::Install{.member = 1, .archive = datadir::Archive(*disk)});
 }
@@ -65,7 +64,7 @@ Result<bool> LiveServer::begin_among(const LiveServerOptions::Others& others) {
     return true;
   }
   const NodeId self = live_->world().member(1).id();
-  if (const auto view = ask_for_cluster(urls_of_others(others), outside_->tls(), kNewPatience)) {
+  if (const auto view = ask_for_cluster(urls_of_others(others), outside_->tls(), kNewTimeout)) {
     const auto known = std::ranges::find(view->members, self, &rpc::Member::id);
     if (known != view->members.end() && !known->client_urls.empty()) {
       return fail(Errc::Unavailable,
@@ -95,16 +94,16 @@ Result<void> LiveServer::wait_for_leader(const LiveServerOptions::Others& others
   }
   outside_->open(live_->world(), others.urls, [this] { endpoints_.wake(); });
   endpoints_.open_for_health();
-  const auto patience = std::chrono::duration_cast<std::chrono::seconds>(
+  const auto time_limit = std::chrono::duration_cast<std::chrono::seconds>(
       std::chrono::nanoseconds(live_->world().config().settings.calls.request_timeout.value()));
   bool is_told = false;
   while (!live_->is_settled()) {
     if (others.keep_waiting && !others.keep_waiting()) return fail(Errc::Budget, "no leader yet");
-    if (!is_told && std::chrono::steady_clock::now() - began_ >= patience) {
+    if (!is_told && std::chrono::steady_clock::now() - began_ >= time_limit) {
       is_told = true;
       const auto& self = live_->world().member(1).plan().peers.front();
       if (others.on_trouble) {
-        others.on_trouble(unpublished(self.id, self.name, self.client_urls(), patience));
+        others.on_trouble(unpublished(self.id, self.name, self.client_urls(), time_limit));
       }
     }
     handle(endpoints_.take(std::min(timeout(), millis(100))));
@@ -133,4 +132,4 @@ void LiveServer::tell_others(const sim::World& world) {
   outside_->send(world);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -7,7 +7,7 @@
 #include "script/console/runs/run_file.h"
 #include "sim/look_up.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -21,7 +21,7 @@ constexpr const char* kCommand = "front door";
 constexpr Nanos kSettleTime = seconds(60);
 
 bool all_know_a_leader(const sim::World& world) {
-  for (const server::Running* run : sim::all_running(world)) {
+  for (const server::VolatileState* run : sim::all_running(world)) {
     if (run->seen_leader == NodeId(0) || run->applied < run->raft.log().committed()) return false;
     if (run->raft.is_leader() && !run->lessor.is_primary()) return false;
   }
@@ -38,7 +38,7 @@ bool all_are_published(const sim::World& world) {
     const auto& peer = member.plan().peers[no - 1];
     // Where others live outside, they have to say that this one belongs to them, and founders what the cluster speaks.
     const bool has_others = world.config().settings.members.others_outside;
-    const bool is_undecided = member.plan().founders > 0 && members.version().empty();
+    const bool is_undecided = member.plan().initial_members > 0 && members.version().empty();
     if (has_others && (self == nullptr || is_undecided)) return false;
     const bool is_told =
         self == nullptr || (self->name == peer.name && self->client_urls == peer.client_urls());
@@ -87,7 +87,7 @@ Result<void> LiveWorld::settle() {
 
 void LiveWorld::collect_responses() {
   if (watcher_) watcher_(world_);
-  for (const client::GuestNews& one : world_.told()) {
+  for (const client::ExternalClientNews& one : world_.told()) {
     calls_.on_response(one);
     told_.push_back(one);
   }
@@ -171,7 +171,7 @@ void LiveWorld::carry_out_conditions() {
   }
 }
 
-std::vector<client::GuestNews> LiveWorld::take_told() {
+std::vector<client::ExternalClientNews> LiveWorld::take_told() {
   return std::exchange(told_, {});
 }
 
@@ -199,4 +199,4 @@ Result<lang::SavedRun> LiveWorld::saved() const {
   return recorder.take();
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

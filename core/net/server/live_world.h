@@ -18,14 +18,14 @@
 #include <vector>
 
 #include "base/result.h"
+#include "net/api/rpc_events.h"
+#include "net/server/call_table.h"
 #include "script/console/conditional_faults.h"
 #include "script/console/runs/run_writer.h"
 #include "script/console/runs/saved_run.h"
-#include "net/api/rpc_events.h"
-#include "net/server/call_table.h"
 #include "sim/world.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // The profile `live`: links and calls take no time, an fsync a nanosecond.
 server::Settings live_settings();
@@ -60,7 +60,7 @@ class LiveWorld {
   void tell_faults(std::function<void(const std::string&)> tell) { tell_fault_ = std::move(tell); }
 
   // What there is to say outside since the last time.
-  std::vector<client::GuestNews> take_told();
+  std::vector<client::ExternalClientNews> take_told();
   // When something will happen by itself.
   std::optional<Nanos> next_due() const { return world_.next_due(); }
   const sim::World& world() const { return world_; }
@@ -89,14 +89,14 @@ class LiveWorld {
 
   sim::World world_;
   CallTable calls_;
-  std::vector<client::GuestNews> told_;
+  std::vector<client::ExternalClientNews> told_;
   std::function<void(const sim::World&)> watcher_;
   lang::Conditions conditions_;
   std::function<void(const std::string&)> tell_fault_;
   bool recording_;
   std::vector<Entry> entries_;
   std::uint64_t defaults_ = 0;  // since the last entry
-  std::optional<lang::GrowingRun> said_;
+  std::optional<lang::RunWriter> said_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -16,7 +16,7 @@
 #include "net/api/extra_services.h"
 #include "net/api/rpc_events.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class Recipes {
  public:
@@ -28,7 +28,7 @@ class Recipes {
 
   void begin(Output output, const RecipeRequest& request);
   // False = not of a call that a recipe has made. Else the recipe goes on.
-  bool on_response(Output output, const client::GuestNews& told);
+  bool on_response(Output output, const client::ExternalClientNews& told);
   // The caller is gone. False = the ticket is no recipe's.
   bool cancel(Output output, Ticket ticket);
 
@@ -78,4 +78,4 @@ class Recipes {
   std::map<Ticket, Ticket> recipe_by_call_;  // whose call a ticket is
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

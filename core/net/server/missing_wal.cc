@@ -3,12 +3,12 @@
 #include "base/text.h"
 #include "datadir/paths.h"
 #include "datadir/restore.h"
-#include "tools/diagnose/directory_scan.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
+#include "tools/diagnose/directory_scan.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -18,8 +18,9 @@ Result<void> write_files(const disk::Disk& disk, const std::string& folder) {
     const auto bytes = disk.read_all(path);
     if (!bytes) return fail(bytes.error());
     const std::string full = text("{}/{}", folder, path);
-    if (const auto made = host::make_folder(full.substr(0, full.rfind('/'))); !made) return made;
-    if (const auto done = host::write_file(full, *bytes); !done) return done;
+    if (const auto made = platform::make_folder(full.substr(0, full.rfind('/'))); !made)
+      return made;
+    if (const auto done = platform::write_file(full, *bytes); !done) return done;
   }
   return {};
 }
@@ -44,15 +45,15 @@ tl::unexpected<Error> refused(const std::string& store, std::string_view why) {
 
 }  // namespace
 
-Result<LostLog> replace_lost_log(const host::DiskMirror& mirror, const server::Member& member,
+Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const server::Member& member,
                                  bool is_alone) {
   if (!mirror.lacks_log()) return LostLog{};
   const std::string store = text("{}/{}", mirror.folder(), datadir::kDbPath);
-  const auto bytes = host::read_file(store);
+  const auto bytes = platform::read_file(store);
   if (!bytes) return fail(bytes.error());
   disk::Disk left;
   left.install(datadir::kDbPath, *bytes);
-  const datadir::StoreSurvey found = datadir::survey("", left).store;
+  const datadir::StoreScan found = datadir::directory_scan("", left).store;
   if (!found.is_readable) return refused(store, "it cannot be read: " + found.fault);
   // It has taken part in nothing yet, not even in the making of its cluster.
   if (found.applied == Index(0)) return LostLog{.is_new = true, .told = {}};
@@ -71,4 +72,4 @@ Result<LostLog> replace_lost_log(const host::DiskMirror& mirror, const server::M
                               store, found.revision)};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -12,7 +12,7 @@
 #include "platform/disk_mirror/disk_mirror.h"
 #include "server/member.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct LostLog {
   bool is_new = false;  // nothing was ever written into the store: the member begins as a new one
@@ -20,7 +20,7 @@ struct LostLog {
 };
 
 // Errors: several members, or a store that cannot be read; the folder is as it was.
-Result<LostLog> replace_lost_log(const host::DiskMirror& mirror, const server::Member& member,
+Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const server::Member& member,
                                  bool is_alone);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -10,7 +10,7 @@
 #include <unistd.h>
 #include <vector>
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -70,4 +70,4 @@ ProcessFacts facts_of_process() {
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

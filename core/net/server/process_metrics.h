@@ -5,8 +5,8 @@
 
 #include "net/api/http_pages.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 ProcessFacts facts_of_process();
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "platform/system_calls.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -34,14 +34,15 @@ Result<std::unique_ptr<RecordFile>> RecordFile::open(const std::string& path) {
     if (descriptor >= 0) {
       return std::unique_ptr<RecordFile>(new RecordFile(std::move(name), descriptor));
     }
-    if (errno != EEXIST) return host::failed("write a record", name);
+    if (errno != EEXIST) return platform::failed("write a record", name);
   }
   return fail(Errc::Io, text("{}: there are {} records of this name", path, kMostRecords));
 }
 
 Result<void> RecordFile::write(std::string_view bytes) {
-  if (!host::write_all(descriptor_.number(), bytes)) return host::failed("write the record", path_);
+  if (!platform::write_all(descriptor_.number(), bytes))
+    return platform::failed("write the record", path_);
   return {};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -11,7 +11,7 @@
 #include "base/result.h"
 #include "platform/file_descriptor.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class RecordFile {
  public:
@@ -27,7 +27,7 @@ class RecordFile {
   RecordFile(std::string path, int descriptor) : path_(std::move(path)), descriptor_(descriptor) {}
 
   std::string path_;
-  host::Descriptor descriptor_;
+  platform::Descriptor descriptor_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -8,12 +8,12 @@
 #include <unistd.h>
 #include <utility>
 
+#include "compat/release.h"
 #include "datadir/dump.h"
 #include "disk/disk.h"
 #include "net/api/http_pages.h"
-#include "compat/release.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -50,7 +50,7 @@ bool wants_http2_alone(int descriptor) {
 std::optional<PeerAnswer> page_of(const PeerRequest& asked, const sim::World& world) {
   const server::Member& member = world.member(1);
   if (!member.up()) return PeerAnswer{.status = 503, .body = "the member has stopped\n"};
-  const server::Running& run = member.running();
+  const server::VolatileState& run = member.running();
   if (asked.path == "/version") {
     const HttpResponse page = version_page(world, 1);
     return PeerAnswer{.status = page.status, .type = page.type, .body = page.body};
@@ -259,4 +259,4 @@ std::vector<sim::Arrive> Outside::take(const sim::World& world) {
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

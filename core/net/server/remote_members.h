@@ -19,7 +19,7 @@
 #include "net/transport/acceptor.h"
 #include "sim/world.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class Outside {
  public:
@@ -86,4 +86,4 @@ class Outside {
   std::map<Ticket, PeerRequest> to_answer_;  // questions of others
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -7,45 +7,49 @@
 #include "sim/look_up.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
 // Credit is no event for a reader.
 bool is_worth_a_line(const sim::Action& action) {
-  const auto* guest = sim::submitted<client::GuestCommand>(action);
-  return guest != nullptr && !holds_alternative<client::GuestRead>(*guest);
+  const auto* external_client = sim::submitted<client::ExternalClientCommand>(action);
+  return external_client != nullptr &&
+         !holds_alternative<client::ExternalClientRead>(*external_client);
 }
 
 std::string watch_words(const rpc::WatchRequest& request) {
   const auto* create = get_if<rpc::WatchCreateRequest>(&request);
   if (create == nullptr) return "asks on its watch stream";
-  return "watch " + story::range_words(create->key, create->range_end);
+  return "watch " + narration::range_words(create->key, create->range_end);
 }
 
 // `guest 17 at n1: put hello world1`
-std::string guest_words(const client::GuestCommand& command) {
-  return visit(
-      Overloaded{
-          [](const client::GuestAsk& ask) {
-            return text("guest {} at n{}: {}", ask.ticket, ask.via,
-                        story::request_words(ask.request));
-          },
-          [](const client::GuestWatch& watch) {
-            return text("guest {} at n{}: {}", watch.ticket, watch.via, watch_words(watch.request));
-          },
-          [](const client::GuestRead& read) {
-            return text("guest {} has read {} bytes", read.ticket, read.bytes);
-          },
-          [](const client::GuestEnd& end) { return text("guest {} waits no longer", end.ticket); },
-          [](const client::GuestLeft&) { return std::string("has closed its connection"); }},
-      command);
+std::string external_client_words(const client::ExternalClientCommand& command) {
+  return visit(Overloaded{[](const client::ExternalClientAsk& ask) {
+                            return text("guest {} at n{}: {}", ask.ticket, ask.via,
+                                        narration::request_words(ask.request));
+                          },
+                          [](const client::ExternalClientWatch& watch) {
+                            return text("guest {} at n{}: {}", watch.ticket, watch.via,
+                                        watch_words(watch.request));
+                          },
+                          [](const client::ExternalClientRead& read) {
+                            return text("guest {} has read {} bytes", read.ticket, read.bytes);
+                          },
+                          [](const client::ExternalClientEnd& end) {
+                            return text("guest {} waits no longer", end.ticket);
+                          },
+                          [](const client::ExternalClientLeft&) {
+                            return std::string("has closed its connection");
+                          }},
+               command);
 }
 
 std::string line_of(const sim::Action& action) {
   const auto& submit = get<sim::Submit>(action);
   return text("door c{}: {}", submit.client,
-              guest_words(get<client::GuestCommand>(submit.command)));
+              external_client_words(get<client::ExternalClientCommand>(submit.command)));
 }
 
 void let_in(lang::Interpreter& interpreter, const sim::Action& action,
@@ -56,7 +60,7 @@ void let_in(lang::Interpreter& interpreter, const sim::Action& action,
   if (outcome.error) lines.push_back(outcome.error->detail);
 }
 
-std::string answer_in_words(const client::GuestNews& told) {
+std::string answer_in_words(const client::ExternalClientNews& told) {
   if (told.error) return text("guest {} is told: {}", told.ticket, told.error->detail);
   if (const auto* response = get_if<rpc::WatchResponse>(&told.what)) {
     return text("guest {} is told of {} events", told.ticket, response->events.size());
@@ -71,14 +75,14 @@ std::string answer_in_words(const client::GuestNews& told) {
 Result<std::unique_ptr<SteppedServer>> SteppedServer::listen(
     const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
     std::shared_ptr<const TokenKey> token_key) {
-  std::unique_ptr<SteppedServer> door(new SteppedServer());
-  door->token_key_ = std::move(token_key);
-  door->dispatcher_ = door->new_dispatcher();
-  SteppedServer* self = door.get();
-  door->endpoints_.mailbox().on_put([self] { self->wake_pipe_.wake(); });
-  const auto listening = door->endpoints_.listen(config, addresses);
+  std::unique_ptr<SteppedServer> api_server(new SteppedServer());
+  api_server->token_key_ = std::move(token_key);
+  api_server->dispatcher_ = api_server->new_dispatcher();
+  SteppedServer* self = api_server.get();
+  api_server->endpoints_.mailbox().on_put([self] { self->wake_pipe_.wake(); });
+  const auto listening = api_server->endpoints_.listen(config, addresses);
   if (!listening) return fail(listening.error());
-  return door;
+  return api_server;
 }
 
 Result<void> SteppedServer::open(lang::Interpreter& interpreter) {
@@ -128,10 +132,10 @@ void SteppedServer::submit(lang::Interpreter& interpreter, const RpcEvent& event
 
 void SteppedServer::send_responses(lang::Interpreter& interpreter,
                                    std::vector<std::string>& lines) {
-  const std::vector<client::GuestNews> told = interpreter.take_told();
+  const std::vector<client::ExternalClientNews> told = interpreter.take_told();
   if (told.empty()) return dispatcher_.send();
   const sim::World world = interpreter.live_world();
-  for (const client::GuestNews& one : told) {
+  for (const client::ExternalClientNews& one : told) {
     // Who has stopped waiting is told nothing.
     const std::uint32_t asker = calls_.client_of(one.ticket);
     if (asker != 0) lines.push_back(text("c{}'s {}", asker, answer_in_words(one)));
@@ -157,9 +161,9 @@ void SteppedServer::drop_callers() {
 
 namespace {
 
-Result<std::string> open_at(const lang::Door& command, std::unique_ptr<SteppedServer>& door,
+Result<std::string> open_at(const lang::Listen& command, std::unique_ptr<SteppedServer>& api_server,
                             lang::Interpreter& interpreter) {
-  if (door) return fail(Errc::WrongUse, "the door is open: `door here` moves it");
+  if (api_server) return fail(Errc::WrongUse, "the door is open: `door here` moves it");
   std::vector<MemberAddresses> addresses;
   for (std::uint32_t no = 0; no < interpreter.world().member_count(); ++no) {
     const auto port = static_cast<std::uint16_t>(command.port == 0 ? 0 : command.port + no);
@@ -169,8 +173,8 @@ Result<std::string> open_at(const lang::Door& command, std::unique_ptr<SteppedSe
   if (!listening) return fail(listening.error());
   const auto opened = (*listening)->open(interpreter);
   if (!opened) return fail(opened.error());
-  door = std::move(*listening);
-  return "the door is open: " + environment_of(door->endpoints());
+  api_server = std::move(*listening);
+  return "the door is open: " + environment_of(api_server->endpoints());
 }
 
 }  // namespace
@@ -179,27 +183,27 @@ std::string environment_of(const std::vector<std::string>& endpoints) {
   return "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=" + joined(endpoints, ",");
 }
 
-Result<std::string> run_door_command(const lang::Door& command,
-                                     std::unique_ptr<SteppedServer>& door,
-                                     lang::Interpreter& interpreter) {
-  if (command.kind == lang::Door::Kind::Open) return open_at(command, door, interpreter);
-  if (!door) return fail(Errc::WrongUse, "no door is open: `door open` opens it");
-  if (command.kind == lang::Door::Kind::Close) {
-    door->end(interpreter);
-    door.reset();
+Result<std::string> run_listen_command(const lang::Listen& command,
+                                       std::unique_ptr<SteppedServer>& api_server,
+                                       lang::Interpreter& interpreter) {
+  if (command.kind == lang::Listen::Kind::Open) return open_at(command, api_server, interpreter);
+  if (!api_server) return fail(Errc::WrongUse, "no door is open: `door open` opens it");
+  if (command.kind == lang::Listen::Kind::Close) {
+    api_server->end(interpreter);
+    api_server.reset();
     return "the door is closed";
   }
-  const auto moved = door->move_here(interpreter);
+  const auto moved = api_server->move_here(interpreter);
   if (!moved) return fail(moved.error());
   return "the door is at this line now: whoever waited was sent away";
 }
 
-std::vector<std::string> poll(std::unique_ptr<SteppedServer>& door,
+std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
                               lang::Interpreter& interpreter) {
-  if (!door) return {};
-  if (interpreter.live_line()) return door->poll(interpreter);
-  door->end(interpreter);
-  door.reset();
+  if (!api_server) return {};
+  if (interpreter.live_line()) return api_server->poll(interpreter);
+  api_server->end(interpreter);
+  api_server.reset();
   return {"the door is closed: the world that it led to is gone"};
 }
 
@@ -215,4 +219,4 @@ void SteppedServer::end(lang::Interpreter& interpreter) {
   interpreter.end_live_line();
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

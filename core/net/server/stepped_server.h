@@ -12,13 +12,13 @@
 #include <vector>
 
 #include "base/result.h"
-#include "script/console/interpreter.h"
 #include "net/server/call_table.h"
 #include "net/server/dispatcher.h"
 #include "net/server/endpoints.h"
 #include "platform/wake_pipe.h"
+#include "script/console/interpreter.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class SteppedServer {
  public:
@@ -57,7 +57,7 @@ class SteppedServer {
   void send_responses(lang::Interpreter& interpreter, std::vector<std::string>& lines);
   Nanos now() const;
 
-  host::WakePipe wake_pipe_;  // before the endpoints, whose threads write to it
+  platform::WakePipe wake_pipe_;  // before the endpoints, whose threads write to it
   Endpoints endpoints_;
   std::shared_ptr<const TokenKey> token_key_;  // null = callers show the world's own tokens
   Dispatcher dispatcher_{endpoints_};
@@ -66,12 +66,13 @@ class SteppedServer {
 };
 
 // Carries out `door ...`: words for the reader. Errors: WrongUse (there is a door, or none), Unavailable (an address).
-Result<std::string> run_door_command(const lang::Door& command,
-                                     std::unique_ptr<SteppedServer>& door,
-                                     lang::Interpreter& interpreter);
+Result<std::string> run_listen_command(const lang::Listen& command,
+                                       std::unique_ptr<SteppedServer>& api_server,
+                                       lang::Interpreter& interpreter);
 // poll(), if there is a server. With a new world it closes.
-std::vector<std::string> poll(std::unique_ptr<SteppedServer>& door, lang::Interpreter& interpreter);
+std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
+                              lang::Interpreter& interpreter);
 // For a shell: "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=127.0.0.1:2379"
 std::string environment_of(const std::vector<std::string>& endpoints);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -6,7 +6,7 @@
 #include "auth/certificate_user.h"
 #include "auth/tokens.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -43,12 +43,12 @@ std::int64_t world_end(const auth::TokenClaims& claims, nanoseconds now, Nanos w
   return (world_now.value() + left * kSecond - now.count() % kSecond) / kSecond + 1;
 }
 
-const rpc::AuthenticateResponse* authenticated(const client::GuestNews& told) {
+const rpc::AuthenticateResponse* authenticated(const client::ExternalClientNews& told) {
   const auto* auth = get_if<rpc::AuthResponse>(get_if<rpc::Response>(&told.what));
   return get_if<rpc::AuthenticateResponse>(auth);
 }
 
-client::GuestNews instead_of(const client::GuestNews& told, const Error& error) {
+client::ExternalClientNews instead_of(const client::ExternalClientNews& told, const Error& error) {
   return {.ticket = told.ticket, .error = error, .is_last = told.is_last};
 }
 
@@ -76,7 +76,8 @@ void TokenExchange::to_world(std::string& token, const sim::World& world) {
                          world_end(*claims, now, world.now()), world_key(world));
 }
 
-std::optional<client::GuestNews> TokenExchange::to_client(const client::GuestNews& told) const {
+std::optional<client::ExternalClientNews> TokenExchange::to_client(
+    const client::ExternalClientNews& told) const {
   const auto* answer = key_ == nullptr || told.error ? nullptr : authenticated(told);
   if (answer == nullptr) return std::nullopt;
   if (!key_->can_sign()) {
@@ -89,11 +90,11 @@ std::optional<client::GuestNews> TokenExchange::to_client(const client::GuestNew
   const auto token = key_->sign(
       {.username = own->claims.username, .revision = own->claims.revision, .expires = end});
   if (!token) return instead_of(told, token.error());
-  client::GuestNews out = told;
+  client::ExternalClientNews out = told;
   rpc::AuthenticateResponse changed = *answer;
   changed.token = *token;
   out.what = rpc::Response(rpc::AuthResponse(std::move(changed)));
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -15,11 +15,11 @@
 #include <string>
 #include <utility>
 
-#include "sim/client/external_clients.h"
 #include "net/tls/token_key.h"
+#include "sim/client/external_clients.h"
 #include "sim/world.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class TokenExchange {
  public:
@@ -29,7 +29,7 @@ class TokenExchange {
   // In the place of what a caller has shown; names of certificates and nothing at all stay what they are.
   void to_world(std::string& token, const sim::World& world);
   // What a caller is to be told instead: an answer to Authenticate has another token, or is an error. None: the same.
-  std::optional<client::GuestNews> to_client(const client::GuestNews& told) const;
+  std::optional<client::ExternalClientNews> to_client(const client::ExternalClientNews& told) const;
 
  private:
   std::optional<auth::TokenClaims> claims_of(const std::string& token);
@@ -39,4 +39,4 @@ class TokenExchange {
       verified_;  // signatures need not be looked at twice; bounded
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

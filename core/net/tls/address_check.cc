@@ -12,7 +12,7 @@
 
 #include "net/tls/openssl_values.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -96,4 +96,4 @@ std::optional<bool> AddressCheck::verdict() const {
   return state == State::Asking ? std::nullopt : std::optional(state == State::Named);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -12,7 +12,7 @@
 
 struct x509_st;  // OpenSSL's X509
 
-namespace orrery::door {
+namespace orrery::net {
 
 class AddressCheck {
  public:
@@ -28,4 +28,4 @@ class AddressCheck {
   std::shared_ptr<std::atomic<State>> state_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

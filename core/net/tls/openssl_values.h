@@ -10,7 +10,7 @@
 #include <openssl/ssl.h>
 #include <openssl/x509.h>
 
-namespace orrery::door {
+namespace orrery::net {
 
 template <auto kFree>
 struct Freer {
@@ -30,4 +30,4 @@ inline Bio bio_of(const std::string& bytes) {
   return Bio(::BIO_new_mem_buf(bytes.data(), static_cast<int>(bytes.size())));
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

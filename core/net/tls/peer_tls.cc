@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "net/tls/tls_context.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -82,4 +82,4 @@ std::unique_ptr<TlsStream> PeerTls::call(int descriptor, const std::string& host
   return std::make_unique<TlsStream>(calling_.context.get(), descriptor, side);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

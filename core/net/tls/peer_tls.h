@@ -13,7 +13,7 @@
 #include "base/result.h"
 #include "net/tls/tls_stream.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // A caller that was kept out.
 struct TlsRefusal {
@@ -81,4 +81,4 @@ class PeerTls {
   Kept calling_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -18,7 +18,7 @@
 #include "platform/file_descriptor.h"
 #include "platform/files.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -74,8 +74,8 @@ std::string written(const Bio& bio) {
 // The file is nobody else's before anything stands in it; write_file keeps its rights.
 Result<void> write_secret(const std::string& path, const std::string& bytes) {
   constexpr mode_t kOwner = 0600;
-  const host::Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, kOwner));
-  return host::write_file(path, bytes);
+  const platform::Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, kOwner));
+  return platform::write_file(path, bytes);
 }
 
 }  // namespace
@@ -83,7 +83,7 @@ Result<void> write_secret(const std::string& path, const std::string& bytes) {
 Result<SelfSigned> self_signed(const std::string& folder, const std::vector<std::string>& hosts,
                                std::uint32_t years) {
   SelfSigned out{.cert_file = folder + "/cert.pem", .key_file = folder + "/key.pem"};
-  if (host::file_exists(out.cert_file) && host::file_exists(out.key_file)) return out;
+  if (platform::file_exists(out.cert_file) && platform::file_exists(out.key_file)) return out;
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   const Pkey key(::EVP_EC_gen("P-521"));
@@ -103,9 +103,9 @@ Result<SelfSigned> self_signed(const std::string& folder, const std::vector<std:
   }
   const auto kept = write_secret(out.key_file, written(secret));
   if (!kept) return fail(kept.error());
-  const auto told = host::write_file(out.cert_file, written(shown));
+  const auto told = platform::write_file(out.cert_file, written(shown));
   if (!told) return fail(told.error());
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

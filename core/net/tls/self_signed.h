@@ -9,7 +9,7 @@
 
 #include "base/result.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct SelfSigned {
   std::string cert_file;
@@ -22,4 +22,4 @@ struct SelfSigned {
 Result<SelfSigned> self_signed(const std::string& folder, const std::vector<std::string>& hosts,
                                std::uint32_t years = 1);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

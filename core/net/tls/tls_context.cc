@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "platform/files.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -80,7 +80,7 @@ Result<void> ask_for_certificates(SSL_CTX* context, const TlsOptions& options) {
 
 // PEM or DER.
 RevocationList read_list(const std::string& file) {
-  const auto bytes = host::read_file(file);
+  const auto bytes = platform::read_file(file);
   if (!bytes) return nullptr;
   const Bio bio = bio_of(*bytes);
   RevocationList out(::PEM_read_bio_X509_CRL(bio.get(), nullptr, nullptr, nullptr));
@@ -199,4 +199,4 @@ std::string state_of_files(const TlsOptions& options) {
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

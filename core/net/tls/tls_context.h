@@ -10,7 +10,7 @@
 #include "net/tls/openssl_values.h"
 #include "net/tls/peer_tls.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // Errors: WrongUse, with the file and what is wrong with it.
 Result<TlsContext> tls_context_of(const TlsOptions& options);
@@ -29,4 +29,4 @@ std::string common_name(const X509* certificate);
 // When the files of a context were written, and how long they are: other words = one of them has changed.
 std::string state_of_files(const TlsOptions& options);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

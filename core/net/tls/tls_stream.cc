@@ -15,7 +15,7 @@
 #include "net/tls/tls_context.h"
 #include "net/transport/sockets.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -207,4 +207,4 @@ std::optional<std::string> TlsStream::name() const {
   return shown == nullptr ? std::nullopt : std::optional(common_name(shown.get()));
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -16,7 +16,7 @@
 struct ssl_ctx_st;  // OpenSSL's SSL_CTX
 struct ssl_st;      // and its SSL
 
-namespace orrery::door {
+namespace orrery::net {
 
 class TlsStream {
  public:
@@ -71,4 +71,4 @@ class TlsStream {
   std::string why_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

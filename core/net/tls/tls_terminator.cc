@@ -7,7 +7,7 @@
 
 #include "net/transport/sockets.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -45,8 +45,8 @@ void write_all(std::string& from, bool& is_over, Send send) {
 
 struct TlsTerminator::Connection {
   Serves address = Serves::All;
-  host::Descriptor outer;
-  host::Descriptor inner;             // closed = nobody has it yet
+  platform::Descriptor outer;
+  platform::Descriptor inner;         // closed = nobody has it yet
   std::unique_ptr<TlsStream> stream;  // ends first, and says so
   bool outer_over = false;            // it sends no more
   bool inner_over = false;
@@ -74,7 +74,7 @@ bool TlsTerminator::connect_inner(Connection& one) {
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, ends.data()) != 0) {
     return false;
   }
-  one.inner = host::Descriptor(ends[0]);
+  one.inner = platform::Descriptor(ends[0]);
   handler_({.descriptor = ends[1],
             .protocol = protocol,
             .address = one.address,
@@ -155,7 +155,7 @@ void TlsTerminator::start(Handler handler) {
 }
 
 void TlsTerminator::adopt(int descriptor, Serves address) {
-  host::Descriptor socket(descriptor);
+  platform::Descriptor socket(descriptor);
   const std::lock_guard lock(mutex_);
   if (stopping_ || adopted_.size() == kMostTlsConnections) return;
   Connection& one = adopted_.emplace_back();
@@ -175,4 +175,4 @@ void TlsTerminator::stop() {
   adopted_.clear();
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -22,7 +22,7 @@
 #include "net/tls/peer_tls.h"
 #include "platform/wake_pipe.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class TlsTerminator {
  public:
@@ -60,7 +60,7 @@ class TlsTerminator {
   TlsOptions options_;
   std::shared_ptr<PeerTls> certificates_;
   Handler handler_;
-  host::WakePipe wake_pipe_;
+  platform::WakePipe wake_pipe_;
   std::mutex mutex_;  // guards the two below
   std::list<Connection> adopted_;
   bool stopping_ = false;
@@ -68,4 +68,4 @@ class TlsTerminator {
   std::thread thread_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

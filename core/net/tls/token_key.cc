@@ -16,7 +16,7 @@
 #include "base/text.h"
 #include "net/tls/openssl_values.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct SigningMethod {
   enum class Family : std::uint8_t { Hmac, Rsa, RsaPss, Ecdsa };
@@ -264,4 +264,4 @@ std::optional<auth::TokenClaims> TokenKey::verify(std::string_view token) const 
   return jwt->claims;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -20,7 +20,7 @@
 
 struct evp_pkey_st;  // OpenSSL's EVP_PKEY
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct SigningMethod;
 
@@ -61,4 +61,4 @@ class TokenKey {
   std::chrono::nanoseconds ttl_{};
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

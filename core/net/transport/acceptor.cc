@@ -16,7 +16,7 @@
 #include "net/api/go_formatting.h"
 #include "net/transport/sockets.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -28,7 +28,7 @@ constexpr std::size_t kMostUndecided = 1'024;
 
 // Has not said enough yet.
 struct Undecided {
-  host::Descriptor socket;
+  platform::Descriptor socket;
   Clock::time_point since;
 };
 
@@ -46,8 +46,8 @@ tl::unexpected<Error> cannot_listen(std::string_view where, std::string reason) 
   return fail(Errc::Unavailable, text("listen {}: {}", where, uncapitalised(std::move(reason))));
 }
 
-Result<host::Descriptor> open_listener(const SocketName& name, const std::string& where) {
-  host::Descriptor socket(
+Result<platform::Descriptor> open_listener(const SocketName& name, const std::string& where) {
+  platform::Descriptor socket(
       ::socket(name.bytes.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
   const int on = 1;
   const bool listening =
@@ -60,14 +60,14 @@ Result<host::Descriptor> open_listener(const SocketName& name, const std::string
 }
 
 // What a process before has left behind is no hindrance, as etcd has it.
-Result<host::Descriptor> open_file_listener(const std::string& path) {
+Result<platform::Descriptor> open_file_listener(const std::string& path) {
   const auto name = file_socket(path);
   if (!name) return cannot_listen("unix " + path, "name too long");
   ::unlink(path.c_str());
   return open_listener(*name, "unix " + path);
 }
 
-Result<host::Descriptor> open_tcp_listener(const std::string& host, std::uint16_t port) {
+Result<platform::Descriptor> open_tcp_listener(const std::string& host, std::uint16_t port) {
   const std::string where = text("tcp {}:{}", host, port);
   const auto name = look_up(host, std::to_string(port), AI_PASSIVE);
   if (!name) return cannot_listen(where, name.error().detail);
@@ -93,7 +93,7 @@ bool has_room_for_clients(int listener) {
   constexpr rlim_t kReserved = 150;
   rlimit limit{};
   if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return true;
-  const host::Descriptor next(::fcntl(listener, F_DUPFD_CLOEXEC, 0));
+  const platform::Descriptor next(::fcntl(listener, F_DUPFD_CLOEXEC, 0));
   const rlim_t most = limit.rlim_cur - std::min(kReserved, limit.rlim_cur / 5);
   return next.is_open() && static_cast<rlim_t>(next.number()) < most;
 }
@@ -113,7 +113,7 @@ bool accept_one(int listener, const Acceptor::Handlers& handlers,
   // Who has said less does not wake us.
   set_low_water(descriptor, static_cast<int>(kSniffBytes));
   if (undecided.size() == kMostUndecided) undecided.erase(undecided.begin());
-  undecided.push_back({.socket = host::Descriptor(descriptor), .since = Clock::now()});
+  undecided.push_back({.socket = platform::Descriptor(descriptor), .since = Clock::now()});
   return true;
 }
 
@@ -185,4 +185,4 @@ void Acceptor::run() {
   }
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -18,7 +18,7 @@
 #include "net/api/protocol_detection.h"
 #include "platform/wake_pipe.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct SocketAddress {
   std::string host = "127.0.0.1";  // or "unix:NAME", a file
@@ -52,12 +52,12 @@ class Acceptor {
 
   void run();
 
-  host::Descriptor listener_;
-  host::WakePipe wake_pipe_;  // ends the thread
+  platform::Descriptor listener_;
+  platform::WakePipe wake_pipe_;  // ends the thread
   std::string host_;
   std::uint16_t port_ = 0;
   Handlers handlers_;
   std::thread thread_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

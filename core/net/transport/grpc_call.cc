@@ -3,15 +3,15 @@
 #include <algorithm>
 
 #include "auth/certificate_user.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "net/api/range_stream.h"
 #include "net/transport/grpc_frame.h"
 #include "net/transport/reflection.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -271,7 +271,7 @@ void GrpcCall::answer_health_check(const ExtraRequest& request) {
 
 // Nobody else is asked: the next request is read when this answer is taken.
 void GrpcCall::on_reflection_request(BytesView bytes) {
-  const auto answer = Reflection::of_the_door().answer(bytes);
+  const auto answer = Reflection::of_api_server().answer(bytes);
   if (answer) return push(*answer);
   const bool is_empty = answer.error().code == Errc::WrongUse;
   if (is_empty) return finish({GrpcCode::InvalidArgument, answer.error().detail});
@@ -387,4 +387,4 @@ void GrpcCall::count_read(std::size_t bytes) {
       RpcEvent(RpcBytesRead{.ticket = ticket_, .bytes = std::exchange(unreported_, 0)}));
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

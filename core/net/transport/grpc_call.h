@@ -18,13 +18,13 @@
 #include <string_view>
 #include <utility>
 
+#include "compat/version.h"
 #include "net/api/http_access.h"
 #include "net/api/http_pages.h"
 #include "net/api/rpc_events.h"
 #include "net/transport/grpc_status.h"
-#include "compat/version.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 using HostTime = std::chrono::steady_clock::time_point;
 
@@ -176,4 +176,4 @@ class GrpcCall {
   std::optional<GrpcStatus> last_;  // to be said once the queue is empty
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -8,7 +8,7 @@
 #include "base/assert.h"
 #include "net/api/go_formatting.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -321,4 +321,4 @@ void GrpcConnection::go_away() {
   nghttp2_session_terminate_session(session_, NGHTTP2_NO_ERROR);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -18,7 +18,7 @@
 
 struct nghttp2_session;
 
-namespace orrery::door {
+namespace orrery::net {
 
 class GrpcConnection : public ServerConnection {
  public:
@@ -69,4 +69,4 @@ class GrpcConnection : public ServerConnection {
   bool is_leaving_ = false;    // closed as soon as all is sent
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -8,7 +8,7 @@
 
 #include "base/blob.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 inline constexpr std::size_t kGrpcHead = 5;  // bytes: a flag, four of the length
 
@@ -32,4 +32,4 @@ inline Bytes framed(BytesView message) {
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

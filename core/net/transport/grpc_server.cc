@@ -17,7 +17,7 @@
 #include "net/transport/json_connection.h"
 #include "net/transport/websocket_connection.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -53,7 +53,7 @@ struct GrpcServer::Impl {
     bool is_stuck = false;     // the socket takes no more
   };
 
-  enum class Fate : std::uint8_t { Lives, Ends };
+  enum class FaultOutcome : std::uint8_t { Lives, Ends };
 
   Impl(const GrpcOptions& options, Mailbox<Incoming>& to) {
     state.options = options;
@@ -73,8 +73,8 @@ struct GrpcServer::Impl {
   static bool gather(Socket& socket);
   int wait(Nanos timeout, std::array<epoll_event, kEvents>& events);
   void watch(Socket& socket, std::uint64_t id, bool is_new);
-  Fate read(Socket& socket, HostTime now);
-  Fate write(Socket& socket, std::uint64_t id);
+  FaultOutcome read(Socket& socket, HostTime now);
+  FaultOutcome write(Socket& socket, std::uint64_t id);
   void mark(std::uint64_t id, Socket& socket);
   void schedule_output(const GrpcCall::Place& place, bool may_wait = false);
   void end_late_calls(HostTime now);
@@ -130,22 +130,22 @@ void GrpcServer::Impl::schedule_output(const GrpcCall::Place& place, bool may_wa
   if (!std::exchange(socket.has_events, true)) telling.push_back(place.connection);
 }
 
-GrpcServer::Impl::Fate GrpcServer::Impl::read(Socket& socket, HostTime now) {
+GrpcServer::Impl::FaultOutcome GrpcServer::Impl::read(Socket& socket, HostTime now) {
   const ssize_t size = ::recv(socket.descriptor, buffer.data(), buffer.size(), MSG_DONTWAIT);
-  if (size == 0) return Fate::Ends;
-  if (size < 0) return errno == EAGAIN || errno == EINTR ? Fate::Lives : Fate::Ends;
+  if (size == 0) return FaultOutcome::Ends;
+  if (size < 0) return errno == EAGAIN || errno == EINTR ? FaultOutcome::Lives : FaultOutcome::Ends;
   const bool is_good =
       socket.connection->receive({buffer.data(), static_cast<std::size_t>(size)}, now);
-  return is_good ? Fate::Lives : Fate::Ends;
+  return is_good ? FaultOutcome::Lives : FaultOutcome::Ends;
 }
 
-GrpcServer::Impl::Fate GrpcServer::Impl::write(Socket& socket, std::uint64_t id) {
+GrpcServer::Impl::FaultOutcome GrpcServer::Impl::write(Socket& socket, std::uint64_t id) {
   const bool was_stuck = std::exchange(socket.is_stuck, false);
   while (!socket.is_stuck && gather(socket)) {
     const ssize_t sent = ::send(socket.descriptor, socket.out.data() + socket.out_at,
                                 socket.out.size() - socket.out_at, MSG_DONTWAIT | MSG_NOSIGNAL);
     if (sent < 0 && errno == EINTR) continue;
-    if (sent < 0 && errno != EAGAIN) return Fate::Ends;
+    if (sent < 0 && errno != EAGAIN) return FaultOutcome::Ends;
     if (sent < 0) {
       socket.is_stuck = true;
     } else {
@@ -153,14 +153,15 @@ GrpcServer::Impl::Fate GrpcServer::Impl::write(Socket& socket, std::uint64_t id)
     }
   }
   if (socket.is_stuck != was_stuck) watch(socket, id, false);
-  return !socket.is_stuck && socket.connection->is_over() ? Fate::Ends : Fate::Lives;
+  return !socket.is_stuck && socket.connection->is_over() ? FaultOutcome::Ends
+                                                          : FaultOutcome::Lives;
 }
 
 void GrpcServer::Impl::write_one(std::uint64_t id) {
   const auto found = sockets.find(id);
   if (found == sockets.end()) return;
   found->second->has_answers = found->second->has_events = false;
-  if (write(*found->second, id) == Fate::Ends) sockets.erase(found);
+  if (write(*found->second, id) == FaultOutcome::Ends) sockets.erase(found);
 }
 
 void GrpcServer::Impl::write_answers() {
@@ -271,7 +272,7 @@ void GrpcServer::poll(Nanos timeout) {
     if (found == impl_->sockets.end()) continue;
     const bool can_read =
         (events[static_cast<std::size_t>(i)].events & (EPOLLIN | EPOLLHUP | EPOLLERR)) != 0;
-    if (can_read && impl_->read(*found->second, now) == Impl::Fate::Ends) {
+    if (can_read && impl_->read(*found->second, now) == Impl::FaultOutcome::Ends) {
       impl_->sockets.erase(found);
       continue;
     }
@@ -355,4 +356,4 @@ void GrpcServer::close(std::uint32_t member) {
   impl_->state.metrics.erase(member);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

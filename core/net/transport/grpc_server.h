@@ -18,7 +18,7 @@
 #include "net/api/rpc_events.h"
 #include "net/transport/grpc_call.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class GrpcServer {
  public:
@@ -64,4 +64,4 @@ class GrpcServer {
   std::unique_ptr<Impl> impl_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -9,11 +9,11 @@
 
 #include "base/result.h"
 #include "base/text.h"
+#include "compat/version.h"
 #include "net/api/extra_services.h"
 #include "proto/rpc/methods.h"
-#include "compat/version.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 // gRPC's codes, as far as the server itself gives them.
 enum class GrpcCode : std::uint8_t {
@@ -69,4 +69,4 @@ inline GrpcStatus unknown(std::string_view path) {
   return {GrpcCode::Unimplemented, text("unknown service {}", service)};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

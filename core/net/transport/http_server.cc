@@ -8,7 +8,7 @@
 #include "net/transport/http_text.h"
 #include "net/transport/sockets.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -29,7 +29,7 @@ HttpServer::~HttpServer() {
 
 void HttpServer::adopt(int descriptor, Scope scope) {
   const std::lock_guard lock(mutex_);
-  adopted_.push_back({.socket = host::Descriptor(descriptor), .scope = scope});
+  adopted_.push_back({.socket = platform::Descriptor(descriptor), .scope = scope});
   wake_pipe_.wake();
 }
 
@@ -158,4 +158,4 @@ void HttpServer::run() {
   }
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -18,7 +18,7 @@
 #include "net/api/rpc_events.h"
 #include "net/transport/acceptor.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class HttpServer {
  public:
@@ -39,7 +39,7 @@ class HttpServer {
 
  private:
   struct Connection {
-    host::Descriptor socket;
+    platform::Descriptor socket;
     Scope scope = Scope::Everything;
     std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
     std::string request = {};
@@ -65,7 +65,7 @@ class HttpServer {
   std::uint32_t member_;
   Mailbox<Incoming>& to_;
   HttpAccess access_;
-  host::WakePipe wake_pipe_;
+  platform::WakePipe wake_pipe_;
   std::mutex mutex_;  // guards the three below
   std::list<Connection> adopted_;
   std::vector<Answer> answers_;
@@ -74,4 +74,4 @@ class HttpServer {
   std::thread thread_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -4,11 +4,11 @@
 #include <ctime>
 #include <limits>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "net/api/go_formatting.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 std::string_view reason_of(int status) {
   switch (status) {
@@ -179,4 +179,4 @@ std::string http_chunk(std::string_view bytes) {
   return text("{:x}\r\n{}\r\n", bytes.size(), bytes);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -10,7 +10,7 @@
 
 #include "net/api/http_pages.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 inline constexpr std::string_view kLineEnd = "\r\n";
 inline constexpr std::string_view kHeadEnd = "\r\n\r\n";
@@ -74,4 +74,4 @@ std::string http_response(const HttpResponse& response, std::string_view method 
 // An empty one ends the body.
 std::string http_chunk(std::string_view bytes);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -9,12 +9,12 @@
 
 #include <nlohmann/json.hpp>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "net/transport/grpc_frame.h"
 #include "net/transport/http_text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -301,4 +301,4 @@ void JsonConnection::end(const GrpcStatus& status) {
   ready_ += http_chunk("");
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -16,7 +16,7 @@
 #include "net/transport/json_values.h"
 #include "net/transport/server_connection.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class JsonConnection : public ServerConnection {
  public:
@@ -90,4 +90,4 @@ class JsonConnection : public ServerConnection {
   std::string going_;  // what next_bytes() gave last
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -12,7 +12,7 @@
 #include "base/text.h"
 #include "net/transport/schema.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -151,7 +151,7 @@ Result<void> read_bytes_in(Json& value, const pb::Descriptor& type, Version vers
 }
 
 const pb::MethodDescriptor& described(std::string_view method) {
-  const pb::MethodDescriptor* found = Schema::of_the_door().method(method);
+  const pb::MethodDescriptor* found = Schema::of_api_server().method(method);
   check(found != nullptr, "the methods of the gateway are described");
   return *found;
 }
@@ -197,7 +197,7 @@ Result<Bytes> request_from_json(const JsonMethod& method, std::string_view json,
       json = without_breaks;
     }
   }
-  const auto message = Schema::of_the_door().make(described(method.path).input_type());
+  const auto message = Schema::of_api_server().make(described(method.path).input_type());
   pb::util::JsonParseOptions options;
   options.ignore_unknown_fields = true;
   const auto read =
@@ -221,4 +221,4 @@ std::string answer_as_json(const JsonMethod& method, BytesView bytes) {
   return out;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -11,10 +11,10 @@
 
 #include "base/blob.h"
 #include "base/result.h"
-#include "net/api/http_access.h"
 #include "compat/version.h"
+#include "net/api/http_access.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct JsonMethod {
   std::string_view path;      // gRPC's: "/etcdserverpb.KV/Put"
@@ -35,4 +35,4 @@ Result<Bytes> request_from_json(const JsonMethod& method, std::string_view json,
 // requires: `bytes` is an answer of the method's
 std::string answer_as_json(const JsonMethod& method, BytesView bytes);
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -48,4 +48,4 @@ Result<std::optional<std::string_view>> JsonValues::next() {
   return std::nullopt;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

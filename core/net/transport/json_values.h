@@ -11,7 +11,7 @@
 
 #include "base/result.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class JsonValues {
  public:
@@ -34,4 +34,4 @@ class JsonValues {
   bool is_escaped_ = false;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -11,7 +11,7 @@
 #include "net/transport/service_descriptors.h"
 #include "proto/wire.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -71,9 +71,9 @@ Reflection::Reflection(BytesView descriptor_set) {
   std::ranges::sort(services_);
 }
 
-const Reflection& Reflection::of_the_door() {
-  static const Reflection door(service_descriptors());
-  return door;
+const Reflection& Reflection::of_api_server() {
+  static const Reflection api_server(service_descriptors());
+  return api_server;
 }
 
 void Reflection::read_file(BytesView descriptor) {
@@ -183,4 +183,4 @@ Result<Bytes> Reflection::answer(BytesView request) const {
   return out + response_to(asked, about.bytes);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -18,14 +18,14 @@
 #include "base/blob.h"
 #include "base/result.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class Reflection {
  public:
   // Of a FileDescriptorSet. requires: protoc has made it
   explicit Reflection(BytesView descriptor_set);
   // Of what this door serves.
-  static const Reflection& of_the_door();
+  static const Reflection& of_api_server();
 
   // The answer to a ServerReflectionRequest. Errors: Corrupt (no such message), WrongUse (it asks for nothing),
   // RequestTooLarge.
@@ -55,4 +55,4 @@ class Reflection {
   std::vector<std::string> services_;  // in order
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

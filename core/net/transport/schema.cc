@@ -7,11 +7,11 @@
 #include "base/assert.h"
 #include "net/transport/service_descriptors.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace pb = google::protobuf;
 
-const Schema& Schema::of_the_door() {
+const Schema& Schema::of_api_server() {
   static const Schema known;
   return known;
 }
@@ -56,4 +56,4 @@ const pb::MethodDescriptor* Schema::method(std::string_view path) const {
   return pool_.FindMethodByName(name);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -13,12 +13,12 @@
 
 #include "base/blob.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class Schema {
  public:
   // One for all, from any thread.
-  static const Schema& of_the_door();
+  static const Schema& of_api_server();
 
   // Null = the bytes are none of it.
   std::unique_ptr<google::protobuf::Message> read(const google::protobuf::Descriptor* type,
@@ -38,4 +38,4 @@ class Schema {
   mutable google::protobuf::DynamicMessageFactory factory_;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

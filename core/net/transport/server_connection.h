@@ -8,7 +8,7 @@
 
 #include "net/transport/grpc_call.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class ServerConnection {
  public:
@@ -33,4 +33,4 @@ class ServerConnection {
   virtual void go_away() = 0;
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -4,8 +4,8 @@
 
 #include <string_view>
 
-namespace orrery::door {
+namespace orrery::net {
 
 std::string_view service_descriptors();
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -5,7 +5,7 @@
 #include <netdb.h>
 #include <sys/un.h>
 
-namespace orrery::door {
+namespace orrery::net {
 
 Result<SocketName> look_up(const std::string& host, const std::string& port, int flags) {
   addrinfo hints{};
@@ -42,4 +42,4 @@ std::string_view without_scheme(std::string_view url) {
   return scheme == std::string_view::npos ? url : url.substr(scheme + 3);
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

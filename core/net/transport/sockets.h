@@ -11,7 +11,7 @@
 
 #include "base/result.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 struct SocketName {
   sockaddr_storage bytes{};
@@ -38,4 +38,4 @@ inline pollfd waiting_for(int descriptor, int events) {
   return {.fd = events == 0 ? -1 : descriptor, .events = static_cast<short>(events), .revents = 0};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 namespace {
 
@@ -221,4 +221,4 @@ void WebSocketConnection::say(std::uint8_t kind, std::string_view payload) {
   ready_ += payload;
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -15,7 +15,7 @@
 #include "net/transport/json_connection.h"
 #include "net/transport/server_connection.h"
 
-namespace orrery::door {
+namespace orrery::net {
 
 class WebSocketConnection : public ServerConnection {
  public:
@@ -60,4 +60,4 @@ class WebSocketConnection : public ServerConnection {
   std::string going_;  // what next_bytes() gave last
 };
 
-}  // namespace orrery::door
+}  // namespace orrery::net

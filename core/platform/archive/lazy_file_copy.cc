@@ -12,7 +12,7 @@
 #include "platform/disk_quota.h"
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 std::string place_for_copies() {
   const std::string named = variable("TMPDIR");
@@ -58,4 +58,4 @@ Blob FileCopy::block(std::uint64_t number) const {
   return out;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

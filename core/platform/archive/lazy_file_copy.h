@@ -16,7 +16,7 @@
 #include "base/blob.h"
 #include "platform/file_descriptor.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 // The folder for what is too large for the memory.
 std::string place_for_copies();
@@ -41,4 +41,4 @@ class FileCopy {
   std::shared_ptr<const char> bytes_;  // the whole file's
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -9,12 +9,12 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "platform/archive/lazy_file_copy.h"
 #include "platform/data_dir.h"
 #include "platform/file_descriptor.h"
 #include "platform/files.h"
-#include "platform/archive/lazy_file_copy.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 constexpr off_t kBlock = disk::kBlockBytes;
@@ -46,10 +46,11 @@ class FileReader {
   void copy_into(std::optional<FileCopy> copy) { copy_ = std::move(copy); }
 
   // The written parts, block by block.
-  Result<void> read(off_t size, const Patience& patience) {
+  Result<void> read(off_t size, const ProgressCallback& progress_callback) {
     Part part;
     for (off_t at = 0; at < size;) {
-      if (!patience.lasts(static_cast<std::uint64_t>(at), static_cast<std::uint64_t>(size))) {
+      if (!progress_callback.lasts(static_cast<std::uint64_t>(at),
+                                   static_cast<std::uint64_t>(size))) {
         return fail(Errc::Budget, text("{}: reading was stopped", path_));
       }
       if (at >= part.end) part = written_part(file_, at, size);
@@ -110,7 +111,7 @@ class FileReader {
 };
 
 Result<void> read_one(const std::string& path, const std::string& as, disk::Disk& disk, Kept kept,
-                      const Patience& patience) {
+                      const ProgressCallback& progress_callback) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   struct stat facts = {};
   if (!file.is_open() || ::fstat(file.number(), &facts) != 0) return failed("read", path);
@@ -121,18 +122,18 @@ Result<void> read_one(const std::string& path, const std::string& as, disk::Disk
   if (kept == Kept::InCopies && written >= kWorthACopy) {
     reader.copy_into(FileCopy::begin(size, written));
   }
-  if (const auto read = reader.read(facts.st_size, patience); !read) return read;
+  if (const auto read = reader.read(facts.st_size, progress_callback); !read) return read;
   if (const auto sized = disk.truncate(as, size); !sized) return sized;
   return disk.fsync(as);
 }
 
 Result<void> read_folder(const std::string& folder, const std::string& as, disk::Disk& disk,
-                         Kept kept, const Patience& patience) {
+                         Kept kept, const ProgressCallback& progress_callback) {
   for (const std::string& name : names_in(folder)) {
     const std::string path = text("{}/{}", folder, name);
     const std::string inner = text("{}/{}", as, name);
-    const auto read = folder_exists(path) ? read_folder(path, inner, disk, kept, patience)
-                                          : read_one(path, inner, disk, kept, patience);
+    const auto read = folder_exists(path) ? read_folder(path, inner, disk, kept, progress_callback)
+                                          : read_one(path, inner, disk, kept, progress_callback);
     if (!read) return read;
   }
   return {};
@@ -145,26 +146,27 @@ bool is_log_folder(const std::string& folder) {
                              [](const std::string& name) { return name.ends_with(".wal"); });
 }
 
-Result<disk::Disk> read_dir(const std::string& folder, Kept kept, const Patience& patience,
-                            const std::string& log) {
+Result<disk::Disk> read_dir(const std::string& folder, Kept kept,
+                            const ProgressCallback& progress_callback, const std::string& log) {
   disk::Disk out;
   Result<void> read;
   if (folder_exists(folder + "/member")) {
-    read = read_folder(folder + "/member", "member", out, kept, patience);
+    read = read_folder(folder + "/member", "member", out, kept, progress_callback);
   } else if (folder_exists(folder + "/wal") || folder_exists(folder + "/snap")) {
-    read = read_folder(folder, "member", out, kept, patience);
+    read = read_folder(folder, "member", out, kept, progress_callback);
   } else if (is_log_folder(folder)) {
-    read = read_folder(folder, "member/wal", out, kept, patience);
+    read = read_folder(folder, "member/wal", out, kept, progress_callback);
   } else {
     return fail(Errc::WrongUse, text("{}: no data directory (member/wal, member/snap)", folder));
   }
-  if (read && !log.empty()) read = read_folder(log, "member/wal", out, kept, patience);
+  if (read && !log.empty()) read = read_folder(log, "member/wal", out, kept, progress_callback);
   if (!read) return fail(read.error());
   return out;
 }
 
-Result<disk::Disk> read_data_dir(const std::string& folder, const Patience& patience) {
-  return read_dir(folder, Kept::InMemory, patience);
+Result<disk::Disk> read_data_dir(const std::string& folder,
+                                 const ProgressCallback& progress_callback) {
+  return read_dir(folder, Kept::InMemory, progress_callback);
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

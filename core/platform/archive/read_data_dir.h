@@ -6,11 +6,11 @@
 #include <cstdint>
 #include <string>
 
-#include "base/result.h"
 #include "base/progress_callback.h"
+#include "base/result.h"
 #include "disk/disk.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 enum class Kept : std::uint8_t {
   InMemory,
@@ -22,9 +22,10 @@ enum class Kept : std::uint8_t {
 // A data directory; a folder with wal/ or snap/ in it, or one of .wal files, is taken for that part of one. `log`: the
 // folder in which the log lies, where etcd ran with --wal-dir.
 // Errors: nothing of the kind, or a file that cannot be read; Budget: nobody waited for the end.
-Result<disk::Disk> read_dir(const std::string& folder, Kept kept, const Patience& patience = {},
+Result<disk::Disk> read_dir(const std::string& folder, Kept kept,
+                            const ProgressCallback& progress_callback = {},
                             const std::string& log = {});
 // Are there files of a log in it?
 bool is_log_folder(const std::string& folder);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

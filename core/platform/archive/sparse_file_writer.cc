@@ -6,12 +6,12 @@
 #include <unistd.h>
 
 #include "base/json_string.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "base/strings/split.h"
 #include "platform/archive/lazy_file_copy.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 constexpr std::size_t kHole = 4096;
@@ -108,4 +108,4 @@ Result<void> NewFile::end() {
   return is_whole_ ? Result<void>() : failed("write", path_);
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -12,7 +12,7 @@
 #include "platform/file_descriptor.h"
 #include "platform/files.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 struct Unread {
   std::string name = {};  // of a file in the archive; empty = all that follows
@@ -51,4 +51,4 @@ class NewFile {
   bool is_whole_ = false;
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

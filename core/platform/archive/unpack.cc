@@ -11,15 +11,15 @@
 #include <vector>
 #include <zlib.h>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
-#include "platform/files.h"
+#include "base/text.h"
 #include "platform/archive/lazy_file_copy.h"
 #include "platform/archive/sparse_file_writer.h"
 #include "platform/archive/unpack_zip.h"
+#include "platform/files.h"
 #include "platform/sandbox/free_memory.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 constexpr std::size_t kTarBlock = 512;
@@ -112,8 +112,8 @@ std::string pax_path(std::string_view records) {
 
 class TarReader {
  public:
-  TarReader(GzipReader& from, NewFolder& folder, const Patience& patience)
-      : from_(from), folder_(folder), patience_(patience) {}
+  TarReader(GzipReader& from, NewFolder& folder, const ProgressCallback& progress_callback)
+      : from_(from), folder_(folder), progress_callback_(progress_callback) {}
 
   // `first`: a block that was read already.
   Result<void> read(std::string first) {
@@ -163,7 +163,7 @@ class TarReader {
     constexpr std::uint64_t kTarAtOnce = 128 * kTarBlock;
     const std::uint64_t all = (size + kTarBlock - 1) / kTarBlock * kTarBlock;
     for (std::uint64_t done = 0; done < all;) {
-      if (!patience_.lasts(done, all)) return fail(Errc::Budget, "unpacking was stopped");
+      if (!progress_callback_.lasts(done, all)) return fail(Errc::Budget, "unpacking was stopped");
       const auto wanted = static_cast<std::size_t>(std::min(kTarAtOnce, all - done));
       const auto bytes = from_.read(wanted);
       if (!bytes || bytes->size() < wanted) return damaged_archive();
@@ -178,19 +178,20 @@ class TarReader {
 
   GzipReader& from_;
   NewFolder& folder_;
-  const Patience& patience_;
+  const ProgressCallback& progress_callback_;
   std::string long_name_;  // of the next file
 };
 
 // A tar, or one file.
-Result<void> unpack_stream(const std::string& path, NewFolder& folder, const Patience& patience) {
+Result<void> unpack_stream(const std::string& path, NewFolder& folder,
+                           const ProgressCallback& progress_callback) {
   constexpr std::size_t kTarAtOnce = 65'536;
   GzipReader from(path);
   const auto first = from.read(kTarBlock);
   if (!first) return damaged_archive();
   std::string head(*first);
   if (head.size() == kTarBlock && std::string_view(head).substr(257).starts_with("ustar")) {
-    const auto read = TarReader(from, folder, patience).read(std::move(head));
+    const auto read = TarReader(from, folder, progress_callback).read(std::move(head));
     if (read || ends_unpacking(read.error())) return read;
     // What stands before the damage is there.
     folder.unread.push_back({.error = read.error()});
@@ -202,7 +203,7 @@ Result<void> unpack_stream(const std::string& path, NewFolder& folder, const Pat
   std::string_view bytes = head;
   for (std::uint64_t done = 0; !bytes.empty(); done += bytes.size()) {
     if (const auto added = file.add(bytes); !added) return added;
-    if (!patience.lasts(done, 0)) return fail(Errc::Budget, "unpacking was stopped");
+    if (!progress_callback.lasts(done, 0)) return fail(Errc::Budget, "unpacking was stopped");
     const auto next = from.read(kTarAtOnce);
     if (!next) return damaged_archive();
     bytes = *next;
@@ -217,27 +218,28 @@ bool is_packed(const std::string& path) {
 }
 
 Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room,
-                                    const Patience& patience) {
+                                    const ProgressCallback& progress_callback) {
   const Mark* const mark = mark_of(path);
   if (mark == nullptr) return fail(Errc::WrongUse, "it isn't packed");
   if (mark->packing == Packing::Other) {
     return fail(Errc::WrongUse, text("unpack it first, with `{}`", mark->tool));
   }
-  const auto scratch = std::make_shared<const Scratch>(place_for_copies());
+  const auto scratch = std::make_shared<const TempDirectory>(place_for_copies());
   if (scratch->folder().empty()) return failed("make a folder in", place_for_copies());
   NewFolder folder{.path = scratch->folder(), .room = room};
-  const auto done =
-      mark->packing == Packing::Zip
-          ? unpack_zip(Descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC)), folder, patience)
-          : unpack_stream(path, folder, patience);
+  const auto done = mark->packing == Packing::Zip
+                        ? unpack_zip(Descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC)), folder,
+                                     progress_callback)
+                        : unpack_stream(path, folder, progress_callback);
   room = folder.room;
   if (!done) return fail(done.error());
   return Unpacked{.files = scratch, .unread = std::move(folder.unread)};
 }
 
-Result<std::shared_ptr<const Scratch>> unpack(const std::string& path, const Patience& patience) {
+Result<std::shared_ptr<const TempDirectory>> unpack(const std::string& path,
+                                                    const ProgressCallback& progress_callback) {
   std::uint64_t room = kMostStored;
-  auto out = unpack_what_can_be(path, room, patience);
+  auto out = unpack_what_can_be(path, room, progress_callback);
   if (!out) return fail(out.error().code, text("{}: {}", path, out.error().detail));
   if (out->unread.empty()) return std::move(out->files);
   const auto& [name, error] = out->unread.front();
@@ -286,4 +288,4 @@ Result<std::string> read_unpacked(const std::string& path, std::uint64_t most) {
               text("{}: expected one file in it, found {}: unpack it first", path, files.size()));
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

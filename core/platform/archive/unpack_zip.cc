@@ -9,7 +9,7 @@
 
 #include "platform/archive/sparse_file_writer.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 constexpr std::uint32_t kWide = 0xffffffff;  // the number is too large for its place
@@ -145,7 +145,7 @@ class Inflater {
 };
 
 Result<void> take_bytes(const Descriptor& zip, const Entry& entry, Output& to,
-                        const Patience& patience) {
+                        const ProgressCallback& progress_callback) {
   constexpr std::uint64_t kStored = 0;
   constexpr std::size_t kHead = 30;
   constexpr std::uint64_t kZipAtOnce = 65'536;
@@ -153,7 +153,8 @@ Result<void> take_bytes(const Descriptor& zip, const Entry& entry, Output& to,
   std::uint64_t at = entry.head + kHead + number_at(head, 26, 2) + number_at(head, 28, 2);
   Inflater inflater;
   for (std::uint64_t done = 0; done < entry.packed;) {
-    if (!patience.lasts(done, entry.packed)) return fail(Errc::Budget, "unpacking was stopped");
+    if (!progress_callback.lasts(done, entry.packed))
+      return fail(Errc::Budget, "unpacking was stopped");
     std::string packed =
         bytes_at(zip, at, static_cast<std::size_t>(std::min(kZipAtOnce, entry.packed - done)));
     if (packed.empty()) return damaged_archive();
@@ -166,7 +167,7 @@ Result<void> take_bytes(const Descriptor& zip, const Entry& entry, Output& to,
 }
 
 Result<void> unpack_one(const Descriptor& zip, const Entry& entry, NewFolder& folder,
-                        const Patience& patience) {
+                        const ProgressCallback& progress_callback) {
   constexpr std::uint64_t kDeflated = 8;
   if (entry.name.empty()) return damaged_archive();
   if (entry.is_secret) return fail(Errc::WrongUse, "it has a password");
@@ -175,17 +176,18 @@ Result<void> unpack_one(const Descriptor& zip, const Entry& entry, NewFolder& fo
   }
   NewFile file(folder, entry.name);
   Output to{.file = file};
-  if (const auto taken = take_bytes(zip, entry, to, patience); !taken) return taken;
+  if (const auto taken = take_bytes(zip, entry, to, progress_callback); !taken) return taken;
   return to.check == entry.check ? file.end() : damaged_archive();
 }
 
 }  // namespace
 
-Result<void> unpack_zip(const Descriptor& zip, NewFolder& folder, const Patience& patience) {
+Result<void> unpack_zip(const Descriptor& zip, NewFolder& folder,
+                        const ProgressCallback& progress_callback) {
   const auto list = list_of(zip);
   if (!list) return damaged_archive();
   for (const Entry& entry : entries_of(*list)) {
-    const auto done = unpack_one(zip, entry, folder, patience);
+    const auto done = unpack_one(zip, entry, folder, progress_callback);
     if (done) continue;
     if (ends_unpacking(done.error())) return done;
     folder.unread.push_back({.name = name_in_utf8(entry.name), .error = done.error()});
@@ -193,4 +195,4 @@ Result<void> unpack_zip(const Descriptor& zip, NewFolder& folder, const Patience
   return {};
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

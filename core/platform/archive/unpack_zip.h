@@ -2,12 +2,12 @@
 //   used by: unpack.cc    uses: zlib, sparse_file_writer.h
 #pragma once
 
-#include "base/result.h"
 #include "base/progress_callback.h"
-#include "platform/file_descriptor.h"
+#include "base/result.h"
 #include "platform/archive/sparse_file_writer.h"
+#include "platform/file_descriptor.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 inline tl::unexpected<Error> damaged_archive() {
   return fail(Errc::Corrupt, "it is damaged, or ends too early");
@@ -19,6 +19,7 @@ inline bool ends_unpacking(const Error& error) {
 }
 
 // Errors say what is wrong, without the archive's name.
-Result<void> unpack_zip(const Descriptor& zip, NewFolder& folder, const Patience& patience);
+Result<void> unpack_zip(const Descriptor& zip, NewFolder& folder,
+                        const ProgressCallback& progress_callback);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

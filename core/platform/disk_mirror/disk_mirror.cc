@@ -8,11 +8,11 @@
 #include <sys/stat.h>
 #include <utility>
 
-#include "platform/files.h"
 #include "platform/archive/read_data_dir.h"
+#include "platform/files.h"
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -265,4 +265,4 @@ Result<void> DiskMirror::write_changes(const std::string& path, const disk::Cont
   return done;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -18,11 +18,11 @@
 
 #include "base/result.h"
 #include "disk/disk.h"
-#include "platform/file_descriptor.h"
 #include "platform/disk_mirror/log_pages.h"
 #include "platform/disk_mirror/sync_pool.h"
+#include "platform/file_descriptor.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 class DiskMirror {
  public:
@@ -83,4 +83,4 @@ class DiskMirror {
   LogPages log_pages_;
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

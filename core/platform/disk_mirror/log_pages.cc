@@ -3,7 +3,7 @@
 #include <memory>
 #include <sys/mman.h>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -37,4 +37,4 @@ void LogPages::follow(const Descriptor& file, const std::string& path,
   }
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -12,7 +12,7 @@
 #include "disk/file_content.h"
 #include "platform/file_descriptor.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 class LogPages {
  public:
@@ -24,4 +24,4 @@ class LogPages {
   std::map<std::string, std::size_t> moved_;  // blocks of each file, by path
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

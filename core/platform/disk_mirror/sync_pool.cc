@@ -5,7 +5,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -61,4 +61,4 @@ void SyncPool::sync_next(std::unique_lock<std::mutex>& lock) {
   if (--open_ == 0) end_.notify_all();
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -19,7 +19,7 @@
 #include "platform/file_descriptor.h"
 #include "platform/histogram.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 class SyncPool {
  public:
@@ -60,4 +60,4 @@ class SyncPool {
   std::vector<std::jthread> threads_;
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

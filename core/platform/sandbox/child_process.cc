@@ -6,7 +6,7 @@
 
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 Result<Child> Child::start(const std::vector<std::string>& words,
                            const std::function<bool()>& prepare) {
@@ -60,4 +60,4 @@ std::uint64_t milliseconds_of(clockid_t clock) {
          static_cast<std::uint64_t>(now.tv_nsec) / 1'000'000;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -13,7 +13,7 @@
 
 #include "base/result.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 class Child {
  public:
@@ -50,4 +50,4 @@ class Child {
 void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most);
 std::uint64_t milliseconds_of(clockid_t clock);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -12,7 +12,7 @@
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 // What is kept of what it writes on standard error.
@@ -32,8 +32,8 @@ bool read_more(const Descriptor& from, std::string& out) {
 
 }  // namespace
 
-Result<Companion> Companion::start(const std::vector<std::string>& words, const Limits& limits) {
-  const std::string why = why_not_confined();
+Result<Coprocess> Coprocess::start(const std::vector<std::string>& words, const Limits& limits) {
+  const std::string why = why_not_sandboxed();
   if (!why.empty()) return fail(Errc::WrongUse, why);
   // Numbers from 3 on, so that none is in another's way in the new process.
   Pipe asked(O_CLOEXEC);
@@ -53,7 +53,7 @@ Result<Companion> Companion::start(const std::vector<std::string>& words, const 
     return stand_behind_first_wall_with_threads();
   });
   if (!process) return fail(process.error());
-  Companion out(std::move(*process), limits);
+  Coprocess out(std::move(*process), limits);
   out.to_ = std::move(asked.to);
   out.its_input_ = std::move(asked.from);
   out.from_ = std::move(said.from);
@@ -63,7 +63,7 @@ Result<Companion> Companion::start(const std::vector<std::string>& words, const 
   return out;
 }
 
-bool Companion::take_lines(Answers& out, std::size_t count) {
+bool Coprocess::take_lines(Answers& out, std::size_t count) {
   std::size_t begin = 0;
   for (; out.lines.size() < count; ++begin) {
     const std::size_t end = unread_.find('\n', begin);
@@ -75,7 +75,7 @@ bool Companion::take_lines(Answers& out, std::size_t count) {
   return out.lines.size() == count;
 }
 
-Companion::Answers Companion::ended(Answers out, ProcessEnd how, int status) {
+Coprocess::Answers Coprocess::ended(Answers out, ProcessEnd how, int status) {
   out.has_ended = true;
   out.how = how;
   if (how == ProcessEnd::Exited) {
@@ -89,8 +89,8 @@ Companion::Answers Companion::ended(Answers out, ProcessEnd how, int status) {
 }
 
 // While it has not taken all the questions, it may already say more than fits into the pipe.
-Companion::Answers Companion::ask(std::string_view lines, std::size_t count) {
-  constexpr int kPatience = 20;  // units: ms
+Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
+  constexpr int kTimeLimit = 20;  // units: ms
   Answers out;
   std::uint64_t alive = milliseconds_of(CLOCK_MONOTONIC);
   std::uint64_t looked = alive;  // at its limits
@@ -109,7 +109,7 @@ Companion::Answers Companion::ask(std::string_view lines, std::size_t count) {
                                   pollfd{beside_.number(), POLLIN, 0},
                                   pollfd{to_.number(), POLLOUT, 0}};
     const int ready =
-        ::poll(streams.data(), lines.empty() ? 2 : 3, from_.is_open() ? kPatience : 1);
+        ::poll(streams.data(), lines.empty() ? 2 : 3, from_.is_open() ? kTimeLimit : 1);
     if (streams[1].revents != 0) {
       if (!read_more(beside_, out.beside)) beside_.close();
       if (out.beside.size() > 2 * kBeside) out.beside.erase(0, out.beside.size() - kBeside);
@@ -121,7 +121,7 @@ Companion::Answers Companion::ask(std::string_view lines, std::size_t count) {
       return ended(std::move(out), ProcessEnd::Exited, *status);
     }
     const std::uint64_t now = milliseconds_of(CLOCK_MONOTONIC);
-    if (ready > 0 && out.lines.size() == had && now - looked < kPatience) continue;
+    if (ready > 0 && out.lines.size() == had && now - looked < kTimeLimit) continue;
     looked = now;
     // Only what it computes counts: on a busy machine it may have had to stand in line.
     const std::uint64_t spent = process_.computed();
@@ -136,4 +136,4 @@ Companion::Answers Companion::ask(std::string_view lines, std::size_t count) {
   return out;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

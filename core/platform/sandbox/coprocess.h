@@ -1,4 +1,4 @@
-// Companion: somebody else's program that runs on and answers line by line.
+// Coprocess: somebody else's program that runs on and answers line by line.
 //   used by: programs (members of a cluster that are programs)    uses: child_process.h, seccomp_filter.h
 //   ideas:   it may compute, have threads and read files; it neither writes any, nor talks to others, nor starts
 //            anything. What it does wrong ends it, and the last answer says how.
@@ -14,9 +14,9 @@
 #include "platform/sandbox/child_process.h"
 #include "platform/sandbox/sandbox.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
-class Companion {
+class Coprocess {
  public:
   struct Limits {
     std::uint64_t cpu_ms =
@@ -35,13 +35,13 @@ class Companion {
   };
 
   // words[0] is found as a shell finds it.
-  static Result<Companion> start(const std::vector<std::string>& words, const Limits& limits);
+  static Result<Coprocess> start(const std::vector<std::string>& words, const Limits& limits);
 
   // `lines`: whole ones, `count` of them. requires: it has not ended
   Answers ask(std::string_view lines, std::size_t count);
 
  private:
-  Companion(Child process, const Limits& limits) : process_(std::move(process)), limits_(limits) {}
+  Coprocess(Child process, const Limits& limits) : process_(std::move(process)), limits_(limits) {}
 
   bool take_lines(Answers& out, std::size_t count);
   Answers ended(Answers out, ProcessEnd how, int status = 0);
@@ -56,4 +56,4 @@ class Companion {
   bool has_answered_ = false;
 };
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

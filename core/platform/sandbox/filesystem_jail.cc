@@ -16,7 +16,7 @@
 #include <sys/syscall.h>
 #endif
 
-namespace orrery::host {
+namespace orrery::platform {
 
 std::vector<std::string> system_folders() {
   return {"/usr/lib",
@@ -62,7 +62,7 @@ bool allow(int rules, const std::string& path, std::uint64_t what) {
 
 }  // namespace
 
-Result<int> rules_for(const Rooms& rooms) {
+Result<int> rules_for(const SandboxPaths& rooms) {
   landlock_ruleset_attr handled{};
   handled.handled_access_fs = kReads | kWrites | kNever;
   const auto number =
@@ -92,7 +92,7 @@ bool enter(int rules) {
 
 #else
 
-Result<int> rules_for(const Rooms&) {
+Result<int> rules_for(const SandboxPaths&) {
   return fail(Errc::WrongUse, "this system can't keep a program in a folder; Linux can");
 }
 
@@ -102,12 +102,12 @@ bool enter(int) {
 
 #endif
 
-int rules_or_none(const Rooms& rooms) {
+int rules_or_none(const SandboxPaths& rooms) {
   const auto rules = rooms.is_anywhere() ? Result<int>(-1) : rules_for(rooms);
   return rules ? *rules : -1;
 }
 
-Result<void> do_within(const Rooms& rooms, const std::function<void()>& work) {
+Result<void> do_within(const SandboxPaths& rooms, const std::function<void()>& work) {
   const Descriptor rules(rules_or_none(rooms));
   bool is_within = true;
   std::thread([&] {
@@ -125,4 +125,4 @@ Result<void> stay_within(const std::string& own, const std::vector<std::string>&
   return {};
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

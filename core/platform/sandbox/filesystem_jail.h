@@ -1,4 +1,4 @@
-// Enclosure: one folder for a program whose user sits elsewhere, a student at a browser, and for one that works on what
+// FilesystemJail: one folder for a program whose user sits elsewhere, a student at a browser, and for one that works on what
 //            a stranger has written, such as a compiler.
 //   used by: gui (main.cc, --seat), sandbox.h, cli (what students hand in)    uses: Linux's Landlock
 //   ideas:   what the window offers (open, save, load, eject) need not know of it: the kernel refuses whatever lies
@@ -12,9 +12,9 @@
 
 #include "base/result.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
-struct Rooms {
+struct SandboxPaths {
   std::string own;  // a folder, to read and to write; empty = it writes nowhere
   std::vector<std::string> readable = {};
   std::vector<std::string> runnable = {};  // besides, programs may be started from there
@@ -23,15 +23,15 @@ struct Rooms {
 };
 
 // An open descriptor of the rules, for enter(). Errors: this system can't do it.
-Result<int> rules_for(const Rooms& rooms);
+Result<int> rules_for(const SandboxPaths& rooms);
 // The same; -1 = it may go anywhere, or nothing here could keep it.
-int rules_or_none(const Rooms& rooms);
+int rules_or_none(const SandboxPaths& rooms);
 // The calling thread, and all that it starts, stays in the rooms for ever. Needs no memory. False = it can't be done.
 bool enter(int rules);
 
 // Done by a thread that stays in the rooms, with all that it starts, where the system can keep it there; the caller
 // goes anywhere, as before.
-Result<void> do_within(const Rooms& rooms, const std::function<void()>& work);
+Result<void> do_within(const SandboxPaths& rooms, const std::function<void()>& work);
 
 // From here on the process writes into `own` alone, and reads that and what is named. Errors: this system can't do it.
 Result<void> stay_within(const std::string& own, const std::vector<std::string>& readable);
@@ -39,4 +39,4 @@ Result<void> stay_within(const std::string& own, const std::vector<std::string>&
 // What every program with a window reads: libraries, fonts, keyboards. Nothing in there is a person's own.
 std::vector<std::string> system_folders();
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 // Nothing where the file is missing or says "max".
@@ -34,4 +34,4 @@ std::uint64_t free_memory() {
   return out;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 // units: bytes. What the kernel would find without swapping, or less where a container has a limit.
 std::uint64_t free_memory();
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -5,12 +5,12 @@
 #include <unistd.h>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
 // How a language's program tells where it is.
@@ -63,4 +63,4 @@ std::string behind_shim(const std::string& word) {
   return word;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -5,9 +5,9 @@
 
 #include <string>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 // The file of the program that a shell would start for this word in the end; the word itself where there is none.
 std::string behind_shim(const std::string& word);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

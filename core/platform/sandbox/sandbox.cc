@@ -13,14 +13,14 @@
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/system_calls.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
 // In the new process, before the program: nothing here may fail halfway.
-void take_limits(const Limits& limits, bool is_confined) {
+void take_limits(const Limits& limits, bool is_sandboxed) {
   set_limit(RLIMIT_CPU, limits.cpu_ms / 1000 + 2);
-  set_limit(RLIMIT_FSIZE, is_confined ? 0 : limits.written);
+  set_limit(RLIMIT_FSIZE, is_sandboxed ? 0 : limits.written);
 #ifndef __SANITIZE_ADDRESS__
   set_limit(RLIMIT_AS, limits.memory);
 #endif
@@ -35,9 +35,9 @@ class Watch {
         streams_{pollfd{printed, POLLIN, 0}, pollfd{told, POLLIN, 0}} {}
 
   Ended until_the_end() {
-    constexpr int kPatience = 20;  // units: ms
+    constexpr int kTimeLimit = 20;  // units: ms
     while (streams_[0].fd >= 0 || streams_[1].fd >= 0) {
-      ::poll(streams_.data(), streams_.size(), kPatience);
+      ::poll(streams_.data(), streams_.size(), kTimeLimit);
       listen(streams_[0], out_.printed);
       listen(streams_[1], out_.told);
       if (const auto passed = passed_limit()) return end(*passed);
@@ -94,8 +94,8 @@ class Watch {
   Ended out_;
 };
 
-Result<Ended> run(const std::vector<std::string>& words, const Limits& limits, const Rooms& rooms,
-                  bool is_confined) {
+Result<Ended> run(const std::vector<std::string>& words, const Limits& limits,
+                  const SandboxPaths& rooms, bool is_sandboxed) {
   Pipe printed(O_CLOEXEC);
   Pipe told(O_CLOEXEC);
   if (!printed.to.is_open() || !told.to.is_open()) return failed("be given a pipe", words.front());
@@ -109,9 +109,9 @@ Result<Ended> run(const std::vector<std::string>& words, const Limits& limits, c
     // The number may be taken by one of the pipes' other ends, which the new process does not need.
     ::dup2(told.to.number(), kTells);
     if (told.to.number() == kTells) ::fcntl(kTells, F_SETFD, 0);
-    take_limits(limits, is_confined);
+    take_limits(limits, is_sandboxed);
     if (rules.is_open() && !enter(rules.number())) return false;
-    return is_confined ? stand_behind_first_wall() : stand_alone(true);
+    return is_sandboxed ? stand_behind_first_wall() : stand_alone(true);
   });
   if (!process) return fail(process.error());
   printed.to.close();
@@ -127,20 +127,20 @@ Result<Ended> run(const std::vector<std::string>& words, const Limits& limits, c
 
 }  // namespace
 
-Result<Ended> run_confined(const std::vector<std::string>& words, const Limits& limits,
-                           const Rooms& rooms) {
-  const std::string why = why_not_confined();
+Result<Ended> run_sandboxed(const std::vector<std::string>& words, const Limits& limits,
+                            const SandboxPaths& rooms) {
+  const std::string why = why_not_sandboxed();
   if (!why.empty()) return fail(Errc::WrongUse, why);
   return run(words, limits, rooms, true);
 }
 
 Result<Ended> run_limited(const std::vector<std::string>& words, const Limits& limits,
-                          const Rooms& rooms) {
+                          const SandboxPaths& rooms) {
   return run(words, limits, rooms, false);
 }
 
 Result<int> run_at_terminal(const std::vector<std::string>& words) {
-  const std::string why = why_not_confined();
+  const std::string why = why_not_sandboxed();
   if (!why.empty()) return fail(Errc::WrongUse, why);
   auto process = Child::start(words, stand_behind_first_wall);
   if (!process) return fail(process.error());
@@ -151,4 +151,4 @@ Result<int> run_at_terminal(const std::vector<std::string>& words) {
   return WIFEXITED(status) ? WEXITSTATUS(status) : 1;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -1,4 +1,4 @@
-// Confined: somebody else's program, run with limits on time, memory, output, files and system calls.
+// Sandboxed: somebody else's program, run with limits on time, memory, output, files and system calls.
 //   used by: lab/code (what students hand in)    uses: seccomp_filter.h, filesystem_jail.h; without the first nothing is run
 //   ideas:   the first limit that the program passes ends it, and all that it has started.
 #pragma once
@@ -10,7 +10,7 @@
 #include "base/result.h"
 #include "platform/sandbox/filesystem_jail.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 
 struct Limits {
   std::uint64_t cpu_ms = 2'000;
@@ -38,12 +38,12 @@ struct Ended {
 
 // Runs words[0], found as a shell finds it, until it ends or passes a limit. It reaches no file outside of the rooms,
 // where the system can keep it there and they are given. Errors: it could not be started.
-Result<Ended> run_confined(const std::vector<std::string>& words, const Limits& limits,
-                           const Rooms& rooms = {});
+Result<Ended> run_sandboxed(const std::vector<std::string>& words, const Limits& limits,
+                            const SandboxPaths& rooms = {});
 // The same for a program of the machine's own that works on somebody else's text: it may write files and start others.
 Result<Ended> run_limited(const std::vector<std::string>& words, const Limits& limits,
-                          const Rooms& rooms = {});
+                          const SandboxPaths& rooms = {});
 // With the terminal in its hands, behind the first wall. Gives its exit status.
 Result<int> run_at_terminal(const std::vector<std::string>& words);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

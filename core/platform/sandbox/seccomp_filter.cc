@@ -21,7 +21,7 @@
 #include <sys/syscall.h>
 #include <termios.h>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 namespace {
 
@@ -283,7 +283,7 @@ Filter lonely(bool may_start) {
 }
 
 // What a call that was refused is about, in a student's words.
-const char* deed_of(long number) {
+const char* operation_of(long number) {
   switch (number) {
     case __NR_openat:
     case __NR_unlinkat:
@@ -320,14 +320,14 @@ const char* deed_of(long number) {
 
 // Runs on the stack of whoever was refused: nothing here may need memory.
 void on_refusal(int /*signal*/, siginfo_t* info, void* /*context*/) {
-  const char* deed = deed_of(info->si_syscall);
-  if (::write(kTells, deed, std::strlen(deed)) < 0) ::_exit(1);
+  const char* operation = operation_of(info->si_syscall);
+  if (::write(kTells, operation, std::strlen(operation)) < 0) ::_exit(1);
   ::_exit(kOverstepped);
 }
 
 }  // namespace
 
-std::string why_not_confined() {
+std::string why_not_sandboxed() {
   return ::prctl(PR_GET_SECCOMP) >= 0 ? "" : "this system's kernel has no seccomp";
 }
 
@@ -354,13 +354,13 @@ bool stand_alone(bool may_start) {
          ::syscall(__NR_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_TSYNC, &program) == 0;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform
 
 #else
 
-namespace orrery::host {
+namespace orrery::platform {
 
-std::string why_not_confined() {
+std::string why_not_sandboxed() {
   return "this system has no seccomp; Linux on x86-64 and ARM has it";
 }
 
@@ -380,6 +380,6 @@ bool stand_alone(bool) {
   return false;
 }
 
-}  // namespace orrery::host
+}  // namespace orrery::platform
 
 #endif

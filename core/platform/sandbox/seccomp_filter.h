@@ -9,7 +9,7 @@
 
 #include <string>
 
-namespace orrery::host {
+namespace orrery::platform {
 
 // Where a confined program tells something to whoever started it.
 inline constexpr int kTells = 3;
@@ -17,7 +17,7 @@ inline constexpr int kTells = 3;
 inline constexpr int kOverstepped = 99;
 
 // Empty = this system can build them.
-std::string why_not_confined();
+std::string why_not_sandboxed();
 
 // Around the calling process and all that it becomes. False = it cannot be built. Needs no memory.
 bool stand_behind_first_wall();
@@ -31,4 +31,4 @@ void shut_in();
 // built. Needs no memory.
 bool stand_alone(bool may_start = false);
 
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/parser.h"
 #include "script/language/shell/known_programs.h"
@@ -271,9 +271,9 @@ Result<sim::Submit> parse_submission(std::string_view text_form, const sim::Worl
                                    excerpt(text_form)));
   }
   if (text_form.substr(blank + 1).starts_with("guest ")) {
-    auto guest = client::parse_guest(text_form.substr(blank + 1));
-    if (!guest) return fail(guest.error());
-    return sim::Submit{.client = client, .command = std::move(*guest)};
+    auto external_client = client::parse_external_client(text_form.substr(blank + 1));
+    if (!external_client) return fail(external_client.error());
+    return sim::Submit{.client = client, .command = std::move(*external_client)};
   }
   const auto command = parse_command_text("", text_form.substr(blank + 1));
   if (!command) return fail(Errc::Syntax, command.error().detail);

@@ -13,8 +13,8 @@
 #include "base/blob.h"
 #include "base/containers/one_of.h"
 #include "base/result.h"
-#include "sim/client/print_style.h"
 #include "script/language/command.h"
+#include "sim/client/print_style.h"
 
 namespace orrery::lang {
 
@@ -70,7 +70,7 @@ struct InspectSnapshot {
 };
 
 // Real clients, let in beside the commands: opens at the live line's endpoints, moves there, or closes.
-struct Door {
+struct Listen {
   enum class Kind : std::uint8_t { Open, Here, Close };
   Kind kind = Kind::Open;
   std::uint16_t port = 0;  // of n1; the others' follow. 0 = ports that are free
@@ -83,7 +83,7 @@ enum class Guidance : std::uint8_t { Again, ShowMe, Continue };
 struct Quit {};
 
 using Demand = OneOf<std::monostate, Save, Load, Eject, LoadMember, Ask, Quit, WriteFile,
-                     InspectSnapshot, Door, Include, Guidance, Open>;
+                     InspectSnapshot, Listen, Include, Guidance, Open>;
 
 struct Outcome {
   std::vector<Piece> pieces;

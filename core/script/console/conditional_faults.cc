@@ -7,9 +7,9 @@
 
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
+#include "script/language/command_table.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/parser.h"
-#include "script/language/command_table.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::lang {

@@ -1,9 +1,9 @@
 // Commands of clients: they become a submission, and by default the crank turns until its answer is there.
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "script/console/client_submission.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/world_terms.h"
-#include "script/console/client_submission.h"
 #include "script/etcdctl/etcdctl.h"
 #include "sim/look_up.h"
 
@@ -45,10 +45,11 @@ void Interpreter::remember(const sim::Submit& submit) {
 
 // What a person would wait for.
 Result<void> Interpreter::await(const client::ClientCommand& command) {
-  const auto until = [&](const Goal& goal, std::int64_t patience, const std::string& failed) {
-    const auto stop = advance(goal, world().now() + seconds(patience).value());
+  const auto until = [&](const Goal& goal, std::int64_t progress_callback,
+                         const std::string& failed) {
+    const auto stop = advance(goal, world().now() + seconds(progress_callback).value());
     if (stop && *stop == Stop::TimeUp && !failed.empty()) {
-      note(text("{} within {}s", failed, patience));
+      note(text("{} within {}s", failed, progress_callback));
     }
     return stop ? Result<void>() : fail(stop.error());
   };

@@ -6,12 +6,12 @@
 #include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "datadir/disk_archive.h"
+#include "script/console/client_submission.h"
 #include "script/console/password_hashing.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/settled.h"
 #include "script/console/show/world_terms.h"
-#include "script/console/client_submission.h"
-#include "datadir/disk_archive.h"
 #include "script/etcdctl/etcdctl.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/parser.h"
@@ -42,7 +42,7 @@ bool rests(const client::Client& client, const client::Program& program) {
           [&](const client::Observe& observe) { return is_open(observe.watch); },
           [&](const client::ListWatch& list) { return !list.listing && is_open(list.watch); },
           [&](const client::KeepAlive&) { return !program.lines.empty(); },
-          [&](const client::Monkey& monkey) { return monkey.deeds == 0 && monkey.done > 0; },
+          [&](const client::Monkey& monkey) { return monkey.operations == 0 && monkey.done > 0; },
           [&](const client::Transfer&) { return false; }},
       program.work);
 }
@@ -103,7 +103,7 @@ void Interpreter::adopt(sim::Timeline timeline) {
   timeline_ = std::move(timeline);
   ++timelines_;
   end_live_line();
-  claims_.clear();
+  invariants_.clear();
   conditions_.clear();
   marks_.clear();
   violations_ = 0;
@@ -139,7 +139,7 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   const auto* now = told == 0 ? nullptr : sim::find_client(world(), told);
   if (now != nullptr) print_arrivals(before, *now);
   print_panics(statuses_before);
-  if (const auto watched = watch_claims(); !watched) return watched;
+  if (const auto watched = watch_invariants(); !watched) return watched;
   return carry_out_conditions(hear_programs(notes));
 }
 
@@ -384,7 +384,7 @@ Result<void> Interpreter::start_from(const LoadMember& load, const disk::Disk& d
   const auto started = perform(sim::Restart{.member = no});
   if (!started) return started;
   if (!world().member(no).up()) return {};
-  const server::Running& run = world().member(no).running();
+  const server::VolatileState& run = world().member(no).running();
   note(text("{} starts from {}: revision {}, consistent index {}", load.member, load.folder,
             run.store.current_revision(), run.consistent.value()));
   return {};

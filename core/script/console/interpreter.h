@@ -20,11 +20,11 @@
 #include "base/containers/one_of.h"
 #include "base/containers/ordered_map.h"
 #include "base/progress_callback.h"
-#include "script/console/fault_actions.h"
-#include "script/console/conditional_faults.h"
-#include "script/console/violation_log.h"
 #include "script/console/command_outcome.h"
+#include "script/console/conditional_faults.h"
+#include "script/console/fault_actions.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/violation_log.h"
 #include "script/language/command.h"
 #include "script/language/completion.h"
 #include "server/crash_points.h"
@@ -36,9 +36,9 @@ namespace orrery::lang {
 struct Printed;  // script/etcdctl/etcdctl.h
 
 // An always claim, or a breakpoint (its name is its number).
-struct WatchedClaim {
+struct WatchedInvariant {
   std::string name;
-  Expression claim;
+  Expression invariant;
   bool is_break = false;
   std::optional<bool> light = {};               // as of the last step; none = cannot be said now
   std::uint64_t hits = 0;                       // how often a breakpoint's condition became true
@@ -96,12 +96,12 @@ class Interpreter {
   // Performs at the tip of the live line; a cursor elsewhere stays where it is.
   Outcome let_in(const sim::Action& action, std::string line);
   // What the steps of the live line have told callers since the last time.
-  std::vector<client::GuestNews> take_told();
+  std::vector<client::ExternalClientNews> take_told();
 
   // What `load n1 FOLDER` does with the disk that was read: the member gets it and starts.
   Outcome install(const LoadMember& load, const disk::Disk& disk);
 
-  const std::vector<WatchedClaim>& claims() const { return claims_; }
+  const std::vector<WatchedInvariant>& invariants() const { return invariants_; }
 
   // What the built-in claims say at the cursor; and how many steps must be looked at for it.
   Report report(bool at_rest) { return ledger_.report(timeline_, at_rest); }
@@ -124,7 +124,7 @@ class Interpreter {
   void set_programs(sim::Programs programs) { programs_ = programs; }
   const sim::Programs& programs() const { return programs_; }
   // The same for searches, which perform no action of the run.
-  Patience patience() {
+  ProgressCallback progress_callback() {
     const auto go_on = [](void* self, std::uint64_t /*done*/, std::uint64_t /*all*/) {
       const auto& on = *static_cast<const Interpreter*>(self);
       return on.look_up_ == nullptr || on.look_up_(on.whose_);
@@ -209,14 +209,16 @@ class Interpreter {
 
   // -- user_invariants.cc
   // What an expression is about: the world at the cursor, and, if it asks for them, the claims that broke.
-  WorldTerms terms(const Expression& asking) { return WorldTerms(world(), broken_claims(asking)); }
+  WorldTerms terms(const Expression& asking) {
+    return WorldTerms(world(), violated_invariants(asking));
+  }
   // The two sides of a comparison that failed (": 3 against 4"), so that a reader sees by how much.
-  static std::string sides(const Expression& claim, const WorldTerms& terms);
+  static std::string sides(const Expression& invariant, const WorldTerms& terms);
   // Errors: Expectation, in these words and its own, unless it holds at the cursor.
-  Result<void> require(const Expression& claim, std::string_view otherwise);
-  Result<void> add_claim(std::string name, Expression claim);
+  Result<void> require(const Expression& invariant, std::string_view otherwise);
+  Result<void> add_invariant(std::string name, Expression invariant);
   void add_breakpoint(Expression condition, std::uint64_t stops_from);
-  Result<void> forget_claim(const std::string& name);
+  Result<void> forget_invariant(const std::string& name);
   Violations found_violations() { return ledger_.violations(timeline_); }
 
   // What the last call printed, or the watch or program of this name, at the cursor's place of the timeline.
@@ -280,18 +282,18 @@ class Interpreter {
   void print_program(const client::Program& program, std::size_t known);
 
   // -- user_invariants.cc
-  Result<void> watch_claims();
+  Result<void> watch_invariants();
   // What the term `violations` counts, if the expression asks for it: always claims that broke (as "always"), and the
   // names of the built-in checks that found something.
-  std::vector<std::string> broken_claims(const Expression& asking);
+  std::vector<std::string> violated_invariants(const Expression& asking);
   // The lights at a new place, without stopping for them.
   void relight();
 
   sim::Timeline timeline_;
-  std::vector<WatchedClaim> claims_;
+  std::vector<WatchedInvariant> invariants_;
   std::uint64_t violations_ = 0;  // always claims that broke
   std::uint64_t timelines_ = 0;
-  Ledger ledger_;
+  ViolationLog ledger_;
   Conditions conditions_;
   std::uint64_t next_break_ = 1;
   Nanos idle_;                                                          // see idle()
@@ -299,9 +301,9 @@ class Interpreter {
   bool break_met_ = false;                                              // by the step just made
   OrderedMap<std::string, std::pair<std::string, std::size_t>> marks_;  // name: branch, position
   std::optional<sim::BranchNo> live_line_;
-  std::vector<client::GuestNews> told_;  // by steps of the live line
-  std::optional<Asked> asked_;           // the last question
-  std::optional<sim::World> task_;       // where the last task began
+  std::vector<client::ExternalClientNews> told_;  // by steps of the live line
+  std::optional<Asked> asked_;                    // the last question
+  std::optional<sim::World> task_;                // where the last task began
   std::string task_words_;
   OneOf<std::monostate, Answered, std::string> last_;  // the last call, or the last watch
   LookUp look_up_ = nullptr;

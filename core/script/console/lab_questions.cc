@@ -8,8 +8,8 @@
 #include "base/text.h"
 #include "script/console/interpreter.h"
 #include "script/language/expression/evaluate.h"
-#include "script/language/text/duration.h"
 #include "script/language/text/ascii.h"
+#include "script/language/text/duration.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::lang {

@@ -21,10 +21,10 @@ bool lacked_leader(const client::CallPart& part) {
 
 }  // namespace
 
-std::optional<OnceMore> once_more(const Interpreter& on, const CommandBody& done) {
+std::optional<LeaderRetry> once_more(const Interpreter& on, const CommandBody& done) {
   const Arguments* settle = arguments_of(done, "settle");
   if (settle != nullptr && !settle->has("election") && why_electing(on.world())) {
-    return OnceMore{.lines = {"settle election"}, .instead_of = {}};
+    return LeaderRetry{.lines = {"settle election"}, .instead_of = {}};
   }
   const bool asks_endpoints = arguments_of(done, "endpoint") != nullptr;
   const client::Call* call = asks_endpoints ? on.last_call() : nullptr;
@@ -32,7 +32,7 @@ std::optional<OnceMore> once_more(const Interpreter& on, const CommandBody& done
                             std::ranges::any_of(call->parts, lacked_leader) &&
                             may_elect(on.world());
   if (!is_too_early) return std::nullopt;
-  return OnceMore{.lines = {"settle", to_text(done)}, .instead_of = on.last_output({})};
+  return LeaderRetry{.lines = {"settle", to_text(done)}, .instead_of = on.last_output({})};
 }
 
 }  // namespace orrery::lang

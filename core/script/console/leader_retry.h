@@ -13,12 +13,12 @@
 
 namespace orrery::lang {
 
-struct OnceMore {
+struct LeaderRetry {
   std::vector<std::string> lines;
   std::string instead_of;  // what was answered too early
 };
 
 // What to carry out next, after this command; none = it is done.
-std::optional<OnceMore> once_more(const Interpreter& on, const CommandBody& done);
+std::optional<LeaderRetry> once_more(const Interpreter& on, const CommandBody& done);
 
 }  // namespace orrery::lang

@@ -51,7 +51,7 @@ Outcome Interpreter::let_in(const sim::Action& action, std::string line) {
   return take_outcome(done);
 }
 
-std::vector<client::GuestNews> Interpreter::take_told() {
+std::vector<client::ExternalClientNews> Interpreter::take_told() {
   return std::exchange(told_, {});
 }
 

@@ -16,7 +16,7 @@ namespace {
 // The hash that some member holds for this user, if the password is the one behind it.
 std::string stored_hash(const sim::World& world, const std::string& user,
                         const std::string& password) {
-  for (const server::Running* run : sim::all_running(world)) {
+  for (const server::VolatileState* run : sim::all_running(world)) {
     const rpc::UserRow* row = run->auth.users().find(user);
     if (row == nullptr || !auth::password_matches(row->password.view(), password)) continue;
     return std::string(row->password.view());

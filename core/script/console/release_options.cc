@@ -6,14 +6,14 @@
 
 namespace orrery::lang {
 
+using server::BugSet;
 using server::NamedRelease;
 using server::Preset;
-using server::QuirkSet;
 
 namespace {
 
 Result<NamedRelease> release_named(const std::string& release, const std::string& preset,
-                                   const Preset& named, const QuirkSet& wanted) {
+                                   const Preset& named, const BugSet& wanted) {
   if (!release.empty()) {
     const auto found = server::find_release(release);
     if (!found || preset.empty() || found->release.line == named.release.line) return found;
@@ -42,18 +42,17 @@ NamedRelease whole_line(NamedRelease named) {
 
 }  // namespace
 
-Result<Binaries> binaries_of(const std::string& release, const std::string& preset,
-                             const std::string& quirks, std::uint32_t members, bool exact) {
+Result<ReleaseOptions> binaries_of(const std::string& release, const std::string& preset,
+                                   const std::string& bugs, std::uint32_t members, bool exact) {
   auto named = server::preset_of(preset.empty() ? "fixed" : preset, members);
   if (!named) return fail(named.error());
-  const auto wanted =
-      server::parse_quirks(quirks.empty() ? "none" : quirks).and_then(server::with_needs);
+  const auto wanted = server::parse_bugs(bugs.empty() ? "none" : bugs).and_then(server::with_needs);
   if (!wanted) return fail(wanted.error());
   auto found = release_named(release, preset, *named, *wanted);
   if (!found) return fail(found.error());
   if (!exact) found = whole_line(std::move(*found));
-  Binaries out{.release = found->release, .quirks = {}, .told = std::move(found->told)};
-  for (QuirkSet& one : named->members) {
+  ReleaseOptions out{.release = found->release, .bugs = {}, .told = std::move(found->told)};
+  for (BugSet& one : named->members) {
     one.add(*wanted);
     const auto whole = server::with_needs(one);
     if (!whole) return fail(whole.error());
@@ -61,19 +60,18 @@ Result<Binaries> binaries_of(const std::string& release, const std::string& pres
     if (!fits) return fail(fits.error());
     one = *whole;
   }
-  const bool any =
-      std::ranges::any_of(named->members, [](const QuirkSet& q) { return !q.empty(); });
-  if (any) out.quirks = std::move(named->members);
+  const bool any = std::ranges::any_of(named->members, [](const BugSet& q) { return !q.empty(); });
+  if (any) out.bugs = std::move(named->members);
   return out;
 }
 
-std::string quirks_text(const std::vector<QuirkSet>& quirks) {
-  if (quirks.empty()) return {};
-  const bool same = std::ranges::all_of(quirks, [&](const QuirkSet& q) { return q == quirks[0]; });
-  if (same) return ", quirks " + server::to_text(quirks[0]);
+std::string bugs_text(const std::vector<BugSet>& bugs) {
+  if (bugs.empty()) return {};
+  const bool same = std::ranges::all_of(bugs, [&](const BugSet& q) { return q == bugs[0]; });
+  if (same) return ", quirks " + server::to_text(bugs[0]);
   std::string out;
-  for (std::size_t i = 0; i < quirks.size(); ++i) {
-    out += text(", n{}: {}", i + 1, quirks[i].empty() ? "none" : server::to_text(quirks[i]));
+  for (std::size_t i = 0; i < bugs.size(); ++i) {
+    out += text(", n{}: {}", i + 1, bugs[i].empty() ? "none" : server::to_text(bugs[i]));
   }
   return out;
 }

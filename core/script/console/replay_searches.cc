@@ -30,7 +30,7 @@ std::optional<sim::Action> next_in(const sim::World& world, std::uint64_t future
   const std::uint64_t dice = draw(future, Purpose::Schedule, 1, i);
   if (future == 0 || below(dice, 3) != 0) return world.next();
   std::uint64_t skip = below(mix(dice), kNear);
-  for (const auto& [key, on] : world.agenda()) {
+  for (const auto& [key, on] : world.event_queue()) {
     if (!world.held().contains(key.subject) && skip-- == 0) return action_of(world, key.subject);
   }
   return world.next();
@@ -96,29 +96,29 @@ void set_free(sim::World& world) {
     for (std::uint32_t b = 1; b <= world.member_count(); ++b) {
       const auto from = server::member_address(a);
       const auto to = server::member_address(b);
-      if (world.network().is_cut(from, to)) (void)world.perform(sim::Mend{from, to});
+      if (world.network().is_cut(from, to)) (void)world.perform(sim::HealLink{from, to});
     }
   }
-  for (const auto& what : all_held(world)) (void)world.perform(sim::LetGo{what});
+  for (const auto& what : all_held(world)) (void)world.perform(sim::ReleaseHold{what});
 }
 
 // The lines of the run are looked at from the last one backwards; what decided lies between two of them.
 Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
-                                  const Patience& patience) {
+                                  const ProgressCallback& progress_callback) {
   std::size_t lost = timeline.position();
   if (!ends_so(timeline.world_at(lost), bad)) {
     return fail(Errc::Expectation, text("this run does not end with {}", to_text(bad)));
   }
   for (const std::size_t line : line_positions(timeline)) {
     if (line >= lost) continue;
-    if (!patience.lasts(0, 0)) return not_awaited();
+    if (!progress_callback.lasts(0, 0)) return not_awaited();
     if (ends_so(timeline.world_at(line), bad)) {
       lost = line;
       continue;
     }
     std::size_t saved = line;
     while (saved + 1 < lost) {
-      if (!patience.lasts(0, 0)) return not_awaited();
+      if (!progress_callback.lasts(0, 0)) return not_awaited();
       const std::size_t middle = saved + (lost - saved) / 2;
       (ends_so(timeline.world_at(middle), bad) ? lost : saved) = middle;
     }
@@ -128,10 +128,11 @@ Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
 }
 
 Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t from,
-                                           const Expression& wanted, const Patience& patience) {
+                                           const Expression& wanted,
+                                           const ProgressCallback& progress_callback) {
   std::vector<CrashKind> out;
   for (std::size_t step = from + 1; step <= timeline.position(); ++step) {
-    if (!patience.lasts(step - from, timeline.position() - from)) return not_awaited();
+    if (!progress_callback.lasts(step - from, timeline.position() - from)) return not_awaited();
     const sim::World before = timeline.world_at(step - 1);
     std::string name = kind_of(describe(before, timeline.action_before(step)));
     auto known = std::ranges::find(out, name, &CrashKind::name);
@@ -146,21 +147,21 @@ Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t f
   return out;
 }
 
-Result<std::vector<Fate>> fates_of(sim::Timeline timeline, const Expression& bad,
-                                   std::size_t places, std::uint64_t count,
-                                   const Patience& patience) {
-  std::vector<Fate> out;
+Result<std::vector<FaultOutcome>> fates_of(sim::Timeline timeline, const Expression& bad,
+                                           std::size_t places, std::uint64_t count,
+                                           const ProgressCallback& progress_callback) {
+  std::vector<FaultOutcome> out;
   const std::size_t last = timeline.position();
   const std::size_t between =
       std::max<std::size_t>(1, (last + places - 1) / std::max<std::size_t>(places, 1));
   for (std::size_t step = 0;; step = std::min(step + between, last)) {
     const sim::World world = timeline.world_at(step);
-    Fate fate{.step = step, .ends_so = 0};
+    FaultOutcome outcome_kind{.step = step, .ends_so = 0};
     for (std::uint64_t future = 1; future <= count; ++future) {
-      if (!patience.lasts(step, last)) return not_awaited();
-      fate.ends_so += ends_so(world, bad, future) ? 1U : 0U;
+      if (!progress_callback.lasts(step, last)) return not_awaited();
+      outcome_kind.ends_so += ends_so(world, bad, future) ? 1U : 0U;
     }
-    out.push_back(fate);
+    out.push_back(outcome_kind);
     if (step == last) return out;
   }
 }

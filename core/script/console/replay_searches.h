@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "base/result.h"
 #include "base/progress_callback.h"
+#include "base/result.h"
 #include "script/language/expression/expression.h"
 #include "sim/timeline.h"
 
@@ -24,7 +24,7 @@ void set_free(sim::World& world);
 // The step that decided: from the one before, it would still have ended without `bad`. Errors: Expectation, when it
 // does not end so, or would have from every line of the run on.
 Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
-                                  const Patience& patience = {});
+                                  const ProgressCallback& progress_callback = {});
 
 // What a power cut of all machines after a step of this kind leaves, once they are back.
 struct CrashKind {
@@ -36,18 +36,19 @@ struct CrashKind {
 
 // Of the steps behind `from`, up to the cursor, in the order in which they came first.
 Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t from,
-                                           const Expression& wanted, const Patience& patience = {});
+                                           const Expression& wanted,
+                                           const ProgressCallback& progress_callback = {});
 
 // How the futures of one step end.
-struct Fate {
+struct FaultOutcome {
   std::size_t step = 0;
   std::uint64_t ends_so = 0;  // of so many as were asked for
 };
 
 // From so many places of the run, from its first step to the cursor: with all mended, `count` times, each in another
 // order of what is due at about the same time.
-Result<std::vector<Fate>> fates_of(sim::Timeline timeline, const Expression& bad,
-                                   std::size_t places, std::uint64_t count,
-                                   const Patience& patience = {});
+Result<std::vector<FaultOutcome>> fates_of(sim::Timeline timeline, const Expression& bad,
+                                           std::size_t places, std::uint64_t count,
+                                           const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::lang

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "sim/invariants/run_invariants.h"
-#include "sim/invariants/world_checks.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
+#include "sim/invariants/run_invariants.h"
+#include "sim/invariants/world_checks.h"
 #include "sim/world_content.h"
 
 namespace orrery::lang {
@@ -33,11 +33,11 @@ struct Frontier {
 
 class Explorer {
  public:
-  Explorer(const Expression& wanted, const Reach& reach, const Patience& patience)
+  Explorer(const Expression& wanted, const Reach& reach, const ProgressCallback& progress_callback)
       : wanted_(wanted),
         reach_(reach),
-        patience_(patience),
-        looks_at_claims_(has_term(wanted, "violations")) {}
+        progress_callback_(progress_callback),
+        looks_at_invariants_(has_term(wanted, "violations")) {}
 
   Result<Explored> from(const sim::World& world) {
     origins_.emplace_back();
@@ -51,7 +51,7 @@ class Explorer {
     if (is_wanted(first)) return found(0);
     frontier_.push_back(std::move(first));
     while (!frontier_.empty() && seen_.size() < reach_.states) {
-      if (!patience_.lasts(seen_.size(), reach_.states)) {
+      if (!progress_callback_.lasts(seen_.size(), reach_.states)) {
         return fail(Errc::Budget, text("stopped after {} states", seen_.size()));
       }
       const Frontier here = std::move(frontier_.front());
@@ -99,19 +99,19 @@ class Explorer {
                   .crashes = here.crashes};
     if (holds_alternative<sim::Crash>(action)) ++next.crashes;
     origins_.push_back({.from = here.no, .action = action});
-    if (looks_at_claims_) look_at_claims(here, next);
+    if (looks_at_invariants_) look_at_invariants(here, next);
     if (is_wanted(next)) return next.no;
     frontier_.push_back(std::move(next));
     return std::nullopt;
   }
 
-  static void look_at_claims(const Frontier& before, Frontier& now) {
+  static void look_at_invariants(const Frontier& before, Frontier& now) {
     for (const Violation& one : now.checks.observe(before.world, now.world)) {
-      now.broken.push_back(one.claim);
+      now.broken.push_back(one.invariant);
     }
     for (const Violation& one : checks::panic_violations(now.world)) {
-      if (std::ranges::find(now.broken, one.claim) == now.broken.end())
-        now.broken.push_back(one.claim);
+      if (std::ranges::find(now.broken, one.invariant) == now.broken.end())
+        now.broken.push_back(one.invariant);
     }
   }
 
@@ -124,8 +124,8 @@ class Explorer {
 
   const Expression& wanted_;
   const Reach& reach_;
-  const Patience& patience_;
-  bool looks_at_claims_;
+  const ProgressCallback& progress_callback_;
+  bool looks_at_invariants_;
   std::set<Digest> seen_;
   std::vector<Origin> origins_;  // by the state's number; the first is the beginning
   std::deque<Frontier> frontier_;
@@ -134,8 +134,8 @@ class Explorer {
 }  // namespace
 
 Result<Explored> explore(const sim::World& from, const Expression& wanted, const Reach& reach,
-                         const Patience& patience) {
-  return Explorer(wanted, reach, patience).from(from);
+                         const ProgressCallback& progress_callback) {
+  return Explorer(wanted, reach, progress_callback).from(from);
 }
 
 }  // namespace orrery::lang

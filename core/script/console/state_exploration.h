@@ -9,8 +9,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "base/result.h"
 #include "base/progress_callback.h"
+#include "base/result.h"
 #include "script/language/expression/expression.h"
 #include "sim/world.h"
 
@@ -31,6 +31,6 @@ struct Explored {
 
 // The term `violations` is answered by the claims that each order breaks. Errors: Budget, when nobody waits any more.
 Result<Explored> explore(const sim::World& from, const Expression& wanted, const Reach& reach,
-                         const Patience& patience = {});
+                         const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::lang

@@ -59,7 +59,7 @@ CompletionNames Interpreter::names() const {
   }
   for (const sim::Branch& branch : timeline_.branches()) out.branches.push_back(branch.name);
   for (const auto& [name, place] : marks_) out.marks.push_back(name);
-  for (const WatchedClaim& one : claims_) out.claims.push_back(one.name);
+  for (const WatchedInvariant& one : invariants_) out.invariants.push_back(one.name);
   for (std::size_t kind = 0; kind < server::kLaneKinds; ++kind) {
     out.lanes.emplace_back(server::to_text(static_cast<server::LaneKind>(kind)));
   }

@@ -10,85 +10,88 @@ namespace orrery::lang {
 namespace {
 
 // None = it cannot be said now.
-std::optional<bool> light_of(const Expression& claim, const WorldTerms& terms) {
-  const auto truth = holds(claim, terms);
+std::optional<bool> light_of(const Expression& invariant, const WorldTerms& terms) {
+  const auto truth = holds(invariant, terms);
   return truth ? std::optional(*truth) : std::nullopt;
 }
 
 }  // namespace
 
-std::string Interpreter::sides(const Expression& claim, const WorldTerms& terms) {
-  const auto* comparison = get_if<Binary>(&claim.nodes.back().what);
+std::string Interpreter::sides(const Expression& invariant, const WorldTerms& terms) {
+  const auto* comparison = get_if<Binary>(&invariant.nodes.back().what);
   if (comparison == nullptr || comparison->op == BinaryOp::And || comparison->op == BinaryOp::Or) {
     return {};
   }
-  Expression side = claim;
+  Expression side = invariant;
   side.nodes.resize(comparison->left + 1);
   const auto left = evaluate(side, terms);
-  side = claim;
+  side = invariant;
   side.nodes.resize(comparison->right + 1);
   const auto right = evaluate(side, terms);
   if (!left || !right) return {};
   return text(": {} against {}", to_text(*left), to_text(*right));
 }
 
-Result<void> Interpreter::require(const Expression& claim, std::string_view otherwise) {
-  const WorldTerms now = terms(claim);
-  const auto truth = holds(claim, now);
+Result<void> Interpreter::require(const Expression& invariant, std::string_view otherwise) {
+  const WorldTerms now = terms(invariant);
+  const auto truth = holds(invariant, now);
   if (!truth) {
-    return fail(Errc::Expectation, text("cannot say {}: {}", to_text(claim), truth.error().detail));
+    return fail(Errc::Expectation,
+                text("cannot say {}: {}", to_text(invariant), truth.error().detail));
   }
   if (*truth) return {};
-  return fail(Errc::Expectation, text("{} {}{}", otherwise, to_text(claim), sides(claim, now)));
+  return fail(Errc::Expectation,
+              text("{} {}{}", otherwise, to_text(invariant), sides(invariant, now)));
 }
 
-Result<void> Interpreter::add_claim(std::string name, Expression claim) {
-  for (const WatchedClaim& one : claims_) {
+Result<void> Interpreter::add_invariant(std::string name, Expression invariant) {
+  for (const WatchedInvariant& one : invariants_) {
     if (one.name == name) {
       return fail(Errc::WrongUse, text("there is a claim named {} already", name));
     }
   }
-  claims_.push_back({.name = std::move(name), .claim = std::move(claim)});
-  return watch_claims();
+  invariants_.push_back({.name = std::move(name), .invariant = std::move(invariant)});
+  return watch_invariants();
 }
 
 void Interpreter::add_breakpoint(Expression condition, std::uint64_t stops_from) {
   const std::optional<bool> light = light_of(condition, terms(condition));
-  claims_.push_back({.name = std::to_string(next_break_++),
-                     .claim = std::move(condition),
-                     .is_break = true,
-                     .light = light,
-                     .stops_from = stops_from});
-  note(text("breakpoint {}", claims_.back().name));
+  invariants_.push_back({.name = std::to_string(next_break_++),
+                         .invariant = std::move(condition),
+                         .is_break = true,
+                         .light = light,
+                         .stops_from = stops_from});
+  note(text("breakpoint {}", invariants_.back().name));
 }
 
-Result<void> Interpreter::forget_claim(const std::string& name) {
-  if (std::erase_if(claims_, [&](const WatchedClaim& one) { return one.name == name; }) == 0) {
+Result<void> Interpreter::forget_invariant(const std::string& name) {
+  if (std::erase_if(invariants_, [&](const WatchedInvariant& one) { return one.name == name; }) ==
+      0) {
     return fail(Errc::WrongUse, text("there is no claim or breakpoint {}", name));
   }
   return {};
 }
 
-std::vector<std::string> Interpreter::broken_claims(const Expression& asking) {
+std::vector<std::string> Interpreter::violated_invariants(const Expression& asking) {
   if (!has_term(asking, "violations")) return {};
   std::vector<std::string> out(violations_, "always");
-  for (const Violation& one : ledger_.violations(timeline_)) out.push_back(one.claim);
+  for (const Violation& one : ledger_.violations(timeline_)) out.push_back(one.invariant);
   return out;
 }
 
 // A claim stops the command when it breaks, a breakpoint when it becomes true; then neither does until it has changed.
-Result<void> Interpreter::watch_claims() {
-  if (claims_.empty()) return {};
+Result<void> Interpreter::watch_invariants() {
+  if (invariants_.empty()) return {};
   Result<void> out;
-  for (WatchedClaim& one : claims_) {
-    const WorldTerms now = terms(one.claim);
+  for (WatchedInvariant& one : invariants_) {
+    const WorldTerms now = terms(one.invariant);
     const std::optional<bool> before = one.light;
-    one.light = light_of(one.claim, now);
+    one.light = light_of(one.invariant, now);
     if (one.is_break && one.light == true && before != true) {
       if (++one.hits < one.stops_from) continue;
       break_met_ = true;
-      note(
-          text("breakpoint {} at step {}: {}", one.name, timeline_.position(), to_text(one.claim)));
+      note(text("breakpoint {} at step {}: {}", one.name, timeline_.position(),
+                to_text(one.invariant)));
     }
     if (one.is_break || one.light != false || before == false) continue;
     ++violations_;
@@ -98,7 +101,7 @@ Result<void> Interpreter::watch_claims() {
                                   : text("after step {} ({})", timeline_.position(),
                                          to_text(timeline_.action_before(timeline_.position())));
     out = fail(Errc::Expectation, text("always {}: {} does not hold {}{}", one.name,
-                                       to_text(one.claim), after, sides(one.claim, now)));
+                                       to_text(one.invariant), after, sides(one.invariant, now)));
   }
   return out;
 }
@@ -117,8 +120,8 @@ Result<void> Interpreter::carry_out_conditions(Result<void> before) {
 }
 
 void Interpreter::relight() {
-  for (WatchedClaim& one : claims_) {
-    one.light = light_of(one.claim, terms(one.claim));
+  for (WatchedInvariant& one : invariants_) {
+    one.light = light_of(one.invariant, terms(one.invariant));
   }
 }
 

@@ -4,9 +4,9 @@
 #include <iterator>
 #include <utility>
 
-#include "sim/invariants/run_invariants.h"
 #include "script/console/show/settled.h"
 #include "sim/branches.h"
+#include "sim/invariants/run_invariants.h"
 #include "sim/replay.h"
 
 namespace orrery::lang {
@@ -27,7 +27,7 @@ bool all_up(const sim::World& world) {
 }  // namespace
 
 // What was seen of actions that are not this branch's is no state of it; what lies behind the cursor stays one.
-std::map<std::size_t, Ledger::State>::const_iterator Ledger::nearest(
+std::map<std::size_t, ViolationLog::State>::const_iterator ViolationLog::nearest(
     const sim::Timeline& timeline) const {
   const std::size_t common =
       std::min(sim::common_past(timeline, branch_, timeline.branch()), timeline.position());
@@ -35,12 +35,12 @@ std::map<std::size_t, Ledger::State>::const_iterator Ledger::nearest(
   return after == states_.begin() ? states_.end() : std::prev(after);
 }
 
-std::size_t Ledger::steps_to_look_at(const sim::Timeline& timeline) const {
+std::size_t ViolationLog::steps_to_look_at(const sim::Timeline& timeline) const {
   const auto from = nearest(timeline);
   return timeline.position() - (from == states_.end() ? 0 : from->first);
 }
 
-const Ledger::State& Ledger::walk(const sim::Timeline& timeline) {
+const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline) {
   if (states_.empty()) {
     states_.emplace(0, State{.world = sim::World(timeline.config()), .checks = {}, .found = {}});
   }
@@ -67,7 +67,7 @@ const Ledger::State& Ledger::walk(const sim::Timeline& timeline) {
   return states_.insert_or_assign(at, std::move(state)).first->second;
 }
 
-Report Ledger::report(const sim::Timeline& timeline, bool at_rest) {
+Report ViolationLog::report(const sim::Timeline& timeline, bool at_rest) {
   const State& state = walk(timeline);
   Report out{.steps = state.found, .standing = state.checks.standing(state.world), .at_rest = {}};
   out.settled = at_rest && all_up(state.world) && !why_unsettled(state.world);
@@ -79,7 +79,7 @@ Report Ledger::report(const sim::Timeline& timeline, bool at_rest) {
   return out;
 }
 
-Violations Ledger::violations(const sim::Timeline& timeline) {
+Violations ViolationLog::violations(const sim::Timeline& timeline) {
   const Report found = report(timeline, true);
   Violations out;
   for (const Finding& one : found.steps) out.push_back(one.what);

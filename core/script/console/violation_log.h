@@ -1,4 +1,4 @@
-// Ledger: what the built-in claims have found wrong, up to a place on a timeline.
+// ViolationLog: what the built-in claims have found wrong, up to a place on a timeline.
 //   used by: interpreter (the term `violations`), gui (Checks, Evidence)    uses: core/sim/invariants, sim::Timeline
 //   ideas:   nobody pays who does not ask. Asked, it walks a world of its own from where it stands to the cursor
 //            and lets the checks look at every step; states on the way are kept, so that going back is not a walk
@@ -30,7 +30,7 @@ struct Report {
   Violations at_rest;
 };
 
-class Ledger {
+class ViolationLog {
  public:
   // With the claims about a world at rest, which read whole stores, or without.
   Report report(const sim::Timeline& timeline, bool at_rest);

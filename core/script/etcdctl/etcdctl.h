@@ -10,8 +10,8 @@
 
 #include <string>
 
-#include "sim/client/client.h"
 #include "proto/rpc/rpc.h"
+#include "sim/client/client.h"
 
 namespace orrery::lang {
 

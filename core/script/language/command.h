@@ -35,7 +35,7 @@ struct Cluster {
   std::uint64_t seed = 1;
   std::string version;  // "v3.6.0"; empty = the default
   std::string preset;   // "v3.4.23", "mixed-3.2-3.3": a release with its defects; empty = none
-  std::string quirks;   // names with commas between; empty = none
+  std::string bugs;     // names with commas between; empty = none
   bool exact = false;   // that very patch release, not its line alone
 
   // etcd's own flags; 0 = as etcd has it.

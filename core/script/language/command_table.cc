@@ -22,11 +22,11 @@ constexpr std::array kClientFlags{
 std::string_view to_text(Group group) {
   switch (group) {
     case Group::Client: return "Client";
-    case Group::Crank: return "Turning the crank";
+    case Group::Stepping: return "Turning the crank";
     case Group::Fault: return "Messages and faults";
     case Group::Time: return "Time and branches";
     case Group::Look: return "Looking";
-    case Group::Claim: return "Claims";
+    case Group::Invariant: return "Claims";
     case Group::Session: return "Session";
     case Group::Lab: return "Lab";
   }

@@ -13,9 +13,9 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/client/commands.h"
 #include "script/language/arguments.h"
 #include "script/language/command.h"
+#include "sim/client/commands.h"
 
 namespace orrery::sim {
 class World;
@@ -26,7 +26,7 @@ namespace orrery::lang {
 class Interpreter;  // script/console/interpreter.h
 struct Actions;     // script/console/fault_actions.h
 
-enum class Group : std::uint8_t { Client, Crank, Fault, Time, Look, Claim, Session, Lab };
+enum class Group : std::uint8_t { Client, Stepping, Fault, Time, Look, Invariant, Session, Lab };
 
 std::string_view to_text(Group group);
 

@@ -1,7 +1,7 @@
 // Commands back to the lines that parse to them.
 #include "base/assert.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/language/command.h"
 #include "script/language/command_table.h"
 #include "script/language/text/duration.h"
@@ -120,7 +120,7 @@ struct BodyText {
     std::string out = text("cluster {}", cluster.members);
     if (cluster.seed != 1) out += text(" --seed={}", cluster.seed);
     out += word_flag("as", cluster.version) + word_flag("preset", cluster.preset) +
-           word_flag("quirk", cluster.quirks) + switch_flag("exact", cluster.exact);
+           word_flag("quirk", cluster.bugs) + switch_flag("exact", cluster.exact);
     return out + number_flag("quota-backend-bytes", cluster.quota_bytes) +
            number_flag("snapshot-count", cluster.snapshot_count) +
            number_flag("snapshot-catchup-entries", cluster.catch_up_entries) +

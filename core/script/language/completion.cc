@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "base/text.h"
+#include "compat/bug_switches.h"
+#include "script/language/command_table.h"
 #include "script/language/expression/expression_terms.h"
 #include "script/language/matcher.h"
-#include "script/language/command_table.h"
-#include "compat/bug_switches.h"
 
 namespace orrery::lang {
 
@@ -42,9 +42,9 @@ Words command_names() {
   return out;
 }
 
-Words quirk_names() {
+Words bug_names() {
   Words out;
-  for (const server::QuirkRow& row : server::quirk_table()) out.emplace_back(row.name);
+  for (const server::BugRow& row : server::bug_table()) out.emplace_back(row.name);
   return out;
 }
 
@@ -63,7 +63,7 @@ Words words_of(std::string_view placeholder, const CompletionNames& names) {
     const auto presets = server::preset_names();
     return {presets.begin(), presets.end()};
   }
-  if (placeholder == "QUIRKS") return quirk_names();
+  if (placeholder == "QUIRKS") return bug_names();
   if (placeholder == "COMMAND") return command_names();
   Words out;
   if (placeholder == "PARTY" || placeholder == "GROUPS") {
@@ -77,7 +77,7 @@ Words words_of(std::string_view placeholder, const CompletionNames& names) {
 Words named(std::string_view command, const CompletionNames& names) {
   if (command == "switch") return names.branches;
   if (command == "jump") return names.marks;
-  if (command == "forget") return names.claims;
+  if (command == "forget") return names.invariants;
   return {};
 }
 

@@ -15,7 +15,7 @@ struct CompletionNames {
   std::vector<std::string> watches;
   std::vector<std::string> branches;
   std::vector<std::string> marks;
-  std::vector<std::string> claims;
+  std::vector<std::string> invariants;
   std::vector<std::string> lanes;
   std::vector<std::string> timers;
   std::vector<std::string> points;    // crash points

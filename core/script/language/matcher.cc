@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
-#include "script/language/text/placeholders.h"
+#include "base/text.h"
 #include "script/language/text/ascii.h"
+#include "script/language/text/placeholders.h"
 
 namespace orrery::lang {
 
@@ -196,8 +196,8 @@ Result<void> Matcher::expression(const UsageElement& element) {
   const TextPlace place = scanner_.place();
   const std::size_t begin = scanner_.offset();
   auto parsed = element.text == "EXPR"    ? parse_any(scanner_)
-                : element.text == "CLAIM" ? parse_claim(scanner_, Temporal::AllowedAtRoot)
-                                          : parse_claim(scanner_);
+                : element.text == "CLAIM" ? parse_invariant(scanner_, Temporal::AllowedAtRoot)
+                                          : parse_invariant(scanner_);
   if (!parsed) return fail(parsed.error());
   capture(element.text, scanner_.line().text.substr(begin, scanner_.offset() - begin), place,
           std::move(*parsed));

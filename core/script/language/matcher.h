@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "script/language/arguments.h"
-#include "script/language/grammar.h"
 #include "script/language/command_table.h"
+#include "script/language/grammar.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::lang {

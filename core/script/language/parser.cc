@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/language/matcher.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"

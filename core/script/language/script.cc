@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "base/text.h"
 #include "base/strings/split.h"
-#include "script/language/unicode_lookalikes.h"
+#include "base/text.h"
 #include "script/language/parser.h"
 #include "script/language/text/encoding.h"
+#include "script/language/unicode_lookalikes.h"
 
 namespace orrery::lang {
 

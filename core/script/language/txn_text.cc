@@ -5,11 +5,11 @@
 #include <optional>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
-#include "script/language/parser.h"
+#include "base/text.h"
 #include "script/language/command_table.h"
+#include "script/language/parser.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::lang {

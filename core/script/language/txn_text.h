@@ -16,9 +16,9 @@
 #include <string>
 #include <vector>
 
+#include "proto/rpc/rpc.h"
 #include "script/language/command.h"
 #include "script/language/text/source_location.h"
-#include "proto/rpc/rpc.h"
 
 namespace orrery::lang {
 

@@ -7,8 +7,8 @@
 
 #include "base/utf8.h"
 #include "script/language/command_table.h"
-#include "script/language/text/scanner.h"
 #include "script/language/text/ascii.h"
+#include "script/language/text/scanner.h"
 
 namespace orrery::lang {
 

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint64_t kNames = 4;  // users u0 .. u3, roles r0 .. r3, keys k0 .. k3
 
-struct Deed {
+struct TrafficEvent {
   std::string words;
   std::optional<rpc::Request> request;  // none = a restart
   std::uint32_t member = 0;
@@ -19,7 +19,7 @@ struct Deed {
 
 class Dice {
  public:
-  Dice(Hands& hands, std::uint64_t turn) : hands_(hands), counter_(turn * 8) {}
+  Dice(ProgramApi& hands, std::uint64_t turn) : hands_(hands), counter_(turn * 8) {}
 
   std::uint64_t below(std::uint64_t bound) {
     const std::uint64_t owner = hands_.client_no();
@@ -29,11 +29,11 @@ class Dice {
   std::string name(char letter) { return text("{}{}", letter, below(kNames)); }
 
  private:
-  Hands& hands_;
+  ProgramApi& hands_;
   std::uint64_t counter_;
 };
 
-Deed auth_deed(Dice& dice, std::uint64_t kind) {
+TrafficEvent auth_operation(Dice& dice, std::uint64_t kind) {
   const std::string user = dice.name('u');
   const std::string role = dice.name('r');
   if (kind == 0) {
@@ -55,11 +55,11 @@ Deed auth_deed(Dice& dice, std::uint64_t kind) {
           rpc::AuthRequest(rpc::AuthRoleGrantPermissionRequest{role, permission}), 0};
 }
 
-Deed deed_of(Hands& hands, const Monkey& work) {
+TrafficEvent operation_of(ProgramApi& hands, const Monkey& work) {
   Dice dice(hands, work.done);
   const std::uint64_t kinds = work.restarts ? 11 : 10;
   const std::uint64_t kind = dice.below(kinds);
-  if (kind < 5) return auth_deed(dice, kind);
+  if (kind < 5) return auth_operation(dice, kind);
   if (kind < 10) {
     rpc::PutRequest put;
     put.key = Blob(dice.name('k'));
@@ -70,33 +70,33 @@ Deed deed_of(Hands& hands, const Monkey& work) {
   return {text("restart n{}", member), std::nullopt, member};
 }
 
-void act(Hands& hands, Monkey& work) {
+void act(ProgramApi& hands, Monkey& work) {
   ++work.done;
-  const Deed deed = deed_of(hands, work);
-  hands.say(text("{:>6} ms  {}", hands.now().value() / 1'000'000, deed.words));
-  if (deed.request) {
-    hands.ask(*deed.request);
+  const TrafficEvent operation = operation_of(hands, work);
+  hands.say(text("{:>6} ms  {}", hands.now().value() / 1'000'000, operation.words));
+  if (operation.request) {
+    hands.ask(*operation.request);
     return;
   }
-  hands.restart_member(deed.member);
+  hands.restart_member(operation.member);
   hands.sleep_until(hands.now() + work.every.value());
 }
 
 }  // namespace
 
-void start(Hands& hands, Monkey& work) {
+void start(ProgramApi& hands, Monkey& work) {
   act(hands, work);
 }
 
-void answered(Hands& hands, Monkey& work, const Unheard& notice) {
+void answered(ProgramApi& hands, Monkey& work, const Unheard& notice) {
   const auto& error = notice.answer.error;
   if (error) hands.say(text("{:>6} ms  - {}", hands.now().value() / 1'000'000, error->detail));
-  if (work.deeds != 0 && work.done >= work.deeds) return hands.end(0);
+  if (work.operations != 0 && work.done >= work.operations) return hands.end(0);
   hands.sleep_until(hands.now() + work.every.value());
 }
 
-void woken(Hands& hands, Monkey& work) {
-  if (work.deeds != 0 && work.done >= work.deeds) return hands.end(0);
+void woken(ProgramApi& hands, Monkey& work) {
+  if (work.operations != 0 && work.done >= work.operations) return hands.end(0);
   act(hands, work);
 }
 

@@ -12,11 +12,11 @@
 
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
+#include "proto/rpc/rpc.h"
+#include "server/packet.h"
 #include "sim/client/login.h"
 #include "sim/client/print_style.h"
 #include "v2watch/messages.h"
-#include "proto/rpc/rpc.h"
-#include "server/packet.h"
 
 namespace orrery::client {
 

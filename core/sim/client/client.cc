@@ -11,8 +11,8 @@ namespace {
 
 using server::CallAnswer;
 using server::Channel;
+using server::Effects;
 using server::Packet;
-using server::Step;
 
 constexpr Nanos kNever{std::int64_t{1} << 62};  // a deadline that does not come
 
@@ -81,7 +81,9 @@ void join_chunks(Call& call, CallAnswer& last) {
 }  // namespace
 
 std::string line_of(const ClientCommand& command) {
-  return visit(Overloaded{[](const GuestCommand& guest) { return to_text(guest); },
+  return visit(Overloaded{[](const ExternalClientCommand& external_client) {
+                            return to_text(external_client);
+                          },
                           [](const auto& held) { return held.line; }},
                command);
 }
@@ -111,15 +113,15 @@ void Client::set_timer(TimerId id, std::optional<Nanos> due) {
   errands_.timers.push_back({.id = id, .was = was, .is = due});
 }
 
-void Client::submit(Step& step, const ClientCommand& command) {
+void Client::submit(Effects& step, const ClientCommand& command) {
   visit([&](const auto& held) { begin(step, held); }, command);
 }
 
-void Client::begin(Step& step, const GuestCommand& command) {
-  guests_.submit(step, no_, command);
+void Client::begin(Effects& step, const ExternalClientCommand& command) {
+  external_clients_.submit(step, no_, command);
 }
 
-void Client::begin(Step& step, const BeginCall& command) {
+void Client::begin(Effects& step, const BeginCall& command) {
   Call call;
   call.line = command.line;
   call.request = command.request;
@@ -135,7 +137,7 @@ void Client::begin(Step& step, const BeginCall& command) {
   open_call(step, std::move(call));
 }
 
-std::uint64_t Client::open_call(Step& step, Call call, bool for_ever) {
+std::uint64_t Client::open_call(Effects& step, Call call, bool for_ever) {
   const std::uint64_t number = next_call_++;
   call.invoked = step.now();
   call.deadline = for_ever ? kNever : step.now() + step.settings().calls.client_timeout.value();
@@ -147,7 +149,7 @@ std::uint64_t Client::open_call(Step& step, Call call, bool for_ever) {
   return number;
 }
 
-void Client::send_call(Step& step, std::uint64_t number) {
+void Client::send_call(Effects& step, std::uint64_t number) {
   Call& call = *calls_.edit(number);
   call.asked = step.now();
   server::CallRequest request{.call = number,
@@ -163,7 +165,7 @@ void Client::send_call(Step& step, std::uint64_t number) {
 }
 
 // The answer to Authenticate. A cluster that checks nothing is called without a token.
-void Client::logged_in(Step& step, std::uint64_t number, const CallAnswer& answer) {
+void Client::logged_in(Effects& step, std::uint64_t number, const CallAnswer& answer) {
   Call* call = calls_.edit(number);
   call->logging_in = false;
   if (answer.error && answer.error->code != Errc::AuthNotEnabled) {
@@ -192,8 +194,8 @@ bool Client::goes_on(Call& call, const CallAnswer& answer) {
   return disarms_all(call.request) && goes_on_disarming(call, answer);
 }
 
-void Client::receive(Step& step, const Packet& packet) {
-  if (!guests_.empty() && guests_.receive(step, packet, errands_.told)) return;
+void Client::receive(Effects& step, const Packet& packet) {
+  if (!external_clients_.empty() && external_clients_.receive(step, packet, errands_.told)) return;
   const std::uint32_t from = packet.from.no;
   if (const auto* answer = get_if<CallAnswer>(&packet.payload)) {
     on(step, from, *answer);
@@ -211,7 +213,7 @@ void Client::receive(Step& step, const Packet& packet) {
   }
 }
 
-void Client::on(Step& step, std::uint32_t from, const CallAnswer& answer) {
+void Client::on(Effects& step, std::uint32_t from, const CallAnswer& answer) {
   const Call* call = calls_.find(answer.call);
   // An answer after the deadline, or of an endpoint given up, finds nobody waiting.
   if (call == nullptr || call->returned || call->via != from) return;
@@ -234,7 +236,7 @@ void Client::on(Step& step, std::uint32_t from, const CallAnswer& answer) {
 }
 
 // One endpoint's answer: on to the next one, if there is one.
-void Client::take_part(Step& step, std::uint64_t number, CallAnswer answer) {
+void Client::take_part(Effects& step, std::uint64_t number, CallAnswer answer) {
   Call& call = *calls_.edit(number);
   call.parts.push_back(
       {.via = call.via, .took = step.now() - call.asked.value(), .answer = answer});
@@ -245,7 +247,7 @@ void Client::take_part(Step& step, std::uint64_t number, CallAnswer answer) {
   send_call(step, number);
 }
 
-void Client::finish(Step& step, std::uint64_t number, CallAnswer answer) {
+void Client::finish(Effects& step, std::uint64_t number, CallAnswer answer) {
   Call* call = calls_.edit(number);
   check(call != nullptr, "the call is known");
   call->returned = step.now();
@@ -264,7 +266,7 @@ void Client::finish(Step& step, std::uint64_t number, CallAnswer answer) {
   tell_program(step, call->program, notice);
 }
 
-void Client::on(Step& step, std::uint32_t from, const server::ConnectionReset& reset) {
+void Client::on(Effects& step, std::uint32_t from, const server::ConnectionReset& reset) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, open] : open_) {
     const Call* call = calls_.find(number);
@@ -281,7 +283,7 @@ void Client::on(Step& step, std::uint32_t from, const server::ConnectionReset& r
   poll_connection_lost(step, from);
 }
 
-void Client::time_out(Step& step, std::uint64_t number) {
+void Client::time_out(Effects& step, std::uint64_t number) {
   CallAnswer answer{.call = number, .error = {}, .response = {}};
   answer.error = Error{Errc::Timeout, "context deadline exceeded"};
   const Call& call = *calls_.find(number);
@@ -296,7 +298,7 @@ void Client::time_out(Step& step, std::uint64_t number) {
   finish(step, number, std::move(answer));
 }
 
-void Client::wake(Step& step, TimerId timer) {
+void Client::wake(Effects& step, TimerId timer) {
   set_timer(timer, std::nullopt);
   switch (timer.kind) {
     case TimerId::Kind::Call: return send_call(step, timer.no);

@@ -18,14 +18,14 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/ordered_map.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
+#include "server/effects.h"
+#include "server/packet.h"
 #include "sim/client/calls.h"
 #include "sim/client/commands.h"
 #include "sim/client/program.h"
-#include "server/packet.h"
-#include "server/effects.h"
 
 namespace orrery::client {
 
@@ -54,8 +54,8 @@ struct Errands {
   std::vector<std::uint64_t> opened;  // calls: their deadlines begin to count
   std::vector<std::uint64_t> closed;
   std::vector<TimerMove> timers;
-  std::vector<std::uint32_t> restarts;  // members that the monkey restarts
-  std::vector<GuestNews> told;          // to guests
+  std::vector<std::uint32_t> restarts;   // members that the monkey restarts
+  std::vector<ExternalClientNews> told;  // to guests
 
   template <class F>
   void fields(F&& f) const {
@@ -70,11 +70,11 @@ class Client {
   Client() = default;
   Client(std::uint32_t no, std::uint32_t endpoints) : no_(no), endpoints_(endpoints) {}
 
-  void submit(server::Step& step, const ClientCommand& command);
-  void receive(server::Step& step, const server::Packet& packet);
+  void submit(server::Effects& step, const ClientCommand& command);
+  void receive(server::Effects& step, const server::Packet& packet);
   // The call's deadline has passed without an answer.
-  void time_out(server::Step& step, std::uint64_t call);
-  void wake(server::Step& step, TimerId timer);
+  void time_out(server::Effects& step, std::uint64_t call);
+  void wake(server::Effects& step, TimerId timer);
 
   std::uint32_t no() const { return no_; }
   // By number, from 1, answered ones included.
@@ -98,7 +98,7 @@ class Client {
   // Of v2's long polls, and of v3's streams.
   const WatchCost& old_traffic() const { return old_traffic_; }
   const WatchCost& new_traffic() const { return new_traffic_; }
-  const Guests& guests() const { return guests_; }
+  const ExternalClients& external_clients() const { return external_clients_; }
   // The client as a common world shows it, where the only member of its own world has this number.
   void stand_at(std::uint32_t member);
   // The number the next call will get.
@@ -115,74 +115,76 @@ class Client {
         f("old_traffic", old_traffic_);
     f("new_traffic", new_traffic_);
     // A client without guests has the digest that it had before there were any.
-    if (!guests_.empty()) f("guests", guests_);
+    if (!external_clients_.empty()) f("guests", external_clients_);
   }
   friend bool operator==(const Client&, const Client&) = default;
 
  private:
-  friend class Hands;  // what a program can do with its client: programs.cc
+  friend class ProgramApi;  // what a program can do with its client: programs.cc
 
-  void begin(server::Step& step, const BeginCall& command);
-  void begin(server::Step& step, const BeginWatch& command);
-  void begin(server::Step& step, const CancelWatch& command);
-  void begin(server::Step& step, const AskProgress& command);
-  void begin(server::Step& step, const PauseWatch& command);
-  void begin(server::Step& step, const BeginPoll& command);
-  void begin(server::Step& step, const BeginProgram& command);
-  void begin(server::Step& step, const GuestCommand& command);
-  void on(server::Step& step, std::uint32_t from, const server::CallAnswer& answer);
-  void on(server::Step& step, std::uint32_t from, const server::WatchAnswer& answer);
-  void on(server::Step& step, std::uint32_t from, const server::DataFrame& frame);
-  void on(server::Step& step, std::uint32_t from, const legacy::OldAnswer& answer);
-  void on(server::Step& step, std::uint32_t from, const server::ConnectionReset& reset);
-  std::uint64_t open_call(server::Step& step, Call call, bool for_ever = false);
-  void send_call(server::Step& step, std::uint64_t number);
+  void begin(server::Effects& step, const BeginCall& command);
+  void begin(server::Effects& step, const BeginWatch& command);
+  void begin(server::Effects& step, const CancelWatch& command);
+  void begin(server::Effects& step, const AskProgress& command);
+  void begin(server::Effects& step, const PauseWatch& command);
+  void begin(server::Effects& step, const BeginPoll& command);
+  void begin(server::Effects& step, const BeginProgram& command);
+  void begin(server::Effects& step, const ExternalClientCommand& command);
+  void on(server::Effects& step, std::uint32_t from, const server::CallAnswer& answer);
+  void on(server::Effects& step, std::uint32_t from, const server::WatchAnswer& answer);
+  void on(server::Effects& step, std::uint32_t from, const server::DataFrame& frame);
+  void on(server::Effects& step, std::uint32_t from, const legacy::OldAnswer& answer);
+  void on(server::Effects& step, std::uint32_t from, const server::ConnectionReset& reset);
+  std::uint64_t open_call(server::Effects& step, Call call, bool for_ever = false);
+  void send_call(server::Effects& step, std::uint64_t number);
   static bool goes_on(Call& call, const server::CallAnswer& answer);
-  void logged_in(server::Step& step, std::uint64_t number, const server::CallAnswer& answer);
-  void finish(server::Step& step, std::uint64_t number, server::CallAnswer answer);
-  void take_part(server::Step& step, std::uint64_t number, server::CallAnswer answer);
+  void logged_in(server::Effects& step, std::uint64_t number, const server::CallAnswer& answer);
+  void finish(server::Effects& step, std::uint64_t number, server::CallAnswer answer);
+  void take_part(server::Effects& step, std::uint64_t number, server::CallAnswer answer);
   void set_timer(TimerId id, std::optional<Nanos> due);
 
   // -- retry.cc
   // The endpoint after the one asked last.
   std::uint32_t endpoint_after(const std::vector<std::uint32_t>& among, std::uint32_t via) const;
   std::size_t endpoint_count(const std::vector<std::uint32_t>& among) const;
-  void connection_lost(server::Step& step, std::uint64_t number, bool refused);
-  bool tries_again(server::Step& step, std::uint64_t number, const server::CallAnswer& answer);
-  void try_next(server::Step& step, std::uint64_t number);
+  void connection_lost(server::Effects& step, std::uint64_t number, bool refused);
+  bool tries_again(server::Effects& step, std::uint64_t number, const server::CallAnswer& answer);
+  void try_next(server::Effects& step, std::uint64_t number);
 
   // -- streams.cc
-  void open_watch(server::Step& step, std::uint64_t number, const std::string& token);
+  void open_watch(server::Effects& step, std::uint64_t number, const std::string& token);
   void put_on_stream(std::uint64_t number, Watch& watch, std::uint64_t stream);
   std::vector<std::uint64_t> watches_on(std::uint64_t stream) const;
-  void log_in_for_watch(server::Step& step, std::uint64_t number);
-  void begin_watch(server::Step& step, std::uint64_t number);
-  void move_watch(server::Step& step, std::uint64_t number);
-  std::uint64_t add_watch(server::Step& step, Watch watch);
-  void send_watch_call(server::Step& step, const Watch& watch, server::WatchCall call);
+  void log_in_for_watch(server::Effects& step, std::uint64_t number);
+  void begin_watch(server::Effects& step, std::uint64_t number);
+  void move_watch(server::Effects& step, std::uint64_t number);
+  std::uint64_t add_watch(server::Effects& step, Watch watch);
+  void send_watch_call(server::Effects& step, const Watch& watch, server::WatchCall call);
   // 0 = nobody: the answer is for a watch that was canceled.
   std::uint64_t watch_for(std::uint32_t from, const server::WatchAnswer& answer) const;
-  void cancel_watch(server::Step& step, std::uint64_t number);
-  void send_cancel(server::Step& step, const Watch& watch);
-  void leave(server::Step& step, Watch& watch, const rpc::WatchResponse& response);
-  void watches_lost(server::Step& step, std::uint32_t from, bool refused);
-  bool watches_anew(server::Step& step, std::uint64_t number);
-  void try_elsewhere(server::Step& step, std::uint64_t number, bool refused);
+  void cancel_watch(server::Effects& step, std::uint64_t number);
+  void send_cancel(server::Effects& step, const Watch& watch);
+  void leave(server::Effects& step, Watch& watch, const rpc::WatchResponse& response);
+  void watches_lost(server::Effects& step, std::uint32_t from, bool refused);
+  bool watches_again(server::Effects& step, std::uint64_t number);
+  void try_elsewhere(server::Effects& step, std::uint64_t number, bool refused);
   // Bytes of a stream have come: the connection gets its credit at once, the stream when they are read.
-  void take_bytes(server::Step& step, Watch& watch, std::uint64_t bytes);
-  void give_credit(server::Step& step, const Watch& watch);
-  void read_response(server::Step& step, std::uint64_t number, const rpc::WatchResponse& response);
-  void set_paused(server::Step& step, std::uint64_t number, bool paused);
+  void take_bytes(server::Effects& step, Watch& watch, std::uint64_t bytes);
+  void give_credit(server::Effects& step, const Watch& watch);
+  void read_response(server::Effects& step, std::uint64_t number,
+                     const rpc::WatchResponse& response);
+  void set_paused(server::Effects& step, std::uint64_t number, bool paused);
 
   // -- v2_watch.cc
-  void send_poll(server::Step& step, std::uint64_t number, const Poll& poll, legacy::OldVerb verb);
-  void close_poll(server::Step& step, std::string_view name);
-  void poll_connection_lost(server::Step& step, std::uint32_t from);
+  void send_poll(server::Effects& step, std::uint64_t number, const Poll& poll,
+                 legacy::OldVerb verb);
+  void close_poll(server::Effects& step, std::string_view name);
+  void poll_connection_lost(server::Effects& step, std::uint32_t from);
 
   // -- programs.cc
-  void tell_program(server::Step& step, std::uint64_t number, const Unheard& notice);
-  void stop_program(server::Step& step, std::string_view name);
-  void pause_program(server::Step& step, std::string_view name, bool paused);
+  void tell_program(server::Effects& step, std::uint64_t number, const Unheard& notice);
+  void stop_program(server::Effects& step, std::string_view name);
+  void pause_program(server::Effects& step, std::string_view name, bool paused);
   void after_program(std::uint64_t number);
 
   std::uint32_t no_ = 0;
@@ -203,7 +205,7 @@ class Client {
   std::uint64_t turns_ = 0;  // calls of programs so far: the endpoints take turns
   WatchCost old_traffic_;
   WatchCost new_traffic_;
-  Guests guests_;
+  ExternalClients external_clients_;
 };
 
 }  // namespace orrery::client

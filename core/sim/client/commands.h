@@ -11,11 +11,11 @@
 #include "base/blob.h"
 #include "base/containers/one_of.h"
 #include "base/field_reflection.h"
+#include "proto/rpc/rpc.h"
 #include "sim/client/external_clients.h"
 #include "sim/client/login.h"
 #include "sim/client/print_style.h"
 #include "sim/client/program.h"
-#include "proto/rpc/rpc.h"
 
 namespace orrery::client {
 
@@ -103,7 +103,7 @@ struct BeginProgram {
 };
 
 using ClientCommand = OneOf<BeginCall, BeginWatch, CancelWatch, AskProgress, PauseWatch, BeginPoll,
-                            BeginProgram, GuestCommand>;
+                            BeginProgram, ExternalClientCommand>;
 // The command as one line, without its client.
 std::string line_of(const ClientCommand& command);
 // The name that a watch, poll or program to be begun wants; null = the command begins none.

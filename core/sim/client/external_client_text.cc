@@ -3,13 +3,13 @@
 #include <optional>
 
 #include "base/overloaded.h"
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
-#include "sim/client/external_clients.h"
+#include "base/text.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"
 #include "proto/rpc/rpc.h"
+#include "sim/client/external_clients.h"
 
 namespace orrery::client {
 namespace {
@@ -32,15 +32,15 @@ std::optional<std::uint32_t> member_of(std::string_view word) {
   return whole_number<std::uint32_t>(word.substr(1));
 }
 
-Result<GuestCommand> unreadable(std::string_view line) {
+Result<ExternalClientCommand> unreadable(std::string_view line) {
   return fail(Errc::Syntax, text("cannot read {}: expected guest TICKET MEMBER ask PATH BASE64, "
                                  "guest TICKET MEMBER watch BASE64, guest TICKET read BYTES, "
                                  "guest TICKET end or guest left",
                                  excerpt(line)));
 }
 
-Result<GuestCommand> read_ask(std::string_view line, Ticket ticket, std::uint32_t via,
-                              const std::vector<std::string_view>& words) {
+Result<ExternalClientCommand> read_ask(std::string_view line, Ticket ticket, std::uint32_t via,
+                                       const std::vector<std::string_view>& words) {
   const rpc::Method* method = words.size() < 6 ? nullptr : rpc::find_method(words[4]);
   const auto bytes = words.size() < 6 ? std::nullopt : bytes_of_word(words[5]);
   if (method == nullptr || method->decode == nullptr || !bytes || words.size() > 7) {
@@ -48,59 +48,63 @@ Result<GuestCommand> read_ask(std::string_view line, Ticket ticket, std::uint32_
   }
   auto request = method->decode(*bytes);
   if (!request) return fail(request.error());
-  return GuestCommand(GuestAsk{.ticket = ticket,
-                               .via = via,
-                               .request = std::move(*request),
-                               .token = std::string(words.size() == 7 ? words[6] : "")});
+  return ExternalClientCommand(
+      ExternalClientAsk{.ticket = ticket,
+                        .via = via,
+                        .request = std::move(*request),
+                        .token = std::string(words.size() == 7 ? words[6] : "")});
 }
 
-Result<GuestCommand> read_watch(std::string_view line, Ticket ticket, std::uint32_t via,
-                                const std::vector<std::string_view>& words) {
+Result<ExternalClientCommand> read_watch(std::string_view line, Ticket ticket, std::uint32_t via,
+                                         const std::vector<std::string_view>& words) {
   const auto bytes = words.size() < 5 ? std::nullopt : bytes_of_word(words[4]);
   if (!bytes || words.size() > 6) return unreadable(line);
   auto request = rpc::decode<rpc::WatchRequest>(*bytes);
   if (!request) return fail(request.error());
-  return GuestCommand(GuestWatch{.ticket = ticket,
-                                 .via = via,
-                                 .request = std::move(*request),
-                                 .token = std::string(words.size() == 6 ? words[5] : "")});
+  return ExternalClientCommand(
+      ExternalClientWatch{.ticket = ticket,
+                          .via = via,
+                          .request = std::move(*request),
+                          .token = std::string(words.size() == 6 ? words[5] : "")});
 }
 
 }  // namespace
 
-std::string to_text(const GuestCommand& command) {
+std::string to_text(const ExternalClientCommand& command) {
   return visit(
-      Overloaded{
-          [](const GuestAsk& ask) {
-            const rpc::Method* method = rpc::method_of(ask.request);
-            const std::string_view path = method == nullptr ? "nothing" : method->path;
-            const Bytes bytes = method == nullptr ? Bytes() : method->encode(ask.request);
-            return with_token(
-                text("guest {} n{} ask {} {}", ask.ticket, ask.via, path, word_of(bytes)),
-                ask.token);
-          },
-          [](const GuestWatch& watch) {
-            return with_token(text("guest {} n{} watch {}", watch.ticket, watch.via,
-                                   word_of(rpc::encode(watch.request))),
-                              watch.token);
-          },
-          [](const GuestRead& read) { return text("guest {} read {}", read.ticket, read.bytes); },
-          [](const GuestEnd& end) { return text("guest {} end", end.ticket); },
-          [](const GuestLeft&) { return std::string("guest left"); }},
+      Overloaded{[](const ExternalClientAsk& ask) {
+                   const rpc::Method* method = rpc::method_of(ask.request);
+                   const std::string_view path = method == nullptr ? "nothing" : method->path;
+                   const Bytes bytes = method == nullptr ? Bytes() : method->encode(ask.request);
+                   return with_token(
+                       text("guest {} n{} ask {} {}", ask.ticket, ask.via, path, word_of(bytes)),
+                       ask.token);
+                 },
+                 [](const ExternalClientWatch& watch) {
+                   return with_token(text("guest {} n{} watch {}", watch.ticket, watch.via,
+                                          word_of(rpc::encode(watch.request))),
+                                     watch.token);
+                 },
+                 [](const ExternalClientRead& read) {
+                   return text("guest {} read {}", read.ticket, read.bytes);
+                 },
+                 [](const ExternalClientEnd& end) { return text("guest {} end", end.ticket); },
+                 [](const ExternalClientLeft&) { return std::string("guest left"); }},
       command);
 }
 
-Result<GuestCommand> parse_guest(std::string_view line) {
+Result<ExternalClientCommand> parse_external_client(std::string_view line) {
   const std::vector<std::string_view> words = words_in(line, " ");
-  if (line == "guest left") return GuestCommand(GuestLeft{});
+  if (line == "guest left") return ExternalClientCommand(ExternalClientLeft{});
   const auto ticket =
       words.size() < 3 || words[0] != "guest" ? std::nullopt : whole_number<Ticket>(words[1]);
   if (!ticket) return unreadable(line);
-  if (words[2] == "end" && words.size() == 3) return GuestCommand(GuestEnd{*ticket});
+  if (words[2] == "end" && words.size() == 3)
+    return ExternalClientCommand(ExternalClientEnd{*ticket});
   if (words[2] == "read" && words.size() == 4) {
     const auto bytes = whole_number(words[3]);
     if (!bytes) return unreadable(line);
-    return GuestCommand(GuestRead{*ticket, *bytes});
+    return ExternalClientCommand(ExternalClientRead{*ticket, *bytes});
   }
   const auto via = member_of(words[2]);
   if (!via || words.size() < 4) return unreadable(line);

@@ -2,37 +2,38 @@
 
 #include <utility>
 
-#include "sim/client/client.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 #include "server/http2.h"
+#include "sim/client/client.h"
 
 namespace orrery::client {
 
 using server::Channel;
+using server::Effects;
 using server::Packet;
-using server::Step;
 
 namespace {
 
-void send_to(Step& step, std::uint32_t client, std::uint32_t member, server::Payload payload) {
+void send_to(Effects& step, std::uint32_t client, std::uint32_t member, server::Payload payload) {
   step.send(Packet{server::client_address(client), server::member_address(member), Channel::Calls,
                    std::move(payload)});
 }
 
 }  // namespace
 
-void Guests::submit(Step& step, std::uint32_t client, const GuestCommand& command) {
+void ExternalClients::submit(Effects& step, std::uint32_t client,
+                             const ExternalClientCommand& command) {
   visit([&](const auto& held) { begin(step, client, held); }, command);
 }
 
-void Guests::begin(Step& step, std::uint32_t client, const GuestAsk& ask) {
+void ExternalClients::begin(Effects& step, std::uint32_t client, const ExternalClientAsk& ask) {
   calls_.put(ask.ticket, {.via = ask.via, .request = ask.request, .asked = step.now()});
   send_to(step, client, ask.via,
           server::CallRequest{.call = ask.ticket, .request = ask.request, .token = ask.token});
 }
 
-void Guests::begin(Step& step, std::uint32_t client, const GuestWatch& watch) {
+void ExternalClients::begin(Effects& step, std::uint32_t client, const ExternalClientWatch& watch) {
   streams_.at_or_new(watch.ticket).via = watch.via;
   server::WatchCall call;
   call.stream = watch.ticket;
@@ -41,7 +42,7 @@ void Guests::begin(Step& step, std::uint32_t client, const GuestWatch& watch) {
   send_to(step, client, watch.via, std::move(call));
 }
 
-void Guests::begin(Step& step, std::uint32_t client, const GuestRead& read) {
+void ExternalClients::begin(Effects& step, std::uint32_t client, const ExternalClientRead& read) {
   Stream* stream = streams_.edit(read.ticket);
   if (stream == nullptr) return;
   const std::uint64_t bytes = std::min(read.bytes, stream->unread);
@@ -50,7 +51,7 @@ void Guests::begin(Step& step, std::uint32_t client, const GuestRead& read) {
   send_to(step, client, stream->via, server::WindowUpdate{.stream = read.ticket, .bytes = bytes});
 }
 
-void Guests::begin(Step& step, std::uint32_t client, const GuestEnd& end) {
+void ExternalClients::begin(Effects& step, std::uint32_t client, const ExternalClientEnd& end) {
   if (const Call* call = calls_.find(end.ticket)) {
     const std::uint32_t via = call->via;
     calls_.erase(end.ticket);
@@ -66,7 +67,7 @@ void Guests::begin(Step& step, std::uint32_t client, const GuestEnd& end) {
 }
 
 // The connection gets its credit at once, as grpc-go gives it; a stream's is the program's affair.
-void Guests::take_bytes(Step& step, const Packet& packet, std::uint64_t bytes) {
+void ExternalClients::take_bytes(Effects& step, const Packet& packet, std::uint64_t bytes) {
   std::uint64_t& taken = taken_.at_or_new(packet.from.no);
   taken += bytes;
   if (taken < static_cast<std::uint64_t>(server::kConnectionWindow) / 4) return;
@@ -74,7 +75,8 @@ void Guests::take_bytes(Step& step, const Packet& packet, std::uint64_t bytes) {
           server::WindowUpdate{.stream = 0, .bytes = std::exchange(taken, 0)});
 }
 
-bool Guests::receive(Step& step, const Packet& packet, std::vector<GuestNews>& told) {
+bool ExternalClients::receive(Effects& step, const Packet& packet,
+                              std::vector<ExternalClientNews>& told) {
   if (const auto* answer = get_if<server::CallAnswer>(&packet.payload)) {
     if (!calls_.erase(answer->call)) return false;
     told.push_back({.ticket = answer->call, .what = answer->response, .error = answer->error});
@@ -112,7 +114,7 @@ bool Guests::receive(Step& step, const Packet& packet, std::vector<GuestNews>& t
 }
 
 // The member's process has ended: whoever waits for it is told so.
-void Guests::lose(std::uint32_t via, std::vector<GuestNews>& told) {
+void ExternalClients::lose(std::uint32_t via, std::vector<ExternalClientNews>& told) {
   const Error gone = fail(Errc::Stopped).value();
   std::vector<Ticket> calls;
   for (const auto& [ticket, call] : calls_) {
@@ -133,7 +135,7 @@ void Guests::lose(std::uint32_t via, std::vector<GuestNews>& told) {
   taken_.erase(via);
 }
 
-void Guests::stand_at(std::uint32_t member) {
+void ExternalClients::stand_at(std::uint32_t member) {
   std::vector<Ticket> calls;
   for (const auto& [ticket, call] : calls_) calls.push_back(ticket);
   for (const Ticket ticket : calls) calls_.edit(ticket)->via = member;
@@ -143,7 +145,7 @@ void Guests::stand_at(std::uint32_t member) {
 }
 
 void Client::stand_at(std::uint32_t member) {
-  guests_.stand_at(member);
+  external_clients_.stand_at(member);
   for (std::uint64_t no = 1; no < next_call_; ++no) {
     if (Call* call = calls_.edit(no)) call->via = member;
   }

@@ -1,7 +1,7 @@
-// Guests: callers from outside the world, let in by the front door: what they have asked, and what they are told.
+// ExternalClients: callers from outside the world, let in by the front door: what they have asked, and what they are told.
 //   used by: client.h (a client has the guests of one connection), sim (hands on what they are told), door
 //   ideas:   a guest's program lives outside: its requests, credit and farewells come as commands (actions, so they are
-//            recorded), its answers leave as `GuestNews` with the step that brought them, and nothing of a call that
+//            recorded), its answers leave as `ExternalClientNews` with the step that brought them, and nothing of a call that
 //            is answered stays behind. A guest talks to one member and is never moved to another: that is the affair of
 //            the program outside.    also in: external_client_text.cc
 //   text:    guest 17 n1 ask /etcdserverpb.KV/Put BASE64 [TOKEN]     a unary call
@@ -22,64 +22,65 @@
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "proto/rpc/rpc.h"
-#include "server/packet.h"
 #include "server/effects.h"
+#include "server/packet.h"
 
 namespace orrery::client {
 
 // The door's number for a call or stream; never used twice.
 using Ticket = std::uint64_t;
 
-struct GuestAsk {
+struct ExternalClientAsk {
   Ticket ticket = 0;
   std::uint32_t via = 1;  // the member at whose endpoint the guest stands
   rpc::Request request;
   std::string token;
 
   ORRERY_FIELDS(ticket, via, request, token);
-  friend bool operator==(const GuestAsk&, const GuestAsk&) = default;
+  friend bool operator==(const ExternalClientAsk&, const ExternalClientAsk&) = default;
 };
 
-struct GuestWatch {
+struct ExternalClientWatch {
   Ticket ticket = 0;
   std::uint32_t via = 1;
   rpc::WatchRequest request;
   std::string token;  // counts when the stream opens
 
   ORRERY_FIELDS(ticket, via, request, token);
-  friend bool operator==(const GuestWatch&, const GuestWatch&) = default;
+  friend bool operator==(const ExternalClientWatch&, const ExternalClientWatch&) = default;
 };
 
-struct GuestRead {
+struct ExternalClientRead {
   Ticket ticket = 0;
   std::uint64_t bytes = 0;
 
   ORRERY_FIELDS(ticket, bytes);
-  friend bool operator==(const GuestRead&, const GuestRead&) = default;
+  friend bool operator==(const ExternalClientRead&, const ExternalClientRead&) = default;
 };
 
-struct GuestEnd {
+struct ExternalClientEnd {
   Ticket ticket = 0;
 
   ORRERY_FIELDS(ticket);
-  friend bool operator==(const GuestEnd&, const GuestEnd&) = default;
+  friend bool operator==(const ExternalClientEnd&, const ExternalClientEnd&) = default;
 };
 
 // The world's affair, not the client's: sim/client_disconnect.cc.
-struct GuestLeft {
+struct ExternalClientLeft {
   template <class F>
   void fields(F&& /*f*/) const {}
-  friend bool operator==(const GuestLeft&, const GuestLeft&) = default;
+  friend bool operator==(const ExternalClientLeft&, const ExternalClientLeft&) = default;
 };
 
-using GuestCommand = OneOf<GuestAsk, GuestWatch, GuestRead, GuestEnd, GuestLeft>;
+using ExternalClientCommand = OneOf<ExternalClientAsk, ExternalClientWatch, ExternalClientRead,
+                                    ExternalClientEnd, ExternalClientLeft>;
 // One line, as above.
-std::string to_text(const GuestCommand& command);
+std::string to_text(const ExternalClientCommand& command);
 // The inverse. Errors: Syntax.
-Result<GuestCommand> parse_guest(std::string_view line);
+Result<ExternalClientCommand> parse_external_client(std::string_view line);
 
 // What a step had to say to somebody outside.
-struct GuestNews {
+struct ExternalClientNews {
   Ticket ticket = 0;
   OneOf<rpc::Response, rpc::WatchResponse> what = {};  // meaningless with an error
   std::optional<Error> error = {};
@@ -88,10 +89,10 @@ struct GuestNews {
   std::uint64_t bytes = 0;
 
   ORRERY_FIELDS(ticket, what, error, is_last, bytes);
-  friend bool operator==(const GuestNews&, const GuestNews&) = default;
+  friend bool operator==(const ExternalClientNews&, const ExternalClientNews&) = default;
 };
 
-class Guests {
+class ExternalClients {
  public:
   // What is waiting for an answer.
   struct Call {
@@ -118,24 +119,26 @@ class Guests {
 
   const OrderedMap<Ticket, Stream>& streams() const { return streams_; }
 
-  void submit(server::Step& step, std::uint32_t client, const GuestCommand& command);
+  void submit(server::Effects& step, std::uint32_t client, const ExternalClientCommand& command);
   // A packet that is none of a guest's is left to the client. `told` gets what there is to say outside.
-  bool receive(server::Step& step, const server::Packet& packet, std::vector<GuestNews>& told);
+  bool receive(server::Effects& step, const server::Packet& packet,
+               std::vector<ExternalClientNews>& told);
 
   // Whoever stands at n1's endpoint stands at this member's.
   void stand_at(std::uint32_t member);
 
   ORRERY_FIELDS(calls_, streams_, taken_);
-  friend bool operator==(const Guests&, const Guests&) = default;
+  friend bool operator==(const ExternalClients&, const ExternalClients&) = default;
 
  private:
-  void begin(server::Step& step, std::uint32_t client, const GuestAsk& ask);
-  void begin(server::Step& step, std::uint32_t client, const GuestWatch& watch);
-  void begin(server::Step& step, std::uint32_t client, const GuestRead& read);
-  void begin(server::Step& step, std::uint32_t client, const GuestEnd& end);
-  void begin(server::Step& /*step*/, std::uint32_t /*client*/, const GuestLeft& /*left*/) {}
-  void take_bytes(server::Step& step, const server::Packet& packet, std::uint64_t bytes);
-  void lose(std::uint32_t via, std::vector<GuestNews>& told);
+  void begin(server::Effects& step, std::uint32_t client, const ExternalClientAsk& ask);
+  void begin(server::Effects& step, std::uint32_t client, const ExternalClientWatch& watch);
+  void begin(server::Effects& step, std::uint32_t client, const ExternalClientRead& read);
+  void begin(server::Effects& step, std::uint32_t client, const ExternalClientEnd& end);
+  void begin(server::Effects& /*step*/, std::uint32_t /*client*/,
+             const ExternalClientLeft& /*left*/) {}
+  void take_bytes(server::Effects& step, const server::Packet& packet, std::uint64_t bytes);
+  void lose(std::uint32_t via, std::vector<ExternalClientNews>& told);
 
   OrderedMap<Ticket, Call> calls_;
   OrderedMap<Ticket, Stream> streams_;

@@ -2,14 +2,14 @@
 // from: grpc-go internal/transport flowcontrol.go (inFlow, trInFlow): credit once a quarter of the window is read
 #include <utility>
 
-#include "sim/client/client.h"
 #include "server/http2.h"
+#include "sim/client/client.h"
 
 namespace orrery::client {
 
 using server::Channel;
+using server::Effects;
 using server::Packet;
-using server::Step;
 
 namespace {
 
@@ -18,7 +18,7 @@ constexpr std::uint64_t kUpdateBytes = 13;
 
 }  // namespace
 
-void Client::take_bytes(Step& step, Watch& watch, std::uint64_t bytes) {
+void Client::take_bytes(Effects& step, Watch& watch, std::uint64_t bytes) {
   new_traffic_.bytes_received += server::kFrameHead + bytes;
   std::uint64_t& taken = connections_.at_or_new(watch.via).taken;
   taken += bytes;
@@ -32,7 +32,7 @@ void Client::take_bytes(Step& step, Watch& watch, std::uint64_t bytes) {
 }
 
 // The window is the stream's: what any of its watches has read counts.
-void Client::give_credit(Step& step, const Watch& watch) {
+void Client::give_credit(Effects& step, const Watch& watch) {
   const WatchConnection* connection = connections_.find(watch.via);
   if (connection == nullptr) return;
   std::uint64_t read = 0;
@@ -49,7 +49,7 @@ void Client::give_credit(Step& step, const Watch& watch) {
                    update});
 }
 
-void Client::on(Step& step, std::uint32_t from, const server::DataFrame& frame) {
+void Client::on(Effects& step, std::uint32_t from, const server::DataFrame& frame) {
   for (const std::uint64_t number : watches_on(frame.stream)) {
     if (watches_.find(number)->via != from) continue;
     return take_bytes(step, *watches_.edit(number), frame.bytes);

@@ -8,7 +8,7 @@ namespace {
 
 using Kind = ListWatch::Kind;
 
-void list(Hands& hands, ListWatch& work) {
+void list(ProgramApi& hands, ListWatch& work) {
   work.listing = true;
   ++work.lists;
   rpc::RangeRequest range;
@@ -17,7 +17,7 @@ void list(Hands& hands, ListWatch& work) {
   hands.ask(range);
 }
 
-void show(Hands& hands, const ListWatch& work, std::string_view what,
+void show(ProgramApi& hands, const ListWatch& work, std::string_view what,
           const mvccpb::KeyValue& pair) {
   if (work.kind == Kind::Agent) {
     if (what != "DELETED") hands.say(text("task {}: {}", pair.key.view(), pair.value.view()));
@@ -27,7 +27,7 @@ void show(Hands& hands, const ListWatch& work, std::string_view what,
   hands.say(text("{} {}{}", what, pair.key.view(), value));
 }
 
-void take_put(Hands& hands, ListWatch& work, const mvccpb::KeyValue& pair) {
+void take_put(ProgramApi& hands, ListWatch& work, const mvccpb::KeyValue& pair) {
   const mvccpb::KeyValue* known = work.known.find(pair.key);
   const bool is_news = known == nullptr || known->mod_revision < pair.mod_revision;
   const bool is_new = known == nullptr || known->create_revision != pair.create_revision;
@@ -35,7 +35,7 @@ void take_put(Hands& hands, ListWatch& work, const mvccpb::KeyValue& pair) {
   if (is_news) show(hands, work, is_new ? "ADDED" : "MODIFIED", pair);
 }
 
-void take_delete(Hands& hands, ListWatch& work, const Blob& key) {
+void take_delete(ProgramApi& hands, ListWatch& work, const Blob& key) {
   const mvccpb::KeyValue* known = work.known.find(key);
   if (known == nullptr) return;
   const mvccpb::KeyValue pair = *known;
@@ -44,7 +44,7 @@ void take_delete(Hands& hands, ListWatch& work, const Blob& key) {
 }
 
 // What is listed is the truth: keys that are known and not listed have been deleted meanwhile.
-void take_list(Hands& hands, ListWatch& work, const rpc::RangeResponse& found) {
+void take_list(ProgramApi& hands, ListWatch& work, const rpc::RangeResponse& found) {
   OrderedMap<Blob, bool> listed;
   for (const mvccpb::KeyValue& pair : found.kvs) listed.put(pair.key, true);
   std::vector<Blob> gone;
@@ -57,7 +57,7 @@ void take_list(Hands& hands, ListWatch& work, const rpc::RangeResponse& found) {
 }
 
 // From 0: from whatever revision the server has when the request arrives; what was written before is never heard of.
-void begin_watch(Hands& hands, ListWatch& work, std::int64_t from) {
+void begin_watch(ProgramApi& hands, ListWatch& work, std::int64_t from) {
   work.listing = false;
   rpc::WatchCreateRequest request;
   request.key = work.prefix;
@@ -68,18 +68,18 @@ void begin_watch(Hands& hands, ListWatch& work, std::int64_t from) {
 
 }  // namespace
 
-void start(Hands& hands, ListWatch& work) {
+void start(ProgramApi& hands, ListWatch& work) {
   list(hands, work);
 }
 
-void answered(Hands& hands, ListWatch& work, const Unheard& notice) {
+void answered(ProgramApi& hands, ListWatch& work, const Unheard& notice) {
   if (notice.call != hands.program().asked || !work.listing) return;
   if (notice.answer.error) return hands.fail_with(notice.answer.error->detail);
   take_list(hands, work, get<rpc::RangeResponse>(notice.answer.response));
   begin_watch(hands, work, work.faults.no_revision ? 0 : work.revision + 1);
 }
 
-void told(Hands& hands, ListWatch& work, const Unheard& notice) {
+void told(ProgramApi& hands, ListWatch& work, const Unheard& notice) {
   const rpc::WatchResponse& response = notice.response;
   if (notice.watch != work.watch) return;
   if (response.canceled && !hands.program().stopping) {
@@ -105,12 +105,12 @@ bool forgets_its_place(const ListWatch& work, std::uint64_t watch) {
   return work.faults.no_resume && work.watch == watch;
 }
 
-void watch_lost(Hands& hands, ListWatch& work) {
+void watch_lost(ProgramApi& hands, ListWatch& work) {
   hands.say("the connection broke: watches from now on");
   begin_watch(hands, work, 0);
 }
 
-void stop(Hands& hands, ListWatch& work) {
+void stop(ProgramApi& hands, ListWatch& work) {
   if (work.watch != 0) hands.unwatch(work.watch);
   hands.end(0);
 }

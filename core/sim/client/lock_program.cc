@@ -10,27 +10,27 @@ namespace {
 
 using HoldPhase = LockHold::Phase;
 
-void grant(Hands& hands, LockHold& work) {
+void grant(ProgramApi& hands, LockHold& work) {
   work.phase = HoldPhase::Grant;
   hands.ask(rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = work.ttl, .id = {}}));
 }
 
-void try_to_hold(Hands& hands, LockHold& work) {
+void try_to_hold(ProgramApi& hands, LockHold& work) {
   work.phase = HoldPhase::Try;
   hands.ask(stand_for(work.name, work.key, work.value, work.lease));
 }
 
-void find_owner(Hands& hands, LockHold& work) {
+void find_owner(ProgramApi& hands, LockHold& work) {
   work.phase = HoldPhase::FindOwner;
   hands.ask(newest_below_before(work.name, work.revision));
 }
 
-void resign(Hands& hands, LockHold& work) {
+void resign(ProgramApi& hands, LockHold& work) {
   work.phase = HoldPhase::Resign;
   hands.ask(rpc::DeleteRangeRequest{.key = work.key, .range_end = {}});
 }
 
-void revoke(Hands& hands, LockHold& work) {
+void revoke(ProgramApi& hands, LockHold& work) {
   work.phase = HoldPhase::Revoke;
   work.renew_at.reset();
   hands.ask(rpc::LeaseRequest(rpc::LeaseRevokeRequest{work.lease}));
@@ -54,7 +54,7 @@ std::string output_of_command(const LockHold& work) {
   return words;
 }
 
-void held(Hands& hands, LockHold& work) {
+void held(ProgramApi& hands, LockHold& work) {
   work.phase = HoldPhase::Held;
   if (!work.command.empty()) {
     hands.say(output_of_command(work));
@@ -68,7 +68,7 @@ const rpc::RangeResponse& range_in(const rpc::ResponseOp& op) {
   return get<rpc::RangeResponse>(op.response);
 }
 
-void tried(Hands& hands, LockHold& work, const rpc::TxnResponse& txn) {
+void tried(ProgramApi& hands, LockHold& work, const rpc::TxnResponse& txn) {
   const auto& owners = range_in(txn.responses.at(1)).kvs;
   work.revision =
       txn.succeeded ? txn.header.revision : range_in(txn.responses.at(0)).kvs.at(0).create_revision;
@@ -80,7 +80,7 @@ void tried(Hands& hands, LockHold& work, const rpc::TxnResponse& txn) {
   find_owner(hands, work);
 }
 
-void found_owner(Hands& hands, LockHold& work, const rpc::RangeResponse& found) {
+void found_owner(ProgramApi& hands, LockHold& work, const rpc::RangeResponse& found) {
   if (found.kvs.empty()) {
     work.phase = HoldPhase::Confirm;
     hands.ask(range_of(work.key));
@@ -93,13 +93,13 @@ void found_owner(Hands& hands, LockHold& work, const rpc::RangeResponse& found) 
   work.awaited = hands.watch(std::move(request));
 }
 
-void lose_session(Hands& hands, LockHold& work) {
+void lose_session(ProgramApi& hands, LockHold& work) {
   work.renew_at.reset();
   work.phase = HoldPhase::Over;
   hands.fail_with("session expired");
 }
 
-void renewed(Hands& hands, LockHold& work, const server::CallAnswer& answer) {
+void renewed(ProgramApi& hands, LockHold& work, const server::CallAnswer& answer) {
   work.renewal = 0;
   if (answer.error) {
     work.renew_at = hands.now() + millis(500).value();
@@ -113,7 +113,7 @@ void renewed(Hands& hands, LockHold& work, const server::CallAnswer& answer) {
   work.renew_at = hands.now() + seconds(alive.ttl).value() / 3;
 }
 
-void granted(Hands& hands, LockHold& work, const server::CallAnswer& answer) {
+void granted(ProgramApi& hands, LockHold& work, const server::CallAnswer& answer) {
   const auto& lease = get<rpc::LeaseResponse>(answer.response);
   work.lease = get<rpc::LeaseGrantResponse>(lease).id;
   work.renew_at = hands.now() + seconds(work.ttl).value() / 3;
@@ -139,11 +139,11 @@ std::string_view to_text(HoldPhase phase) {
   return "";
 }
 
-void start(Hands& hands, LockHold& work) {
+void start(ProgramApi& hands, LockHold& work) {
   grant(hands, work);
 }
 
-void answered(Hands& hands, LockHold& work, const Unheard& notice) {
+void answered(ProgramApi& hands, LockHold& work, const Unheard& notice) {
   const server::CallAnswer& answer = notice.answer;
   if (notice.call == work.renewal) return renewed(hands, work, answer);
   if (notice.call != hands.program().asked) return;
@@ -172,7 +172,7 @@ void answered(Hands& hands, LockHold& work, const Unheard& notice) {
 }
 
 // The key before one's own is gone, or its watch is: who is before it now?
-void told(Hands& hands, LockHold& work, const Unheard& notice) {
+void told(ProgramApi& hands, LockHold& work, const Unheard& notice) {
   if (work.phase != HoldPhase::WatchOwner || notice.watch != work.awaited) return;
   bool gone = notice.response.canceled;
   for (const mvccpb::Event& event : notice.response.events) {
@@ -183,13 +183,13 @@ void told(Hands& hands, LockHold& work, const Unheard& notice) {
   find_owner(hands, work);
 }
 
-void woken(Hands& hands, LockHold& work) {
+void woken(ProgramApi& hands, LockHold& work) {
   if (!work.renew_at || *work.renew_at > hands.now() || work.renewal != 0) return;
   work.renew_at.reset();
   work.renewal = hands.ask_beside(rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{work.lease}));
 }
 
-void stop(Hands& hands, LockHold& work) {
+void stop(ProgramApi& hands, LockHold& work) {
   if (work.phase == HoldPhase::Grant || work.phase == HoldPhase::Over) {
     if (work.phase == HoldPhase::Over) hands.end(0);
     return;

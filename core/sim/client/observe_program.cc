@@ -9,17 +9,17 @@ namespace {
 
 using ObservePhase = Observe::Phase;
 
-void find_leader(Hands& hands, Observe& work) {
+void find_leader(ProgramApi& hands, Observe& work) {
   work.phase = ObservePhase::Find;
   hands.ask(oldest_below(work.name));
 }
 
-void show(Hands& hands, const mvccpb::KeyValue& pair) {
+void show(ProgramApi& hands, const mvccpb::KeyValue& pair) {
   hands.say(std::string(pair.key.view()));
   hands.say(std::string(pair.value.view()));
 }
 
-void follow(Hands& hands, Observe& work, const Blob& key, std::int64_t from) {
+void follow(ProgramApi& hands, Observe& work, const Blob& key, std::int64_t from) {
   if (work.watch != 0) hands.unwatch(work.watch);
   work.phase = ObservePhase::FollowLeader;
   work.key = key;
@@ -29,7 +29,7 @@ void follow(Hands& hands, Observe& work, const Blob& key, std::int64_t from) {
   work.watch = hands.watch(std::move(request));
 }
 
-void await_leader(Hands& hands, Observe& work, std::int64_t from) {
+void await_leader(ProgramApi& hands, Observe& work, std::int64_t from) {
   work.phase = ObservePhase::AwaitLeader;
   rpc::WatchCreateRequest request;
   request.key = below(work.name);
@@ -39,17 +39,17 @@ void await_leader(Hands& hands, Observe& work, std::int64_t from) {
   work.watch = hands.watch(std::move(request));
 }
 
-void ask_renewal(Hands& hands, const KeepAlive& work) {
+void ask_renewal(ProgramApi& hands, const KeepAlive& work) {
   hands.ask(rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{work.lease}));
 }
 
 }  // namespace
 
-void start(Hands& hands, Observe& work) {
+void start(ProgramApi& hands, Observe& work) {
   find_leader(hands, work);
 }
 
-void answered(Hands& hands, Observe& work, const Unheard& notice) {
+void answered(ProgramApi& hands, Observe& work, const Unheard& notice) {
   if (notice.call != hands.program().asked || work.phase != ObservePhase::Find) return;
   if (notice.answer.error) return hands.fail_with(notice.answer.error->detail);
   const auto& found = get<rpc::RangeResponse>(notice.answer.response);
@@ -58,7 +58,7 @@ void answered(Hands& hands, Observe& work, const Unheard& notice) {
   follow(hands, work, found.kvs.front().key, found.header.revision + 1);
 }
 
-void told(Hands& hands, Observe& work, const Unheard& notice) {
+void told(ProgramApi& hands, Observe& work, const Unheard& notice) {
   if (notice.watch != work.watch) return;
   if (notice.response.canceled) return find_leader(hands, work);
   for (const mvccpb::Event& event : notice.response.events) {
@@ -77,16 +77,16 @@ void told(Hands& hands, Observe& work, const Unheard& notice) {
   }
 }
 
-void stop(Hands& hands, Observe& work) {
+void stop(ProgramApi& hands, Observe& work) {
   if (work.watch != 0) hands.unwatch(work.watch);
   hands.end(0);
 }
 
-void start(Hands& hands, KeepAlive& work) {
+void start(ProgramApi& hands, KeepAlive& work) {
   ask_renewal(hands, work);
 }
 
-void answered(Hands& hands, KeepAlive& work, const Unheard& notice) {
+void answered(ProgramApi& hands, KeepAlive& work, const Unheard& notice) {
   if (notice.answer.error) return hands.fail_with(notice.answer.error->detail);
   const auto& lease = get<rpc::LeaseResponse>(notice.answer.response);
   const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);
@@ -98,7 +98,7 @@ void answered(Hands& hands, KeepAlive& work, const Unheard& notice) {
   hands.sleep_until(hands.now() + seconds(alive.ttl).value() / 3);
 }
 
-void woken(Hands& hands, KeepAlive& work) {
+void woken(ProgramApi& hands, KeepAlive& work) {
   ask_renewal(hands, work);
 }
 

@@ -20,9 +20,9 @@
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
-#include "sim/client/login.h"
 #include "proto/rpc/rpc.h"
 #include "server/packet.h"
+#include "sim/client/login.h"
 
 namespace orrery::client {
 
@@ -142,12 +142,12 @@ struct ListWatch {
 
 // The chaos monkey: one random deed after the other, each in its log.
 struct Monkey {
-  std::uint64_t deeds = 0;  // to be done; 0 = until canceled
+  std::uint64_t operations = 0;  // to be done; 0 = until canceled
   std::uint64_t done = 0;
   Nanos every;            // between two of them
   bool restarts = false;  // it restarts members too
 
-  ORRERY_FIELDS(deeds, done, every, restarts);
+  ORRERY_FIELDS(operations, done, every, restarts);
   friend bool operator==(const Monkey&, const Monkey&) = default;
 };
 

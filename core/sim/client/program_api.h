@@ -1,4 +1,4 @@
-// Hands: what a program can do with its client: ask, watch, sleep, speak, end.
+// ProgramApi: what a program can do with its client: ask, watch, sleep, speak, end.
 //   used by: the works (lock_program.cc, observe_program.cc, stm_program.cc, list_watch_program.cc, auth_chaos_program.cc)    uses: client.h
 //   ideas:   made anew for each notice, like Step; never part of a world. A question that got no answer is asked again
 //            by itself after a while, unless the work says that it must not be.
@@ -11,9 +11,9 @@
 
 namespace orrery::client {
 
-class Hands {
+class ProgramApi {
  public:
-  Hands(Client& client, server::Step& step, std::uint64_t program)
+  ProgramApi(Client& client, server::Effects& step, std::uint64_t program)
       : client_(client), step_(step), no_(program) {}
 
   Program& program() { return *client_.programs_.edit(no_); }
@@ -23,7 +23,7 @@ class Hands {
     return get<W>(program().work);
   }
 
-  server::Step& step() { return step_; }
+  server::Effects& step() { return step_; }
 
   Nanos now() const { return step_.now(); }
 
@@ -46,37 +46,37 @@ class Hands {
 
  private:
   Client& client_;
-  server::Step& step_;
+  server::Effects& step_;
   std::uint64_t no_;
 };
 
 // What a work is told. Each returns at once; what comes of it are calls, watches and sleeps.
-void start(Hands& hands, LockHold& work);
-void start(Hands& hands, Observe& work);
-void start(Hands& hands, KeepAlive& work);
-void start(Hands& hands, Transfer& work);
-void start(Hands& hands, ListWatch& work);
-void start(Hands& hands, Monkey& work);
+void start(ProgramApi& hands, LockHold& work);
+void start(ProgramApi& hands, Observe& work);
+void start(ProgramApi& hands, KeepAlive& work);
+void start(ProgramApi& hands, Transfer& work);
+void start(ProgramApi& hands, ListWatch& work);
+void start(ProgramApi& hands, Monkey& work);
 // The answer to the question, or to one asked beside it.
-void answered(Hands& hands, LockHold& work, const Unheard& notice);
-void answered(Hands& hands, Observe& work, const Unheard& notice);
-void answered(Hands& hands, KeepAlive& work, const Unheard& notice);
-void answered(Hands& hands, Transfer& work, const Unheard& notice);
-void answered(Hands& hands, ListWatch& work, const Unheard& notice);
-void answered(Hands& hands, Monkey& work, const Unheard& notice);
-void told(Hands& hands, LockHold& work, const Unheard& notice);
-void told(Hands& hands, Observe& work, const Unheard& notice);
-void told(Hands& hands, ListWatch& work, const Unheard& notice);
+void answered(ProgramApi& hands, LockHold& work, const Unheard& notice);
+void answered(ProgramApi& hands, Observe& work, const Unheard& notice);
+void answered(ProgramApi& hands, KeepAlive& work, const Unheard& notice);
+void answered(ProgramApi& hands, Transfer& work, const Unheard& notice);
+void answered(ProgramApi& hands, ListWatch& work, const Unheard& notice);
+void answered(ProgramApi& hands, Monkey& work, const Unheard& notice);
+void told(ProgramApi& hands, LockHold& work, const Unheard& notice);
+void told(ProgramApi& hands, Observe& work, const Unheard& notice);
+void told(ProgramApi& hands, ListWatch& work, const Unheard& notice);
 // Its connection broke: does it forget how far it had come? Then it watches anew.
 bool forgets_its_place(const ListWatch& work, std::uint64_t watch);
-void watch_lost(Hands& hands, ListWatch& work);
+void watch_lost(ProgramApi& hands, ListWatch& work);
 // The time of sleep_until has come.
-void woken(Hands& hands, LockHold& work);
-void woken(Hands& hands, KeepAlive& work);
-void woken(Hands& hands, Monkey& work);
+void woken(ProgramApi& hands, LockHold& work);
+void woken(ProgramApi& hands, KeepAlive& work);
+void woken(ProgramApi& hands, Monkey& work);
 // The program was canceled: it tidies up, and ends.
-void stop(Hands& hands, LockHold& work);
-void stop(Hands& hands, Observe& work);
-void stop(Hands& hands, ListWatch& work);
+void stop(ProgramApi& hands, LockHold& work);
+void stop(ProgramApi& hands, Observe& work);
+void stop(ProgramApi& hands, ListWatch& work);
 
 }  // namespace orrery::client

@@ -30,7 +30,7 @@ bool is_transient(const Error& error) {
 
 }  // namespace
 
-std::uint64_t Hands::ask(rpc::Request request) {
+std::uint64_t ProgramApi::ask(rpc::Request request) {
   program().question = request;
   program().retry_at.reset();
   const std::uint64_t call = ask_beside(std::move(request));
@@ -38,7 +38,7 @@ std::uint64_t Hands::ask(rpc::Request request) {
   return call;
 }
 
-std::uint64_t Hands::ask_beside(rpc::Request request) {
+std::uint64_t ProgramApi::ask_beside(rpc::Request request) {
   const Program& own = program();
   Call call;
   call.line = own.line;
@@ -54,7 +54,7 @@ std::uint64_t Hands::ask_beside(rpc::Request request) {
   return client_.open_call(step_, std::move(call), waits_for_ever);
 }
 
-std::uint64_t Hands::watch(rpc::WatchCreateRequest request) {
+std::uint64_t ProgramApi::watch(rpc::WatchCreateRequest request) {
   const Program& own = program();
   Watch watch;
   watch.line = own.line;
@@ -67,26 +67,26 @@ std::uint64_t Hands::watch(rpc::WatchCreateRequest request) {
   return client_.add_watch(step_, std::move(watch));
 }
 
-void Hands::unwatch(std::uint64_t watch) {
+void ProgramApi::unwatch(std::uint64_t watch) {
   if (client_.watches_.contains(watch)) client_.cancel_watch(step_, watch);
 }
 
-void Hands::say(std::string line) {
+void ProgramApi::say(std::string line) {
   if (step_.noting()) step_.note(text("{}: {}", program().name, line));
   program().lines.push_back({.is_error = false, .text = std::move(line)});
 }
 
-void Hands::complain(std::string line) {
+void ProgramApi::complain(std::string line) {
   if (step_.noting()) step_.note(text("{}: {}", program().name, line));
   program().lines.push_back({.is_error = true, .text = std::move(line)});
 }
 
-void Hands::fail_with(const std::string& words) {
+void ProgramApi::fail_with(const std::string& words) {
   complain("Error: " + words);
   end(1);
 }
 
-void Hands::end(int status) {
+void ProgramApi::end(int status) {
   Program& own = program();
   own.over = true;
   own.status = status;
@@ -106,7 +106,7 @@ bool Client::has(std::string_view name) const {
   return find_watch(name) != nullptr || find_poll(name) != nullptr || find_program(name) != nullptr;
 }
 
-void Client::begin(server::Step& step, const BeginProgram& command) {
+void Client::begin(server::Effects& step, const BeginProgram& command) {
   const std::uint64_t number = programs_.size() + 1;
   Program program;
   program.line = command.line;
@@ -115,14 +115,14 @@ void Client::begin(server::Step& step, const BeginProgram& command) {
   program.login = command.login;
   program.work = command.work;
   programs_.put(number, std::move(program));
-  Hands hands(*this, step, number);
+  ProgramApi hands(*this, step, number);
   visit([&](auto& work) { start(hands, work); }, hands.program().work);
   after_program(number);
 }
 
 namespace {
 
-void hear_answer(Hands& hands, const Unheard& notice) {
+void hear_answer(ProgramApi& hands, const Unheard& notice) {
   Program& program = hands.program();
   const bool is_main = notice.call == program.asked;
   const bool again = is_main && notice.answer.error && is_transient(*notice.answer.error) &&
@@ -132,14 +132,14 @@ void hear_answer(Hands& hands, const Unheard& notice) {
   visit([&](auto& work) { answered(hands, work, notice); }, program.work);
 }
 
-void hear_watch(Hands& hands, const Unheard& notice) {
+void hear_watch(ProgramApi& hands, const Unheard& notice) {
   visit(Overloaded{[&](LockHold& work) { told(hands, work, notice); },
                    [&](Observe& work) { told(hands, work, notice); },
                    [&](ListWatch& work) { told(hands, work, notice); }, [](auto&) {}},
         hands.program().work);
 }
 
-void hear_bell(Hands& hands) {
+void hear_bell(ProgramApi& hands) {
   Program& program = hands.program();
   if (program.retry_at && *program.retry_at <= hands.now()) {
     program.retry_at.reset();
@@ -155,7 +155,7 @@ void hear_bell(Hands& hands) {
   if (auto* hold = get_if<LockHold>(&program.work)) woken(hands, *hold);
 }
 
-void hear(Hands& hands, const Unheard& notice) {
+void hear(ProgramApi& hands, const Unheard& notice) {
   if (notice.call != 0) return hear_answer(hands, notice);
   if (notice.watch != 0) return hear_watch(hands, notice);
   hear_bell(hands);
@@ -163,7 +163,7 @@ void hear(Hands& hands, const Unheard& notice) {
 
 }  // namespace
 
-void Client::tell_program(server::Step& step, std::uint64_t number, const Unheard& notice) {
+void Client::tell_program(server::Effects& step, std::uint64_t number, const Unheard& notice) {
   Program& program = *programs_.edit(number);
   if (program.over) return;
   if (notice.call != 0) program.token = calls_.find(notice.call)->token;
@@ -171,7 +171,7 @@ void Client::tell_program(server::Step& step, std::uint64_t number, const Unhear
     program.inbox.push_back(notice);
     return;
   }
-  Hands hands(*this, step, number);
+  ProgramApi hands(*this, step, number);
   hear(hands, notice);
   after_program(number);
 }
@@ -188,10 +188,10 @@ void Client::after_program(std::uint64_t number) {
 }
 
 // One that does not go on from where it was watches anew; the watch that broke is over.
-bool Client::watches_anew(server::Step& step, std::uint64_t number) {
+bool Client::watches_again(server::Effects& step, std::uint64_t number) {
   const Watch& watch = *watches_.find(number);
   if (watch.program == 0 || watch.state != Watch::State::Open) return false;
-  Hands hands(*this, step, watch.program);
+  ProgramApi hands(*this, step, watch.program);
   auto* work = get_if<ListWatch>(&hands.program().work);
   if (work == nullptr || !forgets_its_place(*work, number)) return false;
   watches_.edit(number)->state = Watch::State::Canceled;
@@ -199,11 +199,11 @@ bool Client::watches_anew(server::Step& step, std::uint64_t number) {
   return true;
 }
 
-void Client::stop_program(server::Step& step, std::string_view name) {
+void Client::stop_program(server::Effects& step, std::string_view name) {
   for (const auto& [number, known] : programs_) {
     if (known.name != name || known.over) continue;
     const std::uint64_t no = number;
-    Hands hands(*this, step, no);
+    ProgramApi hands(*this, step, no);
     hands.program().stopping = true;
     visit(Overloaded{[&](LockHold& work) { stop(hands, work); },
                      [&](Observe& work) { stop(hands, work); },
@@ -213,7 +213,7 @@ void Client::stop_program(server::Step& step, std::string_view name) {
   }
 }
 
-void Client::pause_program(server::Step& step, std::string_view name, bool paused) {
+void Client::pause_program(server::Effects& step, std::string_view name, bool paused) {
   for (const auto& [number, known] : programs_) {
     if (known.name != name || known.paused == paused) continue;
     const std::uint64_t no = number;

@@ -48,7 +48,7 @@ std::uint32_t Client::endpoint_after(const std::vector<std::uint32_t>& among,
   return among[(at + 1) % among.size()];
 }
 
-void Client::try_next(server::Step& step, std::uint64_t number) {
+void Client::try_next(server::Effects& step, std::uint64_t number) {
   Call& call = *calls_.edit(number);
   ++call.attempts;
   if (!call.fixed_via) call.via = endpoint_after(call.among, call.via);
@@ -56,7 +56,7 @@ void Client::try_next(server::Step& step, std::uint64_t number) {
 }
 
 // Nobody listened, or the connection broke with the question on its way.
-void Client::connection_lost(server::Step& step, std::uint64_t number, bool refused) {
+void Client::connection_lost(server::Effects& step, std::uint64_t number, bool refused) {
   const Call& call = *calls_.find(number);
   if (timers_.contains(TimerId{TimerId::Kind::Call, number})) return;
   const auto failed = [&](Error error) {
@@ -75,7 +75,7 @@ void Client::connection_lost(server::Step& step, std::uint64_t number, bool refu
 
 // A member that cannot answer now (no leader, a time-out of its own): reads go on to the next one, after each round
 // of a quorum only after a pause.
-bool Client::tries_again(server::Step& step, std::uint64_t number,
+bool Client::tries_again(server::Effects& step, std::uint64_t number,
                          const server::CallAnswer& answer) {
   const Call& call = *calls_.find(number);
   // It isn't done there, and somebody may know better: as a program of one's own says who leads.

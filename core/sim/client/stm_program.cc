@@ -1,8 +1,8 @@
 // A software transaction: reads remember what they saw, the write asks that it is still so.
 // from: etcd clientv3/concurrency/stm.go (stmSerializable, stmReadCommitted; cmps, commit)
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "sim/client/lock_requests.h"
 #include "sim/client/program_api.h"
 
@@ -50,20 +50,20 @@ rpc::RequestOp put(const Blob& key, std::int64_t number) {
   return {.request = out};
 }
 
-void read(Hands& hands, Transfer& work, TransferPhase phase) {
+void read(ProgramApi& hands, Transfer& work, TransferPhase phase) {
   work.phase = phase;
   rpc::RangeRequest range = range_of(phase == TransferPhase::ReadFrom ? work.from : work.to);
   if (is_pinned(work.isolation)) range.revision = work.first_revision;
   hands.ask(range);
 }
 
-void start_over(Hands& hands, Transfer& work) {
+void start_over(ProgramApi& hands, Transfer& work) {
   ++work.attempts;
   work.first_revision = 0;
   read(hands, work, TransferPhase::ReadFrom);
 }
 
-void commit(Hands& hands, Transfer& work) {
+void commit(ProgramApi& hands, Transfer& work) {
   work.phase = TransferPhase::Commit;
   rpc::TxnRequest txn;
   txn.compare = compares_of(work);
@@ -74,7 +74,7 @@ void commit(Hands& hands, Transfer& work) {
 }
 
 // The branch that failed has read both anew: nothing more to ask before the next try.
-void committed(Hands& hands, Transfer& work, const rpc::TxnResponse& txn) {
+void committed(ProgramApi& hands, Transfer& work, const rpc::TxnResponse& txn) {
   if (txn.succeeded) {
     hands.say(text("{} of {} moved to {} at revision {}, attempt {}", work.amount, work.from.view(),
                    work.to.view(), txn.header.revision, work.attempts));
@@ -90,11 +90,11 @@ void committed(Hands& hands, Transfer& work, const rpc::TxnResponse& txn) {
 
 }  // namespace
 
-void start(Hands& hands, Transfer& work) {
+void start(ProgramApi& hands, Transfer& work) {
   read(hands, work, TransferPhase::ReadFrom);
 }
 
-void answered(Hands& hands, Transfer& work, const Unheard& notice) {
+void answered(ProgramApi& hands, Transfer& work, const Unheard& notice) {
   const server::CallAnswer& answer = notice.answer;
   if (answer.error) {
     // A commit without an answer may have happened: it must not be made twice.

@@ -7,16 +7,16 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "sim/client/client.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 #include "server/http2.h"
+#include "sim/client/client.h"
 
 namespace orrery::client {
 
 using server::Channel;
+using server::Effects;
 using server::Packet;
-using server::Step;
 
 namespace {
 
@@ -89,7 +89,7 @@ void Client::put_on_stream(std::uint64_t number, Watch& watch, std::uint64_t str
   watch.watch_id = kNoId;
 }
 
-void Client::send_watch_call(Step& step, const Watch& watch, server::WatchCall call) {
+void Client::send_watch_call(Effects& step, const Watch& watch, server::WatchCall call) {
   WatchConnection& connection = connections_.at_or_new(watch.via);
   if (!connection.open) {
     connection.open = true;
@@ -108,7 +108,7 @@ void Client::send_watch_call(Step& step, const Watch& watch, server::WatchCall c
 }
 
 // A watch that resumes asks for what it has not seen.
-void Client::open_watch(Step& step, std::uint64_t number, const std::string& token) {
+void Client::open_watch(Effects& step, std::uint64_t number, const std::string& token) {
   Watch& watch = *watches_.edit(number);
   watch.asked = ++asked_;
   rpc::WatchCreateRequest request = watch.request;
@@ -117,7 +117,7 @@ void Client::open_watch(Step& step, std::uint64_t number, const std::string& tok
                   {.stream = watch.stream, .request = std::move(request), .token = token});
 }
 
-void Client::begin(Step& step, const BeginWatch& command) {
+void Client::begin(Effects& step, const BeginWatch& command) {
   Watch watch;
   watch.line = command.line;
   watch.name = command.name;
@@ -135,7 +135,7 @@ void Client::begin(Step& step, const BeginWatch& command) {
   add_watch(step, std::move(watch));
 }
 
-std::uint64_t Client::add_watch(Step& step, Watch watch) {
+std::uint64_t Client::add_watch(Effects& step, Watch watch) {
   const std::uint64_t number = next_stream_++;
   if (!watch.name.empty() && !named_.contains(watch.name)) named_.put(watch.name, number);
   put_on_stream(number, watch, watch.stream == 0 ? number : watch.stream);
@@ -144,13 +144,13 @@ std::uint64_t Client::add_watch(Step& step, Watch watch) {
   return number;
 }
 
-void Client::begin_watch(Step& step, std::uint64_t number) {
+void Client::begin_watch(Effects& step, std::uint64_t number) {
   if (watches_.find(number)->login.name.empty()) return open_watch(step, number, {});
   log_in_for_watch(step, number);
 }
 
 // A call of its own fetches the token first.
-void Client::log_in_for_watch(Step& step, std::uint64_t number) {
+void Client::log_in_for_watch(Effects& step, std::uint64_t number) {
   const Watch& watch = *watches_.find(number);
   Call call;
   call.line = watch.line;
@@ -163,7 +163,7 @@ void Client::log_in_for_watch(Step& step, std::uint64_t number) {
 }
 
 // Its endpoint accepts connections and answers no login, as a member does that lost the others: on to the next one.
-void Client::move_watch(Step& step, std::uint64_t number) {
+void Client::move_watch(Effects& step, std::uint64_t number) {
   Watch& watch = *watches_.edit(number);
   if (watch.state == Watch::State::Leaving) {
     watch.state = Watch::State::Canceled;
@@ -178,7 +178,7 @@ void Client::move_watch(Step& step, std::uint64_t number) {
 }
 
 // A creation that is under way cannot be taken back: the watch is canceled as soon as its id is known.
-void Client::cancel_watch(Step& step, std::uint64_t number) {
+void Client::cancel_watch(Effects& step, std::uint64_t number) {
   Watch& watch = *watches_.edit(number);
   const TimerId again{TimerId::Kind::Watch, number};
   const bool rests = timers_.contains(again);
@@ -192,32 +192,32 @@ void Client::cancel_watch(Step& step, std::uint64_t number) {
   send_cancel(step, watch);
 }
 
-void Client::send_cancel(Step& step, const Watch& watch) {
+void Client::send_cancel(Effects& step, const Watch& watch) {
   const rpc::WatchCancelRequest cancel{.watch_id = watch.watch_id};
   send_watch_call(step, watch, {.stream = watch.stream, .request = cancel, .token = {}});
 }
 
-void Client::begin(Step& step, const CancelWatch& command) {
+void Client::begin(Effects& step, const CancelWatch& command) {
   close_poll(step, command.name);
   stop_program(step, command.name);
   if (const std::uint64_t* number = named_.find(command.name)) cancel_watch(step, *number);
 }
 
-void Client::begin(Step& step, const AskProgress& command) {
+void Client::begin(Effects& step, const AskProgress& command) {
   const Watch* watch = find_watch(command.name);
   if (watch == nullptr || watch->state != Watch::State::Open) return;
   send_watch_call(step, *watch,
                   {.stream = watch->stream, .request = rpc::WatchProgressRequest{}, .token = {}});
 }
 
-void Client::begin(Step& step, const PauseWatch& command) {
+void Client::begin(Effects& step, const PauseWatch& command) {
   pause_program(step, command.name, command.paused);
   const std::uint64_t* number = named_.find(command.name);
   if (number == nullptr || watches_.find(*number)->paused == command.paused) return;
   set_paused(step, *number, command.paused);
 }
 
-void Client::set_paused(Step& step, std::uint64_t number, bool paused) {
+void Client::set_paused(Effects& step, std::uint64_t number, bool paused) {
   Watch& watch = *watches_.edit(number);
   watch.paused = paused;
   if (paused) return;
@@ -249,7 +249,7 @@ std::uint64_t Client::watch_for(std::uint32_t from, const server::WatchAnswer& a
   return response.watch_id == kNoId ? first_open : 0;
 }
 
-void Client::on(Step& step, std::uint32_t from, const server::WatchAnswer& answer) {
+void Client::on(Effects& step, std::uint32_t from, const server::WatchAnswer& answer) {
   const std::uint64_t number = watch_for(from, answer);
   if (number == 0) return on(step, from, server::DataFrame{answer.stream, answer.bytes});
   Watch& watch = *watches_.edit(number);
@@ -286,14 +286,15 @@ void advance_past(Watch& watch, const rpc::WatchResponse& response) {
 }  // namespace
 
 // Nobody reads it any more.
-void Client::leave(Step& step, Watch& watch, const rpc::WatchResponse& response) {
+void Client::leave(Effects& step, Watch& watch, const rpc::WatchResponse& response) {
   if (response.canceled) watch.state = Watch::State::Canceled;
   if (!response.created || response.canceled) return;
   watch.watch_id = response.watch_id;
   send_cancel(step, watch);
 }
 
-void Client::read_response(Step& step, std::uint64_t number, const rpc::WatchResponse& response) {
+void Client::read_response(Effects& step, std::uint64_t number,
+                           const rpc::WatchResponse& response) {
   Watch& watch = *watches_.edit(number);
   if (watch.state == Watch::State::Leaving) return leave(step, watch, response);
   const bool resumes = response.created && watch.state == Watch::State::Resuming;
@@ -327,13 +328,13 @@ void Client::read_response(Step& step, std::uint64_t number, const rpc::WatchRes
 }
 
 // They resume at the next endpoint: at once if it has not been tried yet, otherwise after a while.
-void Client::watches_lost(Step& step, std::uint32_t from, bool refused) {
+void Client::watches_lost(Effects& step, std::uint32_t from, bool refused) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, watch] : watches_) {
     const bool live = watch.state != Watch::State::Canceled;
     if (live && watch.via == from) lost.push_back(number);
   }
-  std::erase_if(lost, [&](std::uint64_t number) { return watches_anew(step, number); });
+  std::erase_if(lost, [&](std::uint64_t number) { return watches_again(step, number); });
   // On streams of their own: what the lost ones were asked may still be answered.
   OrderedMap<std::uint64_t, std::uint64_t> streams;
   for (const std::uint64_t number : lost) {
@@ -356,7 +357,7 @@ void Client::watches_lost(Step& step, std::uint32_t from, bool refused) {
   }
 }
 
-void Client::try_elsewhere(Step& step, std::uint64_t number, bool refused) {
+void Client::try_elsewhere(Effects& step, std::uint64_t number, bool refused) {
   Watch& watch = *watches_.edit(number);
   const bool waits = watch.fixed_via || watch.attempts >= endpoints_;
   ++watch.attempts;

@@ -6,8 +6,8 @@
 namespace orrery::client {
 
 using server::Channel;
+using server::Effects;
 using server::Packet;
-using server::Step;
 
 std::string_view to_text(Poll::State state) {
   switch (state) {
@@ -25,7 +25,8 @@ const Poll* Client::find_poll(std::string_view name) const {
   return nullptr;
 }
 
-void Client::send_poll(Step& step, std::uint64_t number, const Poll& poll, legacy::OldVerb verb) {
+void Client::send_poll(Effects& step, std::uint64_t number, const Poll& poll,
+                       legacy::OldVerb verb) {
   legacy::OldRequest request{.poll = number,
                              .verb = verb,
                              .key = poll.key,
@@ -37,7 +38,7 @@ void Client::send_poll(Step& step, std::uint64_t number, const Poll& poll, legac
                    std::move(request)});
 }
 
-void Client::begin(Step& step, const BeginPoll& command) {
+void Client::begin(Effects& step, const BeginPoll& command) {
   const std::uint64_t number = polls_.size() + 1;
   Poll poll;
   poll.line = command.line;
@@ -52,7 +53,7 @@ void Client::begin(Step& step, const BeginPoll& command) {
   polls_.put(number, std::move(poll));
 }
 
-void Client::close_poll(Step& step, std::string_view name) {
+void Client::close_poll(Effects& step, std::string_view name) {
   for (const auto& [key, known] : polls_) {
     if (known.name != name || known.state != Poll::State::Waiting) continue;
     const std::uint64_t number = key;
@@ -65,7 +66,7 @@ void Client::close_poll(Step& step, std::string_view name) {
 }
 
 // An event: ask for the next one. Error 401: read everything. Everything: ask for what comes after it.
-void Client::on(Step& step, std::uint32_t from, const legacy::OldAnswer& answer) {
+void Client::on(Effects& step, std::uint32_t from, const legacy::OldAnswer& answer) {
   Poll* poll = polls_.edit(answer.poll);
   if (poll == nullptr || poll->via != from || poll->state != Poll::State::Waiting) return;
   old_traffic_.bytes_received += legacy::http_text(answer).size();
@@ -90,7 +91,7 @@ void Client::on(Step& step, std::uint32_t from, const legacy::OldAnswer& answer)
 }
 
 // The next endpoint, with the same wish; nobody at any of them: it gives up.
-void Client::poll_connection_lost(Step& step, std::uint32_t from) {
+void Client::poll_connection_lost(Effects& step, std::uint32_t from) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, poll] : polls_) {
     if (poll.via == from && poll.state == Poll::State::Waiting) lost.push_back(number);

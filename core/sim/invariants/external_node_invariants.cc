@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "base/text.h"
-#include "tools/linearizability/checker.h"
-#include "sim/invariants/world_checks.h"
 #include "raft/invariants/raft_invariants.h"
+#include "sim/invariants/world_checks.h"
+#include "tools/linearizability/checker.h"
 
 namespace orrery::checks {
 namespace {
@@ -144,10 +144,11 @@ Violations order_of_answers(const sim::World& world) {
       judge(history, {.bytes = std::size_t{1} << 26U, .tries = 2'000'000});
   if (verdict.order != Order::None) return out;
   for (const KeyVerdict& key : verdict.keys) {
-    for (const Misfit& misfit : key.misfits) {
+    for (const OrderViolation& order_violation : key.misfits) {
       if (!out.empty()) break;
-      out.push_back({"LinearizableReads", text("{}: c{} {}: {}", key.key, misfit.operation.process,
-                                               what_text(misfit.operation), reason_text(misfit))});
+      out.push_back({"LinearizableReads",
+                     text("{}: c{} {}: {}", key.key, order_violation.operation.process,
+                          what_text(order_violation.operation), reason_text(order_violation))});
     }
   }
   return out;

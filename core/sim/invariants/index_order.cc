@@ -8,7 +8,7 @@ Violations order_violations(const sim::World& world) {
   Violations out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (!world.member(no).up()) continue;
-    const server::Running& run = world.member(no).running();
+    const server::VolatileState& run = world.member(no).running();
     const raft::Log& log = run.raft.log();
     if (run.applied <= log.committed() && log.committed() <= log.last_index() &&
         run.consistent_on_disk <= run.consistent) {

@@ -17,7 +17,7 @@ constexpr std::int64_t kMillisecond = 1'000'000;
 bool is_surely_gone(const World& world, LeaseId lease) {
   bool one_knows_all = false;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::Running* run = sim::find_running(world, no);
+    const server::VolatileState* run = sim::find_running(world, no);
     if (run == nullptr) continue;
     if (run->lessor.find(lease) != nullptr) return false;
     if (run->lessor.is_primary() && run->applied_term == run->raft.term()) one_knows_all = true;
@@ -79,9 +79,9 @@ Violations overdue_violations(const World& world, const Member& member) {
   if (!lessor.is_primary()) return {};
   Violations out;
   const Nanos now = world.clock_of(member.no());
-  const std::int64_t patience = 3 * world.config().settings.leases.retry.value();
+  const std::int64_t time_limit = 3 * world.config().settings.leases.retry.value();
   for (const auto& [id, lease] : lessor.leases()) {
-    if (!lease.expiry || *lease.expiry + patience >= now) continue;
+    if (!lease.expiry || *lease.expiry + time_limit >= now) continue;
     out.push_back(
         {"LeaseEnds",
          text("n{}: lease {:x} was over at {} ms and is still there at {} ms", member.no(),

@@ -12,7 +12,7 @@ namespace {
 using server::ApplyLane;
 using server::CompactLane;
 using server::Member;
-using server::Running;
+using server::VolatileState;
 
 // The rows of one revision, as the batch has them.
 std::vector<Bytes> rows_at(const backend::Backend& store, std::int64_t revision) {
@@ -39,13 +39,13 @@ bool was_removed(const Member& member) {
 void MemberRecord::found(const Member& now, Lasting what, Violations& out) {
   out.push_back(what.what);
   what.installs = now.installs();
-  const std::pair key(now.no(), what.what.claim);
+  const std::pair key(now.no(), what.what.invariant);
   lasting_.put(key, std::move(what));
 }
 
 void MemberRecord::forget_what_is_over(const Member& now) {
   if (lasting_.empty()) return;
-  const Running& run = now.running();
+  const VolatileState& run = now.running();
   std::vector<std::pair<std::uint32_t, std::string>> over;
   for (const auto& [key, one] : lasting_) {
     if (key.first != now.no()) continue;
@@ -80,7 +80,7 @@ void MemberRecord::judge_batch(const MemberPast& then, const Member& now, Violat
 }
 
 void MemberRecord::compare_revisions(const Member& now, Violations& out) {
-  const Running& run = now.running();
+  const VolatileState& run = now.running();
   const std::int64_t revision = run.store.current_revision();
   const Reached* known = revisions_.find(run.applied);
   if (known == nullptr) {
@@ -96,7 +96,7 @@ void MemberRecord::compare_revisions(const Member& now, Violations& out) {
 
 // What was applied before a crash is applied again from the log; once it is, the revision must be back.
 void MemberRecord::compare_with_last(const Member& now, Violations& out) {
-  const Running& run = now.running();
+  const VolatileState& run = now.running();
   const Rest rest{now.restarts(), now.installs(), run.applied, run.store.current_revision()};
   const Rest* last = last_.find(now.no());
   const bool same_disk = last != nullptr && last->installs == rest.installs;
@@ -115,7 +115,7 @@ void MemberRecord::compare_with_last(const Member& now, Violations& out) {
 
 // Rows and consistent index reach the file in commits: none may bring the one without the other.
 void MemberRecord::follow_changes(const MemberPast& then, const Member& now, Violations& out) {
-  const Running& after = now.running();
+  const VolatileState& after = now.running();
   const bool users = after.auth.revision() > then.auth_revision;
   const bool keys = after.store.current_revision() > then.gauges.revision;
   const bool applies = then.applies == ApplyLane::Phase::Change ||
@@ -152,7 +152,7 @@ Violations MemberRecord::observe(const MemberPast* then, const Member& now) {
     judge_batch(*then, now, out);
   }
   forget_what_is_over(now);
-  const Running& run = now.running();
+  const VolatileState& run = now.running();
   // After a restart the store is ahead of what has been gone through again.
   if (!is_at_rest(run) || run.applied < run.consistent) return out;
   if (same_life && then->gauges.applied == run.applied.value() && then->at_rest) {

@@ -9,13 +9,13 @@ namespace {
 
 using server::CompactLane;
 using server::Member;
-using server::Running;
+using server::VolatileState;
 
 }  // namespace
 
 // After every step, so that text() would be felt.
 Gauges gauges_of(const Member& member) {
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   return {.member = "n" + std::to_string(member.no()),
           .term = run.raft.term().value(),
           .commit = run.raft.log().committed().value(),
@@ -26,7 +26,7 @@ Gauges gauges_of(const Member& member) {
           .starts = member.restarts()};
 }
 
-bool is_at_rest(const Running& run) {
+bool is_at_rest(const VolatileState& run) {
   return run.apply.phase == server::ApplyLane::Phase::Begin && run.batch_tx.free();
 }
 
@@ -36,7 +36,7 @@ MemberPast::MemberPast(const Member& member, bool compacts)
       panicked(member.status() == server::Status::Panicked),
       restarts(member.restarts()) {
   if (!up) return;
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   raft = run.raft;
   gauges = gauges_of(member);
   at_rest = is_at_rest(run);
@@ -118,7 +118,7 @@ bool is_alarmed(const sim::World& world) {
 bool has_compared_no_keys(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (!world.member(no).up()) continue;
-    const server::Running& run = world.member(no).running();
+    const server::VolatileState& run = world.member(no).running();
     const std::int64_t compared = run.corruption.own.revision;
     if (compared != 0 && run.store.index().keep(compared, {}).empty()) return true;
   }

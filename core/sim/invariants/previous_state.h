@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "base/containers/ordered_map.h"
-#include "sim/invariants/kv_history.h"
 #include "raft/invariants/previous_state.h"
+#include "sim/invariants/kv_history.h"
 #include "sim/world.h"
 
 namespace orrery::checks {
@@ -22,7 +22,7 @@ namespace orrery::checks {
 Gauges gauges_of(const server::Member& member);
 
 // Between two entries, with nobody inside the store.
-bool is_at_rest(const server::Running& run);
+bool is_at_rest(const server::VolatileState& run);
 
 // Of a member.
 struct MemberPast {

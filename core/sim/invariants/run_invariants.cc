@@ -10,9 +10,9 @@ namespace {
 using server::Member;
 using sim::World;
 
-constexpr std::int64_t kPatience = 20;  // units: election timeouts
+constexpr std::int64_t kTimeLimit = 20;  // units: election timeouts
 
-bool somebody_leads(const World& world) {
+bool any_member_leads(const World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
     if (member.up() && member.running().raft.is_leader()) return true;
@@ -22,7 +22,7 @@ bool somebody_leads(const World& world) {
 
 // By the configuration of whoever has applied most.
 bool is_majority_up(const World& world) {
-  const server::Running* furthest = sim::find_furthest(world);
+  const server::VolatileState* furthest = sim::find_furthest(world);
   if (furthest == nullptr) return false;
   std::size_t up = 0;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -50,14 +50,14 @@ Violations progress_violations(const World& world) {
   if (!world.config().program.empty()) return {};
   const bool is_left_alone =
       world.network().cuts().empty() && world.held().empty() && world.clocks().empty();
-  if (!is_left_alone || somebody_leads(world) || !is_majority_up(world)) return {};
+  if (!is_left_alone || any_member_leads(world) || !is_majority_up(world)) return {};
   World later = world;
-  const Nanos patience = world.config().settings.raft.election_timeout();
-  const Nanos end = world.now() + kPatience * patience.value();
+  const Nanos time_limit = world.config().settings.raft.election_timeout();
+  const Nanos end = world.now() + kTimeLimit * time_limit.value();
   while (later.now() < end) {
     const auto next = later.next();
     if (!next || !later.perform(*next)) break;
-    if (somebody_leads(later)) return {};
+    if (any_member_leads(later)) return {};
   }
   return {{"Progress", text("nobody leads, and nobody will within {} s, though a majority is up",
                             (end - world.now()) / 1'000'000'000)}};

@@ -11,7 +11,7 @@ namespace orrery::checks {
 namespace {
 
 using server::Member;
-using server::Running;
+using server::VolatileState;
 using sim::World;
 
 constexpr std::int64_t kSecond = 1'000'000'000;
@@ -109,7 +109,7 @@ class Permissions {
 
 // The member has just begun to carry out an entry: the roles that count are those of the moment before.
 void judge_permission(const MemberPast& then, const Member& now, Violations& out) {
-  const Running& run = now.running();
+  const VolatileState& run = now.running();
   if (!then.permissions || run.apply.phase == server::ApplyLane::Phase::TakeTx) return;
   if (run.apply.error || run.applying == run.applied) return;
   const raft::Log& log = run.raft.log();
@@ -130,12 +130,12 @@ void judge_permission(const MemberPast& then, const Member& now, Violations& out
 }
 
 // The member whose store is the newest; null = nobody is up.
-const Running* newest_store(const World& world) {
-  const Running* newest = nullptr;
+const VolatileState* newest_store(const World& world) {
+  const VolatileState* newest = nullptr;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
     if (!member.up()) continue;
-    const Running& run = member.running();
+    const VolatileState& run = member.running();
     const bool later =
         newest == nullptr || run.store.current_revision() > newest->store.current_revision();
     if (later) newest = &run;
@@ -154,7 +154,7 @@ void judge_holders(const World& world, Violations& out) {
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, program] : client->programs()) count += holds_now(program) ? 1U : 0U;
   }
-  const Running* newest = count < 2 ? nullptr : newest_store(world);
+  const VolatileState* newest = count < 2 ? nullptr : newest_store(world);
   if (newest == nullptr) return;
   std::vector<LockHolder> holders;
   for (const auto& [no, client] : world.clients()) {
@@ -255,7 +255,7 @@ Violations holder_violations(std::int64_t revision, std::span<const LockHolder> 
 }
 
 Violations lease_violations(const Member& member) {
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   std::vector<AttachedKey> keys;
   for (const auto& [key, lease] : run.lessor.items()) {
     AttachedKey one{.key = key, .lease = lease, .lease_exists = run.lessor.find(lease) != nullptr};
@@ -268,7 +268,7 @@ Violations lease_violations(const Member& member) {
 }
 
 void ServiceRecord::observe_auth(const MemberPast& then, const Member& now, Violations& out) {
-  const Running& run = now.running();
+  const VolatileState& run = now.running();
   const bool is_looked_at = then.is_same_life(now) && then.gauges.applied == run.applied.value() &&
                             then.applies == run.apply.phase && then.store_is_free &&
                             then.auth_revision == run.auth.revision();

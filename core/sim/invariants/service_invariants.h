@@ -17,9 +17,9 @@
 #include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
 #include "base/violation.h"
+#include "proto/rpc/rpc.h"
 #include "sim/invariants/lease_expiry.h"
 #include "sim/invariants/previous_state.h"
-#include "proto/rpc/rpc.h"
 #include "sim/world.h"
 
 namespace orrery::checks {

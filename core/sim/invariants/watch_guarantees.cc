@@ -69,11 +69,11 @@ const mvccpb::KeyValue* value_before(const WatchHistory& history, const Event& e
   return out;
 }
 
-void report_missing(const char* claim, const WatchRecord& watch, std::span<const Event> wanted,
+void report_missing(const char* invariant, const WatchRecord& watch, std::span<const Event> wanted,
                     const std::set<EventName>& got, Violations& out) {
   for (const Event& event : wanted) {
     if (got.contains(name_of(event))) continue;
-    out.push_back({claim, text("{} never got {}", watch.name, to_text(event))});
+    out.push_back({invariant, text("{} never got {}", watch.name, to_text(event))});
   }
 }
 

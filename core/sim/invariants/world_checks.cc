@@ -7,11 +7,11 @@
 #include <utility>
 
 #include "base/text.h"
-#include "sim/invariants/acknowledged_writes.h"
-#include "sim/invariants/lease_expiry.h"
-#include "sim/invariants/index_order.h"
 #include "mvcc/store.h"
 #include "raft/invariants/raft_invariants.h"
+#include "sim/invariants/acknowledged_writes.h"
+#include "sim/invariants/index_order.h"
+#include "sim/invariants/lease_expiry.h"
 #include "watch/invariants.h"
 
 namespace orrery::checks {
@@ -26,7 +26,7 @@ void add(Violations& out, Violations more) {
 
 void add_for(Violations& out, const Member& member, Violations more) {
   for (Violation& violation : more) {
-    out.push_back({violation.claim, text("n{}: {}", member.no(), violation.sentence)});
+    out.push_back({violation.invariant, text("n{}: {}", member.no(), violation.sentence)});
   }
 }
 
@@ -238,7 +238,7 @@ void judge_watches(const World& world, const WatchHistory& history, Violations& 
   }
 }
 
-bool has_somebody_asked(const World& world) {
+bool has_pending_request(const World& world) {
   for (const auto& [no, client] : world.clients()) {
     if (!client->calls().empty() || !client->watches().empty()) return true;
   }
@@ -343,7 +343,7 @@ Violations state_violations(const World& world) {
   add(out, equal_histories(world));
   add(out, equal_hashes(world));
   add(out, order_violations(world));
-  for (std::string& sentence : sim::agenda_violations(world)) {
+  for (std::string& sentence : sim::event_queue_violations(world)) {
     out.push_back({"AgendaMatchesState", std::move(sentence)});
   }
   return out;
@@ -367,7 +367,7 @@ Violations WorldChecks::run_violations(const World& world, Index least) const {
     const FinalHistory history{text("n{}", no), from, events_of(member, from)};
     add(out, durability_violations(writes, std::span(&history, 1)));
   }
-  if (!has_somebody_asked(world)) return out;
+  if (!has_pending_request(world)) return out;
   const std::vector<mvccpb::Event> events(history_.begin(), history_.end());
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) judge_read(world, events, call, out);

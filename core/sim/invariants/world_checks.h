@@ -12,13 +12,13 @@
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
 #include "base/violation.h"
+#include "raft/invariants/cluster_invariants.h"
+#include "sim/invariants/external_node_invariants.h"
 #include "sim/invariants/kv_history.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/previous_state.h"
-#include "sim/invariants/external_node_invariants.h"
 #include "sim/invariants/service_invariants.h"
 #include "sim/invariants/watch_guarantees.h"
-#include "raft/invariants/cluster_invariants.h"
 #include "sim/world.h"
 
 namespace orrery::checks {

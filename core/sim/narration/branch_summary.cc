@@ -9,11 +9,11 @@
 #include "base/assert.h"
 #include "sim/branches.h"
 #include "sim/look_up.h"
-#include "sim/replay.h"
-#include "sim/narration/recent_sentences.h"
 #include "sim/narration/naming.h"
+#include "sim/narration/recent_sentences.h"
+#include "sim/replay.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 constexpr std::size_t kWorldEvery = 1024;  // units: steps between two worlds that are kept
@@ -38,7 +38,7 @@ bool goes_on(const sim::Timeline& timeline, std::size_t position) {
   const sim::Action& action = timeline.action_before(position);
   const bool is_alike =
       (holds_alternative<sim::Cut>(last) && holds_alternative<sim::Cut>(action)) ||
-      (holds_alternative<sim::Mend>(last) && holds_alternative<sim::Mend>(action));
+      (holds_alternative<sim::HealLink>(last) && holds_alternative<sim::HealLink>(action));
   return is_alike && !sim::begins_line(timeline, position);
 }
 
@@ -51,12 +51,12 @@ bool is_own_question(const client::Call& call) {
   return call.program == 0 && call.watches_on == 0;
 }
 
-struct PromiseRow {
-  std::string_view claim;
+struct ViolationRow {
+  std::string_view invariant;
   std::string_view words;
 };
 
-constexpr auto kPromises = std::to_array<PromiseRow>({
+constexpr auto kPromises = std::to_array<ViolationRow>({
     {"Election Safety", "a term has one leader at most"},
     {"Log Matching", "logs that share an entry are alike up to it"},
     {"Leader Completeness", "a new leader has all that was committed"},
@@ -92,7 +92,7 @@ constexpr auto kPromises = std::to_array<PromiseRow>({
 }  // namespace
 
 // Of another branch only the beginning that both share stays.
-bool Chronicle::follow(const sim::Timeline& timeline, std::size_t most) {
+bool BranchSummary::follow(const sim::Timeline& timeline, std::size_t most) {
   if (!world_) {
     world_ = sim::World(timeline.config());
     worlds_.emplace(0, *world_);
@@ -122,7 +122,7 @@ bool Chronicle::follow(const sim::Timeline& timeline, std::size_t most) {
   return true;
 }
 
-void Chronicle::forget_after(std::size_t position) {
+void BranchSummary::forget_after(std::size_t position) {
   if (position >= ranks_.size()) return;
   const auto kept = std::prev(worlds_.upper_bound(position));
   const std::size_t at = kept->first;
@@ -146,7 +146,7 @@ void Chronicle::forget_after(std::size_t position) {
   }
 }
 
-void Chronicle::look_at(const sim::Action& action) {
+void BranchSummary::look_at(const sim::Action& action) {
   const sim::World before = *world_;
   if (const auto there = worlds_.find(ranks_.size() + 1); there != worlds_.end()) {
     world_ = there->second;
@@ -168,7 +168,7 @@ void Chronicle::look_at(const sim::Action& action) {
 }
 
 // Nobody stops within a fault.
-void Chronicle::join_last_faults() {
+void BranchSummary::join_last_faults() {
   if (faults_.size() < 2) return;
   Landmark& last = faults_[faults_.size() - 2];
   if (last.position + 1 != ranks_.size() || faults_.back().position != ranks_.size()) return;
@@ -176,13 +176,13 @@ void Chronicle::join_last_faults() {
   ranks_[ranks_.size() - 2] = Rank::Detail;
 }
 
-std::vector<Landmark> Chronicle::faults() const {
+std::vector<Landmark> BranchSummary::faults() const {
   std::vector<Landmark> out;
   std::ranges::copy_if(faults_, std::back_inserter(out), std::not_fn(&Landmark::goes_on));
   return out;
 }
 
-void Chronicle::follow_calls(const sim::World& before, std::uint32_t client) {
+void BranchSummary::follow_calls(const sim::World& before, std::uint32_t client) {
   const client::Client nobody;
   const auto* known = sim::find_client(before, client);
   const client::Client& was = known == nullptr ? nobody : *known;
@@ -205,19 +205,19 @@ void Chronicle::follow_calls(const sim::World& before, std::uint32_t client) {
                const bool well = call.answer && !call.answer->error;
                close_call(client, number, well ? Tone::Safe : Tone::Lost);
              });
-  difference(was.guests().calls(), is.guests().calls(),
+  difference(was.external_clients().calls(), is.external_clients().calls(),
              [&](std::uint64_t ticket, const auto* then, const auto* now) {
                if (then == nullptr) open(ticket, now->request);
                if (now != nullptr) return;
                const bool well =
-                   std::ranges::any_of(world_->told(), [&](const client::GuestNews& told) {
+                   std::ranges::any_of(world_->told(), [&](const client::ExternalClientNews& told) {
                      return told.ticket == ticket && !told.error;
                    });
                close_call(client, ticket, well ? Tone::Safe : Tone::Lost);
              });
 }
 
-void Chronicle::close_call(std::uint32_t client, std::uint64_t call, Tone tone) {
+void BranchSummary::close_call(std::uint32_t client, std::uint64_t call, Tone tone) {
   const auto at = open_.find(std::pair(client, call));
   if (at == open_.end()) return;
   calls_[at->second].to = ranks_.size();
@@ -225,14 +225,14 @@ void Chronicle::close_call(std::uint32_t client, std::uint64_t call, Tone tone) 
   open_.erase(at);
 }
 
-std::size_t Chronicle::stop_after(std::size_t position, Rank limit) const {
+std::size_t BranchSummary::stop_after(std::size_t position, Rank limit) const {
   for (std::size_t at = position; at < ranks_.size(); ++at) {
     if (ranks_[at] <= limit) return at + 1;
   }
   return std::max(position, ranks_.size());
 }
 
-std::size_t Chronicle::stop_before(std::size_t position, Rank limit) const {
+std::size_t BranchSummary::stop_before(std::size_t position, Rank limit) const {
   for (std::size_t at = std::min(position, ranks_.size()); at > 1; --at) {
     if (ranks_[at - 2] <= limit) return at - 1;
   }
@@ -243,10 +243,10 @@ std::vector<Told> last_told(const sim::Timeline& timeline, std::size_t count) {
   return told_lately(timeline, {.from = 0, .most = count, .limit = Rank::Story});
 }
 
-Sentence broken_promise(const Violation& violation) {
-  const auto row = std::ranges::find(kPromises, violation.claim, &PromiseRow::claim);
+Sentence violated_invariant(const Violation& violation) {
+  const auto row = std::ranges::find(kPromises, violation.invariant, &ViolationRow::invariant);
   const std::string words =
-      row == kPromises.end() ? violation.claim + " doesn't hold" : std::string(row->words);
+      row == kPromises.end() ? violation.invariant + " doesn't hold" : std::string(row->words);
   return {.kind = "broken-promise",
           .rank = Rank::Landmark,
           .tone = Tone::Lost,
@@ -256,4 +256,4 @@ Sentence broken_promise(const Violation& violation) {
           .about = {}};
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

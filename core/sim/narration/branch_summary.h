@@ -1,8 +1,8 @@
-// Chronicle: what there is to tell of a whole branch: how much each step matters, its landmarks, calls and faults.
+// BranchSummary: what there is to tell of a whole branch: how much each step matters, its landmarks, calls and faults.
 //   used by: gui (timeline, Back and Step over what has happened)    uses: narration.h, sim's Timeline
 //   ideas:   it grows with the timeline, step by step, on a world of its own. Whoever has much to catch up with does
 //            so in slices. A switch of branch keeps the beginning that both share.
-//   note:    broken promises are the ledger's affair: broken_promise() has their sentence.
+//   note:    broken promises are the ledger's affair: violated_invariant() has their sentence.
 //   requires: one Chronicle for one timeline
 //   units:   positions, as the timeline counts them: the step that led there
 #pragma once
@@ -17,10 +17,10 @@
 #include <vector>
 
 #include "base/violation.h"
-#include "sim/timeline.h"
 #include "sim/narration/narration.h"
+#include "sim/timeline.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 struct Landmark {
   std::size_t position = 0;
@@ -45,7 +45,7 @@ struct Bar {
   friend bool operator==(const Bar&, const Bar&) = default;
 };
 
-class Chronicle {
+class BranchSummary {
  public:
   // Looks at up to `most` more steps of the current branch. True = there are no more.
   bool follow(const sim::Timeline& timeline, std::size_t most);
@@ -92,6 +92,6 @@ struct Told {
 std::vector<Told> last_told(const sim::Timeline& timeline, std::size_t count);
 
 // "Broken promise: a watch hears each event once, in order."
-Sentence broken_promise(const Violation& violation);
+Sentence violated_invariant(const Violation& violation);
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -5,16 +5,16 @@
 #include "sim/look_up.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using RaftPhase = server::RaftLane::Phase;
-using server::Running;
+using server::VolatileState;
 
 constexpr std::uint64_t kMostLookedAt = 64;  // entries of a long log that is lost
 
 // The entries of the Ready at hand, once they are synced and until raft's storage has them.
-const std::vector<raftpb::Entry>* synced_entries(const Running& run) {
+const std::vector<raftpb::Entry>* synced_entries(const VolatileState& run) {
   const server::RaftLane& lane = run.raft_lane;
   const bool cut_synced = lane.phase == RaftPhase::WalCut && lane.cut > wal::CutPhase::SyncTail;
   const bool saved = lane.phase == RaftPhase::SyncState || lane.phase == RaftPhase::StoreSnap ||
@@ -35,7 +35,7 @@ bool carries_entry(const std::vector<raftpb::Message>& messages, raft::EntryId w
 }
 
 // In its log, or in what it has yet to send. What is compacted away may be the same.
-bool may_have(const Running& run, raft::EntryId wanted) {
+bool may_have(const VolatileState& run, raft::EntryId wanted) {
   const raft::Log& log = run.raft.log();
   if (wanted.index < log.first_index() || log.has(wanted)) return true;
   return carries_entry(run.raft.state().messages, wanted) ||
@@ -89,7 +89,7 @@ bool has_synced(const StepScene& scene) {
 }
 
 // What the disk has behind this may be of an earlier leader's.
-Index end_on_disk(const Running& run) {
+Index end_on_disk(const VolatileState& run) {
   const raft::Log& log = run.raft.log();
   const auto* entries = synced_entries(run);
   const Index stored = entries == nullptr ? run.raft.storage().last_index() : entries->back().index;
@@ -98,18 +98,18 @@ Index end_on_disk(const Running& run) {
   return out;
 }
 
-bool is_on_disk(const Running& run, raft::EntryId entry) {
+bool is_on_disk(const VolatileState& run, raft::EntryId entry) {
   const auto* entries = synced_entries(run);
   if (entries != nullptr && entry.index >= entries->front().index) return holds(*entries, entry);
   const raft::Storage& storage = run.raft.storage();
   return entry.index < storage.first_index() || storage.known_term(entry.index) == entry.term;
 }
 
-std::size_t disks_with(const sim::World& world, const Running& leader, raft::EntryId entry) {
+std::size_t disks_with(const sim::World& world, const VolatileState& leader, raft::EntryId entry) {
   const raft::ProgressMap& progress = *leader.raft.progress();
   std::size_t out = 0;
   for (const NodeId id : leader.raft.cluster().voters.ids()) {
-    const Running* run = sim::find_running(world, world.number_of(id));
+    const VolatileState* run = sim::find_running(world, world.number_of(id));
     const raft::Progress* known = progress.find(id);
     const bool has =
         run != nullptr ? is_on_disk(*run, entry) : known != nullptr && known->match >= entry.index;
@@ -149,9 +149,9 @@ std::optional<Span> gone_for_good(const StepScene& scene) {
 bool promises_are_known(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
-    if (member.installs() != 0 || !member.plan().quirks.empty()) return false;
+    if (member.installs() != 0 || !member.plan().bugs.empty()) return false;
   }
   return true;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -10,16 +10,17 @@
 #include "raft/log.h"
 #include "sim/narration/step_context.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 // Did this step of the raft lane make what it had written durable?
 bool has_synced(const StepScene& scene);
 
 // The last entry of the log that no crash can take.
-Index end_on_disk(const server::Running& run);
-bool is_on_disk(const server::Running& run, raft::EntryId entry);
+Index end_on_disk(const server::VolatileState& run);
+bool is_on_disk(const server::VolatileState& run, raft::EntryId entry);
 // On how many voters' disks is it for sure? requires: `leader` leads
-std::size_t disks_with(const sim::World& world, const server::Running& leader, raft::EntryId entry);
+std::size_t disks_with(const sim::World& world, const server::VolatileState& leader,
+                       raft::EntryId entry);
 
 struct Span {
   Index first;
@@ -39,4 +40,4 @@ std::optional<Span> gone_for_good(const StepScene& scene);
 // A disk that was replaced may have held what was promised; so may a member with a defect have promised too much.
 bool promises_are_known(const sim::World& world);
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

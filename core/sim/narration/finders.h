@@ -7,7 +7,7 @@
 #include "sim/look_up.h"
 #include "sim/narration/sentence_rule.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 constexpr Rank kMark = Rank::Landmark;
 constexpr Rank kStory = Rank::Story;
@@ -84,4 +84,4 @@ void tell_work(const StepScene& s, Values& v);
 // A program's own words go below the sentence: its {note}, or what it wrote on standard error. False = it has none.
 bool tell_note(const StepScene& s, Values& v);
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

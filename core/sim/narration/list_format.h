@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace orrery::story {
+namespace orrery::narration {
 
 // "n1", "n1 and n2", "n1, n2 and n3"
 inline std::string list_words(const std::vector<std::string>& names) {
@@ -17,4 +17,4 @@ inline std::string list_words(const std::vector<std::string>& names) {
   return out;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

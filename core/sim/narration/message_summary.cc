@@ -1,9 +1,9 @@
 // What a message carries, in a few letters: the words on its pill.
 #include "base/overloaded.h"
-#include "sim/narration/narration.h"
 #include "sim/narration/naming.h"
+#include "sim/narration/narration.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using raftpb::MessageType;
@@ -96,4 +96,4 @@ std::string carries(const sim::World& world, const server::Payload& payload) {
       payload));
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

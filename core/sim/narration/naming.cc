@@ -11,7 +11,7 @@
 #include "server/membership.h"
 #include "sim/look_up.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 constexpr std::size_t kMostWordsOfError = 10;
@@ -355,7 +355,7 @@ bool is_wanted(const raftpb::Entry& entry) {
 std::uint32_t number_of(const sim::World& world, NodeId id) {
   const std::uint32_t no = world.number_of(id);
   if (no != 0) return no;
-  for (const server::Running* run : sim::all_running(world)) {
+  for (const server::VolatileState* run : sim::all_running(world)) {
     const rpc::Member* known = run->membership.find(id);
     if (known != nullptr && !known->peer_urls.empty()) {
       return server::number_of_url(known->peer_urls.front());
@@ -364,4 +364,4 @@ std::uint32_t number_of(const sim::World& world, NodeId id) {
   return 0;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

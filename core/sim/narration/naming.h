@@ -12,7 +12,7 @@
 #include "proto/rpc/rpc.h"
 #include "sim/world.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 inline constexpr std::size_t kMostCharacters = 18;
 
@@ -52,4 +52,4 @@ bool is_wanted(const raftpb::Entry& entry);
 // The number of the member with this id, even if it has never started; 0 = nobody's.
 std::uint32_t number_of(const sim::World& world, NodeId id);
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

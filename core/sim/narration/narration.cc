@@ -7,7 +7,7 @@
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 constexpr std::size_t kMostBesides = 2;
@@ -173,4 +173,4 @@ Telling tell(const sim::World& before, const sim::Action& action, const sim::Wor
   return out;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

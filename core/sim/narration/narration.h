@@ -25,7 +25,7 @@
 #include "sim/action.h"
 #include "sim/world.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 // How much a step matters. Whoever stops at one rank stops at those before it too.
 enum class Rank : std::uint8_t {
@@ -78,4 +78,4 @@ bool is_act_of_people(const sim::Action& action);
 // What a message carries, in at most 18 characters: "vote for n3?", "hello = world2", "has 6".
 std::string carries(const sim::World& world, const server::Payload& payload);
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -5,7 +5,7 @@
 
 #include "sim/replay.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 constexpr std::size_t kFirstLook = 256;  // steps
@@ -54,4 +54,4 @@ bool Reasons::are_new(std::string_view kind, std::size_t place) {
   return true;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

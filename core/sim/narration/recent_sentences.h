@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/timeline.h"
 #include "sim/narration/branch_summary.h"
+#include "sim/timeline.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 struct Lookback {
   std::size_t from = 0;  // only what happened behind this position
@@ -37,4 +37,4 @@ class Reasons {
   std::size_t asked_ = 0;
 };
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -13,10 +13,10 @@
 #include <utility>
 #include <vector>
 
-#include "sim/narration/step_context.h"
 #include "sim/narration/narration.h"
+#include "sim/narration/step_context.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 class Values {
  public:
@@ -128,4 +128,4 @@ inline constexpr std::array kWorkTables{&kLogWork, &kOtherWork};
 // All of it about a member that is somebody's program.
 inline constexpr std::array kProgramTables{&kPrograms};
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

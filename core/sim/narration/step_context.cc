@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "sim/look_up.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 // A client's program may start a member again.
@@ -67,4 +67,4 @@ std::string StepScene::name(NodeId id) const {
   return no == 0 ? "a stranger" : text("n{}", no);
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -9,7 +9,7 @@
 
 #include "sim/world.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 struct StepScene {
   StepScene(const sim::World& world_before, const sim::Action& what, const sim::World& world_after);
@@ -18,9 +18,9 @@ struct StepScene {
   const sim::Action& action;
   const sim::World& after;
 
-  std::uint32_t member = 0;              // whom it happened to; 0 = no member
-  const server::Running* was = nullptr;  // its memory; null while it is down
-  const server::Running* is = nullptr;
+  std::uint32_t member = 0;                    // whom it happened to; 0 = no member
+  const server::VolatileState* was = nullptr;  // its memory; null while it is down
+  const server::VolatileState* is = nullptr;
 
   std::uint32_t client = 0;
   const client::Client* client_was = nullptr;
@@ -59,4 +59,4 @@ struct StepScene {
   std::string name(NodeId id) const;
 };
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

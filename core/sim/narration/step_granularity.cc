@@ -4,7 +4,7 @@
 
 #include "base/assert.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 bool is_heartbeat(const sim::World& world, const sim::ChannelId& channel) {
@@ -16,7 +16,7 @@ bool is_heartbeat(const sim::World& world, const sim::ChannelId& channel) {
 
 // Is nothing to come but ticks and heartbeats? What is held back does not come.
 bool only_beats(const sim::World& world) {
-  return std::ranges::all_of(world.agenda(), [&](const auto& row) {
+  return std::ranges::all_of(world.event_queue(), [&](const auto& row) {
     const sim::Subject& subject = row.first.subject;
     if (world.held().contains(subject)) return true;
     if (subject.kind == sim::Subject::Kind::Message) return is_heartbeat(world, subject.channel);
@@ -25,7 +25,7 @@ bool only_beats(const sim::World& world) {
 }
 
 // A member that hears from nobody stands for election before this is over.
-std::int64_t longest_patience(const sim::World& world) {
+std::int64_t longest_timeout(const sim::World& world) {
   const server::RaftSettings& raft = world.config().settings.raft;
   return 2 * raft.election_timeout().value() + raft.tick.value();
 }
@@ -36,7 +36,7 @@ std::optional<sim::Action> Press::next(const sim::World& world) {
   if (end_ != End::None) return std::nullopt;
   if (!began_) began_ = world.now();
   auto action = world.next();
-  const bool has_waited = world.now() - began_->value() > Nanos(longest_patience(world));
+  const bool has_waited = world.now() - began_->value() > Nanos(longest_timeout(world));
   if (!action || (has_waited && only_beats(world))) {
     end_ = End::Idle;
   } else if (steps_ >= most_) {
@@ -93,4 +93,4 @@ Press look_ahead(sim::World world, Rank limit, const sim::Programs& programs) {
   return press;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

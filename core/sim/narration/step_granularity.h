@@ -18,7 +18,7 @@
 #include "sim/external_nodes.h"
 #include "sim/narration/narration.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 class Press {
  public:
@@ -64,4 +64,4 @@ class Press {
 // A press on a world of its own, for whoever wants to know before it is done.
 Press look_ahead(sim::World world, Rank limit = Rank::Story, const sim::Programs& programs = {});
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -4,13 +4,13 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/console/client_submission.h"
-#include "tools/anonymize/message_fields.h"
-#include "script/language/parser.h"
 #include "script/language/command_table.h"
+#include "script/language/parser.h"
 #include "script/language/txn_text.h"
+#include "tools/anonymize/message_fields.h"
 
 namespace orrery::lab {
 namespace {
@@ -26,7 +26,7 @@ std::optional<Datum> datum_at(const lang::CommandRow& row, std::string_view plac
 
 class Line {
  public:
-  explicit Line(StandIns& words) : words_(words) {}
+  explicit Line(Pseudonyms& words) : words_(words) {}
 
   void change(lang::PlainCommand& command) {
     lang::Arguments& said = command.arguments;
@@ -60,7 +60,7 @@ class Line {
     return name + ":" + words_(Datum::Secret, user.substr(colon + 1));
   }
 
-  StandIns& words_;
+  Pseudonyms& words_;
 };
 
 // Where a file lies is nobody's affair.
@@ -74,7 +74,7 @@ std::string without_folders(const std::string& line) {
 
 }  // namespace
 
-Result<std::string> disguised_call(StandIns& words, const std::string& line) {
+Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line) {
   const auto command = lang::parse_command_text("", line);
   if (!command) return fail(command.error());
   if (lang::arguments_of(command->body, "transfer") != nullptr) {
@@ -85,9 +85,9 @@ Result<std::string> disguised_call(StandIns& words, const std::string& line) {
   return lang::to_text(lang::CommandBody(std::move(out)));
 }
 
-Result<std::string> disguised_line(StandIns& words, const std::string& line) {
+Result<std::string> anonymized_line(Pseudonyms& words, const std::string& line) {
   const auto command = lang::parse_command_text("", line);
-  if (command && lang::is_submission(command->body)) return disguised_call(words, line);
+  if (command && lang::is_submission(command->body)) return anonymized_call(words, line);
   const std::size_t name = std::min(line.find_first_of(" \n"), line.size());
   const std::string verb = line.substr(0, name);
   std::string rest = words.in_words(line.substr(name));

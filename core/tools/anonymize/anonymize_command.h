@@ -1,4 +1,4 @@
-// DisguisedLine: a typed line with StandIns for what it says of somebody's data.
+// AnonymizedLine: a typed line with Pseudonyms for what it says of somebody's data.
 //   used by: anonymize_run.h    uses: pseudonyms.h, lang
 //   ideas:   etcdctl's commands are taken apart and written anew. In whatever else people type, what is known is
 //            replaced where it stands.
@@ -12,8 +12,8 @@
 namespace orrery::lab {
 
 // "put KEY VALUE", without its client. Errors: it counts with values, which would then be no numbers.
-Result<std::string> disguised_call(StandIns& words, const std::string& line);
+Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line);
 // Any line of a script or a console.
-Result<std::string> disguised_line(StandIns& words, const std::string& line);
+Result<std::string> anonymized_line(Pseudonyms& words, const std::string& line);
 
 }  // namespace orrery::lab

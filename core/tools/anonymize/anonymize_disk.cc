@@ -9,20 +9,20 @@
 #include "datadir/dump.h"
 #include "datadir/entry_payload.h"
 #include "datadir/v2_content.h"
-#include "tools/anonymize/message_fields.h"
 #include "proto/codec.h"
+#include "tools/anonymize/message_fields.h"
 #include "wal/record.h"
 
 namespace orrery::lab {
 namespace {
 
-Result<void> change_entry(StandIns& words, raftpb::Entry& entry) {
+Result<void> change_entry(Pseudonyms& words, raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return {};
   const auto known = datadir::decode_payload(entry.data.view());
   if (!known) return fail(known.error());
   // What members say of themselves.
   if (holds_alternative<rpc::ClusterRequest>(known->request)) return {};
-  auto data = disguised_bytes<rpc::InternalRequest>(words, entry.data.view());
+  auto data = anonymized_bytes<rpc::InternalRequest>(words, entry.data.view());
   if (!data) return fail(data.error());
   entry.data = Blob(*data);
   return {};
@@ -32,7 +32,7 @@ Result<void> change_entry(StandIns& words, raftpb::Entry& entry) {
 
 class LogWriter {
  public:
-  explicit LogWriter(StandIns& words) : words_(words) {}
+  explicit LogWriter(Pseudonyms& words) : words_(words) {}
 
   // The next file of the log. `is_last`: only there a record may be half written.
   Result<Bytes> file(BytesView stored, std::uint64_t size, bool is_last) {
@@ -66,7 +66,7 @@ class LogWriter {
     return raftpb::encode(*entry);
   }
 
-  StandIns& words_;
+  Pseudonyms& words_;
   std::uint32_t old_chain_ = 0;
   std::uint32_t chain_ = 0;
 };
@@ -77,7 +77,7 @@ using backend::PageView;
 
 class StoreWriter {
  public:
-  explicit StoreWriter(StandIns& words) : words_(words) {}
+  explicit StoreWriter(Pseudonyms& words) : words_(words) {}
 
   Result<Bytes> file(BytesView stored) {
     const backend::Inspection found = backend::inspect(datadir::blocks_of(stored));
@@ -149,13 +149,13 @@ class StoreWriter {
   }
 
   Result<Bytes> value_of(const std::string& bucket, BytesView value) {
-    if (bucket == "key") return disguised_bytes<mvccpb::KeyValue>(words_, value);
-    if (bucket == "authUsers") return disguised_bytes<rpc::UserRow>(words_, value);
-    if (bucket == "authRoles") return disguised_bytes<rpc::RoleRow>(words_, value);
+    if (bucket == "key") return anonymized_bytes<mvccpb::KeyValue>(words_, value);
+    if (bucket == "authUsers") return anonymized_bytes<rpc::UserRow>(words_, value);
+    if (bucket == "authRoles") return anonymized_bytes<rpc::RoleRow>(words_, value);
     return Bytes(value);
   }
 
-  StandIns& words_;
+  Pseudonyms& words_;
 };
 
 // -- the whole disk
@@ -170,7 +170,7 @@ void write_file(disk::Disk& out, const std::string& path, BytesView bytes, std::
 
 }  // namespace
 
-Result<disk::Disk> disguised(StandIns& words, const disk::Disk& disk) {
+Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk) {
   if (datadir::holds_v2_content(disk)) return fail(Errc::WrongUse, "it holds keys of etcd 2's");
   const std::vector<std::string> paths = disk.paths();
   const auto is_log = [](const std::string& path) { return path.ends_with(".wal"); };
@@ -196,7 +196,7 @@ Result<disk::Disk> disguised(StandIns& words, const disk::Disk& disk) {
   return out;
 }
 
-Result<server::Payload> disguised(StandIns& words, const server::Payload& payload) {
+Result<server::Payload> anonymized(Pseudonyms& words, const server::Payload& payload) {
   server::Payload out = payload;
   if (auto* message = get_if<raftpb::Message>(&out)) {
     for (raftpb::Entry& entry : message->entries) {

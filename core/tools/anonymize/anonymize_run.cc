@@ -5,17 +5,17 @@
 
 #include "auth/certificate_user.h"
 #include "base/text.h"
-#include "script/console/runs/run_file.h"
 #include "script/console/client_submission.h"
-#include "tools/anonymize/anonymize_disk.h"
+#include "script/console/runs/run_file.h"
 #include "tools/anonymize/anonymize_command.h"
+#include "tools/anonymize/anonymize_disk.h"
 #include "tools/anonymize/message_fields.h"
 
 namespace orrery::lab {
 namespace {
 
 // A token of a user's, or the name in a certificate that stands in its place.
-Result<std::string> token_of(StandIns& words, const std::string& token) {
+Result<std::string> token_of(Pseudonyms& words, const std::string& token) {
   if (const auto name = auth::name_in_certificate_word(token)) {
     return auth::certificate_word(words(Datum::Name, *name));
   }
@@ -30,7 +30,8 @@ Result<std::string> token_of(StandIns& words, const std::string& token) {
   return words(Datum::Secret, token.substr(0, dot)) + token.substr(dot);
 }
 
-Result<client::GuestCommand> changed(StandIns& words, client::GuestCommand command) {
+Result<client::ExternalClientCommand> changed(Pseudonyms& words,
+                                              client::ExternalClientCommand command) {
   const auto change = [&](auto& asked) -> Result<void> {
     MessageTexts(words).replace(asked.request);
     auto token = token_of(words, asked.token);
@@ -39,21 +40,21 @@ Result<client::GuestCommand> changed(StandIns& words, client::GuestCommand comma
     return {};
   };
   Result<void> done;
-  if (auto* ask = get_if<client::GuestAsk>(&command)) done = change(*ask);
-  if (auto* watch = get_if<client::GuestWatch>(&command)) done = change(*watch);
+  if (auto* ask = get_if<client::ExternalClientAsk>(&command)) done = change(*ask);
+  if (auto* watch = get_if<client::ExternalClientWatch>(&command)) done = change(*watch);
   if (!done) return fail(done.error());
   return command;
 }
 
 // `world`: in which it is to happen; null = the texts are collected only.
-Result<sim::Action> changed(StandIns& words, const sim::Action& action, const sim::World* world) {
+Result<sim::Action> changed(Pseudonyms& words, const sim::Action& action, const sim::World* world) {
   if (const auto* install = get_if<sim::Install>(&action)) {
-    auto disk = disguised(words, install->archive.disk());
+    auto disk = anonymized(words, install->archive.disk());
     if (!disk) return fail(disk.error());
     return sim::Action(sim::Install{.member = install->member, .archive = datadir::Archive(*disk)});
   }
   if (const auto* arrive = get_if<sim::Arrive>(&action)) {
-    auto payload = disguised(words, *arrive->payload);
+    auto payload = anonymized(words, *arrive->payload);
     if (!payload) return fail(payload.error());
     sim::Arrive out = *arrive;
     out.payload = Shared<server::Payload>(std::move(*payload));
@@ -61,12 +62,12 @@ Result<sim::Action> changed(StandIns& words, const sim::Action& action, const si
   }
   const auto* submit = get_if<sim::Submit>(&action);
   if (submit == nullptr) return action;
-  if (const auto* guest = get_if<client::GuestCommand>(&submit->command)) {
-    auto command = changed(words, *guest);
+  if (const auto* external_client = get_if<client::ExternalClientCommand>(&submit->command)) {
+    auto command = changed(words, *external_client);
     if (!command) return fail(command.error());
     return sim::Action(sim::Submit{.client = submit->client, .command = std::move(*command)});
   }
-  const auto line = disguised_call(words, client::line_of(submit->command));
+  const auto line = anonymized_call(words, client::line_of(submit->command));
   if (!line) return fail(line.error());
   if (world == nullptr) return action;
   auto out = lang::parse_submission(text("c{} {}", submit->client, *line), *world);
@@ -80,8 +81,8 @@ tl::unexpected<Error> stopped_at(std::size_t step, const Error& error) {
 
 }  // namespace
 
-Result<StandIns> data_of(const sim::Timeline& timeline) {
-  StandIns words;
+Result<Pseudonyms> data_of(const sim::Timeline& timeline) {
+  Pseudonyms words;
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   for (std::size_t at = 1; at <= length; ++at) {
     const auto done = changed(words, timeline.action_before(at), nullptr);
@@ -90,18 +91,18 @@ Result<StandIns> data_of(const sim::Timeline& timeline) {
   return words;
 }
 
-Result<sim::Timeline> disguised(const sim::Timeline& timeline) {
+Result<sim::Timeline> anonymized(const sim::Timeline& timeline) {
   auto words = data_of(timeline);
   if (!words) return fail(words.error());
   const lang::SavedRun run = lang::record(timeline);
   // Lines that became no action may name more.
   for (const lang::RecordedCommand& command : run.commands) {
-    (void)disguised_line(*words, command.text);
+    (void)anonymized_line(*words, command.text);
   }
   words->settle();
   sim::Timeline out(timeline.config());
   for (const lang::RecordedCommand& command : run.commands) {
-    const auto line = disguised_line(*words, command.text);
+    const auto line = anonymized_line(*words, command.text);
     if (!line) return fail(line.error());
     out.begin_command(*line);
     std::uint64_t steps = 0;

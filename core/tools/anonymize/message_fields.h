@@ -1,4 +1,4 @@
-// MessageTexts: gives what a request, a row or a packet says of somebody's data to StandIns, and takes what comes back.
+// MessageTexts: gives what a request, a row or a packet says of somebody's data to Pseudonyms, and takes what comes back.
 //   used by: anonymize_disk.cc, anonymize_run.cc    uses: pseudonyms.h, proto
 //   ideas:   a message's own list of fields names what is data; whatever has another name stays.
 #pragma once
@@ -11,9 +11,9 @@
 #include "base/blob.h"
 #include "base/containers/one_of.h"
 #include "base/text.h"
-#include "tools/anonymize/pseudonyms.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
+#include "tools/anonymize/pseudonyms.h"
 
 namespace orrery::lab {
 
@@ -31,7 +31,7 @@ inline std::optional<Datum> datum_in(std::string_view field) {
 
 class MessageTexts {
  public:
-  explicit MessageTexts(StandIns& words) : words_(words) {}
+  explicit MessageTexts(Pseudonyms& words) : words_(words) {}
 
   template <class Message>
   void replace(Message& message) {
@@ -81,12 +81,12 @@ class MessageTexts {
     replace(part);
   }
 
-  StandIns& words_;
+  Pseudonyms& words_;
 };
 
 // The same for a message's bytes. Errors: no such message, or one with fields that would be lost.
 template <class Message>
-Result<Bytes> disguised_bytes(StandIns& words, BytesView bytes) {
+Result<Bytes> anonymized_bytes(Pseudonyms& words, BytesView bytes) {
   auto message = wire::decode<Message>(bytes);
   if (!message) return fail(message.error());
   if (wire::encode(*message) != bytes) return fail(Errc::WrongUse, "it has fields of its own");

@@ -17,7 +17,7 @@ constexpr std::size_t kHashHead = 7;
 // Shorter texts are words of the language as well.
 constexpr std::size_t kTelling = 4;
 
-using Entry = StandIns::Texts::value_type;
+using Entry = Pseudonyms::Texts::value_type;
 using Entries = std::span<Entry* const>;
 
 // Texts whose first letters are the same. What comes next lies between two letters.
@@ -132,7 +132,7 @@ class Naming {
   std::vector<Family> open_;
 };
 
-void name_all(Datum kind, StandIns::Texts& texts) {
+void name_all(Datum kind, Pseudonyms::Texts& texts) {
   std::vector<Entry*> all;
   all.reserve(texts.size());
   std::size_t before_root = 0;
@@ -157,7 +157,7 @@ void name_all(Datum kind, StandIns::Texts& texts) {
 }
 
 // The longest of the texts with which the words begin; null = none.
-const Entry* longest(const StandIns::Texts& texts, std::string_view words) {
+const Entry* longest(const Pseudonyms::Texts& texts, std::string_view words) {
   for (auto next = texts.upper_bound(words); next != texts.begin();) {
     const Entry& entry = *std::prev(next);
     const auto [here, there] = std::ranges::mismatch(entry.first, words);
@@ -175,7 +175,7 @@ bool is_quoted(std::string_view words, std::size_t at, std::size_t size) {
 
 }  // namespace
 
-Bytes StandIns::operator()(Datum kind, BytesView text) {
+Bytes Pseudonyms::operator()(Datum kind, BytesView text) {
   if (kind == Datum::Secret && auth::is_hash(text)) {
     return Bytes(text.substr(0, kHashHead)) + (*this)(kind, text.substr(kHashHead));
   }
@@ -188,12 +188,12 @@ Bytes StandIns::operator()(Datum kind, BytesView text) {
   return found == known.end() ? Bytes(text.size(), 'x') : found->second;
 }
 
-void StandIns::settle() {
+void Pseudonyms::settle() {
   for (std::size_t i = 0; i < kDatumKinds; ++i) name_all(static_cast<Datum>(i), texts_[i]);
   is_settled_ = true;
 }
 
-std::string StandIns::in_words(std::string_view words) const {
+std::string Pseudonyms::in_words(std::string_view words) const {
   std::string out;
   for (std::size_t at = 0; at < words.size();) {
     const Entry* best = nullptr;

@@ -1,4 +1,4 @@
-// StandIns: other texts in the place of somebody's keys, values and names: as long, in the same order.
+// Pseudonyms: other texts in the place of somebody's keys, values and names: as long, in the same order.
 //   used by: message_fields.h, anonymize_disk.h, anonymize_run.h    uses: base
 //   ideas:   texts that begin alike go on to, so ranges, prefixes and interval trees are what they were. At each place
 //            the letters that differ get neighbours in the alphabet: the end of a prefix stays the end of that prefix.
@@ -21,7 +21,7 @@ namespace orrery::lab {
 enum class Datum : std::uint8_t { Key, Value, Name, Secret };
 inline constexpr std::size_t kDatumKinds = 4;
 
-class StandIns {
+class Pseudonyms {
  public:
   using Texts = std::map<Bytes, Bytes, std::less<>>;  // with their stand-ins
 

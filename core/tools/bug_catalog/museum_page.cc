@@ -3,15 +3,15 @@
 #include <string_view>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/split.h"
-#include "platform/files.h"
+#include "base/text.h"
 #include "compat/bug_switches.h"
+#include "platform/files.h"
 
 namespace orrery::lab {
 namespace {
 
-using server::QuirkRow;
+using server::BugRow;
 
 struct Exhibit {
   std::string name;   // "A1-lost-delete"
@@ -20,7 +20,7 @@ struct Exhibit {
 };
 
 Result<Exhibit> read_exhibit(const std::string& folder, const std::string& file) {
-  const auto bytes = host::read_file(folder + "/" + file);
+  const auto bytes = platform::read_file(folder + "/" + file);
   if (!bytes) return fail(bytes.error());
   Exhibit out{.name = file.substr(0, file.rfind('.')), .title = {}, .look = {}};
   constexpr std::string_view kLook = "Look at: ";
@@ -38,7 +38,7 @@ Result<Exhibit> read_exhibit(const std::string& folder, const std::string& file)
 
 Result<std::vector<Exhibit>> exhibits(const std::string& folder) {
   std::vector<Exhibit> out;
-  for (const std::string& file : host::names_in(folder)) {
+  for (const std::string& file : platform::names_in(folder)) {
     if (!file.ends_with(".crank") || file.ends_with("-fixed.crank")) continue;
     auto one = read_exhibit(folder, file);
     if (!one) return fail(one.error());
@@ -53,10 +53,10 @@ std::string linked(std::string_view words) {
   return text("[{}](https://github.com/etcd-io/etcd/issues/{})", words, words.substr(mark + 1));
 }
 
-std::string defect_row(const QuirkRow& row) {
+std::string known_bug_row(const BugRow& row) {
   return text("| {} | `{}` | {} | {} | {} | {} | {} | {} |\n", row.card, row.name,
               linked(row.issue), linked(row.fix), server::to_text(row.severity), row.affected,
-              row.claim.empty() ? "-" : text("`{}`", row.claim), row.sentence);
+              row.invariant.empty() ? "-" : text("`{}`", row.invariant), row.sentence);
 }
 
 std::string preset_row(std::string_view name) {
@@ -65,8 +65,8 @@ std::string preset_row(std::string_view name) {
   std::string known;
   for (std::size_t i = 0; i < preset->members.size(); ++i) {
     std::string cards;
-    for (const QuirkRow* row : server::quirks_by_card()) {
-      if (!preset->members[i].has(row->quirk) || cards.ends_with(row->card)) continue;
+    for (const BugRow* row : server::bugs_by_card()) {
+      if (!preset->members[i].has(row->bug) || cards.ends_with(row->card)) continue;
       cards += (cards.empty() ? "" : " ") + std::string(row->card);
     }
     if (i > 0 && cards == known) continue;
@@ -145,9 +145,9 @@ Result<std::string> museum_page(const std::string& folder) {
   if (!scripts) return fail(scripts.error());
   const auto reports = exhibits(folder + "/reports");
   if (!reports) return fail(reports.error());
-  const auto found = host::read_file(folder + "/found.md");
+  const auto found = platform::read_file(folder + "/found.md");
   std::string out(kHead);
-  for (const QuirkRow* row : server::quirks_by_card()) out += defect_row(*row);
+  for (const BugRow* row : server::bugs_by_card()) out += known_bug_row(*row);
   out += kScripts;
   out += exhibit_rows(*scripts);
   out += kReports;

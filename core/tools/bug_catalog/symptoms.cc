@@ -11,8 +11,8 @@
 namespace orrery::lab {
 namespace {
 
-using server::Quirk;
-using server::QuirkRow;
+using server::Bug;
+using server::BugRow;
 
 constexpr std::array kSymptoms{
     SymptomRow{Symptom::Differ, "differ", "members answer differently, or are at other revisions"},
@@ -36,13 +36,13 @@ constexpr unsigned kRestart = 4;
 
 // What a defect looks like.
 struct Signs {
-  Quirk quirk = {};
+  Bug bug = {};
   std::array<std::optional<Symptom>, 2> seen = {};
   Size size = Size::Any;
   unsigned needs = 0;
 };
 
-using enum Quirk;
+using enum Bug;
 using enum Symptom;
 using enum Size;
 
@@ -92,7 +92,7 @@ constexpr std::array kSigns{
     Signs{AcceptMsgForOtherId, {Stops}, Several},
 };
 
-static_assert(kSigns.size() == server::kQuirks, "each defect has its signs");
+static_assert(kSigns.size() == server::kBugs, "each defect has its signs");
 
 bool fits(const Signs& one, const Complaint& complaint) {
   // What is needed, and surely not there, speaks against it.
@@ -108,14 +108,14 @@ bool fits(const Signs& one, const Complaint& complaint) {
 }
 
 // "B7-..." of card B7: the first by name that names the quirk, or else the card's first.
-std::string script_for(const QuirkRow& row, const std::string& folder) {
+std::string script_for(const BugRow& row, const std::string& folder) {
   std::string first;
-  for (const std::string& name : host::names_in(folder)) {
+  for (const std::string& name : platform::names_in(folder)) {
     const bool is_of_card = name.starts_with(row.card) && name.size() > row.card.size() &&
                             !lang::is_digit(name[row.card.size()]);
     if (!is_of_card || !name.ends_with(".crank") || name.ends_with("-fixed.crank")) continue;
     const std::string file = text("{}/{}", folder, name);
-    const auto bytes = host::read_file(file);
+    const auto bytes = platform::read_file(file);
     if (bytes && bytes->find(row.name) != std::string::npos) return file;
     if (first.empty()) first = file;
   }
@@ -141,11 +141,11 @@ Result<Symptom> parse_symptom(std::string_view word) {
 }
 
 std::string museum_folder() {
-  return host::share_folder() + "/tests/golden/museum";
+  return platform::share_folder() + "/tests/golden/museum";
 }
 
-Result<std::vector<SuspectedQuirk>> suspects_of(const Complaint& complaint) {
-  server::QuirkSet had;
+Result<std::vector<SuspectedBug>> suspects_of(const Complaint& complaint) {
+  server::BugSet had;
   if (!complaint.release.empty()) {
     const bool is_number = complaint.release.find_first_not_of("v.0123456789") == std::string::npos;
     const auto preset = server::preset_of(complaint.release, 1);
@@ -157,10 +157,10 @@ Result<std::vector<SuspectedQuirk>> suspects_of(const Complaint& complaint) {
     had = preset->members.front();
   }
   const std::string folder = museum_folder();
-  std::vector<SuspectedQuirk> out;
-  for (const QuirkRow* row : server::quirks_by_card()) {
-    const auto one = std::ranges::find(kSigns, row->quirk, &Signs::quirk);
-    const bool is_older = !complaint.release.empty() && !had.has(row->quirk);
+  std::vector<SuspectedBug> out;
+  for (const BugRow* row : server::bugs_by_card()) {
+    const auto one = std::ranges::find(kSigns, row->bug, &Signs::bug);
+    const bool is_older = !complaint.release.empty() && !had.has(row->bug);
     if (is_older || !fits(*one, complaint)) continue;
     out.push_back({.row = row, .script = script_for(*row, folder)});
   }

@@ -59,13 +59,13 @@ struct Complaint {
   std::optional<bool> alone = {};  // one member
 };
 
-struct SuspectedQuirk {
-  const server::QuirkRow* row = nullptr;
+struct SuspectedBug {
+  const server::BugRow* row = nullptr;
   std::string script;  // a path; empty = none is at hand
 };
 
 // Errors: a release that is none of 3.4 to 3.7.
-Result<std::vector<SuspectedQuirk>> suspects_of(const Complaint& complaint);
+Result<std::vector<SuspectedBug>> suspects_of(const Complaint& complaint);
 
 // The museum's scripts beside the labs.
 std::string museum_folder();

@@ -11,12 +11,12 @@ namespace orrery::datadir {
 namespace {
 
 // A leader's entry is one of its kind in its term, agreed on or not.
-bool is_conflict(const Survey& a, const Survey& b, Index at) {
+bool is_conflict(const DirectoryScan& a, const DirectoryScan& b, Index at) {
   if (a.log.mark(at).term == b.log.mark(at).term) return true;
   return std::min(committed(a), committed(b)) >= at;
 }
 
-std::optional<Index> first_conflict(const Survey& a, const Survey& b) {
+std::optional<Index> first_conflict(const DirectoryScan& a, const DirectoryScan& b) {
   if (a.log.entries.empty() || b.log.entries.empty()) return std::nullopt;
   const Index last = std::min(a.log.last, b.log.last);
   for (Index at = std::max(a.log.first, b.log.first); at <= last; ++at) {
@@ -27,7 +27,7 @@ std::optional<Index> first_conflict(const Survey& a, const Survey& b) {
 }
 
 // Of a key that a compaction may have taken with all its rows nothing is known.
-bool is_known(const Survey& one, const KeyState* state, std::int64_t at) {
+bool is_known(const DirectoryScan& one, const KeyState* state, std::int64_t at) {
   return state != nullptr || one.store.compacted <= at;
 }
 
@@ -41,21 +41,22 @@ bool is_there(const KeyState* state) {
 }
 
 // Whoever fits several sides has not come to where they part.
-void seat(std::span<const Survey> members, std::size_t who, Camps& camps) {
+void seat(std::span<const DirectoryScan> members, std::size_t who,
+          AgreementGroups& agreement_groups) {
   Which fitting;
-  for (std::size_t i = 0; i < camps.sides.size(); ++i) {
-    if (!parting_of(members[camps.sides[i].front()], members[who])) fitting.push_back(i);
+  for (std::size_t i = 0; i < agreement_groups.sides.size(); ++i) {
+    if (!parting_of(members[agreement_groups.sides[i].front()], members[who])) fitting.push_back(i);
   }
-  if (fitting.size() == 1) camps.sides[fitting.front()].push_back(who);
-  if (fitting.size() > 1) camps.behind.push_back(who);
-  if (fitting.empty()) camps.sides.push_back({who});
+  if (fitting.size() == 1) agreement_groups.sides[fitting.front()].push_back(who);
+  if (fitting.size() > 1) agreement_groups.behind.push_back(who);
+  if (fitting.empty()) agreement_groups.sides.push_back({who});
 }
 
 }  // namespace
 
-std::int64_t difference_of_stores(const Survey& a, const Survey& b) {
+std::int64_t difference_of_stores(const DirectoryScan& a, const DirectoryScan& b) {
   const std::int64_t at = std::min(a.store.revision, b.store.revision);
-  const std::array<const Survey*, 2> both{&a, &b};
+  const std::array<const DirectoryScan*, 2> both{&a, &b};
   const UnlikeRows unlike = unlike_rows(both, at);
   if (unlike.first != 0) return unlike.first;
   const KeyStates of_a = states_of(a, unlike.keys, at);
@@ -74,37 +75,38 @@ std::int64_t difference_of_stores(const Survey& a, const Survey& b) {
   return out;
 }
 
-std::optional<Parting> parting_of(const Survey& a, const Survey& b) {
+std::optional<DivergencePoint> parting_of(const DirectoryScan& a, const DirectoryScan& b) {
   const auto entry = first_conflict(a, b);
   const std::int64_t revision = difference_of_stores(a, b);
   if (!entry && revision == 0) return std::nullopt;
-  return Parting{.entry = entry.value_or(Index(0)),
-                 .is_in_one_term = entry && a.log.mark(*entry).term == b.log.mark(*entry).term,
-                 .revision = revision};
+  return DivergencePoint{
+      .entry = entry.value_or(Index(0)),
+      .is_in_one_term = entry && a.log.mark(*entry).term == b.log.mark(*entry).term,
+      .revision = revision};
 }
 
-Camps camps_of(std::span<const Survey> members) {
+AgreementGroups agreement_groups_of(std::span<const DirectoryScan> members) {
   Which order(members.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::ranges::stable_sort(order, std::greater(),
                            [&](std::size_t i) { return committed(members[i]); });
   // Those that found a side come first: who is behind may fit the first one alone as long as there is no other.
-  Which founders;
+  Which initial_members;
   for (const std::size_t who : order) {
-    const bool is_new = std::ranges::all_of(founders, [&](std::size_t founder) {
+    const bool is_new = std::ranges::all_of(initial_members, [&](std::size_t founder) {
       return parting_of(members[founder], members[who]).has_value();
     });
-    if (is_new) founders.push_back(who);
+    if (is_new) initial_members.push_back(who);
   }
-  Camps out;
-  for (const std::size_t who : founders) out.sides.push_back({who});
+  AgreementGroups out;
+  for (const std::size_t who : initial_members) out.sides.push_back({who});
   for (const std::size_t who : order) {
-    if (!is_among(founders, who)) seat(members, who, out);
+    if (!is_among(initial_members, who)) seat(members, who, out);
   }
   if (out.sides.size() > 1) {
     std::ranges::stable_sort(out.sides, std::less(), [](const auto& side) { return side.front(); });
     out.parting = parting_of(members[out.sides[0].front()], members[out.sides[1].front()])
-                      .value_or(Parting());
+                      .value_or(DivergencePoint());
   }
   return out;
 }

@@ -1,4 +1,4 @@
-// Camps: which members' directories hold the same as far as each has come, and where the others part from them.
+// AgreementGroups: which members' directories hold the same as far as each has come, and where the others part from them.
 //   used by: diagnosis.h, key_differences.h, repair_advice.h    uses: directory_scan.h, key_states.h
 //   ideas:   two members part at the first entry that both hold for agreed on and that isn't the same; where their logs
 //            don't meet any more, or are the same, their stores say it. Whoever has not come that far is only behind.
@@ -15,7 +15,7 @@
 
 namespace orrery::datadir {
 
-struct Parting {
+struct DivergencePoint {
   Index entry = {};             // the first that isn't the same; 0 = the logs don't show it
   bool is_in_one_term = false;  // both entries: two leaders
   std::int64_t revision = 0;    // the first at which the stores differ; 0 = they don't, yet
@@ -23,18 +23,18 @@ struct Parting {
 
 // The first revision at which the stores don't hold the same, as far as both have come; 0 = they do. requires: both are
 // readable
-std::int64_t difference_of_stores(const Survey& a, const Survey& b);
+std::int64_t difference_of_stores(const DirectoryScan& a, const DirectoryScan& b);
 
 // None = what both have is the same.
-std::optional<Parting> parting_of(const Survey& a, const Survey& b);
+std::optional<DivergencePoint> parting_of(const DirectoryScan& a, const DirectoryScan& b);
 
-struct Camps {
+struct AgreementGroups {
   std::vector<Which> sides = {};  // the foremost of each first; one = nobody has parted
   Which behind = {};              // have not come to where the others part
-  Parting parting = {};           // of the first two sides
+  DivergencePoint parting = {};   // of the first two sides
 };
 
 // requires: the stores are readable
-Camps camps_of(std::span<const Survey> members);
+AgreementGroups agreement_groups_of(std::span<const DirectoryScan> members);
 
 }  // namespace orrery::datadir

@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "tools/diagnose/identity_check.h"
-#include "tools/diagnose/divergence_report.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
+#include "tools/diagnose/divergence_report.h"
+#include "tools/diagnose/identity_check.h"
 
 namespace orrery::datadir {
 namespace {
@@ -21,7 +21,8 @@ using backend::Bucket;
 
 class Finder {
  public:
-  explicit Finder(std::span<const Survey> members) : members_(members.begin(), members.end()) {}
+  explicit Finder(std::span<const DirectoryScan> members)
+      : members_(members.begin(), members.end()) {}
 
   Account find() {
     find_others_logs();
@@ -30,20 +31,20 @@ class Finder {
     find_removed();
     if (is_one_cluster_) compare();
     find_alarms();
-    for (const Survey& one : members_) find_leftovers(one);
+    for (const DirectoryScan& one : members_) find_leftovers(one);
     std::ranges::stable_sort(found_, {}, &Weighed::weight);
     for (Weighed& one : found_) out_.findings.push_back(std::move(one.finding));
-    if (is_one_cluster_) out_.advice = advice_of(members_, camps_, suspects_);
+    if (is_one_cluster_) out_.advice = advice_of(members_, agreement_groups_, suspects_);
     if (!is_one_cluster_ || !others_logs_.empty()) out_.refusal = out_.findings.front();
     return std::move(out_);
   }
 
  private:
-  enum class Weight : std::uint8_t { Unusable, Parted, Full, Behind, Harmless };
+  enum class Weight : std::uint8_t { Unusable, Diverged, Full, Behind, Harmless };
 
   struct Weighed {
     Weight weight = Weight::Harmless;
-    SurveyFinding finding;
+    ScanFinding finding;
   };
 
   void say(Weight weight, std::string words, std::string why) {
@@ -55,7 +56,7 @@ class Finder {
   }
 
   void find_damage(std::size_t who) {
-    const Survey& one = members_[who];
+    const DirectoryScan& one = members_[who];
     if (!one.stranger.empty()) {
       say(Weight::Unusable, text("{}'s directory can't be read", one.name), one.stranger);
       return suspect(who, "its directory can't be read");
@@ -75,13 +76,13 @@ class Finder {
     if (!one.log.is_damaged) find_lost_end(who);
   }
 
-  static bool is_short(const Survey& one) {
+  static bool is_short(const DirectoryScan& one) {
     return one.log.last != Index(0) && one.log.last < one.store.applied;
   }
 
   // An entry is on the disk before it's applied: a log that ends before has lost something.
   void find_lost_end(std::size_t who) {
-    const Survey& one = members_[who];
+    const DirectoryScan& one = members_[who];
     if (!is_short(one) && !one.log.is_cut) return;
     const std::string what =
         is_short(one) ? text("its log ends at entry {}, and its store has applied entry {}",
@@ -102,9 +103,9 @@ class Finder {
 
   // Looked at with its store alone from here on.
   void find_others_logs() {
-    const std::vector<Survey> as_found = members_;
+    const std::vector<DirectoryScan> as_found = members_;
     for (std::size_t i = 0; i < as_found.size(); ++i) {
-      const Survey& one = as_found[i];
+      const DirectoryScan& one = as_found[i];
       if (!has_anothers_log(one)) continue;
       say(Weight::Unusable, text("{}'s log is another cluster's", one.name),
           text("It is that of member {:x} of cluster {:x}, and {}'s store knows neither. Don't "
@@ -122,9 +123,9 @@ class Finder {
   // Others have the entries that made what it was restored with, and would send them to it once more.
   void find_restored() {
     for (std::size_t who = 0; who < members_.size(); ++who) {
-      const Survey& one = members_[who];
+      const DirectoryScan& one = members_[who];
       const auto other = std::ranges::find_if(
-          members_, [&](const Survey& all) { return was_restored_beside(one, all); });
+          members_, [&](const DirectoryScan& all) { return was_restored_beside(one, all); });
       if (other == members_.end()) continue;
       say(Weight::Unusable,
           text("{} was restored from a snapshot, and {} wasn't", one.name, other->name),
@@ -145,18 +146,18 @@ class Finder {
     is_one_cluster_ = false;
     say(Weight::Unusable, found->words, found->why);
     out_.advice = found->advice;
-    out_.keys = key_table(members_, found->camps);
+    out_.keys = key_table(members_, found->agreement_groups);
   }
 
-  static bool has_removed(const Survey& by, const Survey& whom) {
+  static bool has_removed(const DirectoryScan& by, const DirectoryScan& whom) {
     return is_among(by.store.removed, whom.identity.node);
   }
 
   // Who was made a cluster of its own has removed all others: that is another story.
   void find_removed() {
     for (std::size_t i = 0; i < members_.size(); ++i) {
-      const Survey& one = members_[i];
-      const auto by = std::ranges::find_if(members_, [&](const Survey& other) {
+      const DirectoryScan& one = members_[i];
+      const auto by = std::ranges::find_if(members_, [&](const DirectoryScan& other) {
         return other.log.forced == Index(0) && has_removed(other, one) && !has_removed(one, other);
       });
       if (by == members_.end()) continue;
@@ -172,7 +173,7 @@ class Finder {
   }
 
   void compare() {
-    std::vector<Survey> readable;
+    std::vector<DirectoryScan> readable;
     Which places;
     for (std::size_t i = 0; i < members_.size(); ++i) {
       if (!members_[i].store.is_readable || !members_[i].stranger.empty()) continue;
@@ -180,33 +181,35 @@ class Finder {
       places.push_back(i);
     }
     if (readable.size() < 2) return;
-    const Camps camps = camps_of(readable);
-    if (camps.sides.size() > 1) tell_parting(readable, camps, places);
+    const AgreementGroups agreement_groups = agreement_groups_of(readable);
+    if (agreement_groups.sides.size() > 1) tell_parting(readable, agreement_groups, places);
     for (std::size_t i = 0; i < readable.size(); ++i) {
-      if (!is_among(camps.behind, i) && !removed_.contains(places[i]))
-        find_behind(readable, camps, i);
+      if (!is_among(agreement_groups.behind, i) && !removed_.contains(places[i]))
+        find_behind(readable, agreement_groups, i);
     }
-    for (const auto& side : camps.sides) {
+    for (const auto& side : agreement_groups.sides) {
       for (const std::size_t i : side) compare_rows(readable[i], readable[side.front()]);
     }
-    camps_ = camps;
-    for (auto& side : camps_.sides) {
+    agreement_groups_ = agreement_groups;
+    for (auto& side : agreement_groups_.sides) {
       for (std::size_t& who : side) who = places[who];
     }
-    for (std::size_t& who : camps_.behind) who = places[who];
+    for (std::size_t& who : agreement_groups_.behind) who = places[who];
   }
 
-  void tell_parting(std::span<const Survey> readable, const Camps& camps, const Which& places) {
-    const std::optional<KeyWitness> witness = witness_of(readable, camps);
-    Story story = story_of(readable, camps, witness);
-    say(Weight::Parted, std::move(story.words), std::move(story.why));
-    out_.keys = key_table(readable, camps);
-    out_.logs = strips_of(readable, camps);
+  void tell_parting(std::span<const DirectoryScan> readable,
+                    const AgreementGroups& agreement_groups, const Which& places) {
+    const std::optional<KeyWitness> witness = witness_of(readable, agreement_groups);
+    Story story = story_of(readable, agreement_groups, witness);
+    say(Weight::Diverged, std::move(story.words), std::move(story.why));
+    out_.keys = key_table(readable, agreement_groups);
+    out_.logs = strips_of(readable, agreement_groups);
     if (!witness) return;
-    for (const std::size_t who : camps.sides[witness->wrong]) suspect(places[who], witness->words);
+    for (const std::size_t who : agreement_groups.sides[witness->wrong])
+      suspect(places[who], witness->words);
   }
 
-  static std::string missing_words(const Survey& one, const Survey& foremost) {
+  static std::string missing_words(const DirectoryScan& one, const DirectoryScan& foremost) {
     const std::int64_t from = one.store.revision + 1;
     const std::int64_t to = foremost.store.revision;
     if (from > to) return text("{} is behind", one.name);
@@ -214,13 +217,14 @@ class Finder {
                       : text("{} misses revisions {} to {}", one.name, from, to);
   }
 
-  void find_behind(std::span<const Survey> readable, const Camps& camps, std::size_t who) {
-    std::size_t first = camps.sides.front().front();
-    for (const auto& side : camps.sides) {
+  void find_behind(std::span<const DirectoryScan> readable, const AgreementGroups& agreement_groups,
+                   std::size_t who) {
+    std::size_t first = agreement_groups.sides.front().front();
+    for (const auto& side : agreement_groups.sides) {
       if (is_among(side, who)) first = side.front();
     }
-    const Survey& one = readable[who];
-    const Survey& foremost = readable[first];
+    const DirectoryScan& one = readable[who];
+    const DirectoryScan& foremost = readable[first];
     if (committed(one) >= committed(foremost)) return;
     const bool has_rest = one.log.last >= committed(foremost);
     say(Weight::Behind, missing_words(one, foremost),
@@ -232,7 +236,7 @@ class Finder {
 
   void find_alarms() {
     std::set<std::pair<std::uint64_t, std::string>> said;
-    for (const Survey& one : members_) {
+    for (const DirectoryScan& one : members_) {
       for (const AlarmRow& alarm : one.store.alarms) {
         if (!said.emplace(alarm.member.value(), alarm.kind).second) continue;
         const bool is_full = alarm.kind == "NOSPACE";
@@ -250,17 +254,17 @@ class Finder {
   }
 
   std::string name_of(NodeId id) const {
-    for (const Survey& one : members_) {
+    for (const DirectoryScan& one : members_) {
       if (one.identity.node == id) return one.name;
     }
     return text("member {:x}", id.value());
   }
 
   // Of members that have applied as much.
-  void compare_rows(const Survey& one, const Survey& first) {
+  void compare_rows(const DirectoryScan& one, const DirectoryScan& first) {
     if (one.store.applied != first.store.applied) return;
     if (one.store.auth_revision != first.store.auth_revision) {
-      say(Weight::Parted,
+      say(Weight::Diverged,
           text("{} has auth revision {}, and {} has {}", one.name, one.store.auth_revision,
                first.name, first.store.auth_revision),
           "Members that judge requests by different users and roles give different answers, and "
@@ -272,12 +276,12 @@ class Finder {
                                                                    {Bucket::Members, "members"}}};
     for (const auto& [bucket, what] : kWhat) {
       if (rows_of(one, bucket) == rows_of(first, bucket)) continue;
-      say(Weight::Parted, text("{} has other {} than {}", one.name, what, first.name),
+      say(Weight::Diverged, text("{} has other {} than {}", one.name, what, first.name),
           text("Both applied entries up to {}.", one.store.applied.value()));
     }
   }
 
-  static std::vector<std::pair<Bytes, Bytes>> rows_of(const Survey& one, Bucket bucket) {
+  static std::vector<std::pair<Bytes, Bytes>> rows_of(const DirectoryScan& one, Bucket bucket) {
     std::vector<std::pair<Bytes, Bytes>> out;
     for (auto at = backend::TreeCursor::seek(one.store.file, bucket); at.valid(); at.next()) {
       out.emplace_back(at.key(),
@@ -294,7 +298,7 @@ class Finder {
     return rpc::encode(*row);
   }
 
-  void find_leftovers(const Survey& one) {
+  void find_leftovers(const DirectoryScan& one) {
     const bool has_all = !one.log.is_damaged && !one.log.is_cut && !is_short(one);
     if (!one.log.end.empty() && has_all) {
       say(Weight::Harmless,
@@ -307,9 +311,9 @@ class Finder {
     }
   }
 
-  std::vector<Survey> members_;
+  std::vector<DirectoryScan> members_;
   bool is_one_cluster_ = true;
-  Camps camps_;
+  AgreementGroups agreement_groups_;
   std::vector<Suspect> suspects_;
   std::set<std::size_t> removed_;  // or else not to be started: that they are behind says nothing
   std::set<std::size_t> others_logs_;  // who have another cluster's
@@ -317,7 +321,7 @@ class Finder {
   Account out_;
 };
 
-std::string headline(std::span<const Survey> members, std::span<const SurveyFinding> found) {
+std::string headline(std::span<const DirectoryScan> members, std::span<const ScanFinding> found) {
   constexpr std::size_t kSaid = 3;
   if (members.empty()) return "There is nothing here.";
   std::string out;
@@ -326,7 +330,7 @@ std::string headline(std::span<const Survey> members, std::span<const SurveyFind
   }
   if (found.size() > kSaid) out += text("; and {} more", found.size() - kSaid);
   if (!out.empty()) return out + ".";
-  const StoreSurvey& store = members.front().store;
+  const StoreScan& store = members.front().store;
   const bool is_one = members.size() == 1;
   Which all(members.size());
   std::iota(all.begin(), all.end(), std::size_t{0});
@@ -337,7 +341,7 @@ std::string headline(std::span<const Survey> members, std::span<const SurveyFind
 
 }  // namespace
 
-Account account_of(std::span<const Survey> members) {
+Account account_of(std::span<const DirectoryScan> members) {
   Account out = Finder(members).find();
   out.headline = headline(members, out.findings);
   return out;

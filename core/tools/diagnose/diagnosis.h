@@ -9,31 +9,31 @@
 #include <string>
 #include <vector>
 
-#include "tools/diagnose/repair_advice.h"
+#include "tools/diagnose/directory_scan.h"
 #include "tools/diagnose/key_differences.h"
 #include "tools/diagnose/log_comparison.h"
-#include "tools/diagnose/directory_scan.h"
+#include "tools/diagnose/repair_advice.h"
 
 namespace orrery::datadir {
 
-struct SurveyFinding {
+struct ScanFinding {
   std::string words;  // "n1 and n2 have parted at entry 136"
   std::string why;    // sentences: what that means
 
-  friend bool operator==(const SurveyFinding&, const SurveyFinding&) = default;
+  friend bool operator==(const ScanFinding&, const ScanFinding&) = default;
 };
 
 struct Account {
-  std::vector<SurveyFinding> findings =
+  std::vector<ScanFinding> findings =
       {};  // the heaviest first; none = every member is sound, and all hold the same
   std::string headline = {};  // one sentence for all of it
   KeyTable keys = {};
   Strips logs = {};  // of members that have parted; else empty
   Advice advice = {};
-  std::optional<SurveyFinding> refusal =
+  std::optional<ScanFinding> refusal =
       {};  // why nobody may start them beside each other; none = they may
 };
 
-Account account_of(std::span<const Survey> members);
+Account account_of(std::span<const DirectoryScan> members);
 
 }  // namespace orrery::datadir

@@ -9,8 +9,8 @@
 #include "base/big_endian.h"
 #include "base/hashes/crc32c.h"
 #include "base/text.h"
-#include "datadir/paths.h"
 #include "datadir/bucket_dump.h"
+#include "datadir/paths.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
@@ -26,7 +26,7 @@ bool is_forced(const raftpb::Entry& entry) {
   return change && change->type == raftpb::ConfChangeType::RemoveNode && change->id == 0;
 }
 
-void follow_entry(const raftpb::Entry& entry, LogSurvey& out) {
+void follow_entry(const raftpb::Entry& entry, LogScan& out) {
   // A later leader's entries take the place of those from there on; behind a snapshot of his the log begins anew.
   const bool goes_on =
       !out.entries.empty() && entry.index >= out.first && entry.index <= out.last + 1;
@@ -46,7 +46,7 @@ void follow_entry(const raftpb::Entry& entry, LogSurvey& out) {
 }
 
 // One that came from the leader stands for all entries up to it.
-void follow_snapshot(BytesView data, LogSurvey& out) {
+void follow_snapshot(BytesView data, LogScan& out) {
   const auto snapshot = walpb::decode<walpb::Snapshot>(data);
   if (!snapshot || snapshot->index <= out.last) return;
   out.entries.clear();
@@ -55,7 +55,7 @@ void follow_snapshot(BytesView data, LogSurvey& out) {
   out.last_term = snapshot->term;
 }
 
-void follow_log(const walpb::Record& record, LogSurvey& out) {
+void follow_log(const walpb::Record& record, LogScan& out) {
   if (record.type == walpb::RecordType::State) {
     if (const auto state = raftpb::decode<raftpb::HardState>(record.data))
       out.commit = state->commit;
@@ -67,7 +67,7 @@ void follow_log(const walpb::Record& record, LogSurvey& out) {
 }
 
 // Said of what is no clean end.
-void say_end(const wal::LogReader& log, LogSurvey& out) {
+void say_end(const wal::LogReader& log, LogScan& out) {
   out.is_damaged = log.segment().ending == wal::Ending::Damaged;
   out.is_cut = !out.is_damaged && log.file_size() - log.stored().size() < disk::kSectorBytes;
   const char* const what = out.is_damaged ? "a damaged record"
@@ -76,8 +76,8 @@ void say_end(const wal::LogReader& log, LogSurvey& out) {
   out.end = text("{} at byte {} of {}", what, log.segment().end, log.name());
 }
 
-LogSurvey survey_log(const disk::Disk& disk) {
-  LogSurvey out;
+LogScan scan_log(const disk::Disk& disk) {
+  LogScan out;
   for (wal::LogReader log(disk, kWalDir); log.next_segment();) {
     while (const wal::Located* const at = log.next()) follow_log(at->record, out);
     if (log.segment().ends_well()) continue;
@@ -119,7 +119,7 @@ std::int64_t last_revision(const backend::PageFile& file, std::int64_t compacted
   return at.valid() ? std::max(out, from) : out;
 }
 
-void read_alarms(const backend::PageFile& file, StoreSurvey& out) {
+void read_alarms(const backend::PageFile& file, StoreScan& out) {
   for (auto at = backend::TreeCursor::seek(file, backend::Bucket::Alarm); at.valid(); at.next()) {
     const Tree row = describe_row("alarm", at.key(), at.value());
     const Tree* const whose = row.find("memberID");
@@ -141,8 +141,8 @@ std::vector<NodeId> ids_in(const backend::PageFile& file, backend::Bucket bucket
   return out;
 }
 
-StoreSurvey survey_store(const disk::Disk& disk) {
-  StoreSurvey out;
+StoreScan scan_store(const disk::Disk& disk) {
+  StoreScan out;
   if (!disk.exists(kDbPath)) {
     out.fault = "there is no member/snap/db";
     out.faults = 1;
@@ -174,7 +174,7 @@ StoreSurvey survey_store(const disk::Disk& disk) {
 
 }  // namespace
 
-Index committed(const Survey& one) {
+Index committed(const DirectoryScan& one) {
   return std::max(std::min(one.log.commit, one.log.last), one.store.applied);
 }
 
@@ -192,16 +192,16 @@ std::vector<raftpb::Entry> entries_between(const disk::Disk& disk, Index from, I
   return out;
 }
 
-Survey survey(std::string name, const disk::Disk& disk) {
-  Survey out{.name = std::move(name)};
+DirectoryScan directory_scan(std::string name, const disk::Disk& disk) {
+  DirectoryScan out{.name = std::move(name)};
   auto identity = read_identity(disk);
   if (identity) {
     out.identity = std::move(*identity);
   } else {
     out.stranger = identity.error().detail;
   }
-  out.log = survey_log(disk);
-  out.store = survey_store(disk);
+  out.log = scan_log(disk);
+  out.store = scan_store(disk);
   out.disk = disk;
   return out;
 }

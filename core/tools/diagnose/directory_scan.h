@@ -1,4 +1,4 @@
-// Survey: what one member's data directory holds, be it whole, torn or damaged.
+// DirectoryScan: what one member's data directory holds, be it whole, torn or damaged.
 //   used by: agreement_groups.h, diagnosis.h, lab (open)    uses: member_identity.h, backend, wal
 //   ideas:   nothing here is an error: what cannot be read is said, and everything else is read all the same. The
 //            directory's bytes are only looked at.
@@ -25,7 +25,7 @@ struct EntryMark {
   friend bool operator==(const EntryMark&, const EntryMark&) = default;
 };
 
-struct LogSurvey {
+struct LogScan {
   Index first = {};  // of the entries that are there; 0 = there are none
   Index last = {};
   std::vector<EntryMark> entries = {};  // from `first` to `last`
@@ -49,7 +49,7 @@ struct AlarmRow {
   friend bool operator==(const AlarmRow&, const AlarmRow&) = default;
 };
 
-struct StoreSurvey {
+struct StoreScan {
   backend::PageFile file = {};  // requires for use: is_readable
   bool is_readable = false;     // no fault keeps it from being opened
   std::uint64_t bytes = 0;      // of the file
@@ -65,13 +65,13 @@ struct StoreSurvey {
   std::vector<NodeId> removed = {};  // who was a member once
 };
 
-struct Survey {
+struct DirectoryScan {
   std::string name = {};      // what the member is called here: "n3"
   std::string path = {};      // of the directory, as the user has named it; empty = nobody has
   std::string stranger = {};  // why it is no member's directory; empty = it is one
   Identity identity = {};
-  LogSurvey log = {};
-  StoreSurvey store = {};
+  LogScan log = {};
+  StoreScan store = {};
   disk::Disk disk = {};  // what was looked at
 
   const std::string& path_or_name() const { return path.empty() ? name : path; }
@@ -86,11 +86,11 @@ bool is_among(const std::vector<T>& all, const T& one) {
 }
 
 // How far the member knows its entries to be agreed on.
-Index committed(const Survey& one);
+Index committed(const DirectoryScan& one);
 
 // The log's entries of these indexes, without those that a later leader has replaced.
 std::vector<raftpb::Entry> entries_between(const disk::Disk& disk, Index from, Index to);
 
-Survey survey(std::string name, const disk::Disk& disk);
+DirectoryScan directory_scan(std::string name, const disk::Disk& disk);
 
 }  // namespace orrery::datadir

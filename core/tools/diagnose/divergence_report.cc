@@ -4,16 +4,17 @@
 #include <vector>
 
 #include "base/text.h"
-#include "tools/diagnose/repair_advice.h"
 #include "tools/diagnose/log_changes.h"
+#include "tools/diagnose/repair_advice.h"
 
 namespace orrery::datadir {
 namespace {
 
-std::string sides_words(std::span<const Survey> members, const Camps& camps) {
-  if (camps.sides.size() == 2) {
-    const Which& a = camps.sides[0];
-    const Which& b = camps.sides[1];
+std::string sides_words(std::span<const DirectoryScan> members,
+                        const AgreementGroups& agreement_groups) {
+  if (agreement_groups.sides.size() == 2) {
+    const Which& a = agreement_groups.sides[0];
+    const Which& b = agreement_groups.sides[1];
     if (a.size() == 1 && b.size() == 1) return names_of(members, {a[0], b[0]}) + " have parted";
     const bool is_first_alone = a.size() <= b.size();
     const Which& fewer = is_first_alone ? a : b;
@@ -21,14 +22,14 @@ std::string sides_words(std::span<const Survey> members, const Camps& camps) {
                 fewer.size() == 1 ? "has" : "have", names_of(members, is_first_alone ? b : a));
   }
   Which all;
-  for (const Which& side : camps.sides) all.push_back(side.front());
+  for (const Which& side : agreement_groups.sides) all.push_back(side.front());
   return names_of(members, all) + " have parted from each other";
 }
 
 // Who was made a cluster of its own, by the trace in its log.
-Which forced(std::span<const Survey> members, const Camps& camps) {
+Which forced(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups) {
   Which out;
-  for (const Which& side : camps.sides) {
+  for (const Which& side : agreement_groups.sides) {
     for (const std::size_t who : side) {
       if (members[who].log.forced != Index(0)) out.push_back(who);
     }
@@ -36,10 +37,11 @@ Which forced(std::span<const Survey> members, const Camps& camps) {
   return out;
 }
 
-std::string cause_in_logs(std::span<const Survey> members, const Camps& camps) {
-  const Which alone = forced(members, camps);
-  const Survey& a = members[camps.sides[0].front()];
-  const Survey& b = members[camps.sides[1].front()];
+std::string cause_in_logs(std::span<const DirectoryScan> members,
+                          const AgreementGroups& agreement_groups) {
+  const Which alone = forced(members, agreement_groups);
+  const DirectoryScan& a = members[agreement_groups.sides[0].front()];
+  const DirectoryScan& b = members[agreement_groups.sides[1].front()];
   if (!alone.empty()) {
     const bool is_one = alone.size() == 1;
     return text("{} {} started with --force-new-cluster, at entry {}: since then {}.",
@@ -48,8 +50,8 @@ std::string cause_in_logs(std::span<const Survey> members, const Camps& camps) {
                 is_one ? "it is a cluster of its own, and the others went on without it"
                        : "each is a cluster of its own");
   }
-  const Index at = camps.parting.entry;
-  if (camps.parting.is_in_one_term) {
+  const Index at = agreement_groups.parting.entry;
+  if (agreement_groups.parting.is_in_one_term) {
     return text(
         "Both are of term {}: two leaders in one term, which no healthy cluster has. A "
         "member that had voted no longer knew it, as after a start from an older copy of "
@@ -63,22 +65,25 @@ std::string cause_in_logs(std::span<const Survey> members, const Camps& camps) {
       a.log.mark(at).term.value(), b.log.mark(at).term.value());
 }
 
-std::string why_of_logs(std::span<const Survey> members, const Camps& camps) {
-  const Survey& a = members[camps.sides[0].front()];
-  const Survey& b = members[camps.sides[1].front()];
-  const Index at = camps.parting.entry;
+std::string why_of_logs(std::span<const DirectoryScan> members,
+                        const AgreementGroups& agreement_groups) {
+  const DirectoryScan& a = members[agreement_groups.sides[0].front()];
+  const DirectoryScan& b = members[agreement_groups.sides[1].front()];
+  const Index at = agreement_groups.parting.entry;
   const bool is_first = at == a.log.first || at == b.log.first;
   const std::string before =
       is_first ? text("What lies before entry {} isn't in both logs any more. ", at.value())
                : text("Up to entry {} they have the same. ", at.value() - 1);
   return text("{}Entry {} of {} {}, that of {} {}. {}", before, at.value(), a.name,
-              entry_words(a, at), b.name, entry_words(b, at), cause_in_logs(members, camps));
+              entry_words(a, at), b.name, entry_words(b, at),
+              cause_in_logs(members, agreement_groups));
 }
 
-std::string why_of_stores(std::span<const Survey> members, const Camps& camps,
+std::string why_of_stores(std::span<const DirectoryScan> members,
+                          const AgreementGroups& agreement_groups,
                           const std::optional<KeyWitness>& witness) {
-  const Survey& a = members[camps.sides[0].front()];
-  const Survey& b = members[camps.sides[1].front()];
+  const DirectoryScan& a = members[agreement_groups.sides[0].front()];
+  const DirectoryScan& b = members[agreement_groups.sides[1].front()];
   const Index from = std::max(a.log.first, b.log.first);
   const Index to = std::min(a.log.last, b.log.last);
   std::string out =
@@ -90,7 +95,7 @@ std::string why_of_stores(std::span<const Survey> members, const Camps& camps,
            text(
                "{}'s store is the wrong one: {}. Something else than the log has changed it: a "
                "bit that flipped, a file of another time, a defect of etcd's.",
-               members[camps.sides[witness->wrong].front()].name, witness->words);
+               members[agreement_groups.sides[witness->wrong].front()].name, witness->words);
   }
   return out +
          "A store was changed by something else than the log, or has missed some of it: a bit "
@@ -100,18 +105,19 @@ std::string why_of_stores(std::span<const Survey> members, const Camps& camps,
 
 }  // namespace
 
-Story story_of(std::span<const Survey> members, const Camps& camps,
+Story story_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
                const std::optional<KeyWitness>& witness) {
-  const Parting& parting = camps.parting;
+  const DivergencePoint& parting = agreement_groups.parting;
   const bool is_in_logs = parting.entry != Index(0);
-  Story out{
-      .words =
-          sides_words(members, camps) + (is_in_logs ? text(" at entry {}", parting.entry.value())
-                                                    : text(" at revision {}", parting.revision)),
-      .why = is_in_logs ? why_of_logs(members, camps) : why_of_stores(members, camps, witness)};
-  if (camps.behind.empty()) return out;
-  const bool is_one = camps.behind.size() == 1;
-  out.words += text("; {} {} only behind", names_of(members, camps.behind), is_one ? "is" : "are");
+  Story out{.words = sides_words(members, agreement_groups) +
+                     (is_in_logs ? text(" at entry {}", parting.entry.value())
+                                 : text(" at revision {}", parting.revision)),
+            .why = is_in_logs ? why_of_logs(members, agreement_groups)
+                              : why_of_stores(members, agreement_groups, witness)};
+  if (agreement_groups.behind.empty()) return out;
+  const bool is_one = agreement_groups.behind.size() == 1;
+  out.words += text("; {} {} only behind", names_of(members, agreement_groups.behind),
+                    is_one ? "is" : "are");
   return out;
 }
 

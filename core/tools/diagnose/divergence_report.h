@@ -7,8 +7,8 @@
 #include <string>
 
 #include "tools/diagnose/agreement_groups.h"
-#include "tools/diagnose/key_differences.h"
 #include "tools/diagnose/directory_scan.h"
+#include "tools/diagnose/key_differences.h"
 
 namespace orrery::datadir {
 
@@ -18,7 +18,7 @@ struct Story {
 };
 
 // requires: camps.sides.size() > 1
-Story story_of(std::span<const Survey> members, const Camps& camps,
+Story story_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
                const std::optional<KeyWitness>& witness);
 
 }  // namespace orrery::datadir

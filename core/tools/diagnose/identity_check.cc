@@ -11,13 +11,13 @@ namespace orrery::datadir {
 namespace {
 
 // The one that is in the others' list and has no directory here; 0 = several could be it.
-NodeId missing_member(std::span<const Survey> others) {
+NodeId missing_member(std::span<const DirectoryScan> others) {
   NodeId out;
-  for (const Survey& one : others) {
+  for (const DirectoryScan& one : others) {
     if (has_anothers_log(one)) continue;
     for (const MemberInfo& info : one.identity.members) {
       const bool is_here = std::ranges::any_of(
-          others, [&](const Survey& other) { return other.identity.node == info.id; });
+          others, [&](const DirectoryScan& other) { return other.identity.node == info.id; });
       if (is_here || info.id == out) continue;
       if (out != NodeId(0)) return NodeId(0);
       out = info.id;
@@ -26,29 +26,30 @@ NodeId missing_member(std::span<const Survey> others) {
   return out;
 }
 
-std::string as_far_as(const Survey& one) {
+std::string as_far_as(const DirectoryScan& one) {
   return text("{} has entries up to {}", one.path_or_name(), committed(one).value());
 }
 
 // What two copies of one member's directory are to each other.
-Strangers copies(std::span<const Survey> members, std::size_t a, std::size_t b) {
-  const Survey& one = members[a];
-  const Survey& other = members[b];
+Strangers copies(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
+  const DirectoryScan& one = members[a];
+  const DirectoryScan& other = members[b];
   Strangers out{
       .words = text("{} and {} are the same member", one.name, other.name),
       .why = text("Both directories are those of member {:x}. ", one.identity.node.value()),
       .advice = keep_copies_of(members)};
-  const auto parted = parting_of(one, other);
-  if (parted) {
-    const std::string where = parted->entry != Index(0) ? text("entry {}", parted->entry.value())
-                                                        : text("revision {}", parted->revision);
+  const auto diverged = parting_of(one, other);
+  if (diverged) {
+    const std::string where = diverged->entry != Index(0)
+                                  ? text("entry {}", diverged->entry.value())
+                                  : text("revision {}", diverged->revision);
     out.why += text("Each was started since they were copied: from {} on they differ.", where);
-    out.camps = {.sides = {{a}, {b}}, .parting = *parted};
+    out.agreement_groups = {.sides = {{a}, {b}}, .parting = *diverged};
   } else if (committed(one) == committed(other)) {
     out.why += "They hold the same.";
   } else {
     const bool is_first_older = committed(one) < committed(other);
-    const Survey& older = is_first_older ? one : other;
+    const DirectoryScan& older = is_first_older ? one : other;
     out.why += text("{} is the older copy: {}, {}, and the same so far.", older.path_or_name(),
                     as_far_as(older), as_far_as(is_first_older ? other : one));
   }
@@ -62,16 +63,16 @@ Strangers copies(std::span<const Survey> members, std::size_t a, std::size_t b) 
 }
 
 // Did both stores begin in the same way? Then they were made of one.
-Strangers clusters(std::span<const Survey> members, std::size_t a, std::size_t b) {
+Strangers clusters(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
   Strangers out{.words = "the directories are of different clusters"};
-  for (const Survey& one : members) {
+  for (const DirectoryScan& one : members) {
     if (!one.stranger.empty()) continue;
     out.why +=
         text("{}{} of {:x}", out.why.empty() ? "" : ", ", one.path_or_name(), one.identity.cluster);
   }
   out.why += ".";
-  const Survey& one = members[a];
-  const Survey& other = members[b];
+  const DirectoryScan& one = members[a];
+  const DirectoryScan& other = members[b];
   if (!one.store.is_readable || !other.store.is_readable) return out;
   constexpr std::int64_t kFirst = 2;  // the revision of the first change ever
   const std::int64_t differs = difference_of_stores(one, other);
@@ -82,7 +83,7 @@ Strangers clusters(std::span<const Survey> members, std::size_t a, std::size_t b
       " Yet {} and {} have the same keys up to revision {}: both were made of one snapshot, or of "
       "each other's copy, and each is a cluster of its own since.",
       one.path_or_name(), other.path_or_name(), differs == 0 ? last : differs - 1);
-  out.camps = {.sides = {{a}, {b}}, .parting = {.revision = differs}};
+  out.agreement_groups = {.sides = {{a}, {b}}, .parting = {.revision = differs}};
   out.advice = keep_copies_of(members);
   out.advice.what =
       "Keep both, and let clients write to one of them alone. Choose it with those who wrote the "
@@ -94,7 +95,7 @@ Strangers clusters(std::span<const Survey> members, std::size_t a, std::size_t b
 }
 
 // An entry changes the store once at most, and only one that asks for something.
-bool has_more_than_its_log(const Survey& one) {
+bool has_more_than_its_log(const DirectoryScan& one) {
   const bool has_all = one.log.first == Index(1) && one.log.last >= one.store.applied;
   if (!has_all || !one.store.is_readable || one.store.applied == Index(0)) return false;
   std::int64_t most = 1;
@@ -107,7 +108,7 @@ bool has_more_than_its_log(const Survey& one) {
 }
 
 // Puts that nothing can have refused: each has brought the store to a new revision.
-std::int64_t sure_changes(const Survey& one, Index from, Index to) {
+std::int64_t sure_changes(const DirectoryScan& one, Index from, Index to) {
   if (one.store.auth_revision > 1 || !one.store.alarms.empty()) return 0;
   std::int64_t out = 0;
   for (const raftpb::Entry& entry : entries_between(one.disk, from, to)) {
@@ -122,7 +123,7 @@ std::int64_t sure_changes(const Survey& one, Index from, Index to) {
 
 }  // namespace
 
-bool has_anothers_log(const Survey& one) {
+bool has_anothers_log(const DirectoryScan& one) {
   const auto& known = one.identity.members;
   if (!one.stranger.empty() || one.store.members.empty() || known.empty()) return false;
   return std::ranges::none_of(known, [&](const MemberInfo& info) {
@@ -130,11 +131,12 @@ bool has_anothers_log(const Survey& one) {
   });
 }
 
-Survey with_own_store_alone(const Survey& one, std::span<const Survey> others) {
-  Survey out = one;
+DirectoryScan with_own_store_alone(const DirectoryScan& one,
+                                   std::span<const DirectoryScan> others) {
+  DirectoryScan out = one;
   out.log = {};
   out.identity.node = missing_member(others);
-  for (const Survey& other : others) {
+  for (const DirectoryScan& other : others) {
     if (has_anothers_log(other) || !other.stranger.empty()) continue;
     out.identity.cluster = other.identity.cluster;
     out.identity.members = other.identity.members;
@@ -142,7 +144,7 @@ Survey with_own_store_alone(const Survey& one, std::span<const Survey> others) {
   return out;
 }
 
-bool was_restored_beside(const Survey& one, const Survey& other) {
+bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other) {
   if (!has_more_than_its_log(one) || other.store.applied <= one.store.applied) return false;
   const bool are_alike = other.log.first == Index(1) && other.log.last >= other.store.applied &&
                          other.log.mark(one.store.applied) == one.log.mark(one.store.applied);
@@ -150,7 +152,7 @@ bool was_restored_beside(const Survey& one, const Survey& other) {
                           sure_changes(other, one.store.applied + 1, other.store.applied);
 }
 
-std::optional<Strangers> strangers_in(std::span<const Survey> members) {
+std::optional<Strangers> strangers_in(std::span<const DirectoryScan> members) {
   for (std::size_t b = 0; b < members.size(); ++b) {
     if (!members[b].stranger.empty()) continue;
     for (std::size_t a = 0; a < b; ++a) {

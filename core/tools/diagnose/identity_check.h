@@ -1,4 +1,4 @@
-// Kinship: whose a directory's parts are: a log and a store that don't belong together, copies of one member, clusters
+// IdentityCheck: whose a directory's parts are: a log and a store that don't belong together, copies of one member, clusters
 // that were made of one snapshot.
 //   used by: diagnosis.h    uses: agreement_groups.h, repair_advice.h, directory_scan.h
 //   ideas:   nobody may start such directories beside each other: etcd believes what a log says of itself. What they
@@ -10,30 +10,31 @@
 #include <string>
 #include <vector>
 
-#include "tools/diagnose/repair_advice.h"
 #include "tools/diagnose/agreement_groups.h"
 #include "tools/diagnose/directory_scan.h"
+#include "tools/diagnose/repair_advice.h"
 
 namespace orrery::datadir {
 
 // Its log knows none of the members that its store knows: it is another cluster's.
-bool has_anothers_log(const Survey& one);
+bool has_anothers_log(const DirectoryScan& one);
 // The member that its store is of, as the others know; such a log counts for nothing. requires: has_anothers_log(one)
-Survey with_own_store_alone(const Survey& one, std::span<const Survey> others);
+DirectoryScan with_own_store_alone(const DirectoryScan& one, std::span<const DirectoryScan> others);
 
 // Its store came from a snapshot, and not from the entries that it has in common with the other: beside it it would
 // apply once more what it has.
-bool was_restored_beside(const Survey& one, const Survey& other);
+bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other);
 
 // Directories of one member, or of different clusters.
 struct Strangers {
   std::string words = {};
   std::string why = {};
-  Camps camps = {};  // by what their stores hold; one side = nothing to compare
+  AgreementGroups agreement_groups =
+      {};  // by what their stores hold; one side = nothing to compare
   Advice advice = {};
 };
 
 // None = each is another member of the same cluster.
-std::optional<Strangers> strangers_in(std::span<const Survey> members);
+std::optional<Strangers> strangers_in(std::span<const DirectoryScan> members);
 
 }  // namespace orrery::datadir

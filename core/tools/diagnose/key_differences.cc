@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "tools/diagnose/key_states.h"
-#include "tools/diagnose/log_changes.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "tools/diagnose/key_states.h"
+#include "tools/diagnose/log_changes.h"
 
 namespace orrery::datadir {
 namespace {
@@ -39,7 +39,7 @@ struct Cell {
 using Cells = std::map<Bytes, Cell, std::less<>>;
 
 // What was agreed on last may not be marked as that yet, though a client was told: it counts, too.
-std::vector<LogChange> pending_changes(const Survey& one) {
+std::vector<LogChange> pending_changes(const DirectoryScan& one) {
   if (one.log.last <= one.store.applied) return {};
   return changes_in(entries_between(one.disk, one.store.applied + 1, one.log.last));
 }
@@ -54,7 +54,7 @@ void overlay(const LogChange& change, Bytes const& key, Index agreed, Cell& cell
   cell.value = change.value;
 }
 
-Cells cells_of(const Survey& one, const std::set<Bytes, std::less<>>& keys,
+Cells cells_of(const DirectoryScan& one, const std::set<Bytes, std::less<>>& keys,
                const std::vector<LogChange>& pending) {
   Cells out;
   const KeyStates states = states_of(one, keys, kEver);
@@ -88,16 +88,17 @@ std::string words_of_cell(const Cell& cell) {
   return when.empty() ? "-" : "deleted" + when;
 }
 
-std::vector<const Survey*> founders_of(std::span<const Survey> members, const Camps& camps) {
-  std::vector<const Survey*> out;
-  for (const auto& side : camps.sides) out.push_back(&members[side.front()]);
+std::vector<const DirectoryScan*> initial_members_of(std::span<const DirectoryScan> members,
+                                                     const AgreementGroups& agreement_groups) {
+  std::vector<const DirectoryScan*> out;
+  for (const auto& side : agreement_groups.sides) out.push_back(&members[side.front()]);
   return out;
 }
 
 using Puts = std::map<Bytes, LogChange, std::less<>>;
 
 // Of each key what its last change in the log puts there; of what the store has taken over.
-Puts last_puts(const Survey& one) {
+Puts last_puts(const DirectoryScan& one) {
   const std::uint64_t to = one.store.applied.value();
   const Index from(to - std::min(to, kWitnessEntries) + 1);
   Puts out;
@@ -113,12 +114,14 @@ Puts last_puts(const Survey& one) {
 
 }  // namespace
 
-KeyTable key_table(std::span<const Survey> members, const Camps& camps) {
+KeyTable key_table(std::span<const DirectoryScan> members,
+                   const AgreementGroups& agreement_groups) {
   KeyTable out;
-  if (camps.sides.size() < 2) return out;
-  std::set<Bytes, std::less<>> keys = unlike_rows(founders_of(members, camps), kEver).keys;
+  if (agreement_groups.sides.size() < 2) return out;
+  std::set<Bytes, std::less<>> keys =
+      unlike_rows(initial_members_of(members, agreement_groups), kEver).keys;
   std::vector<std::vector<LogChange>> pending;
-  for (const Survey& one : members) {
+  for (const DirectoryScan& one : members) {
     out.members.push_back(one.name);
     pending.push_back(pending_changes(one));
     for (const LogChange& change : pending.back()) keys.insert(change.key);
@@ -128,15 +131,15 @@ KeyTable key_table(std::span<const Survey> members, const Camps& camps) {
     cells.push_back(cells_of(members[i], keys, pending[i]));
   }
   for (const Bytes& key : keys) {
-    const Cell& first = cells[camps.sides.front().front()][key];
+    const Cell& first = cells[agreement_groups.sides.front().front()][key];
     const auto differs = [&](const auto& side) {
       return !cells[side.front()][key].says_the_same(first);
     };
     const auto is_rewritten = [&](const auto& side) {
       return cells[side.front()][key].is_there && cells[side.front()][key].row != first.row;
     };
-    if (std::ranges::none_of(camps.sides, differs)) {
-      if (std::ranges::any_of(camps.sides, is_rewritten)) ++out.rewritten;
+    if (std::ranges::none_of(agreement_groups.sides, differs)) {
+      if (std::ranges::any_of(agreement_groups.sides, is_rewritten)) ++out.rewritten;
       continue;
     }
     if (++out.differing > kShownRows) continue;
@@ -147,9 +150,11 @@ KeyTable key_table(std::span<const Survey> members, const Camps& camps) {
   return out;
 }
 
-std::optional<KeyWitness> witness_of(std::span<const Survey> members, const Camps& camps) {
-  if (camps.sides.size() != 2 || camps.parting.entry != Index(0)) return std::nullopt;
-  const std::vector<const Survey*> both = founders_of(members, camps);
+std::optional<KeyWitness> witness_of(std::span<const DirectoryScan> members,
+                                     const AgreementGroups& agreement_groups) {
+  if (agreement_groups.sides.size() != 2 || agreement_groups.parting.entry != Index(0))
+    return std::nullopt;
+  const std::vector<const DirectoryScan*> both = initial_members_of(members, agreement_groups);
   const std::array<Puts, 2> asked{last_puts(*both[0]), last_puts(*both[1])};
   std::set<Bytes, std::less<>> keys;
   for (const auto& [key, change] : asked[0]) {

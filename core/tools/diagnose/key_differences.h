@@ -26,7 +26,7 @@ struct KeyTable {
   std::size_t rewritten = 0;  // have the same value, written at another revision, lease or version
 };
 
-KeyTable key_table(std::span<const Survey> members, const Camps& camps);
+KeyTable key_table(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups);
 
 // The one side whose store doesn't hold what its own log has put there. That tells even of two which is wrong.
 struct KeyWitness {
@@ -35,6 +35,7 @@ struct KeyWitness {
   std::size_t wrong = 0;  // of camps.sides
 };
 
-std::optional<KeyWitness> witness_of(std::span<const Survey> members, const Camps& camps);
+std::optional<KeyWitness> witness_of(std::span<const DirectoryScan> members,
+                                     const AgreementGroups& agreement_groups);
 
 }  // namespace orrery::datadir

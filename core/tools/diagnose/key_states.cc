@@ -11,7 +11,7 @@
 namespace orrery::datadir {
 namespace {
 
-backend::TreeCursor first_row(const Survey& member) {
+backend::TreeCursor first_row(const DirectoryScan& member) {
   return backend::TreeCursor::seek(member.store.file, backend::Bucket::Key);
 }
 
@@ -31,12 +31,12 @@ std::optional<BytesView> next_row(const std::vector<backend::TreeCursor>& at) {
 
 }  // namespace
 
-UnlikeRows unlike_rows(std::span<const Survey* const> members, std::int64_t up_to) {
+UnlikeRows unlike_rows(std::span<const DirectoryScan* const> members, std::int64_t up_to) {
   UnlikeRows out;
   std::vector<backend::TreeCursor> at;
   std::int64_t compacted = 0;
   bool is_one_compaction = true;
-  for (const Survey* const one : members) {
+  for (const DirectoryScan* const one : members) {
     at.push_back(first_row(*one));
     is_one_compaction =
         is_one_compaction && one->store.compacted == members.front()->store.compacted;
@@ -64,7 +64,7 @@ UnlikeRows unlike_rows(std::span<const Survey* const> members, std::int64_t up_t
   return out;
 }
 
-KeyStates states_of(const Survey& member, const std::set<Bytes, std::less<>>& keys,
+KeyStates states_of(const DirectoryScan& member, const std::set<Bytes, std::less<>>& keys,
                     std::int64_t up_to) {
   KeyStates out;
   if (keys.empty()) return out;

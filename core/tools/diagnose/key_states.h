@@ -31,8 +31,8 @@ struct UnlikeRows {
 };
 
 // `up_to`: newer rows don't count.
-UnlikeRows unlike_rows(std::span<const Survey* const> members, std::int64_t up_to);
-KeyStates states_of(const Survey& member, const std::set<Bytes, std::less<>>& keys,
+UnlikeRows unlike_rows(std::span<const DirectoryScan* const> members, std::int64_t up_to);
+KeyStates states_of(const DirectoryScan& member, const std::set<Bytes, std::less<>>& keys,
                     std::int64_t up_to);
 
 }  // namespace orrery::datadir

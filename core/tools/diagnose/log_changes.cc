@@ -1,7 +1,7 @@
 #include "tools/diagnose/log_changes.h"
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
+#include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "mvcc/interval.h"
 #include "proto/codec.h"
@@ -78,7 +78,7 @@ std::string words_of(const raftpb::Entry& entry) {
                          : text("says where {} is reached", told->attributes.name);
 }
 
-std::string entry_words(const Survey& one, Index at) {
+std::string entry_words(const DirectoryScan& one, Index at) {
   const auto found = entries_between(one.disk, at, at);
   return found.empty() ? "" : words_of(found.front());
 }

@@ -30,6 +30,6 @@ std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries);
 // "puts \"a\""; what stands behind "entry 14 of n1".
 std::string words_of(const raftpb::Entry& entry);
 // The same of an entry in a member's log; empty = it has none there.
-std::string entry_words(const Survey& one, Index at);
+std::string entry_words(const DirectoryScan& one, Index at);
 
 }  // namespace orrery::datadir

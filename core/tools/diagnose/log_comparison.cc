@@ -11,7 +11,7 @@ namespace {
 constexpr std::uint64_t kBefore = 3;
 constexpr std::uint64_t kBehind = 3;  // with the first that differs
 
-std::vector<StripCell> cells_of(const Survey& one, Index parting) {
+std::vector<StripCell> cells_of(const DirectoryScan& one, Index parting) {
   std::vector<StripCell> out;
   if (one.log.first == Index(0) || one.log.entries.empty()) return out;
   const std::uint64_t from = parting.value() - std::min(parting.value() - 1, kBefore);
@@ -27,11 +27,11 @@ std::vector<StripCell> cells_of(const Survey& one, Index parting) {
 
 }  // namespace
 
-Strips strips_of(std::span<const Survey> members, const Camps& camps) {
-  Strips out{.parting = camps.parting.entry, .members = {}};
+Strips strips_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups) {
+  Strips out{.parting = agreement_groups.parting.entry, .members = {}};
   for (std::size_t i = 0; i < members.size(); ++i) {
-    const Survey& one = members[i];
-    const bool is_behind = is_among(camps.behind, i);
+    const DirectoryScan& one = members[i];
+    const bool is_behind = is_among(agreement_groups.behind, i);
     out.members.push_back(
         {.name = one.name,
          .path = one.path,

@@ -1,5 +1,5 @@
 // Strips: members' logs side by side, around the entry from which on they differ, for a picture of it.
-//   used by: diagnosis.h, gui (parted_picture)    uses: agreement_groups.h, log_changes.h
+//   used by: diagnosis.h, gui (diverged_picture)    uses: agreement_groups.h, log_changes.h
 #pragma once
 
 #include <span>
@@ -30,6 +30,6 @@ struct Strips {
 };
 
 // requires: camps.sides.size() > 1
-Strips strips_of(std::span<const Survey> members, const Camps& camps);
+Strips strips_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups);
 
 }  // namespace orrery::datadir

@@ -19,7 +19,7 @@ std::string shell_word(std::string_view word) {
 }
 
 // Without a slash at its end: other names are made from it.
-std::string path_of(const Survey& one) {
+std::string path_of(const DirectoryScan& one) {
   std::string_view path = one.path_or_name();
   while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
   return shell_word(path);
@@ -27,8 +27,9 @@ std::string path_of(const Survey& one) {
 
 class Adviser {
  public:
-  Adviser(std::span<const Survey> members, const Camps& camps, const std::vector<Suspect>& suspects)
-      : members_(members), camps_(camps), suspects_(suspects) {
+  Adviser(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
+          const std::vector<Suspect>& suspects)
+      : members_(members), agreement_groups_(agreement_groups), suspects_(suspects) {
     for (const Suspect& one : suspects) {
       if (!is_among(out_, one.who)) out_.push_back(one.who);
     }
@@ -42,14 +43,14 @@ class Adviser {
     const Which* const largest = largest_side();
     if (!suspects_.empty() && voters({}) == 1) return go_back();
     if (!suspects_.empty()) return has_majority(rest_) ? replace_suspects() : look_further();
-    if (largest == nullptr || camps_.sides.size() < 2) return {};
+    if (largest == nullptr || agreement_groups_.sides.size() < 2) return {};
     return has_majority(*largest) ? go_on_with(*largest) : keep_all();
   }
 
  private:
   const Which* largest_side() const {
-    const auto found = std::ranges::max_element(camps_.sides, {}, &Which::size);
-    return found == camps_.sides.end() ? nullptr : &*found;
+    const auto found = std::ranges::max_element(agreement_groups_.sides, {}, &Which::size);
+    return found == agreement_groups_.sides.end() ? nullptr : &*found;
   }
 
   // How many have a vote, as these know it; none = as any of them does.
@@ -67,7 +68,7 @@ class Adviser {
   bool has_majority(const Which& side) const { return side.size() > voters(side) / 2; }
 
   const MemberInfo* known(std::size_t who) const {
-    for (const Survey& one : members_) {
+    for (const DirectoryScan& one : members_) {
       for (const MemberInfo& info : one.identity.members) {
         if (info.id == members_[who].identity.node) return &info;
       }
@@ -87,7 +88,7 @@ class Adviser {
     return out;
   }
 
-  void add_anew(Advice& out, std::size_t who, const Which& side) const {
+  void add_again(Advice& out, std::size_t who, const Which& side) const {
     const MemberInfo* const info = known(who);
     const std::string name = info == nullptr || info->name.empty() ? "NAME" : info->name;
     const std::string url =
@@ -102,7 +103,7 @@ class Adviser {
   void replace(Advice& out, std::size_t who, const Which& side) const {
     out.commands.push_back(text("etcdctl --endpoints={} member remove {:x}", endpoint_of(side),
                                 members_[who].identity.node.value()));
-    add_anew(out, who, side);
+    add_again(out, who, side);
   }
 
   Advice replace_suspects() const {
@@ -148,7 +149,7 @@ class Adviser {
         begin_with(text("Leave {} out: etcd wouldn't let it in with this directory. To have it "
                         "back, add it anew.",
                         name));
-    add_anew(out, suspect.who, rest_);
+    add_again(out, suspect.who, rest_);
     out.rests_on = text("{} {}.", name, suspect.why);
     out.wrong_if = text(
         "{}'s directories are older than its removal was undone; `etcdctl member "
@@ -160,10 +161,10 @@ class Adviser {
   // The others' writes were confirmed, too.
   Advice go_on_with(const Which& side) const {
     Which others;
-    for (const Which& one : camps_.sides) {
+    for (const Which& one : agreement_groups_.sides) {
       if (&one != &side) others.insert(others.end(), one.begin(), one.end());
     }
-    const bool is_in_logs = camps_.parting.entry != Index(0);
+    const bool is_in_logs = agreement_groups_.parting.entry != Index(0);
     Advice out = begin_with(
         text("{} can go on: they are a majority and hold the same. Leave {} stopped, look "
              "through the keys that differ with those who wrote them, and write anew "
@@ -187,7 +188,7 @@ class Adviser {
 
   Advice keep_all() const {
     std::string names;
-    for (const Which& side : camps_.sides) {
+    for (const Which& side : agreement_groups_.sides) {
       names += (names.empty() ? "" : " or ") + members_[side.front()].name;
     }
     const bool are_all_here = members_.size() >= voters({});
@@ -204,16 +205,16 @@ class Adviser {
     return out;
   }
 
-  std::span<const Survey> members_;
-  const Camps& camps_;                    // not state: for one piece of advice
-  const std::vector<Suspect>& suspects_;  // not state: for one piece of advice
+  std::span<const DirectoryScan> members_;
+  const AgreementGroups& agreement_groups_;  // not state: for one piece of advice
+  const std::vector<Suspect>& suspects_;     // not state: for one piece of advice
   Which out_;
   Which rest_;
 };
 
 }  // namespace
 
-std::string names_of(std::span<const Survey> members, const Which& which) {
+std::string names_of(std::span<const DirectoryScan> members, const Which& which) {
   Which sorted = which;
   std::ranges::sort(sorted);
   std::string out;
@@ -224,9 +225,9 @@ std::string names_of(std::span<const Survey> members, const Which& which) {
   return out;
 }
 
-Advice keep_copies_of(std::span<const Survey> members) {
+Advice keep_copies_of(std::span<const DirectoryScan> members) {
   std::string all;
-  for (const Survey& one : members) all += (all.empty() ? "" : " ") + path_of(one);
+  for (const DirectoryScan& one : members) all += (all.empty() ? "" : " ") + path_of(one);
   Advice out;
   out.commands = {text(
       R"(for d in {}; do [ -e "$d.kept" ] || cp -a "$d" "$d.kept"; done   # with all members stopped)",
@@ -238,9 +239,9 @@ Advice keep_copies_of(std::span<const Survey> members) {
   return out;
 }
 
-Advice advice_of(std::span<const Survey> members, const Camps& camps,
+Advice advice_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
                  const std::vector<Suspect>& suspects) {
-  return Adviser(members, camps, suspects).advise();
+  return Adviser(members, agreement_groups, suspects).advise();
 }
 
 std::string to_text(const Advice& advice) {

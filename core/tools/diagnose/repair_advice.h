@@ -32,14 +32,14 @@ struct Suspect {
       {};  // what would prove it wrong; empty = that the copy was damaged on its way
 };
 
-Advice advice_of(std::span<const Survey> members, const Camps& camps,
+Advice advice_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
                  const std::vector<Suspect>& suspects);
 
 // The commands that keep every directory, and the one that undoes whatever came after them.
-Advice keep_copies_of(std::span<const Survey> members);
+Advice keep_copies_of(std::span<const DirectoryScan> members);
 
 // "n1, n2 and n3"
-std::string names_of(std::span<const Survey> members, const Which& which);
+std::string names_of(std::span<const DirectoryScan> members, const Which& which);
 
 std::string to_text(const Advice& advice);
 

@@ -6,15 +6,16 @@
 #include "tools/export/requests.h"
 #include "tools/export/tables.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 // Who waits, over work in two halves of equal length.
 class Waiting {
  public:
-  explicit Waiting(const Patience& patience) : patience_(patience) {}
+  explicit Waiting(const ProgressCallback& progress_callback)
+      : progress_callback_(progress_callback) {}
 
-  Patience half() {
+  ProgressCallback half() {
     ++half_;
     return {
         .go_on = [](void* self, std::uint64_t done,
@@ -27,18 +28,19 @@ class Waiting {
  private:
   bool lasts(std::uint64_t done, std::uint64_t all) {
     const std::uint64_t before = half_ == 1 ? 0 : all;
-    has_ended_ = has_ended_ || !patience_.lasts(before + done, 2 * all);
+    has_ended_ = has_ended_ || !progress_callback_.lasts(before + done, 2 * all);
     return !has_ended_;
   }
 
-  const Patience& patience_;
+  const ProgressCallback& progress_callback_;
   int half_ = 0;
   bool has_ended_ = false;
 };
 
-template <std::string (*kWrite)(const RunTrace&, const Patience&)>
-std::optional<std::string> of_trace(const sim::Timeline& timeline, const Patience& patience) {
-  Waiting waiting(patience);
+template <std::string (*kWrite)(const RunTrace&, const ProgressCallback&)>
+std::optional<std::string> of_trace(const sim::Timeline& timeline,
+                                    const ProgressCallback& progress_callback) {
+  Waiting waiting(progress_callback);
   const RunTrace trace = trace_of(timeline, waiting.half());
   if (waiting.has_ended()) return std::nullopt;
   std::string out = kWrite(trace, waiting.half());
@@ -46,9 +48,10 @@ std::optional<std::string> of_trace(const sim::Timeline& timeline, const Patienc
   return out;
 }
 
-template <std::string (*kWrite)(const sim::Timeline&, const Patience&)>
-std::optional<std::string> of_world(const sim::Timeline& timeline, const Patience& patience) {
-  Waiting waiting(patience);
+template <std::string (*kWrite)(const sim::Timeline&, const ProgressCallback&)>
+std::optional<std::string> of_world(const sim::Timeline& timeline,
+                                    const ProgressCallback& progress_callback) {
+  Waiting waiting(progress_callback);
   std::string out = kWrite(timeline, waiting.half());
   if (waiting.has_ended()) return std::nullopt;
   return out;
@@ -85,4 +88,4 @@ const Format* find_format(std::string_view name) {
   return found == kFormats.end() ? nullptr : &*found;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -13,7 +13,7 @@
 #include "sim/timeline.h"
 #include "tools/export/run_trace.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 struct Format {
   std::string_view name;    // "shiviz"
@@ -21,7 +21,7 @@ struct Format {
   std::string_view words;   // "a log for ShiViz: who knew of what"
   // Nothing = nobody waited for the end.
   std::optional<std::string> (*write)(const sim::Timeline& timeline,
-                                      const Patience& patience) = nullptr;
+                                      const ProgressCallback& progress_callback) = nullptr;
 };
 
 std::span<const Format> formats();
@@ -30,23 +30,23 @@ const Format* find_format(std::string_view name);
 
 // Two lines an event: its text; its host and vector clock. Heartbeats are left out.
 // from: bitbucket.org/bestchai/shiviz (log parsing: the default expression)
-std::string to_shiviz(const RunTrace& trace, const Patience& patience);
+std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_callback);
 // What the log of to_shiviz is read with.
 inline constexpr std::string_view kShivizExpression =
     R"((?<event>.*)\n(?<host>\S*) (?<clock>{.*}))";
 
 // Members and clients as processes, lanes as threads, messages as spans from one to the other.
 // from: the Trace Event Format, which ui.perfetto.dev and chrome://tracing read
-std::string to_perfetto(const RunTrace& trace, const Patience& patience);
+std::string to_perfetto(const RunTrace& trace, const ProgressCallback& progress_callback);
 
 // A sequence diagram of the end of the run: as much as Mermaid takes.
 // from: mermaid.js.org/syntax/sequenceDiagram.html
-std::string to_mermaid(const RunTrace& trace, const Patience& patience);
+std::string to_mermaid(const RunTrace& trace, const ProgressCallback& progress_callback);
 
 // An object a step.
-std::string to_json_lines(const RunTrace& trace, const Patience& patience);
+std::string to_json_lines(const RunTrace& trace, const ProgressCallback& progress_callback);
 
 // Members as lanes, messages as arrows from left to right, as SVG.
-std::string to_svg(const RunTrace& trace, const Patience& patience);
+std::string to_svg(const RunTrace& trace, const ProgressCallback& progress_callback);
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

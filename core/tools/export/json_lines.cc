@@ -2,7 +2,7 @@
 #include "base/text.h"
 #include "tools/export/formats.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 std::string letter_json(const TracedLetter& letter) {
@@ -13,10 +13,10 @@ std::string letter_json(const TracedLetter& letter) {
 
 }  // namespace
 
-std::string to_json_lines(const RunTrace& trace, const Patience& patience) {
+std::string to_json_lines(const RunTrace& trace, const ProgressCallback& progress_callback) {
   std::string out;
   for (const TracedStep& step : trace.steps) {
-    if (!patience.lasts(step.position, trace.steps.size())) break;
+    if (!progress_callback.lasts(step.position, trace.steps.size())) break;
     out += text(R"({{"step":{},"time":{})", step.position, step.when.value());
     if (step.at.no != 0) out += text(R"(,"at":"{}")", server::to_text(step.at));
     if (!step.part.empty()) out += text(",\"part\":{}", json_string(step.part));
@@ -31,4 +31,4 @@ std::string to_json_lines(const RunTrace& trace, const Patience& patience) {
   return out;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

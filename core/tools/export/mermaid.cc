@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "tools/export/formats.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 // Mermaid refuses diagrams of more than 50,000 characters; some are for its head.
@@ -39,12 +39,12 @@ std::string line_of(const RunTrace& trace, const TracedStep& step) {
 
 }  // namespace
 
-std::string to_mermaid(const RunTrace& trace, const Patience& patience) {
+std::string to_mermaid(const RunTrace& trace, const ProgressCallback& progress_callback) {
   std::vector<std::string> lines;
   std::size_t size = 0;
   std::size_t left_out = 0;
   for (std::size_t i = trace.steps.size(); i > 0; --i) {
-    if (!patience.lasts(trace.steps.size() - i, trace.steps.size())) break;
+    if (!progress_callback.lasts(trace.steps.size() - i, trace.steps.size())) break;
     std::string line = line_of(trace, trace.steps[i - 1]);
     if (size + line.size() > kMermaidCharacters) {
       left_out = i;
@@ -65,4 +65,4 @@ std::string to_mermaid(const RunTrace& trace, const Patience& patience) {
   return out;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

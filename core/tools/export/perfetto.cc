@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "tools/export/formats.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 // Clients stand behind the members.
@@ -22,19 +22,19 @@ class Writer {
  public:
   explicit Writer(const RunTrace& trace) : trace_(trace) {}
 
-  std::string write(const Patience& patience) {
+  std::string write(const ProgressCallback& progress_callback) {
     for (const server::Address& party : trace_.parties) {
       add(text(R"("ph":"M","name":"process_name","pid":{},"tid":0,"args":{{"name":{}}})",
                process_of(party), json_string(server::to_text(party))));
     }
     const std::size_t all = trace_.steps.size();
     for (const TracedStep& step : trace_.steps) {
-      if (!patience.lasts(step.position, all)) break;
+      if (!progress_callback.lasts(step.position, all)) break;
       add_step(step);
     }
     std::uint64_t id = 0;
     for (const TracedLetter& letter : trace_.letters) {
-      if (!patience.lasts(letter.came, all)) break;
+      if (!progress_callback.lasts(letter.came, all)) break;
       add_letter(letter, ++id);
     }
     return "{\"displayTimeUnit\":\"ns\",\"traceEvents\":[\n" + out_ + "\n]}\n";
@@ -84,8 +84,8 @@ class Writer {
 
 }  // namespace
 
-std::string to_perfetto(const RunTrace& trace, const Patience& patience) {
-  return Writer(trace).write(patience);
+std::string to_perfetto(const RunTrace& trace, const ProgressCallback& progress_callback) {
+  return Writer(trace).write(progress_callback);
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -7,10 +7,10 @@
 #include "base/text.h"
 #include "sim/client/external_clients.h"
 #include "sim/look_up.h"
-#include "tools/export/csv.h"
 #include "sim/narration/naming.h"
+#include "tools/export/csv.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 // "/a", "/a/*" for all that begin with it, "/a to /b"
@@ -93,7 +93,7 @@ std::string clock_text(Nanos time) {
   return text("{}.{:06}", micros / kMicros, micros % kMicros);
 }
 
-std::string answer_of(const rpc::Request& request, const client::GuestNews& told) {
+std::string answer_of(const rpc::Request& request, const client::ExternalClientNews& told) {
   if (told.error) return told.error->detail;
   const auto* response = get_if<rpc::Response>(&told.what);
   if (response == nullptr) return "answered";
@@ -127,30 +127,32 @@ std::string asked_words(const rpc::WatchRequest& request) {
   return out;
 }
 
-std::string requests_table(const sim::Timeline& timeline, const Patience& patience) {
+std::string requests_table(const sim::Timeline& timeline,
+                           const ProgressCallback& progress_callback) {
   std::string out = csv_line({"step", "client", "member", "request"});
   for (std::size_t step = 1; step <= timeline.position(); ++step) {
-    if (!patience.lasts(step, timeline.position())) break;
+    if (!progress_callback.lasts(step, timeline.position())) break;
     const sim::Action& action = timeline.action_before(step);
     const auto add = [&](const auto* asked) {
       if (asked == nullptr) return;
       out += csv_line({text("{}", step), text("c{}", get<sim::Submit>(action).client),
                        text("n{}", asked->via), csv_cell(asked_words(asked->request))});
     };
-    add(sim::guest_submitted<client::GuestAsk>(action));
-    add(sim::guest_submitted<client::GuestWatch>(action));
+    add(sim::external_client_submitted<client::ExternalClientAsk>(action));
+    add(sim::external_client_submitted<client::ExternalClientWatch>(action));
   }
   return out;
 }
 
-std::string answers_table(const sim::Timeline& timeline, const Patience& patience) {
+std::string answers_table(const sim::Timeline& timeline,
+                          const ProgressCallback& progress_callback) {
   std::vector<Conversation> all;
   std::map<client::Ticket, std::size_t> open;
   sim::World world(timeline.config());
   for (std::size_t step = 1; step <= timeline.position(); ++step) {
-    if (!patience.lasts(step, timeline.position())) break;
+    if (!progress_callback.lasts(step, timeline.position())) break;
     const sim::Action& action = timeline.action_before(step);
-    const auto* ask = sim::guest_submitted<client::GuestAsk>(action);
+    const auto* ask = sim::external_client_submitted<client::ExternalClientAsk>(action);
     if (!world.perform(action)) break;
     if (ask != nullptr) {
       open[ask->ticket] = all.size();
@@ -160,7 +162,7 @@ std::string answers_table(const sim::Timeline& timeline, const Patience& patienc
                      .asked = world.now(),
                      .request = ask->request});
     }
-    for (const client::GuestNews& told : world.told()) {
+    for (const client::ExternalClientNews& told : world.told()) {
       const auto found = open.find(told.ticket);
       if (found == open.end()) continue;
       Conversation& one = all[found->second];
@@ -176,4 +178,4 @@ std::string answers_table(const sim::Timeline& timeline, const Patience& patienc
   return out;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

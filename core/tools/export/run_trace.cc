@@ -5,10 +5,10 @@
 #include <set>
 #include <utility>
 
-#include "sim/replay.h"
 #include "sim/narration/step_context.h"
+#include "sim/replay.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using server::Address;
@@ -35,13 +35,13 @@ std::string action_text(const sim::Action& action) {
 
 class Tracer {
  public:
-  RunTrace trace(const sim::Timeline& timeline, const Patience& patience) {
+  RunTrace trace(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
     sim::World world(timeline.config());
     for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
       parties_.insert(server::member_address(no));
     }
     for (std::size_t at = 1; at <= timeline.position(); ++at) {
-      if (!patience.lasts(at, timeline.position())) break;
+      if (!progress_callback.lasts(at, timeline.position())) break;
       const sim::World before = world;
       const sim::Action& action = timeline.action_before(at);
       sim::walk_on(timeline, at - 1, world);
@@ -117,8 +117,8 @@ class Tracer {
 
 }  // namespace
 
-RunTrace trace_of(const sim::Timeline& timeline, const Patience& patience) {
-  return Tracer().trace(timeline, patience);
+RunTrace trace_of(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
+  return Tracer().trace(timeline, progress_callback);
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

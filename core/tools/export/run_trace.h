@@ -9,10 +9,10 @@
 
 #include "base/progress_callback.h"
 #include "server/packet.h"
-#include "sim/timeline.h"
 #include "sim/narration/narration.h"
+#include "sim/timeline.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 struct TracedStep {
   std::size_t position = 0;
@@ -44,6 +44,6 @@ struct RunTrace {
 };
 
 // Up to the timeline's cursor, or until nobody waits any more.
-RunTrace trace_of(const sim::Timeline& timeline, const Patience& patience = {});
+RunTrace trace_of(const sim::Timeline& timeline, const ProgressCallback& progress_callback = {});
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

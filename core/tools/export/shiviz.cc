@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "tools/export/formats.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using VectorClock = std::map<std::string, std::uint64_t>;
@@ -28,7 +28,7 @@ std::string one_line(std::string words) {
 
 }  // namespace
 
-std::string to_shiviz(const RunTrace& trace, const Patience& patience) {
+std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_callback) {
   std::map<std::string, VectorClock> clocks;
   std::map<std::size_t, VectorClock> sent;  // by letter's sending step
   for (const TracedLetter& one : trace.letters) {
@@ -36,7 +36,7 @@ std::string to_shiviz(const RunTrace& trace, const Patience& patience) {
   }
   std::string out;
   for (const TracedStep& step : trace.steps) {
-    if (!patience.lasts(step.position, trace.steps.size())) break;
+    if (!progress_callback.lasts(step.position, trace.steps.size())) break;
     if (step.at.no == 0) continue;
     const std::string host = server::to_text(step.at);
     VectorClock& clock = clocks[host];
@@ -56,4 +56,4 @@ std::string to_shiviz(const RunTrace& trace, const Patience& patience) {
   return out;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

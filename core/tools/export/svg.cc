@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "tools/export/formats.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 constexpr std::size_t kLeft = 50;
@@ -33,15 +33,16 @@ std::string xml(std::string_view words) {
 
 class Drawing {
  public:
-  Drawing(const RunTrace& trace, const Patience& patience) : trace_(trace), patience_(patience) {
+  Drawing(const RunTrace& trace, const ProgressCallback& progress_callback)
+      : trace_(trace), progress_callback_(progress_callback) {
     for (const TracedLetter& one : trace.letters) {
-      if (!patience.lasts(one.came, trace.steps.size())) return;
+      if (!progress_callback.lasts(one.came, trace.steps.size())) return;
       if (!is_shown(one)) continue;
       columns_[one.sent];
       columns_[one.came];
     }
     for (const TracedStep& one : trace.steps) {
-      if (!patience.lasts(one.position, trace.steps.size())) return;
+      if (!progress_callback.lasts(one.position, trace.steps.size())) return;
       if (is_told(one)) columns_[one.position];
     }
     while (columns_.size() > kMostColumns) columns_.erase(columns_.begin());
@@ -68,12 +69,12 @@ class Drawing {
     }
     const std::size_t all = trace_.steps.size();
     for (const TracedLetter& one : trace_.letters) {
-      if (!patience_.lasts(one.came, all)) break;
+      if (!progress_callback_.lasts(one.came, all)) break;
       out += arrow(one);
     }
     for (const TracedStep& one : trace_.steps) {
-      if (!patience_.lasts(one.position, all)) break;
-      out += deed(one);
+      if (!progress_callback_.lasts(one.position, all)) break;
+      out += operation(one);
     }
     return out + "</svg>\n";
   }
@@ -103,7 +104,7 @@ class Drawing {
         one.came);
   }
 
-  std::string deed(const TracedStep& one) const {
+  std::string operation(const TracedStep& one) const {
     if (!is_told(one) || !columns_.contains(one.position)) return {};
     return text(
         "<circle cx=\"{}\" cy=\"{}\" r=\"5\" fill=\"#2f6db5\"><title>step {}: {}</title>"
@@ -112,15 +113,15 @@ class Drawing {
   }
 
   const RunTrace& trace_;
-  const Patience& patience_;
+  const ProgressCallback& progress_callback_;
   std::map<std::size_t, std::size_t> columns_;  // by step, its x
   std::size_t width_ = 0;
 };
 
 }  // namespace
 
-std::string to_svg(const RunTrace& trace, const Patience& patience) {
-  return Drawing(trace, patience).draw();
+std::string to_svg(const RunTrace& trace, const ProgressCallback& progress_callback) {
+  return Drawing(trace, progress_callback).draw();
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

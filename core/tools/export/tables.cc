@@ -12,7 +12,7 @@
 #include "sim/narration/branch_summary.h"
 #include "tools/export/csv.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using Cells = std::vector<std::string>;
@@ -44,10 +44,10 @@ std::string_view role_text(raft::RoleName role) {
 
 }  // namespace
 
-std::string steps_table(const RunTrace& trace, const Patience& patience) {
+std::string steps_table(const RunTrace& trace, const ProgressCallback& progress_callback) {
   std::string out = csv_line({"step", "seconds", "at", "part", "rank", "what happened", "action"});
   for (const TracedStep& one : trace.steps) {
-    if (!patience.lasts(one.position, trace.steps.size())) break;
+    if (!progress_callback.lasts(one.position, trace.steps.size())) break;
     out += csv_line({number(one.position), seconds_text(one.when),
                      one.at.no == 0 ? std::string() : server::to_text(one.at), csv_cell(one.part),
                      std::string(to_text(one.rank)), csv_cell(one.text), csv_cell(one.action)});
@@ -55,7 +55,7 @@ std::string steps_table(const RunTrace& trace, const Patience& patience) {
   return out;
 }
 
-std::string members_table(const sim::Timeline& timeline, const Patience& /*short*/) {
+std::string members_table(const sim::Timeline& timeline, const ProgressCallback& /*short*/) {
   std::string out = csv_line({"member", "state", "role", "term", "commit", "applied", "revision",
                               "compacted", "last entry"});
   const sim::World& world = timeline.world();
@@ -63,7 +63,7 @@ std::string members_table(const sim::Timeline& timeline, const Patience& /*short
     const server::Member& member = world.member(no);
     Cells row{text("n{}", no), std::string(server::to_text(member.status()))};
     if (member.up()) {
-      const server::Running& run = member.running();
+      const server::VolatileState& run = member.running();
       row.emplace_back(role_text(run.raft.role()));
       for (const std::uint64_t one :
            {run.raft.term().value(), run.raft.log().committed().value(), run.applied.value()}) {
@@ -78,9 +78,9 @@ std::string members_table(const sim::Timeline& timeline, const Patience& /*short
   return out;
 }
 
-std::string keys_table(const sim::Timeline& timeline, const Patience& patience) {
+std::string keys_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
   std::string out = csv_line({"key", "created", "changed", "version", "lease", "value"});
-  const server::Running* const run = sim::find_furthest(timeline.world());
+  const server::VolatileState* const run = sim::find_furthest(timeline.world());
   if (run == nullptr) return out;
   rpc::RangeRequest all;
   all.key = Blob(BytesView("\0", 1));
@@ -91,21 +91,23 @@ std::string keys_table(const sim::Timeline& timeline, const Patience& patience) 
     if (!found) return out;
     for (const mvccpb::KeyValue& one : found->kvs) out += csv_line(row_of(one));
     const auto left = static_cast<std::uint64_t>(done + found->count);
-    if (!found->more || !patience.lasts(static_cast<std::uint64_t>(done), left)) return out;
+    if (!found->more || !progress_callback.lasts(static_cast<std::uint64_t>(done), left))
+      return out;
     // The next key that there can be.
     all.key = Blob(Bytes(found->kvs.back().key.view()) + '\0');
   }
 }
 
-std::string changes_table(const sim::Timeline& timeline, const Patience& patience) {
+std::string changes_table(const sim::Timeline& timeline,
+                          const ProgressCallback& progress_callback) {
   std::string out =
       csv_line({"revision", "change", "key", "created", "changed", "version", "lease", "value"});
-  const server::Running* const run = sim::find_furthest(timeline.world());
+  const server::VolatileState* const run = sim::find_furthest(timeline.world());
   if (run == nullptr) return out;
   std::uint64_t done = 0;
   run->backend.range(backend::View::Batch, backend::Bucket::Key, "", "", 0,
                      [&](BytesView key, BytesView value) {
-                       if (!patience.lasts(done++, 0)) return;
+                       if (!progress_callback.lasts(done++, 0)) return;
                        const auto row = mvcc::decode_bucket_key(key);
                        const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
                        if (!row || !pair) return;
@@ -116,15 +118,15 @@ std::string changes_table(const sim::Timeline& timeline, const Patience& patienc
   return out;
 }
 
-std::string calls_table(const sim::Timeline& timeline, const Patience& patience) {
+std::string calls_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
   std::string out =
       csv_line({"client", "call", "asked at step", "answered at step", "outcome", "request"});
-  Chronicle chronicle;
+  BranchSummary branch_summary;
   const std::size_t length = timeline.branches()[timeline.branch()].length();
-  while (!chronicle.follow(timeline, kStepsAtOnce)) {
-    if (!patience.lasts(chronicle.ranks().size(), length)) return out;
+  while (!branch_summary.follow(timeline, kStepsAtOnce)) {
+    if (!progress_callback.lasts(branch_summary.ranks().size(), length)) return out;
   }
-  for (const Bar& one : chronicle.calls()) {
+  for (const Bar& one : branch_summary.calls()) {
     if (one.from > timeline.position()) continue;
     const bool is_open = one.to == 0 || one.to > timeline.position();
     const std::string outcome = is_open                  ? "waits"
@@ -136,4 +138,4 @@ std::string calls_table(const sim::Timeline& timeline, const Patience& patience)
   return out;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

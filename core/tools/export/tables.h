@@ -8,13 +8,13 @@
 #include "sim/timeline.h"
 #include "tools/export/run_trace.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
-std::string steps_table(const RunTrace& trace, const Patience& patience);
-std::string members_table(const sim::Timeline& timeline, const Patience& patience);
+std::string steps_table(const RunTrace& trace, const ProgressCallback& progress_callback);
+std::string members_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
 // Of the member that is furthest.
-std::string keys_table(const sim::Timeline& timeline, const Patience& patience);
-std::string changes_table(const sim::Timeline& timeline, const Patience& patience);
-std::string calls_table(const sim::Timeline& timeline, const Patience& patience);
+std::string keys_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
+std::string changes_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
+std::string calls_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

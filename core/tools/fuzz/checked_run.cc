@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "base/text.h"
-#include "sim/invariants/member_invariants.h"
-#include "sim/invariants/run_invariants.h"
 #include "script/console/show/settled.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
+#include "sim/invariants/member_invariants.h"
+#include "sim/invariants/run_invariants.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 // For coming to rest. units: steps
@@ -37,21 +37,21 @@ bool is_act(const sim::Action& action) {
          !holds_alternative<sim::ClientWake>(action);
 }
 
-bool Trial::perform(const sim::Action& action) {
+bool CheckedRun::perform(const sim::Action& action) {
   if (!perform_one(action)) return false;
   hear_programs();
   return true;
 }
 
-void Trial::hear_programs() {
+void CheckedRun::hear_programs() {
   while (const std::uint32_t no = found_ ? 0 : world_.awaited_program()) {
-    const auto reply = claims_.programs.ask(world_, no);
+    const auto reply = invariants_.programs.ask(world_, no);
     if (!reply) return judge({{"NobodyPanics", text("n{}: {}", no, reply.error().detail)}});
     perform_one(*reply);
   }
 }
 
-bool Trial::perform_one(const sim::Action& action) {
+bool CheckedRun::perform_one(const sim::Action& action) {
   const checks::Past before(world_, action);
   if (!world_.perform(action)) return false;
   actions_.push_back(action);
@@ -60,25 +60,26 @@ bool Trial::perform_one(const sim::Action& action) {
   if (panicked != 0) {
     judge({{"NobodyPanics", text("n{}: {}", panicked, world_.member(panicked).panic_text())}});
   }
-  if (!claims_.own.empty()) judge_own_claims();
+  if (!invariants_.own.empty()) judge_own_invariants();
   return true;
 }
 
-void Trial::judge_own_claims() {
+void CheckedRun::judge_own_invariants() {
   const lang::WorldTerms terms(world_);
-  for (const lang::Expression& claim : claims_.own) {
-    const auto truth = lang::holds(claim, terms);
-    if (truth && !*truth) judge({{kOwnClaim, text("{} does not hold", lang::to_text(claim))}});
+  for (const lang::Expression& invariant : invariants_.own) {
+    const auto truth = lang::holds(invariant, terms);
+    if (truth && !*truth)
+      judge({{kOwnInvariant, text("{} does not hold", lang::to_text(invariant))}});
   }
 }
 
-void Trial::look() {
+void CheckedRun::look() {
   if (found_) return;
   judge(checks::state_violations(world_));
   found_at_rest_ = found_.has_value();
 }
 
-void Trial::come_to_rest() {
+void CheckedRun::come_to_rest() {
   // Nobody knows what a program still has in mind.
   if (!config_.program.empty()) {
     judge(checks_.run_violations(world_));
@@ -98,7 +99,7 @@ void Trial::come_to_rest() {
     perform(*next);
   }
   if (found_) {
-    found_at_rest_ = found_->claim == "Progress";
+    found_at_rest_ = found_->invariant == "Progress";
     return;
   }
   // Nobody can lead without a majority, either: a shorter run that lacks one is no shorter run of this.
@@ -106,12 +107,12 @@ void Trial::come_to_rest() {
                            lang::why_unsettled(world_).value_or("nobody leads"))}});
 }
 
-void Trial::judge(Violations violations) {
+void CheckedRun::judge(Violations violations) {
   if (found_) return;
   const auto first = std::ranges::find_if(violations, [&](const Violation& one) {
-    return claims_.alone.empty() || one.claim == claims_.alone;
+    return invariants_.alone.empty() || one.invariant == invariants_.alone;
   });
   if (first != violations.end()) found_ = std::move(*first);
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -1,4 +1,4 @@
-// Trial: a world to which actions are performed, with all claims looked at after each of them.
+// CheckedRun: a world to which actions are performed, with all claims looked at after each of them.
 //   used by: fuzzer.h, shrink.h    uses: sim, check, lang
 //   invariant: equal configurations and actions break the same claim at the same step.
 #pragma once
@@ -9,19 +9,19 @@
 #include <vector>
 
 #include "base/violation.h"
-#include "sim/invariants/world_checks.h"
 #include "script/language/expression/expression.h"
 #include "sim/action.h"
 #include "sim/external_nodes.h"
+#include "sim/invariants/world_checks.h"
 #include "sim/world.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 
 // Somebody's, a client's or fate's; everything else the schedule does by itself sooner or later.
 bool is_act(const sim::Action& action);
 
 // What a search looks for beside the built-in claims, or among them.
-struct Claims {
+struct InvariantFilter {
   // A user's: conditions that are to hold after every step. Where one cannot be said, it is not broken.
   std::vector<lang::Expression> own;
   std::string alone;  // the only claim that counts; empty = the first that breaks
@@ -29,12 +29,12 @@ struct Claims {
   sim::Programs programs = {};
 };
 // The name of a violation of one of them.
-inline constexpr const char* kOwnClaim = "always";
+inline constexpr const char* kOwnInvariant = "always";
 
-class Trial {
+class CheckedRun {
  public:
-  explicit Trial(const sim::WorldConfig& config, Claims claims = {})
-      : config_(config), claims_(std::move(claims)), world_(config) {
+  explicit CheckedRun(const sim::WorldConfig& config, InvariantFilter invariants = {})
+      : config_(config), invariants_(std::move(invariants)), world_(config) {
     hear_programs();
   }
 
@@ -47,7 +47,7 @@ class Trial {
   void come_to_rest();
 
   const sim::WorldConfig& config() const { return config_; }
-  const Claims& claims() const { return claims_; }
+  const InvariantFilter& invariants() const { return invariants_; }
   const sim::World& world() const { return world_; }
   // What happened, in its order; after its last action the claim broke, if one is broken.
   const std::vector<sim::Action>& actions() const { return actions_; }
@@ -59,10 +59,10 @@ class Trial {
   bool perform_one(const sim::Action& action);
   void hear_programs();
   void judge(Violations violations);
-  void judge_own_claims();
+  void judge_own_invariants();
 
   sim::WorldConfig config_;
-  Claims claims_;
+  InvariantFilter invariants_;
   sim::World world_;
   checks::WorldChecks checks_;
   std::vector<sim::Action> actions_;
@@ -70,4 +70,4 @@ class Trial {
   bool found_at_rest_ = false;
 };
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

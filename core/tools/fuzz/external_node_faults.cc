@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "tools/fuzz/fuzzer.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 using server::Member;
@@ -35,7 +35,7 @@ bool has_just_promised(const Member& member) {
 
 // The timer of another member that runs out next: who is asked for a vote then asks, too.
 std::optional<Action> next_timer(const sim::World& world, std::uint32_t but) {
-  for (const auto& [row, on] : world.agenda()) {
+  for (const auto& [row, on] : world.event_queue()) {
     const bool is_timer = row.subject.kind == sim::Subject::Kind::Lane &&
                           row.subject.lane.kind == server::LaneKind::Timer;
     if (is_timer && row.subject.owner != but) return sim::action_of(world, row.subject);
@@ -45,7 +45,7 @@ std::optional<Action> next_timer(const sim::World& world, std::uint32_t but) {
 
 }  // namespace
 
-void Hunter::ask_programs() {
+void Fuzzer::ask_programs() {
   const std::uint64_t key = pick(kAskedKeys);
   const std::string who = text("c{}", 1 + pick(3));
   const std::string where = text("--endpoints=n{}", some_member());
@@ -58,7 +58,7 @@ void Hunter::ask_programs() {
   ++values_;
 }
 
-void Hunter::step_programs() {
+void Fuzzer::step_programs() {
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     const Member& member = world().member(no);
     if (member.up()) continue;
@@ -72,12 +72,12 @@ void Hunter::step_programs() {
   const std::uint64_t dice = pick(1000);
   if (dice < 8) return crash(some_member());
   if (dice < 30) return ask_programs();
-  if (dice < 36) return cut_or_mend();
+  if (dice < 36) return cut_or_heal();
   const auto next = world().next();
   if (!next) return ask_programs();
   Action chosen = *next;
   std::uint64_t skip = pick(3) == 0 ? pick(kAsGood) : 0;
-  for (const auto& [row, on] : world().agenda()) {
+  for (const auto& [row, on] : world().event_queue()) {
     if (world().held().contains(row.subject)) continue;
     chosen = sim::action_of(world(), row.subject);
     if (skip-- == 0) break;
@@ -104,4 +104,4 @@ void Hunter::step_programs() {
   perform(chosen);
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

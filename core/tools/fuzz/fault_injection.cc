@@ -2,12 +2,12 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/invariants/member_invariants.h"
 #include "script/console/show/settled.h"
-#include "tools/fuzz/fuzzer.h"
+#include "sim/invariants/member_invariants.h"
 #include "sim/look_up.h"
+#include "tools/fuzz/fuzzer.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 using server::LaneKind;
@@ -20,7 +20,7 @@ constexpr std::array kStalling{LaneKind::Raft,    LaneKind::Raft,     LaneKind::
                                LaneKind::Lease,   LaneKind::Snapshot, LaneKind::SnapReceive,
                                LaneKind::Compact, LaneKind::Node,     LaneKind::SyncWatchers};
 // Shorter than an election, longer, and longer than a lease. units: steps
-constexpr std::array<std::uint64_t, 4> kPatience{100, 800, 4'000, 12'000};
+constexpr std::array<std::uint64_t, 4> kTimeLimit{100, 800, 4'000, 12'000};
 
 // It is about to have another file.
 bool gets_snapshot(const Member& member) {
@@ -37,7 +37,7 @@ constexpr Dangers kUsual{.compacting = 40, .copied = 100, .replaced = 60};
 constexpr Dangers kGreat{.compacting = 40, .copied = 12, .replaced = 8};
 
 // 0 = it is in danger of nothing.
-std::uint64_t danger(const server::Running& run, const Dangers& dangers) {
+std::uint64_t danger(const server::VolatileState& run, const Dangers& dangers) {
   if (!run.compact.jobs.empty()) return dangers.compacting;
   if (run.batch_tx.owner == LaneKind::Handler) return dangers.copied;
   if (run.raft.log().unstable().has_snapshot()) return dangers.replaced;
@@ -53,50 +53,52 @@ constexpr std::uint64_t kRound = 1'500;  // longer than a client waits. units: s
 
 }  // namespace
 
-void Hunter::strike() {
+void Fuzzer::inject_fault() {
   static constexpr std::array kBlows{
-      Deed{Habit::Crashes, 4, &Hunter::crash_somebody}, Deed{Habit::Cuts, 6, &Hunter::cut_or_mend},
-      Deed{Habit::Stalls, 4, &Hunter::stall}, Deed{Habit::Delays, 6, &Hunter::delay},
-      Deed{Habit::Clocks, 1, &Hunter::turn_clock}};
-  const Deed* blow = choose(kBlows, 0);
-  if (blow == nullptr) return follow();
-  (this->*blow->act)();
+      TrafficEvent{SwarmFeature::Crashes, 4, &Fuzzer::crash_any_member},
+      TrafficEvent{SwarmFeature::Cuts, 6, &Fuzzer::cut_or_heal},
+      TrafficEvent{SwarmFeature::Stalls, 4, &Fuzzer::stall},
+      TrafficEvent{SwarmFeature::Delays, 6, &Fuzzer::delay},
+      TrafficEvent{SwarmFeature::Clocks, 1, &Fuzzer::turn_clock}};
+  const TrafficEvent* pending_fault = choose(kBlows, 0);
+  if (pending_fault == nullptr) return follow();
+  (this->*pending_fault->act)();
 }
 
 // Whoever is down comes back soon, and so does whoever lacks what no log has any more; whoever is in the middle of
 // something is in danger.
-bool Hunter::tempted() {
-  if (!world().held().empty() && pick(patience_) == 0) {
+bool Fuzzer::targeted() {
+  if (!world().held().empty() && pick(time_limit_) == 0) {
     let_go();
     return true;
   }
-  if (adds_members_ && pick(300) == 0 && is_somebody_awaited()) {
+  if (adds_members_ && pick(300) == 0 && is_reply_awaited()) {
     let_in();
     return true;
   }
   if (is_aimed_ && (stops_a_call() || stops_an_election())) return true;
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-    if (tempted_by(world().member(no))) return true;
+    if (targeted_by(world().member(no))) return true;
   }
   if (world().network().cuts().empty() || pick(50) != 0 || !needs_snapshot()) return false;
-  mend_all();
+  heal_all();
   return true;
 }
 
-bool Hunter::tempted_by(const Member& member) {
+bool Fuzzer::targeted_by(const Member& member) {
   if (!member.up()) {
     if (!is_missing(member.no()) || pick(is_soon_back() ? 60 : 400) != 0) return false;
     restart_one();
     return true;
   }
-  if (habits_.has(Habit::Defrags) && gets_snapshot(member) && pick(60) == 0) {
+  if (features_.has(SwarmFeature::Defrags) && gets_snapshot(member) && pick(60) == 0) {
     defragment(member.no());
     return true;
   }
-  return habits_.has(Habit::Crashes) && endangers(member);
+  return features_.has(SwarmFeature::Crashes) && endangers(member);
 }
 
-bool Hunter::endangers(const Member& member) {
+bool Fuzzer::endangers(const Member& member) {
   if (is_aimed_ && has_new_file(member) && pick(30) == 0) {
     copied_ = 0;
     crash(member.no());
@@ -111,30 +113,30 @@ bool Hunter::endangers(const Member& member) {
 }
 
 // What the new file lacks, or has too much, shows when it is read.
-bool Hunter::has_new_file(const Member& member) {
+bool Fuzzer::has_new_file(const Member& member) {
   const bool copies = member.running().batch_tx.owner == LaneKind::Handler;
   if (copies) copied_ = member.no();
   return !copies && copied_ == member.no();
 }
 
 // What died in the middle of something is to do it once more, and to come to its end.
-bool Hunter::is_spared() const {
+bool Fuzzer::is_spared() const {
   constexpr std::uint64_t kSpared = 800;
   return is_aimed_ && died_at_ != 0 && steps() < died_at_ + kSpared;
 }
 
 // Where the log is short, absences are long: who comes back gets a snapshot.
-bool Hunter::is_soon_back() const {
-  const bool may_be_left = !is_aimed_ || habits_.has(Habit::Cuts);
+bool Fuzzer::is_soon_back() const {
+  const bool may_be_left = !is_aimed_ || features_.has(SwarmFeature::Cuts);
   return !leaves_behind() || !may_be_left;
 }
 
 // Of what stands still in the middle, the world around it goes on.
-bool Hunter::stops_a_call() {
-  if (!habits_.has(Habit::Stalls) || !world().held().empty()) return false;
+bool Fuzzer::stops_a_call() {
+  if (!features_.has(SwarmFeature::Stalls) || !world().held().empty()) return false;
   const Member& member = world().member(some_member());
   if (!member.up() || member.running().handlers.empty() || pick(40) != 0) return false;
-  patience_ = kPatience[pick(kPatience.size())];
+  time_limit_ = kTimeLimit[pick(kTimeLimit.size())];
   const server::LaneId call{.kind = LaneKind::Handler,
                             .no = member.running().handlers.last()->first};
   perform(sim::Hold{sim::RunLane{.member = member.no(), .lane = call}});
@@ -142,10 +144,10 @@ bool Hunter::stops_a_call() {
 }
 
 // Whoever asks for votes is cut off before it has them.
-bool Hunter::stops_an_election() {
-  if (!habits_.has(Habit::Cuts) || !world().network().cuts().empty()) return false;
+bool Fuzzer::stops_an_election() {
+  if (!features_.has(SwarmFeature::Cuts) || !world().network().cuts().empty()) return false;
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-    const server::Running* run = sim::find_running(world(), no);
+    const server::VolatileState* run = sim::find_running(world(), no);
     const bool asks = run != nullptr && run->raft.role() == raft::RoleName::Candidate;
     if (!asks || pick(12) != 0) continue;
     cut_off(no);
@@ -155,7 +157,7 @@ bool Hunter::stops_an_election() {
 }
 
 // It leads, and somebody who has a vote by now has not heard of it.
-bool Hunter::has_news_of_votes(std::uint32_t leader) const {
+bool Fuzzer::has_news_of_votes(std::uint32_t leader) const {
   if (!adds_members_) return false;
   const raft::Raft& raft = world().member(leader).running().raft;
   if (!raft.is_leader()) return false;
@@ -168,22 +170,22 @@ bool Hunter::has_news_of_votes(std::uint32_t leader) const {
 }
 
 // Somebody's log ends before everything that the leader's has still.
-bool Hunter::needs_snapshot() const {
+bool Fuzzer::needs_snapshot() const {
   const std::uint32_t leader = lang::leader_number(world());
   if (leader == 0) return false;
   const raft::Log& known = world().member(leader).running().raft.log();
-  return std::ranges::any_of(sim::all_running(world()), [&](const server::Running* run) {
+  return std::ranges::any_of(sim::all_running(world()), [&](const server::VolatileState* run) {
     return run->raft.log().last_index() < known.first_index();
   });
 }
 
-void Hunter::crash_somebody() {
+void Fuzzer::crash_any_member() {
   // Where danger does it, chance need not.
   if (is_aimed_ && is_dangerous_ && pick(4) != 0) return follow();
   crash(some_member());
 }
 
-void Hunter::crash(std::uint32_t member) {
+void Fuzzer::crash(std::uint32_t member) {
   disk::Survivors survivors;
   // Mostly a process dies, which has written what it has written; now and then the power fails.
   const std::uint64_t dice = is_aimed_ && pick(2) == 0 ? 1 : pick(3);
@@ -195,20 +197,20 @@ void Hunter::crash(std::uint32_t member) {
 }
 
 // Who was removed ends itself, and would again. Of one that was down meanwhile somebody else may take the place.
-bool Hunter::is_missing(std::uint32_t member) const {
+bool Fuzzer::is_missing(std::uint32_t member) const {
   const Member& one = world().member(member);
   return !one.up() && member != lost_ && !checks::was_removed(one) && !is_replaced(one);
 }
 
 // In worlds without an aim whoever was removed is started all the same.
-bool Hunter::is_replaced(const Member& member) const {
+bool Fuzzer::is_replaced(const Member& member) const {
   if (!adds_members_ || !is_aimed_) return false;
-  return std::ranges::any_of(sim::all_running(world()), [&](const server::Running* other) {
+  return std::ranges::any_of(sim::all_running(world()), [&](const server::VolatileState* other) {
     return other->membership.removed().contains(member.id());
   });
 }
 
-void Hunter::restart_one() {
+void Fuzzer::restart_one() {
   // What a member has brought back with it shows when it has heard of the others' newest writes.
   constexpr std::uint64_t kCaughtUp = 120;  // units: steps
   if (is_aimed_) next_look_ = std::min<std::uint64_t>(next_look_, steps() + kCaughtUp);
@@ -218,16 +220,16 @@ void Hunter::restart_one() {
 }
 
 // Whoever was away for long gets a snapshot.
-bool Hunter::leaves_behind() const {
+bool Fuzzer::leaves_behind() const {
   return world().config().settings.snapshots.count != 0;
 }
 
 // One member is cut off from another, or from all, or everything is mended.
-void Hunter::cut_or_mend() {
+void Fuzzer::cut_or_heal() {
   const std::uint32_t count = world().member_count();
   if (!world().network().cuts().empty() || count == 1) {
     if (leaves_behind() && pick(4) != 0) return;
-    return mend_all();
+    return heal_all();
   }
   const std::uint32_t one = some_member();
   const auto at = server::member_address(one);
@@ -237,7 +239,7 @@ void Hunter::cut_or_mend() {
   cut_off(one);
 }
 
-void Hunter::cut_off(std::uint32_t member) {
+void Fuzzer::cut_off(std::uint32_t member) {
   const auto at = server::member_address(member);
   for (std::uint32_t no = 1; no <= world().member_count() && !found(); ++no) {
     if (no == member) continue;
@@ -247,7 +249,7 @@ void Hunter::cut_off(std::uint32_t member) {
 }
 
 // Each member on one of two sides.
-void Hunter::cut_in_two() {
+void Fuzzer::cut_in_two() {
   const std::uint64_t sides = pick(std::uint64_t{1} << world().member_count());
   for (std::uint32_t a = 1; a <= world().member_count(); ++a) {
     for (std::uint32_t b = 1; b <= world().member_count() && !found(); ++b) {
@@ -257,9 +259,9 @@ void Hunter::cut_in_two() {
   }
 }
 
-void Hunter::stall() {
+void Fuzzer::stall() {
   if (!world().held().empty() && pick(4) != 0) return follow();  // it has its time
-  patience_ = kPatience[pick(kPatience.size())];
+  time_limit_ = kTimeLimit[pick(kTimeLimit.size())];
   const std::uint32_t leader = lang::leader_number(world());
   const std::uint32_t one = leader != 0 && pick(2) == 0 ? leader : some_member();
   if (world().member_count() == 1 || pick(4) != 0) {
@@ -271,7 +273,7 @@ void Hunter::stall() {
 }
 
 // Now and then the call that came last, and not what all of them need.
-server::LaneId Hunter::some_lane(std::uint32_t member) {
+server::LaneId Fuzzer::some_lane(std::uint32_t member) {
   const Member& one = world().member(member);
   const bool is_called = is_aimed_ && one.up() && !one.running().handlers.empty();
   if (is_called && pick(4) == 0) {
@@ -281,7 +283,7 @@ server::LaneId Hunter::some_lane(std::uint32_t member) {
 }
 
 // What is on its way on some channel, and all behind it, comes later: by less than a tick, or by more than an election.
-void Hunter::delay() {
+void Fuzzer::delay() {
   const auto& channels = world().network().channels();
   if (channels.empty()) return;
   std::uint64_t skip = pick(channels.size());
@@ -295,7 +297,7 @@ void Hunter::delay() {
   }
 }
 
-void Hunter::turn_clock() {
+void Fuzzer::turn_clock() {
   const std::uint32_t one = some_member();
   const sim::Clock* clock = world().clocks().find(one);
   const bool is_right = clock == nullptr || clock->pace() == sim::kRightPace;
@@ -303,35 +305,35 @@ void Hunter::turn_clock() {
                         .pace = is_right ? kPaces[pick(kPaces.size())] : sim::kRightPace});
 }
 
-void Hunter::mend_all() {
+void Fuzzer::heal_all() {
   while (!found() && !world().network().cuts().empty()) {
     const auto link = world().network().cuts().begin()->first;
-    perform(sim::Mend{link.first, link.second});
+    perform(sim::HealLink{link.first, link.second});
   }
 }
 
 // Whatever stands still goes on.
-void Hunter::let_go() {
+void Fuzzer::let_go() {
   while (!found() && !world().held().empty()) {
     const sim::Subject subject = world().held().begin()->first;
     if (subject.kind == sim::Subject::Kind::Message) {
-      perform(sim::LetGo{subject.channel});
+      perform(sim::ReleaseHold{subject.channel});
     } else {
-      perform(sim::LetGo{sim::RunLane{.member = subject.owner, .lane = subject.lane}});
+      perform(sim::ReleaseHold{sim::RunLane{.member = subject.owner, .lane = subject.lane}});
     }
   }
 }
 
 // Somebody was added to the cluster and has not started yet.
-bool Hunter::is_somebody_awaited() const {
-  const server::Running* run = is_aimed_ ? sim::find_furthest(world()) : somebody();
+bool Fuzzer::is_reply_awaited() const {
+  const server::VolatileState* run = is_aimed_ ? sim::find_furthest(world()) : any_member();
   if (run == nullptr) return false;
   return std::ranges::any_of(run->membership.list(),
                              [](const rpc::Member& one) { return one.name.empty(); });
 }
 
 // In the place of one that was removed, or as the next.
-void Hunter::let_in() {
+void Fuzzer::let_in() {
   const std::uint32_t count = world().member_count();
   for (std::uint32_t no = 1; no <= count + 1 && !found(); ++no) {
     if (no <= count && (world().member(no).up() || is_missing(no))) continue;
@@ -340,9 +342,10 @@ void Hunter::let_in() {
 }
 
 // A majority goes on without the one that led.
-void Hunter::lose_leader() {
+void Fuzzer::lose_leader() {
   const std::uint32_t leader = lang::leader_number(world());
-  if (!is_aimed_ || !habits_.has(Habit::Crashes) || leader == 0 || is_somebody_awaited()) return;
+  if (!is_aimed_ || !features_.has(SwarmFeature::Crashes) || leader == 0 || is_reply_awaited())
+    return;
   if (world().member(leader).running().membership.voters() < 3) return;
   if (!has_news_of_votes(leader) && pick(4) != 0) return;
   crash(leader);
@@ -350,9 +353,9 @@ void Hunter::lose_leader() {
 }
 
 // Faults end, and all members start. False = a claim has broken by it.
-bool Hunter::set_right() {
+bool Fuzzer::set_right() {
   lose_leader();
-  mend_all();
+  heal_all();
   let_go();
   for (std::uint32_t no = 1; no <= world().member_count() && !found(); ++no) {
     const sim::Clock* clock = world().clocks().find(no);
@@ -369,7 +372,7 @@ bool Hunter::set_right() {
 }
 
 // What stood still needs a while, such as the end of a lease that is over.
-void Hunter::catch_up() {
+void Fuzzer::catch_up() {
   const Nanos until = world().now() + kCatchUp.value();
   while (!found()) {
     const auto due = world().next_due();
@@ -379,9 +382,9 @@ void Hunter::catch_up() {
 }
 
 // Also those whose request is still on its way.
-void Hunter::let_all_in() {
+void Fuzzer::let_all_in() {
   for (std::uint64_t round = 0; round < kRounds && !found(); ++round) {
-    if (is_somebody_awaited()) {
+    if (is_reply_awaited()) {
       let_in();
     } else if (round > 0 && !lang::why_unsettled(world())) {
       return;
@@ -393,4 +396,4 @@ void Hunter::let_all_in() {
   }
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

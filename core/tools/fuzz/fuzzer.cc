@@ -7,13 +7,13 @@
 #include "base/assert.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
-#include "script/console/release_options.h"
 #include "script/console/client_submission.h"
-#include "tools/fuzz/focus.h"
+#include "script/console/release_options.h"
 #include "script/language/command.h"
 #include "script/language/text/duration.h"
+#include "tools/fuzz/focus.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 using sim::Action;
@@ -26,7 +26,7 @@ std::uint64_t chance(std::uint64_t seed, std::uint64_t which, std::uint64_t boun
 constexpr server::Version kComparesCompactions = server::Version::V3_5;
 constexpr Nanos kCompared = seconds(2);
 
-constexpr std::uint64_t kHabitSteps = 3'000;
+constexpr std::uint64_t kFeatureSteps = 3'000;
 // What differs between members is often put right soon, by a compaction or a snapshot.
 constexpr std::uint64_t kLookSteps = 250;
 // With little to do time flies: connections grow old, and leases end.
@@ -47,20 +47,20 @@ std::uint64_t who(const sim::Subject& subject) {
 constexpr std::array kCalmTempos{Tempo{.acts = 160, .blows = 20}, Tempo{.acts = 160, .blows = 20},
                                  Tempo{.acts = 45, .blows = 10}, Tempo{.acts = 12, .blows = 4}};
 
-const Aim* aim_for(const HuntOptions& options, std::uint64_t seed) {
+const FuzzFocus* aim_for(const FuzzOptions& options, std::uint64_t seed) {
   if (options.aim != nullptr) return options.aim;
-  return options.only || !options.aims ? nullptr : aim_of(seed, options.claims.alone);
+  return options.only || !options.aims ? nullptr : aim_of(seed, options.invariants.alone);
 }
 
-std::uint32_t members_for(const HuntOptions& options, std::uint64_t seed) {
-  const Aim* const aim = aim_for(options, seed);
+std::uint32_t members_for(const FuzzOptions& options, std::uint64_t seed) {
+  const FuzzFocus* const aim = aim_for(options, seed);
   if (aim != nullptr && aim->members != 0) return aim->members;
-  return seed % 2 == 0 && !compares_members(options.claims.alone) ? 1 : 3;
+  return seed % 2 == 0 && !compares_members(options.invariants.alone) ? 1 : 3;
 }
 
 }  // namespace
 
-Result<sim::WorldConfig> config_of(const HuntOptions& options, std::uint64_t seed) {
+Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t seed) {
   sim::WorldConfig config;
   config.seed = seed;
   config.program = options.program;
@@ -69,11 +69,10 @@ Result<sim::WorldConfig> config_of(const HuntOptions& options, std::uint64_t see
     return config;
   }
   config.members = options.members != 0 ? options.members : members_for(options, seed);
-  auto binaries =
-      lang::binaries_of(options.release, options.preset, options.quirks, config.members);
+  auto binaries = lang::binaries_of(options.release, options.preset, options.bugs, config.members);
   if (!binaries) return fail(binaries.error());
   config.version = binaries->release.line;
-  config.quirks = std::move(binaries->quirks);
+  config.bugs = std::move(binaries->bugs);
   config.settings.later.confirms_renewals = true;
   config.settings.later.reopens_streams = true;
   config.settings.compaction.batch = static_cast<std::int64_t>(2 + chance(seed, 0, 4));
@@ -88,12 +87,12 @@ Result<sim::WorldConfig> config_of(const HuntOptions& options, std::uint64_t see
   return config;
 }
 
-std::string cluster_line(const HuntOptions& options, const sim::WorldConfig& config) {
+std::string cluster_line(const FuzzOptions& options, const sim::WorldConfig& config) {
   std::string out = text("cluster {} --seed {}", config.members, config.seed);
   if (!config.program.empty()) return out + " --program " + lang::word_text(config.program);
   if (!options.release.empty()) out += " --as " + options.release;
   if (!options.preset.empty()) out += " --preset " + options.preset;
-  if (!options.quirks.empty()) out += " --quirk " + options.quirks;
+  if (!options.bugs.empty()) out += " --quirk " + options.bugs;
   const server::Settings& settings = config.settings;
   if (settings.snapshots.count != 0) {
     out += text(" --snapshot-count {} --snapshot-catchup-entries {}", settings.snapshots.count,
@@ -105,30 +104,30 @@ std::string cluster_line(const HuntOptions& options, const sim::WorldConfig& con
   return out + text(" --compaction-batch-limit {}", settings.compaction.batch);
 }
 
-Hunter::Hunter(const sim::WorldConfig& config, std::uint64_t seed, const HuntOptions& options)
-    : seed_(seed), only_(options.only), calm_(options.calm), trial_(config, options.claims) {
-  const Aim* const aim = aim_for(options, seed);
+Fuzzer::Fuzzer(const sim::WorldConfig& config, std::uint64_t seed, const FuzzOptions& options)
+    : seed_(seed), only_(options.only), calm_(options.calm), trial_(config, options.invariants) {
+  const FuzzFocus* const aim = aim_for(options, seed);
   is_aimed_ = aim != nullptr;
-  if (is_aimed_) only_ = aim->habits;
+  if (is_aimed_) only_ = aim->features;
   is_dangerous_ = (is_aimed_ && aim->is_dangerous) || chance(seed, 6, 3) == 0;
 }
 
-std::uint64_t Hunter::pick(std::uint64_t bound) {
+std::uint64_t Fuzzer::pick(std::uint64_t bound) {
   return below(draw(seed_, Purpose::TestData, 3, ++draws_), bound);
 }
 
-std::uint32_t Hunter::some_member() {
+std::uint32_t Fuzzer::some_member() {
   return static_cast<std::uint32_t>(pick(world().member_count())) + 1;
 }
 
-const server::Running* Hunter::somebody() const {
+const server::VolatileState* Fuzzer::any_member() const {
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     if (world().member(no).up()) return &world().member(no).running();
   }
   return nullptr;
 }
 
-void Hunter::play(std::uint64_t more) {
+void Fuzzer::play(std::uint64_t more) {
   if (steps() == 0 && !calm_ && world().config().program.empty()) {
     ask("c9 monkey --every=40ms --name=monkey");
   }
@@ -136,43 +135,44 @@ void Hunter::play(std::uint64_t more) {
   while (!found() && steps() < end) step();
 }
 
-void Hunter::step() {
+void Fuzzer::step() {
   if (!world().config().program.empty()) return step_programs();
   if (steps() >= next_look_) look();
-  if (!found() && steps() >= habits_end_) change_habits();
-  if (found() || tempted()) return;
+  if (!found() && steps() >= features_end_) change_features();
+  if (found() || targeted()) return;
   const std::uint64_t dice = pick(1000);
   if (dice < tempo_.acts) return act();
-  if (dice < tempo_.acts + tempo_.blows) return strike();
+  if (dice < tempo_.acts + tempo_.blows) return inject_fault();
   follow();
 }
 
-void Hunter::look() {
-  next_look_ = steps() + (is_aimed_ ? kLookSteps : kHabitSteps);
+void Fuzzer::look() {
+  next_look_ = steps() + (is_aimed_ ? kLookSteps : kFeatureSteps);
   trial_.look();
 }
 
 // What was cut, held or turned stays so now and then: some things go wrong only after a long time.
-void Hunter::change_habits() {
-  habits_ = only_.value_or(Habits::some(pick(UINT64_MAX)));
+void Fuzzer::change_features() {
+  features_ = only_.value_or(SwarmFeatures::some(pick(UINT64_MAX)));
   // Once users need passwords most of what clients ask is refused: that is for some worlds.
-  if (!only_ && chance(seed_, 4, 3) != 0) habits_.drop(Habit::Passwords);
-  if (!only_) habits_.add(needed_by(trial_.claims().alone));
-  habits_end_ = steps() + kHabitSteps;
+  if (!only_ && chance(seed_, 4, 3) != 0) features_.drop(SwarmFeature::Passwords);
+  if (!only_) features_.add(needed_by(trial_.invariants().alone));
+  features_end_ = steps() + kFeatureSteps;
   tempo_ = (calm_ ? kCalmTempos : kTempos)[pick(kTempos.size())];
   tell_program("monkey", tempo_.acts < kTempos[0].acts ? "pause" : "resume");
   if (pick(2) == 0) return;
-  mend_all();
+  heal_all();
   let_go();
 }
 
-const Hunter::Deed* Hunter::choose(std::span<const Deed> deeds, std::uint64_t otherwise) {
+const Fuzzer::TrafficEvent* Fuzzer::choose(std::span<const TrafficEvent> operations,
+                                           std::uint64_t otherwise) {
   std::uint64_t sum = otherwise;
-  for (const Deed& one : deeds) sum += habits_.has(one.habit) ? one.weight : 0;
+  for (const TrafficEvent& one : operations) sum += features_.has(one.feature) ? one.weight : 0;
   if (sum == 0) return nullptr;
   std::uint64_t dice = pick(sum);
-  for (const Deed& one : deeds) {
-    if (!habits_.has(one.habit)) continue;
+  for (const TrafficEvent& one : operations) {
+    if (!features_.has(one.feature)) continue;
     if (dice < one.weight) return &one;
     dice -= one.weight;
   }
@@ -180,16 +180,16 @@ const Hunter::Deed* Hunter::choose(std::span<const Deed> deeds, std::uint64_t ot
 }
 
 // Mostly what is due first, now and then something a little later.
-void Hunter::follow() {
-  if (!calm_ && habits_.has(Habit::Favours)) {
-    const sim::AgendaKey* chosen = favourite();
+void Fuzzer::follow() {
+  if (!calm_ && features_.has(SwarmFeature::Favours)) {
+    const sim::EventQueueKey* chosen = favourite();
     return chosen == nullptr ? act() : perform(sim::action_of(world(), chosen->subject));
   }
   const auto next = world().next();
   if (!next) return act();
   if (calm_ || pick(6) != 0) return perform(*next);
   std::uint64_t skip = pick(4);
-  for (const auto& [key, on] : world().agenda()) {
+  for (const auto& [key, on] : world().event_queue()) {
     if (world().held().contains(key.subject) || skip-- != 0) continue;
     return perform(sim::action_of(world(), key.subject));
   }
@@ -198,13 +198,13 @@ void Hunter::follow() {
 
 // Of those whose time has nearly come, who ranks highest. A ranking lasts for a while: who ranks low falls far behind.
 // from: Burckhardt, Kothari, Musuvathi, Nagarakatte: A Randomized Scheduler with Probabilistic Guarantees (PCT)
-const sim::AgendaKey* Hunter::favourite() {
+const sim::EventQueueKey* Fuzzer::favourite() {
   if (pick(kRanking) == 0) ++favour_;
-  const sim::AgendaKey* out = nullptr;
+  const sim::EventQueueKey* out = nullptr;
   std::uint64_t highest = 0;
   std::uint64_t seen = 0;
   Nanos end;
-  for (const auto& [key, on] : world().agenda()) {
+  for (const auto& [key, on] : world().event_queue()) {
     if (world().held().contains(key.subject)) continue;
     if (out == nullptr) end = std::max(key.due, world().now()) + kNearly.value();
     if (key.due > end || ++seen > kCandidates) break;
@@ -216,17 +216,17 @@ const sim::AgendaKey* Hunter::favourite() {
   return out;
 }
 
-void Hunter::perform(const Action& action) {
+void Fuzzer::perform(const Action& action) {
   (void)trial_.perform(action);
 }
 
-void Hunter::ask(const std::string& line) {
+void Fuzzer::ask(const std::string& line) {
   const auto action = lang::parse_any_action(line, world());
   check(action.has_value(), "the hunter's lines are commands");
   perform(*action);
 }
 
-void Hunter::tell_program(std::string_view name, std::string_view what) {
+void Fuzzer::tell_program(std::string_view name, std::string_view what) {
   for (const auto& [no, client] : world().clients()) {
     const client::Program* program = client->find_program(name);
     if (program == nullptr || program->over) continue;
@@ -234,7 +234,7 @@ void Hunter::tell_program(std::string_view name, std::string_view what) {
   }
 }
 
-void Hunter::finish() {
+void Fuzzer::finish() {
   if (found()) return;
   if (!world().config().program.empty()) return trial_.come_to_rest();
   for (const std::string_view endless : {"monkey", "keeper"}) tell_program(endless, "cancel");
@@ -243,7 +243,7 @@ void Hunter::finish() {
   if (!found()) trial_.come_to_rest();
 }
 
-sim::Timeline Hunter::timeline() const {
+sim::Timeline Fuzzer::timeline() const {
   sim::Timeline out(world().config());
   for (const Action& action : trial_.actions()) {
     if (is_act(action)) out.begin_command("perform " + sim::to_text(action));
@@ -253,4 +253,4 @@ sim::Timeline Hunter::timeline() const {
   return out;
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

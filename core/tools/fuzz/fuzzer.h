@@ -1,4 +1,4 @@
-// Hunt: a random schedule, all claims looked at after each of its steps, until one breaks or the budget is spent.
+// Fuzz: a random schedule, all claims looked at after each of its steps, until one breaks or the budget is spent.
 //   used by: cli (hunt), tests/tools/fuzz    uses: swarm_features.h, checked_run.h, lang (lines to actions)
 //   ideas:   a seed says everything: how many members, how large a compaction's batch, how long the log, what clients
 //            ask, who dies and comes back, which links are cut, and whose turn it is. Clients' acts are lines of the
@@ -19,35 +19,35 @@
 #include "base/result.h"
 #include "base/violation.h"
 #include "script/console/show/world_terms.h"
-#include "tools/fuzz/swarm_features.h"
-#include "tools/fuzz/checked_run.h"
 #include "sim/timeline.h"
+#include "tools/fuzz/checked_run.h"
+#include "tools/fuzz/swarm_features.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 
-struct Aim;
+struct FuzzFocus;
 
-struct HuntOptions {
+struct FuzzOptions {
   // As `cluster` takes them: lang/binaries.h.
   std::string release;
   std::string preset;
-  std::string quirks;
+  std::string bugs;
   std::uint32_t members = 0;      // 0 = one or three, as the seed says
   std::uint64_t budget = 20'000;  // units: steps; many short worlds find more than a few long ones
-  std::optional<Habits> only;     // these all the time; none = a choice that changes
-  Claims claims;
+  std::optional<SwarmFeatures> only;  // these all the time; none = a choice that changes
+  InvariantFilter invariants;
   std::string program =
       {};             // the words that start the members, which are somebody's own; empty = etcd
   bool calm = false;  // what is due first comes first, and no monkey plays along
   bool aims = true;   // every other world has one of its own: focus.h
-  const Aim* aim = nullptr;  // this one whatever the seed says; not in the number of members
+  const FuzzFocus* aim = nullptr;  // this one whatever the seed says; not in the number of members
 };
 
 // Errors: what binaries_of says.
-Result<sim::WorldConfig> config_of(const HuntOptions& options, std::uint64_t seed);
+Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t seed);
 
 // The script line that begins such a world.
-std::string cluster_line(const HuntOptions& options, const sim::WorldConfig& config);
+std::string cluster_line(const FuzzOptions& options, const sim::WorldConfig& config);
 
 // So often clients act and fate strikes. units: of 1000 steps
 struct Tempo {
@@ -55,17 +55,17 @@ struct Tempo {
   std::uint64_t blows = 0;
 };
 
-class Hunter {
+class Fuzzer {
  public:
   // Of the options only the habits, the claims and the calm matter from here on.
-  Hunter(const sim::WorldConfig& config, std::uint64_t seed, const HuntOptions& options = {});
+  Fuzzer(const sim::WorldConfig& config, std::uint64_t seed, const FuzzOptions& options = {});
 
   // So many steps more, or until a claim breaks.
   void play(std::uint64_t more);
   // Faults end, members start, all comes to rest, and the claims about whole runs are looked at.
   void finish();
 
-  const Trial& trial() const { return trial_; }
+  const CheckedRun& trial() const { return trial_; }
   const std::optional<Violation>& found() const { return trial_.found(); }
   std::size_t steps() const { return trial_.actions().size(); }
   const sim::World& world() const { return trial_.world(); }
@@ -74,40 +74,40 @@ class Hunter {
 
  private:
   // What is done now and then, if it is a habit now.
-  struct Deed {
-    Habit habit;
+  struct TrafficEvent {
+    SwarmFeature feature;
     std::uint64_t weight;
-    void (Hunter::*act)();
+    void (Fuzzer::*act)();
   };
 
   std::uint64_t pick(std::uint64_t bound);
   std::uint32_t some_member();
-  const server::Running* somebody() const;
+  const server::VolatileState* any_member() const;
   void perform(const sim::Action& action);
   // A line of a client's: "c1 put k1 7". What cannot be asked now is left out.
   void ask(const std::string& line);
   // By weight; of `otherwise` as well, for which null is returned.
-  const Deed* choose(std::span<const Deed> deeds, std::uint64_t otherwise);
+  const TrafficEvent* choose(std::span<const TrafficEvent> operations, std::uint64_t otherwise);
 
   void step();
   void look();
-  void change_habits();
+  void change_features();
   void follow();
   // "cancel", "pause", "resume": if it is there and not over.
   void tell_program(std::string_view name, std::string_view what);
-  const sim::AgendaKey* favourite();
+  const sim::EventQueueKey* favourite();
 
   // fault_injection.cc
-  void strike();
-  bool tempted();
-  bool tempted_by(const server::Member& member);
+  void inject_fault();
+  bool targeted();
+  bool targeted_by(const server::Member& member);
   bool endangers(const server::Member& member);
   bool has_new_file(const server::Member& member);
   bool is_spared() const;
   bool is_soon_back() const;
   bool stops_a_call();
   bool stops_an_election();
-  void crash_somebody();
+  void crash_any_member();
   void crash(std::uint32_t member);
   bool is_missing(std::uint32_t member) const;
   bool is_replaced(const server::Member& member) const;
@@ -115,16 +115,16 @@ class Hunter {
   bool leaves_behind() const;
   bool needs_snapshot() const;
   bool has_news_of_votes(std::uint32_t leader) const;
-  void cut_or_mend();
+  void cut_or_heal();
   void cut_off(std::uint32_t member);
   void cut_in_two();
   void stall();
   server::LaneId some_lane(std::uint32_t member);
   void delay();
   void turn_clock();
-  void mend_all();
+  void heal_all();
   void let_go();
-  bool is_somebody_awaited() const;
+  bool is_reply_awaited() const;
   void let_in();
   void let_all_in();
   void catch_up();
@@ -161,20 +161,20 @@ class Hunter {
   void defragment(std::uint32_t member);
 
   std::uint64_t seed_;
-  std::optional<Habits> only_;
+  std::optional<SwarmFeatures> only_;
   bool calm_;
   bool is_aimed_ = false;
   bool is_dangerous_ = false;  // whoever copies its file or gets another's store mostly dies of it
-  Trial trial_;
-  Habits habits_;
+  CheckedRun trial_;
+  SwarmFeatures features_;
   Tempo tempo_;
-  std::uint64_t habits_end_ = 0;  // at this step both change
-  std::uint64_t next_look_ = 0;   // at this step stores are compared
-  std::uint64_t favour_ = 0;      // another number, another ranking
-  std::uint64_t patience_ = 0;    // how long what stands still does so, about. units: steps
-  std::uint64_t died_at_ = 0;     // somebody, in the middle of something; 0 = nobody. units: steps
-  std::uint32_t copied_ = 0;      // the member whose file was copied last, while it runs; 0 = none
-  std::uint32_t lost_ = 0;        // the member that is never started again; 0 = none
+  std::uint64_t features_end_ = 0;  // at this step both change
+  std::uint64_t next_look_ = 0;     // at this step stores are compared
+  std::uint64_t favour_ = 0;        // another number, another ranking
+  std::uint64_t time_limit_ = 0;    // how long what stands still does so, about. units: steps
+  std::uint64_t died_at_ = 0;  // somebody, in the middle of something; 0 = nobody. units: steps
+  std::uint32_t copied_ = 0;   // the member whose file was copied last, while it runs; 0 = none
+  std::uint32_t lost_ = 0;     // the member that is never started again; 0 = none
   bool adds_members_ = false;
   std::uint64_t draws_ = 0;
   std::uint64_t values_ = 0;
@@ -183,4 +183,4 @@ class Hunter {
   std::uint32_t hot_ = 0;  // the program that has just saved or said something; 0 = none
 };
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "tools/fuzz/fuzzer.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 using client::Watch;
@@ -18,33 +18,35 @@ constexpr std::uint64_t kSmallWindow = 256;  // units: bytes; about two events
 
 }  // namespace
 
-void Hunter::act() {
-  static constexpr std::array kDeeds{Deed{Habit::Compactions, 20, &Hunter::compact},
-                                     Deed{Habit::Watches, 8, &Hunter::watch},
-                                     Deed{Habit::Watches, 5, &Hunter::nudge_a_watch},
-                                     Deed{Habit::Roles, 6, &Hunter::change_roles},
-                                     Deed{Habit::Passwords, 12, &Hunter::change_users},
-                                     Deed{Habit::Leases, 8, &Hunter::use_leases},
-                                     Deed{Habit::Members, 4, &Hunter::change_members},
-                                     Deed{Habit::Leaders, 2, &Hunter::move_leader},
-                                     Deed{Habit::Defrags, 6, &Hunter::defragment}};
-  const Deed* deed = choose(kDeeds, calm_ || is_aimed_ ? 30 : 60);
-  if (deed == nullptr) return read_or_write();
-  (this->*deed->act)();
+void Fuzzer::act() {
+  static constexpr std::array kOperations{
+      TrafficEvent{SwarmFeature::Compactions, 20, &Fuzzer::compact},
+      TrafficEvent{SwarmFeature::Watches, 8, &Fuzzer::watch},
+      TrafficEvent{SwarmFeature::Watches, 5, &Fuzzer::nudge_a_watch},
+      TrafficEvent{SwarmFeature::Roles, 6, &Fuzzer::change_roles},
+      TrafficEvent{SwarmFeature::Passwords, 12, &Fuzzer::change_users},
+      TrafficEvent{SwarmFeature::Leases, 8, &Fuzzer::use_leases},
+      TrafficEvent{SwarmFeature::Members, 4, &Fuzzer::change_members},
+      TrafficEvent{SwarmFeature::Leaders, 2, &Fuzzer::move_leader},
+      TrafficEvent{SwarmFeature::Defrags, 6, &Fuzzer::defragment}};
+  const TrafficEvent* operation = choose(kOperations, calm_ || is_aimed_ ? 30 : 60);
+  if (operation == nullptr) return read_or_write();
+  (this->*operation->act)();
 }
 
 // A few that everybody writes, and others that stay as they are for a while, or stay deleted.
-std::uint64_t Hunter::some_key() {
+std::uint64_t Fuzzer::some_key() {
   return is_aimed_ && pick(2) == 0 ? kKeys + pick(kRareKeys) : pick(kKeys);
 }
 
-void Hunter::read_or_write() {
+void Fuzzer::read_or_write() {
   const std::uint64_t key = some_key();
   const std::uint64_t client = 1 + pick(3);
   const std::string flags = some_flags();
   const std::uint64_t dice = pick(68);
   if (dice < 34) {
-    const std::string lease = habits_.has(Habit::Leases) && pick(3) == 0 ? some_lease() : "";
+    const std::string lease =
+        features_.has(SwarmFeature::Leases) && pick(3) == 0 ? some_lease() : "";
     const std::string held = lease.empty() ? "" : " --lease=" + lease;
     return ask(text("c{} put k{} {} {}{}", client, key, ++values_, flags, held));
   }
@@ -62,8 +64,8 @@ void Hunter::read_or_write() {
 }
 
 // Mostly at the newest revision, where the rules of what may go are finest.
-void Hunter::compact() {
-  const server::Running* run = somebody();
+void Fuzzer::compact() {
+  const server::VolatileState* run = any_member();
   if (run == nullptr) return;
   const std::int64_t back = pick(3) == 0 ? static_cast<std::int64_t>(pick(4)) : 0;
   const std::int64_t revision = run->store.current_revision() - back;
@@ -72,12 +74,12 @@ void Hunter::compact() {
   }
 }
 
-FoundWatch Hunter::find_watch(std::uint64_t number) const {
+FoundWatch Fuzzer::find_watch(std::uint64_t number) const {
   return lang::find_watch(world(), text("w{}", number));
 }
 
 // One of those that were opened last, if it is open still.
-FoundWatch Hunter::some_watch() {
+FoundWatch Fuzzer::some_watch() {
   if (watches_ == 0) return {};
   const FoundWatch found = find_watch(watches_ - pick(std::min(watches_, kOpenWatches)));
   const bool is_open = found.watch != nullptr && found.watch->state != Watch::State::Canceled;
@@ -85,8 +87,8 @@ FoundWatch Hunter::some_watch() {
 }
 
 // From what is compacted, from what is near, from what is to come; now and then from nowhere at all.
-std::int64_t Hunter::some_start() {
-  const server::Running* run = somebody();
+std::int64_t Fuzzer::some_start() {
+  const server::VolatileState* run = any_member();
   if (run == nullptr) return 1;
   const auto off = static_cast<std::int64_t>(pick(5));
   const std::uint64_t dice = pick(16);
@@ -96,7 +98,7 @@ std::int64_t Hunter::some_start() {
   return std::max<std::int64_t>(run->store.current_revision() - off, 1);
 }
 
-void Hunter::watch() {
+void Fuzzer::watch() {
   const std::int64_t from = some_start();
   if (watches_ >= kOpenWatches) {
     // The oldest of many ends; of those that nobody has any more none needs to.
@@ -105,7 +107,7 @@ void Hunter::watch() {
   }
   std::uint64_t client = 5 + pick(2);
   std::string line = text("watch k{} --rev={} --name=w{}", pick(kKeys), from, watches_ + 1);
-  const bool is_crowded = is_aimed_ && habits_.has(Habit::Stalls);
+  const bool is_crowded = is_aimed_ && features_.has(SwarmFeature::Stalls);
   const FoundWatch beside = (pick(3) == 0) != is_crowded ? some_watch() : FoundWatch{};
   if (beside.watch != nullptr) {
     client = beside.client;
@@ -123,7 +125,7 @@ void Hunter::watch() {
 }
 
 // Somebody asks how far it has come, stops reading, or reads on.
-void Hunter::nudge_a_watch() {
+void Fuzzer::nudge_a_watch() {
   const FoundWatch found = some_watch();
   if (found.watch == nullptr) return;
   // Whoever reads nothing for long fills what lies before it.
@@ -132,7 +134,7 @@ void Hunter::nudge_a_watch() {
   ask(text("c{} {} {}", found.client, what, found.watch->name));
 }
 
-void Hunter::resume_all() {
+void Fuzzer::resume_all() {
   for (std::uint64_t number = 1; number <= watches_ && !found(); ++number) {
     const FoundWatch one = find_watch(number);
     if (one.watch == nullptr || !one.watch->paused) continue;
@@ -140,4 +142,4 @@ void Hunter::resume_all() {
   }
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -7,7 +7,7 @@
 #include "base/seeded_random.h"
 #include "tools/fuzz/scenario_player.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 constexpr std::array<std::uint64_t, 3> kPauses{10, 20, 40};  // behind a deed, about. units: steps
@@ -16,41 +16,42 @@ constexpr std::uint64_t kFirstAttempts = 40;
 constexpr std::uint64_t kAttempts = 120;
 
 // Without some that follow each other: half of all, a quarter, ..., none. `draws`: so far
-std::vector<StoryItem> told_anew(const HuntStory& story, std::uint64_t& draws) {
+std::vector<StoryItem> told_again(const FuzzScenario& story, std::uint64_t& draws) {
   const auto pick = [&](std::uint64_t bound) {
     return below(draw(story.config.seed, Purpose::TestData, 4, ++draws), bound);
   };
-  std::vector<const StoryItem*> deeds;
+  std::vector<const StoryItem*> operations;
   for (const StoryItem& item : story.items) {
-    if (is_deed(item)) deeds.push_back(&item);
+    if (is_operation(item)) operations.push_back(&item);
   }
-  const std::size_t all = deeds.size();
+  const std::size_t all = operations.size();
   const std::size_t gone = all >> (1 + pick(static_cast<std::uint64_t>(std::bit_width(all))));
   const std::size_t from = pick(all - gone + 1);
   const std::uint64_t pause = kPauses[pick(kPauses.size())];
   std::vector<StoryItem> out;
   for (std::size_t i = 0; i < all; ++i) {
     if (i >= from && i < from + gone) continue;
-    out.push_back(*deeds[i]);
+    out.push_back(*operations[i]);
     out.emplace_back(DefaultSteps{1 + pick(2 * pause)});
   }
   return out;
 }
 
-bool is_simpler(const HuntStory& one, const HuntStory& other) {
+bool is_simpler(const FuzzScenario& one, const FuzzScenario& other) {
   return std::pair(one.items.size(), length_of(one)) <
          std::pair(other.items.size(), length_of(other));
 }
 
 }  // namespace
 
-HuntStory retold(const HuntStory& story, std::uint64_t budget, const Patience& patience) {
-  HuntStory out = story;
+FuzzScenario retold(const FuzzScenario& story, std::uint64_t budget,
+                    const ProgressCallback& progress_callback) {
+  FuzzScenario out = story;
   std::uint64_t draws = 0;
   std::uint64_t used = 0;
   std::uint64_t attempts = kFirstAttempts;
   while (attempts-- > 0 && used < budget) {
-    StoryPlayer player(out, told_anew(out, draws), {budget, used, patience});
+    ScenarioPlayer player(out, told_again(out, draws), {budget, used, progress_callback});
     used += player.steps();
     if (!player.is_awaited()) return out;
     auto told = std::move(player).told();
@@ -61,4 +62,4 @@ HuntStory retold(const HuntStory& story, std::uint64_t budget, const Patience& p
   return out;
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

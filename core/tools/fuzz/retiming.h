@@ -10,9 +10,10 @@
 #include "base/progress_callback.h"
 #include "tools/fuzz/shrink.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 
 // The story itself, where it can't be told so in so many steps.
-HuntStory retold(const HuntStory& story, std::uint64_t budget, const Patience& patience);
+FuzzScenario retold(const FuzzScenario& story, std::uint64_t budget,
+                    const ProgressCallback& progress_callback);
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -5,13 +5,13 @@
 
 #include "script/console/client_submission.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 
 using sim::Action;
 
-StoryPlayer::StoryPlayer(const HuntStory& story, const std::vector<StoryItem>& items,
-                         const Effort& effort)
-    : story_(story), effort_(effort), trial_(story.config, story.claims) {
+ScenarioPlayer::ScenarioPlayer(const FuzzScenario& story, const std::vector<StoryItem>& items,
+                               const Effort& effort)
+    : story_(story), effort_(effort), trial_(story.config, story.invariants) {
   for (const StoryItem& item : items) {
     if (trial_.found() || !goes_on()) return;
     if (const auto* stretch = get_if<DefaultSteps>(&item)) {
@@ -23,20 +23,20 @@ StoryPlayer::StoryPlayer(const HuntStory& story, const std::vector<StoryItem>& i
   if (story.at_rest && !trial_.found()) trial_.come_to_rest();
 }
 
-std::optional<HuntStory> StoryPlayer::told() && {
-  if (!trial_.found() || trial_.found()->claim != story_.found.claim) return std::nullopt;
+std::optional<FuzzScenario> ScenarioPlayer::told() && {
+  if (!trial_.found() || trial_.found()->invariant != story_.found.invariant) return std::nullopt;
   if (trial_.found_at_rest() != story_.at_rest) return std::nullopt;
-  return HuntStory{story_.config, std::move(played_), *trial_.found(), story_.at_rest,
-                   story_.claims};
+  return FuzzScenario{story_.config, std::move(played_), *trial_.found(), story_.at_rest,
+                      story_.invariants};
 }
 
-bool StoryPlayer::goes_on() {
+bool ScenarioPlayer::goes_on() {
   const std::uint64_t tried = std::min(effort_.used + steps(), effort_.budget);
-  is_awaited_ = is_awaited_ && effort_.patience.lasts(tried, effort_.budget);
+  is_awaited_ = is_awaited_ && effort_.progress_callback.lasts(tried, effort_.budget);
   return is_awaited_;
 }
 
-void StoryPlayer::play(const DefaultSteps& stretch) {
+void ScenarioPlayer::play(const DefaultSteps& stretch) {
   for (std::uint64_t i = 0; i < stretch.steps && !trial_.found() && goes_on(); ++i) {
     const auto next = trial_.world().next();
     if (!next) return;
@@ -45,7 +45,7 @@ void StoryPlayer::play(const DefaultSteps& stretch) {
   }
 }
 
-void StoryPlayer::play(const Action& action) {
+void ScenarioPlayer::play(const Action& action) {
   const bool is_default = is_next(trial_.world(), action);
   if (is_act(action) && !can_be_said(action)) return;
   if (!trial_.perform(action)) return;
@@ -54,8 +54,8 @@ void StoryPlayer::play(const Action& action) {
 }
 
 // As a line of a script: one that cancels a watch which nobody has any more is refused there.
-bool StoryPlayer::can_be_said(const Action& action) const {
+bool ScenarioPlayer::can_be_said(const Action& action) const {
   return lang::parse_any_action(sim::to_text(action), trial_.world()).has_value();
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -1,4 +1,4 @@
-// StoryPlayer: plays a story, and writes down what of it happened.
+// ScenarioPlayer: plays a story, and writes down what of it happened.
 //   used by: shrink.cc, retiming.cc    uses: shrink.h, checked_run.h
 #pragma once
 
@@ -7,28 +7,29 @@
 #include <vector>
 
 #include "base/progress_callback.h"
-#include "tools/fuzz/shrink.h"
 #include "tools/fuzz/checked_run.h"
+#include "tools/fuzz/shrink.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 
 // How many steps may be tried in all, how many were before this, and who waits for it.
 struct Effort {
   std::uint64_t budget = 0;
   std::uint64_t used = 0;
-  Patience patience = {};
+  ProgressCallback progress_callback = {};
 };
 
-class StoryPlayer {
+class ScenarioPlayer {
  public:
   // These items in place of the story's own, until its claim breaks or nobody waits any more.
-  StoryPlayer(const HuntStory& story, const std::vector<StoryItem>& items, const Effort& effort);
+  ScenarioPlayer(const FuzzScenario& story, const std::vector<StoryItem>& items,
+                 const Effort& effort);
 
   bool is_awaited() const { return is_awaited_; }
   std::uint64_t steps() const { return trial_.actions().size(); }
 
   // The story as it was played; nothing, if another claim broke or none.
-  std::optional<HuntStory> told() &&;
+  std::optional<FuzzScenario> told() &&;
 
  private:
   bool goes_on();
@@ -36,11 +37,11 @@ class StoryPlayer {
   void play(const sim::Action& action);
   bool can_be_said(const sim::Action& action) const;
 
-  const HuntStory& story_;
+  const FuzzScenario& story_;
   Effort effort_;
   bool is_awaited_ = true;
-  Trial trial_;
+  CheckedRun trial_;
   std::vector<StoryItem> played_;
 };
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -8,7 +8,7 @@
 #include "tools/fuzz/focus.h"
 #include "tools/fuzz/fuzzer.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 // Those that are lengths count steps.
@@ -25,52 +25,53 @@ constexpr std::uint64_t kLooked = 100;         // between two looks at who waits
 // One such member alone, whose compactions take many steps: there a run is plainest. Nothing where members differ.
 std::optional<sim::WorldConfig> alone(const sim::WorldConfig& config) {
   const bool are_alike =
-      std::ranges::adjacent_find(config.quirks, std::ranges::not_equal_to()) == config.quirks.end();
+      std::ranges::adjacent_find(config.bugs, std::ranges::not_equal_to()) == config.bugs.end();
   if (!are_alike || !config.program.empty() || !config.places.empty() || !config.worlds.empty()) {
     return std::nullopt;
   }
   sim::WorldConfig out = config;
   out.members = 1;
   out.settings.compaction.batch = 2;
-  if (!out.quirks.empty()) out.quirks.resize(1);
+  if (!out.bugs.empty()) out.bugs.resize(1);
   return out;
 }
 
 // Another run in such a world, so long at most, that breaks the same claim.
-std::optional<HuntStory> other(const HuntStory& story, const sim::WorldConfig& config,
-                               std::uint64_t chance, std::uint64_t steps, bool calm,
-                               const Patience& patience) {
-  HuntOptions options;
-  options.claims = story.claims;
-  options.claims.alone = story.found.claim;
+std::optional<FuzzScenario> other(const FuzzScenario& story, const sim::WorldConfig& config,
+                                  std::uint64_t chance, std::uint64_t steps, bool calm,
+                                  const ProgressCallback& progress_callback) {
+  FuzzOptions options;
+  options.invariants = story.invariants;
+  options.invariants.alone = story.found.invariant;
   options.calm = calm;
   options.aims = false;
   // What was found in a world with an aim is looked for with the same one, mostly; all else now and then with some.
-  const Aim* const own = aim_of(story.config.seed, story.claims.alone);
+  const FuzzFocus* const own = aim_of(story.config.seed, story.invariants.alone);
   if (own != nullptr && chance % 4 != 0) options.aim = own;
-  if (own == nullptr && chance % 4 == 0) options.aim = aim_no(chance / 4, story.found.claim);
-  Hunter hunter(config, config.seed + chance, options);
-  while (hunter.steps() < steps && !hunter.found() && patience.lasts(0, 0)) {
-    hunter.play(std::min(kLooked, steps - hunter.steps()));
+  if (own == nullptr && chance % 4 == 0) options.aim = aim_no(chance / 4, story.found.invariant);
+  Fuzzer fuzzer(config, config.seed + chance, options);
+  while (fuzzer.steps() < steps && !fuzzer.found() && progress_callback.lasts(0, 0)) {
+    fuzzer.play(std::min(kLooked, steps - fuzzer.steps()));
   }
-  if (story.at_rest) hunter.finish();
-  if (!hunter.found()) return std::nullopt;
-  return story_of(hunter.trial());
+  if (story.at_rest) fuzzer.finish();
+  if (!fuzzer.found()) return std::nullopt;
+  return story_of(fuzzer.trial());
 }
 
 // Of the shortest that do, the one in which the least happens.
-std::optional<HuntStory> shortest(const HuntStory& story, const sim::WorldConfig& config, bool calm,
-                                  std::uint64_t budget, const Patience& patience) {
+std::optional<FuzzScenario> shortest(const FuzzScenario& story, const sim::WorldConfig& config,
+                                     bool calm, std::uint64_t budget,
+                                     const ProgressCallback& progress_callback) {
   const bool are_programs = !config.program.empty();
   const std::uint64_t longest = are_programs ? kLongOfPrograms : kLong;
   if (are_programs) budget = std::min(budget, kOfPrograms);
   for (std::uint64_t steps = are_programs ? kShortOfPrograms : kShort; steps <= longest;
        steps *= are_programs ? 2 : 4) {
-    std::optional<HuntStory> best;
+    std::optional<FuzzScenario> best;
     std::size_t finds = 0;
     for (std::uint64_t chance = 1; chance <= budget / steps && finds < kFinds; ++chance) {
-      if (!patience.lasts(0, 0)) return std::nullopt;
-      auto found = other(story, config, chance, steps, calm, patience);
+      if (!progress_callback.lasts(0, 0)) return std::nullopt;
+      auto found = other(story, config, chance, steps, calm, progress_callback);
       if (found) ++finds;
       if (found && (!best || found->items.size() < best->items.size())) best = std::move(found);
     }
@@ -81,15 +82,16 @@ std::optional<HuntStory> shortest(const HuntStory& story, const sim::WorldConfig
 
 }  // namespace
 
-HuntStory plainer(const HuntStory& story, std::uint64_t budget, const Patience& patience) {
+FuzzScenario normalize_schedule(const FuzzScenario& story, std::uint64_t budget,
+                                const ProgressCallback& progress_callback) {
   const std::uint64_t of_a_length = std::min(kOfALength, budget / 8);
-  const auto lone = compares_members(story.found.claim) ? std::nullopt : alone(story.config);
-  std::optional<HuntStory> out;
-  if (lone) out = shortest(story, *lone, true, of_a_length, patience);
+  const auto lone = compares_members(story.found.invariant) ? std::nullopt : alone(story.config);
+  std::optional<FuzzScenario> out;
+  if (lone) out = shortest(story, *lone, true, of_a_length, progress_callback);
   const bool knows_calm = story.config.program.empty();
-  if (!out && knows_calm) out = shortest(story, story.config, true, of_a_length, patience);
-  if (!out) out = shortest(story, story.config, false, of_a_length, patience);
+  if (!out && knows_calm) out = shortest(story, story.config, true, of_a_length, progress_callback);
+  if (!out) out = shortest(story, story.config, false, of_a_length, progress_callback);
   return out && out->items.size() < story.items.size() ? *std::move(out) : story;
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

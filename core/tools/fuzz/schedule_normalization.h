@@ -1,4 +1,4 @@
-// Plainer: a short run in which nearly all happens in its turn, and the same claim breaks.
+// ScheduleNormalizer: a short run in which nearly all happens in its turn, and the same claim breaks.
 //   used by: shrink.cc    uses: fuzzer.h
 //   ideas:   of a run in which chance had its way all the time, hardly anything can be left out soon: each step hangs
 //            on those before it. So other runs are tried first: with one member alone, then in the same world; without
@@ -10,9 +10,10 @@
 #include "base/progress_callback.h"
 #include "tools/fuzz/shrink.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 
 // The story itself, where none is found for an eighth of the budget each. units: steps
-HuntStory plainer(const HuntStory& story, std::uint64_t budget, const Patience& patience);
+FuzzScenario normalize_schedule(const FuzzScenario& story, std::uint64_t budget,
+                                const ProgressCallback& progress_callback);
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

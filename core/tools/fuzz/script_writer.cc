@@ -13,7 +13,7 @@
 #include "script/language/script.h"
 #include "script/language/text/ascii.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 using Lines = std::vector<std::string>;
@@ -77,7 +77,7 @@ std::string line_of(const sim::Action& action) {
 }
 
 // A line for each item.
-Lines lines_of(const HuntStory& story, std::string (*say)(const sim::Action& action)) {
+Lines lines_of(const FuzzScenario& story, std::string (*say)(const sim::Action& action)) {
   Lines out;
   for (const StoryItem& item : story.items) {
     const auto* stretch = get_if<DefaultSteps>(&item);
@@ -101,7 +101,7 @@ std::string without_flag(const std::string& line, std::size_t at) {
 }
 
 // The same line with less in it, the barest first.
-Lines plainer(const std::string& line) {
+Lines normalize_schedule(const std::string& line) {
   Lines out;
   std::string bare = line;
   if (bare.ends_with(" &")) bare.resize(bare.size() - 2);
@@ -165,20 +165,20 @@ void rename(Draft& draft, const std::string& from, const std::string& to) {
 }
 
 // How a script says that the claim is broken.
-std::string broken(const HuntStory& story) {
+std::string broken(const FuzzScenario& story) {
   const Violation& found = story.found;
-  if (found.claim == "NobodyPanics") {
+  if (found.invariant == "NobodyPanics") {
     return text("expect {}.status == panicked\n",
                 found.sentence.substr(0, found.sentence.find(':')));
   }
-  if (found.claim == kOwnClaim) {
+  if (found.invariant == kOwnInvariant) {
     std::string out;
-    for (const lang::Expression& claim : story.claims.own) {
-      out += text("{}not ({})", out.empty() ? "expect " : " or ", lang::to_text(claim));
+    for (const lang::Expression& invariant : story.invariants.own) {
+      out += text("{}not ({})", out.empty() ? "expect " : " or ", lang::to_text(invariant));
     }
     return out + "\n";
   }
-  return text("show violations\nexpect violations(\"{}\") > 0\n", found.claim);
+  return text("show violations\nexpect violations(\"{}\") > 0\n", found.invariant);
 }
 
 // What there is to see once a draft was played to its end.
@@ -188,7 +188,7 @@ struct Played {
   std::string cast = {};   // who is what then: "n1 leads, n3 is down"
 };
 
-std::string cast_of(const sim::World& world) {
+std::string scene_model_of(const sim::World& world) {
   if (world.member_count() == 1) return {};
   std::string out;
   const std::uint32_t leader = lang::leader_number(world);
@@ -200,14 +200,14 @@ std::string cast_of(const sim::World& world) {
   return out;
 }
 
-class Scribe {
+class ScriptWriter {
  public:
-  Scribe(const HuntStory& story, std::string cluster_line, std::uint64_t budget,
-         const Patience& patience)
+  ScriptWriter(const FuzzScenario& story, std::string cluster_line, std::uint64_t budget,
+               const ProgressCallback& progress_callback)
       : story_(story),
         budget_(budget),
         whole_budget_(budget),
-        patience_(patience),
+        progress_callback_(progress_callback),
         draft_{std::move(cluster_line), lines_of(story, line_of)} {}
 
   WrittenScript written() && {
@@ -238,9 +238,9 @@ class Scribe {
     const auto script = lang::read_script("", whole(draft));
     if (!script) return std::nullopt;
     lang::Interpreter interpreter;
-    interpreter.set_programs(story_.claims.programs);
-    interpreter.set_look_up([](void* self) { return static_cast<Scribe*>(self)->is_awaited(); },
-                            this);
+    interpreter.set_programs(story_.invariants.programs);
+    interpreter.set_look_up(
+        [](void* self) { return static_cast<ScriptWriter*>(self)->is_awaited(); }, this);
     bool holds = true;
     for (const lang::ScriptBlock& block : script->blocks) {
       for (const lang::Command& command : block.commands) {
@@ -250,14 +250,16 @@ class Scribe {
     const std::uint64_t steps = interpreter.timeline().position();
     budget_ -= is_awaited() ? std::min(budget_, 2 * steps + 1) : budget_;
     if (!holds) return std::nullopt;
-    Played out{.steps = steps, .cast = cast_of(interpreter.world())};
+    Played out{.steps = steps, .cast = scene_model_of(interpreter.world())};
     for (const Violation& one : interpreter.found_violations()) {
-      if (out.found.empty() && one.claim == story_.found.claim) out.found = one.sentence;
+      if (out.found.empty() && one.invariant == story_.found.invariant) out.found = one.sentence;
     }
     return out;
   }
 
-  bool is_awaited() const { return patience_.lasts(whole_budget_ - budget_, whole_budget_); }
+  bool is_awaited() const {
+    return progress_callback_.lasts(whole_budget_ - budget_, whole_budget_);
+  }
 
   // Taken over if it is easier to read and breaks the claim.
   bool tries(Draft draft, std::uint64_t most) {
@@ -274,7 +276,7 @@ class Scribe {
     Draft out{.cluster = draft_.cluster, .lines = {"until leader != none within 5s", "settle"}};
     for (const std::string& line : draft_.lines) {
       if (is_wait(line) || line == "settle") continue;
-      const Lines choice = plainer(line);
+      const Lines choice = normalize_schedule(line);
       out.lines.push_back(line.starts_with("as ") ? choice.front() : line);
     }
     out.lines.emplace_back("settle");
@@ -296,7 +298,7 @@ class Scribe {
       if (!is_wait(line)) break;
     }
     if (is_wait(line)) return;
-    for (const std::string& choice : plainer(line)) {
+    for (const std::string& choice : normalize_schedule(line)) {
       // Who waits for an answer need not wait for steps behind it.
       if (i + 1 < draft_.lines.size() && is_wait(draft_.lines[i + 1]) && with({choice}, 2)) return;
       if (with({choice}, 1)) return;
@@ -332,24 +334,24 @@ class Scribe {
 
   WrittenScript said(const Draft& draft, const Played& played) const {
     const std::string& sentence = played.found.empty() ? story_.found.sentence : played.found;
-    std::string head = text("# {}: {}\n", story_.found.claim, sentence);
+    std::string head = text("# {}: {}\n", story_.found.invariant, sentence);
     if (!played.cast.empty()) head += text("# At the end {}.\n", played.cast);
     return {.script = head + whole(draft), .lines = draft.lines.size(), .steps = played.steps};
   }
 
-  const HuntStory& story_;
+  const FuzzScenario& story_;
   std::uint64_t budget_;  // units: steps
   std::uint64_t whole_budget_;
-  const Patience& patience_;
+  const ProgressCallback& progress_callback_;
   Draft draft_;
   Played played_;
 };
 
 }  // namespace
 
-WrittenScript write_script(const HuntStory& story, const std::string& cluster_line,
-                           std::uint64_t budget, const Patience& patience) {
-  return Scribe(story, cluster_line, budget, patience).written();
+WrittenScript write_script(const FuzzScenario& story, const std::string& cluster_line,
+                           std::uint64_t budget, const ProgressCallback& progress_callback) {
+  return ScriptWriter(story, cluster_line, budget, progress_callback).written();
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -1,4 +1,4 @@
-// Scribe: a shrunk story as a script that a person would have written.
+// ScriptWriter: a shrunk story as a script that a person would have written.
 //   used by: cli (hunt --shrink), tests/tools/fuzz    uses: shrink.h, console (plays drafts)
 //   ideas:   a story says how many steps pass between two acts; a person says what he waits for, or nothing. So each
 //            line is tried in plainer words, and is taken over as long as the script breaks the same claim. Last come
@@ -11,7 +11,7 @@
 
 #include "tools/fuzz/shrink.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 
 struct WrittenScript {
   std::string script;
@@ -20,7 +20,7 @@ struct WrittenScript {
 };
 
 // Until nothing can be said in plainer words, so many steps were tried, or nobody waits any more.
-WrittenScript write_script(const HuntStory& story, const std::string& cluster_line,
-                           std::uint64_t budget, const Patience& patience = {});
+WrittenScript write_script(const FuzzScenario& story, const std::string& cluster_line,
+                           std::uint64_t budget, const ProgressCallback& progress_callback = {});
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

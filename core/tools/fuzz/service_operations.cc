@@ -3,13 +3,13 @@
 #include <array>
 
 #include "base/text.h"
-#include "tools/fuzz/fuzzer.h"
 #include "sim/look_up.h"
+#include "tools/fuzz/fuzzer.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
-using server::Running;
+using server::VolatileState;
 
 constexpr std::uint64_t kRoles = 3;
 constexpr std::uint64_t kAccessKeys = 4;
@@ -41,7 +41,7 @@ std::string_view next_to_lock(const auth::AuthStore& auth) {
 bool may_remove(const sim::World& world, const rpc::Member& one) {
   const client::Client* operator_client = sim::find_client(world, 8);
   if (operator_client != nullptr && !operator_client->open_calls().empty()) return false;
-  const auto knows_few = [](const Running* run) { return run->membership.voters() <= 2; };
+  const auto knows_few = [](const VolatileState* run) { return run->membership.voters() <= 2; };
   return one.is_learner || std::ranges::none_of(sim::all_running(world), knows_few);
 }
 
@@ -53,8 +53,8 @@ bool is_down(const sim::World& world, NodeId id) {
 }  // namespace
 
 // As whom a call is made: where passwords are asked for mostly as somebody, now and then as nobody.
-std::string Hunter::login() {
-  const Running* run = somebody();
+std::string Fuzzer::login() {
+  const VolatileState* run = any_member();
   if (run == nullptr || !run->auth.enabled()) return {};
   const std::uint64_t dice = pick(8);
   if (dice == 0) return {};
@@ -62,14 +62,14 @@ std::string Hunter::login() {
 }
 
 // Whom a call asks, and as whom. No two draws are arguments of one call: their order would be the compiler's choice.
-std::string Hunter::some_flags() {
+std::string Fuzzer::some_flags() {
   const std::string user = login();
   return text("--endpoints=n{}{}", some_member(), user);
 }
 
 // Of those that some member knows; empty = there is none.
-std::string Hunter::some_lease() {
-  const Running* run = somebody();
+std::string Fuzzer::some_lease() {
+  const VolatileState* run = any_member();
   if (run == nullptr || run->lessor.leases().empty()) return {};
   std::uint64_t skip = pick(run->lessor.leases().size());
   for (const auto& [id, lease] : run->lessor.leases()) {
@@ -78,7 +78,7 @@ std::string Hunter::some_lease() {
   return {};
 }
 
-void Hunter::use_leases() {
+void Fuzzer::use_leases() {
   const std::string lease = some_lease();
   const std::string flags = some_flags();
   const std::uint64_t dice = pick(10);
@@ -92,22 +92,22 @@ void Hunter::use_leases() {
 }
 
 // As programs do: again and again.
-void Hunter::keep_alive(const std::string& lease) {
+void Fuzzer::keep_alive(const std::string& lease) {
   const client::Client* keeper = sim::find_client(world(), kKeeper);
   const auto* program = keeper == nullptr ? nullptr : keeper->find_program("keeper");
   if (program != nullptr && !program->over) return;
   ask(text("c{} lease keep-alive {} --name=keeper {}", kKeeper, lease, some_flags()));
 }
 
-void Hunter::change_roles() {
+void Fuzzer::change_roles() {
   const std::uint64_t role = pick(kRoles);
   if (pick(2) == 0) return ask(text("c7 role add r{}{}", role, login()));
   const std::string user = login();
   ask(text("c7 role grant-permission r{} readwrite k{}{}", role, pick(kAccessKeys), user));
 }
 
-void Hunter::change_users() {
-  const Running* run = somebody();
+void Fuzzer::change_users() {
+  const VolatileState* run = any_member();
   const std::string_view next = run == nullptr ? "" : next_to_lock(run->auth);
   if (!next.empty() && pick(8) != 0) return ask(text("c7 {}{}", next, login()));
   if (next.empty() && pick(4) != 0) return read_or_write();
@@ -116,8 +116,8 @@ void Hunter::change_users() {
 }
 
 // One more, one less, another address, or a learner that gets its vote.
-void Hunter::change_members() {
-  const Running* run = is_aimed_ ? sim::find_furthest(world()) : somebody();
+void Fuzzer::change_members() {
+  const VolatileState* run = is_aimed_ ? sim::find_furthest(world()) : any_member();
   if (run == nullptr) return;
   const std::vector<rpc::Member> known = run->membership.list();
   const auto learner = std::ranges::find_if(known, &rpc::Member::is_learner);
@@ -140,7 +140,7 @@ void Hunter::change_members() {
   if (known.size() > 2 && pick(2) == 0 && may_remove(world(), one)) {
     return ask(text("c8 member remove {:x} {}", one.id.value(), flags));
   }
-  if (known.size() >= kMostMembers || is_somebody_awaited()) return;
+  if (known.size() >= kMostMembers || is_reply_awaited()) return;
   // At the address of one that was removed, if there is one.
   std::uint32_t no = 1;
   while (no <= world().member_count() && (world().member(no).up() || is_missing(no))) ++no;
@@ -149,20 +149,20 @@ void Hunter::change_members() {
            pick(2) == 0 ? " --learner" : "", flags));
 }
 
-void Hunter::move_leader() {
+void Fuzzer::move_leader() {
   const std::uint32_t to = some_member();
   if (world().member_count() == 1) return;
   ask(text("c8 move-leader {:x}{}", world().member(to).id().value(), login()));
 }
 
 // Mostly the same one: it has the small disk.
-void Hunter::defragment() {
+void Fuzzer::defragment() {
   const std::uint64_t small = 1 + seed_ % world().member_count();
   defragment(pick(3) == 0 ? some_member() : static_cast<std::uint32_t>(small));
 }
 
-void Hunter::defragment(std::uint32_t member) {
+void Fuzzer::defragment(std::uint32_t member) {
   ask(text("c8 defrag --endpoints=n{}{}", member, login()));
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

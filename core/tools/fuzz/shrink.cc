@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "tools/fuzz/schedule_normalization.h"
-#include "tools/fuzz/scenario_player.h"
 #include "tools/fuzz/retiming.h"
+#include "tools/fuzz/scenario_player.h"
+#include "tools/fuzz/schedule_normalization.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 using sim::Action;
@@ -19,21 +19,24 @@ bool is_stretch(const StoryItem& item) {
 }
 
 bool is_pick(const StoryItem& item) {
-  return !is_stretch(item) && !is_deed(item);
+  return !is_stretch(item) && !is_operation(item);
 }
 
 class Shrinker {
  public:
-  Shrinker(HuntStory story, std::uint64_t budget, const Patience& patience)
-      : story_(std::move(story)), budget_(budget), whole_budget_(budget), patience_(patience) {}
+  Shrinker(FuzzScenario story, std::uint64_t budget, const ProgressCallback& progress_callback)
+      : story_(std::move(story)),
+        budget_(budget),
+        whole_budget_(budget),
+        progress_callback_(progress_callback) {}
 
-  HuntStory shrunk() && {
+  FuzzScenario shrunk() && {
     for (std::uint64_t before = 0; before != size() && budget_ > 0;) {
       before = size();
       for (std::size_t places = story_.items.size(); places > 0; places /= 2) {
         leave_out([](const StoryItem&) { return true; }, places);
         leave_out(is_pick, places);
-        leave_out(is_deed, places);
+        leave_out(is_operation, places);
         leave_out(is_stretch, places);
       }
       halve_stretches();
@@ -46,7 +49,8 @@ class Shrinker {
 
   bool tries(const Items& items) {
     if (budget_ == 0) return false;
-    StoryPlayer player(story_, items, {whole_budget_, whole_budget_ - budget_, patience_});
+    ScenarioPlayer player(story_, items,
+                          {whole_budget_, whole_budget_ - budget_, progress_callback_});
     budget_ -= player.is_awaited() ? std::min(budget_, player.steps()) : budget_;
     if (!player.is_awaited()) return false;
     auto told = std::move(player).told();
@@ -90,10 +94,10 @@ class Shrinker {
     return tries(shorter) && size() < before;
   }
 
-  HuntStory story_;
+  FuzzScenario story_;
   std::uint64_t budget_;  // units: steps
   std::uint64_t whole_budget_;
-  const Patience& patience_;
+  const ProgressCallback& progress_callback_;
 };
 
 }  // namespace
@@ -111,12 +115,12 @@ bool is_next(const sim::World& world, const Action& action) {
   return next && *next == action;
 }
 
-bool is_deed(const StoryItem& item) {
+bool is_operation(const StoryItem& item) {
   const auto* action = get_if<Action>(&item);
   return action != nullptr && is_act(*action);
 }
 
-std::uint64_t length_of(const HuntStory& story) {
+std::uint64_t length_of(const FuzzScenario& story) {
   std::uint64_t out = 0;
   for (const StoryItem& item : story.items) {
     const auto* stretch = get_if<DefaultSteps>(&item);
@@ -125,16 +129,16 @@ std::uint64_t length_of(const HuntStory& story) {
   return out;
 }
 
-std::uint64_t size_of(const HuntStory& story) {
+std::uint64_t size_of(const FuzzScenario& story) {
   return story.items.size() + length_of(story);
 }
 
-HuntStory story_of(const Trial& trial, const Patience& patience) {
-  HuntStory out{trial.config(), {}, *trial.found(), trial.found_at_rest(), trial.claims()};
+FuzzScenario story_of(const CheckedRun& trial, const ProgressCallback& progress_callback) {
+  FuzzScenario out{trial.config(), {}, *trial.found(), trial.found_at_rest(), trial.invariants()};
   sim::World world(trial.config());
   for (const Action& action : trial.actions()) {
     // Who waits for nothing gets it as it was.
-    (void)patience.lasts(world.steps(), trial.actions().size());
+    (void)progress_callback.lasts(world.steps(), trial.actions().size());
     // What programs answer comes by itself.
     const bool is_item = !holds_alternative<sim::Reply>(action);
     if (is_item && is_next(world, action)) {
@@ -147,10 +151,11 @@ HuntStory story_of(const Trial& trial, const Patience& patience) {
   return out;
 }
 
-HuntStory shrink(const HuntStory& story, std::uint64_t budget, const Patience& patience) {
-  const HuntStory plain = plainer(story, budget, patience);
-  const HuntStory anew = retold(plain, budget, patience);
-  return Shrinker(anew, budget, patience).shrunk();
+FuzzScenario shrink(const FuzzScenario& story, std::uint64_t budget,
+                    const ProgressCallback& progress_callback) {
+  const FuzzScenario plain = normalize_schedule(story, budget, progress_callback);
+  const FuzzScenario once_again = retold(plain, budget, progress_callback);
+  return Shrinker(once_again, budget, progress_callback).shrunk();
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -12,11 +12,11 @@
 #include <vector>
 
 #include "base/containers/one_of.h"
-#include "base/violation.h"
 #include "base/progress_callback.h"
+#include "base/violation.h"
 #include "tools/fuzz/checked_run.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 
 // So many actions of the default schedule.
 struct DefaultSteps {
@@ -26,31 +26,32 @@ struct DefaultSteps {
 
 using StoryItem = OneOf<DefaultSteps, sim::Action>;
 
-struct HuntStory {
+struct FuzzScenario {
   sim::WorldConfig config;
   std::vector<StoryItem> items;
   Violation found;
   bool at_rest = false;  // the claim breaks when all has come to rest behind the last item
-  Claims claims = {};
+  InvariantFilter invariants = {};
 };
 
 // Somebody's, a client's or fate's.
-bool is_deed(const StoryItem& item);
+bool is_operation(const StoryItem& item);
 // Is it what the default schedule would do? Then it belongs to a stretch.
 bool is_next(const sim::World& world, const sim::Action& action);
 // More of the default schedule behind the others.
 void add_steps(std::vector<StoryItem>& items, std::uint64_t steps);
 
 // requires: trial.found()
-HuntStory story_of(const Trial& trial, const Patience& patience = {});
+FuzzScenario story_of(const CheckedRun& trial, const ProgressCallback& progress_callback = {});
 
 // Until nothing more can be left out, so many steps were tried, or nobody waits any more. The result breaks the same
 // claim, perhaps with another sentence.
-HuntStory shrink(const HuntStory& story, std::uint64_t budget, const Patience& patience = {});
+FuzzScenario shrink(const FuzzScenario& story, std::uint64_t budget,
+                    const ProgressCallback& progress_callback = {});
 
 // How many actions it has.
-std::uint64_t length_of(const HuntStory& story);
+std::uint64_t length_of(const FuzzScenario& story);
 // How much there is to read and to play.
-std::uint64_t size_of(const HuntStory& story);
+std::uint64_t size_of(const FuzzScenario& story);
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -5,23 +5,23 @@
 
 #include "base/text.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 // In the order of Habit.
-constexpr std::array<std::string_view, kHabits> kNames{
+constexpr std::array<std::string_view, kFeatures> kNames{
     "crashes", "cuts",  "stalls",    "delays", "clocks",  "favours", "compactions",
     "watches", "roles", "passwords", "leases", "members", "leaders", "defrags"};
 
 }  // namespace
 
-std::string_view to_text(Habit habit) {
-  return kNames[static_cast<std::size_t>(habit)];
+std::string_view to_text(SwarmFeature feature) {
+  return kNames[static_cast<std::size_t>(feature)];
 }
 
-Result<Habits> parse_habits(std::string_view words) {
-  if (words == "all") return Habits::all();
-  Habits out;
+Result<SwarmFeatures> parse_features(std::string_view words) {
+  if (words == "all") return SwarmFeatures::all();
+  SwarmFeatures out;
   if (words == "none") return out;
   for (const std::string& word : split_list(words)) {
     const auto name = std::ranges::find(kNames, word);
@@ -30,9 +30,9 @@ Result<Habits> parse_habits(std::string_view words) {
                   text("--only {}: expected all, none, or some of {}", quoted(word),
                        joined(std::vector<std::string>(kNames.begin(), kNames.end()), ", ")));
     }
-    out.add(static_cast<Habit>(name - kNames.begin()));
+    out.add(static_cast<SwarmFeature>(name - kNames.begin()));
   }
   return out;
 }
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -1,4 +1,4 @@
-// Habits: what the hunter does to a cluster besides writing and reading, as a set.
+// SwarmFeatures: what the hunter does to a cluster besides writing and reading, as a set.
 //   used by: fuzzer.h, cli (hunt --only)    uses: nothing of the hunter's
 //   ideas:   a cluster to which everything happens at once hardly gets anywhere, and some defects show only where
 //            something never happens. So the set changes along a run: half of all habits at a time, chosen by the seed.
@@ -13,9 +13,9 @@
 
 #include "base/result.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 
-enum class Habit : std::uint8_t {
+enum class SwarmFeature : std::uint8_t {
   // Fate's:
   Crashes,
   Cuts,
@@ -34,41 +34,45 @@ enum class Habit : std::uint8_t {
   Defrags,
 };
 
-constexpr std::size_t kHabits = 14;
+constexpr std::size_t kFeatures = 14;
 
-std::string_view to_text(Habit habit);
+std::string_view to_text(SwarmFeature feature);
 
-class Habits {
+class SwarmFeatures {
  public:
-  static constexpr Habits all() { return Habits((1U << kHabits) - 1); }
+  static constexpr SwarmFeatures all() { return SwarmFeatures((1U << kFeatures) - 1); }
   // Each with a chance of one half, by the bits of a random number; now and then all.
-  static constexpr Habits some(std::uint64_t random) {
+  static constexpr SwarmFeatures some(std::uint64_t random) {
     constexpr std::uint64_t kAllOfThem = 7;  // one in eight
-    return (random >> kHabits & kAllOfThem) == 0 ? all() : Habits(random & all().bits_);
+    return (random >> kFeatures & kAllOfThem) == 0 ? all() : SwarmFeatures(random & all().bits_);
   }
 
-  constexpr Habits() = default;
-  constexpr Habits(std::initializer_list<Habit> some) {
-    for (const Habit one : some) add(one);
+  constexpr SwarmFeatures() = default;
+  constexpr SwarmFeatures(std::initializer_list<SwarmFeature> some) {
+    for (const SwarmFeature one : some) add(one);
   }
 
-  constexpr bool has(Habit habit) const {
-    return (bits_ >> static_cast<unsigned>(habit) & 1U) != 0;
+  constexpr bool has(SwarmFeature feature) const {
+    return (bits_ >> static_cast<unsigned>(feature) & 1U) != 0;
   }
-  constexpr bool has(Habits all_of_them) const { return (all_of_them.bits_ & ~bits_) == 0; }
-  constexpr void add(Habits more) { bits_ |= more.bits_; }
-  constexpr void add(Habit habit) { bits_ |= std::uint64_t{1} << static_cast<unsigned>(habit); }
-  constexpr void drop(Habit habit) { bits_ &= ~(std::uint64_t{1} << static_cast<unsigned>(habit)); }
+  constexpr bool has(SwarmFeatures all_of_them) const { return (all_of_them.bits_ & ~bits_) == 0; }
+  constexpr void add(SwarmFeatures more) { bits_ |= more.bits_; }
+  constexpr void add(SwarmFeature feature) {
+    bits_ |= std::uint64_t{1} << static_cast<unsigned>(feature);
+  }
+  constexpr void drop(SwarmFeature feature) {
+    bits_ &= ~(std::uint64_t{1} << static_cast<unsigned>(feature));
+  }
 
-  friend bool operator==(const Habits&, const Habits&) = default;
+  friend bool operator==(const SwarmFeatures&, const SwarmFeatures&) = default;
 
  private:
-  constexpr explicit Habits(std::uint64_t bits) : bits_(bits) {}
+  constexpr explicit SwarmFeatures(std::uint64_t bits) : bits_(bits) {}
 
   std::uint64_t bits_ = 0;
 };
 
 // "crashes,leases", "all", "none". Errors: WrongUse, naming those that there are.
-Result<Habits> parse_habits(std::string_view words);
+Result<SwarmFeatures> parse_features(std::string_view words);
 
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "platform/file_descriptor.h"
-#include "platform/files.h"
 #include "platform/archive/read_data_dir.h"
 #include "platform/archive/unpack.h"
+#include "platform/file_descriptor.h"
+#include "platform/files.h"
 
 namespace orrery::lab {
 namespace {
@@ -25,8 +25,8 @@ constexpr int kMostFolders = 5'000;
 bool is_database(const std::string& path) {
   constexpr std::string_view kMagic = "\xed\xda\x0c\xed";
   constexpr off_t kAt = 16;
-  if (!host::file_exists(path)) return false;
-  const host::Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!platform::file_exists(path)) return false;
+  const platform::Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   std::array<char, kMagic.size()> found{};
   const bool has_it = file.is_open() && ::pread(file.number(), found.data(), found.size(), kAt) ==
                                             static_cast<ssize_t>(found.size());
@@ -35,10 +35,11 @@ bool is_database(const std::string& path) {
 
 // The member that a path is, if it is one.
 std::optional<MemberPlace> member_at(const std::string& path) {
-  const bool has_log = host::folder_exists(path + "/member/wal") ||
-                       (host::folder_exists(path + "/wal") && host::folder_exists(path + "/snap"));
+  const bool has_log =
+      platform::folder_exists(path + "/member/wal") ||
+      (platform::folder_exists(path + "/wal") && platform::folder_exists(path + "/snap"));
   if (has_log) return MemberPlace{.path = path, .shown = path};
-  if (!host::folder_exists(path)) {
+  if (!platform::folder_exists(path)) {
     if (!is_database(path)) return std::nullopt;
     return MemberPlace{.path = path, .shown = path, .is_database = true};
   }
@@ -60,12 +61,12 @@ class Seeker {
  private:
   void seek(const std::string& folder, int depth) {
     if (depth == kDeepestFolder || ++folders_ > kMostFolders) return;
-    for (const std::string& name : host::names_in(folder)) {
+    for (const std::string& name : platform::names_in(folder)) {
       const std::string path = text("{}{}{}", folder, folder.ends_with('/') ? "" : "/", name);
       auto member = member_at(path);
       if (member) {
         (member->is_database ? databases_ : directories_).push_back(std::move(*member));
-      } else if (host::folder_exists(path)) {
+      } else if (platform::folder_exists(path)) {
         seek(path, depth + 1);
       }
     }
@@ -82,8 +83,9 @@ std::vector<MemberPlace> members_at(const std::string& path) {
   return Seeker().members_in(path);
 }
 
-Result<void> take_unpacked(const std::string& path, MemberPlaces& out, const Patience& patience) {
-  auto unpacked = host::unpack(path, patience);
+Result<void> take_unpacked(const std::string& path, MemberPlaces& out,
+                           const ProgressCallback& progress_callback) {
+  auto unpacked = platform::unpack(path, progress_callback);
   if (!unpacked) return fail(unpacked.error());
   const std::string& folder = (*unpacked)->folder();
   auto members = members_at(folder);
@@ -116,22 +118,24 @@ Result<void> give_logs(const std::vector<std::string>& logs, std::vector<MemberP
 }  // namespace
 
 bool holds_members(const std::string& path) {
-  return host::is_packed(path) || !members_at(path).empty();
+  return platform::is_packed(path) || !members_at(path).empty();
 }
 
-Result<MemberPlaces> places_of(const std::vector<std::string>& paths, const Patience& patience) {
+Result<MemberPlaces> places_of(const std::vector<std::string>& paths,
+                               const ProgressCallback& progress_callback) {
   MemberPlaces out;
   std::vector<std::string> logs;
   for (const std::string& path : paths) {
-    if (host::is_packed(path)) {
-      if (const auto taken = take_unpacked(path, out, patience); !taken) return fail(taken.error());
+    if (platform::is_packed(path)) {
+      if (const auto taken = take_unpacked(path, out, progress_callback); !taken)
+        return fail(taken.error());
       continue;
     }
     auto members = members_at(path);
-    if (members.empty() && host::is_log_folder(path)) {
+    if (members.empty() && platform::is_log_folder(path)) {
       logs.push_back(path);
     } else if (members.empty()) {
-      const bool is_there = host::folder_exists(path) || host::file_exists(path);
+      const bool is_there = platform::folder_exists(path) || platform::file_exists(path);
       return fail(Errc::WrongUse,
                   is_there ? text("{}: neither a data directory (it has no member/wal) nor a "
                                   "snapshot",

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "base/result.h"
 #include "base/progress_callback.h"
+#include "base/result.h"
 #include "platform/temp_directory.h"
 
 namespace orrery::lab {
@@ -26,11 +26,12 @@ struct MemberPlace {
 struct MemberPlaces {
   std::vector<MemberPlace> members = {};
   // Some of them are in these folders, which go with this. The pointers are never compared.
-  std::vector<std::shared_ptr<const host::Scratch>> unpacked = {};
+  std::vector<std::shared_ptr<const platform::TempDirectory>> unpacked = {};
 };
 
 bool holds_members(const std::string& path);
 // Errors: nothing of the kind, or an archive that can't be read.
-Result<MemberPlaces> places_of(const std::vector<std::string>& paths, const Patience& patience);
+Result<MemberPlaces> places_of(const std::vector<std::string>& paths,
+                               const ProgressCallback& progress_callback);
 
 }  // namespace orrery::lab

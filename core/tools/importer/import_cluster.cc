@@ -7,11 +7,11 @@
 #include "base/text.h"
 #include "datadir/restore.h"
 #include "datadir/snapshot_file.h"
-#include "script/etcdctl/text_table.h"
-#include "platform/data_dir.h"
-#include "platform/files.h"
 #include "platform/archive/lazy_file_copy.h"
 #include "platform/archive/read_data_dir.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
+#include "script/etcdctl/text_table.h"
 #include "tools/importer/find_data_dirs.h"
 
 namespace orrery::lab {
@@ -23,9 +23,9 @@ constexpr std::size_t kMostMembers = 9;
 Result<disk::Disk> disk_of_store(const MemberPlace& place) {
   std::string path = place.path;
   for (const char* const inner : {"/member/snap/db", "/snap/db"}) {
-    if (!place.is_database && host::file_exists(place.path + inner)) path = place.path + inner;
+    if (!place.is_database && platform::file_exists(place.path + inner)) path = place.path + inner;
   }
-  const auto bytes = host::read_file(path, host::kMostStored);
+  const auto bytes = platform::read_file(path, platform::kMostStored);
   if (!bytes) return fail(bytes.error());
   datadir::RestoreOptions options;
   options.name = "n1";
@@ -41,14 +41,15 @@ bool is_read_whole(const MemberPlace& place) {
   return place.is_database || place.lacks_log;
 }
 
-const datadir::MemberInfo* self_of(const datadir::Survey& survey) {
-  const auto& members = survey.identity.members;
-  const auto found = std::ranges::find(members, survey.identity.node, &datadir::MemberInfo::id);
+const datadir::MemberInfo* self_of(const datadir::DirectoryScan& directory_scan) {
+  const auto& members = directory_scan.identity.members;
+  const auto found =
+      std::ranges::find(members, directory_scan.identity.node, &datadir::MemberInfo::id);
   return found == members.end() ? nullptr : &*found;
 }
 
 std::string own_name(const FoundMember& member) {
-  const datadir::MemberInfo* const self = self_of(member.survey);
+  const datadir::MemberInfo* const self = self_of(member.directory_scan);
   return self == nullptr ? std::string() : self->name;
 }
 
@@ -60,20 +61,21 @@ server::Version version_of(std::string_view version) {
 // Who is called so in etcd stands where one looks for him: infra0, infra1, infra2 are n1, n2, n3.
 void put_in_order(std::vector<FoundMember>& members) {
   std::ranges::stable_sort(members, {}, own_name);
-  for (std::size_t i = 0; i < members.size(); ++i) members[i].survey.name = text("n{}", i + 1);
+  for (std::size_t i = 0; i < members.size(); ++i)
+    members[i].directory_scan.name = text("n{}", i + 1);
 }
 
 sim::WorldConfig config_of(const std::vector<FoundMember>& members) {
   sim::WorldConfig out;
   out.members = static_cast<std::uint32_t>(members.size());
   for (const FoundMember& one : members) {
-    if (one.survey.store.version.empty()) continue;
-    out.version = version_of(one.survey.store.version);
+    if (one.directory_scan.store.version.empty()) continue;
+    out.version = version_of(one.directory_scan.store.version);
     break;
   }
   if (members.size() == 1) return out;
   for (const FoundMember& one : members) {
-    const datadir::MemberInfo* const self = self_of(one.survey);
+    const datadir::MemberInfo* const self = self_of(one.directory_scan);
     server::PeerPlace place;
     if (self != nullptr) {
       place = {.name = self->name,
@@ -92,9 +94,9 @@ std::string said_size(std::uint64_t bytes) {
 std::string table_of(const std::vector<FoundMember>& members) {
   std::vector<lang::TableRow> rows;
   for (const FoundMember& one : members) {
-    const datadir::StoreSurvey& store = one.survey.store;
-    const datadir::LogSurvey& log = one.survey.log;
-    rows.push_back({one.survey.name, one.path, own_name(one),
+    const datadir::StoreScan& store = one.directory_scan.store;
+    const datadir::LogScan& log = one.directory_scan.log;
+    rows.push_back({one.directory_scan.name, one.path, own_name(one),
                     store.is_readable ? std::to_string(store.revision) : "?",
                     store.is_readable ? std::to_string(store.applied.value()) : "?",
                     std::to_string(log.last.value()), std::to_string(log.last_term.value()),
@@ -125,14 +127,15 @@ std::string keys_text(const datadir::KeyTable& keys) {
                     keys.rewritten, keys.rewritten == 1 ? " has" : "s have");
 }
 
-Result<FoundMember> read_member(const MemberPlace& place, const Patience& patience) {
-  auto disk = is_read_whole(place)
-                  ? disk_of_store(place)
-                  : host::read_dir(place.path, host::Kept::InCopies, patience, place.log);
+Result<FoundMember> read_member(const MemberPlace& place,
+                                const ProgressCallback& progress_callback) {
+  auto disk = is_read_whole(place) ? disk_of_store(place)
+                                   : platform::read_dir(place.path, platform::Kept::InCopies,
+                                                        progress_callback, place.log);
   if (!disk) return fail(disk.error());
-  FoundMember out{.path = place.shown, .disk = std::move(*disk), .survey = {}};
-  out.survey = datadir::survey("", out.disk);
-  out.survey.path = place.shown;
+  FoundMember out{.path = place.shown, .disk = std::move(*disk), .directory_scan = {}};
+  out.directory_scan = datadir::directory_scan("", out.disk);
+  out.directory_scan.path = place.shown;
   return out;
 }
 
@@ -142,7 +145,7 @@ Result<void> are_few(const std::vector<MemberPlace>& members) {
                                    members.size(), kMostMembers));
 }
 
-datadir::SurveyFinding lacks_log(const MemberPlace& place) {
+datadir::ScanFinding lacks_log(const MemberPlace& place) {
   return {
       .words = place.shown + " has no log",
       .why = text("{} has no log (member/wal): it goes on from its keys alone. If etcd ran with "
@@ -157,14 +160,14 @@ Result<void> fits_into_memory(const std::vector<MemberPlace>& members, std::uint
   std::vector<std::string> names;
   for (const MemberPlace& one : members) {
     names.push_back(one.shown);
-    const std::uint64_t bytes = host::bytes_on_disk(one.path);
+    const std::uint64_t bytes = platform::bytes_on_disk(one.path);
     if (is_read_whole(one)) {
       needed += 2 * bytes;
     } else {
-      copied += bytes + (one.log.empty() ? 0 : host::bytes_on_disk(one.log));
+      copied += bytes + (one.log.empty() ? 0 : platform::bytes_on_disk(one.log));
     }
   }
-  const bool has_room = host::has_room_for_copies(copied);
+  const bool has_room = platform::has_room_for_copies(copied);
   if (!has_room) needed += copied;
   if (needed <= free_memory) return {};
   return fail(Errc::WrongUse,
@@ -173,7 +176,7 @@ Result<void> fits_into_memory(const std::vector<MemberPlace>& members, std::uint
                    has_room ? "" : "; TMPDIR may name a disk with room for a copy"));
 }
 
-std::uint64_t revisions_in(const datadir::StoreSurvey& store) {
+std::uint64_t revisions_in(const datadir::StoreScan& store) {
   std::uint64_t out = 0;
   const auto& root = store.file.root_of(backend::Bucket::Key);
   if (!root) return out;
@@ -185,7 +188,7 @@ std::uint64_t revisions_in(const datadir::StoreSurvey& store) {
 Result<void> index_fits(const std::vector<FoundMember>& members, std::uint64_t free_memory) {
   constexpr std::uint64_t kBytesOfOne = 500;
   std::uint64_t revisions = 0;
-  for (const FoundMember& one : members) revisions += revisions_in(one.survey.store);
+  for (const FoundMember& one : members) revisions += revisions_in(one.directory_scan.store);
   if (revisions * kBytesOfOne <= free_memory) return {};
   return fail(Errc::WrongUse,
               text("{} revisions of keys: their index takes about {} of memory, and {} are free",
@@ -194,9 +197,10 @@ Result<void> index_fits(const std::vector<FoundMember>& members, std::uint64_t f
 
 }  // namespace
 
-Result<FoundCluster> find_members(const std::vector<std::string>& paths, const Patience& patience,
+Result<FoundCluster> find_members(const std::vector<std::string>& paths,
+                                  const ProgressCallback& progress_callback,
                                   std::uint64_t free_memory) {
-  const auto places = places_of(paths, patience);
+  const auto places = places_of(paths, progress_callback);
   if (!places) return fail(places.error());
   if (const auto few = are_few(places->members); !few) return fail(few.error());
   if (const auto fits = fits_into_memory(places->members, free_memory); !fits) {
@@ -204,14 +208,14 @@ Result<FoundCluster> find_members(const std::vector<std::string>& paths, const P
   }
   FoundCluster out;
   for (const MemberPlace& place : places->members) {
-    auto member = read_member(place, patience);
+    auto member = read_member(place, progress_callback);
     if (!member) return fail(member.error());
     out.members.push_back(std::move(*member));
   }
   if (const auto fits = index_fits(out.members, free_memory); !fits) return fail(fits.error());
   put_in_order(out.members);
-  std::vector<datadir::Survey> surveys;
-  for (const FoundMember& one : out.members) surveys.push_back(one.survey);
+  std::vector<datadir::DirectoryScan> surveys;
+  for (const FoundMember& one : out.members) surveys.push_back(one.directory_scan);
   out.account = datadir::account_of(surveys);
   for (const MemberPlace& place : places->members) {
     if (place.lacks_log) out.account.findings.push_back(lacks_log(place));
@@ -220,13 +224,15 @@ Result<FoundCluster> find_members(const std::vector<std::string>& paths, const P
   // Their pages are memory that the members will want.
   surveys.clear();
   for (FoundMember& one : out.members) {
-    one.survey.store.file = {};
-    one.survey.log.entries = {};
+    one.directory_scan.store.file = {};
+    one.directory_scan.log.entries = {};
   }
-  const auto is_stranger = [](const FoundMember& one) { return !one.survey.stranger.empty(); };
+  const auto is_stranger = [](const FoundMember& one) {
+    return !one.directory_scan.stranger.empty();
+  };
   if (std::ranges::all_of(out.members, is_stranger)) {
     const FoundMember& first = out.members.front();
-    return fail(Errc::Corrupt, text("{}: {}", first.path, first.survey.stranger));
+    return fail(Errc::Corrupt, text("{}: {}", first.path, first.directory_scan.stranger));
   }
   std::erase_if(out.members, is_stranger);
   if (out.account.refusal) {
@@ -240,7 +246,7 @@ Result<FoundCluster> find_members(const std::vector<std::string>& paths, const P
 std::string to_text(const FoundCluster& found) {
   const datadir::Account& account = found.account;
   std::string out = account.headline + "\n";
-  for (const datadir::SurveyFinding& one : account.findings) {
+  for (const datadir::ScanFinding& one : account.findings) {
     const bool is_only = account.findings.size() == 1;
     out += is_only ? text("  {}\n", one.why) : text("  {}. {}\n", one.words, one.why);
   }

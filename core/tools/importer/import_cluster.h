@@ -7,19 +7,19 @@
 #include <string>
 #include <vector>
 
-#include "base/result.h"
 #include "base/progress_callback.h"
-#include "tools/diagnose/diagnosis.h"
+#include "base/result.h"
 #include "disk/disk.h"
 #include "platform/sandbox/free_memory.h"
 #include "sim/world.h"
+#include "tools/diagnose/diagnosis.h"
 
 namespace orrery::lab {
 
 struct FoundMember {
   std::string path = {};
   disk::Disk disk = {};
-  datadir::Survey survey = {};
+  datadir::DirectoryScan directory_scan = {};
 };
 
 struct FoundCluster {
@@ -32,8 +32,8 @@ struct FoundCluster {
 
 // Errors: nothing of the kind, a file that can't be read, or more in them than fits into the memory.
 Result<FoundCluster> find_members(const std::vector<std::string>& paths,
-                                  const Patience& patience = {},
-                                  std::uint64_t free_memory = host::free_memory());
+                                  const ProgressCallback& progress_callback = {},
+                                  std::uint64_t free_memory = platform::free_memory());
 
 // All of it as text: the headline, the story, the keys, what to do, the table.
 std::string to_text(const FoundCluster& found);

@@ -3,9 +3,9 @@
 #include <vector>
 
 #include "base/text.h"
-#include "script/console/runs/run_file.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
+#include "script/console/runs/run_file.h"
 #include "script/language/command.h"
 
 namespace orrery::lab {
@@ -33,12 +33,14 @@ std::vector<const sim::Install*> installs_of(const sim::Timeline& timeline) {
 }
 
 Result<void> write_script(const sim::Timeline& timeline, const std::string& file,
-                          const Patience& patience) {
-  const std::vector<lang::RecordedCommand> commands = lang::record(timeline, patience).commands;
-  if (!patience.lasts(0, 0)) return fail(Errc::Budget, text("{}: saving was stopped", file));
+                          const ProgressCallback& progress_callback) {
+  const std::vector<lang::RecordedCommand> commands =
+      lang::record(timeline, progress_callback).commands;
+  if (!progress_callback.lasts(0, 0))
+    return fail(Errc::Budget, text("{}: saving was stopped", file));
   const std::vector<const sim::Install*> installs = installs_of(timeline);
   // "my.disks" of "some/where/my.crank", and where that is.
-  const std::string where = host::folder_of(file);
+  const std::string where = platform::folder_of(file);
   const std::string name = file.substr(where.size());
   const std::string disks = name.substr(0, name.rfind('.')) + ".disks";
   std::vector<std::string> folders;
@@ -48,8 +50,9 @@ Result<void> write_script(const sim::Timeline& timeline, const std::string& file
                            is_first ? std::string() : text("-{}", i + 1)));
     const std::string folder = where + folders.back();
     const disk::Disk& disk = installs[i]->archive.disk();
-    const auto done = host::folder_exists(folder + "/member") ? host::replace_data_dir(disk, folder)
-                                                              : host::write_data_dir(disk, folder);
+    const auto done = platform::folder_exists(folder + "/member")
+                          ? platform::replace_data_dir(disk, folder)
+                          : platform::write_data_dir(disk, folder);
     if (!done) return done;
   }
   // Members that were opened together are opened together again.
@@ -67,7 +70,7 @@ Result<void> write_script(const sim::Timeline& timeline, const std::string& file
     out += "\n";
     if (is_another) ++next;
   }
-  return host::write_file(file, out, {.is_private = !installs.empty()});
+  return platform::write_file(file, out, {.is_private = !installs.empty()});
 }
 
 }  // namespace orrery::lab

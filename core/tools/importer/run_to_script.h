@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "base/result.h"
 #include "base/progress_callback.h"
+#include "base/result.h"
 #include "sim/timeline.h"
 
 namespace orrery::lab {
@@ -17,6 +17,6 @@ std::vector<const sim::Install*> installs_of(const sim::Timeline& timeline);
 
 // Of the branch at the cursor. Errors: a file that can't be written; Budget: nobody waited for the end.
 Result<void> write_script(const sim::Timeline& timeline, const std::string& file,
-                          const Patience& patience = {});
+                          const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::lab

@@ -37,7 +37,7 @@ class KeyJudge {
     // One after the other is left out of account, until the rest can be ordered.
     for (Order rest = out.order; rest == Order::None && out.misfits.size() < kMostMisfits;
          rest = search(0)) {
-      const auto last = find_misfit();
+      const auto last = find_order_violation();
       if (!last) break;
       out.misfits.push_back(explain(*last));
       readings_[*last] = {.is_answer_known = false};
@@ -84,7 +84,7 @@ class KeyJudge {
 
   // The operation whose return ends the shortest beginning that has no order. A longer one has none either, so halving
   // finds it. Nothing = the budget is used up.
-  std::optional<std::size_t> find_misfit() {
+  std::optional<std::size_t> find_order_violation() {
     std::vector<std::pair<std::size_t, std::size_t>> returns;
     for (std::size_t i = 0; i < operations_.size(); ++i) {
       if (operations_[i].returned != 0) returns.emplace_back(operations_[i].returned, i);
@@ -101,8 +101,8 @@ class KeyJudge {
     return returns[fails - 1].second;
   }
 
-  Misfit explain(std::size_t at) {
-    Misfit out{.operation = operations_[at]};
+  OrderViolation explain(std::size_t at) {
+    OrderViolation out{.operation = operations_[at]};
     std::vector<Reading> readings = readings_;
     readings[at].is_answer_known = false;
     while (out.possible.size() < kMostPossible) {
@@ -229,20 +229,21 @@ std::string to_text(const HistoryVerdict& verdict) {
               keys == 1 ? "" : "s");
 }
 
-std::string reason_text(const Misfit& misfit) {
-  const std::string out = misfit.never_there ? "nobody had written that; " : "";
-  if (misfit.possible.empty()) return out + "no order of what came before gives this answer";
+std::string reason_text(const OrderViolation& order_violation) {
+  const std::string out = order_violation.never_there ? "nobody had written that; " : "";
+  if (order_violation.possible.empty())
+    return out + "no order of what came before gives this answer";
   std::string values;
-  for (std::size_t i = 0; i < misfit.possible.size(); ++i) {
-    if (i > 0) values += i + 1 == misfit.possible.size() ? " or " : ", ";
-    values += value_text(misfit.possible[i]);
+  for (std::size_t i = 0; i < order_violation.possible.size(); ++i) {
+    if (i > 0) values += i + 1 == order_violation.possible.size() ? " or " : ", ";
+    values += value_text(order_violation.possible[i]);
   }
-  if (misfit.has_more) return out + text("{} could have been there, maybe others", values);
+  if (order_violation.has_more) return out + text("{} could have been there, maybe others", values);
   return out + text("only {} could have been there", values);
 }
 
-std::string to_text(const Misfit& misfit) {
-  return text("{}: {}", to_text(misfit.operation), reason_text(misfit));
+std::string to_text(const OrderViolation& order_violation) {
+  return text("{}: {}", to_text(order_violation.operation), reason_text(order_violation));
 }
 
 }  // namespace orrery::checks

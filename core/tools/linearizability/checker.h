@@ -32,14 +32,14 @@ enum class Order : std::uint8_t { Exists, None, NotKnown };
 enum class Shortage : std::uint8_t { None, Tries, Time, Memory };
 
 // An answer that fits no order.
-struct Misfit {
+struct OrderViolation {
   Operation operation = {};
   // What could have been there instead; at least one when that was found out.
   std::vector<std::optional<std::string>> possible = {};
   bool has_more = false;     // there may be others
   bool never_there = false;  // nobody had asked for the value that it tells of
 
-  friend bool operator==(const Misfit&, const Misfit&) = default;
+  friend bool operator==(const OrderViolation&, const OrderViolation&) = default;
 };
 
 struct KeyVerdict {
@@ -49,7 +49,7 @@ struct KeyVerdict {
   std::size_t ordered = 0;  // the most for which an order was found
   Shortage shortage = Shortage::None;
   // Each fits no order even without the ones before it; at most a few.
-  std::vector<Misfit> misfits = {};
+  std::vector<OrderViolation> misfits = {};
   bool begins_with_zero = false;  // there is an order if 0 was there before anybody wrote
 
   friend bool operator==(const KeyVerdict&, const KeyVerdict&) = default;
@@ -67,8 +67,8 @@ HistoryVerdict judge(const History& history, const HistoryBudget& budget = {});
 // "not linearizable: 85 operations have no order that fits every answer"
 std::string to_text(const HistoryVerdict& verdict);
 // "only 1 or 2 could have been there"
-std::string reason_text(const Misfit& misfit);
+std::string reason_text(const OrderViolation& order_violation);
 // "process 3 reads 4 (lines 12 to 15): only 1 or 2 could have been there"
-std::string to_text(const Misfit& misfit);
+std::string to_text(const OrderViolation& order_violation);
 
 }  // namespace orrery::checks

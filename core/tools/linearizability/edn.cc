@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "base/strings/split.h"
 
 namespace orrery::checks {
 namespace {

@@ -4,9 +4,9 @@
 #include <array>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
 namespace orrery::checks {
 namespace {

@@ -4,8 +4,8 @@
 #include <map>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
+#include "base/text.h"
 #include "tools/linearizability/events.h"
 #include "tools/linearizability/value_types.h"
 

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "tools/linearizability/checker.h"
-#include "tools/linearizability/visited_states.h"
 #include "tools/linearizability/values.h"
+#include "tools/linearizability/visited_states.h"
 
 namespace orrery::checks {
 

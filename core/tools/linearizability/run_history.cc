@@ -29,12 +29,12 @@ Operation writes(std::string key, std::optional<std::string> value) {
 
 class Listener {
  public:
-  void ask(std::size_t step, std::uint32_t client, const client::GuestAsk& asked) {
+  void ask(std::size_t step, std::uint32_t client, const client::ExternalClientAsk& asked) {
     open_[asked.ticket] = {.step = step, .client = client, .request = asked.request};
     note_keys(asked.request);
   }
 
-  void hear(std::size_t step, const client::GuestNews& told) {
+  void hear(std::size_t step, const client::ExternalClientNews& told) {
     const auto found = open_.find(told.ticket);
     if (found == open_.end()) return;
     const Call call = std::move(found->second);
@@ -181,7 +181,7 @@ class Listener {
 
 // The store of the member that has applied most.
 rpc::RangeResponse store_of(const sim::World& world) {
-  const server::Running* furthest = sim::find_furthest(world);
+  const server::VolatileState* furthest = sim::find_furthest(world);
   rpc::RangeRequest all;
   all.key = Blob(BytesView("\0", 1));
   all.range_end = all.key;
@@ -192,18 +192,18 @@ rpc::RangeResponse store_of(const sim::World& world) {
 
 }  // namespace
 
-History history_of(const sim::Timeline& timeline, const Patience& patience) {
+History history_of(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
   Listener listener;
   sim::World world(timeline.config());
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   bool has_begun = false;
-  for (std::size_t step = 1; step <= length && patience.lasts(step, length); ++step) {
+  for (std::size_t step = 1; step <= length && progress_callback.lasts(step, length); ++step) {
     const sim::Action& action = timeline.action_before(step);
-    const auto* ask = sim::guest_submitted<client::GuestAsk>(action);
+    const auto* ask = sim::external_client_submitted<client::ExternalClientAsk>(action);
     if (ask != nullptr && !std::exchange(has_begun, true)) listener.begin_with(store_of(world));
     if (ask != nullptr) listener.ask(step, get<sim::Submit>(action).client, *ask);
     if (!world.perform(action)) break;
-    for (const client::GuestNews& one : world.told()) listener.hear(step, one);
+    for (const client::ExternalClientNews& one : world.told()) listener.hear(step, one);
   }
   return std::move(listener).finish();
 }

@@ -6,11 +6,11 @@
 #pragma once
 
 #include "base/progress_callback.h"
-#include "tools/linearizability/history.h"
 #include "sim/timeline.h"
+#include "tools/linearizability/history.h"
 
 namespace orrery::checks {
 
-History history_of(const sim::Timeline& timeline, const Patience& patience = {});
+History history_of(const sim::Timeline& timeline, const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::checks

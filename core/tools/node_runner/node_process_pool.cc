@@ -10,14 +10,14 @@
 #include "base/text.h"
 #include "platform/sandbox/coprocess.h"
 #include "platform/sandbox/interpreter_shims.h"
-#include "tools/node_runner/determinism_check.h"
 #include "server/program/state.h"
+#include "tools/node_runner/determinism_check.h"
 
 namespace orrery::programs {
 namespace {
 
-using host::Companion;
-using host::ProcessEnd;
+using platform::Coprocess;
+using platform::ProcessEnd;
 using server::ProgramState;
 
 // Words that stand in a saved run's line.
@@ -37,7 +37,7 @@ std::string last_words(const std::string& beside) {
   return all;
 }
 
-std::string how_it_ended(const Companion::Answers& answers, const std::string& who) {
+std::string how_it_ended(const Coprocess::Answers& answers, const std::string& who) {
   const std::string words = last_words(answers.beside);
   switch (answers.how) {
     case ProcessEnd::OutOfTime:
@@ -89,9 +89,9 @@ std::vector<std::string> words_of(const std::string& program) {
 }
 
 // The processes, by member.
-struct Company::Players {
+struct NodeProcessPool::Players {
   struct Player {
-    std::optional<Companion> process;
+    std::optional<Coprocess> process;
     std::string program;
     Digest knows = 0;  // of what it was told and said since its last start
   };
@@ -103,29 +103,29 @@ struct Company::Players {
   std::map<std::string, std::string> found_behind;  // shims
 };
 
-Company::Company() : players_(std::make_shared<Players>()) {}
+NodeProcessPool::NodeProcessPool() : players_(std::make_shared<Players>()) {}
 
-sim::Programs Company::programs() const {
+sim::Programs NodeProcessPool::programs() const {
   const auto answer = [](void* players, const sim::World& world, std::uint32_t member) {
     return static_cast<Players*>(players)->answer(world, member);
   };
   return {.answer = answer, .whose = players_.get()};
 }
 
-Result<void> Company::Players::begin(Player& player, const std::string& program) {
+Result<void> NodeProcessPool::Players::begin(Player& player, const std::string& program) {
   if (player.process && player.program == program) return {};
   std::vector<std::string> words = words_of(program);
   if (words.empty()) return fail(Errc::WrongUse, "no program is named: \"python3 node.py\"");
   std::string& found = found_behind[words.front()];
-  if (found.empty()) found = host::behind_shim(words.front());
+  if (found.empty()) found = platform::behind_shim(words.front());
   words.front() = found;
-  auto process = Companion::start(words, {});
+  auto process = Coprocess::start(words, {});
   if (!process) return fail(process.error());
   player = {.process = std::move(*process), .program = program, .knows = 0};
   return {};
 }
 
-Result<sim::Reply> Company::Players::answer(const sim::World& world, std::uint32_t member) {
+Result<sim::Reply> NodeProcessPool::Players::answer(const sim::World& world, std::uint32_t member) {
   const ProgramState& state = *world.member(member).program();
   const std::string who = text("n{}", member);
   Player& player = all[member];
@@ -140,13 +140,13 @@ Result<sim::Reply> Company::Players::answer(const sim::World& world, std::uint32
   const std::uint64_t first = state.next_number() - (goes_on ? 0 : known);
   const std::size_t count = goes_on ? 1 : known + 1;
   sim::Reply reply{.member = member};
-  Companion::Answers answers = player.process->ask(lines, count);
+  Coprocess::Answers answers = player.process->ask(lines, count);
   reply.beside = goes_on ? valid_utf8(answers.beside) : std::string();
   if (answers.has_ended) {
     player.process.reset();
     // Whoever can't even be started is no member that goes wrong.
     if (!was_there && answers.lines.empty() && answers.how == ProcessEnd::Exited &&
-        answers.status == host::Child::kNoProgram) {
+        answers.status == platform::Child::kNoProgram) {
       return fail(Errc::WrongUse,
                   text("{}: there is no such program", words_of(player.program).front()));
     }

@@ -1,4 +1,4 @@
-// Company: the processes of members that are somebody's programs, and their answers to a world.
+// NodeProcessPool: the processes of members that are somebody's programs, and their answers to a world.
 //   used by: whoever cranks such a world (lab's session, hunt)    uses: platform/sandbox/coprocess.h, sim/external_nodes.h
 //   ideas:   a process knows nothing of the world's time: where it was told something else than the world remembers, it
 //            is told all since the member's start anew, in one go, and must say again what it said. What it may not
@@ -17,9 +17,9 @@ namespace orrery::programs {
 // "python3 'my node.py'" as a shell takes it apart, without anything else that a shell does.
 std::vector<std::string> words_of(const std::string& program);
 
-class Company {
+class NodeProcessPool {
  public:
-  Company();
+  NodeProcessPool();
 
   // For worlds of any program; valid as long as this or a copy of it lives.
   sim::Programs programs() const;

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "raft/quorum/cluster_config.h"
-#include "tools/raft_script/datadriven.h"
 #include "raft/tracker/progress.h"
+#include "tools/raft_script/datadriven.h"
 
 namespace orrery::raft::script {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <optional>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
 namespace orrery::raft::script {
 

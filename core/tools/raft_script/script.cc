@@ -1,7 +1,7 @@
 #include "tools/raft_script/script.h"
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "tools/raft_script/confchange.h"
 #include "tools/raft_script/datadriven.h"
 #include "tools/raft_script/interaction.h"

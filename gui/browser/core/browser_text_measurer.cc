@@ -10,14 +10,14 @@ __attribute__((import_module("page"), import_name("height"))) double page_height
                                                                                  int mono);
 }
 
-double BrowserRuler::width(std::string_view words, pictures::Face face) const {
-  const pictures::Font type = pictures::type_of(face);
+double BrowserTextMeasurer::width(std::string_view words, scene::Face face) const {
+  const scene::Font type = scene::type_of(face);
   return page_width(words.data(), words.size(), type.pixels * percent_ / 100, type.weight,
                     type.mono ? 1 : 0);
 }
 
-double BrowserRuler::height(pictures::Face face) const {
-  const pictures::Font type = pictures::type_of(face);
+double BrowserTextMeasurer::height(scene::Face face) const {
+  const scene::Font type = scene::type_of(face);
   return page_height(type.pixels * percent_ / 100, type.weight, type.mono ? 1 : 0);
 }
 

@@ -1,4 +1,4 @@
-// BrowserRuler: the browser measures words, with the fonts that it paints them with.
+// BrowserTextMeasurer: the browser measures words, with the fonts that it paints them with.
 //   used by: requests.cc    uses: gui/scene (Ruler), page/core.js
 #pragma once
 
@@ -6,12 +6,12 @@
 
 namespace orrery::browser {
 
-class BrowserRuler : public pictures::Ruler {
+class BrowserTextMeasurer : public scene::TextMeasurer {
  public:
-  explicit BrowserRuler(int percent) : percent_(percent) {}
+  explicit BrowserTextMeasurer(int percent) : percent_(percent) {}
 
-  double width(std::string_view words, pictures::Face face) const override;
-  double height(pictures::Face face) const override;
+  double width(std::string_view words, scene::Face face) const override;
+  double height(scene::Face face) const override;
 
  private:
   int percent_;

@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "script/console/password_hashing.h"
-#include "gui/browser/core/page_files.h"
 #include "course/lab_catalog.h"
+#include "gui/browser/core/page_files.h"
+#include "script/console/password_hashing.h"
 
 namespace orrery::browser {
 namespace {
@@ -139,14 +139,14 @@ void PageLesson::show_way(Visit& visit) {
 }
 
 void PageLesson::follow(Visit& visit) {
-  const std::vector<lang::Command> deeds = visit.take_deeds();
+  const std::vector<lang::Command> operations = visit.take_operations();
   if (const auto wish = visit.take_wish()) {
     if (*wish == lang::Guidance::Again) return again(visit);
     if (*wish == lang::Guidance::ShowMe) return show_way(visit);
     return go_on(visit);
   }
   if (task_ == Task::None) return;
-  for (const lang::Command& one : deeds) {
+  for (const lang::Command& one : operations) {
     const auto body = lang::without_passwords(one.body, visit.world());
     if (body) record_.add(lang::to_text(*body));
   }

@@ -11,10 +11,10 @@
 #include <string>
 #include <vector>
 
-#include "gui/browser/core/page_session.h"
-#include "course/lab_progress.h"
 #include "course/grade.h"
+#include "course/lab_progress.h"
 #include "course/lab_record.h"
+#include "gui/browser/core/page_session.h"
 
 namespace orrery::browser {
 

@@ -4,8 +4,8 @@
 #include <optional>
 
 #include "base/json.h"
-#include "gui/browser/core/lesson.h"
 #include "course/lab_catalog.h"
+#include "gui/browser/core/lesson.h"
 
 namespace orrery::browser {
 namespace {
@@ -89,20 +89,20 @@ Json open(Visit& visit, const Json& question) {
 }  // namespace
 
 Json lab_answer(Visit& visit, const Json& question) {
-  const auto deed = question.value("do", std::string());
-  if (deed == "open") return open(visit, question);
+  const auto operation = question.value("do", std::string());
+  if (operation == "open") return open(visit, question);
   if (!lesson()) return nullptr;
-  if (deed == "part") lesson()->begin_part(visit, question.at("part").get<std::size_t>());
-  if (deed == "on") lesson()->go_on(visit);
-  if (deed == "answer") lesson()->answer(question.at("words").get<std::string>());
-  if (deed == "again") lesson()->again(visit);
-  if (deed == "show") lesson()->show_way(visit);
-  if (deed == "grade") return grade_json(*lesson());
-  if (deed == "record") {
+  if (operation == "part") lesson()->begin_part(visit, question.at("part").get<std::size_t>());
+  if (operation == "on") lesson()->go_on(visit);
+  if (operation == "answer") lesson()->answer(question.at("words").get<std::string>());
+  if (operation == "again") lesson()->again(visit);
+  if (operation == "show") lesson()->show_way(visit);
+  if (operation == "grade") return grade_json(*lesson());
+  if (operation == "record") {
     const auto record = lesson()->record_text();
     return record ? Json{{"text", *record}} : Json{{"error", record.error().detail}};
   }
-  if (deed == "leave") {
+  if (operation == "leave") {
     visit.go_to(nullptr);
     lesson().reset();
     return nullptr;
@@ -112,7 +112,7 @@ Json lab_answer(Visit& visit, const Json& question) {
 
 void follow_lab(Visit& visit) {
   if (lesson()) return lesson()->follow(visit);
-  static_cast<void>(visit.take_deeds());
+  static_cast<void>(visit.take_operations());
   static_cast<void>(visit.take_wish());
 }
 

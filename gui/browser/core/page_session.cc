@@ -42,9 +42,9 @@ bool Visit::perform(const std::string& line) {
   }
   const lang::Outcome outcome = run_->execute(*command, line);
   if (const auto* wish = get_if<lang::Guidance>(&outcome.demand)) wish_ = *wish;
-  if (!wish_) deeds_.push_back(*command);
+  if (!wish_) operations_.push_back(*command);
   show(outcome);
-  if (get_if<lang::Door>(&outcome.demand) != nullptr) {
+  if (get_if<lang::Listen>(&outcome.demand) != nullptr) {
     complain("a page lets no programs in: that takes the window, or orrery serve");
   }
   moved(from, world);
@@ -69,20 +69,20 @@ void Visit::moved(const gui::Stand& from, const sim::World& world) {
   before_ = forwards ? world : gui::world_before(timeline());
 }
 
-const story::Chronicle& Visit::chronicle() {
+const narration::BranchSummary& Visit::branch_summary() {
   if (timelines_ != run_->interpreter().timelines()) {
     timelines_ = run_->interpreter().timelines();
-    chronicle_ = {};
+    branch_summary_ = {};
   }
-  chronicle_.follow(timeline(), kAll);
-  return chronicle_;
+  branch_summary_.follow(timeline(), kAll);
+  return branch_summary_;
 }
 
-bool Visit::step(story::Rank limit) {
+bool Visit::step(narration::Rank limit) {
   if (!timeline().at_tip()) {
-    return execute(text("forward {}", chronicle().stop_after(position(), limit) - position()));
+    return execute(text("forward {}", branch_summary().stop_after(position(), limit) - position()));
   }
-  const story::Press press = story::look_ahead(world(), limit);
+  const narration::Press press = narration::look_ahead(world(), limit);
   if (press.steps() > 0) return execute(text("step {}", press.steps()));
   return refuse("Nothing more happens by itself.");
 }
@@ -101,14 +101,14 @@ void Visit::drag_to(std::size_t position, bool begins) {
   stood_.resize(stood);
 }
 
-bool Visit::go_to_origin(const pictures::Ref& ref) {
-  const auto origin = pictures::origin_of(timeline(), ref);
+bool Visit::go_to_origin(const scene::Ref& ref) {
+  const auto origin = scene::origin_of(timeline(), ref);
   return origin ? execute(text("jump {}", *origin)) : refuse("No step up to here has made this.");
 }
 
 bool Visit::back() {
   if (position() == 0) return false;
-  return execute(text("back {}", position() - chronicle().stop_before(position())));
+  return execute(text("back {}", position() - branch_summary().stop_before(position())));
 }
 
 bool Visit::undo() {
@@ -122,18 +122,18 @@ bool Visit::undo() {
   return done;
 }
 
-Patience Visit::patience() {
+ProgressCallback Visit::progress_callback() {
   return {.go_on = [](void*, std::uint64_t done, std::uint64_t all) {
     return page_goes_on(static_cast<double>(done), static_cast<double>(all)) != 0;
   }};
 }
 
-void Visit::wait_for(lab::HostSession& run) {
+void Visit::wait_for(lab::FileSession& run) {
   run.interpreter().set_look_up([](void*) { return page_goes_on(0, 0) != 0; }, nullptr);
-  run.set_patience(patience());
+  run.set_progress_callback(progress_callback());
 }
 
-void Visit::go_to(lab::HostSession* run) {
+void Visit::go_to(lab::FileSession* run) {
   run_ = run == nullptr ? &own_ : run;
   wait_for(*run_);
   complaint_.clear();
@@ -142,13 +142,13 @@ void Visit::go_to(lab::HostSession* run) {
   moved({}, world());
 }
 
-const story::Answer& Visit::explain(bool is_wanted) {
-  explanation_ = is_wanted ? story::why(timeline(), told().position) : story::Answer();
+const narration::Answer& Visit::explain(bool is_wanted) {
+  explanation_ = is_wanted ? narration::why(timeline(), told().position) : narration::Answer();
   return explanation_;
 }
 
-const std::vector<pictures::CheckLight>& Visit::checks() {
-  checks_ = pictures::lights_of(run_->interpreter(), hashes_);
+const std::vector<scene::CheckLight>& Visit::checks() {
+  checks_ = scene::lights_of(run_->interpreter(), hashes_);
   return checks_;
 }
 
@@ -157,8 +157,8 @@ std::vector<VisitLine> Visit::take_lines() {
   return std::exchange(lines_, {});
 }
 
-std::vector<lang::Command> Visit::take_deeds() {
-  return std::exchange(deeds_, {});
+std::vector<lang::Command> Visit::take_operations() {
+  return std::exchange(operations_, {});
 }
 
 std::optional<lang::Guidance> Visit::take_wish() {

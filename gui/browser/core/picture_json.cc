@@ -5,8 +5,8 @@
 #include <cmath>
 
 #include "base/json_string.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
 namespace orrery::browser {
 namespace {
@@ -31,14 +31,14 @@ void add_numbers(std::string& out, T... values) {
   (add_number(out, static_cast<double>(values)), ...);
 }
 
-void add_area(std::string& out, const pictures::Rect& at) {
+void add_area(std::string& out, const scene::Rect& at) {
   add_numbers(out, at.x(), at.y(), at.width(), at.height());
 }
 
 constexpr int kHundred = 100;
 
 // The last one is text, so that no comma is left over.
-void add_shape(std::string& out, const pictures::Shape& one) {
+void add_shape(std::string& out, const scene::Shape& one) {
   out += '[';
   add_numbers(out, static_cast<int>(one.kind));
   add_area(out, one.at);
@@ -56,7 +56,7 @@ void close_list(std::string& out) {
   out += ']';
 }
 
-std::string json_of_item(const pictures::Item& one) {
+std::string json_of_item(const scene::Item& one) {
   std::string out = "{\"at\":[";
   add_area(out, one.area);
   close_list(out);
@@ -67,7 +67,7 @@ std::string json_of_item(const pictures::Item& one) {
     close_list(out);
   }
   out += ",\"name\":" + json_string(valid_utf8(one.name));
-  if (one.ref.kind != pictures::Ref::Kind::Nothing) out += ",\"ref\":" + json_of(one.ref).dump();
+  if (one.ref.kind != scene::Ref::Kind::Nothing) out += ",\"ref\":" + json_of(one.ref).dump();
   if (!one.command.empty()) out += ",\"command\":" + json_string(valid_utf8(one.command));
   if (one.on_press) out += ",\"press\":true";
   return out + "}";
@@ -75,29 +75,29 @@ std::string json_of_item(const pictures::Item& one) {
 
 }  // namespace
 
-std::string json_of(const pictures::Picture& picture, bool moves) {
+std::string json_of(const scene::Picture& picture, bool moves) {
   std::string out = "{\"size\":[";
   add_numbers(out, picture.size.width(), picture.size.height());
   close_list(out);
   out += ",\"shapes\":[";
-  for (const pictures::Shape& one : picture.shapes) add_shape(out, one);
+  for (const scene::Shape& one : picture.shapes) add_shape(out, one);
   close_list(out);
   out += ",\"items\":[";
-  for (const pictures::Item& one : picture.items) out += json_of_item(one) + ",";
+  for (const scene::Item& one : picture.items) out += json_of_item(one) + ",";
   close_list(out);
   return out + (moves ? ",\"moves\":true}" : "}");
 }
 
-nlohmann::json json_of(const pictures::Ref& ref) {
+nlohmann::json json_of(const scene::Ref& ref) {
   return {static_cast<int>(ref.kind), ref.member, text("{}", ref.number), valid_utf8(ref.text)};
 }
 
-pictures::Ref ref_of(const nlohmann::json& value) {
+scene::Ref ref_of(const nlohmann::json& value) {
   if (!value.is_array() || value.size() != 4) return {};
-  pictures::Ref out;
+  scene::Ref out;
   const auto kind = value[0].get<unsigned>();
-  if (kind > static_cast<unsigned>(pictures::Ref::Kind::Lease)) return {};
-  out.kind = static_cast<pictures::Ref::Kind>(kind);
+  if (kind > static_cast<unsigned>(scene::Ref::Kind::Lease)) return {};
+  out.kind = static_cast<scene::Ref::Kind>(kind);
   out.member = value[1].get<std::uint32_t>();
   out.number = leading_number(value[2].get<std::string>());
   out.text = value[3].get<std::string>();

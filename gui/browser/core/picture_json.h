@@ -12,11 +12,11 @@ namespace orrery::browser {
 
 // {"size": [width, height], "shapes": [[...], ...], "items": [{...}, ...]}; page/painter.js reads it
 // `moves`: there is a way to it from the picture before, which page/stage.js asks for.
-std::string json_of(const pictures::Picture& picture, bool moves = false);
+std::string json_of(const scene::Picture& picture, bool moves = false);
 
 // [kind, member, number, text]; numbers beyond 2^53 would lose digits in a browser, so they stand as text
-nlohmann::json json_of(const pictures::Ref& ref);
+nlohmann::json json_of(const scene::Ref& ref);
 // Anything else is a ref to nothing.
-pictures::Ref ref_of(const nlohmann::json& value);
+scene::Ref ref_of(const nlohmann::json& value);
 
 }  // namespace orrery::browser

@@ -5,12 +5,12 @@
 
 #include "base/text.h"
 #include "gui/browser/core/page_files.h"
-#include "platform/data_dir.h"
-#include "platform/files.h"
 #include "platform/archive/read_data_dir.h"
 #include "platform/archive/unpack.h"
-#include "platform/user_directories.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
 #include "platform/sandbox/free_memory.h"
+#include "platform/user_directories.h"
 #include "tools/importer/import_cluster.h"
 #include "tools/node_runner/node_process_pool.h"
 
@@ -37,7 +37,7 @@ tl::unexpected<Error> missing(const std::string& path) {
 }  // namespace
 }  // namespace browser
 
-namespace host {
+namespace platform {
 
 Result<std::string> read_file(const std::string& path, std::uint64_t /*most*/) {
   const auto found = browser::page_files().find(path);
@@ -85,7 +85,8 @@ Result<void> replace_data_dir(const disk::Disk& disk, const std::string& folder)
   return write_data_dir(disk, folder);
 }
 
-Result<disk::Disk> read_dir(const std::string& folder, Kept /*kept*/, const Patience& /*patience*/,
+Result<disk::Disk> read_dir(const std::string& folder, Kept /*kept*/,
+                            const ProgressCallback& /*progress_callback*/,
                             const std::string& /*log*/) {
   const auto found = browser::disks().find(folder);
   if (found == browser::disks().end()) return browser::missing(folder);
@@ -112,16 +113,16 @@ std::uint64_t free_memory() {
   return std::uint64_t{1} << 30U;
 }
 
-}  // namespace host
+}  // namespace platform
 
 namespace programs {
 
-struct Company::Players {};
+struct NodeProcessPool::Players {};
 
-Company::Company() = default;
+NodeProcessPool::NodeProcessPool() = default;
 
 // A page starts none; what they once said is played again.
-sim::Programs Company::programs() const {
+sim::Programs NodeProcessPool::programs() const {
   return {};
 }
 
@@ -133,7 +134,7 @@ bool holds_members(const std::string& /*path*/) {
   return false;
 }
 
-Result<FoundCluster> find_members(const std::vector<std::string>& paths, const Patience&,
+Result<FoundCluster> find_members(const std::vector<std::string>& paths, const ProgressCallback&,
                                   std::uint64_t /*free_memory*/) {
   return fail(Errc::WrongUse, text("{}: a page opens scripts and saved runs; the window opens "
                                    "data directories, too",

@@ -7,11 +7,11 @@
 #include "base/text.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/browser/core/views.h"
+#include "gui/scene/actions/context_actions.h"
+#include "gui/scene/actions/run_targets.h"
 #include "gui/scene/base/animation.h"
 #include "gui/scene/queries/find.h"
 #include "gui/scene/queries/inspect.h"
-#include "gui/scene/actions/context_actions.h"
-#include "gui/scene/actions/run_targets.h"
 #include "script/language/completion.h"
 
 namespace orrery::browser {
@@ -19,15 +19,15 @@ namespace {
 
 Json smaller(Visit& visit, const Json&) {
   Json out = Json::array();
-  for (const gui::SmallerStep& one : gui::steps_along(visit.timeline(), visit.chronicle())) {
+  for (const gui::SmallerStep& one : gui::steps_along(visit.timeline(), visit.branch_summary())) {
     out.push_back({{"step", one.position}, {"words", one.words}});
   }
   return {{"smaller", std::move(out)}};
 }
 
-Json choice_json(const pictures::Choice& one) {
+Json choice_json(const scene::Choice& one) {
   Json more = Json::array();
-  for (const pictures::Choice& inner : one.more) more.push_back(choice_json(inner));
+  for (const scene::Choice& inner : one.more) more.push_back(choice_json(inner));
   return {{"icon", static_cast<int>(one.icon)},
           {"words", one.words},
           {"then", one.then},
@@ -39,9 +39,9 @@ Json choice_json(const pictures::Choice& one) {
 }
 
 Json choices(Visit& visit, const Json& question) {
-  const pictures::Choices found = pictures::choices_for(visit.world(), ref_of(question.at("ref")));
+  const scene::Choices found = scene::choices_for(visit.world(), ref_of(question.at("ref")));
   Json rows = Json::array();
-  for (const pictures::Choice& one : pictures::menu_rows(found.rows)) {
+  for (const scene::Choice& one : scene::menu_rows(found.rows)) {
     rows.push_back(choice_json(one));
   }
   return {{"title", found.title}, {"rows", std::move(rows)}};
@@ -56,9 +56,9 @@ Json complete(Visit& visit, const Json& question) {
 Json find(Visit& visit, const Json& question) {
   constexpr std::size_t kMost = 12;
   Json out = Json::array();
-  for (const pictures::Found& one :
-       pictures::find_things(visit.world(), question.value("member", 1U),
-                             question.at("words").get<std::string>(), kMost)) {
+  for (const scene::Found& one :
+       scene::find_things(visit.world(), question.value("member", 1U),
+                          question.at("words").get<std::string>(), kMost)) {
     out.push_back({{"words", one.words}, {"ref", json_of(one.ref)}});
   }
   return {{"found", std::move(out)}};
@@ -68,53 +68,53 @@ Json goals(Visit& visit, const Json& question) {
   Json out = Json::array();
   const std::uint32_t member =
       std::clamp(question.value("member", 1U), 1U, std::max(visit.world().member_count(), 1U));
-  for (const pictures::Goal& one : pictures::goals()) {
+  for (const scene::Goal& one : scene::goals()) {
     out.push_back({{"words", one.words},
                    {"icon", static_cast<int>(one.icon)},
                    {"command", one.line(visit.world(), member)}});
   }
-  return {{"goals", std::move(out)}, {"own", pictures::kOwnGoal}};
+  return {{"goals", std::move(out)}, {"own", scene::kOwnGoal}};
 }
 
-Json node_json(const pictures::InspectorNode& node) {
+Json node_json(const scene::InspectorNode& node) {
   Json inside = Json::array();
-  for (const pictures::InspectorNode& one : node.children) inside.push_back(node_json(one));
+  for (const scene::InspectorNode& one : node.children) inside.push_back(node_json(one));
   return {{"name", node.name}, {"value", node.value}, {"inside", std::move(inside)}};
 }
 
 // What a thing says, field by field.
 Json thing(Visit& visit, const Json& question) {
-  const pictures::Ref ref = ref_of(question.at("ref"));
+  const scene::Ref ref = ref_of(question.at("ref"));
   constexpr std::size_t kMostBytes = 4096;
   constexpr std::size_t kALine = 8;
-  Json out = node_json(pictures::inspect(visit.world(), ref));
-  const Bytes bytes = pictures::bytes_of(visit.world(), ref);
-  out["bytes"] = pictures::hex_dump(BytesView(bytes).substr(0, kMostBytes), kALine);
+  Json out = node_json(scene::inspect(visit.world(), ref));
+  const Bytes bytes = scene::bytes_of(visit.world(), ref);
+  out["bytes"] = scene::hex_dump(BytesView(bytes).substr(0, kMostBytes), kALine);
   return out;
 }
 
-Json claims(Visit& visit, const Json&) {
+Json invariants(Visit& visit, const Json&) {
   static constexpr std::array kStates{"holds", "broken", "mended", "unknown"};
   Json out = Json::array();
-  for (const pictures::CheckLight& one : visit.checks()) {
+  for (const scene::CheckLight& one : visit.checks()) {
     Json row{{"name", one.name},
              {"meaning", one.meaning},
              {"state", kStates.at(static_cast<std::size_t>(one.state))},
              {"sentence", one.sentence}};
     if (one.since) row["since"] = *one.since;
-    if (one.state == pictures::CheckLight::State::Broken && !one.claim.empty()) {
-      row["promise"] =
-          sentence_json(story::broken_promise({.claim = one.claim, .sentence = one.sentence}));
+    if (one.state == scene::CheckLight::State::Broken && !one.invariant.empty()) {
+      row["promise"] = sentence_json(
+          narration::violated_invariant({.invariant = one.invariant, .sentence = one.sentence}));
     }
     out.push_back(std::move(row));
   }
   return {{"claims", std::move(out)}};
 }
 
-Json inks(pictures::Mode mode) {
+Json colors(scene::Mode mode) {
   Json out = Json::array();
-  for (std::size_t i = 0; i < pictures::kInks; ++i) {
-    const std::uint32_t colour = pictures::colour(static_cast<pictures::Ink>(i), mode);
+  for (std::size_t i = 0; i < scene::kColors; ++i) {
+    const std::uint32_t colour = scene::colour(static_cast<scene::Color>(i), mode);
     out.push_back(text("#{:06x}{:02x}", colour & 0xffffffU, colour >> 24U));
   }
   return out;
@@ -123,33 +123,33 @@ Json inks(pictures::Mode mode) {
 // What the painter needs to know once.
 Json look(Visit&, const Json&) {
   Json faces = Json::array();
-  for (std::size_t i = 0; i < pictures::kFaces; ++i) {
-    const pictures::Font type = pictures::type_of(static_cast<pictures::Face>(i));
+  for (std::size_t i = 0; i < scene::kFaces; ++i) {
+    const scene::Font type = scene::type_of(static_cast<scene::Face>(i));
     faces.push_back({type.pixels, type.weight, type.mono});
   }
   Json icons = Json::array();
-  for (std::size_t i = 0; i < pictures::kIcons; ++i) {
-    icons.push_back(pictures::outline(static_cast<pictures::Icon>(i)));
+  for (std::size_t i = 0; i < scene::kIcons; ++i) {
+    icons.push_back(scene::outline(static_cast<scene::Icon>(i)));
   }
-  return {{"light", inks(pictures::Mode::Light)},
-          {"dark", inks(pictures::Mode::Dark)},
-          {"muted", static_cast<int>(pictures::Ink::Muted)},
+  return {{"light", colors(scene::Mode::Light)},
+          {"dark", colors(scene::Mode::Dark)},
+          {"muted", static_cast<int>(scene::Color::Muted)},
           {"faces", std::move(faces)},
           {"icons", std::move(icons)},
           {"views", views_json()},
-          {"motion", {pictures::kMotionMillis, pictures::kRingMillis}},
-          {"solid", static_cast<int>(pictures::Icon::Play)}};
+          {"motion", {scene::kMotionMillis, scene::kRingMillis}},
+          {"solid", static_cast<int>(scene::Icon::Play)}};
 }
 
 // Of the step that the sentence is about. Its numbers stay on the stage until it is "close"d.
 Json why(Visit& visit, const Json& question) {
-  const story::Answer& answer = visit.explain(!question.value("close", false));
+  const narration::Answer& answer = visit.explain(!question.value("close", false));
   Json causes = Json::array();
-  for (const story::Cause& one : answer.causes) {
+  for (const narration::Cause& one : answer.causes) {
     causes.push_back({{"step", one.position}, {"text", one.text}});
   }
   Json what_if = Json::array();
-  for (const story::WhatIf& one : answer.what_if) {
+  for (const narration::WhatIf& one : answer.what_if) {
     what_if.push_back({{"words", one.words}, {"command", one.line}});
   }
   return {{"text", answer.text}, {"causes", std::move(causes)}, {"what_if", std::move(what_if)}};
@@ -158,7 +158,7 @@ Json why(Visit& visit, const Json& question) {
 constexpr std::array kFacts{
     FactRow{"choices", choices}, FactRow{"complete", complete}, FactRow{"find", find},
     FactRow{"look", look},       FactRow{"smaller", smaller},   FactRow{"goals", goals},
-    FactRow{"thing", thing},     FactRow{"claims", claims},     FactRow{"why", why},
+    FactRow{"thing", thing},     FactRow{"claims", invariants}, FactRow{"why", why},
 };
 
 }  // namespace
@@ -167,7 +167,7 @@ std::span<const FactRow> facts() {
   return kFacts;
 }
 
-Json sentence_json(const story::Sentence& said) {
+Json sentence_json(const narration::Sentence& said) {
   return {{"text", said.text}, {"why", said.why}, {"tone", static_cast<int>(said.tone)}};
 }
 

@@ -18,6 +18,6 @@ struct FactRow {
 
 std::span<const FactRow> facts();
 
-nlohmann::json sentence_json(const story::Sentence& said);
+nlohmann::json sentence_json(const narration::Sentence& said);
 
 }  // namespace orrery::browser

@@ -6,16 +6,16 @@
 
 #include "base/json.h"
 #include "base/text.h"
-#include "script/console/runs/run_file.h"
-#include "script/console/runs/saved_run.h"
-#include "gui/browser/core/queries.h"
+#include "course/script_player.h"
 #include "gui/browser/core/lesson_json.h"
 #include "gui/browser/core/page_files.h"
-#include "gui/browser/core/picture_json.h"
-#include "gui/browser/core/views.h"
 #include "gui/browser/core/page_session.h"
+#include "gui/browser/core/picture_json.h"
+#include "gui/browser/core/queries.h"
+#include "gui/browser/core/views.h"
 #include "gui/scene/timeline/landmarks.h"
-#include "course/script_player.h"
+#include "script/console/runs/run_file.h"
+#include "script/console/runs/saved_run.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::browser {
@@ -29,7 +29,7 @@ Visit& visit() {
 Json told_json(Visit& visit) {
   const gui::ToldHere told = visit.told();
   Json more = Json::array();
-  for (const story::Sentence& one : told.telling.more) more.push_back(sentence_json(one));
+  for (const narration::Sentence& one : told.telling.more) more.push_back(sentence_json(one));
   Json out = sentence_json(told.telling.said);
   out["more"] = std::move(more);
   out["step"] = told.position;
@@ -67,7 +67,7 @@ Json execute(Visit& visit, const Json& question) {
 
 Json step(Visit& visit, const Json& question) {
   const bool is_far = question.value("to", std::string()) == "landmark";
-  visit.step(is_far ? story::Rank::Landmark : story::Rank::Story);
+  visit.step(is_far ? narration::Rank::Landmark : narration::Rank::Story);
   return done(visit);
 }
 
@@ -89,7 +89,7 @@ Json origin(Visit& visit, const Json& question) {
 // To what lies at this place of the timeline's picture.
 Json drag(Visit& visit, const Json& question) {
   const auto scale =
-      pictures::scale_of(visit.timeline(), visit.chronicle(), question.at("width").get<double>());
+      scene::scale_of(visit.timeline(), visit.branch_summary(), question.at("width").get<double>());
   const std::size_t to = scale.position_at(question.at("x").get<double>());
   if (to != visit.position()) visit.drag_to(to, question.value("begins", false));
   return done(visit);

@@ -19,20 +19,20 @@
 namespace orrery::browser {
 namespace {
 
-using pictures::Picture;
-using pictures::Scene;
+using scene::Picture;
+using scene::Scene;
 
 // What the run's own pictures ask for.
-class PageFacts : public pictures::RunFacts {
+class PageFacts : public scene::RunFacts {
  public:
   explicit PageFacts(Visit& visit) : visit_(visit) {}
 
-  const pictures::Series& series() const override { return sampler().update(visit_.timeline()); }
-  const std::vector<pictures::CheckLight>& checks() const override { return visit_.checks(); }
+  const scene::Series& series() const override { return sampler().update(visit_.timeline()); }
+  const std::vector<scene::CheckLight>& checks() const override { return visit_.checks(); }
 
  private:
-  static pictures::Sampler& sampler() {
-    static pictures::Sampler one;
+  static scene::Sampler& sampler() {
+    static scene::Sampler one;
     return one;
   }
 
@@ -40,30 +40,30 @@ class PageFacts : public pictures::RunFacts {
 };
 
 Picture stage_of(Visit& visit, const Scene& scene) {
-  return pictures::draw_stage(scene,
-                              {.marks = pictures::marks_of(visit.explanation(), visit.position())});
+  return scene::draw_stage(scene,
+                           {.marks = scene::marks_of(visit.explanation(), visit.position())});
 }
 
 Picture timeline_of(Visit& visit, const Scene& scene) {
-  return pictures::draw_landmarks(visit.timeline(), visit.chronicle(), scene);
+  return scene::draw_landmarks(visit.timeline(), visit.branch_summary(), scene);
 }
 
 Picture crash_of(Visit&, const Scene& scene) {
-  const auto after = pictures::ask_after_crash(scene.now, scene.member, pictures::kMostShown);
-  return pictures::draw_storage(scene, &after);
+  const auto after = scene::ask_after_crash(scene.now, scene.member, scene::kMostShown);
+  return scene::draw_storage(scene, &after);
 }
 
 Picture storage_of(Visit& visit, const Scene& scene) {
   const bool is_up = scene.now.member(scene.member).up();
-  return is_up ? pictures::draw_storage(scene, nullptr) : crash_of(visit, scene);
+  return is_up ? scene::draw_storage(scene, nullptr) : crash_of(visit, scene);
 }
 
 Picture traffic_of(Visit& visit, const Scene& scene) {
   constexpr std::size_t kTold = 16;  // steps, as the window begins
   const std::size_t now = visit.position();
-  const auto span = pictures::stretch_around(visit.chronicle(), now, kTold);
-  return pictures::draw_traffic(pictures::traffic_between(visit.timeline(), span.from, span.to),
-                                now, scene, visit.told().telling.said.tone);
+  const auto span = scene::stretch_around(visit.branch_summary(), now, kTold);
+  return scene::draw_traffic(scene::traffic_between(visit.timeline(), span.from, span.to), now,
+                             scene, visit.told().telling.said.tone);
 }
 
 // Those that are no panel's picture, or are more than that.
@@ -77,7 +77,7 @@ struct View {
 constexpr std::array kViews{
     View{"stage", "", stage_of},
     View{"timeline", "", timeline_of},
-    View{pictures::kTrafficPanel, "Messages over time", traffic_of},
+    View{scene::kTrafficPanel, "Messages over time", traffic_of},
     View{"storage", "From request to file", storage_of, true},
     View{"after-crash", "What a crash would leave", crash_of, true},
 };
@@ -90,17 +90,17 @@ std::optional<Picture> draw_view(Visit& visit, std::string_view name, const Scen
   if (view != kViews.end()) return view->draw(visit, scene);
   const bool is_all = name.starts_with(kEach);
   if (is_all) name.remove_prefix(kEach.size());
-  const auto rows = pictures::picture_rows();
-  const auto row = std::ranges::find(rows, name, &pictures::PictureRow::name);
+  const auto rows = scene::picture_rows();
+  const auto row = std::ranges::find(rows, name, &scene::PictureRow::name);
   if (row == rows.end()) return {};
   const auto draw = is_all || row->inside == nullptr ? row->draw : row->inside;
   return draw(PageFacts(visit), scene);
 }
 
 // As theme.cc makes them for the window.
-pictures::Metrics metrics_of(int percent, const BrowserRuler& ruler) {
+scene::Metrics metrics_of(int percent, const BrowserTextMeasurer& measurer) {
   const double scale = percent / 100.0;
-  pictures::Metrics out{.percent = percent, .ruler = &ruler};
+  scene::Metrics out{.percent = percent, .measurer = &measurer};
   for (double* one : {&out.line, &out.small, &out.ch, &out.gap}) *one *= scale;
   return out;
 }
@@ -110,17 +110,16 @@ std::uint32_t member_of(const Visit& visit, const nlohmann::json& question) {
   return std::clamp(question.value("member", 1U), 1U, std::max(members, 1U));
 }
 
-Scene scene_of(Visit& visit, const nlohmann::json& question, const BrowserRuler& ruler,
+Scene scene_of(Visit& visit, const nlohmann::json& question, const BrowserTextMeasurer& measurer,
                int percent) {
-  const pictures::Size room(question.at("width").get<double>(),
-                            question.at("height").get<double>());
+  const scene::Size room(question.at("width").get<double>(), question.at("height").get<double>());
   Scene scene{.now = visit.world(), .before = visit.before()};
   scene.selected = ref_of(question.value("chosen", nlohmann::json()));
   scene.member = member_of(visit, question);
-  scene.detail = pictures::Detail::Student;
-  scene.metrics = metrics_of(percent, ruler);
+  scene.detail = scene::Detail::Student;
+  scene.metrics = metrics_of(percent, measurer);
   scene.room = room;
-  scene.visible = pictures::Rect({}, room);
+  scene.visible = scene::Rect({}, room);
   return scene;
 }
 
@@ -138,7 +137,7 @@ bool take_next(const Picture& picture) {
   Shown& last = shown();
   last.before = std::exchange(last.now, picture);
   const bool is_alike = !last.before.parts.empty() && last.before.size == picture.size;
-  return is_alike && pictures::differs(last.before, last.now);
+  return is_alike && scene::differs(last.before, last.now);
 }
 
 }  // namespace
@@ -146,8 +145,8 @@ bool take_next(const Picture& picture) {
 std::string picture_answer(Visit& visit, const nlohmann::json& question) {
   const auto name = question.at("view").get<std::string>();
   const int percent = std::clamp(question.value("percent", 100), 50, 400);
-  const BrowserRuler ruler(percent);
-  const auto picture = draw_view(visit, name, scene_of(visit, question, ruler, percent));
+  const BrowserTextMeasurer measurer(percent);
+  const auto picture = draw_view(visit, name, scene_of(visit, question, measurer, percent));
   if (!picture) return nlohmann::json{{"error", text("there is no view {}", name)}}.dump();
   const bool moves = question.value("moves", false) && take_next(*picture);
   return json_of(*picture, moves);
@@ -155,8 +154,8 @@ std::string picture_answer(Visit& visit, const nlohmann::json& question) {
 
 std::string moment_answer(const nlohmann::json& question) {
   const Shown& last = shown();
-  if (question.value("rings", false)) return json_of(pictures::ringed(last.before, last.now));
-  return json_of(pictures::between(last.before, last.now, question.value("share", 1.0)));
+  if (question.value("rings", false)) return json_of(scene::ringed(last.before, last.now));
+  return json_of(scene::between(last.before, last.now, question.value("share", 1.0)));
 }
 
 nlohmann::json views_json() {
@@ -164,16 +163,15 @@ nlohmann::json views_json() {
   nlohmann::json others = nlohmann::json::array();
   const auto add = [&](std::string_view name, const std::string& title, bool of_one) {
     const nlohmann::json row{{"name", name}, {"title", title}, {"of_one", of_one}};
-    const auto place = std::ranges::find(pictures::kInside, name, &pictures::InsideRow::panel);
-    const bool is_at_once =
-        place != pictures::kInside.end() && place->whose != pictures::Inside::Program;
+    const auto place = std::ranges::find(scene::kInside, name, &scene::InsideRow::panel);
+    const bool is_at_once = place != scene::kInside.end() && place->whose != scene::Inside::Program;
     if (!is_at_once) return others.push_back(row);
-    nlohmann::json& first = at_once[static_cast<std::size_t>(place - pictures::kInside.begin())];
+    nlohmann::json& first = at_once[static_cast<std::size_t>(place - scene::kInside.begin())];
     first = row;
     first["words"] = place->words;
     first["icon"] = static_cast<int>(place->icon);
   };
-  for (const pictures::PictureRow& row : pictures::picture_rows()) {
+  for (const scene::PictureRow& row : scene::picture_rows()) {
     add(row.name, row.title, row.of_one || row.inside != nullptr);
     if (row.inside != nullptr) {
       add(std::string(kEach) + row.name, text("{}, each", row.title), false);

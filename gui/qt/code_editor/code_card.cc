@@ -10,11 +10,11 @@
 #include <QJsonObject>
 #include <QUrl>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/code_editor/code_editor.h"
-#include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/code_label.h"
+#include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
@@ -32,11 +32,11 @@ CodeCard::CodeCard(const Theme* theme, const QString& lab_folder, const QString&
       lab_(lab_folder),
       name_(name),
       program_(QCoreApplication::applicationDirPath() + u"/orrery"_s),
-      title_(new WrappedLabel(theme, Face::Name, Ink::Text, this,
+      title_(new WrappedLabel(theme, Face::Name, Color::Text, this,
                               phrase("Write a function: %1").arg(name))),
-      points_(new Label(theme, Face::Name, Ink::Text, this)),
-      place_(new WrappedLabel(theme, Face::Label, Ink::Muted, this)),
-      state_(new WrappedLabel(theme, Face::Body, Ink::Muted, this)),
+      points_(new Label(theme, Face::Name, Color::Text, this)),
+      place_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
+      state_(new WrappedLabel(theme, Face::Body, Color::Muted, this)),
       lost_(new_column(nullptr, 6)),
       open_(new Button(theme, Button::Kind::Plain, Icon::Folder, phrase("Open in your editor"),
                        this)),
@@ -83,7 +83,7 @@ CodeCard::~CodeCard() {
 }
 
 QString CodeCard::file() {
-  const QString home = q(host::data_home());
+  const QString home = q(platform::data_home());
   const QString lab = lab_.section(u'/', -1);
   const QString folder = home.isEmpty() ? QString() : home + u"/orrery/code/"_s + lab;
   const QString file = folder + u'/' + name_;
@@ -105,7 +105,7 @@ QString CodeCard::file() {
 void CodeCard::edit() {
   const QString written = file();
   if (written.isEmpty()) return;
-  const QString text = q(host::read_file(lab_.toStdString() + "/lab.md").value_or(""));
+  const QString text = q(platform::read_file(lab_.toStdString() + "/lab.md").value_or(""));
   auto* editor = new CodeEditor(theme_, written, code_task_of(text), window());
   editor->setAttribute(Qt::WA_DeleteOnClose);
   connect(editor, &CodeEditor::check_wanted, this, [this] {
@@ -153,7 +153,7 @@ void CodeCard::show_grade(const QByteArray& json) {
 }
 
 void CodeCard::add_reason(const QString& said, const QString& run, const QString& see) {
-  auto* words = new MarkedLabel(theme_, Face::Body, Ink::Text, this);
+  auto* words = new MarkedLabel(theme_, Face::Body, Color::Text, this);
   words->setTextInteractionFlags(Qt::TextSelectableByMouse);
   words->say(said);
   reasons_ << words->words();

@@ -6,8 +6,8 @@
 #include <QTextBrowser>
 #include <QVBoxLayout>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "platform/files.h"
 
 namespace orrery::gui {
@@ -28,7 +28,7 @@ CodeEditor::CodeEditor(const Theme* theme, const QString& file, const QString& t
     : QDialog(parent),
       file_(file),
       text_(new QPlainTextEdit(this)),
-      state_(new WrappedLabel(theme, Face::Label, Ink::Muted, this, file)),
+      state_(new WrappedLabel(theme, Face::Label, Color::Muted, this, file)),
       check_(
           new Button(theme, Button::Kind::Primary, Icon::Check, phrase("Save and check"), this)) {
   setWindowTitle(file.section(u'/', -1));
@@ -67,7 +67,8 @@ CodeEditor::CodeEditor(const Theme* theme, const QString& file, const QString& t
 }
 
 bool CodeEditor::save() {
-  const auto written = host::write_file(file_.toStdString(), text_->toPlainText().toStdString());
+  const auto written =
+      platform::write_file(file_.toStdString(), text_->toPlainText().toStdString());
   state_->setText(written ? phrase("Saved: %1").arg(file_) : q(written.error().detail));
   return written.has_value();
 }

@@ -6,8 +6,8 @@
 #include <QFontMetricsF>
 #include <QKeyEvent>
 
-#include "gui/qt/paint/icons.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/icons.h"
 
 namespace orrery::gui {
 namespace {
@@ -161,22 +161,22 @@ QSize Button::sizeHint() const {
 }
 
 Button::Colors Button::colors() const {
-  const auto color = [this](Ink ink) { return theme_->color(ink); };
+  const auto color = [this](Color color) { return theme_->color(color); };
   const bool hovered = underMouse() && isEnabled();
-  Colors out{color(Ink::Card), color(Ink::Line), color(Ink::Text)};
-  if (kind_ == Kind::Primary) out = {color(Ink::Accent), QColor(), color(Ink::OnAccent)};
-  if (kind_ == Kind::Dim) out.ink = color(Ink::Muted);
-  if (kind_ == Kind::Link) out = {QColor(), QColor(), color(Ink::Accent)};
-  if (kind_ == Kind::Part && !isChecked()) out = {QColor(), QColor(), color(Ink::Muted)};
+  Colors out{color(Color::Card), color(Color::Line), color(Color::Text)};
+  if (kind_ == Kind::Primary) out = {color(Color::Accent), QColor(), color(Color::OnAccent)};
+  if (kind_ == Kind::Dim) out.color = color(Color::Muted);
+  if (kind_ == Kind::Link) out = {QColor(), QColor(), color(Color::Accent)};
+  if (kind_ == Kind::Part && !isChecked()) out = {QColor(), QColor(), color(Color::Muted)};
   if (kind_ == Kind::Chip && isChecked()) {
-    out = {color(Ink::SelectedTint), color(Ink::Accent), color(Ink::Accent)};
+    out = {color(Color::SelectedTint), color(Color::Accent), color(Color::Accent)};
   }
   if (hovered && kind_ == Kind::Primary) out.fill = out.fill.lighter(112);
-  if (hovered && out.fill == color(Ink::Card)) out.fill = color(Ink::Page);
-  if (isDown() && kind_ != Kind::Link) out.fill = color(Ink::SelectedTint);
-  if (isDown()) out.ink = color(Ink::Text);
-  if (!isEnabled()) out.ink = color(Ink::Muted);
-  if (!isEnabled() && kind_ == Kind::Primary) out.fill = color(Ink::Faint);
+  if (hovered && out.fill == color(Color::Card)) out.fill = color(Color::Page);
+  if (isDown() && kind_ != Kind::Link) out.fill = color(Color::SelectedTint);
+  if (isDown()) out.color = color(Color::Text);
+  if (!isEnabled()) out.color = color(Color::Muted);
+  if (!isEnabled() && kind_ == Kind::Primary) out.fill = color(Color::Faint);
   return out;
 }
 
@@ -192,24 +192,25 @@ void Button::paintEvent(QPaintEvent*) {
   const double left = at_left ? margin : (width() - words_width()) / 2;
   paint_words(painter, shown, left);
   if (!key_.isEmpty()) {
-    paint_key(painter, *theme_, {width() - margin + 4, height() / 2.0}, key_, shown.ink);
+    paint_key(painter, *theme_, {width() - margin + 4, height() / 2.0}, key_, shown.color);
   }
   if (!hasFocus()) return;
   paint_box(painter, all.adjusted(0.5, 0.5, -0.5, -0.5), corner, Qt::NoBrush,
-            QPen(theme_->color(Ink::Accent), 2));
+            QPen(theme_->color(Color::Accent), 2));
 }
 
 void Button::paint_words(QPainter& painter, const Colors& shown, double left) const {
   const double middle = height() / 2.0;
   if (icon_ != Icon::None) {
     const double size = scaled(*theme_, kind_ == Kind::Chip ? 14 : 16);
-    const QColor ink = kind_ == Kind::Chip && !isChecked() ? theme_->color(Ink::Muted) : shown.ink;
-    paint_icon(painter, icon_, square_at({left + scaled(*theme_, 8), middle}, size), ink);
+    const QColor color =
+        kind_ == Kind::Chip && !isChecked() ? theme_->color(Color::Muted) : shown.color;
+    paint_icon(painter, icon_, square_at({left + scaled(*theme_, 8), middle}, size), color);
     left += scaled(*theme_, kIconRoom);
   }
   if (bare_) return;
   painter.setFont(words_font());
-  painter.setPen(shown.ink);
+  painter.setPen(shown.color);
   if (wraps()) {
     const QRectF page(left, 0, width() - 2 * left, height());
     painter.drawText(page, Qt::AlignVCenter | Qt::TextWordWrap, text());
@@ -220,13 +221,13 @@ void Button::paint_words(QPainter& painter, const Colors& shown, double left) co
                    text());
   if (!opens_) return;
   const QPointF arrow(left + wide + scaled(*theme_, 12), middle);
-  paint_icon(painter, Icon::Down, square_at(arrow, scaled(*theme_, 12)), shown.ink);
+  paint_icon(painter, Icon::Down, square_at(arrow, scaled(*theme_, 12)), shown.color);
 }
 
 // -- Switch
 
 Switch::Switch(const Theme* theme, const QStringList& names, QWidget* parent)
-    : Surface(theme, {Ink::Faint, Ink::Line, kCorner}, parent) {
+    : Surface(theme, {Color::Faint, Color::Line, kCorner}, parent) {
   auto* row = new_row(this, 0, {3, 3, 3, 3});
   auto* group = new QButtonGroup(this);
   for (const QString& name : names) {

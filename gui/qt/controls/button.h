@@ -8,9 +8,9 @@
 #include <QStringList>
 #include <QWidget>
 
+#include "gui/qt/controls/surface.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/theme.h"
-#include "gui/qt/controls/surface.h"
 
 namespace orrery::gui {
 
@@ -56,7 +56,7 @@ class Button : public Pressable {
   struct Colors {
     QColor fill;
     QColor edge;
-    QColor ink;
+    QColor color;
   };
   Colors colors() const;
   QFont words_font() const;

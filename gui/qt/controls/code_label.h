@@ -2,15 +2,15 @@
 //   used by: the guide, the result page    uses: label.h, inline_code.h
 #pragma once
 
-#include "gui/qt/paint/inline_code.h"
 #include "gui/qt/controls/label.h"
+#include "gui/qt/paint/inline_code.h"
 
 namespace orrery::gui {
 
 class MarkedLabel : public WrappedLabel {
  public:
-  MarkedLabel(const Theme* theme, Face face, Ink ink, QWidget* parent, ShowCode code = as_code)
-      : WrappedLabel(theme, face, ink, parent), show_(code) {
+  MarkedLabel(const Theme* theme, Face face, Color color, QWidget* parent, ShowCode code = as_code)
+      : WrappedLabel(theme, face, color, parent), show_(code) {
     setTextFormat(Qt::RichText);
   }
 

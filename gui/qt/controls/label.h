@@ -11,15 +11,15 @@ namespace orrery::gui {
 
 class Label : public QLabel {
  public:
-  Label(const Theme* theme, Face face, Ink ink, QWidget* parent, const QString& words = {})
-      : QLabel(parent), theme_(theme), face_(face), ink_(ink) {
+  Label(const Theme* theme, Face face, Color color, QWidget* parent, const QString& words = {})
+      : QLabel(parent), theme_(theme), face_(face), color_(color) {
     setTextFormat(Qt::PlainText);
     setText(words);
     restyle();
   }
 
-  void set_ink(Ink ink) {
-    ink_ = ink;
+  void set_color(Color color) {
+    color_ = color;
     restyle();
   }
 
@@ -39,23 +39,24 @@ class Label : public QLabel {
     restyling_ = true;
     setFont(theme_->font(face_));
     QPalette colors = palette();
-    colors.setColor(QPalette::WindowText, theme_->color(ink_));
-    colors.setColor(QPalette::Link, theme_->color(Ink::Accent));
+    colors.setColor(QPalette::WindowText, theme_->color(color_));
+    colors.setColor(QPalette::Link, theme_->color(Color::Accent));
     setPalette(colors);
     restyling_ = false;
   }
 
   const Theme* theme_;
   Face face_;
-  Ink ink_;
+  Color color_;
   bool restyling_ = false;
 };
 
 // It goes on in the next line where the room ends.
 class WrappedLabel : public Label {
  public:
-  WrappedLabel(const Theme* theme, Face face, Ink ink, QWidget* parent, const QString& words = {})
-      : Label(theme, face, ink, parent, words) {
+  WrappedLabel(const Theme* theme, Face face, Color color, QWidget* parent,
+               const QString& words = {})
+      : Label(theme, face, color, parent, words) {
     setWordWrap(true);
   }
 };

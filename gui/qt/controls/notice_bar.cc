@@ -5,16 +5,16 @@
 
 #include <QMessageBox>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 
 NoticeBar::NoticeBar(const Theme* theme, QWidget* parent)
     : QWidget(parent),
       theme_(theme),
-      words_(new Label(theme, Face::Body, Ink::Text, this)),
+      words_(new Label(theme, Face::Body, Color::Text, this)),
       more_(new Button(theme, Button::Kind::Link, Icon::None, phrase("Read all"), this)),
       act_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       close_(
@@ -102,9 +102,9 @@ void NoticeBar::paintEvent(QPaintEvent*) {
   if (notices_.empty()) return;
   QPainter painter(this);
   const bool bad = notices_.back().topic == Notice::Topic::Trouble;
-  painter.fillRect(rect(), theme_->color(bad ? Ink::RemovedTint : Ink::ChangedTint));
-  painter.fillRect(QRect(0, 0, 6, height()), theme_->color(bad ? Ink::Bad : Ink::Muted));
-  painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Ink::Line));
+  painter.fillRect(rect(), theme_->color(bad ? Color::RemovedTint : Color::ChangedTint));
+  painter.fillRect(QRect(0, 0, 6, height()), theme_->color(bad ? Color::Bad : Color::Muted));
+  painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Color::Line));
 }
 
 }  // namespace orrery::gui

@@ -9,9 +9,9 @@
 namespace orrery::gui {
 
 // `flags`: as QPainter::drawText takes them. The painter keeps pen and font.
-inline void paint_text(QPainter& painter, const Theme& theme, Face face, Ink ink,
+inline void paint_text(QPainter& painter, const Theme& theme, Face face, Color color,
                        const QRectF& area, int flags, const QString& words) {
-  painter.setPen(theme.color(ink));
+  painter.setPen(theme.color(color));
   painter.setFont(theme.font(face));
   painter.drawText(area, flags, words);
 }

@@ -1,5 +1,5 @@
 // ask_where_to_save: the dialog in which somebody names the file that shall be written.
-//   used by: MainWindow, PromiseBanner, ResultPage
+//   used by: MainWindow, ViolationBanner, ResultPage
 //   ideas:   it is over before the writing begins: work that takes long lets events through, and one of them would end
 //            the dialog while it still answers.
 #pragma once

@@ -24,7 +24,7 @@ void Surface::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   const QColor fill = theme_->color(ground_.fill);
   if (ground_.corner == 0) return painter.fillRect(rect(), fill);
-  const Qt::PenStyle line = ground_.edge == Ink::None ? Qt::NoPen : ground_.line;
+  const Qt::PenStyle line = ground_.edge == Color::None ? Qt::NoPen : ground_.line;
   paint_box(painter, inside_of(this, 0.5), ground_.corner, fill,
             QPen(theme_->color(ground_.edge), 1, line));
 }
@@ -50,7 +50,7 @@ bool ScrollPage::has_room(double width) const {
 void ScrollPage::fit() {
   column_->setContentsMargins(side(), room_.top, side(), room_.bottom);
   QPalette colors = palette();
-  colors.setColor(QPalette::Window, theme_->color(Ink::Page));
+  colors.setColor(QPalette::Window, theme_->color(Color::Page));
   viewport()->setPalette(colors);
 }
 

@@ -5,8 +5,8 @@
 #include <QPainter>
 #include <QScrollArea>
 
-#include "gui/qt/paint/theme.h"
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/paint/theme.h"
 
 namespace orrery::gui {
 
@@ -17,13 +17,13 @@ void paint_box(QPainter& painter, const QRectF& area, double corner, const QBrus
 QRectF inside_of(const QWidget* widget, double by);
 
 struct Ground {
-  Ink fill = Ink::Card;
-  Ink edge = Ink::None;
+  Color fill = Color::Card;
+  Color edge = Color::None;
   double corner = 0;  // 0 = it fills the widget, and has no edge
   Qt::PenStyle line = Qt::SolidLine;
 };
 
-inline constexpr Ground kBoard{.edge = Ink::Line, .corner = 10};
+inline constexpr Ground kBoard{.edge = Color::Line, .corner = 10};
 
 class Surface : public QWidget {
  public:

@@ -6,18 +6,18 @@
 #include <QTreeView>
 #include <QVBoxLayout>
 
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/queries/describe.h"
-#include "gui/scene/views/view_registry.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/lab_guide/lab_panel.h"
 #include "gui/qt/pages/landmarks_panel.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/checks_panel.h"
 #include "gui/qt/panels/console_panel.h"
-#include "gui/qt/panels/refresh_coalescer.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
+#include "gui/qt/panels/refresh_coalescer.h"
 #include "gui/qt/panels/source_panel.h"
+#include "gui/scene/queries/describe.h"
+#include "gui/scene/views/view_registry.h"
 
 namespace orrery::gui {
 
@@ -26,13 +26,13 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 // "23 hold"; what doesn't goes first.
-QString claims_note(const std::vector<CheckLight>& lights) {
+QString invariants_note(const std::vector<CheckLight>& lights) {
   const auto count = [&](CheckLight::State state) {
     return std::ranges::count(lights, state, &CheckLight::state);
   };
   const auto broken = count(CheckLight::State::Broken);
   if (broken > 0) return phrase("%1 broken").arg(broken);
-  return phrase("%1 hold").arg(count(CheckLight::State::Holds) + count(CheckLight::State::Mended));
+  return phrase("%1 hold").arg(count(CheckLight::State::Holds) + count(CheckLight::State::Healed));
 }
 
 // Where in all that has happened the panels stand, and what they mark as changed.
@@ -47,23 +47,23 @@ QString time_note(const Session& session) {
 
 }  // namespace
 
-EngineView::EngineView(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent), session_(session), theme_(theme), desk_(new Desk(theme, this)) {
-  new_column(this)->addWidget(desk_);
+DebuggerView::DebuggerView(Session* session, const Theme* theme, QWidget* parent)
+    : QWidget(parent), session_(session), theme_(theme), dock_area_(new DockArea(theme, this)) {
+  new_column(this)->addWidget(dock_area_);
   make_panels();
   connect_all();
   set_layout(Layout::Start);
   write_notes();
 }
 
-void EngineView::add_panel(const QString& name, const char* title, QWidget* widget,
-                           bool has_no_head) {
+void DebuggerView::add_panel(const QString& name, const char* title, QWidget* widget,
+                             bool has_no_head) {
   widget->setObjectName(name + u"-panel"_s);
   if (widget->accessibleName().isEmpty()) widget->setAccessibleName(phrase(title));
-  desk_->add(name, {.title = phrase(title), .widget = widget, .has_no_head = has_no_head});
+  dock_area_->add(name, {.title = phrase(title), .widget = widget, .has_no_head = has_no_head});
 }
 
-void EngineView::make_panels() {
+void DebuggerView::make_panels() {
   const auto cluster = [](const Session&, const Scene& scene) { return draw_cluster(scene); };
   add_panel(u"cluster"_s, "Cluster",
             new PicturePanel(session_, theme_, cluster, Follow::Nothing, this));
@@ -73,7 +73,7 @@ void EngineView::make_panels() {
   }
   add_panel(u"timeline"_s, "Timeline", new TimelinePanel(session_, theme_, this));
   auto* landmarks = new LandmarksPanel(session_, theme_, this);
-  landmarks->set_ground(Ink::Card);
+  landmarks->set_ground(Color::Card);
   add_panel(u"landmarks"_s, "Landmarks", landmarks, true);
   connect(landmarks, &LandmarksPanel::drawn_up, this, [this] { raise_panel(u"timeline"_s); });
   connect(landmarks, &LandmarksPanel::branch_chosen, this,
@@ -90,60 +90,60 @@ void EngineView::make_panels() {
   add_panel(u"checks"_s, "Claims", new ChecksPanel(session_, theme_, this));
 }
 
-void EngineView::connect_all() {
-  new Freshener(this, session_,
-                {&Session::cursor_moved, &Session::history_changed, &Session::selection_changed,
-                 &Session::console_changed},
-                [this] { write_notes(); });
-  connect(session_, &Session::lab_changed, this, &EngineView::follow_lab);
+void DebuggerView::connect_all() {
+  new RefreshCoalescer(this, session_,
+                       {&Session::cursor_moved, &Session::history_changed,
+                        &Session::selection_changed, &Session::console_changed},
+                       [this] { write_notes(); });
+  connect(session_, &Session::lab_changed, this, &DebuggerView::follow_lab);
   connect(inspector_, &InspectorPanel::shows, this,
-          [this](const QString& thing) { desk_->set_note(u"inspector"_s, thing); });
+          [this](const QString& thing) { dock_area_->set_note(u"inspector"_s, thing); });
 }
 
 // Whoever is asked shall see the question.
-void EngineView::follow_lab() {
+void DebuggerView::follow_lab() {
   if (!session_->lab().waits_for_answer() || !isVisible()) return;
-  const StackCard* card = desk_->card_of(u"lab"_s);
+  const PanelStack* card = dock_area_->card_of(u"lab"_s);
   if (card == nullptr || card->front() != u"lab"_s) raise_panel(u"lab"_s);
 }
 
 // A panel of one member says of which.
-void EngineView::write_notes() {
+void DebuggerView::write_notes() {
   const QString whose = u"n"_s + q(session_->shown_member());
   for (const PictureRow& row : picture_rows()) {
-    if (row.of_one) desk_->set_note(QString::fromLatin1(row.name), whose);
+    if (row.of_one) dock_area_->set_note(QString::fromLatin1(row.name), whose);
   }
-  desk_->set_note(u"checks"_s, claims_note(session_->checks()));
-  desk_->set_note(u"landmarks"_s, time_note(*session_));
+  dock_area_->set_note(u"checks"_s, invariants_note(session_->checks()));
+  dock_area_->set_note(u"landmarks"_s, time_note(*session_));
 }
 
-void EngineView::set_layout(Layout layout) {
+void DebuggerView::set_layout(Layout layout) {
   const QWidget* focus = QApplication::focusWidget();
   const OpenLab& lab = session_->lab();
   Arrangement next = arrangement_for(layout, lab.is_open() && !lab.is_over());
-  desk_->set_host(next.host);
-  desk_->set_plan({.root = std::move(next.root)});
+  dock_area_->set_host(next.host);
+  dock_area_->set_plan({.root = std::move(next.root)});
   // Who had not been typing shall not find the cursor in a text field now.
   if (focus != nullptr && QApplication::focusWidget() != focus) next_steps_->view()->setFocus();
 }
 
-QWidget* EngineView::panel(const QString& name) const {
-  const auto at = desk_->faces().find(name);
-  return at == desk_->faces().end() ? nullptr : at->second.widget.data();
+QWidget* DebuggerView::panel(const QString& name) const {
+  const auto at = dock_area_->faces().find(name);
+  return at == dock_area_->faces().end() ? nullptr : at->second.widget.data();
 }
 
-QStringList EngineView::panel_names() const {
+QStringList DebuggerView::panel_names() const {
   QStringList out;
-  for (const auto& [name, face] : desk_->faces()) out << name;
+  for (const auto& [name, face] : dock_area_->faces()) out << name;
   return out;
 }
 
-void EngineView::raise_panel(const QString& name) {
-  if (panel(name) != nullptr) desk_->raise_panel(name);
+void DebuggerView::raise_panel(const QString& name) {
+  if (panel(name) != nullptr) dock_area_->raise_panel(name);
 }
 
-void EngineView::focus_next_panel() {
-  const DeskPlan plan = desk_->plan();
+void DebuggerView::focus_next_panel() {
+  const DockLayout plan = dock_area_->plan();
   std::vector<QWidget*> seen;
   for (const Area* stack : stacks_in(plan.root)) {
     if (!stack->front.isEmpty()) seen.push_back(panel(stack->front));
@@ -165,7 +165,7 @@ void EngineView::focus_next_panel() {
   }
 }
 
-void EngineView::type_in_console(const QString& text) {
+void DebuggerView::type_in_console(const QString& text) {
   raise_panel(u"console"_s);
   console_->line()->setText(text);
   console_->line()->setFocus();
@@ -174,13 +174,13 @@ void EngineView::type_in_console(const QString& text) {
                                  static_cast<int>(text.size() - space - 1));
 }
 
-QByteArray EngineView::arrangement() const {
-  return to_bytes(desk_->plan());
+QByteArray DebuggerView::arrangement() const {
+  return to_bytes(dock_area_->plan());
 }
 
-void EngineView::restore(const QByteArray& arrangement) {
-  if (std::optional<DeskPlan> plan = read_plan(arrangement, panel_names())) {
-    desk_->set_plan(*std::move(plan));
+void DebuggerView::restore(const QByteArray& arrangement) {
+  if (std::optional<DockLayout> plan = read_plan(arrangement, panel_names())) {
+    dock_area_->set_plan(*std::move(plan));
   }
 }
 

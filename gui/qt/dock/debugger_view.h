@@ -1,4 +1,4 @@
-// EngineView: every panel as a card on a desk, in layouts for a purpose: nothing is hidden here.
+// DebuggerView: every panel as a card on a desk, in layouts for a purpose: nothing is hidden here.
 //   used by: MainWindow, tests    uses: every panel, Session, Desk
 //   ideas:   panels do not know each other; this view knows them all and gives them nothing but the session.
 //   files:   debugger_view.cc (panels), workspace_layouts.cc
@@ -6,9 +6,9 @@
 
 #include <array>
 
-#include "gui/session/session.h"
 #include "gui/qt/dock/dock_area.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 
@@ -17,7 +17,7 @@ class InspectorPanel;
 class LabPanel;
 class NextStepsPanel;
 
-enum class Layout : std::uint8_t { Start, Raft, Watch, Storage, Services, Hunt };
+enum class Layout : std::uint8_t { Start, Raft, Watch, Storage, Services, Fuzz };
 
 // As the command line calls them, in the order of Layout.
 inline constexpr std::array kLayoutNames{"start", "raft", "watch", "storage", "services", "hunt"};
@@ -30,19 +30,19 @@ struct Arrangement {
 // Where the panels stand for a purpose. `reads`: the lab's words come first.
 Arrangement arrangement_for(Layout layout, bool reads);
 
-class EngineView : public QWidget {
+class DebuggerView : public QWidget {
  public:
-  EngineView(Session* session, const Theme* theme, QWidget* parent);
+  DebuggerView(Session* session, const Theme* theme, QWidget* parent);
 
   void set_layout(Layout layout);
 
   // "cluster", "raft-logs", ...; null = no panel of that name.
   QWidget* panel(const QString& name) const;
   QStringList panel_names() const;
-  QString title_of(const QString& name) const { return desk_->faces().at(name).title; }
+  QString title_of(const QString& name) const { return dock_area_->faces().at(name).title; }
   void raise_panel(const QString& name);
 
-  Desk* desk() { return desk_; }
+  DockArea* dock_area() { return dock_area_; }
   NextStepsPanel* next_steps() { return next_steps_; }
   ConsolePanel* console() { return console_; }
   LabPanel* lab() { return lab_; }
@@ -66,7 +66,7 @@ class EngineView : public QWidget {
 
   Session* session_;
   const Theme* theme_;
-  Desk* desk_;
+  DockArea* dock_area_;
   NextStepsPanel* next_steps_ = nullptr;
   ConsolePanel* console_ = nullptr;
   LabPanel* lab_ = nullptr;

@@ -8,10 +8,10 @@
 #include <QPainter>
 #include <QScreen>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -34,9 +34,9 @@ class DropMark : public QWidget {
  protected:
   void paintEvent(QPaintEvent*) override {
     QPainter painter(this);
-    QColor fill = theme_->color(Ink::Accent);
+    QColor fill = theme_->color(Color::Accent);
     fill.setAlphaF(0.18F);
-    paint_box(painter, inside_of(this, 1), 10, fill, QPen(theme_->color(Ink::Accent), 2));
+    paint_box(painter, inside_of(this, 1), 10, fill, QPen(theme_->color(Color::Accent), 2));
   }
 
  private:
@@ -55,38 +55,38 @@ QRect on_a_screen(QRect place) {
 
 }  // namespace
 
-Desk::Desk(const Theme* theme, QWidget* parent)
+DockArea::DockArea(const Theme* theme, QWidget* parent)
     : QWidget(parent), theme_(theme), mark_(new DropMark(theme, this)) {
   setMouseTracking(true);
   on_events(this, {QEvent::Resize}, [this] { show_cards(); });
 }
 
-void Desk::add(const QString& name, const PanelFace& face) {
+void DockArea::add(const QString& name, const PanelFace& face) {
   faces_[name] = face;
   face.widget->setParent(this);
   face.widget->hide();
   make_bars_thin(*face.widget);
 }
 
-void Desk::set_note(const QString& name, const QString& note) {
+void DockArea::set_note(const QString& name, const QString& note) {
   PanelFace& face = faces_.at(name);
   if (face.note == note) return;
   face.note = note;
-  StackCard* card = card_of(name);
+  PanelStack* card = card_of(name);
   if (card == nullptr || card->front() != name) return;
   const Area* stack = find_stack(plan_.root, name);
   card->show_stack(stack != nullptr ? *stack : stack_of({name}), faces_);
 }
 
-QRect Desk::room() const {
+QRect DockArea::room() const {
   return rect().adjusted(gap(), gap(), -gap(), -gap());
 }
 
-int Desk::gap() const {
+int DockArea::gap() const {
   return whole(*theme_, kGap);
 }
 
-Least Desk::least() const {
+Least DockArea::least() const {
   return [this](const Area& stack) {
     const bool is_glance = stack.panels.size() == 1 && faces_.at(stack.front).has_no_head;
     return QSize(whole(*theme_, kLeastWidth),
@@ -94,7 +94,7 @@ Least Desk::least() const {
   };
 }
 
-StackCard* Desk::card_of(const QString& name) const {
+PanelStack* DockArea::card_of(const QString& name) const {
   const auto window = windows_.find(name);
   if (plan_.windows.contains(name) && window != windows_.end()) return window->second;
   for (std::size_t i = 0; i < used_; ++i) {
@@ -103,13 +103,13 @@ StackCard* Desk::card_of(const QString& name) const {
   return nullptr;
 }
 
-void Desk::set_plan(DeskPlan plan) {
+void DockArea::set_plan(DockLayout plan) {
   plan_ = std::move(plan);
   follow_plan();
 }
 
-DeskPlan Desk::plan() const {
-  DeskPlan out = plan_;
+DockLayout DockArea::plan() const {
+  DockLayout out = plan_;
   for (auto& [name, place] : out.windows) {
     const auto window = windows_.find(name);
     if (window != windows_.end()) place = window->second->geometry();
@@ -119,7 +119,7 @@ DeskPlan Desk::plan() const {
 
 // -- the cards follow the plan
 
-void Desk::follow_plan() {
+void DockArea::follow_plan() {
   const QPointer<QWidget> focus = QApplication::focusWidget();
   setUpdatesEnabled(false);
   put_away();
@@ -131,7 +131,7 @@ void Desk::follow_plan() {
   if (focus != nullptr && focus->isVisible() && !focus->hasFocus()) focus->setFocus();
 }
 
-void Desk::put_away() {
+void DockArea::put_away() {
   for (const auto& [name, face] : faces_) {
     if (face.widget == nullptr || plan_.windows.contains(name)) continue;
     if (find_stack(plan_.root, name) != nullptr) continue;
@@ -143,8 +143,8 @@ void Desk::put_away() {
   }
 }
 
-void Desk::show_cards() {
-  const PlanGeometry geometry = lay_out_plan(plan_.root, room(), gap(), least());
+void DockArea::show_cards() {
+  const DockGeometry geometry = lay_out_plan(plan_.root, room(), gap(), least());
   seams_ = geometry.seams;
   used_ = geometry.stacks.front().stack->panels.isEmpty() ? 0 : geometry.stacks.size();
   while (cards_.size() < used_) cards_.push_back(make_card(this));
@@ -157,9 +157,9 @@ void Desk::show_cards() {
   }
 }
 
-void Desk::show_windows() {
+void DockArea::show_windows() {
   for (const auto& [name, place] : plan_.windows) {
-    StackCard*& window = windows_[name];
+    PanelStack*& window = windows_[name];
     if (window == nullptr) {
       window = make_card(this);
       window->setWindowFlags(Qt::Tool);
@@ -170,20 +170,20 @@ void Desk::show_windows() {
   }
 }
 
-StackCard* Desk::make_card(QWidget* parent) {
-  auto* card = new StackCard(theme_, parent);
-  connect(card, &StackCard::chosen, this, &Desk::raise_panel);
-  connect(card, &StackCard::closed, this, &Desk::close_panel);
-  connect(card, &StackCard::pinned, this, &Desk::turn_pin);
-  connect(card, &StackCard::menu_wanted, this, &Desk::show_menu);
-  connect(card, &StackCard::dragged, this, &Desk::drag_over);
-  connect(card, &StackCard::dropped, this, &Desk::drop);
+PanelStack* DockArea::make_card(QWidget* parent) {
+  auto* card = new PanelStack(theme_, parent);
+  connect(card, &PanelStack::chosen, this, &DockArea::raise_panel);
+  connect(card, &PanelStack::closed, this, &DockArea::close_panel);
+  connect(card, &PanelStack::pinned, this, &DockArea::turn_pin);
+  connect(card, &PanelStack::menu_wanted, this, &DockArea::show_menu);
+  connect(card, &PanelStack::dragged, this, &DockArea::drag_over);
+  connect(card, &PanelStack::dropped, this, &DockArea::drop);
   return card;
 }
 
 // -- acts
 
-void Desk::raise_panel(const QString& name) {
+void DockArea::raise_panel(const QString& name) {
   if (plan_.windows.contains(name)) {
     if (windows_.contains(name)) windows_.at(name)->raise();
     return;
@@ -192,17 +192,17 @@ void Desk::raise_panel(const QString& name) {
   follow_plan();
 }
 
-void Desk::close_panel(const QString& name) {
+void DockArea::close_panel(const QString& name) {
   if (plan_.windows.contains(name)) plan_ = plan();
   take_out(plan_, name);
   follow_plan();
 }
 
-void Desk::turn_pin(const QString& name) {
+void DockArea::turn_pin(const QString& name) {
   if (plan_.windows.erase(name) > 0) {
     bring(plan_, name, host_);
   } else {
-    const StackCard* card = card_of(name);
+    const PanelStack* card = card_of(name);
     const QSize size = card == nullptr ? kWindowSize : card->size().expandedTo(kWindowSize / 2);
     const QPoint corner = card == nullptr ? mapToGlobal(QPoint()) : card->mapToGlobal(QPoint());
     float_away(plan_, name, QRect(corner + QPoint(gap(), gap()), size));
@@ -210,13 +210,13 @@ void Desk::turn_pin(const QString& name) {
   follow_plan();
 }
 
-void Desk::move_panel(const QString& name, const Spot& spot) {
+void DockArea::move_panel(const QString& name, const Spot& spot) {
   put(plan_, name, spot);
   follow_plan();
 }
 
 // All that the mouse can do, for who has none.
-void Desk::show_menu(const QString& panel, QPoint place) {
+void DockArea::show_menu(const QString& panel, QPoint place) {
   auto* menu = new_popup(this);
   menu->addSection(faces_.at(panel).title);
   const bool floats = plan_.windows.contains(panel);
@@ -248,11 +248,11 @@ void Desk::show_menu(const QString& panel, QPoint place) {
 
 // -- to drag a panel
 
-std::optional<Spot> Desk::spot_at(QPoint place) const {
+std::optional<Spot> DockArea::spot_at(QPoint place) const {
   for (std::size_t i = 0; i < used_; ++i) {
     const QRect at = cards_[i]->geometry();
     if (!at.contains(place)) continue;
-    const StackCard& card = *cards_[i];
+    const PanelStack& card = *cards_[i];
     const QPoint inside = place - at.topLeft();
     const QString tab = card.tab_at(inside);
     if (inside.y() < card.head_height()) {
@@ -273,7 +273,7 @@ std::optional<Spot> Desk::spot_at(QPoint place) const {
   return std::nullopt;
 }
 
-QRect Desk::mark_of(const Spot& spot) const {
+QRect DockArea::mark_of(const Spot& spot) const {
   QRect at = card_of(spot.panel)->geometry();
   switch (spot.side) {
     case Side::Behind:
@@ -286,7 +286,7 @@ QRect Desk::mark_of(const Spot& spot) const {
   return at;
 }
 
-void Desk::drag_over(const QString&, QPoint place) {
+void DockArea::drag_over(const QString&, QPoint place) {
   const std::optional<Spot> spot = spot_at(mapFromGlobal(place));
   mark_->setVisible(spot.has_value());
   if (!spot) return;
@@ -294,7 +294,7 @@ void Desk::drag_over(const QString&, QPoint place) {
   mark_->raise();
 }
 
-void Desk::drop(const QString& panel, QPoint place) {
+void DockArea::drop(const QString& panel, QPoint place) {
   mark_->hide();
   const QPoint here = mapFromGlobal(place);
   if (const std::optional<Spot> spot = spot_at(here)) return move_panel(panel, *spot);
@@ -308,13 +308,13 @@ void Desk::drop(const QString& panel, QPoint place) {
 
 // -- to drag a seam
 
-const Seam* Desk::seam_at(QPoint place) const {
+const Seam* DockArea::seam_at(QPoint place) const {
   const auto found =
       std::ranges::find_if(seams_, [&](const Seam& seam) { return seam.at.contains(place); });
   return found == seams_.end() ? nullptr : &*found;
 }
 
-void Desk::mousePressEvent(QMouseEvent* event) {
+void DockArea::mousePressEvent(QMouseEvent* event) {
   const Seam* seam = seam_at(event->pos());
   if (seam == nullptr || event->button() != Qt::LeftButton) return;
   dragged_ = *seam;
@@ -322,7 +322,7 @@ void Desk::mousePressEvent(QMouseEvent* event) {
   before_drag_ = plan_.root;
 }
 
-void Desk::mouseMoveEvent(QMouseEvent* event) {
+void DockArea::mouseMoveEvent(QMouseEvent* event) {
   if (!dragged_) {
     const Seam* seam = seam_at(event->pos());
     if (seam == nullptr) return unsetCursor();
@@ -335,35 +335,35 @@ void Desk::mouseMoveEvent(QMouseEvent* event) {
   show_cards();
 }
 
-void Desk::mouseReleaseEvent(QMouseEvent*) {
+void DockArea::mouseReleaseEvent(QMouseEvent*) {
   dragged_.reset();
 }
 
 // -- the widget
 
-void Desk::paintEvent(QPaintEvent*) {
+void DockArea::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.fillRect(rect(), theme_->color(Ink::Page));
+  painter.fillRect(rect(), theme_->color(Color::Page));
   if (used_ > 0) return;
-  paint_text(painter, *theme_, Face::Body, Ink::Muted, room(),
+  paint_text(painter, *theme_, Face::Body, Color::Muted, room(),
              static_cast<int>(Qt::AlignCenter) | Qt::TextWordWrap,
              phrase("All panels are closed. The menu View opens them: Panels, or Layouts of "
                     "Engine for all at once."));
 }
 
-void Desk::showEvent(QShowEvent* event) {
+void DockArea::showEvent(QShowEvent* event) {
   show_windows();
   QWidget::showEvent(event);
 }
 
 // Nobody looks at the windows of a view that is left.
-void Desk::hideEvent(QHideEvent* event) {
+void DockArea::hideEvent(QHideEvent* event) {
   plan_ = plan();
   for (const auto& [name, window] : windows_) window->hide();
   QWidget::hideEvent(event);
 }
 
-void Desk::changeEvent(QEvent* event) {
+void DockArea::changeEvent(QEvent* event) {
   QWidget::changeEvent(event);
   if (event->type() == QEvent::PaletteChange && !faces_.empty()) follow_plan();
 }

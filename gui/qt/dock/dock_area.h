@@ -1,27 +1,27 @@
-// Desk: panels as cards that are moved, stacked, floated, closed and brought back, by mouse and by menu.
-//   used by: EngineView    uses: dock_layout.h, dock_geometry.h, panel_stack.h
+// DockArea: panels as cards that are moved, stacked, floated, closed and brought back, by mouse and by menu.
+//   used by: DebuggerView    uses: dock_layout.h, dock_geometry.h, panel_stack.h
 //   ideas:   what is seen is the plan, and nothing else: each act changes the plan, then the cards follow it. Panels
 //            that are not seen are hidden widgets, which draw nothing.
 #pragma once
 
-#include "gui/qt/dock/dock_layout.h"
 #include "gui/qt/dock/dock_geometry.h"
+#include "gui/qt/dock/dock_layout.h"
 #include "gui/qt/dock/panel_stack.h"
 
 namespace orrery::gui {
 
-class Desk : public QWidget {
+class DockArea : public QWidget {
  public:
-  Desk(const Theme* theme, QWidget* parent);
+  DockArea(const Theme* theme, QWidget* parent);
 
   void add(const QString& name, const PanelFace& face);
   // "n1", "23 hold": at the right of the panel's head.
   void set_note(const QString& name, const QString& note);
   const std::map<QString, PanelFace>& faces() const { return faces_; }
 
-  void set_plan(DeskPlan plan);
+  void set_plan(DockLayout plan);
   // With the windows where they are now.
-  DeskPlan plan() const;
+  DockLayout plan() const;
   // Beside which a panel opens that has no place of its own.
   void set_host(const QString& panel) { host_ = panel; }
 
@@ -33,7 +33,7 @@ class Desk : public QWidget {
   // Where it would go if it were let go there; nothing = into a window of its own.
   std::optional<Spot> spot_at(QPoint place) const;
   // The card or window that holds the panel; null = it is closed.
-  StackCard* card_of(const QString& name) const;
+  PanelStack* card_of(const QString& name) const;
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -49,7 +49,7 @@ class Desk : public QWidget {
   void show_cards();
   void show_windows();
   void put_away();
-  StackCard* make_card(QWidget* parent);
+  PanelStack* make_card(QWidget* parent);
   void show_menu(const QString& panel, QPoint place);
   void drag_over(const QString& panel, QPoint place);
   void drop(const QString& panel, QPoint place);
@@ -61,13 +61,13 @@ class Desk : public QWidget {
 
   const Theme* theme_;
   std::map<QString, PanelFace> faces_;
-  DeskPlan plan_;
+  DockLayout plan_;
   QString host_;
-  std::vector<StackCard*> cards_;  // as the plan's stacks, and spare ones
-  std::size_t used_ = 0;           // of them
+  std::vector<PanelStack*> cards_;  // as the plan's stacks, and spare ones
+  std::size_t used_ = 0;            // of them
   std::vector<Seam> seams_;
-  std::map<QString, StackCard*> windows_;  // of those that ever had one
-  QWidget* mark_;                          // where a dragged panel would go
+  std::map<QString, PanelStack*> windows_;  // of those that ever had one
+  QWidget* mark_;                           // where a dragged panel would go
   std::optional<Seam> dragged_;
   Area before_drag_;
   QPoint dragged_from_;

@@ -10,7 +10,7 @@ class PlanSurveyor {
  public:
   PlanSurveyor(int gap, const Least& least) : gap_(gap), least_(least) {}
 
-  void place(const Area& area, const QRect& at, std::vector<int>& way, PlanGeometry& out) const {
+  void place(const Area& area, const QRect& at, std::vector<int>& way, DockGeometry& out) const {
     if (area.kind == Area::Kind::Stack) {
       out.stacks.push_back({&area, at});
       return;
@@ -109,8 +109,8 @@ class PlanSurveyor {
 
 }  // namespace
 
-PlanGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Least& least) {
-  PlanGeometry out;
+DockGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Least& least) {
+  DockGeometry out;
   std::vector<int> way;
   PlanSurveyor(gap, least).place(root, room, way, out);
   return out;

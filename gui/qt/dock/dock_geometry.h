@@ -1,4 +1,4 @@
-// PlanGeometry: the plan's stacks as rectangles, and the seams between them, which are dragged.
+// DockGeometry: the plan's stacks as rectangles, and the seams between them, which are dragged.
 //   used by: Desk, tests    uses: dock_layout.h
 //   ideas:   a function of plan and room: what has been dragged is kept as shares, so that another size of the window
 //            changes nothing for good.
@@ -23,7 +23,7 @@ struct Seam {
   QRect at;
 };
 
-struct PlanGeometry {
+struct DockGeometry {
   std::vector<PlacedStack> stacks;  // as in stacks_in()
   std::vector<Seam> seams;
 };
@@ -31,7 +31,7 @@ struct PlanGeometry {
 // What a stack needs, to be of use.
 using Least = std::function<QSize(const Area& stack)>;
 
-PlanGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Least& least);
+DockGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Least& least);
 // The seam moves by so many pixels, as far as its neighbours can give way.
 void move_seam(Area& root, const Seam& seam, int by, const QRect& room, int gap,
                const Least& least);

@@ -108,7 +108,7 @@ const Area* find_stack(const Area& root, const QString& panel) {
   return found == all.end() ? nullptr : *found;
 }
 
-void take_out(DeskPlan& plan, const QString& panel) {
+void take_out(DockLayout& plan, const QString& panel) {
   plan.windows.erase(panel);
   const std::vector<Area*> way = way_to(plan.root, panel);
   if (way.empty()) return;
@@ -125,7 +125,7 @@ void take_out(DeskPlan& plan, const QString& panel) {
   drop_what_is_empty(plan.root);
 }
 
-void put(DeskPlan& plan, const QString& panel, const Spot& spot) {
+void put(DockLayout& plan, const QString& panel, const Spot& spot) {
   if (panel == spot.panel && find_stack(plan.root, panel) != nullptr) {
     // Out of its own stack: another one of that stands for it.
     const QStringList& stack = find_stack(plan.root, panel)->panels;
@@ -152,7 +152,7 @@ void put(DeskPlan& plan, const QString& panel, const Spot& spot) {
   plan.homes.erase(panel);
 }
 
-void bring(DeskPlan& plan, const QString& panel, const QString& host) {
+void bring(DockLayout& plan, const QString& panel, const QString& host) {
   if (plan.windows.contains(panel)) return;
   if (find_stack(plan.root, panel) == nullptr) {
     const auto home = plan.homes.find(panel);
@@ -168,7 +168,7 @@ void bring(DeskPlan& plan, const QString& panel, const QString& host) {
   way_to(plan.root, panel).back()->front = panel;
 }
 
-void float_away(DeskPlan& plan, const QString& panel, const QRect& place) {
+void float_away(DockLayout& plan, const QString& panel, const QRect& place) {
   take_out(plan, panel);
   plan.windows[panel] = place;
 }

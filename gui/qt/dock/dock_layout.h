@@ -1,4 +1,4 @@
-// DeskPlan: where the panels of Engine stand, as plain values: rows and columns of stacks, and windows of their own.
+// DockLayout: where the panels of Engine stand, as plain values: rows and columns of stacks, and windows of their own.
 //   used by: Desk, the layouts, tests    uses: Qt Core
 //   ideas:   the same description is shown, changed, kept and read back, so that what was left is what is found. A
 //            panel that is taken out remembers its home: beside whom, on which side, how large.
@@ -48,7 +48,7 @@ struct Spot {
   friend bool operator==(const Spot&, const Spot&) = default;
 };
 
-struct DeskPlan {
+struct DockLayout {
   Area root;
   std::map<QString, QRect> windows = {};  // panels in windows of their own, by place on the screen
   std::map<QString, Spot> homes = {};     // of those that do not stand in `root`
@@ -62,15 +62,15 @@ void drop_what_is_empty(Area& area);
 std::vector<const Area*> stacks_in(const Area& root);
 
 // The panel is gone from wherever it stood; its home is noted.
-void take_out(DeskPlan& plan, const QString& panel);
+void take_out(DockLayout& plan, const QString& panel);
 // requires: the spot's panel stands in a stack and is another one
-void put(DeskPlan& plan, const QString& panel, const Spot& spot);
+void put(DockLayout& plan, const QString& panel, const Spot& spot);
 // In front of its stack; one that stands in none goes home, or into the stack of `host`.
-void bring(DeskPlan& plan, const QString& panel, const QString& host);
-void float_away(DeskPlan& plan, const QString& panel, const QRect& place);
+void bring(DockLayout& plan, const QString& panel, const QString& host);
+void float_away(DockLayout& plan, const QString& panel, const QRect& place);
 
-QByteArray to_bytes(const DeskPlan& plan);
+QByteArray to_bytes(const DockLayout& plan);
 // Nothing: it is no plan. Panels that are not `known` are left out.
-std::optional<DeskPlan> read_plan(const QByteArray& bytes, const QStringList& known);
+std::optional<DockLayout> read_plan(const QByteArray& bytes, const QStringList& known);
 
 }  // namespace orrery::gui

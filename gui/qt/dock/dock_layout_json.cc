@@ -40,8 +40,8 @@ class Reader {
  public:
   explicit Reader(const QStringList& known) : known_(known) {}
 
-  std::optional<DeskPlan> plan(const QJsonObject& object) {
-    DeskPlan out{.root = area(object[u"panels"_s].toObject(), 0)};
+  std::optional<DockLayout> plan(const QJsonObject& object) {
+    DockLayout out{.root = area(object[u"panels"_s].toObject(), 0)};
     const QJsonObject windows = object[u"windows"_s].toObject();
     for (auto at = windows.begin(); at != windows.end(); ++at) {
       if (takes(at.key())) out.windows[at.key()] = rectangle(at.value().toArray());
@@ -116,7 +116,7 @@ class Reader {
 
 }  // namespace
 
-QByteArray to_bytes(const DeskPlan& plan) {
+QByteArray to_bytes(const DockLayout& plan) {
   QJsonObject windows;
   for (const auto& [panel, at] : plan.windows) {
     windows[panel] = QJsonArray{at.x(), at.y(), at.width(), at.height()};
@@ -135,7 +135,7 @@ QByteArray to_bytes(const DeskPlan& plan) {
       .toJson(QJsonDocument::Compact);
 }
 
-std::optional<DeskPlan> read_plan(const QByteArray& bytes, const QStringList& known) {
+std::optional<DockLayout> read_plan(const QByteArray& bytes, const QStringList& known) {
   const QJsonDocument document = QJsonDocument::fromJson(bytes);
   if (!document.isObject()) return std::nullopt;
   return Reader(known).plan(document.object());

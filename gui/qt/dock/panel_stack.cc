@@ -8,11 +8,11 @@
 #include <QMenu>
 #include <QPainter>
 
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -50,32 +50,32 @@ void CardSign::paintEvent(QPaintEvent*) {
   const bool is_lit = underMouse() || isDown();
   const bool is_sign = icon_ != Icon::None && text().isEmpty();
   const bool is_front = isChecked() || is_alone_;
-  const QColor ink = theme_->color(is_front || is_lit ? Ink::Text : Ink::Muted);
-  if (is_sign && is_lit) paint_box(painter, rect(), 6, theme_->color(Ink::Faint));
+  const QColor color = theme_->color(is_front || is_lit ? Color::Text : Color::Muted);
+  if (is_sign && is_lit) paint_box(painter, rect(), 6, theme_->color(Color::Faint));
   if (is_sign) {
-    paint_icon(painter, icon_, square_at(QRectF(rect()).center(), scaled(*theme_, 12)), ink, 1.5);
+    paint_icon(painter, icon_, square_at(QRectF(rect()).center(), scaled(*theme_, 12)), color, 1.5);
   } else {
     const double beside = scaled(*theme_, kBesideWord);
     QRectF words = QRectF(rect()).adjusted(beside, 0, -beside + 1, 0);
     const QFont font = theme_->font(is_front ? Face::LabelStrong : Face::Label);
     painter.setFont(font);
-    painter.setPen(ink);
+    painter.setPen(color);
     painter.drawText(words, Qt::AlignVCenter | Qt::TextSingleLine,
                      QFontMetricsF(font).elidedText(text(), Qt::ElideRight, words.width()));
     if (icon_ != Icon::None) {
       paint_icon(
           painter, icon_,
           square_at({words.right() - scaled(*theme_, 5), words.center().y()}, scaled(*theme_, 10)),
-          ink);
+          color);
     }
     if (isChecked() && !is_alone_) {
       const double thick = scaled(*theme_, 3);
       painter.fillRect(QRectF(words.left(), height() - thick, words.width(), thick),
-                       theme_->color(Ink::Accent));
+                       theme_->color(Color::Accent));
     }
   }
   if (!hasFocus()) return;
-  paint_box(painter, inside_of(this, 2), 6, Qt::NoBrush, QPen(theme_->color(Ink::Accent), 2));
+  paint_box(painter, inside_of(this, 2), 6, Qt::NoBrush, QPen(theme_->color(Color::Accent), 2));
 }
 
 void CardSign::mousePressEvent(QMouseEvent* event) {
@@ -108,9 +108,9 @@ void CardSign::mouseDoubleClickEvent(QMouseEvent* event) {
   }
 }
 
-// -- StackCard
+// -- PanelStack
 
-StackCard::StackCard(const Theme* theme, QWidget* parent)
+PanelStack::PanelStack(const Theme* theme, QWidget* parent)
     : QWidget(parent),
       theme_(theme),
       more_(new CardSign(theme, Icon::Down, this)),
@@ -118,13 +118,13 @@ StackCard::StackCard(const Theme* theme, QWidget* parent)
       cross_(new CardSign(theme, Icon::Cross, this)) {
   cross_->setAccessibleName(phrase("Close"));
   cross_->setToolTip(phrase("Close: the menu View, Panels opens it again"));
-  connect(more_, &QAbstractButton::clicked, this, &StackCard::show_hidden_tabs);
+  connect(more_, &QAbstractButton::clicked, this, &PanelStack::show_hidden_tabs);
   connect(pin_, &QAbstractButton::clicked, this, [this] { Q_EMIT pinned(front_); });
   connect(cross_, &QAbstractButton::clicked, this, [this] { Q_EMIT closed(front_); });
   on_events(this, {QEvent::Resize}, [this] { lay_out(); });
 }
 
-CardSign* StackCard::make_tab() {
+CardSign* PanelStack::make_tab() {
   auto* tab = new CardSign(theme_, Icon::None, this);
   const auto panel = [this, place = static_cast<qsizetype>(tabs_.size())] {
     return names_.value(place);
@@ -138,7 +138,7 @@ CardSign* StackCard::make_tab() {
   return tab;
 }
 
-void StackCard::show_stack(const Area& stack, const std::map<QString, PanelFace>& panels) {
+void PanelStack::show_stack(const Area& stack, const std::map<QString, PanelFace>& panels) {
   names_ = stack.panels;
   front_ = stack.front;
   while (tabs_.size() < static_cast<std::size_t>(names_.size())) tabs_.push_back(make_tab());
@@ -168,17 +168,17 @@ void StackCard::show_stack(const Area& stack, const std::map<QString, PanelFace>
   if (content_ != nullptr) content_->show();
 }
 
-int StackCard::head_height() const {
+int PanelStack::head_height() const {
   return whole(*theme_, kHeadHeight);
 }
 
-CardSign* StackCard::tab(const QString& panel) const {
+CardSign* PanelStack::tab(const QString& panel) const {
   const qsizetype at = names_.indexOf(panel);
   if (at < 0 || tabs_[static_cast<std::size_t>(at)]->isHidden()) return nullptr;
   return tabs_[static_cast<std::size_t>(at)];
 }
 
-QString StackCard::tab_at(QPoint place) const {
+QString PanelStack::tab_at(QPoint place) const {
   for (const QString& name : names_) {
     const CardSign* one = tab(name);
     if (one != nullptr && one->geometry().contains(place)) return name;
@@ -187,7 +187,7 @@ QString StackCard::tab_at(QPoint place) const {
 }
 
 // From the right: cross, pin, whose; then the names, as many as there is room for.
-void StackCard::lay_out() {
+void PanelStack::lay_out() {
   if (names_.isEmpty()) return;
   // Another card may have taken it already.
   if (content_ != nullptr && content_->parentWidget() != this) content_ = nullptr;
@@ -212,7 +212,7 @@ void StackCard::lay_out() {
   update();
 }
 
-void StackCard::lay_out_side() {
+void PanelStack::lay_out_side() {
   const int wide = std::min(width() / 3, whole(*theme_, kSideWidth));
   const int side = pin_->sizeHint().width();
   const int edge = whole(*theme_, 6);
@@ -229,7 +229,7 @@ void StackCard::lay_out_side() {
 }
 
 // The one that is seen always has a place.
-void StackCard::place_tabs(int from, int to) {
+void PanelStack::place_tabs(int from, int to) {
   const auto front = static_cast<std::size_t>(names_.indexOf(front_));
   const auto count = static_cast<std::size_t>(names_.size());
   const auto wide = [this](std::size_t i) { return tabs_[i]->sizeHint().width(); };
@@ -261,7 +261,7 @@ void StackCard::place_tabs(int from, int to) {
   more_->setGeometry(left, 0, std::min(more_->sizeHint().width(), to - left), head_height());
 }
 
-void StackCard::show_hidden_tabs() {
+void PanelStack::show_hidden_tabs() {
   auto* menu = new_popup(this);
   for (const QString& name : names_) {
     if (tab(name) != nullptr) continue;
@@ -271,20 +271,20 @@ void StackCard::show_hidden_tabs() {
   menu->popup(more_->mapToGlobal(QPoint(0, more_->height())));
 }
 
-void StackCard::paintEvent(QPaintEvent*) {
+void PanelStack::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   const double corner = isWindow() ? 0 : kCardCorner;
-  paint_box(painter, inside_of(this, 0.5), corner, theme_->color(Ink::Card),
-            QPen(theme_->color(Ink::Line), 1));
+  paint_box(painter, inside_of(this, 0.5), corner, theme_->color(Color::Card),
+            QPen(theme_->color(Color::Line), 1));
   if (!has_no_head_) {
-    painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Ink::Line));
+    painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Color::Line));
   }
   if (note_at_.isEmpty()) return;
   const Qt::Alignment align = has_no_head_ ? Qt::AlignRight | Qt::AlignTop : Qt::AlignVCenter;
-  paint_text(painter, *theme_, Face::Label, Ink::Muted, note_at_, static_cast<int>(align), note_);
+  paint_text(painter, *theme_, Face::Label, Color::Muted, note_at_, static_cast<int>(align), note_);
 }
 
-void StackCard::contextMenuEvent(QContextMenuEvent* event) {
+void PanelStack::contextMenuEvent(QContextMenuEvent* event) {
   const bool is_head = has_no_head_ || event->pos().y() < head_height();
   if (!is_head) return QWidget::contextMenuEvent(event);
   const QString panel = tab_at(event->pos());
@@ -292,7 +292,7 @@ void StackCard::contextMenuEvent(QContextMenuEvent* event) {
 }
 
 // Of a window of its own.
-void StackCard::closeEvent(QCloseEvent* event) {
+void PanelStack::closeEvent(QCloseEvent* event) {
   if (isWindow()) Q_EMIT closed(front_);
   QWidget::closeEvent(event);
 }

@@ -1,4 +1,4 @@
-// StackCard: a stack of panels: their names as flat words, the one that is seen below them, a pin and a cross.
+// PanelStack: a stack of panels: their names as flat words, the one that is seen below them, a pin and a cross.
 //   used by: Desk    uses: theme.h, icons.h
 //   ideas:   it only tells what a hand wants; the desk changes the plan and shows it anew. One that stands alone and is
 //            read at a glance (the landmarks) has no head: its signs stand at its right.
@@ -10,10 +10,10 @@
 #include <QStringList>
 #include <QWidget>
 
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/theme.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/dock/dock_layout.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/theme.h"
 
 namespace orrery::gui {
 
@@ -54,11 +54,11 @@ class CardSign : public Pressable {
   QPoint pressed_at_;
 };
 
-class StackCard : public QWidget {
+class PanelStack : public QWidget {
   Q_OBJECT
 
  public:
-  StackCard(const Theme* theme, QWidget* parent);
+  PanelStack(const Theme* theme, QWidget* parent);
 
   void show_stack(const Area& stack, const std::map<QString, PanelFace>& panels);
   const QStringList& panels() const { return names_; }

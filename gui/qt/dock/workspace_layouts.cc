@@ -72,7 +72,7 @@ struct Pair {
   QStringList others;  // beside the console
 };
 
-Arrangement desk_of(const Pair& pair, bool reads) {
+Arrangement dock_area_of(const Pair& pair, bool reads) {
   return {.root = row_of({stack_of({u"next-steps"_s}, 330),
                           column_of({stack_of({u"cluster"_s}, 480), stack_of({u"timeline"_s}, 150),
                                      row_of({stack_of({u"console"_s, u"source"_s}, 330),
@@ -85,23 +85,23 @@ Arrangement desk_of(const Pair& pair, bool reads) {
 
 // What a member keeps: the log's files above, the store's pages below.
 Arrangement storage_layout(bool reads) {
-  return desk_of({.upper = {u"disk"_s},
-                  .lower = {u"pages"_s},
-                  .others = {u"inspector"_s, u"checks"_s, u"revisions"_s}},
-                 reads);
+  return dock_area_of({.upper = {u"disk"_s},
+                       .lower = {u"pages"_s},
+                       .others = {u"inspector"_s, u"checks"_s, u"revisions"_s}},
+                      reads);
 }
 
 // Who may do what, and for how long: users and leases, the callers below.
 Arrangement services_layout(bool reads) {
-  return desk_of({.upper = {u"auth"_s},
-                  .lower = {u"leases"_s, u"clients"_s},
-                  .others = {u"inspector"_s, u"checks"_s}},
-                 reads);
+  return dock_area_of({.upper = {u"auth"_s},
+                       .lower = {u"leases"_s, u"clients"_s},
+                       .others = {u"inspector"_s, u"checks"_s}},
+                      reads);
 }
 
 // The members side by side, and what their answers and artefacts say: for an investigation.
-Arrangement hunt_layout() {
-  return desk_of(
+Arrangement fuzz_layout() {
+  return dock_area_of(
       {.upper = {u"evidence"_s, u"auth"_s, u"clients"_s},
        .lower = {u"members"_s, u"revisions"_s, u"key-index"_s, u"pages"_s, u"watchers"_s},
        .others = {u"checks"_s, u"inspector"_s}},
@@ -117,7 +117,7 @@ Arrangement arrangement_for(Layout layout, bool reads) {
     case Layout::Watch: return watch_layout(reads);
     case Layout::Storage: return storage_layout(reads);
     case Layout::Services: return services_layout(reads);
-    case Layout::Hunt: return hunt_layout();
+    case Layout::Fuzz: return fuzz_layout();
   }
   return start_layout(reads);
 }

@@ -5,8 +5,8 @@
 
 #include <QRegularExpression>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 
@@ -15,23 +15,23 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 // What a line does, with its first two arguments in it. Others stay lines to type.
-struct DeedWords {
+struct OperationWords {
   const char* name;
   int arguments;
   const char* words;
   Icon icon = Icon::None;
 };
 
-constexpr std::array kDeedWords{
-    DeedWords{"put", 2, "Write %1 = %2"},
-    DeedWords{"get", 1, "Read %1"},
-    DeedWords{"watch", 1, "Watch %1"},
-    DeedWords{"settle", 0, "Turn the crank until all is quiet", Icon::Play},
-    DeedWords{"step", 0, "One small step", Icon::Step},
-    DeedWords{"run", 1, "Let %1 pass", Icon::Play},
-    DeedWords{"campaign", 1, "%1 asks for votes", Icon::Flag},
-    DeedWords{"crash", 1, "Crash %1", Icon::Bolt},
-    DeedWords{"restart", 1, "Start %1 again", Icon::Restart},
+constexpr std::array kOperationWords{
+    OperationWords{"put", 2, "Write %1 = %2"},
+    OperationWords{"get", 1, "Read %1"},
+    OperationWords{"watch", 1, "Watch %1"},
+    OperationWords{"settle", 0, "Turn the crank until all is quiet", Icon::Play},
+    OperationWords{"step", 0, "One small step", Icon::Step},
+    OperationWords{"run", 1, "Let %1 pass", Icon::Play},
+    OperationWords{"campaign", 1, "%1 asks for votes", Icon::Flag},
+    OperationWords{"crash", 1, "Crash %1", Icon::Bolt},
+    OperationWords{"restart", 1, "Start %1 again", Icon::Restart},
 };
 
 // "FROM" stands for something that the reader has to find out.
@@ -39,11 +39,12 @@ bool is_placeholder(const QString& word) {
   return word == word.toUpper() && word != word.toLower();
 }
 
-OfferedDeed deed_of(const QString& line) {
+OfferedAction operation_of(const QString& line) {
   const QStringList parts = line.split(u' ', Qt::SkipEmptyParts);
-  const auto row = std::ranges::find_if(
-      kDeedWords, [&](const DeedWords& one) { return parts.value(0) == QLatin1String(one.name); });
-  if (row == kDeedWords.end() || parts.size() <= row->arguments ||
+  const auto row = std::ranges::find_if(kOperationWords, [&](const OperationWords& one) {
+    return parts.value(0) == QLatin1String(one.name);
+  });
+  if (row == kOperationWords.end() || parts.size() <= row->arguments ||
       std::ranges::any_of(parts, is_placeholder)) {
     return {};
   }
@@ -54,37 +55,37 @@ OfferedDeed deed_of(const QString& line) {
 
 }  // namespace
 
-std::vector<OfferedDeed> deeds_in(const QString& text) {
+std::vector<OfferedAction> operations_in(const QString& text) {
   static const QRegularExpression code(u"`([^`]+)`"_s);
-  std::vector<OfferedDeed> out;
+  std::vector<OfferedAction> out;
   for (auto at = code.globalMatch(text); at.hasNext();) {
-    OfferedDeed one = deed_of(at.next().captured(1));
+    OfferedAction one = operation_of(at.next().captured(1));
     if (!one.words.isEmpty() && std::ranges::find(out, one) == out.end()) out.push_back(one);
   }
   return out;
 }
 
-Deeds::Deeds(Session* session, const Theme* theme, QWidget* parent)
+ActionButtons::ActionButtons(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent), session_(session), theme_(theme), column_(new_column(this, 4)) {
-  connect(session_, &Session::cursor_moved, this, &Deeds::mark_done);
+  connect(session_, &Session::cursor_moved, this, &ActionButtons::mark_done);
 }
 
-void Deeds::mark_done() {
+void ActionButtons::mark_done() {
   const auto& commands = session_->branch().commands;
   for (std::size_t i = 0; i < buttons_.size(); ++i) {
-    const OfferedDeed& deed = shown_[i];
-    if (deed.icon != Icon::None || deed.is_draft) continue;
+    const OfferedAction& operation = shown_[i];
+    if (operation.icon != Icon::None || operation.is_draft) continue;
     const bool is_done = std::ranges::any_of(commands, [&](const sim::CommandMark& one) {
-      return one.line == deed.line.toStdString() && one.at < session_->position();
+      return one.line == operation.line.toStdString() && one.at < session_->position();
     });
-    buttons_[i]->set_words(is_done ? Icon::Check : Icon::None, deed.words);
+    buttons_[i]->set_words(is_done ? Icon::Check : Icon::None, operation.words);
   }
 }
 
-void Deeds::show_deeds(const std::vector<OfferedDeed>& deeds) {
-  setVisible(!deeds.empty());
-  if (shown_ == deeds) return;
-  shown_ = deeds;
+void ActionButtons::show_operations(const std::vector<OfferedAction>& operations) {
+  setVisible(!operations.empty());
+  if (shown_ == operations) return;
+  shown_ = operations;
   // One of them may be the button whose click this is.
   for (QWidget* old : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
     column_->removeWidget(old);
@@ -92,7 +93,7 @@ void Deeds::show_deeds(const std::vector<OfferedDeed>& deeds) {
     old->deleteLater();
   }
   buttons_.clear();
-  for (const OfferedDeed& one : deeds) {
+  for (const OfferedAction& one : operations) {
     auto* button = new Button(theme_, Button::Kind::Plain, one.icon, one.words, this);
     button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(button, &QAbstractButton::clicked, session_, [this, one] {
@@ -100,7 +101,7 @@ void Deeds::show_deeds(const std::vector<OfferedDeed>& deeds) {
                       .command = one.line.toStdString(),
                       .is_draft = one.is_draft});
     });
-    auto* line = new WrappedLabel(theme_, Face::Mono, Ink::Muted, this, one.line);
+    auto* line = new WrappedLabel(theme_, Face::Mono, Color::Muted, this, one.line);
     line->setIndent(12);
     column_->addWidget(button);
     column_->addWidget(line);

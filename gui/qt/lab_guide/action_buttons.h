@@ -1,4 +1,4 @@
-// Deeds: what can be done next, a button each, with the line of the console that does the same beside it.
+// ActionButtons: what can be done next, a button each, with the line of the console that does the same beside it.
 //   used by: TaskCard, FreePlay    uses: button.h, Session
 //   ideas:   whoever begins presses; whoever has pressed a few times has read the lines, and types them.
 #pragma once
@@ -8,29 +8,29 @@
 #include <QVBoxLayout>
 #include <QWidget>
 
-#include "gui/session/session.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 
-struct OfferedDeed {
+struct OfferedAction {
   Icon icon = Icon::None;
   QString words;          // "Write hello = world1"
   QString line;           // "put hello world1"
   bool is_draft = false;  // the reader may change the line before it is done
 
-  friend bool operator==(const OfferedDeed&, const OfferedDeed&) = default;
+  friend bool operator==(const OfferedAction&, const OfferedAction&) = default;
 };
 
 // What a newcomer is asked to do in this text, in its order: the lines of code that have words of their own.
-std::vector<OfferedDeed> deeds_in(const QString& text);
+std::vector<OfferedAction> operations_in(const QString& text);
 
-class Deeds : public QWidget {
+class ActionButtons : public QWidget {
  public:
-  Deeds(Session* session, const Theme* theme, QWidget* parent);
+  ActionButtons(Session* session, const Theme* theme, QWidget* parent);
 
-  void show_deeds(const std::vector<OfferedDeed>& deeds);
+  void show_operations(const std::vector<OfferedAction>& operations);
   const std::vector<Button*>& buttons() const { return buttons_; }
 
  private:
@@ -40,7 +40,7 @@ class Deeds : public QWidget {
   Session* session_;
   const Theme* theme_;
   QVBoxLayout* column_;
-  std::vector<OfferedDeed> shown_;
+  std::vector<OfferedAction> shown_;
   std::vector<Button*> buttons_;
 };
 

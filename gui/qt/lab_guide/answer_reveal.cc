@@ -7,8 +7,8 @@
 #include <QWidget>
 #include <QWindow>
 
-#include "script/console/interpreter.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "script/console/interpreter.h"
 
 namespace orrery::gui {
 namespace {
@@ -37,14 +37,14 @@ QString Answered::words() const {
   return answer == 0 || answer > ask.choices.size() ? QString() : q(ask.choices[answer - 1]);
 }
 
-std::vector<std::size_t> stops_of_proof(const story::Chronicle& chronicle, std::size_t from,
-                                        std::size_t to, std::size_t most) {
+std::vector<std::size_t> stops_of_proof(const narration::BranchSummary& branch_summary,
+                                        std::size_t from, std::size_t to, std::size_t most) {
   std::vector<std::size_t> out;
-  for (const story::Rank rank : {story::Rank::Story, story::Rank::Landmark}) {
+  for (const narration::Rank rank : {narration::Rank::Story, narration::Rank::Landmark}) {
     out.clear();
     // A chronicle that isn't done yet ends before `to`, and stands still there.
     for (std::size_t at = from; at < to;) {
-      const std::size_t next = chronicle.stop_after(at, rank);
+      const std::size_t next = branch_summary.stop_after(at, rank);
       if (next == at || next >= to) break;
       out.push_back(next);
       at = next;
@@ -64,7 +64,7 @@ Proof::Proof(Session* session, QWidget* guide) : QObject(guide), session_(sessio
 }
 
 bool Proof::is_done() const {
-  return answered_ && !is_playing() && !waits_for_deed_ && !session_->lab().answer;
+  return answered_ && !is_playing() && !waits_for_operation_ && !session_->lab().answer;
 }
 
 void Proof::follow_lab() {
@@ -74,18 +74,18 @@ void Proof::follow_lab() {
     asked_at_ = session_->position();
     asked_in_ = lab.part();
   }
-  if (waits_for_deed_ && is_shown()) {
-    waits_for_deed_ = false;
+  if (waits_for_operation_ && is_shown()) {
+    waits_for_operation_ = false;
     told_ = lab.told;
   }
   if (lab.question && lab.answer) {
     answered_ = Answered{.ask = *lab.question, .answer = *lab.answer, .typed = lab.typed};
-    waits_for_deed_ = false;
+    waits_for_operation_ = false;
     // Whoever answers may go on at once by himself.
     QMetaObject::invokeMethod(this, [this] { begin(); }, Qt::QueuedConnection);
   } else if (answered_ && is_past()) {
     answered_.reset();
-    waits_for_deed_ = false;
+    waits_for_operation_ = false;
     finish();
   }
 }
@@ -99,7 +99,8 @@ bool Proof::is_shown() const {
 // The lab has gone on from there.
 bool Proof::is_past() const {
   const OpenLab& lab = session_->lab();
-  return waits_for_deed_ ? lab.part() != asked_in_ || lab.waits_for_answer() : lab.told != told_;
+  return waits_for_operation_ ? lab.part() != asked_in_ || lab.waits_for_answer()
+                              : lab.told != told_;
 }
 
 void Proof::begin() {
@@ -113,12 +114,12 @@ void Proof::begin() {
   told_ = lab.told;
   stops_.clear();
   if (done) show_way_from(from, kMostProofStops);
-  waits_for_deed_ = stops_.empty() && lab.task;
+  waits_for_operation_ = stops_.empty() && lab.task;
   Q_EMIT changed();
 }
 
 void Proof::show_way_from(std::size_t from, std::size_t most) {
-  stops_ = stops_of_proof(session_->chronicle(), from, session_->position(), most);
+  stops_ = stops_of_proof(session_->branch_summary(), from, session_->position(), most);
   next_ = 0;
   if (stops_.size() < 2) return;
   timer_.start();
@@ -142,7 +143,7 @@ void Proof::watch() {
 
 void Proof::turn() {
   session_->scrub(stops_[next_]);
-  const story::Sentence& said = session_->told().telling.said;
+  const narration::Sentence& said = session_->told().telling.said;
   const int letters = static_cast<int>(said.text.size() + said.why.size());
   timer_.setInterval(std::clamp(letters * kPerLetter, kShortestStop, kLongestStop));
   if (++next_ == stops_.size()) finish();

@@ -26,8 +26,8 @@ struct Answered {
 };
 
 // Where the cursor stops on the way, the end with it; fewer than `most`, so that it takes seconds, not minutes.
-std::vector<std::size_t> stops_of_proof(const story::Chronicle& chronicle, std::size_t from,
-                                        std::size_t to, std::size_t most = 8);
+std::vector<std::size_t> stops_of_proof(const narration::BranchSummary& branch_summary,
+                                        std::size_t from, std::size_t to, std::size_t most = 8);
 
 class Proof : public QObject {
   Q_OBJECT
@@ -46,7 +46,7 @@ class Proof : public QObject {
   // Its steps are being shown; who was right isn't said yet.
   bool is_playing() const { return goes_on_ || timer_.isActive(); }
   // The reader's task is still to show it.
-  bool waits_for_deed() const { return waits_for_deed_; }
+  bool waits_for_operation() const { return waits_for_operation_; }
   // Who was right can be said.
   bool is_done() const;
   // At once to the end.
@@ -74,7 +74,7 @@ class Proof : public QObject {
   std::size_t asked_at_ = 0;  // position
   std::size_t asked_in_ = 0;  // part
   std::size_t told_ = 0;      // by the lab, when it was proven
-  bool waits_for_deed_ = false;
+  bool waits_for_operation_ = false;
   QString said_before_;
   std::vector<std::size_t> stops_;
   std::size_t next_ = 0;  // of stops_

@@ -1,7 +1,7 @@
 #include "gui/qt/lab_guide/free_play.h"
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 
@@ -9,7 +9,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-std::vector<OfferedDeed> first_deeds() {
+std::vector<OfferedAction> first_operations() {
   return {{Icon::None, phrase("Write a key\u2026"), u"put hello world1 &"_s, true},
           {Icon::None, phrase("Read a key\u2026"), u"get hello"_s, true},
           {Icon::None, phrase("Watch a key\u2026"), u"watch hello &"_s, true},
@@ -20,18 +20,18 @@ std::vector<OfferedDeed> first_deeds() {
 }  // namespace
 
 FreePlay::FreePlay(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent), deeds_(new Deeds(session, theme, this)) {
+    : QWidget(parent), operations_(new ActionButtons(session, theme, this)) {
   auto* column = new_column(this, 12);
-  const auto say = [&](Face face, Ink ink, const QString& words) {
-    column->addWidget(new WrappedLabel(theme, face, ink, this, words));
+  const auto say = [&](Face face, Color color, const QString& words) {
+    column->addWidget(new WrappedLabel(theme, face, color, this, words));
   };
-  say(Face::Sentence, Ink::Text, phrase("What you can do"));
-  say(Face::Body, Ink::Text,
+  say(Face::Sentence, Color::Text, phrase("What you can do"));
+  say(Face::Body, Color::Text,
       phrase("Nothing happens until you turn the crank: Step, or Play. Back takes a step back."));
-  column->addWidget(deeds_);
-  say(Face::Label, Ink::Muted,
+  column->addWidget(operations_);
+  say(Face::Label, Color::Muted,
       phrase("Click a member, a message or a link, and what can happen to it stands here."));
-  deeds_->show_deeds(first_deeds());
+  operations_->show_operations(first_operations());
 }
 
 }  // namespace orrery::gui

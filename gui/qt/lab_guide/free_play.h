@@ -10,10 +10,10 @@ class FreePlay : public QWidget {
  public:
   FreePlay(Session* session, const Theme* theme, QWidget* parent);
 
-  const Deeds& deeds() const { return *deeds_; }
+  const ActionButtons& operations() const { return *operations_; }
 
  private:
-  Deeds* deeds_;
+  ActionButtons* operations_;
 };
 
 }  // namespace orrery::gui

@@ -6,10 +6,10 @@
 #include <QScrollBar>
 #include <QTimer>
 
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/stage/cluster_summary.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/stage/cluster_summary.h"
 
 namespace orrery::gui {
 namespace {
@@ -33,15 +33,15 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
       session_(session),
       theme_(theme),
       proof_(new Proof(session, this)),
-      place_(new Label(theme, Face::LabelStrong, Ink::Muted, this)),
+      place_(new Label(theme, Face::LabelStrong, Color::Muted, this)),
       parts_(new PartsBar(session, theme, this)),
-      title_(new WrappedLabel(theme, Face::Sentence, Ink::Text, this)),
+      title_(new WrappedLabel(theme, Face::Sentence, Color::Text, this)),
       text_(new LabText(session, theme, Face::Body, this)),
-      way_back_(new WrappedLabel(theme, Face::Label, Ink::Muted, this)),
+      way_back_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
       verdict_(new VerdictCard(theme, this)),
       question_(new QuestionCard(session, theme, this)),
       task_(new TaskCard(session, theme, this)),
-      hand_(new HandPanel(session, theme, this)),
+      hand_(new SelectionPanel(session, theme, this)),
       free_play_(new FreePlay(session, theme, this)),
       column_(new QWidget(this)),
       scroll_(new QScrollArea(this)),
@@ -55,7 +55,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
     if (isVisible() && session_->lab().is_open()) show_words(session_->lab());
   });
   connect(proof_, &Proof::changed, this, &Guide::refresh);
-  connect(hand_, &HandPanel::changed, this, &Guide::show_hand);
+  connect(hand_, &SelectionPanel::changed, this, &Guide::show_hand);
   spoke_at_ = session_->stand();
   spoken_ = session_->lab().told;
   refresh();
@@ -174,7 +174,7 @@ void Guide::refresh() {
   if (is_proven) verdict_->tell(*proof_->answered());
   verdict_->setVisible(is_proven);
   question_->refresh(*proof_);
-  const bool is_expected = proof_->waits_for_deed() && proof_->answered()->answer != 0;
+  const bool is_expected = proof_->waits_for_operation() && proof_->answered()->answer != 0;
   task_->refresh(is_expected ? proof_->answered()->words() : QString());
   if (proof_->is_playing()) task_->hide();
   way_back_->hide();
@@ -265,13 +265,13 @@ void Guide::show_what_to_do() {
 void Guide::paintEvent(QPaintEvent*) {
   if (is_in_panel_) return;
   QPainter painter(this);
-  painter.fillRect(rect(), theme_->color(Ink::Card));
+  painter.fillRect(rect(), theme_->color(Color::Card));
   const bool is_wide = whole_->direction() == QBoxLayout::LeftToRight;
   painter.fillRect(is_wide ? QRect(0, 0, width(), 1) : QRect(0, 0, 1, height()),
-                   theme_->color(Ink::Line));
+                   theme_->color(Color::Line));
   if (!session_->lab().is_open()) return;
   painter.fillRect(is_wide ? QRect(foot_->x(), 0, 1, height()) : QRect(0, foot_->y(), width(), 1),
-                   theme_->color(Ink::Line));
+                   theme_->color(Color::Line));
 }
 
 }  // namespace orrery::gui

@@ -12,16 +12,16 @@
 #include <QScrollArea>
 #include <QWidget>
 
-#include "gui/session/session.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
+#include "gui/qt/lab_guide/answer_reveal.h"
 #include "gui/qt/lab_guide/free_play.h"
-#include "gui/qt/lab_guide/selection_panel.h"
 #include "gui/qt/lab_guide/lab_text.h"
 #include "gui/qt/lab_guide/parts_bar.h"
-#include "gui/qt/lab_guide/answer_reveal.h"
 #include "gui/qt/lab_guide/question.h"
+#include "gui/qt/lab_guide/selection_panel.h"
 #include "gui/qt/lab_guide/task_card.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 
@@ -41,7 +41,7 @@ class Guide : public QWidget {
   Button* continue_button() { return continue_; }
   QString title() const { return title_->text(); }
   QString text() const { return text_->words(); }
-  HandPanel* hand() { return hand_; }
+  SelectionPanel* hand() { return hand_; }
   FreePlay* free_play() { return free_play_; }
   // Something else may have its place.
   void set_wanted(bool wanted);
@@ -81,7 +81,7 @@ class Guide : public QWidget {
   VerdictCard* verdict_;
   QuestionCard* question_;
   TaskCard* task_;
-  HandPanel* hand_;
+  SelectionPanel* hand_;
   FreePlay* free_play_;  // where no lab is open
   QWidget* column_;
   QBoxLayout* parts_of_column_ = nullptr;  // what is told, and what there is to do

@@ -12,7 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 
 // "Lab 17: the lost delete", and the first paragraph below it on one line.
 std::pair<QString, QString> head_of(const lab::Lab& lab) {
-  const QString text = q(host::read_file(lab.text()).value_or(""));
+  const QString text = q(platform::read_file(lab.text()).value_or(""));
   const QStringList parts = text.split(u"\n\n"_s);
   QString title = parts.value(0).trimmed();
   while (title.startsWith(QLatin1Char('#'))) title.remove(0, 1);
@@ -65,7 +65,7 @@ void LabList::open_chosen() {
   const int row = list_->currentRow();
   if (row < 0) return;
   const auto opened =
-      session_->open_lab(q(labs_[static_cast<std::size_t>(row)].folder), Crank::Reader);
+      session_->open_lab(q(labs_[static_cast<std::size_t>(row)].folder), Stepping::Reader);
   if (!opened) words_->setText(q(opened.error().detail));
 }
 

@@ -10,8 +10,8 @@
 #include <QPushButton>
 #include <QWidget>
 
-#include "gui/session/session.h"
 #include "course/lab_catalog.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 

@@ -7,8 +7,8 @@
 #include <QTextBlock>
 #include <QTextBrowser>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/flow_layout.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -47,7 +47,7 @@ LabPanel::LabPanel(Session* session, const Theme* theme, QWidget* parent)
       to_guide_(new Button(theme, Button::Kind::Link, Icon::Back, phrase("Back to the lab"), this)),
       to_text_(new Button(theme, Button::Kind::Link, Icon::None, phrase("The whole text"), this)),
       to_labs_(new Button(theme, Button::Kind::Link, Icon::None, phrase("Labs\u2026"), this)),
-      predicted_(new Label(theme, Face::Label, Ink::Muted, this)) {
+      predicted_(new Label(theme, Face::Label, Color::Muted, this)) {
   add_all(new_column(this, 4, {6, 6, 6, 2}), {to_guide_, guide_, text_, labs_});
   auto* ways = new Flow(nullptr, 8, 2);
   add_all(ways, {to_text_, to_labs_, predicted_});

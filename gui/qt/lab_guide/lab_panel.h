@@ -1,5 +1,5 @@
 // LabPanel: the lab among Engine's panels: its guide, or its whole text; while no lab speaks, the list of labs.
-//   used by: EngineView, MainWindow    uses: Guide, LabList
+//   used by: DebuggerView, MainWindow    uses: Guide, LabList
 #pragma once
 
 #include "gui/qt/lab_guide/guide.h"

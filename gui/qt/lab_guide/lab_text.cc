@@ -22,7 +22,7 @@ QString as_link(const QString& line) {
 }  // namespace
 
 LabText::LabText(Session* session, const Theme* theme, Face face, QWidget* parent)
-    : MarkedLabel(theme, face, Ink::Text, parent, as_link), session_(session), theme_(theme) {
+    : MarkedLabel(theme, face, Color::Text, parent, as_link), session_(session), theme_(theme) {
   setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::LinksAccessibleByMouse |
                           Qt::LinksAccessibleByKeyboard);
   setFocusPolicy(Qt::TabFocus);
@@ -42,7 +42,8 @@ void LabText::mark_words() {
   // A little room between what the lab has said at different times.
   const QString apart = u"</p><p style=\"margin-top:6px;margin-bottom:0\">"_s;
   const QString html = as_html(words(), as_link).replace(u"<br>"_s, apart);
-  setText(u"<p style=\"margin:0\">%1</p>"_s.arg(with_known_words(html, theme_->color(Ink::Text))));
+  setText(
+      u"<p style=\"margin:0\">%1</p>"_s.arg(with_known_words(html, theme_->color(Color::Text))));
 }
 
 void LabText::changeEvent(QEvent* event) {

@@ -3,8 +3,8 @@
 //   used by: Guide, TaskCard    uses: Session (take), glossary.h, code_label.h
 #pragma once
 
-#include "gui/session/session.h"
 #include "gui/qt/controls/code_label.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 

@@ -2,9 +2,9 @@
 
 #include <QPainter>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -21,8 +21,8 @@ class PartMark : public Pressable {
 
   QSize sizeHint() const override { return {24, kPartHeight}; }
 
-  void set_ink(Ink ink) {
-    ink_ = ink;
+  void set_color(Color color) {
+    color_ = color;
     update();
   }
 
@@ -31,11 +31,11 @@ class PartMark : public Pressable {
     QPainter painter(this);
     const double high = underMouse() || hasFocus() ? kBarHeight + 4 : kBarHeight;
     paint_box(painter, QRectF(0, (height() - high) / 2, width(), high), high / 2,
-              theme_->color(ink_));
+              theme_->color(color_));
   }
 
  private:
-  Ink ink_ = Ink::Line;
+  Color color_ = Color::Line;
 };
 
 // "Part 2: where one put goes, done"
@@ -68,9 +68,9 @@ void PartsBar::refresh() {
   for (std::size_t i = 0; i < count; ++i) {
     const bool is_done = i < lab.done.size() && lab.done[i];
     const bool is_now = i == lab.part() && !lab.is_over();
-    static_cast<PartMark*>(parts_[i])->set_ink(is_now    ? Ink::Accent
-                                               : is_done ? Ink::Good
-                                                         : Ink::Line);
+    static_cast<PartMark*>(parts_[i])->set_color(is_now    ? Color::Accent
+                                                 : is_done ? Color::Good
+                                                           : Color::Line);
     parts_[i]->setAccessibleName(part_name(lab, i));
     parts_[i]->setToolTip(phrase("%1. A click begins it.").arg(part_name(lab, i)));
   }

@@ -6,27 +6,27 @@
 #include <QFontMetricsF>
 #include <QPainter>
 
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
 
 constexpr double kLetterRoom = 46;  // units: pixels at 100 %
 
-Ink edge_of(Choosable::Mark mark) {
-  if (mark == Choosable::Mark::Taken) return Ink::Accent;
-  if (mark == Choosable::Mark::Right) return Ink::Good;
-  return mark == Choosable::Mark::Wrong ? Ink::Bad : Ink::Line;
+Color edge_of(Choosable::Mark mark) {
+  if (mark == Choosable::Mark::Taken) return Color::Accent;
+  if (mark == Choosable::Mark::Right) return Color::Good;
+  return mark == Choosable::Mark::Wrong ? Color::Bad : Color::Line;
 }
 
-Ink ground_of(Choosable::Mark mark) {
-  if (mark == Choosable::Mark::Taken) return Ink::SelectedTint;
-  if (mark == Choosable::Mark::Right) return Ink::AddedTint;
-  return mark == Choosable::Mark::Wrong ? Ink::RemovedTint : Ink::Card;
+Color ground_of(Choosable::Mark mark) {
+  if (mark == Choosable::Mark::Taken) return Color::SelectedTint;
+  if (mark == Choosable::Mark::Right) return Color::AddedTint;
+  return mark == Choosable::Mark::Wrong ? Color::RemovedTint : Color::Card;
 }
 
 QString letter_of(std::uint32_t choice) {
@@ -69,14 +69,14 @@ void Choosable::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   const bool focused = hasFocus() || (underMouse() && isEnabled());
   paint_box(painter, inside_of(this, 1), 8,
-            theme_->color(isDown() ? Ink::SelectedTint : ground_of(mark_)),
-            QPen(theme_->color(focused ? Ink::Accent : edge_of(mark_)), focused ? 2 : 1));
+            theme_->color(isDown() ? Color::SelectedTint : ground_of(mark_)),
+            QPen(theme_->color(focused ? Color::Accent : edge_of(mark_)), focused ? 2 : 1));
   const double middle = height() / 2.0;
-  paint_key(painter, *theme_, {scaled(*theme_, 34), middle}, letter_, theme_->color(Ink::Muted));
+  paint_key(painter, *theme_, {scaled(*theme_, 34), middle}, letter_, theme_->color(Color::Muted));
   QRectF words = words_area(width());
   words.moveTop(middle - words.height() / 2);
   words.setWidth(words.width() + 1);  // measured to the pixel
-  paint_text(painter, *theme_, Face::Body, mark_ == Mark::Other ? Ink::Muted : Ink::Text, words,
+  paint_text(painter, *theme_, Face::Body, mark_ == Mark::Other ? Color::Muted : Color::Text, words,
              Qt::TextWordWrap, text());
   if (mark_ != Mark::Right && mark_ != Mark::Wrong) return;
   const QPointF sign(width() - scaled(*theme_, 16), middle);
@@ -91,9 +91,9 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
       session_(session),
       theme_(theme),
       column_(new_column(this, 6, {16, 14, 16, 14})),
-      head_(new WrappedLabel(theme, Face::LabelStrong, Ink::Muted, this)),
-      words_(new MarkedLabel(theme, Face::BodyStrong, Ink::Text, this)),
-      below_(new MarkedLabel(theme, Face::Label, Ink::Muted, this)),
+      head_(new WrappedLabel(theme, Face::LabelStrong, Color::Muted, this)),
+      words_(new MarkedLabel(theme, Face::BodyStrong, Color::Text, this)),
+      below_(new MarkedLabel(theme, Face::Label, Color::Muted, this)),
       typed_(new QLineEdit(this)),
       skip_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)) {
   column_->addWidget(head_);
@@ -182,8 +182,8 @@ bool QuestionCard::has_keyboard() const {
 
 void QuestionCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  paint_box(painter, inside_of(this, 1), 10, theme_->color(Ink::Page),
-            has_keyboard() ? QPen(theme_->color(Ink::Accent), 2) : QPen(Qt::NoPen));
+  paint_box(painter, inside_of(this, 1), 10, theme_->color(Color::Page),
+            has_keyboard() ? QPen(theme_->color(Color::Accent), 2) : QPen(Qt::NoPen));
 }
 
 // -- Verdict
@@ -191,8 +191,8 @@ void QuestionCard::paintEvent(QPaintEvent*) {
 VerdictCard::VerdictCard(const Theme* theme, QWidget* parent)
     : QWidget(parent),
       theme_(theme),
-      words_(new MarkedLabel(theme, Face::BodyStrong, Ink::Text, this)),
-      why_(new MarkedLabel(theme, Face::Body, Ink::Text, this)) {
+      words_(new MarkedLabel(theme, Face::BodyStrong, Color::Text, this)),
+      why_(new MarkedLabel(theme, Face::Body, Color::Text, this)) {
   auto* column = new_column(this, 4, {44, 12, 16, 12});
   column->addWidget(words_);
   column->addWidget(why_);
@@ -217,10 +217,10 @@ void VerdictCard::tell(const Answered& answered) {
 void VerdictCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   paint_box(painter, QRectF(rect()), 10,
-            theme_->color(is_right_ ? Ink::AddedTint : Ink::RemovedTint));
+            theme_->color(is_right_ ? Color::AddedTint : Color::RemovedTint));
   const QPointF sign(24, 12 + words_->fontMetrics().height() / 2.0);
   paint_icon(painter, is_right_ ? Icon::Check : Icon::Cross, square_at(sign, scaled(*theme_, 16)),
-             theme_->color(is_right_ ? Ink::Good : Ink::Bad), 2.2);
+             theme_->color(is_right_ ? Color::Good : Color::Bad), 2.2);
 }
 
 }  // namespace orrery::gui

@@ -3,30 +3,30 @@
 #include <QMouseEvent>
 
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/stage/selection.h"
 #include "gui/scene/actions/context_actions.h"
+#include "gui/scene/stage/selection.h"
 
 namespace orrery::gui {
 
-HandPanel::HandPanel(Session* session, const Theme* theme, QWidget* parent)
+SelectionPanel::SelectionPanel(Session* session, const Theme* theme, QWidget* parent)
     : PicturePanel(
           session, theme, [](const Session&, const Scene& scene) { return draw_hand(scene); },
           Follow::Nothing, parent) {
   setAccessibleName(phrase("in your hand"));
   hide_bars();
   hide();
-  connect(session, &Session::selection_changed, this, &HandPanel::mark);
-  connect(session, &Session::cursor_moved, this, &HandPanel::mark);
+  connect(session, &Session::selection_changed, this, &SelectionPanel::mark);
+  connect(session, &Session::cursor_moved, this, &SelectionPanel::mark);
 }
 
 // Once for all signals of an act. It must be looked at while it is hidden, for it says whether to show itself.
-void HandPanel::mark() {
+void SelectionPanel::mark() {
   if (posted_) return;
   posted_ = true;
   QMetaObject::invokeMethod(this, [this] { fit(); }, Qt::QueuedConnection);
 }
 
-void HandPanel::fit() {
+void SelectionPanel::fit() {
   posted_ = false;
   is_empty_ = session().selected().kind == Ref::Kind::Nothing || picture().items.empty();
   if (!is_empty_) setFixedHeight(static_cast<int>(picture().size.height()) + 1);
@@ -35,17 +35,17 @@ void HandPanel::fit() {
 }
 
 // Its items are the rows of the table, in their order.
-bool HandPanel::act_on(int row) {
+bool SelectionPanel::act_on(int row) {
   const Choices choices = choices_for(session().world(), session().selected());
   if (row < 0 || row >= static_cast<int>(choices.rows.size())) return false;
   return session().take(choices.rows[static_cast<std::size_t>(row)]);
 }
 
-void HandPanel::mousePressEvent(QMouseEvent* event) {
+void SelectionPanel::mousePressEvent(QMouseEvent* event) {
   if (event->button() == Qt::LeftButton) act_on(item_under(event->position()));
 }
 
-void HandPanel::resizeEvent(QResizeEvent* event) {
+void SelectionPanel::resizeEvent(QResizeEvent* event) {
   PicturePanel::resizeEvent(event);
   mark();
 }

@@ -1,4 +1,4 @@
-// HandPanel: what may happen to the chosen thing, to be taken with one click.
+// SelectionPanel: what may happen to the chosen thing, to be taken with one click.
 //   used by: Guide    uses: PicturePanel, selection.h
 //   ideas:   is as high as what it holds, and not there when it holds nothing.
 #pragma once
@@ -7,11 +7,11 @@
 
 namespace orrery::gui {
 
-class HandPanel : public PicturePanel {
+class SelectionPanel : public PicturePanel {
   Q_OBJECT
 
  public:
-  HandPanel(Session* session, const Theme* theme, QWidget* parent);
+  SelectionPanel(Session* session, const Theme* theme, QWidget* parent);
 
   bool is_empty() const { return is_empty_; }
   // As a click on the row. False = there is no such row.

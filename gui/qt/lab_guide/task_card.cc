@@ -2,10 +2,10 @@
 
 #include <QPainter>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -19,11 +19,11 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      head_(new WrappedLabel(theme, Face::LabelStrong, Ink::Muted, this)),
+      head_(new WrappedLabel(theme, Face::LabelStrong, Color::Muted, this)),
       words_(new LabText(session, theme, Face::BodyStrong, this)),
-      deeds_(new Deeds(session, theme, this)),
-      expected_(new WrappedLabel(theme, Face::Label, Ink::Muted, this)),
-      state_(new WrappedLabel(theme, Face::Body, Ink::Text, this)),
+      operations_(new ActionButtons(session, theme, this)),
+      expected_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
+      state_(new WrappedLabel(theme, Face::Body, Color::Text, this)),
       closing_(new LabText(session, theme, Face::Body, this)),
       to_done_(new Button(theme, Button::Kind::Link, Icon::Back, {}, this)),
       again_(new Button(theme, Button::Kind::Link, Icon::Restart, phrase("Start this part again"),
@@ -31,7 +31,7 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
       show_me_(new Button(theme, Button::Kind::Link, Icon::Play,
                           phrase("Show me (takes the points)"), this)) {
   auto* column = new_column(this, 8, {16, 14, 16, 12});
-  add_all(column, {head_, words_, expected_, deeds_, state_, closing_});
+  add_all(column, {head_, words_, expected_, operations_, state_, closing_});
   auto* ways = new Flow(nullptr, 4, 2);
   add_all(ways, {to_done_, again_, show_me_});
   column->addLayout(ways);
@@ -65,14 +65,14 @@ void TaskCard::refresh(const QString& expected) {
   head_->setText(lab.task ? phrase("Your turn") : phrase("One way to do it"));
   words_->say(lab.given);
   const bool is_first = lab.number != 0 && lab.number <= kFirstSteps && lab.task && !is_done_;
-  deeds_->show_deeds(is_first ? deeds_in(lab.given) : std::vector<OfferedDeed>());
+  operations_->show_operations(is_first ? operations_in(lab.given) : std::vector<OfferedAction>());
   expected_->setText(
       expected.isEmpty()
           ? QString()
           : phrase("You expect: %1. Doing it shows it.").arg(without_marks(expected)));
   expected_->setVisible(!expected.isEmpty());
   state_->setText(state_words(lab));
-  state_->set_ink(is_done_ ? Ink::Good : Ink::Text);
+  state_->set_color(is_done_ ? Color::Good : Color::Text);
   state_->setVisible(!state_->text().isEmpty());
   closing_->say(lab.task ? lab.task->closing : QString());
   closing_->setVisible(!closing_->words().isEmpty());
@@ -87,7 +87,8 @@ void TaskCard::refresh(const QString& expected) {
 
 void TaskCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  paint_box(painter, inside_of(this, 1), 10, theme_->color(is_done_ ? Ink::AddedTint : Ink::Page));
+  paint_box(painter, inside_of(this, 1), 10,
+            theme_->color(is_done_ ? Color::AddedTint : Color::Page));
 }
 
 }  // namespace orrery::gui

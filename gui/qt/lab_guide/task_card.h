@@ -5,11 +5,11 @@
 
 #include <QWidget>
 
-#include "gui/session/session.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/lab_guide/action_buttons.h"
 #include "gui/qt/lab_guide/lab_text.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 
@@ -24,7 +24,7 @@ class TaskCard : public QWidget {
   QString state() const { return state_->text(); }
   // What the part says when it is done.
   QString closing() const { return closing_->words(); }
-  Deeds* deeds() { return deeds_; }
+  ActionButtons* operations() { return operations_; }
   Button* to_done() { return to_done_; }
   Button* again() { return again_; }
   Button* show_me() { return show_me_; }
@@ -39,7 +39,7 @@ class TaskCard : public QWidget {
   const Theme* theme_;
   Label* head_;
   LabText* words_;
-  Deeds* deeds_;
+  ActionButtons* operations_;
   Label* expected_;
   Label* state_;
   LabText* closing_;

@@ -4,14 +4,14 @@
 #include <array>
 
 #include "base/assert.h"
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/views/view_registry.h"
 #include "gui/qt/member_detail/panel_list.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/checks_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/qt/panels/source_panel.h"
+#include "gui/scene/views/view_registry.h"
 
 namespace orrery::gui {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/member_detail/inside_panels.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -38,11 +38,11 @@ const Related* related_to(const QString& name) {
 }  // namespace
 
 InsideView::InsideView(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Ink::Card}, parent),
+    : Surface(theme, {Color::Card}, parent),
       session_(session),
       head_(new MemberHead(session, theme, this)),
       related_(new Button(theme, Button::Kind::Link, Icon::Eye, {}, this)),
-      legend_(new WrappedLabel(theme, Face::Label, Ink::Muted, this)),
+      legend_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
       place_(new QStackedWidget(this)) {
   auto* column = new_column(this);
   column->addWidget(head_);

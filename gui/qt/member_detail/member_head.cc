@@ -4,8 +4,8 @@
 
 #include <QFontMetrics>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
 
 namespace orrery::gui {
@@ -25,16 +25,16 @@ MemberHead::MemberHead(Session* session, const Theme* theme, QWidget* parent)
       theme_(theme),
       row_(new_row(this, kSpace, {kHeadSide, 12, kHeadSide, 10})),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Cluster"), this)),
-      title_(new Label(theme, Face::Name, Ink::Text, this)),
-      inside_(new Label(theme, Face::Body, Ink::Muted, this, phrase("inside"))) {
+      title_(new Label(theme, Face::Name, Color::Text, this)),
+      inside_(new Label(theme, Face::Body, Color::Muted, this, phrase("inside"))) {
   row_->addWidget(back_);
   row_->addSpacing(8);
   row_->addWidget(title_);
   row_->addStretch();
   row_->addWidget(inside_);
   connect(back_, &QAbstractButton::clicked, this, &MemberHead::left);
-  new Freshener(this, session_, {&Session::cursor_moved, &Session::selection_changed},
-                [this] { refresh(); });
+  new RefreshCoalescer(this, session_, {&Session::cursor_moved, &Session::selection_changed},
+                       [this] { refresh(); });
   refresh();
   on_events(this, {QEvent::Resize}, [this] { fit(); });
 }

@@ -6,9 +6,9 @@
 #include <QHBoxLayout>
 #include <QWidget>
 
-#include "gui/session/session.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 

@@ -5,13 +5,13 @@
 #include <QFontMetricsF>
 #include <QPainter>
 
-#include "gui/qt/paint/font_measurer.h"
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/base/panel_help.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/member_detail/inside_panels.h"
+#include "gui/qt/paint/font_measurer.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/base/panel_help.h"
 
 namespace orrery::gui {
 namespace {
@@ -34,19 +34,19 @@ double PanelCard::height_at(double width) const {
   const QFontMetricsF metrics(theme_->font(Face::Label));
   const double inner = width - 2 * scaled(*theme_, kCardPad);
   const QRectF words = metrics.boundingRect(QRectF(0, 0, inner, 1e6), Qt::TextWordWrap, shows_);
-  return font_ruler(theme_->scale()).height(Face::BodyStrong) + words.height() +
+  return font_measurer(theme_->scale()).height(Face::BodyStrong) + words.height() +
          scaled(*theme_, 18);
 }
 
 void PanelCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  paint_frame(painter, Ink::Card);
+  paint_frame(painter, Color::Card);
   const double pad = scaled(*theme_, kCardPad);
-  const double title = font_ruler(theme_->scale()).height(Face::BodyStrong);
+  const double title = font_measurer(theme_->scale()).height(Face::BodyStrong);
   const QRectF inner = QRectF(rect()).adjusted(pad, scaled(*theme_, 8), -pad, 0);
-  paint_text(painter, *theme_, Face::BodyStrong, Ink::Text,
+  paint_text(painter, *theme_, Face::BodyStrong, Color::Text,
              QRectF(inner.topLeft(), QSizeF(inner.width(), title)), Qt::AlignVCenter, text());
-  paint_text(painter, *theme_, Face::Label, Ink::Muted, inner.adjusted(0, title + 2, 0, 0),
+  paint_text(painter, *theme_, Face::Label, Color::Muted, inner.adjusted(0, title + 2, 0, 0),
              Qt::TextWordWrap, shows_);
 }
 

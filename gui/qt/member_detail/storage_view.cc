@@ -1,13 +1,13 @@
 #include "gui/qt/member_detail/storage_view.h"
 
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/member_detail/storage_picture.h"
 #include "gui/qt/panels/refresh_coalescer.h"
+#include "gui/scene/member_detail/storage_picture.h"
 
 namespace orrery::gui {
 
 StorageView::StorageView(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Ink::Card}, parent),
+    : Surface(theme, {Color::Card}, parent),
       session_(session),
       head_(new MemberHead(session, theme, this)),
       switch_(new Toggle(theme, this)),
@@ -22,8 +22,8 @@ StorageView::StorageView(Session* session, const Theme* theme, QWidget* parent)
   panel_->setAccessibleName(phrase("storage"));
   setFocusProxy(panel_);
   connect(switch_, &QAbstractButton::toggled, panel_, &PicturePanel::stale);
-  new Freshener(this, session_, {&Session::cursor_moved, &Session::selection_changed},
-                [this] { refresh(); });
+  new RefreshCoalescer(this, session_, {&Session::cursor_moved, &Session::selection_changed},
+                       [this] { refresh(); });
   refresh();
 }
 

@@ -38,19 +38,19 @@ void Toggle::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   const double high = scaled(*theme_, kHigh);
   const QRectF track(3, (height() - high) / 2, scaled(*theme_, kTrack), high);
-  const QColor line = theme_->color(Ink::Muted);
-  paint_box(painter, track, high / 2, theme_->color(isChecked() ? Ink::Accent : Ink::Faint),
+  const QColor line = theme_->color(Color::Muted);
+  paint_box(painter, track, high / 2, theme_->color(isChecked() ? Color::Accent : Color::Faint),
             isChecked() ? QPen(Qt::NoPen) : QPen(line, 1));
-  painter.setBrush(theme_->color(Ink::Card));
+  painter.setBrush(theme_->color(Color::Card));
   const double x = isChecked() ? track.right() - high / 2 : track.left() + high / 2;
   painter.drawEllipse(square_at({x, track.center().y()}, scaled(*theme_, 16)));
   const double left = track.right() + scaled(*theme_, kToWords);
-  paint_text(painter, *theme_, Face::BodyMedium, Ink::Text,
+  paint_text(painter, *theme_, Face::BodyMedium, Color::Text,
              QRectF(left, 0, width() - left, height()), Qt::AlignVCenter | Qt::TextSingleLine,
              text());
   if (!hasFocus()) return;
   paint_box(painter, track.adjusted(-2, -2, 2, 2), high / 2 + 2, Qt::NoBrush,
-            QPen(theme_->color(Ink::Accent), 2));
+            QPen(theme_->color(Color::Accent), 2));
 }
 
 }  // namespace orrery::gui

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "script/language/parser.h"
 
 namespace orrery::gui {
@@ -30,16 +30,16 @@ DraftDialog::DraftDialog(Session* session, const Theme* theme, QWidget* parent)
     : QDialog(parent),
       session_(session),
       place_(parent),
-      words_(new Label(theme, Face::Name, Ink::Text, this)),
+      words_(new Label(theme, Face::Name, Color::Text, this)),
       line_(new CommandLine(session, this)),
       act_(new Button(theme, Button::Kind::Primary, Icon::None, phrase("Do it"), this)),
-      trouble_(new WrappedLabel(theme, Face::Label, Ink::Bad, this)),
+      trouble_(new WrappedLabel(theme, Face::Label, Color::Bad, this)),
       answer_(new QPlainTextEdit(this)) {
   auto* column = new_column(this, 12, {24, 20, 24, 20});
   column->addWidget(words_);
   column->addWidget(line_);
   auto* foot = new QHBoxLayout;
-  auto* hint = new Label(theme, Face::Label, Ink::Muted, this,
+  auto* hint = new Label(theme, Face::Label, Color::Muted, this,
                          phrase("Change what you like. Tab completes, Escape leaves it."));
   act_->set_key(phrase("Enter"));
   foot->addWidget(hint, 1);

@@ -1,17 +1,17 @@
 #include "gui/qt/pages/inside_bar.h"
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 
 InsideBar::InsideBar(const Theme* theme, QWidget* parent)
-    : Surface(theme, {Ink::Page}, parent),
-      words_(new Label(theme, Face::Label, Ink::Muted, this, phrase("Look inside"))) {
+    : Surface(theme, {Color::Page}, parent),
+      words_(new Label(theme, Face::Label, Color::Muted, this, phrase("Look inside"))) {
   auto* row = new_row(this, 7, {32, 8, 16, 16});
   row->addWidget(words_);
   row->addSpacing(8);
-  for (const pictures::InsideRow& one : kInside) {
+  for (const scene::InsideRow& one : kInside) {
     auto* button = new Button(theme, Button::Kind::Chip, one.icon, phrase(one.words), this);
     const QString panel = QString::fromLatin1(one.panel);
     button->setCheckable(!panel.isEmpty());
@@ -32,7 +32,7 @@ void InsideBar::show_for(bool is_program) {
 }
 
 void InsideBar::offer() {
-  const auto other = is_program_ ? pictures::Inside::Etcd : pictures::Inside::Program;
+  const auto other = is_program_ ? scene::Inside::Etcd : scene::Inside::Program;
   for (std::size_t i = 0; i < kInside.size(); ++i)
     buttons_[i]->setHidden(kInside[i].whose == other);
 }

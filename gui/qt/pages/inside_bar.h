@@ -6,15 +6,15 @@
 
 #include <QWidget>
 
-#include "gui/scene/views/quick_views.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/surface.h"
+#include "gui/scene/views/quick_views.h"
 
 namespace orrery::gui {
 
-using pictures::kInside;
-using pictures::kTrafficPanel;
+using scene::kInside;
+using scene::kTrafficPanel;
 
 class InsideBar : public Surface {
   Q_OBJECT

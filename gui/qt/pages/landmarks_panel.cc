@@ -3,10 +3,10 @@
 #include <QMouseEvent>
 #include <QWheelEvent>
 
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/timeline/landmarks.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/timeline/landmarks.h"
 
 namespace orrery::gui {
 namespace {
@@ -21,11 +21,11 @@ LandmarksPanel::LandmarksPanel(Session* session, const Theme* theme, QWidget* pa
     : PicturePanel(
           session, theme,
           [](const Session& told, const Scene& scene) {
-            return draw_landmarks(told.timeline(), told.chronicle(), scene);
+            return draw_landmarks(told.timeline(), told.branch_summary(), scene);
           },
           Follow::Nothing, parent) {
   setAccessibleName(phrase("landmarks"));
-  set_ground(Ink::Page);
+  set_ground(Color::Page);
   hide_bars();
   fit();
   on_events(this, {QEvent::PaletteChange}, [this] { fit(); });
@@ -42,7 +42,7 @@ void LandmarksPanel::set_slim(bool is_slim) {
 
 std::size_t LandmarksPanel::position_under(QMouseEvent* event) {
   const LandmarkScale scale =
-      scale_of(session().timeline(), session().chronicle(), viewport()->width());
+      scale_of(session().timeline(), session().branch_summary(), viewport()->width());
   return scale.position_at(on_picture(event->position()).x());
 }
 

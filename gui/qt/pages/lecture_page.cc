@@ -36,7 +36,7 @@ void LecturePage::blank(bool is_blank) {
 }
 
 void LecturePage::paintEvent(QPaintEvent*) {
-  QPainter(this).fillRect(rect(), is_blank_ ? QColor(Qt::black) : theme_.color(Ink::Card));
+  QPainter(this).fillRect(rect(), is_blank_ ? QColor(Qt::black) : theme_.color(Color::Card));
 }
 
 }  // namespace orrery::gui

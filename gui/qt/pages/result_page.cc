@@ -4,14 +4,14 @@
 
 #include <QPainter>
 
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/code_label.h"
-#include "gui/qt/controls/save_dialog.h"
+#include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/paint_helpers.h"
+#include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/pages/result_text.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "platform/files.h"
 
 namespace orrery::gui {
@@ -32,12 +32,12 @@ class PointsBar : public QWidget {
  protected:
   void paintEvent(QPaintEvent*) override {
     QPainter painter(this);
-    paint_box(painter, QRectF(rect()), 5, theme_->color(Ink::Line));
+    paint_box(painter, QRectF(rect()), 5, theme_->color(Color::Line));
     if (grade_->points() == 0) return;
     const double share =
         static_cast<double>(grade_->points()) / static_cast<double>(grade_->most());
     paint_box(painter, QRectF(0, 0, std::max(10.0, width() * share), height()), 5,
-              theme_->color(Ink::Good));
+              theme_->color(Color::Good));
   }
 
  private:
@@ -53,8 +53,8 @@ PartResult::PartResult(const Theme* theme, std::size_t part, const lab::PartGrad
                        QWidget* parent)
     : Surface(theme, kBoard, parent),
       is_whole_(grade.points == grade.most),
-      name_(new WrappedLabel(theme, Face::Name, Ink::Text, this)),
-      points_(new Label(theme, Face::Name, Ink::Text, this)) {
+      name_(new WrappedLabel(theme, Face::Name, Color::Text, this)),
+      points_(new Label(theme, Face::Name, Color::Text, this)) {
   auto* column = new_column(this, 6, {kSignRoom, 16, 24, 16});
   auto* row = new QHBoxLayout;
   name_->setText(grade.name.empty() ? phrase("Part %1").arg(part + 1)
@@ -70,7 +70,7 @@ PartResult::PartResult(const Theme* theme, std::size_t part, const lab::PartGrad
 
 void PartResult::add_reason(std::size_t part, const lab::LostPoint& lost, const QString& begin,
                             QVBoxLayout* column) {
-  auto* why = new MarkedLabel(theme_, Face::Body, Ink::Muted, this);
+  auto* why = new MarkedLabel(theme_, Face::Body, Color::Muted, this);
   why->say(q(lost.why));
   why->setTextInteractionFlags(Qt::TextSelectableByMouse);
   column->addWidget(why);
@@ -87,10 +87,10 @@ void PartResult::paintEvent(QPaintEvent* event) {
   Surface::paintEvent(event);
   QPainter painter(this);
   const QPointF centre(32, 16 + name_->fontMetrics().height() / 2.0);
-  paint_circle(painter, centre, 11, is_whole_ ? QBrush(theme_->color(Ink::Good)) : QBrush(),
-               is_whole_ ? QPen(Qt::NoPen) : QPen(theme_->color(Ink::Bad), 2));
+  paint_circle(painter, centre, 11, is_whole_ ? QBrush(theme_->color(Color::Good)) : QBrush(),
+               is_whole_ ? QPen(Qt::NoPen) : QPen(theme_->color(Color::Bad), 2));
   paint_icon(painter, is_whole_ ? Icon::Check : Icon::Minus, square_at(centre, 13),
-             theme_->color(is_whole_ ? Ink::Card : Ink::Bad), 2);
+             theme_->color(is_whole_ ? Color::Card : Color::Bad), 2);
 }
 
 // -- ResultPage
@@ -98,8 +98,8 @@ void PartResult::paintEvent(QPaintEvent* event) {
 ResultPage::ResultPage(Session* session, const Theme* theme, QWidget* parent)
     : ScrollPage(theme, {.widest = 960, .top = 28, .bottom = 28}, parent),
       session_(session),
-      lab_(new Label(theme, Face::BodyStrong, Ink::Muted, page_)),
-      headline_(new WrappedLabel(theme, Face::Headline, Ink::Text, page_)),
+      lab_(new Label(theme, Face::BodyStrong, Color::Muted, page_)),
+      headline_(new WrappedLabel(theme, Face::Headline, Color::Text, page_)),
       bar_(new PointsBar(theme, &grade_, page_)),
       cards_(new_column(nullptr, 12)),
       again_(new Button(theme, Button::Kind::Primary, Icon::Restart,
@@ -107,7 +107,7 @@ ResultPage::ResultPage(Session* session, const Theme* theme, QWidget* parent)
       next_(new Button(theme, Button::Kind::Plain, Icon::Play, {}, page_)),
       save_(new Button(theme, Button::Kind::Plain, Icon::Copy, phrase("Save as a page\u2026"),
                        page_)),
-      note_(new WrappedLabel(theme, Face::Label, Ink::Muted, page_)) {
+      note_(new WrappedLabel(theme, Face::Label, Color::Muted, page_)) {
   setFocusPolicy(Qt::StrongFocus);
   setAccessibleName(phrase("your points"));
   lay_out();
@@ -211,7 +211,7 @@ void ResultPage::show_next() {
 
 bool ResultPage::save_to(const QString& file) {
   const QString page = result_as_page(session_->lab(), grade_);
-  const auto written = host::write_file(file.toStdString(), page.toStdString());
+  const auto written = platform::write_file(file.toStdString(), page.toStdString());
   note_->setText(written ? phrase("The page is in %1.").arg(file) : q(written.error().detail));
   return written.has_value();
 }

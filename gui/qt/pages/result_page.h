@@ -7,11 +7,11 @@
 
 #include <QVBoxLayout>
 
-#include "gui/session/session.h"
 #include "gui/qt/code_editor/code_card.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/surface.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 

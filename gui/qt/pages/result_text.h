@@ -2,8 +2,8 @@
 //   used by: ResultPage    uses: lab (Grade)
 #pragma once
 
-#include "gui/session/lab.h"
 #include "course/grade.h"
+#include "gui/session/lab.h"
 
 namespace orrery::gui {
 

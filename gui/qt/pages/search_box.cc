@@ -5,11 +5,11 @@
 #include <QKeyEvent>
 #include <QPainter>
 
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -43,7 +43,7 @@ SearchBox::SearchBox(Session* session, const Theme* theme, QWidget* parent)
 
 void SearchBox::restyle() {
   QPalette colors = theme_->palette();
-  colors.setColor(QPalette::Base, theme_->color(Ink::Page));
+  colors.setColor(QPalette::Base, theme_->color(Color::Page));
   line_->setPalette(colors);
   line_->setFont(theme_->font(Face::Body));
   list_->setFont(theme_->font(Face::Body));
@@ -156,9 +156,9 @@ void SearchBox::mousePressEvent(QMouseEvent*) {
 void SearchBox::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   const bool typing = line_->hasFocus();
-  paint_box(painter, QRectF(rect()).adjusted(1, 0.5, -1, -0.5), 8, theme_->color(Ink::Page),
-            QPen(theme_->color(typing ? Ink::Accent : Ink::Line), typing ? 2 : 1));
-  const QColor muted = theme_->color(Ink::Muted);
+  paint_box(painter, QRectF(rect()).adjusted(1, 0.5, -1, -0.5), 8, theme_->color(Color::Page),
+            QPen(theme_->color(typing ? Color::Accent : Color::Line), typing ? 2 : 1));
+  const QColor muted = theme_->color(Color::Muted);
   const double middle = height() / 2.0;
   const QPointF sign(scaled(*theme_, bare_ ? 22 : 20), middle);
   paint_icon(painter, Icon::Search, square_at(sign, scaled(*theme_, 15)), muted);

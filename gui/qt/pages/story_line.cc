@@ -2,13 +2,13 @@
 
 #include <QMenu>
 
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/queries/describe.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
+#include "gui/scene/queries/describe.h"
 
 namespace orrery::gui {
 namespace {
@@ -22,14 +22,14 @@ constexpr int kMostSmaller = 20;  // lines of a menu
 
 struct ToneSign {
   Icon icon;
-  Ink ink;
-  Ink ground;
+  Color color;
+  Color ground;
 };
 
-ToneSign sign_of(story::Tone tone) {
-  if (tone == story::Tone::Safe) return {Icon::Check, Ink::Good, Ink::AddedTint};
-  if (tone == story::Tone::Lost) return {Icon::Warn, Ink::Bad, Ink::RemovedTint};
-  return {Icon::Flag, Ink::Muted, Ink::Faint};
+ToneSign sign_of(narration::Tone tone) {
+  if (tone == narration::Tone::Safe) return {Icon::Check, Color::Good, Color::AddedTint};
+  if (tone == narration::Tone::Lost) return {Icon::Warn, Color::Bad, Color::RemovedTint};
+  return {Icon::Flag, Color::Muted, Color::Faint};
 }
 
 // "MsgAppResp from n1, maybe_commit, raft.cc"
@@ -49,9 +49,9 @@ StoryLine::StoryLine(Session* session, const Theme* theme, Form form, QWidget* p
       theme_(theme),
       form_(form),
       sentence_(
-          new Label(theme, form == Form::Slim ? Face::Name : Face::Sentence, Ink::Text, this)),
-      reason_(
-          new WrappedLabel(theme, form == Form::Slim ? Face::Label : Face::Body, Ink::Muted, this)),
+          new Label(theme, form == Form::Slim ? Face::Name : Face::Sentence, Color::Text, this)),
+      reason_(new WrappedLabel(theme, form == Form::Slim ? Face::Label : Face::Body, Color::Muted,
+                               this)),
       smaller_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       why_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Why?"), this)) {
   sentence_->setWordWrap(form != Form::Slim);
@@ -66,7 +66,7 @@ StoryLine::StoryLine(Session* session, const Theme* theme, Form form, QWidget* p
       Q_EMIT why_wanted();
     }
   });
-  new Freshener(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
+  new RefreshCoalescer(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
   refresh();
   on_events(this, {QEvent::PaletteChange}, [this] { fit(); });
 }
@@ -133,7 +133,7 @@ void StoryLine::refresh() {
 
 // As long as it stands there it keeps its reason.
 bool StoryLine::has_new_reason(const ToldHere& told) {
-  const story::Sentence& said = told.telling.said;
+  const narration::Sentence& said = told.telling.said;
   if (said.why.empty() || said.kind.empty()) return true;
   if (reasoned_at_ != told.position) {
     reasoned_at_ = told.position;
@@ -162,17 +162,17 @@ void StoryLine::paint_sign(QPainter& painter) const {
   const QPointF centre(kSide + size / 2, height() / 2.0);
   paint_circle(painter, centre, size / 2, theme_->color(sign_of(tone_).ground));
   paint_icon(painter, sign_of(tone_).icon, square_at(centre, size / 2),
-             theme_->color(sign_of(tone_).ink), 2.2);
+             theme_->color(sign_of(tone_).color), 2.2);
 }
 
 void StoryLine::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.fillRect(rect(), theme_->color(Ink::Card));
+  painter.fillRect(rect(), theme_->color(Color::Card));
   painter.fillRect(QRect(0, form_ == Form::Slim ? height() - 1 : 0, width(), 1),
-                   theme_->color(Ink::Line));
+                   theme_->color(Color::Line));
   if (form_ == Form::Full) return paint_sign(painter);
   const int bar = form_ == Form::Slim ? 8 : 16;
-  painter.fillRect(QRect(0, 0, bar, height()), theme_->color(sign_of(tone_).ink));
+  painter.fillRect(QRect(0, 0, bar, height()), theme_->color(sign_of(tone_).color));
 }
 
 }  // namespace orrery::gui

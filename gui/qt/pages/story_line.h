@@ -6,9 +6,9 @@
 
 #include <QWidget>
 
-#include "gui/session/session.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
+#include "gui/session/session.h"
 #include "sim/narration/recent_sentences.h"
 
 namespace orrery::gui {
@@ -47,8 +47,8 @@ class StoryLine : public QWidget {
   const Theme* theme_;
   Form form_;
   bool is_low_ = false;
-  story::Tone tone_ = story::Tone::Neutral;
-  story::Reasons reasons_;
+  narration::Tone tone_ = narration::Tone::Neutral;
+  narration::Reasons reasons_;
   std::optional<std::size_t> reasoned_at_;  // the step for which that was decided
   bool is_reasoned_ = false;
   Label* sentence_;

@@ -2,11 +2,11 @@
 
 #include <utility>
 
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/stage/stage.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/inspector_panel.h"
+#include "gui/scene/stage/stage.h"
 
 namespace orrery::gui {
 namespace {
@@ -44,7 +44,7 @@ StoryPage::StoryPage(Session* session, const Theme* theme, QWidget* parent)
       place_(new QStackedWidget(this)),
       why_(new WhyPanel(session, theme, this)),
       stage_(make_stage(session, theme, false, this, [this] { return why_->marks(); })),
-      banner_(new PromiseBanner(session, theme, this)),
+      banner_(new ViolationBanner(session, theme, this)),
       line_(new StoryLine(session, theme, StoryLine::Form::Full, this)),
       landmarks_(new LandmarksPanel(session, theme, this)),
       bar_(new InsideBar(theme, this)) {

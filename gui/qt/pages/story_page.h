@@ -14,8 +14,8 @@
 #include "gui/qt/member_detail/storage_view.h"
 #include "gui/qt/pages/inside_bar.h"
 #include "gui/qt/pages/landmarks_panel.h"
-#include "gui/qt/pages/violation_banner.h"
 #include "gui/qt/pages/story_line.h"
+#include "gui/qt/pages/violation_banner.h"
 #include "gui/qt/pages/why_panel.h"
 #include "gui/qt/timeline/fork_view.h"
 #include "gui/qt/timeline/traffic_view.h"
@@ -37,7 +37,7 @@ class StoryPage : public QWidget {
   StoryLine* line() { return line_; }
   LandmarksPanel* landmarks() { return landmarks_; }
   InsideBar* inside_bar() { return bar_; }
-  PromiseBanner* banner() { return banner_; }
+  ViolationBanner* banner() { return banner_; }
   // Null until somebody has looked inside.
   InsideView* inside() { return inside_; }
   // Made when first asked for.
@@ -81,7 +81,7 @@ class StoryPage : public QWidget {
   Motion motion_ = Motion::None;
   TrafficView* traffic_ = nullptr;
   ForkView* fork_ = nullptr;
-  PromiseBanner* banner_;
+  ViolationBanner* banner_;
   StoryLine* line_;
   LandmarksPanel* landmarks_;
   InsideBar* bar_;

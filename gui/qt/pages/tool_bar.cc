@@ -1,8 +1,8 @@
 #include "gui/qt/pages/tool_bar.h"
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -78,8 +78,8 @@ void ToolBar::fit() {
 
 void ToolBar::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.fillRect(rect(), theme_->color(Ink::Card));
-  painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Ink::Line));
+  painter.fillRect(rect(), theme_->color(Color::Card));
+  painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Color::Line));
 }
 
 }  // namespace orrery::gui

@@ -7,9 +7,9 @@
 #include <QPainter>
 #include <QVBoxLayout>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -22,8 +22,8 @@ PartsTour::PartsTour(const Theme* theme, QWidget* window)
     : QWidget(window),
       theme_(theme),
       card_(new QWidget(this)),
-      words_(new WrappedLabel(theme, Face::Body, Ink::Text, card_)),
-      hint_(new Label(theme, Face::Label, Ink::Muted, card_)) {
+      words_(new WrappedLabel(theme, Face::Body, Color::Text, card_)),
+      hint_(new Label(theme, Face::Label, Color::Muted, card_)) {
   auto* column = new QVBoxLayout(card_);
   column->setContentsMargins(16, 12, 16, 12);
   column->addWidget(words_);
@@ -94,8 +94,8 @@ void PartsTour::paintEvent(QPaintEvent*) {
   if (parts_.empty()) return;
   QPainter painter(this);
   paint_box(painter, frame().adjusted(2, 2, -3, -3), 8, Qt::NoBrush,
-            QPen(theme_->color(Ink::Accent), 4));
-  painter.setPen(QPen(theme_->color(Ink::Accent), 2));
+            QPen(theme_->color(Color::Accent), 4));
+  painter.setPen(QPen(theme_->color(Color::Accent), 2));
   painter.drawRect(card_->geometry().adjusted(-2, -2, 1, 1));
 }
 

@@ -4,12 +4,12 @@
 
 #include <QTimer>
 
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/pages/violation_script.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "platform/files.h"
 
 namespace orrery::gui {
@@ -21,12 +21,12 @@ constexpr int kBannerSide = 88;  // as the sentence of the story line
 
 }  // namespace
 
-PromiseBanner::PromiseBanner(Session* session, const Theme* theme, QWidget* parent)
+ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      promise_(new WrappedLabel(theme, Face::Sentence, Ink::Text, this)),
-      witness_(new WrappedLabel(theme, Face::Body, Ink::Text, this)),
+      promise_(new WrappedLabel(theme, Face::Sentence, Color::Text, this)),
+      witness_(new WrappedLabel(theme, Face::Body, Color::Text, this)),
       to_moment_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("To the moment"), this)),
       shorter_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Make it shorter\u2026"),
                           this)),
@@ -41,34 +41,34 @@ PromiseBanner::PromiseBanner(Session* session, const Theme* theme, QWidget* pare
   connect(to_moment_, &QAbstractButton::clicked, this, [this] { session_->jump(since_); });
   connect(shorter_, &QAbstractButton::clicked, this, [this] { ask_for_file(true); });
   connect(save_, &QAbstractButton::clicked, this, [this] { ask_for_file(false); });
-  connect(session_, &Session::cursor_moved, this, &PromiseBanner::mark);
-  connect(session_, &Session::lab_changed, this, &PromiseBanner::mark);
+  connect(session_, &Session::cursor_moved, this, &ViolationBanner::mark);
+  connect(session_, &Session::lab_changed, this, &ViolationBanner::mark);
   hide();
   mark();
 }
 
 // Once for all signals of an act, and after what they changed has been painted.
-void PromiseBanner::mark() {
+void ViolationBanner::mark() {
   if (posted_) return;
   posted_ = true;
   QTimer::singleShot(0, this, [this] { look(); });
 }
 
-void PromiseBanner::look() {
+void ViolationBanner::look() {
   posted_ = false;
   if (session_->is_busy()) return;
   if (session_->lab().keeps_secret()) return hide();
   const std::vector<CheckLight>& lights = session_->checks();
   const auto broken = std::ranges::find_if(lights, [](const CheckLight& one) {
-    return one.state == CheckLight::State::Broken && !one.claim.empty();
+    return one.state == CheckLight::State::Broken && !one.invariant.empty();
   });
   if (broken == lights.end()) return hide();
   show_light(*broken);
 }
 
-void PromiseBanner::show_light(const CheckLight& light) {
-  const story::Sentence said =
-      story::broken_promise({.claim = light.claim, .sentence = light.sentence});
+void ViolationBanner::show_light(const CheckLight& light) {
+  const narration::Sentence said =
+      narration::violated_invariant({.invariant = light.invariant, .sentence = light.sentence});
   const bool is_new = !isVisible() || promise_->text() != q(said.text);
   since_ = light.since.value_or(session_->position());
   promise_->setText(q(said.text));
@@ -78,34 +78,35 @@ void PromiseBanner::show_light(const CheckLight& light) {
   if (is_new) announce(promise_);
 }
 
-void PromiseBanner::ask_for_file(bool shorter) {
+void ViolationBanner::ask_for_file(bool shorter) {
   ask_where_to_save(
       this, {phrase("Save as script"), u"broken-promise.crank"_s, phrase("Scripts (*.crank)")},
       [this, shorter](const QString& file) { save(file, shorter); });
 }
 
-bool PromiseBanner::save(const QString& file, bool shorter) {
+bool ViolationBanner::save(const QString& file, bool shorter) {
   if (session_->is_busy()) return false;
-  Result<PromiseScript> script = fail(Errc::Budget, "it was stopped");
+  Result<ViolationScript> script = fail(Errc::Budget, "it was stopped");
   session_->work(phrase("The steps that break the promise are written down."),
-                 [&](const Patience& patience) {
-                   script = promise_script(session_->timeline(), since_, shorter, patience);
+                 [&](const ProgressCallback& progress_callback) {
+                   script =
+                       violation_script(session_->timeline(), since_, shorter, progress_callback);
                  });
   const Result<void> written =
-      script ? host::write_file(file.toStdString(), script->text) : fail(script.error());
+      script ? platform::write_file(file.toStdString(), script->text) : fail(script.error());
   witness_->setText(written
                         ? phrase("%1 steps break it; they are in %2.").arg(q(script->steps), file)
                         : q(written.error().detail));
   return written.has_value();
 }
 
-void PromiseBanner::paintEvent(QPaintEvent*) {
+void ViolationBanner::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.fillRect(rect(), theme_->color(Ink::RemovedTint));
-  painter.fillRect(QRect(0, 0, 8, height()), theme_->color(Ink::Bad));
-  painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Ink::Line));
+  painter.fillRect(rect(), theme_->color(Color::RemovedTint));
+  painter.fillRect(QRect(0, 0, 8, height()), theme_->color(Color::Bad));
+  painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Color::Line));
   paint_icon(painter, Icon::Warn, square_at({52, height() / 2.0}, scaled(*theme_, 26)),
-             theme_->color(Ink::Bad), 2.2);
+             theme_->color(Color::Bad), 2.2);
 }
 
 }  // namespace orrery::gui

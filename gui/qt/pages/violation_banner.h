@@ -1,22 +1,22 @@
-// PromiseBanner: a broken promise, over the page: which, by whom and with which numbers, and what can be done now.
-//   used by: StoryPage    uses: Session (checks), story (broken_promise), violation_script.h
+// ViolationBanner: a broken promise, over the page: which, by whom and with which numbers, and what can be done now.
+//   used by: StoryPage    uses: Session (checks), story (violated_invariant), violation_script.h
 //   ideas:   it looks after the picture has been painted, since some promises are about whole stores; while all hold it
 //            isn't there. Nor is it in a lab whose reader is still to find out what is broken.
 #pragma once
 
 #include <QWidget>
 
-#include "gui/session/session.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 
-class PromiseBanner : public QWidget {
+class ViolationBanner : public QWidget {
   Q_OBJECT
 
  public:
-  PromiseBanner(Session* session, const Theme* theme, QWidget* parent);
+  ViolationBanner(Session* session, const Theme* theme, QWidget* parent);
 
   QString promise() const { return promise_->text(); }
   QString witness() const { return witness_->text(); }

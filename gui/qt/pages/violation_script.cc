@@ -13,45 +13,46 @@ constexpr std::uint64_t kShorteningBudget = 250'000;  // about a second. units: 
 
 // The line that begins such a world.
 Result<std::string> beginning_of(const sim::WorldConfig& config) {
-  hunt::HuntOptions options;
+  fuzz::FuzzOptions options;
   options.release = std::string(server::to_text(config.version)) + ".0";
-  if (!config.quirks.empty()) {
-    const server::QuirkSet& first = config.quirks.front();
+  if (!config.bugs.empty()) {
+    const server::BugSet& first = config.bugs.front();
     const bool all_alike =
-        config.quirks.size() == config.members &&
-        std::ranges::all_of(config.quirks, [&](const auto& one) { return one == first; });
+        config.bugs.size() == config.members &&
+        std::ranges::all_of(config.bugs, [&](const auto& one) { return one == first; });
     if (!all_alike) {
       return fail(Errc::WrongUse,
                   "a script can't begin with members of different defects; save the run instead");
     }
-    options.quirks = server::to_text(first);
+    options.bugs = server::to_text(first);
   }
-  return hunt::cluster_line(options, config);
+  return fuzz::cluster_line(options, config);
 }
 
-Result<hunt::HuntStory> broken_story(const sim::Timeline& timeline, std::size_t until,
-                                     const Patience& patience) {
-  hunt::Trial trial(timeline.config());
+Result<fuzz::FuzzScenario> broken_story(const sim::Timeline& timeline, std::size_t until,
+                                        const ProgressCallback& progress_callback) {
+  fuzz::CheckedRun trial(timeline.config());
   for (std::size_t at = 1; at <= until && !trial.found(); ++at) {
-    if (!patience.lasts(at, until)) return fail(Errc::Budget, "it was stopped");
+    if (!progress_callback.lasts(at, until)) return fail(Errc::Budget, "it was stopped");
     trial.perform(timeline.action_before(at));
   }
   if (!trial.found()) trial.come_to_rest();
   if (!trial.found()) return fail(Errc::WrongUse, "no promise is broken up to this step");
-  return hunt::story_of(trial, patience);
+  return fuzz::story_of(trial, progress_callback);
 }
 
 }  // namespace
 
-Result<PromiseScript> promise_script(const sim::Timeline& timeline, std::size_t until, bool shorter,
-                                     const Patience& patience) {
-  Result<hunt::HuntStory> story = broken_story(timeline, until, patience);
+Result<ViolationScript> violation_script(const sim::Timeline& timeline, std::size_t until,
+                                         bool shorter, const ProgressCallback& progress_callback) {
+  Result<fuzz::FuzzScenario> story = broken_story(timeline, until, progress_callback);
   if (!story) return fail(story.error());
-  if (shorter) story = hunt::shrink(*story, kShorteningBudget, patience);
+  if (shorter) story = fuzz::shrink(*story, kShorteningBudget, progress_callback);
   const Result<std::string> line = beginning_of(story->config);
   if (!line) return fail(line.error());
-  const hunt::WrittenScript said = hunt::write_script(*story, *line, kShorteningBudget, patience);
-  return PromiseScript{.text = said.script, .steps = said.steps};
+  const fuzz::WrittenScript said =
+      fuzz::write_script(*story, *line, kShorteningBudget, progress_callback);
+  return ViolationScript{.text = said.script, .steps = said.steps};
 }
 
 }  // namespace orrery::gui

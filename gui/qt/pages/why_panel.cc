@@ -5,10 +5,10 @@
 #include <QPainter>
 #include <QScrollArea>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -21,14 +21,14 @@ constexpr int kAround = 40;  // the page's margins, and a scroll bar
 
 }  // namespace
 
-CauseRow::CauseRow(const Theme* theme, std::size_t number, const story::Cause& cause, bool is_now,
-                   QWidget* parent)
+CauseRow::CauseRow(const Theme* theme, std::size_t number, const narration::Cause& cause,
+                   bool is_now, QWidget* parent)
     : Pressable(theme, parent), number_(q(number)) {
   auto* column = new_column(this, 2, {whole(*theme, kNumber) + 20, 8, 8, 8});
   const QString step = phrase("step %1").arg(cause.position);
-  auto* place = new WrappedLabel(theme, Face::LabelStrong, Ink::Muted, this,
+  auto* place = new WrappedLabel(theme, Face::LabelStrong, Color::Muted, this,
                                  is_now ? step + phrase(": what you asked about") : step);
-  auto* words = new WrappedLabel(theme, Face::Body, Ink::Text, this, q(cause.text));
+  auto* words = new WrappedLabel(theme, Face::Body, Color::Text, this, q(cause.text));
   for (Label* one : {place, words}) {
     one->setAttribute(Qt::WA_TransparentForMouseEvents);
     one->setMinimumSize(1, 1);  // words wrap, and say how high they are then
@@ -47,27 +47,27 @@ void CauseRow::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   if (is_here_ || underMouse()) {
-    paint_box(painter, rect(), 6, theme_->color(is_here_ ? Ink::SelectedTint : Ink::Faint));
+    paint_box(painter, rect(), 6, theme_->color(is_here_ ? Color::SelectedTint : Color::Faint));
   }
   const double side = scaled(*theme_, kNumber);
   const QRectF circle(8, 8, side, side);
-  painter.setPen(QPen(theme_->color(Ink::Accent), hasFocus() ? 3 : 1.5));
-  painter.setBrush(theme_->color(is_here_ ? Ink::Accent : Ink::Card));
+  painter.setPen(QPen(theme_->color(Color::Accent), hasFocus() ? 3 : 1.5));
+  painter.setBrush(theme_->color(is_here_ ? Color::Accent : Color::Card));
   painter.drawEllipse(circle);
-  paint_text(painter, *theme_, Face::LabelStrong, is_here_ ? Ink::OnAccent : Ink::Accent, circle,
-             Qt::AlignCenter, number_);
+  paint_text(painter, *theme_, Face::LabelStrong, is_here_ ? Color::OnAccent : Color::Accent,
+             circle, Qt::AlignCenter, number_);
 }
 
 WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      text_(new WrappedLabel(theme, Face::Name, Ink::Text, this)),
-      what_if_title_(new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("What if?"))),
+      text_(new WrappedLabel(theme, Face::Name, Color::Text, this)),
+      what_if_title_(new Label(theme, Face::LabelStrong, Color::Muted, this, phrase("What if?"))),
       list_(new_column(nullptr, 2)),
       others_(new_column(nullptr, 6)) {
   auto* head = new_row(nullptr, 0, {16, 0, 12, 0});
-  auto* title = new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("Why?"));
+  auto* title = new Label(theme, Face::LabelStrong, Color::Muted, this, phrase("Why?"));
   auto* close = new Button(theme, Button::Kind::Link, Icon::None, phrase("Close"), this);
   head->addWidget(title, 1);
   head->addWidget(close);
@@ -101,7 +101,7 @@ WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
 
 void WhyPanel::ask() {
   const sim::Timeline& timeline = session_->timeline();
-  answer_ = story::why(timeline, session_->told().position);
+  answer_ = narration::why(timeline, session_->told().position);
   run_ = session_->runs();
   branch_ = timeline.branch();
   show_answer();
@@ -113,7 +113,7 @@ void WhyPanel::follow() {
   if (isHidden() || session_->is_busy()) return;
   if (run_ != session_->runs()) return hide();
   const bool is_same_run = branch_ == session_->timeline().branch();
-  const bool is_cause = std::ranges::any_of(answer_.causes, [&](const story::Cause& one) {
+  const bool is_cause = std::ranges::any_of(answer_.causes, [&](const narration::Cause& one) {
     return one.position == session_->position();
   });
   if (is_same_run && is_cause) return mark_here();
@@ -125,14 +125,14 @@ void WhyPanel::show_answer() {
   discard_all(what_if_);
   text_->setText(q(answer_.text));
   for (std::size_t i = 0; i < answer_.causes.size(); ++i) {
-    const story::Cause& cause = answer_.causes[i];
+    const narration::Cause& cause = answer_.causes[i];
     auto* row = new CauseRow(theme_, i + 1, cause, i + 1 == answer_.causes.size(), this);
     connect(row, &QAbstractButton::clicked, this,
             [this, at = cause.position] { session_->jump(at); });
     list_->addWidget(row);
     causes_.push_back(row);
   }
-  for (const story::WhatIf& one : answer_.what_if) {
+  for (const narration::WhatIf& one : answer_.what_if) {
     auto* button = new Button(theme_, Button::Kind::Plain, Icon::None, q(one.words), this);
     button->set_room(whole(*theme_, kWhyWide) - kAround);
     connect(button, &QAbstractButton::clicked, this,
@@ -156,8 +156,8 @@ std::vector<StageMark> WhyPanel::marks() const {
 
 void WhyPanel::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.fillRect(rect(), theme_->color(Ink::Card));
-  painter.fillRect(QRect(0, 0, 1, height()), theme_->color(Ink::Line));
+  painter.fillRect(rect(), theme_->color(Color::Card));
+  painter.fillRect(QRect(0, 0, 1, height()), theme_->color(Color::Line));
 }
 
 void WhyPanel::setVisible(bool visible) {

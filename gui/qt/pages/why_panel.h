@@ -6,10 +6,10 @@
 
 #include <vector>
 
-#include "gui/scene/stage/stage.h"
-#include "gui/session/session.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
+#include "gui/scene/stage/stage.h"
+#include "gui/session/session.h"
 
 class QVBoxLayout;
 
@@ -18,7 +18,7 @@ namespace orrery::gui {
 // A cause in the list: its number, its step, its sentence.
 class CauseRow : public Pressable {
  public:
-  CauseRow(const Theme* theme, std::size_t number, const story::Cause& cause, bool is_now,
+  CauseRow(const Theme* theme, std::size_t number, const narration::Cause& cause, bool is_now,
            QWidget* parent);
 
   void set_here(bool is_here);
@@ -40,7 +40,7 @@ class WhyPanel : public QWidget {
   void setVisible(bool visible) override;
   // About what is told at the cursor.
   void ask();
-  const story::Answer& answer() const { return answer_; }
+  const narration::Answer& answer() const { return answer_; }
   const std::vector<CauseRow*>& causes() const { return causes_; }
   const std::vector<Button*>& what_if() const { return what_if_; }
   // For the stage; none while it is hidden.
@@ -62,7 +62,7 @@ class WhyPanel : public QWidget {
 
   Session* session_;
   const Theme* theme_;
-  story::Answer answer_;
+  narration::Answer answer_;
   std::uint64_t run_ = 0;  // the session's, and the branch, in which it was asked
   sim::BranchNo branch_ = 0;
   Label* text_;

@@ -4,32 +4,32 @@
 
 #include <QFontMetricsF>
 
-#include "gui/qt/paint/text_layout_cache.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/paint/text_layout_cache.h"
 
 namespace orrery::gui {
 
-double FontRuler::width(std::string_view words, Face face) const {
+double FontMeasurer::width(std::string_view words, Face face) const {
   return width(q(words), face);
 }
 
-double FontRuler::width(const QString& words, Face face) const {
+double FontMeasurer::width(const QString& words, Face face) const {
   return ShapedWords::shared().width(font(face), words);
 }
 
-double FontRuler::height(Face face) const {
+double FontMeasurer::height(Face face) const {
   return QFontMetricsF(font(face)).height();
 }
 
-const QFont& FontRuler::font(Face face) const {
+const QFont& FontMeasurer::font(Face face) const {
   auto& known = fonts_[static_cast<std::size_t>(face)];
   if (!known) known.emplace(theme_.font(face));
   return *known;
 }
 
 // They outlive the application, whose fonts must not be given back after it.
-const FontRuler& font_ruler(int percent) {
-  static auto* const all = new std::map<int, FontRuler>;
+const FontMeasurer& font_measurer(int percent) {
+  static auto* const all = new std::map<int, FontMeasurer>;
   return all->try_emplace(percent, percent).first->second;
 }
 

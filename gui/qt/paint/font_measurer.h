@@ -1,4 +1,4 @@
-// FontRuler: how wide words are in the window's own fonts.
+// FontMeasurer: how wide words are in the window's own fonts.
 //   used by: Theme (metrics), painter.h, widgets that paint words    uses: theme.h, text_layout_cache.h
 //   ideas:   measures with the fonts that the picture will be painted with; each face's is made when it is first asked
 //            for.
@@ -15,9 +15,9 @@
 
 namespace orrery::gui {
 
-class FontRuler : public pictures::Ruler {
+class FontMeasurer : public scene::TextMeasurer {
  public:
-  explicit FontRuler(int percent) : theme_(Theme::Mode::Light, percent) {}
+  explicit FontMeasurer(int percent) : theme_(Theme::Mode::Light, percent) {}
 
   double width(std::string_view words, Face face) const override;
   double width(const QString& words, Face face) const;
@@ -26,10 +26,10 @@ class FontRuler : public pictures::Ruler {
 
  private:
   Theme theme_;
-  mutable std::array<std::optional<QFont>, pictures::kFaces> fonts_;
+  mutable std::array<std::optional<QFont>, scene::kFaces> fonts_;
 };
 
 // With the text at so many percent; there as long as the program.
-const FontRuler& font_ruler(int percent);
+const FontMeasurer& font_measurer(int percent);
 
 }  // namespace orrery::gui

@@ -61,21 +61,20 @@ constexpr std::array kKnownWords{
 };
 
 struct KnownThing {
-  pictures::Ref::Kind kind;
+  scene::Ref::Kind kind;
   const char* meaning;
 };
 
 constexpr std::array kThings{
-    KnownThing{pictures::Ref::Kind::Member,
+    KnownThing{scene::Ref::Kind::Member,
                "A member of the cluster. The ring around it is its patience: when it runs out, it "
                "asks for votes. Its colour is its term."},
-    KnownThing{pictures::Ref::Kind::Entry,
+    KnownThing{scene::Ref::Kind::Entry,
                "An entry of the log: one change. Pale: not on disk yet. Green line: committed, so "
                "that it can't be lost any more."},
-    KnownThing{pictures::Ref::Kind::Message,
-               "A message on its way. Step lets the next one arrive."},
-    KnownThing{pictures::Ref::Kind::Link, "The connection between two. It can be cut, and mended."},
-    KnownThing{pictures::Ref::Kind::Client, "A client: a program that reads and writes keys."},
+    KnownThing{scene::Ref::Kind::Message, "A message on its way. Step lets the next one arrive."},
+    KnownThing{scene::Ref::Kind::Link, "The connection between two. It can be cut, and mended."},
+    KnownThing{scene::Ref::Kind::Client, "A client: a program that reads and writes keys."},
 };
 
 const KnownWord* find_word(const QString& word) {
@@ -93,7 +92,7 @@ QString pattern_of_words() {
 }
 
 // Text between two tags.
-QString marked(const QString& text, const QColor& ink, QSet<QString>& seen) {
+QString marked(const QString& text, const QColor& color, QSet<QString>& seen) {
   static const QRegularExpression known(pattern_of_words(),
                                         QRegularExpression::CaseInsensitiveOption);
   QString out;
@@ -105,7 +104,7 @@ QString marked(const QString& text, const QColor& ink, QSet<QString>& seen) {
     seen << word;
     out += text.mid(from, found.capturedStart() - from);
     out += u"<a href=\"%1%2\" style=\"color:%3\">%4</a>"_s.arg(QString(QChar(kWordMark)), word,
-                                                               ink.name(), found.captured());
+                                                               color.name(), found.captured());
     from = found.capturedEnd();
   }
   return out + text.mid(from);
@@ -118,14 +117,14 @@ QString meaning_of(const QString& word) {
   return known == nullptr ? QString() : phrase(known->meaning);
 }
 
-QString meaning_of(const pictures::Ref& ref) {
+QString meaning_of(const scene::Ref& ref) {
   const auto row = std::ranges::find(kThings, ref.kind, &KnownThing::kind);
   return row == kThings.end() ? QString() : phrase(row->meaning);
 }
 
-QString meaning_of_written(const pictures::Picture& picture, pictures::Point at) {
-  for (const pictures::Shape& one : picture.shapes) {
-    if (one.kind != pictures::Shape::Kind::Words || !one.at.contains(at)) continue;
+QString meaning_of_written(const scene::Picture& picture, scene::Point at) {
+  for (const scene::Shape& one : picture.shapes) {
+    if (one.kind != scene::Shape::Kind::Words || !one.at.contains(at)) continue;
     for (const QString& word : q(one.words).split(u' ')) {
       const QString meaning = meaning_of(word);
       if (!meaning.isEmpty()) return meaning;
@@ -134,7 +133,7 @@ QString meaning_of_written(const pictures::Picture& picture, pictures::Point at)
   return {};
 }
 
-QString with_known_words(const QString& html, const QColor& ink) {
+QString with_known_words(const QString& html, const QColor& color) {
   static const QRegularExpression tag(u"<[^>]*>"_s);
   QSet<QString> seen;
   QString out;
@@ -142,7 +141,7 @@ QString with_known_words(const QString& html, const QColor& ink) {
   bool is_link = false;
   const auto add_text = [&](qsizetype to) {
     const QString text = html.mid(from, to - from);
-    out += is_link ? text : marked(text, ink, seen);
+    out += is_link ? text : marked(text, color, seen);
   };
   for (auto at = tag.globalMatch(html); at.hasNext();) {
     const auto found = at.next();

@@ -57,10 +57,10 @@ class StrokeReader {
   qsizetype at_ = 0;
 };
 
-std::array<QPainterPath, pictures::kIcons> read_icons() {
-  std::array<QPainterPath, pictures::kIcons> out;
+std::array<QPainterPath, scene::kIcons> read_icons() {
+  std::array<QPainterPath, scene::kIcons> out;
   for (std::size_t i = 0; i < out.size(); ++i) {
-    out[i] = StrokeReader(pictures::outline(static_cast<Icon>(i))).read();
+    out[i] = StrokeReader(scene::outline(static_cast<Icon>(i))).read();
   }
   return out;
 }
@@ -68,7 +68,7 @@ std::array<QPainterPath, pictures::kIcons> read_icons() {
 }  // namespace
 
 const QPainterPath& icon_path(Icon icon) {
-  static const std::array<QPainterPath, pictures::kIcons> paths = read_icons();
+  static const std::array<QPainterPath, scene::kIcons> paths = read_icons();
   return paths[static_cast<std::size_t>(icon)];
 }
 

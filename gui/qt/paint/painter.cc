@@ -5,8 +5,8 @@
 
 #include "gui/qt/paint/font_measurer.h"
 #include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/text_layout_cache.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/paint/text_layout_cache.h"
 
 namespace orrery::gui {
 namespace {
@@ -28,7 +28,7 @@ Qt::Alignment flags(Align align) {
 }
 
 void paint_words(QPainter& painter, const Shape& shape, const Theme& theme,
-                 const FontRuler& faces) {
+                 const FontMeasurer& faces) {
   painter.setPen(theme.color(shape.pen));
   painter.setFont(faces.font(shape.face));
   ShapedWords::shared().draw(painter, q(shape.at), flags(shape.align),
@@ -37,7 +37,7 @@ void paint_words(QPainter& painter, const Shape& shape, const Theme& theme,
 }
 
 void set_tools(QPainter& painter, const Shape& shape, const Theme& theme) {
-  if (shape.pen == Ink::None) {
+  if (shape.pen == Color::None) {
     painter.setPen(Qt::NoPen);
   } else {
     QPen pen(theme.color(shape.pen), shape.width);
@@ -50,7 +50,8 @@ void set_tools(QPainter& painter, const Shape& shape, const Theme& theme) {
     }
     painter.setPen(pen);
   }
-  painter.setBrush(shape.fill == Ink::None ? QBrush(Qt::NoBrush) : QBrush(theme.color(shape.fill)));
+  painter.setBrush(shape.fill == Color::None ? QBrush(Qt::NoBrush)
+                                             : QBrush(theme.color(shape.fill)));
 }
 
 // Boxes are drawn on pixel centres, so that a line of one pixel is one pixel.
@@ -62,13 +63,13 @@ QRectF crisp(const Rect& at) {
 void paint_hatch(QPainter& painter, const Shape& shape, const Theme& theme) {
   if (!shape.hatched) return;
   painter.setPen(Qt::NoPen);
-  painter.setBrush(QBrush(theme.color(Ink::Muted), Qt::BDiagPattern));
+  painter.setBrush(QBrush(theme.color(Color::Muted), Qt::BDiagPattern));
   painter.drawRect(q(shape.at));
 }
 
 void paint_round(QPainter& painter, const Shape& shape) {
   const double radius = std::min({shape.radius, shape.at.width() / 2, shape.at.height() / 2});
-  const QRectF at = shape.pen == Ink::None ? q(shape.at) : crisp(shape.at);
+  const QRectF at = shape.pen == Color::None ? q(shape.at) : crisp(shape.at);
   painter.drawRoundedRect(at, radius, radius);
 }
 
@@ -83,12 +84,12 @@ void paint_turned_icon(QPainter& painter, const Shape& shape, const Theme& theme
 }
 
 void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme,
-                 const FontRuler& faces) {
+                 const FontMeasurer& faces) {
   set_tools(painter, shape, theme);
   painter.setRenderHint(QPainter::Antialiasing, shape.kind != Shape::Kind::Box);
   switch (shape.kind) {
     case Shape::Kind::Box:
-      if (shape.pen == Ink::None) {
+      if (shape.pen == Color::None) {
         painter.fillRect(q(shape.at), theme.color(shape.fill));
       } else {
         painter.drawRect(crisp(shape.at));
@@ -110,7 +111,7 @@ void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme,
 
 // In the middle of a motion: pale, or emptied down to some height.
 void paint_passing(QPainter& painter, const Shape& shape, const Theme& theme,
-                   const FontRuler& faces) {
+                   const FontMeasurer& faces) {
   if (shape.alpha <= 0 || shape.drained >= 1) return;
   painter.save();
   painter.setOpacity(shape.alpha);
@@ -125,7 +126,7 @@ void paint_passing(QPainter& painter, const Shape& shape, const Theme& theme,
 }  // namespace
 
 void paint(QPainter& painter, const Picture& picture, const Theme& theme, const QRectF& visible) {
-  const FontRuler& faces = font_ruler(theme.scale());
+  const FontMeasurer& faces = font_measurer(theme.scale());
   const Rect seen = plain(visible);
   for (const Shape& shape : picture.shapes) {
     if (!reach(shape).intersects(seen)) continue;

@@ -13,12 +13,12 @@
 
 #include "gui/scene/base/geometry.h"
 
-namespace orrery::pictures {}
+namespace orrery::scene {}
 
 namespace orrery::gui {
 
 // What the window shows are pictures and what they are made of.
-using namespace pictures;
+using namespace scene;
 
 inline QString q(std::string_view words) {
   return QString::fromUtf8(words.data(), static_cast<qsizetype>(words.size()));

@@ -15,42 +15,42 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-struct RoleInk {
+struct RoleColor {
   QPalette::ColorRole role;
-  Ink ink;
+  Color color;
 };
 
-constexpr std::array<RoleInk, 18> kRoles{{
-    {QPalette::Window, Ink::Page},
-    {QPalette::WindowText, Ink::Text},
-    {QPalette::Base, Ink::Card},
-    {QPalette::AlternateBase, Ink::Page},
-    {QPalette::Text, Ink::Text},
-    {QPalette::Button, Ink::Card},
-    {QPalette::ButtonText, Ink::Text},
-    {QPalette::BrightText, Ink::Bad},
-    {QPalette::ToolTipBase, Ink::Card},
-    {QPalette::ToolTipText, Ink::Text},
-    {QPalette::PlaceholderText, Ink::Muted},
-    {QPalette::Link, Ink::Accent},
-    {QPalette::LinkVisited, Ink::Accent},
-    {QPalette::Highlight, Ink::SelectedTint},
-    {QPalette::HighlightedText, Ink::Text},
-    {QPalette::Mid, Ink::Frame},
-    {QPalette::Midlight, Ink::Faint},
-    {QPalette::Dark, Ink::Frame},
+constexpr std::array<RoleColor, 18> kRoles{{
+    {QPalette::Window, Color::Page},
+    {QPalette::WindowText, Color::Text},
+    {QPalette::Base, Color::Card},
+    {QPalette::AlternateBase, Color::Page},
+    {QPalette::Text, Color::Text},
+    {QPalette::Button, Color::Card},
+    {QPalette::ButtonText, Color::Text},
+    {QPalette::BrightText, Color::Bad},
+    {QPalette::ToolTipBase, Color::Card},
+    {QPalette::ToolTipText, Color::Text},
+    {QPalette::PlaceholderText, Color::Muted},
+    {QPalette::Link, Color::Accent},
+    {QPalette::LinkVisited, Color::Accent},
+    {QPalette::Highlight, Color::SelectedTint},
+    {QPalette::HighlightedText, Color::Text},
+    {QPalette::Mid, Color::Frame},
+    {QPalette::Midlight, Color::Faint},
+    {QPalette::Dark, Color::Frame},
 }};
 
 }  // namespace
 
 Theme::Theme(Mode mode, int scale_percent) : mode_(mode), scale_(qBound(80, scale_percent, 200)) {}
 
-QColor Theme::color(Ink ink) const {
-  return QColor::fromRgba(pictures::colour(ink, mode_));
+QColor Theme::color(Color color) const {
+  return QColor::fromRgba(scene::colour(color, mode_));
 }
 
 QFont Theme::font(Face face) const {
-  const pictures::Font row = pictures::type_of(face);
+  const scene::Font row = scene::type_of(face);
   QFont font(row.mono ? QStringList{u"DejaVu Sans Mono"_s}
                       : QStringList{u"Inter"_s, u"DejaVu Sans"_s});
   font.setStyleHint(row.mono ? QFont::Monospace : QFont::SansSerif);
@@ -67,16 +67,16 @@ Metrics Theme::metrics() const {
           .ch = normal.averageCharWidth(),
           .gap = 6.0 * scale_ / 100,
           .percent = scale_,
-          .ruler = &font_ruler(scale_)};
+          .measurer = &font_measurer(scale_)};
 }
 
 QPalette Theme::palette() const {
   QPalette out;
-  for (const RoleInk& row : kRoles) out.setColor(row.role, color(row.ink));
+  for (const RoleColor& row : kRoles) out.setColor(row.role, color(row.color));
   for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {
-    out.setColor(QPalette::Disabled, role, color(Ink::Frame));
+    out.setColor(QPalette::Disabled, role, color(Color::Frame));
   }
-  const QColor card = color(Ink::Card);
+  const QColor card = color(Color::Card);
   out.setColor(QPalette::Light, card.lighter(115));
   out.setColor(QPalette::Shadow, card.darker(200));
   return out;

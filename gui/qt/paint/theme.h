@@ -14,7 +14,7 @@ namespace orrery::gui {
 
 class Theme {
  public:
-  using Mode = pictures::Mode;
+  using Mode = scene::Mode;
 
   explicit Theme(Mode mode = Mode::Light, int scale_percent = 100);
 
@@ -22,7 +22,7 @@ class Theme {
 
   int scale() const { return scale_; }
 
-  QColor color(Ink ink) const;
+  QColor color(Color color) const;
   QFont font(Face face) const;
   Metrics metrics() const;
   QPalette palette() const;

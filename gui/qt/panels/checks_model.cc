@@ -13,24 +13,24 @@ using namespace Qt::Literals::StringLiterals;
 // Told by a sign and a word too, never by colour alone.
 struct LightSign {
   const char* sign;
-  Ink ink;
+  Color color;
 };
 
 LightSign sign_of(CheckLight::State state) {
   switch (state) {
-    case CheckLight::State::Holds: return {"\u2713", Ink::Good};
-    case CheckLight::State::Broken: return {"\u2717", Ink::Bad};
-    case CheckLight::State::Mended: return {"!", Ink::Warn};
+    case CheckLight::State::Holds: return {"\u2713", Color::Good};
+    case CheckLight::State::Broken: return {"\u2717", Color::Bad};
+    case CheckLight::State::Healed: return {"!", Color::Warn};
     case CheckLight::State::Unknown: break;
   }
-  return {"?", Ink::Muted};
+  return {"?", Color::Muted};
 }
 
 // What is broken stands first, then what was.
 std::vector<CheckLight> worst_first(std::vector<CheckLight> lights) {
   const auto rank = [](const CheckLight& light) {
     if (light.state == CheckLight::State::Broken) return 0;
-    return light.state == CheckLight::State::Mended ? 1 : 2;
+    return light.state == CheckLight::State::Healed ? 1 : 2;
   };
   std::ranges::stable_sort(lights, {}, rank);
   return lights;
@@ -41,7 +41,7 @@ QString words_of(const CheckLight& light) {
   if (light.state == CheckLight::State::Broken) {
     return q(light.name) + u": "_s + q(light.sentence) + since;
   }
-  if (light.state == CheckLight::State::Mended) {
+  if (light.state == CheckLight::State::Healed) {
     return q(light.name) + phrase(": holds again; it was broken") + since + u": "_s +
            q(light.sentence);
   }
@@ -80,14 +80,14 @@ QVariant ChecksModel::data(const QModelIndex& index, int role) const {
   const CheckLight& light = lights_[static_cast<std::size_t>(index.row())];
   if (role == StateRole) return static_cast<int>(light.state);
   if (role == Qt::ToolTipRole) {
-    const QString meaning = light.claim.empty()
+    const QString meaning = light.invariant.empty()
                                 ? q(light.meaning)
-                                : QString(q(light.claim) + u": "_s + q(light.meaning));
+                                : QString(q(light.invariant) + u": "_s + q(light.meaning));
     return light.sentence.empty() ? meaning : QString(meaning + u"\n"_s + q(light.sentence));
   }
   if (role == Qt::ForegroundRole) {
     return index.column() == Light || light.state == CheckLight::State::Broken
-               ? QVariant(theme_->color(sign_of(light.state).ink))
+               ? QVariant(theme_->color(sign_of(light.state).color))
                : QVariant();
   }
   if (role != Qt::DisplayRole) return {};
@@ -96,8 +96,8 @@ QVariant ChecksModel::data(const QModelIndex& index, int role) const {
 }
 
 QVariant ChecksModel::own_data(int column, int role) const {
-  if (role == Qt::ForegroundRole) return theme_->color(Ink::Muted);
-  if (role == Qt::DisplayRole && column == Claim)
+  if (role == Qt::ForegroundRole) return theme_->color(Color::Muted);
+  if (role == Qt::DisplayRole && column == Invariant)
     return phrase("Your own: always together: \u2026");
   if (role == Qt::ToolTipRole) {
     return phrase("A condition that shall always hold; its light stands here then.");

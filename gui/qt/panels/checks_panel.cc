@@ -3,33 +3,33 @@
 #include <QHeaderView>
 #include <QPainter>
 
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
 #include "gui/qt/panels/row_style.h"
 
 namespace orrery::gui {
 namespace {
 
-constexpr double kClaimHeight = 27;
+constexpr double kInvariantHeight = 27;
 constexpr double kLightSize = 16;
 constexpr double kLightColumn = 36;
 
 struct LightLook {
   Icon icon;
-  Ink fill;
+  Color fill;
 };
 
 LightLook look_of(CheckLight::State state) {
   switch (state) {
-    case CheckLight::State::Holds: return {Icon::Check, Ink::Good};
-    case CheckLight::State::Broken: return {Icon::Cross, Ink::Bad};
-    case CheckLight::State::Mended: return {Icon::Check, Ink::Warn};
-    case CheckLight::State::Unknown: return {Icon::Dots, Ink::Frame};
+    case CheckLight::State::Holds: return {Icon::Check, Color::Good};
+    case CheckLight::State::Broken: return {Icon::Cross, Color::Bad};
+    case CheckLight::State::Healed: return {Icon::Check, Color::Warn};
+    case CheckLight::State::Unknown: return {Icon::Dots, Color::Frame};
   }
-  return {Icon::Dots, Ink::Frame};
+  return {Icon::Dots, Color::Frame};
 }
 
 // A sign in a circle; the model's text says the same for whoever reads it aloud.
@@ -41,16 +41,16 @@ class LightDelegate : public RowDelegate {
              const QModelIndex& index) const override {
     const QVariant state = index.data(ChecksModel::StateRole);
     const QPointF centre(option.rect.left() + scaled(theme(), 22),
-                         option.rect.top() + scaled(theme(), kClaimHeight / 2));
+                         option.rect.top() + scaled(theme(), kInvariantHeight / 2));
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     const double size = scaled(theme(), kLightSize);
     if (!state.isValid()) {
-      paint_icon(*painter, Icon::Plus, square_at(centre, size * 0.8), theme().color(Ink::Accent));
+      paint_icon(*painter, Icon::Plus, square_at(centre, size * 0.8), theme().color(Color::Accent));
     } else {
       const LightLook look = look_of(static_cast<CheckLight::State>(state.toInt()));
       paint_circle(*painter, centre, size / 2, theme().color(look.fill));
-      paint_icon(*painter, look.icon, square_at(centre, size * 0.62), theme().color(Ink::Card),
+      paint_icon(*painter, look.icon, square_at(centre, size * 0.62), theme().color(Color::Card),
                  scaled(theme(), 2));
     }
     painter->restore();
@@ -65,8 +65,8 @@ ChecksPanel::ChecksPanel(Session* session, const Theme* theme, QWidget* parent)
       theme_(theme),
       model_(new ChecksModel(session, theme, this)) {
   setModel(model_);
-  setItemDelegate(new RowDelegate(theme, kClaimHeight, this));
-  setItemDelegateForColumn(ChecksModel::Light, new LightDelegate(theme, kClaimHeight, this));
+  setItemDelegate(new RowDelegate(theme, kInvariantHeight, this));
+  setItemDelegateForColumn(ChecksModel::Light, new LightDelegate(theme, kInvariantHeight, this));
   make_calm(*this);
   setShowGrid(false);
   setWordWrap(true);
@@ -77,8 +77,8 @@ ChecksPanel::ChecksPanel(Session* session, const Theme* theme, QWidget* parent)
   horizontalHeader()->setStretchLastSection(true);
   verticalHeader()->hide();
   verticalHeader()->setMinimumSectionSize(8);
-  new Freshener(this, session_, {&Session::cursor_moved, &Session::console_changed},
-                [this] { refresh(); });
+  new RefreshCoalescer(this, session_, {&Session::cursor_moved, &Session::console_changed},
+                       [this] { refresh(); });
   connect(this, &QAbstractItemView::clicked, this, &ChecksPanel::open_row);
 }
 

@@ -1,5 +1,5 @@
 // ChecksPanel: the claims with their lights; below them the way to one's own.
-//   used by: EngineView, inside_panels.h    uses: ChecksModel, row_style.h
+//   used by: DebuggerView, inside_panels.h    uses: ChecksModel, row_style.h
 #pragma once
 
 #include <QTableView>

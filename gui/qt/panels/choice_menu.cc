@@ -2,10 +2,10 @@
 
 namespace orrery::gui {
 
-void add_choices(QMenu& menu, const std::vector<pictures::Choice>& rows, const Theme& theme,
-                 const std::function<void(const pictures::Choice&)>& act) {
-  for (const pictures::Choice& row : menu_rows(rows)) {
-    const QIcon icon = widget_icon(row.icon, theme.color(Ink::Muted));
+void add_choices(QMenu& menu, const std::vector<scene::Choice>& rows, const Theme& theme,
+                 const std::function<void(const scene::Choice&)>& act) {
+  for (const scene::Choice& row : menu_rows(rows)) {
+    const QIcon icon = widget_icon(row.icon, theme.color(Color::Muted));
     // An ampersand that a user typed is no mnemonic.
     QString words = q(row.words);
     words.replace(u'&', QStringLiteral("&&"));

@@ -13,7 +13,7 @@
 namespace orrery::gui {
 
 // Adds a row for each choice, at most kMenuRows of them and then "More"; `act` gets the one that was taken.
-void add_choices(QMenu& menu, const std::vector<pictures::Choice>& rows, const Theme& theme,
-                 const std::function<void(const pictures::Choice&)>& act);
+void add_choices(QMenu& menu, const std::vector<scene::Choice>& rows, const Theme& theme,
+                 const std::function<void(const scene::Choice&)>& act);
 
 }  // namespace orrery::gui

@@ -5,8 +5,8 @@
 #include <QKeyEvent>
 #include <QScrollBar>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -25,19 +25,19 @@ QString common_start(const std::vector<std::string>& words) {
 
 struct LineLook {
   const char* sign;  // before the words, in its own colour
-  Ink sign_ink;
-  Ink ink;
+  Color sign_color;
+  Color color;
 };
 
 // What was typed stands out; its answers stand below it, set off.
 LineLook look_of(ConsoleLine::Kind kind) {
   switch (kind) {
-    case ConsoleLine::Kind::Command: return {"> ", Ink::Accent, Ink::Text};
-    case ConsoleLine::Kind::Output: return {"", Ink::Muted, Ink::Muted};
-    case ConsoleLine::Kind::Error: return {"\u2717 ", Ink::Bad, Ink::Bad};
-    case ConsoleLine::Kind::Note: return {"", Ink::Muted, Ink::Muted};
+    case ConsoleLine::Kind::Command: return {"> ", Color::Accent, Color::Text};
+    case ConsoleLine::Kind::Output: return {"", Color::Muted, Color::Muted};
+    case ConsoleLine::Kind::Error: return {"\u2717 ", Color::Bad, Color::Bad};
+    case ConsoleLine::Kind::Note: return {"", Color::Muted, Color::Muted};
   }
-  return {"", Ink::Text, Ink::Text};
+  return {"", Color::Text, Color::Text};
 }
 
 }  // namespace
@@ -122,7 +122,7 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
       session_(session),
       theme_(theme),
       log_(new ConsoleLog(this)),
-      prompt_(new Label(theme, Face::Mono, Ink::Accent, this, u">"_s)),
+      prompt_(new Label(theme, Face::Mono, Color::Accent, this, u">"_s)),
       line_(new CommandLine(session, this)) {
   auto* column = new_column(this);
   column->addWidget(log_);
@@ -166,9 +166,9 @@ void ConsolePanel::append_new() {
     end.movePosition(QTextCursor::End);
     if (!log_->document()->isEmpty()) end.insertBlock();
     QTextCharFormat format;
-    format.setForeground(theme_->color(look.sign_ink));
+    format.setForeground(theme_->color(look.sign_color));
     end.insertText(q(look.sign), format);
-    format.setForeground(theme_->color(look.ink));
+    format.setForeground(theme_->color(look.color));
     end.insertText(line.text, format);
   }
   log_->to_end();

@@ -6,8 +6,8 @@
 #include <QPlainTextEdit>
 #include <QWidget>
 
-#include "gui/session/session.h"
 #include "gui/qt/controls/label.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 

@@ -56,7 +56,7 @@ QVariant InspectorModel::data(const QModelIndex& index, int role) const {
     return theme_->color(tint(node.change));
   }
   if (role == Qt::ForegroundRole) {
-    return theme_->color(index.column() == Value ? Ink::Text : Ink::Muted);
+    return theme_->color(index.column() == Value ? Color::Text : Color::Muted);
   }
   if (role == Qt::FontRole) return theme_->font(Face::Label);
   if (role == Qt::ToolTipRole) return QString(q(node.name) + u": "_s + q(node.value));

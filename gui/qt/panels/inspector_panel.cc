@@ -6,9 +6,9 @@
 #include <QHeaderView>
 #include <QTabBar>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
 
 namespace orrery::gui {
@@ -38,17 +38,18 @@ InspectorPanel::InspectorPanel(Session* session, const Theme* theme, QWidget* pa
       tree_(new RowTree(theme, this)),
       why_(new QLabel(this)),
       guards_(new QListWidget(this)),
-      bytes_title_(new Label(theme, Face::LabelStrong, Ink::Muted, this, phrase("Its bytes"))),
+      bytes_title_(new Label(theme, Face::LabelStrong, Color::Muted, this, phrase("Its bytes"))),
       bytes_(new QPlainTextEdit(this)),
-      freshener_(new Freshener(this, session, {&Session::cursor_moved, &Session::selection_changed},
-                               [this] { refresh(); })) {
+      refresher_(new RefreshCoalescer(this, session,
+                                      {&Session::cursor_moved, &Session::selection_changed},
+                                      [this] { refresh(); })) {
   setDocumentMode(true);
   tabBar()->setDrawBase(false);
   tabBar()->setFocusPolicy(Qt::TabFocus);
   addTab(make_thing_page(), phrase("What it is"));
   addTab(make_why_page(), phrase("Why?"));
   restyle();
-  connect(this, &QTabWidget::currentChanged, this, [this] { freshener_->mark(); });
+  connect(this, &QTabWidget::currentChanged, this, [this] { refresher_->mark(); });
   on_events(this, {QEvent::PaletteChange}, [this] { restyle(); });
 }
 
@@ -86,9 +87,9 @@ QWidget* InspectorPanel::make_why_page() {
 
 // Words with a line below the one that is seen, as on the cards.
 void InspectorPanel::restyle() {
-  const QString accent = theme_->color(Ink::Accent).name();
-  const QString text = theme_->color(Ink::Text).name();
-  const QString muted = theme_->color(Ink::Muted).name();
+  const QString accent = theme_->color(Color::Accent).name();
+  const QString text = theme_->color(Color::Text).name();
+  const QString muted = theme_->color(Color::Muted).name();
   const QString look =
       u"QTabBar::tab { border: none; border-bottom: 2px solid transparent; color: %1;"
       " padding: 5px 1px 3px 1px; margin: 0 10px; }"
@@ -157,8 +158,8 @@ void InspectorPanel::refresh_why() {
     auto* row = new QListWidgetItem(
         (guard.held ? u"\u2713 "_s : u"\u2717 "_s) + q(guard_words(guard)), guards_);
     row->setToolTip(u"%1:%2  %3"_s.arg(q(guard.file), q(guard.line), q(guard.function)));
-    row->setForeground(theme_->color(guard.held ? Ink::Text : Ink::Bad));
-    if (static_cast<int>(i) == why.deciding) row->setBackground(theme_->color(Ink::SelectedTint));
+    row->setForeground(theme_->color(guard.held ? Color::Text : Color::Bad));
+    if (static_cast<int>(i) == why.deciding) row->setBackground(theme_->color(Color::SelectedTint));
   }
   for (const std::string& note : why.notes) guards_->addItem(q(note));
 }

@@ -1,5 +1,5 @@
 // InspectorPanel: the chosen thing as a tree, with its bytes below, and why the last step went as it did.
-//   used by: EngineView, inside_panels.h    uses: InspectorModel, Session, row_style.h
+//   used by: DebuggerView, inside_panels.h    uses: InspectorModel, Session, row_style.h
 #pragma once
 
 #include <QLabel>
@@ -7,14 +7,14 @@
 #include <QPlainTextEdit>
 #include <QTabWidget>
 
-#include "gui/session/session.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/panels/inspector_model.h"
 #include "gui/qt/panels/row_style.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 
-class Freshener;
+class RefreshCoalescer;
 
 class InspectorPanel : public QTabWidget {
   Q_OBJECT
@@ -52,7 +52,7 @@ class InspectorPanel : public QTabWidget {
   QListWidget* guards_;
   Label* bytes_title_;
   QPlainTextEdit* bytes_;
-  Freshener* freshener_;
+  RefreshCoalescer* refresher_;
   Bytes shown_bytes_;
 };
 

@@ -183,7 +183,7 @@ QVariant NextStepsModel::group_data(const NextGroup& group, int column, int role
     return QString(group.title + u"  "_s + q(group.rows.size()));
   }
   if (role == Qt::FontRole) return theme_->font(Face::LabelStrong);
-  if (role == Qt::ForegroundRole) return theme_->color(Ink::Muted);
+  if (role == Qt::ForegroundRole) return theme_->color(Color::Muted);
   if (role == CommandRole) return QString();
   return {};
 }
@@ -196,9 +196,9 @@ QVariant NextStepsModel::row_data(const NextRow& row, int column, int role) cons
   if (role == Qt::FontRole) return theme_->font(column == Who ? Face::LabelStrong : Face::Label);
   if (role == Qt::ForegroundRole) {
     const bool is_quiet = column == Key || column == Due || row.command.isEmpty();
-    return theme_->color(is_quiet ? Ink::Muted : Ink::Text);
+    return theme_->color(is_quiet ? Color::Muted : Color::Text);
   }
-  if (role == Qt::BackgroundRole && row.is_default) return theme_->color(Ink::SelectedTint);
+  if (role == Qt::BackgroundRole && row.is_default) return theme_->color(Color::SelectedTint);
   if (role == Qt::TextAlignmentRole) {
     return int((column == Due ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
   }

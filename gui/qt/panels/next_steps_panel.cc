@@ -7,9 +7,9 @@
 #include <QScrollBar>
 #include <QSignalBlocker>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
 
 namespace orrery::gui {
@@ -53,8 +53,8 @@ NextStepsPanel::NextStepsPanel(Session* session, const Theme* theme, QWidget* pa
 }
 
 void NextStepsPanel::connect_all() {
-  new Freshener(this, session_, {&Session::cursor_moved, &Session::history_changed},
-                [this] { refresh(); });
+  new RefreshCoalescer(this, session_, {&Session::cursor_moved, &Session::history_changed},
+                       [this] { refresh(); });
   // Both a double click and Enter arrive as `activated` or `doubleClicked`, depending on the platform's style.
   connect(view_, &QTreeView::doubleClicked, this, &NextStepsPanel::perform);
   connect(view_, &QTreeView::clicked, this, [this](const QModelIndex& index) {

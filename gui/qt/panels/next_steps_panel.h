@@ -1,5 +1,5 @@
 // NextStepsPanel: the list of what may happen; Enter or a double click makes it happen, a single click never.
-//   used by: EngineView, inside_panels.h    uses: NextStepsModel, row_style.h
+//   used by: DebuggerView, inside_panels.h    uses: NextStepsModel, row_style.h
 #pragma once
 
 #include <QLineEdit>

@@ -13,13 +13,13 @@
 #include <QScrollBar>
 #include <QToolTip>
 
+#include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/paint/glossary.h"
 #include "gui/qt/paint/painter.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/base/animation.h"
-#include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/panels/accessible_picture.h"
 #include "gui/qt/panels/choice_menu.h"
+#include "gui/scene/base/animation.h"
 
 namespace orrery::gui {
 
@@ -182,7 +182,7 @@ void PicturePanel::paintEvent(QPaintEvent*) {
   if (focused_ < 0 || !hasFocus() || is_marked_as_chosen()) return;
   painter.setRenderHint(QPainter::Antialiasing, false);
   painter.setBrush(Qt::NoBrush);
-  painter.setPen(QPen(theme_->color(Ink::Accent), 2));
+  painter.setPen(QPen(theme_->color(Color::Accent), 2));
   const Item& one = picture_.items[static_cast<std::size_t>(focused_)];
   if (one.area.empty()) {
     painter.drawLine(q(one.along));
@@ -309,7 +309,7 @@ void PicturePanel::contextMenuEvent(QContextMenuEvent* event) {
     if (!choices.rows.empty()) {
       menu->addSection(q(choices.title));
       add_choices(*menu, choices.rows, *theme_,
-                  [this](const pictures::Choice& choice) { session_->take(choice); });
+                  [this](const scene::Choice& choice) { session_->take(choice); });
     } else if (!one.command.empty()) {
       menu->addAction(q(one.command), this, [this, one] { session_->execute(q(one.command)); });
     }

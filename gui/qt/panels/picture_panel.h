@@ -34,12 +34,12 @@ class PicturePanel : public QAbstractScrollArea {
   Q_OBJECT
 
  public:
-  using Follow = pictures::Follow;
+  using Follow = scene::Follow;
 
   PicturePanel(Session* session, const Theme* theme, Draw draw, Follow follow, QWidget* parent);
 
   // What lies behind the picture.
-  void set_ground(Ink ground) { ground_ = ground; }
+  void set_ground(Color ground) { ground_ = ground; }
   void hide_bars();
   // On the stage Up and Down alone go from thing to thing, and a click beside all of them chooses nothing.
   void set_stage(bool is_stage) { is_stage_ = is_stage; }
@@ -105,7 +105,7 @@ class PicturePanel : public QAbstractScrollArea {
   int place_ = 0;  // of the last one that had it: where the arrows go on when it is gone
   int pressed_ = -1;
   bool came_by_key_ = true;  // the focus
-  Ink ground_ = Ink::Card;
+  Color ground_ = Color::Card;
   bool is_stage_ = false;
   Motion motion_ = Motion::None;
   bool cursor_moved_ = false;  // since the picture was made

@@ -3,33 +3,33 @@
 #include <QEvent>
 #include <QWidget>
 
-#include "gui/session/session.h"
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 
-Freshener::Freshener(QWidget* widget, const Session* session,
-                     std::initializer_list<void (Session::*)()> changes,
-                     std::function<void()> refresh)
+RefreshCoalescer::RefreshCoalescer(QWidget* widget, const Session* session,
+                                   std::initializer_list<void (Session::*)()> changes,
+                                   std::function<void()> refresh)
     : QObject(widget), widget_(widget), refresh_(std::move(refresh)) {
   widget->installEventFilter(this);
-  for (const auto change : changes) connect(session, change, this, &Freshener::mark);
+  for (const auto change : changes) connect(session, change, this, &RefreshCoalescer::mark);
 }
 
-void Freshener::mark() {
+void RefreshCoalescer::mark() {
   due_ = true;
   if (posted_ || !widget_->isVisible()) return;
   posted_ = true;
   QMetaObject::invokeMethod(this, [this] { run(); }, Qt::QueuedConnection);
 }
 
-bool Freshener::eventFilter(QObject* watched, QEvent* event) {
+bool RefreshCoalescer::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() == QEvent::Show) run();
   if (is_new_look(event)) mark();
   return QObject::eventFilter(watched, event);
 }
 
-void Freshener::run() {
+void RefreshCoalescer::run() {
   posted_ = false;
   if (!due_) return;
   due_ = false;

@@ -1,4 +1,4 @@
-// Freshener: calls a widget's refresh once per round of events, and only while the widget is seen.
+// RefreshCoalescer: calls a widget's refresh once per round of events, and only while the widget is seen.
 //   used by: every panel that is made of Qt's own widgets    uses: Session
 //   ideas:   signals, a new palette and a new font only mark; a hidden panel catches up when it is shown.
 #pragma once
@@ -14,11 +14,12 @@ namespace orrery::gui {
 
 class Session;
 
-class Freshener : public QObject {
+class RefreshCoalescer : public QObject {
  public:
   // The widget owns it. Each of these signals of the session marks it.
-  Freshener(QWidget* widget, const Session* session,
-            std::initializer_list<void (Session::*)()> changes, std::function<void()> refresh);
+  RefreshCoalescer(QWidget* widget, const Session* session,
+                   std::initializer_list<void (Session::*)()> changes,
+                   std::function<void()> refresh);
 
   void mark();
 

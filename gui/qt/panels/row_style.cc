@@ -3,9 +3,9 @@
 #include <QHeaderView>
 #include <QPainter>
 
-#include "gui/qt/paint/text_layout_cache.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/text_layout_cache.h"
 
 namespace orrery::gui {
 
@@ -54,8 +54,8 @@ void RowTree::drawRow(QPainter* painter, const QStyleOptionViewItem& option,
   if (is_chosen || ground.isValid()) {
     painter->save();
     paint_box(*painter, QRectF(option.rect).adjusted(4.5, 1.5, -4.5, -1.5), 5,
-              is_chosen ? theme_->color(Ink::SelectedTint) : ground.value<QColor>(),
-              is_chosen ? QPen(theme_->color(Ink::Accent), 1) : QPen(Qt::NoPen));
+              is_chosen ? theme_->color(Color::SelectedTint) : ground.value<QColor>(),
+              is_chosen ? QPen(theme_->color(Color::Accent), 1) : QPen(Qt::NoPen));
     painter->restore();
   }
   QTreeView::drawRow(painter, option, index);

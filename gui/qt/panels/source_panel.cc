@@ -2,8 +2,8 @@
 
 #include <QTextBlock>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
@@ -27,7 +27,7 @@ SourcePanel::SourcePanel(Session* session, const Theme* theme, QWidget* parent)
   text_->setLineWrapMode(QPlainTextEdit::NoWrap);
   text_->setFrameShape(QFrame::NoFrame);
   text_->setAccessibleName(phrase("source of the deciding condition"));
-  new Freshener(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
+  new RefreshCoalescer(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
 }
 
 void SourcePanel::refresh() {
@@ -39,19 +39,19 @@ void SourcePanel::refresh() {
     return;
   }
   const GuardRecord& guard = why.guards[static_cast<std::size_t>(why.deciding)];
-  title_->setText(u"%1:%2   %3"_s.arg(q(guard.file), q(guard.line), q(guard.claim)));
+  title_->setText(u"%1:%2   %3"_s.arg(q(guard.file), q(guard.line), q(guard.description)));
   show_file(q(guard.file), static_cast<int>(guard.line));
 }
 
 void SourcePanel::show_file(const QString& file, int line) {
   if (file != shown_) {
-    const auto bytes = host::read_file(host::share_folder() + "/" + file.toStdString());
+    const auto bytes = platform::read_file(platform::share_folder() + "/" + file.toStdString());
     text_->setPlainText(bytes ? q(*bytes) : q(bytes.error().detail));
     shown_ = file;
   }
   const QTextBlock block = text_->document()->findBlockByNumber(line - 1);
   QTextEdit::ExtraSelection mark;
-  mark.format.setBackground(theme_->color(Ink::ChangedTint));
+  mark.format.setBackground(theme_->color(Color::ChangedTint));
   mark.format.setProperty(QTextFormat::FullWidthSelection, true);
   mark.cursor = QTextCursor(block);
   text_->setExtraSelections({mark});

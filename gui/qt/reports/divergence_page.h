@@ -1,4 +1,4 @@
-// PartedPage: opened members that have parted: where in their logs, in which keys, why, and what to do about it.
+// DivergencePage: opened members that have parted: where in their logs, in which keys, why, and what to do about it.
 //   used by: MainWindow    uses: divergence_picture.h, datadir (diagnosis.h), PicturePanel
 //   ideas:   it says what `orrery open` says, word for word; commands can be selected and copied.
 #pragma once
@@ -6,18 +6,18 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
-#include "tools/diagnose/diagnosis.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "tools/diagnose/diagnosis.h"
 
 namespace orrery::gui {
 
-class PartedPage : public QScrollArea {
+class DivergencePage : public QScrollArea {
   Q_OBJECT
 
  public:
-  PartedPage(Session* session, const Theme* theme, QWidget* parent);
+  DivergencePage(Session* session, const Theme* theme, QWidget* parent);
 
   void show_account(const datadir::Account& account);
 
@@ -38,7 +38,7 @@ class PartedPage : public QScrollArea {
 
  private:
   void lay_out();
-  Label* say(QVBoxLayout* column, Face face, Ink ink, const QString& words);
+  Label* say(QVBoxLayout* column, Face face, Color color, const QString& words);
   void show_keys(const datadir::KeyTable& keys);
   void show_advice(const datadir::Account& account);
 

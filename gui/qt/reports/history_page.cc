@@ -26,11 +26,11 @@ bool holds_history(const QString& path) {
 }
 
 HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Ink::Card}, parent),
+    : Surface(theme, {Color::Card}, parent),
       session_(session),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Back"), this)),
-      title_(new Label(theme, Face::Name, Ink::Text, this)),
-      verdict_(new WrappedLabel(theme, Face::Body, Ink::Text, this)),
+      title_(new Label(theme, Face::Name, Color::Text, this)),
+      verdict_(new WrappedLabel(theme, Face::Body, Color::Text, this)),
       next_(new Button(theme, Button::Kind::Primary, Icon::Forward, {}, this)),
       farther_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("See more of it"), this)),
       nearer_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("See it larger"), this)),
@@ -43,7 +43,7 @@ HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
                                         .moment = moment_});
           },
           PicturePanel::Follow::Nothing, this)),
-      words_(new WrappedLabel(theme, Face::Body, Ink::Muted, this)) {
+      words_(new WrappedLabel(theme, Face::Body, Color::Muted, this)) {
   lay_out();
   show_plan({});
   title_->setText(phrase("No history is open. File > Open opens one."));
@@ -71,7 +71,7 @@ void HistoryPage::lay_out() {
 }
 
 Result<void> HistoryPage::open(const QString& file) {
-  const auto bytes = host::read_file(file.toStdString());
+  const auto bytes = platform::read_file(file.toStdString());
   if (!bytes) return fail(bytes.error());
   auto history = checks::read_history(file.toStdString(), lang::utf8_text(*bytes));
   if (!history) return fail(history.error());
@@ -86,10 +86,13 @@ Result<void> HistoryPage::open(const QString& file) {
 
 void HistoryPage::judge() {
   checks::HistoryVerdict verdict;
-  session_->work(phrase("An order that fits every answer is looked for."), [&](Patience patience) {
-    const auto go_on = [](void* whose) { return static_cast<const Patience*>(whose)->lasts(0, 0); };
-    verdict = checks::judge(history_, {.go_on = go_on, .whose = &patience});
-  });
+  session_->work(phrase("An order that fits every answer is looked for."),
+                 [&](ProgressCallback progress_callback) {
+                   const auto go_on = [](void* whose) {
+                     return static_cast<const ProgressCallback*>(whose)->lasts(0, 0);
+                   };
+                   verdict = checks::judge(history_, {.go_on = go_on, .whose = &progress_callback});
+                 });
   show_plan(std::move(verdict));
   verdict_->setText(q(checks::to_text(plan_.verdict)));
   if (!plan_.misfits.empty()) show_next();
@@ -110,7 +113,7 @@ void HistoryPage::show_next() {
   const auto count = static_cast<int>(plan_.operations.size());
   for (int i = 1; i <= count; ++i) {
     const int at = (shown_ + i) % count;
-    if (plan_.operations[static_cast<std::size_t>(at)].misfit < 0) continue;
+    if (plan_.operations[static_cast<std::size_t>(at)].order_violation < 0) continue;
     panel_->choose(at);
     return;
   }

@@ -6,11 +6,11 @@
 #include <QWidget>
 
 #include "base/result.h"
-#include "gui/scene/timeline/history_picture.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/scene/timeline/history_picture.h"
 
 namespace orrery::gui {
 
@@ -32,7 +32,7 @@ class HistoryPage : public Surface {
   // By itself, for a file: all of it, with name, verdict and legend.
   Picture whole() const;
 
-  const HistoryPlan& plan() const { return plan_; }
+  const HistoryLayout& plan() const { return plan_; }
   PicturePanel* panel() { return panel_; }
   Button* back() { return back_; }
   Button* next() { return next_; }
@@ -54,7 +54,7 @@ class HistoryPage : public Surface {
   Session* session_;
   QString name_;
   checks::History history_;
-  HistoryPlan plan_;
+  HistoryLayout plan_;
   double moment_ = 0;  // HistoryFrame's
   int shown_ = -1;     // the operation that was shown last
   Button* back_;

@@ -8,12 +8,12 @@
 #include <QKeyEvent>
 #include <QPainter>
 
-#include "gui/qt/paint/font_measurer.h"
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/font_measurer.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 
@@ -35,8 +35,8 @@ QSizeF wrapped(const Theme& theme, Face face, const QString& words, double width
 void paint_disc(QPainter& painter, const Theme& theme, Icon icon, double middle, bool first) {
   const QPointF centre(scaled(theme, 44), middle);
   paint_circle(painter, centre, scaled(theme, 22),
-               theme.color(first ? Ink::OnAccent : Ink::SelectedTint));
-  paint_icon(painter, icon, square_at(centre, scaled(theme, 18)), theme.color(Ink::Accent));
+               theme.color(first ? Color::OnAccent : Color::SelectedTint));
+  paint_icon(painter, icon, square_at(centre, scaled(theme, 18)), theme.color(Color::Accent));
 }
 
 }  // namespace
@@ -59,13 +59,13 @@ bool Card::is_marked() const {
   return (hasFocus() && by_key_) || underMouse() || isDown();
 }
 
-void Card::paint_frame(QPainter& painter, Ink fill) {
+void Card::paint_frame(QPainter& painter, Color fill) {
   const bool marked = is_marked();
-  const bool filled = fill != Ink::Card;
+  const bool filled = fill != Color::Card;
   paint_box(painter, inside_of(this, 1), 10, theme_->color(fill),
-            QPen(theme_->color(marked   ? (filled ? Ink::Text : Ink::Accent)
+            QPen(theme_->color(marked   ? (filled ? Color::Text : Color::Accent)
                                : filled ? fill
-                                        : Ink::Line),
+                                        : Color::Line),
                  marked ? 2 : 1));
 }
 
@@ -105,15 +105,15 @@ QSize Invitation::minimumSizeHint() const {
 
 void Invitation::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  paint_frame(painter, first_ ? Ink::Accent : Ink::Card);
+  paint_frame(painter, first_ ? Color::Accent : Color::Card);
   paint_disc(painter, *theme_, icon_, height() / 2.0, first_);
   const double left = scaled(*theme_, kWordsLeft);
   const double wide = width() - left - scaled(*theme_, 14);
   const double title = wrapped(*theme_, Face::Name, text(), wide).height();
   const double top = (height() - words_size(width()).height()) / 2;
-  paint_text(painter, *theme_, Face::Name, first_ ? Ink::OnAccent : Ink::Text,
+  paint_text(painter, *theme_, Face::Name, first_ ? Color::OnAccent : Color::Text,
              QRectF(left, top, wide, title + 2), Qt::TextWordWrap, text());
-  paint_text(painter, *theme_, Face::Body, first_ ? Ink::OnAccent : Ink::Muted,
+  paint_text(painter, *theme_, Face::Body, first_ ? Color::OnAccent : Color::Muted,
              QRectF(left, top + title + 4, wide, height()), Qt::TextWordWrap, more_);
 }
 
@@ -125,7 +125,7 @@ RecentCard::RecentCard(const Theme* theme, QWidget* parent)
       new_cluster_(new Button(theme, Button::Kind::Link, Icon::None, phrase("New cluster"), this)) {
   column_->setSpacing(0);
   auto* head = new QHBoxLayout;
-  auto* title = new Label(theme, Face::Name, Ink::Text, this, phrase("Recent"));
+  auto* title = new Label(theme, Face::Name, Color::Text, this, phrase("Recent"));
   title->setIndent(4);
   head->addWidget(title, 1);
   head->addWidget(new_cluster_);
@@ -198,15 +198,15 @@ int LabCard::heightForWidth(int width) const {
 
 void LabCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  if (is_marked()) paint_frame(painter, Ink::Card);
+  if (is_marked()) paint_frame(painter, Color::Card);
   const double left = scaled(*theme_, kLabName);
   const double top = scaled(*theme_, 4);
   const double room = width() - left - kLabSide;
-  const double line = font_ruler(theme_->scale()).height(Face::Body);
-  paint_text(painter, *theme_, Face::BodyStrong, Ink::Accent,
+  const double line = font_measurer(theme_->scale()).height(Face::Body);
+  paint_text(painter, *theme_, Face::BodyStrong, Color::Accent,
              QRectF(0, top, left - scaled(*theme_, 8), line), Qt::AlignRight,
              QString::number(words_.number));
-  paint_text(painter, *theme_, Face::Body, Ink::Text, QRectF(left, top, room, height()),
+  paint_text(painter, *theme_, Face::Body, Color::Text, QRectF(left, top, room, height()),
              Qt::TextWordWrap, words_.name);
   paint_parts(painter, QRectF(left, height() - scaled(*theme_, 9), room, scaled(*theme_, 4)));
 }
@@ -218,8 +218,8 @@ void LabCard::paint_parts(QPainter& painter, const QRectF& room) const {
     const bool done = i < words_.done;
     const double x = room.left() + static_cast<double>(i) * (wide + gap);
     paint_box(painter, QRectF(x, room.top(), wide, room.height()), 2,
-              theme_->color(done ? Ink::Good : Ink::Faint),
-              QPen(theme_->color(done ? Ink::Good : Ink::Wire), 1));
+              theme_->color(done ? Color::Good : Color::Faint),
+              QPen(theme_->color(done ? Color::Good : Color::Wire), 1));
   }
 }
 

@@ -6,10 +6,10 @@
 
 #include <QVBoxLayout>
 
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/theme.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/surface.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/theme.h"
 
 namespace orrery::gui {
 
@@ -24,7 +24,7 @@ class Card : public Pressable {
   void focusOutEvent(QFocusEvent* event) override;
   // Pointed at, pressed, or chosen by key.
   bool is_marked() const;
-  void paint_frame(QPainter& painter, Ink fill);
+  void paint_frame(QPainter& painter, Color fill);
 
  private:
   bool by_key_ = false;

@@ -4,11 +4,11 @@
 
 #include <QPainter>
 
+#include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/painter.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/stage/votes.h"
-#include "gui/qt/controls/text_size.h"
 
 namespace orrery::gui {
 namespace {
@@ -95,7 +95,8 @@ void Election::paintEvent(QPaintEvent*) {
   }
   const double left = all.width() - scaled(*theme_, kVotesBeside) - kMargin;
   paint_stage(painter, all.adjusted(0, 0, left - all.width(), 0));
-  painter.fillRect(QRectF(left, kMargin, 1, all.height() - 2 * kMargin), theme_->color(Ink::Line));
+  painter.fillRect(QRectF(left, kMargin, 1, all.height() - 2 * kMargin),
+                   theme_->color(Color::Line));
   paint_votes(painter, QRectF(left + kMargin, kMargin, all.width() - left - 1.5 * kMargin,
                               all.height() - 2 * kMargin));
 }

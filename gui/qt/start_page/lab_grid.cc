@@ -5,11 +5,11 @@
 
 #include <QRegularExpression>
 
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/session/lab.h"
 #include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/surface.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/session/lab.h"
 #include "platform/files.h"
 
 namespace orrery::gui {
@@ -44,7 +44,7 @@ int minutes_of(const QString& text) {
 
 ShelfLab read_shelf_lab(const lab::Lab& lab) {
   const QString folder = q(lab.folder).section(u'/', -1);
-  const OpenLab head = lab_head(folder, q(host::read_file(lab.text()).value_or("")));
+  const OpenLab head = lab_head(folder, q(platform::read_file(lab.text()).value_or("")));
   return {.path = q(lab.folder),
           .folder = folder,
           .name = with_capital(head.name),
@@ -66,7 +66,7 @@ const std::vector<ShelfLab>& shelf_labs() {
   return labs;
 }
 
-Shelf::Shelf(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(theme) {
+LabGrid::LabGrid(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(theme) {
   auto* groups = new Flow(this, 16, 16);
   groups->set_stretched(true);
   QVBoxLayout* column = nullptr;
@@ -91,10 +91,10 @@ Shelf::Shelf(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(them
 }
 
 // A title, and below it a board for what is added.
-QVBoxLayout* Shelf::begin_group(const QString& words) {
+QVBoxLayout* LabGrid::begin_group(const QString& words) {
   auto* place = new QWidget(this);
   auto* outer = new_column(place, 8);
-  auto* title = new Label(theme_, Face::BodyStrong, Ink::Text, place, words);
+  auto* title = new Label(theme_, Face::BodyStrong, Color::Text, place, words);
   auto* board = new Surface(theme_, kBoard, place);
   auto* column = new_column(board, 0, {2, 4, 2, 4});
   column->addStretch();
@@ -103,7 +103,7 @@ QVBoxLayout* Shelf::begin_group(const QString& words) {
   return column;
 }
 
-void Shelf::show_done(const std::vector<std::pair<QString, std::size_t>>& done) {
+void LabGrid::show_done(const std::vector<std::pair<QString, std::size_t>>& done) {
   for (std::size_t i = 0; i < cards_.size(); ++i) {
     std::size_t parts = 0;
     for (const auto& [folder, count] : done) {
@@ -114,7 +114,7 @@ void Shelf::show_done(const std::vector<std::pair<QString, std::size_t>>& done) 
   }
 }
 
-LabCard* Shelf::card(int number) const {
+LabCard* LabGrid::card(int number) const {
   const auto found = std::ranges::find_if(
       cards_, [=](const LabCard* one) { return one->words().number == number; });
   return found == cards_.end() ? nullptr : *found;

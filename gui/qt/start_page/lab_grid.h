@@ -1,4 +1,4 @@
-// Shelf: the labs, group by group, with how far somebody has come in each.
+// LabGrid: the labs, group by group, with how far somebody has come in each.
 //   used by: StartPage    uses: cards.h, lab (labs), flow_layout.h
 #pragma once
 
@@ -23,11 +23,11 @@ struct ShelfLab {
 // In the order of their numbers; read once.
 const std::vector<ShelfLab>& shelf_labs();
 
-class Shelf : public QWidget {
+class LabGrid : public QWidget {
   Q_OBJECT
 
  public:
-  Shelf(const Theme* theme, QWidget* parent);
+  LabGrid(const Theme* theme, QWidget* parent);
 
   // Labs by their folder's name, and parts that are done.
   void show_done(const std::vector<std::pair<QString, std::size_t>>& done);

@@ -4,9 +4,9 @@
 #include <array>
 #include <string_view>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -47,7 +47,7 @@ class ShowBoard : public Surface {
  protected:
   void paintEvent(QPaintEvent* event) override {
     Surface::paintEvent(event);
-    QPainter(this).fillRect(QRect(1, foot_->y(), width() - 2, 1), theme_->color(Ink::Line));
+    QPainter(this).fillRect(QRect(1, foot_->y(), width() - 2, 1), theme_->color(Color::Line));
   }
 
  private:
@@ -60,9 +60,9 @@ StartPage::StartPage(const Theme* theme, QWidget* parent)
     : ScrollPage(theme, {.widest = 1440, .top = 24, .bottom = 20}, parent),
       row_(new QBoxLayout(QBoxLayout::LeftToRight)),
       election_(new Election(theme, page_)),
-      sentence_(new WrappedLabel(theme, Face::Sentence, Ink::Text, page_)),
+      sentence_(new WrappedLabel(theme, Face::Sentence, Color::Text, page_)),
       pause_(new Button(theme, Button::Kind::Plain, Icon::Pause, phrase("Pause"), page_)),
-      shelf_(new Shelf(theme, page_)) {
+      shelf_(new LabGrid(theme, page_)) {
   setFocusPolicy(Qt::NoFocus);
   number_ends_.setSingleShot(true);
   number_ends_.setInterval(kNextDigit);
@@ -75,9 +75,9 @@ StartPage::StartPage(const Theme* theme, QWidget* parent)
 
 void StartPage::build() {
   column_->setSpacing(4);
-  auto* title = new WrappedLabel(theme_, Face::Headline, Ink::Text, page_,
+  auto* title = new WrappedLabel(theme_, Face::Headline, Color::Text, page_,
                                  phrase("See how etcd keeps its word"));
-  auto* below = new WrappedLabel(theme_, Face::Lead, Ink::Muted, page_,
+  auto* below = new WrappedLabel(theme_, Face::Lead, Color::Muted, page_,
                                  phrase("A database on three computers, one step at a time, "
                                         "forwards and backwards. You decide what happens next."));
   column_->addWidget(title);
@@ -92,7 +92,8 @@ void StartPage::build() {
   column_->addSpacing(16);
   column_->addWidget(make_ways());
   column_->addStretch();
-  connect(shelf_, &Shelf::chosen, this, [this](const QString& lab) { Q_EMIT lab_chosen(lab, 0); });
+  connect(shelf_, &LabGrid::chosen, this,
+          [this](const QString& lab) { Q_EMIT lab_chosen(lab, 0); });
 }
 
 QWidget* StartPage::make_show() {
@@ -144,7 +145,7 @@ QWidget* StartPage::make_ways() {
   auto* place = new QWidget(page_);
   place->setObjectName(u"ways"_s);
   auto* row = new Flow(place, 14, 4);
-  auto* words = new Label(theme_, Face::BodyMedium, Ink::Muted, place, phrase("For engineers"));
+  auto* words = new Label(theme_, Face::BodyMedium, Color::Muted, place, phrase("For engineers"));
   row->addWidget(words);
   for (const Way& way : kWays) {
     auto* link = new Button(theme_, Button::Kind::Link, Icon::None, phrase(way.words), place);

@@ -76,7 +76,7 @@ class StartPage : public ScrollPage {
   Button* pause_;
   std::vector<Invitation*> invitations_;
   RecentCard* recent_ = nullptr;
-  Shelf* shelf_;
+  LabGrid* shelf_;
   std::vector<Button*> ways_;
   Goal goal_;
   int number_ = 0;  // of a lab, as far as it is typed

@@ -6,10 +6,10 @@
 #include <QFontMetricsF>
 #include <QPainter>
 
-#include "gui/qt/paint/icons.h"
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/icons.h"
+#include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 namespace {
@@ -63,37 +63,39 @@ QSize AnswerCard::minimumSizeHint() const {
 void AnswerCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   if (isChecked() || is_marked()) {
-    paint_frame(painter, isChecked() ? Ink::SelectedTint : Ink::Card);
+    paint_frame(painter, isChecked() ? Color::SelectedTint : Color::Card);
   }
   const QPointF centre(scaled(*theme_, 17), height() / 2.0);
   const double radius = scaled(*theme_, 7);
-  paint_circle(painter, centre, radius, isChecked() ? QBrush(theme_->color(Ink::Accent)) : QBrush(),
-               QPen(theme_->color(isChecked() ? Ink::Accent : Ink::Muted), 1.5));
+  paint_circle(painter, centre, radius,
+               isChecked() ? QBrush(theme_->color(Color::Accent)) : QBrush(),
+               QPen(theme_->color(isChecked() ? Color::Accent : Color::Muted), 1.5));
   if (isChecked()) {
-    paint_icon(painter, Icon::Check, square_at(centre, radius * 1.2), theme_->color(Ink::OnAccent),
-               2);
+    paint_icon(painter, Icon::Check, square_at(centre, radius * 1.2),
+               theme_->color(Color::OnAccent), 2);
   }
-  paint_text(painter, *theme_, Face::Body, Ink::Text, words_area(width()), Qt::TextWordWrap,
+  paint_text(painter, *theme_, Face::Body, Color::Text, words_area(width()), Qt::TextWordWrap,
              text());
 }
 
-// -- DefectCard
+// -- KnownBugCard
 
-DefectCard::DefectCard(const Theme* theme, const lab::SuspectedQuirk& defect, QWidget* parent)
+KnownBugCard::KnownBugCard(const Theme* theme, const lab::SuspectedBug& known_bug, QWidget* parent)
     : Surface(theme, kBoard, parent),
-      quirk_(defect.row->quirk),
+      bug_(known_bug.row->bug),
       play_(new Button(theme, Button::Kind::Link, Icon::Play, phrase("Play it"), this)) {
   auto* column = new_column(this, 4, {16, 12, 16, 10});
-  auto* what = new WrappedLabel(theme, Face::BodyMedium, Ink::Text, this, q(defect.row->sentence));
-  auto* where = new WrappedLabel(theme, Face::Label, Ink::Muted, this,
+  auto* what =
+      new WrappedLabel(theme, Face::BodyMedium, Color::Text, this, q(known_bug.row->sentence));
+  auto* where = new WrappedLabel(theme, Face::Label, Color::Muted, this,
                                  phrase("%1: etcd %2, issue %3, mended by %4")
-                                     .arg(q(defect.row->card), q(defect.row->affected),
-                                          q(defect.row->issue), q(defect.row->fix)));
+                                     .arg(q(known_bug.row->card), q(known_bug.row->affected),
+                                          q(known_bug.row->issue), q(known_bug.row->fix)));
   column->addWidget(what);
   column->addWidget(where);
   column->addWidget(play_, 0, Qt::AlignLeft);
-  play_->setAccessibleName(phrase("Play %1").arg(q(defect.row->card)));
-  play_->setVisible(!defect.script.empty());
+  play_->setAccessibleName(phrase("Play %1").arg(q(known_bug.row->card)));
+  play_->setVisible(!known_bug.script.empty());
 }
 
 // -- SymptomsPage
@@ -102,8 +104,8 @@ SymptomsPage::SymptomsPage(const Theme* theme, QWidget* parent)
     : ScrollPage(theme, {.widest = 1240, .top = 16, .bottom = 20}, parent),
       row_(new QBoxLayout(QBoxLayout::LeftToRight)),
       release_(new QLineEdit(page_)),
-      trouble_(new WrappedLabel(theme, Face::Label, Ink::Bad, page_)),
-      headline_(new WrappedLabel(theme, Face::Name, Ink::Text, page_)) {
+      trouble_(new WrappedLabel(theme, Face::Label, Color::Bad, page_)),
+      headline_(new WrappedLabel(theme, Face::Name, Color::Text, page_)) {
   setFocusPolicy(Qt::NoFocus);
   lay_out();
   look();
@@ -115,15 +117,15 @@ void SymptomsPage::lay_out() {
   auto* back = new Button(theme_, Button::Kind::Link, Icon::Back, phrase("Start page"), page_);
   connect(back, &QAbstractButton::clicked, this, &SymptomsPage::left);
   column_->addWidget(back, 0, Qt::AlignLeft);
-  column_->addWidget(new WrappedLabel(theme_, Face::Headline, Ink::Text, page_,
+  column_->addWidget(new WrappedLabel(theme_, Face::Headline, Color::Text, page_,
                                       phrase("What does your cluster suffer from?")));
   column_->addWidget(new WrappedLabel(
-      theme_, Face::Lead, Ink::Muted, page_,
+      theme_, Face::Lead, Color::Muted, page_,
       phrase("Say what you know and leave the rest open. Each answer leaves fewer defects.")));
   column_->addSpacing(12);
   row_->setSpacing(32);
   row_->addWidget(make_questions(), 1);
-  row_->addWidget(make_defects(), 1);
+  row_->addWidget(make_known_bugs(), 1);
   column_->addLayout(row_);
   column_->addStretch();
 }
@@ -131,7 +133,7 @@ void SymptomsPage::lay_out() {
 QWidget* SymptomsPage::make_questions() {
   auto* place = new QWidget(page_);
   auto* column = new_column(place, 2);
-  column->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Ink::Text, place,
+  column->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Color::Text, place,
                                      phrase(lab::kComplaintQuestions[0])));
   for (const lab::SymptomRow& row : lab::symptom_table()) {
     auto* one = new AnswerCard(theme_, q(row.words), place);
@@ -144,7 +146,7 @@ QWidget* SymptomsPage::make_questions() {
   }
   column->addSpacing(8);
   auto* line = new QHBoxLayout;
-  line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Ink::Text, place,
+  line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Color::Text, place,
                                    phrase(lab::kComplaintQuestions[1])),
                   1);
   release_->setPlaceholderText(u"v3.5.9"_s);
@@ -170,24 +172,24 @@ void SymptomsPage::add_fact(QVBoxLayout* column, std::size_t question, const QSt
   fact->setAccessibleName(asked);
   fact->choose(fact->count() - 1);
   connect(fact, &Switch::changed, this, &SymptomsPage::look);
-  line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Ink::Text, place, asked), 1);
+  line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Color::Text, place, asked), 1);
   line->addWidget(fact);
   column->addSpacing(6);
   column->addLayout(line);
   facts_.push_back(fact);
 }
 
-QWidget* SymptomsPage::make_defects() {
+QWidget* SymptomsPage::make_known_bugs() {
   auto* place = new QWidget(page_);
   auto* column = new_column(place, 10);
   column->addWidget(headline_);
   const auto all = lab::suspects_of({});
-  for (const lab::SuspectedQuirk& one : all.value_or(std::vector<lab::SuspectedQuirk>())) {
-    auto* card = new DefectCard(theme_, one, place);
+  for (const lab::SuspectedBug& one : all.value_or(std::vector<lab::SuspectedBug>())) {
+    auto* card = new KnownBugCard(theme_, one, place);
     connect(card->play(), &QAbstractButton::clicked, this,
             [this, script = q(one.script)] { Q_EMIT script_chosen(script); });
     column->addWidget(card);
-    defects_.push_back(card);
+    known_bugs_.push_back(card);
   }
   column->addStretch();
   return place;
@@ -214,10 +216,9 @@ void SymptomsPage::look() {
   trouble_->setVisible(!fitting);
   known.release.clear();
   if (!fitting) fitting = lab::suspects_of(known);
-  for (DefectCard* card : defects_) {
-    card->setVisible(std::ranges::any_of(*fitting, [card](const lab::SuspectedQuirk& one) {
-      return one.row->quirk == card->quirk();
-    }));
+  for (KnownBugCard* card : known_bugs_) {
+    card->setVisible(std::ranges::any_of(
+        *fitting, [card](const lab::SuspectedBug& one) { return one.row->bug == card->bug(); }));
   }
   const std::size_t count = fitting->size();
   headline_->setText(count == 0   ? phrase("No known defect looks like this. In a terminal, orrery "
@@ -226,10 +227,10 @@ void SymptomsPage::look() {
                                   : phrase("%1 defects of etcd's look like this").arg(count));
 }
 
-std::vector<DefectCard*> SymptomsPage::defects() const {
-  std::vector<DefectCard*> out;
-  std::ranges::copy_if(defects_, std::back_inserter(out),
-                       [](const DefectCard* card) { return !card->isHidden(); });
+std::vector<KnownBugCard*> SymptomsPage::known_bugs() const {
+  std::vector<KnownBugCard*> out;
+  std::ranges::copy_if(known_bugs_, std::back_inserter(out),
+                       [](const KnownBugCard* card) { return !card->isHidden(); });
   return out;
 }
 

@@ -35,15 +35,15 @@ class AnswerCard : public Card {
 };
 
 // A defect: what it does, which releases had it, and its script.
-class DefectCard : public Surface {
+class KnownBugCard : public Surface {
  public:
-  DefectCard(const Theme* theme, const lab::SuspectedQuirk& defect, QWidget* parent);
+  KnownBugCard(const Theme* theme, const lab::SuspectedBug& known_bug, QWidget* parent);
 
-  server::Quirk quirk() const { return quirk_; }
+  server::Bug bug() const { return bug_; }
   Button* play() { return play_; }
 
  private:
-  server::Quirk quirk_;
+  server::Bug bug_;
   Button* play_;
 };
 
@@ -62,7 +62,7 @@ class SymptomsPage : public ScrollPage {
   // What is wrong with the release as it is typed; empty = nothing.
   QString trouble() const { return trouble_->text(); }
   // Those that fit.
-  std::vector<DefectCard*> defects() const;
+  std::vector<KnownBugCard*> known_bugs() const;
 
  Q_SIGNALS:
   void script_chosen(const QString& path);
@@ -71,7 +71,7 @@ class SymptomsPage : public ScrollPage {
  private:
   void lay_out();
   QWidget* make_questions();
-  QWidget* make_defects();
+  QWidget* make_known_bugs();
   void add_fact(QVBoxLayout* column, std::size_t question, const QStringList& answers);
   lab::Complaint complaint() const;
   void look();
@@ -83,7 +83,7 @@ class SymptomsPage : public ScrollPage {
   Label* trouble_;
   std::vector<Switch*> facts_;
   Label* headline_;  // of the defects
-  std::vector<DefectCard*> defects_;
+  std::vector<KnownBugCard*> known_bugs_;
 };
 
 }  // namespace orrery::gui

@@ -5,9 +5,9 @@
 
 #include <QStringList>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
 
 namespace orrery::gui {
@@ -17,25 +17,26 @@ using namespace Qt::Literals::StringLiterals;
 
 constexpr double kTintCorner = 8;
 // Of a change in a store.
-constexpr Ground kThere{Ink::Card, Ink::Frame, kTintCorner};
-constexpr Ground kMissing{Ink::Card, Ink::Bad, kTintCorner, Qt::DashLine};
+constexpr Ground kThere{Color::Card, Color::Frame, kTintCorner};
+constexpr Ground kMissing{Color::Card, Color::Bad, kTintCorner, Qt::DashLine};
 
-Ink ground_of_line(const ForkLine& line, bool is_first) {
-  if (is_first) return Ink::ChangedTint;
-  if (line.tone == story::Tone::Safe) return Ink::AddedTint;
-  return line.tone == story::Tone::Lost ? Ink::RemovedTint : Ink::Card;
+Color ground_of_line(const ForkLine& line, bool is_first) {
+  if (is_first) return Color::ChangedTint;
+  if (line.tone == narration::Tone::Safe) return Color::AddedTint;
+  return line.tone == narration::Tone::Lost ? Color::RemovedTint : Color::Card;
 }
 
 }  // namespace
 
 ForkView::ForkView(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Ink::Page}, parent),
+    : Surface(theme, {Color::Page}, parent),
       session_(session),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Cluster"), this)),
-      title_(new Label(theme, Face::Name, Ink::Text, this)),
+      title_(new Label(theme, Face::Name, Color::Text, this)),
       go_(new Button(theme, Button::Kind::Plain, Icon::None, {}, this)),
       sides_(new_row(nullptr, 16)),
-      freshener_(new Freshener(this, session, {&Session::history_changed}, [this] { refresh(); })) {
+      refresher_(
+          new RefreshCoalescer(this, session, {&Session::history_changed}, [this] { refresh(); })) {
   setFocusPolicy(Qt::StrongFocus);
   setAccessibleName(phrase("two branches"));
   auto* column = new_column(this, 12, {32, 12, 32, 12});
@@ -53,7 +54,7 @@ ForkView::ForkView(Session* session, const Theme* theme, QWidget* parent)
 void ForkView::show_branch(const QString& other) {
   other_ = other;
   own_.clear();
-  freshener_->mark();
+  refresher_->mark();
 }
 
 void ForkView::refresh() {
@@ -81,16 +82,16 @@ void ForkView::refresh() {
 }
 
 QWidget* ForkView::make_side(const QString& title, const std::vector<ForkLine>& lines) {
-  auto* side = new Surface(theme_, {Ink::Card, Ink::Line, kTintCorner}, this);
+  auto* side = new Surface(theme_, {Color::Card, Color::Line, kTintCorner}, this);
   auto* column = new_column(side, 4, {8, 16, 8, 8});
-  auto* head = new Label(theme_, Face::BodyStrong, Ink::Text, side, title);
+  auto* head = new Label(theme_, Face::BodyStrong, Color::Text, side, title);
   head->setContentsMargins(16, 0, 16, 4);
   column->addWidget(head);
   for (const ForkLine& line : lines) {
     column->addWidget(make_line(line, &line == &lines.front(), side));
   }
   if (lines.empty()) {
-    auto* nothing = new WrappedLabel(theme_, Face::Body, Ink::Muted, side,
+    auto* nothing = new WrappedLabel(theme_, Face::Body, Color::Muted, side,
                                      phrase("Nothing that would be told has happened here yet."));
     nothing->setContentsMargins(16, 0, 16, 0);
     column->addWidget(nothing);
@@ -100,15 +101,15 @@ QWidget* ForkView::make_side(const QString& title, const std::vector<ForkLine>& 
 }
 
 QWidget* ForkView::make_line(const ForkLine& line, bool is_first, QWidget* side) {
-  auto* row = new Surface(theme_, {ground_of_line(line, is_first), Ink::None, kTintCorner}, side);
+  auto* row = new Surface(theme_, {ground_of_line(line, is_first), Color::None, kTintCorner}, side);
   auto* parts = new_row(row, 12, {16, 8, 12, 8});
-  auto* place = new Label(theme_, Face::Label, Ink::Muted, row, q(line.position));
-  auto* words = new WrappedLabel(theme_, is_first ? Face::BodyStrong : Face::Body, Ink::Text, row,
+  auto* place = new Label(theme_, Face::Label, Color::Muted, row, q(line.position));
+  auto* words = new WrappedLabel(theme_, is_first ? Face::BodyStrong : Face::Body, Color::Text, row,
                                  q(line.words));
   parts->addWidget(place, 0, Qt::AlignTop);
   parts->addWidget(words, 1);
   if (is_first) {
-    auto* sign = new Label(theme_, Face::LabelStrong, Ink::Muted, row, phrase("here they part"));
+    auto* sign = new Label(theme_, Face::LabelStrong, Color::Muted, row, phrase("here they part"));
     parts->addWidget(sign, 0, Qt::AlignTop);
   }
   return row;
@@ -120,16 +121,16 @@ QWidget* ForkView::make_store(std::uint32_t member, const std::vector<ForkChange
   auto* place = new QWidget(side);
   auto* column = new_column(place, 6, {16, 8, 16, 8});
   auto* head =
-      new WrappedLabel(theme_, Face::Label, Ink::Muted, place,
+      new WrappedLabel(theme_, Face::Label, Color::Muted, place,
                        phrase("At the end, the newest revisions in the store of n%1").arg(member));
   column->addWidget(head);
   auto* row = new Flow(nullptr, 8, 8);
   for (const ForkChange& change : changes) {
-    const Ink ink = change.is_there ? Ink::Text : Ink::Bad;
+    const Color color = change.is_there ? Color::Text : Color::Bad;
     auto* cell = new Surface(theme_, change.is_there ? kThere : kMissing, place);
     auto* words = new_column(cell, 0, {12, 4, 12, 4});
-    auto* number = new Label(theme_, Face::LabelStrong, ink, cell, q(change.revision));
-    auto* what = new Label(theme_, Face::Label, change.is_there ? Ink::Muted : Ink::Bad, cell,
+    auto* number = new Label(theme_, Face::LabelStrong, color, cell, q(change.revision));
+    auto* what = new Label(theme_, Face::Label, change.is_there ? Color::Muted : Color::Bad, cell,
                            change.is_there ? q(change.words) : phrase("not there"));
     words->addWidget(number, 0, Qt::AlignHCenter);
     words->addWidget(what, 0, Qt::AlignHCenter);

@@ -7,15 +7,15 @@
 #include <QHBoxLayout>
 #include <QWidget>
 
-#include "gui/scene/timeline/branch_comparison.h"
-#include "gui/session/session.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/surface.h"
+#include "gui/scene/timeline/branch_comparison.h"
+#include "gui/session/session.h"
 
 namespace orrery::gui {
 
-class Freshener;
+class RefreshCoalescer;
 
 class ForkView : public Surface {
   Q_OBJECT
@@ -47,7 +47,7 @@ class ForkView : public Surface {
   Button* go_;
   QHBoxLayout* sides_;
   std::vector<QWidget*> cards_;
-  Freshener* freshener_;
+  RefreshCoalescer* refresher_;
 };
 
 }  // namespace orrery::gui

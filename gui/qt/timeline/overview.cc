@@ -35,8 +35,8 @@ std::size_t Overview::position_at(double x) const {
 void Overview::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   const QRectF all(rect());
-  paint(painter, draw_overview(session_->chronicle(), length(), seen_, plain(all.size())), *theme_,
-        all);
+  paint(painter, draw_overview(session_->branch_summary(), length(), seen_, plain(all.size())),
+        *theme_, all);
 }
 
 void Overview::mousePressEvent(QMouseEvent* event) {

@@ -15,17 +15,17 @@ constexpr std::size_t kMostTold = 128;
 }  // namespace
 
 TrafficView::TrafficView(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Ink::Card}, parent),
+    : Surface(theme, {Color::Card}, parent),
       session_(session),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Cluster"), this)),
-      span_(new Label(theme, Face::Body, Ink::Muted, this)),
+      span_(new Label(theme, Face::Body, Color::Muted, this)),
       farther_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("More steps"), this)),
       nearer_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("Fewer steps"), this)),
       overview_(new Overview(session, theme, this)),
       panel_(new PicturePanel(
           session, theme, [this](const Session&, const Scene& scene) { return draw(scene); },
           PicturePanel::Follow::Nothing, this)) {
-  auto* title = new Label(theme, Face::Name, Ink::Text, this, phrase("Messages over time"));
+  auto* title = new Label(theme, Face::Name, Color::Text, this, phrase("Messages over time"));
   panel_->setAccessibleName(title->text());
   auto* column = new_column(this, 12, {32, 12, 32, 12});
   auto* head = new_row(nullptr, 12);
@@ -65,14 +65,14 @@ void TrafficView::zoom(std::size_t told) {
 
 Picture TrafficView::draw(const Scene& scene) {
   const sim::Timeline& timeline = session_->timeline();
-  const Stretch span = stretch_around(session_->chronicle(), timeline.position(), told_);
+  const Stretch span = stretch_around(session_->branch_summary(), timeline.position(), told_);
   span_->setText(
       phrase("%1 of %2 steps").arg(span.to - span.from).arg(branch_of(timeline).length()));
   overview_->show_stretch(span);
   const ToldHere& told = session_->told();
   const bool is_told = told.position == timeline.position();
   return draw_traffic(traffic_between(timeline, span.from, span.to), timeline.position(), scene,
-                      is_told ? told.telling.said.tone : story::Tone::Neutral);
+                      is_told ? told.telling.said.tone : narration::Tone::Neutral);
 }
 
 }  // namespace orrery::gui

@@ -5,12 +5,12 @@
 
 #include <QWidget>
 
-#include "gui/scene/timeline/traffic_picture.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/qt/timeline/overview.h"
+#include "gui/scene/timeline/traffic_picture.h"
 
 namespace orrery::gui {
 

@@ -6,14 +6,14 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/look_up.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kSearchedWatches = 200;  // of a client with more, none is looked for
 
 std::optional<watch::WatcherKey> key_of(const sim::World& world, std::uint32_t client,
                                         const client::Watch& watch) {
-  const server::Running* run = sim::find_running(world, watch.via);
+  const server::VolatileState* run = sim::find_running(world, watch.via);
   if (run == nullptr) return {};
   const auto* stream =
       run->stream_numbers.find(std::pair(server::client_address(client), watch.stream));
@@ -31,7 +31,7 @@ std::uint64_t events_in(const Sequence<rpc::WatchResponse>& responses, watch::Wa
 }
 
 // From the channel that the store fills to the frames of the connection.
-std::uint64_t events_at_member(const server::Running& run, std::uint32_t client,
+std::uint64_t events_at_member(const server::VolatileState& run, std::uint32_t client,
                                const client::Watch& watch, const watch::WatcherKey& key) {
   std::uint64_t out = 0;
   for (const watch::WatchBatch& batch : run.watches.streams().find(key.stream)->events.queue()) {
@@ -84,8 +84,8 @@ const watch::Watcher* watcher_of(const sim::World& world, std::uint32_t client,
 
 std::uint32_t talks_to(const client::Client& client) {
   if (const auto* call = client.calls().last()) return call->second.via;
-  if (const auto* call = client.guests().calls().last()) return call->second.via;
-  if (const auto* stream = client.guests().streams().last()) return stream->second.via;
+  if (const auto* call = client.external_clients().calls().last()) return call->second.via;
+  if (const auto* stream = client.external_clients().streams().last()) return stream->second.via;
   if (const auto* watch = client.watches().last()) return watch->second.via;
   if (const auto* poll = client.polls().last()) return poll->second.via;
   return 0;
@@ -96,8 +96,8 @@ std::vector<std::uint32_t> peers_of(const client::Client& client) {
   for (const auto& [no, watch] : client.watches()) {
     if (watch.state == client::Watch::State::Open) out.insert(watch.via);
   }
-  for (const auto& [ticket, call] : client.guests().calls()) out.insert(call.via);
-  for (const auto& [ticket, stream] : client.guests().streams()) out.insert(stream.via);
+  for (const auto& [ticket, call] : client.external_clients().calls()) out.insert(call.via);
+  for (const auto& [ticket, stream] : client.external_clients().streams()) out.insert(stream.via);
   return {out.begin(), out.end()};
 }
 
@@ -117,4 +117,4 @@ lang::FoundWatch find_watch(const sim::World& world, const Ref& ref) {
   return {};
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

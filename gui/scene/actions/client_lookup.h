@@ -5,11 +5,11 @@
 #include <cstdint>
 #include <vector>
 
-#include "script/console/show/world_terms.h"
 #include "gui/scene/base/picture.h"
+#include "script/console/show/world_terms.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // The member that it last asked, or hears from; 0 = none yet.
 std::uint32_t talks_to(const client::Client& client);
@@ -29,4 +29,4 @@ const watch::Watcher* watcher_of(const sim::World& world, std::uint32_t client,
 // The other way round; Nothing = the member doesn't know it yet, or no more.
 Ref watcher_ref(const sim::World& world, std::uint32_t client, const client::Watch& watch);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

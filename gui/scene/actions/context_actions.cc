@@ -4,13 +4,13 @@
 #include <array>
 #include <utility>
 
-#include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
 #include "gui/scene/actions/delivery_preview.h"
 #include "gui/scene/actions/message_label.h"
 #include "gui/scene/actions/selected_item.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/describe.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using Kind = Ref::Kind;
@@ -216,4 +216,4 @@ std::vector<Choice> fault_choices(const sim::World& world) {
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -10,7 +10,7 @@
 #include "gui/scene/base/picture.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct Choice {
   Icon icon = Icon::None;
@@ -41,4 +41,4 @@ const Choice* find_choice(const std::vector<Choice>& rows, const std::string& ke
 // Crash, start again, cut off, clock: each opens a choice of whom.
 std::vector<Choice> fault_choices(const sim::World& world);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

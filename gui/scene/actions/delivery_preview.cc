@@ -5,7 +5,7 @@
 #include "gui/scene/queries/look_up.h"
 #include "sim/narration/narration.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 std::string arrival_words(const sim::World& world, const sim::MessageId& id) {
   const sim::Action arrival = sim::Deliver{id};
@@ -15,7 +15,7 @@ std::string arrival_words(const sim::World& world, const sim::MessageId& id) {
   } catch (const ContractViolation&) {
     return {};
   }
-  return story::tell(world, arrival, after).said.text;
+  return narration::tell(world, arrival, after).said.text;
 }
 
 std::string loss_words(const sim::World& world, const sim::MessageId& id) {
@@ -24,7 +24,7 @@ std::string loss_words(const sim::World& world, const sim::MessageId& id) {
   const auto* message = flying == nullptr ? nullptr : get_if<raftpb::Message>(&flying->payload);
   const raftpb::MessageType type = message == nullptr ? raftpb::MessageType::Hup : message->type;
   if (type == raftpb::MessageType::App) {
-    const server::Running* run = sim::find_running(world, id.from.no);
+    const server::VolatileState* run = sim::find_running(world, id.from.no);
     if (run == nullptr) return text("{} is down: it can't send it again.", sender);
     return run->raft.is_leader() && run->raft.term() == message->term
                ? text("{} will notice and send it again.", sender)
@@ -42,4 +42,4 @@ std::string repetition_words(const server::Payload& payload) {
   return is_new_each_time ? "Each is taken for itself." : "The second one changes nothing.";
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -7,11 +7,11 @@
 
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // "n2 has entry 6 in memory." requires: the message is the first of its channel
 std::string arrival_words(const sim::World& world, const sim::MessageId& id);
 std::string loss_words(const sim::World& world, const sim::MessageId& id);
 std::string repetition_words(const server::Payload& payload);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -7,7 +7,7 @@
 #include "sim/narration/durable_entries.h"
 #include "wal/wal.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // A longer log is not read again for each picture.
@@ -42,13 +42,13 @@ LogEnd read_log(disk::Disk disk, std::size_t most) {
 
 }  // namespace
 
-bool is_on_disk(const server::Running& run, Index index) {
-  return story::is_on_disk(run, {.term = run.raft.log().term_or_zero(index), .index = index});
+bool is_on_disk(const server::VolatileState& run, Index index) {
+  return narration::is_on_disk(run, {.term = run.raft.log().term_or_zero(index), .index = index});
 }
 
 LogEnd end_of_log(const server::Member& member, std::size_t most) {
   if (!member.up()) return read_log(member.disk(), most);
-  const server::Running& run = member.running();
+  const server::VolatileState& run = member.running();
   const raft::Log& log = run.raft.log();
   LogEnd out{.last = log.last_index().value(), .committed = log.committed().value()};
   const std::uint64_t first =
@@ -61,4 +61,4 @@ LogEnd end_of_log(const server::Member& member, std::size_t most) {
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -9,7 +9,7 @@
 
 #include "server/member.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct LogCell {
   std::uint64_t index = 0;
@@ -30,6 +30,6 @@ struct LogEnd {
 LogEnd end_of_log(const server::Member& member, std::size_t most);
 
 // requires: the log has the entry
-bool is_on_disk(const server::Running& run, Index index);
+bool is_on_disk(const server::VolatileState& run, Index index);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -3,7 +3,7 @@
 #include "gui/scene/base/utf8_text.h"
 #include "sim/narration/narration.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using raftpb::MessageType;
@@ -33,7 +33,7 @@ Tone tone_of(const server::Payload& payload) {
 }  // namespace
 
 Carried carried_by(const sim::World& world, const server::Payload& payload) {
-  Carried out{.words = story::carries(world, payload), .tone = tone_of(payload)};
+  Carried out{.words = narration::carries(world, payload), .tone = tone_of(payload)};
   const auto* message = get_if<raftpb::Message>(&payload);
   const bool brings_one =
       message != nullptr && message->type == MessageType::App && message->entries.size() == 1;
@@ -43,4 +43,4 @@ Carried carried_by(const sim::World& world, const server::Payload& payload) {
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,7 +8,7 @@
 
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 inline constexpr std::size_t kCarriedCharacters = 18;
 
@@ -23,4 +23,4 @@ struct Carried {
 
 Carried carried_by(const sim::World& world, const server::Payload& payload);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -6,13 +6,13 @@
 #include "base/text.h"
 #include "gui/scene/queries/look_up.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 template <class Of>
 std::uint64_t most_of(const sim::World& world, Of&& of) {
   std::uint64_t most = 0;
-  for (const server::Running* run : sim::all_running(world)) {
+  for (const server::VolatileState* run : sim::all_running(world)) {
     most = std::max(most, static_cast<std::uint64_t>(of(*run)));
   }
   return most;
@@ -28,7 +28,8 @@ std::string next_answer(const sim::World& world, std::uint32_t /*member*/) {
 }
 
 std::string new_leader(const sim::World& world, std::uint32_t /*member*/) {
-  return text("leader != none and leader.term > {}", most_of(world, [](const server::Running& run) {
+  return text("leader != none and leader.term > {}",
+              most_of(world, [](const server::VolatileState& run) {
                 return run.raft.is_leader() ? run.raft.term().value() : 0;
               }));
 }
@@ -42,7 +43,7 @@ std::string watch_event(const sim::World& world, std::uint32_t /*member*/) {
 }
 
 std::string next_commit(const sim::World& world, std::uint32_t /*member*/) {
-  return text("any m: m.commit > {}", most_of(world, [](const server::Running& run) {
+  return text("any m: m.commit > {}", most_of(world, [](const server::VolatileState& run) {
                 return run.raft.log().committed().value();
               }));
 }
@@ -57,12 +58,12 @@ std::string full_queue(const sim::World&, std::uint32_t /*member*/) {
 }
 
 std::string next_compaction(const sim::World& world, std::uint32_t /*member*/) {
-  return text("any m: m.compacted > {}", most_of(world, [](const server::Running& run) {
+  return text("any m: m.compacted > {}", most_of(world, [](const server::VolatileState& run) {
                 return run.store.compact_revision();
               }));
 }
 
-std::string broken_promise(const sim::World&, std::uint32_t /*member*/) {
+std::string violated_invariant(const sim::World&, std::uint32_t /*member*/) {
   return "violations > 0";
 }
 
@@ -74,7 +75,7 @@ constexpr std::array kGoals{
     Goal{"the next change of the shown member's store", Icon::Store, change_of_store},
     Goal{"a watcher whose queue is full", Icon::Hold, full_queue},
     Goal{"the next compaction", Icon::Scissors, next_compaction},
-    Goal{"a broken promise", Icon::Warn, broken_promise, true},
+    Goal{"a broken promise", Icon::Warn, violated_invariant, true},
 };
 
 }  // namespace
@@ -87,4 +88,4 @@ std::span<const Goal> goals() {
   return kGoals;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

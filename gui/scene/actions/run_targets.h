@@ -10,7 +10,7 @@
 #include "gui/scene/base/icon.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct Goal {
   const char* words;  // "a new leader"
@@ -28,4 +28,4 @@ std::span<const Goal> goals();
 // To be changed by its reader.
 inline constexpr const char* kOwnGoal = "until leader != none within 10s";
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

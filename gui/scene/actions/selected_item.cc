@@ -2,19 +2,19 @@
 
 #include <algorithm>
 
-#include "sim/invariants/member_invariants.h"
+#include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/actions/delivery_preview.h"
+#include "gui/scene/actions/log_tail.h"
+#include "gui/scene/actions/message_label.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/queries/look_up.h"
-#include "gui/scene/actions/delivery_preview.h"
-#include "gui/scene/actions/message_label.h"
-#include "gui/scene/actions/client_lookup.h"
-#include "gui/scene/actions/log_tail.h"
-#include "script/language/command.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
+#include "script/language/command.h"
+#include "sim/invariants/member_invariants.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using server::Address;
@@ -310,4 +310,4 @@ bool is_unapplied(const Chosen& chosen) {
   return chosen.member->running().applied < Index(chosen.entry);
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

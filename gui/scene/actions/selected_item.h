@@ -14,7 +14,7 @@
 #include "gui/scene/base/picture.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct Chosen {
   const sim::World& world;
@@ -71,4 +71,4 @@ bool would_be_lost(const Chosen& chosen);
 bool is_uncommitted(const Chosen& chosen);
 bool is_unapplied(const Chosen& chosen);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <map>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 double eased(double share) {
@@ -129,7 +129,7 @@ class Passage {
       return;
     }
     // What is filled covers the old; what is not must let it fade.
-    if (to.fill == Ink::None || to.alpha < 1) old.alpha *= 1 - share_;
+    if (to.fill == Color::None || to.alpha < 1) old.alpha *= 1 - share_;
     now.alpha *= share_;
     out_.shapes.push_back(std::move(old));
     out_.shapes.push_back(std::move(now));
@@ -173,11 +173,11 @@ Picture ringed(const Picture& before, const Picture& now) {
     if (known != old.end() && same(known->second, found->second)) continue;
     out.shapes.push_back({.kind = Shape::Kind::Round,
                           .at = around(found->second).adjusted(-4, -4, 4, 4),
-                          .pen = Ink::Accent,
+                          .pen = Color::Accent,
                           .width = 2,
                           .radius = 8});
   }
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

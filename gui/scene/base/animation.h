@@ -7,7 +7,7 @@
 
 #include "gui/scene/base/picture.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 inline constexpr int kMotionMillis = 280;
 inline constexpr int kRingMillis = 1'000;
@@ -21,4 +21,4 @@ bool differs(const Picture& before, const Picture& now);
 // For who wants nothing to move: `now`, with a ring around each part that is new or has changed.
 Picture ringed(const Picture& before, const Picture& now);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -2,16 +2,16 @@
 
 #include <array>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
-struct InkRow {
+struct ColorRow {
   std::uint32_t light;
   std::uint32_t dark;
 };
 
 // In the order of Ink.
-constexpr std::array<InkRow, kInks> kInkTable{{
+constexpr std::array<ColorRow, kColors> kColorTable{{
     {0x00000000, 0x00000000},  // None
     {0xfff6f7f9, 0xff14171b},  // Page
     {0xffffffff, 0xff1e2329},  // Card
@@ -59,8 +59,8 @@ constexpr std::array<Font, kFaces> kFaceTable{{
 
 }  // namespace
 
-std::uint32_t colour(Ink ink, Mode mode) {
-  const InkRow& row = kInkTable[static_cast<std::size_t>(ink)];
+std::uint32_t colour(Color color, Mode mode) {
+  const ColorRow& row = kColorTable[static_cast<std::size_t>(color)];
   return mode == Mode::Light ? row.light : row.dark;
 }
 
@@ -68,4 +68,4 @@ Font type_of(Face face) {
   return kFaceTable[static_cast<std::size_t>(face)];
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -1,4 +1,4 @@
-// Ink: the colours and the type that pictures name, and what each is, light and dark, for whoever paints.
+// Color: the colours and the type that pictures name, and what each is, light and dark, for whoever paints.
 //   used by: picture.h, gui/qt/paint/theme.h    uses: the standard library
 //   ideas:   pictures name inks, never colours. Hues are Okabe and Ito's, which the colour-blind can tell apart; no
 //            meaning rests on a hue alone.
@@ -10,9 +10,9 @@
 
 #include "gui/scene/base/geometry.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
-enum class Ink : std::uint8_t {
+enum class Color : std::uint8_t {
   None,
   Page,    // behind everything
   Card,    // behind things
@@ -39,19 +39,19 @@ enum class Ink : std::uint8_t {
   Term4,
 };
 
-inline constexpr std::size_t kInks = static_cast<std::size_t>(Ink::Term4) + 1;
-inline constexpr std::uint64_t kTermInks = 4;
+inline constexpr std::size_t kColors = static_cast<std::size_t>(Color::Term4) + 1;
+inline constexpr std::uint64_t kTermColors = 4;
 
 // Hue means term in Raft views; the number is always printed beside it. No term is green: green means safe.
-constexpr Ink term_ink(std::uint64_t term) {
-  const std::uint64_t turn = term == 0 ? 0 : 1 + (term - 1) % kTermInks;
-  return static_cast<Ink>(static_cast<std::uint64_t>(Ink::Term0) + turn);
+constexpr Color term_color(std::uint64_t term) {
+  const std::uint64_t turn = term == 0 ? 0 : 1 + (term - 1) % kTermColors;
+  return static_cast<Color>(static_cast<std::uint64_t>(Color::Term0) + turn);
 }
 
 enum class Mode : std::uint8_t { Light, Dark };
 
 // 0xAARRGGBB
-std::uint32_t colour(Ink ink, Mode mode);
+std::uint32_t colour(Color color, Mode mode);
 
 enum class Face : std::uint8_t {
   // Of panels that hold much.
@@ -84,4 +84,4 @@ struct Font {
 
 Font type_of(Face face);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,7 +8,7 @@
 #include <numbers>
 #include <optional>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 class Point {
  public:
@@ -207,4 +207,4 @@ inline std::optional<Point> Line::crossing(const Line& other) const {
   return point_at(here);
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -2,7 +2,7 @@
 
 #include <array>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // In the order of Icon.
@@ -61,4 +61,4 @@ std::string_view outline(Icon icon) {
   return kOutlines[static_cast<std::size_t>(icon)];
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 enum class Icon : std::uint8_t {
   None,
@@ -66,4 +66,4 @@ constexpr bool is_solid(Icon icon) {
   return icon >= Icon::Play;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

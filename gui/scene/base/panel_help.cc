@@ -5,7 +5,7 @@
 
 #include "gui/scene/base/utf8_text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 struct PartRow {
@@ -88,4 +88,4 @@ std::string_view part_words(std::string_view name) {
   return found == kParts.end() ? std::string_view() : found->words;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

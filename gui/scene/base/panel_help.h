@@ -4,9 +4,9 @@
 
 #include <string_view>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // By the part's name: "stage", "raft-logs", ...; empty = there is nothing to say.
 std::string_view part_words(std::string_view name);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kReach = 10;  // so near to a long thing is on it
@@ -24,11 +24,11 @@ void Picture::add(Shape shape) {
   shapes.push_back(std::move(shape));
 }
 
-void Picture::box(const Rect& at, Ink fill, Ink pen) {
+void Picture::box(const Rect& at, Color fill, Color pen) {
   add({.kind = Shape::Kind::Box, .at = at, .fill = fill, .pen = pen});
 }
 
-void Picture::round(const Rect& at, Ink fill, Ink pen, double width, double radius) {
+void Picture::round(const Rect& at, Color fill, Color pen, double width, double radius) {
   add({.kind = Shape::Kind::Round,
        .at = at,
        .fill = fill,
@@ -37,7 +37,7 @@ void Picture::round(const Rect& at, Ink fill, Ink pen, double width, double radi
        .radius = radius});
 }
 
-void Picture::circle(Point centre, double radius, Ink fill, Ink pen, double width) {
+void Picture::circle(Point centre, double radius, Color fill, Color pen, double width) {
   add({.kind = Shape::Kind::Ellipse,
        .at = Rect::around(centre, radius),
        .fill = fill,
@@ -45,7 +45,7 @@ void Picture::circle(Point centre, double radius, Ink fill, Ink pen, double widt
        .width = width});
 }
 
-void Picture::line(Point from, Point to, Ink pen, double width, bool dashed) {
+void Picture::line(Point from, Point to, Color pen, double width, bool dashed) {
   add({.kind = Shape::Kind::Line,
        .at = Rect(from, to),
        .pen = pen,
@@ -53,7 +53,7 @@ void Picture::line(Point from, Point to, Ink pen, double width, bool dashed) {
        .dashed = dashed});
 }
 
-void Picture::words(const Rect& at, const std::string& words, Ink pen, Face face, Align align) {
+void Picture::words(const Rect& at, const std::string& words, Color pen, Face face, Align align) {
   if (words.empty()) return;
   add({.kind = Shape::Kind::Words,
        .at = at,
@@ -63,12 +63,12 @@ void Picture::words(const Rect& at, const std::string& words, Ink pen, Face face
        .align = align});
 }
 
-void Picture::say(const Rect& at, const std::string& said, Ink pen, Face face) {
+void Picture::say(const Rect& at, const std::string& said, Color pen, Face face) {
   words(at, said, pen, face);
   item({.area = at, .name = said});
 }
 
-void Picture::icon(Icon icon, Point centre, double side, Ink pen, double width) {
+void Picture::icon(Icon icon, Point centre, double side, Color pen, double width) {
   add({.kind = Shape::Kind::Icon,
        .at = Rect::around(centre, side / 2),
        .pen = pen,
@@ -109,14 +109,14 @@ std::string with_glyph(Change change, const std::string& words) {
   return change == Change::Same ? words : glyph(change) + " " + words;
 }
 
-Ink tint(Change change) {
+Color tint(Change change) {
   switch (change) {
-    case Change::Same: return Ink::None;
-    case Change::Added: return Ink::AddedTint;
-    case Change::Changed: return Ink::ChangedTint;
-    case Change::Removed: return Ink::RemovedTint;
+    case Change::Same: return Color::None;
+    case Change::Added: return Color::AddedTint;
+    case Change::Changed: return Color::ChangedTint;
+    case Change::Removed: return Color::RemovedTint;
   }
-  return Ink::None;
+  return Color::None;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -13,11 +13,11 @@
 #include <string>
 #include <vector>
 
+#include "gui/scene/base/color.h"
 #include "gui/scene/base/geometry.h"
 #include "gui/scene/base/icon.h"
-#include "gui/scene/base/color.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // What a thing on the screen stands for; what the inspector shows.
 struct Ref {
@@ -54,12 +54,12 @@ enum class Elision : std::uint8_t { Right, Middle };
 struct Shape {
   enum class Kind : std::uint8_t { Box, Round, Ellipse, Line, Words, Arc, Icon };
   Kind kind = Kind::Box;
-  Rect at = {};          // Line: from its top left to its bottom right, signs kept
-  Ink fill = Ink::None;  // Words: unused
-  Ink pen = Ink::None;   // Words and Icon: their colour
-  double width = 1;      // of the pen
-  bool dashed = false;   // the pen
-  bool hatched = false;  // over the fill
+  Rect at = {};              // Line: from its top left to its bottom right, signs kept
+  Color fill = Color::None;  // Words: unused
+  Color pen = Color::None;   // Words and Icon: their colour
+  double width = 1;          // of the pen
+  bool dashed = false;       // the pen
+  bool hatched = false;      // over the fill
   std::string words =
       {};  // one line in the middle of its height, cut to fit; a line's end in it is a blank
   Face face = Face::Normal;
@@ -103,15 +103,16 @@ struct Picture {
   std::vector<Item> items = {};
   std::vector<ShapeGroup> parts = {};
 
-  void box(const Rect& at, Ink fill, Ink pen = Ink::None);
-  void round(const Rect& at, Ink fill, Ink pen = Ink::None, double width = 1, double radius = 4);
-  void circle(Point centre, double radius, Ink fill, Ink pen = Ink::None, double width = 1);
-  void line(Point from, Point to, Ink pen, double width = 1, bool dashed = false);
-  void words(const Rect& at, const std::string& words, Ink pen = Ink::Text,
+  void box(const Rect& at, Color fill, Color pen = Color::None);
+  void round(const Rect& at, Color fill, Color pen = Color::None, double width = 1,
+             double radius = 4);
+  void circle(Point centre, double radius, Color fill, Color pen = Color::None, double width = 1);
+  void line(Point from, Point to, Color pen, double width = 1, bool dashed = false);
+  void words(const Rect& at, const std::string& words, Color pen = Color::Text,
              Face face = Face::Normal, Align align = Align::Left);
   // Words that are a thing to point at, too.
-  void say(const Rect& at, const std::string& said, Ink pen, Face face = Face::Normal);
-  void icon(Icon icon, Point centre, double side, Ink pen, double width = 1.6);
+  void say(const Rect& at, const std::string& said, Color pen, Face face = Face::Normal);
+  void icon(Icon icon, Point centre, double side, Color pen, double width = 1.6);
   void add(Shape shape);
   void item(Item item) { items.push_back(std::move(item)); }
   // What is added from here on belongs to it.
@@ -128,7 +129,7 @@ enum class Change : std::uint8_t { Same, Added, Changed, Removed };
 std::string glyph(Change change);
 // "+ hello"; what is the same has none.
 std::string with_glyph(Change change, const std::string& words);
-Ink tint(Change change);
+Color tint(Change change);
 
 template <class T>
 Change change_of(const T* before, const T* now) {
@@ -137,4 +138,4 @@ Change change_of(const T* before, const T* now) {
   return *before == *now ? Change::Same : Change::Changed;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -4,7 +4,7 @@
 
 #include "gui/scene/base/utf8_text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kCellCorner = 6;
@@ -13,31 +13,32 @@ constexpr double kCellEdge = 0.55;
 
 }  // namespace
 
-double Brush::write(Point from, const std::string& words, Face face, Ink ink, double right) {
-  const double wide = std::max(0.0, std::min(ruler_.width(words, face) + 1, right - from.x()));
-  const double high = ruler_.height(face);
-  picture_.words(Rect(from.x(), from.y() - high / 2, wide, high), words, ink, face);
+double Primitives::write(Point from, const std::string& words, Face face, Color color,
+                         double right) {
+  const double wide = std::max(0.0, std::min(measurer_.width(words, face) + 1, right - from.x()));
+  const double high = measurer_.height(face);
+  picture_.words(Rect(from.x(), from.y() - high / 2, wide, high), words, color, face);
   return from.x() + wide;
 }
 
-void Brush::write(const Paragraph& words) {
+void Primitives::write(const Paragraph& words) {
   for (const Paragraph::Piece& piece : words.pieces) {
-    picture_.words(piece.at, piece.words, Ink::Text, piece.face);
+    picture_.words(piece.at, piece.words, Color::Text, piece.face);
   }
 }
 
-Paragraph Brush::wrap(Point top_left, double width, const std::string& strong,
-                      const std::string& rest) const {
+Paragraph Primitives::wrap(Point top_left, double width, const std::string& strong,
+                           const std::string& rest) const {
   Paragraph out;
-  const double high = ruler_.height(Face::Body);
+  const double high = measurer_.height(Face::Body);
   double x = 0;
   double y = top_left.y();
   for (const Face face : {Face::BodyStrong, Face::Body}) {
     const std::string& words = face == Face::BodyStrong ? strong : rest;
-    const double space = ruler_.width(" ", face);
+    const double space = measurer_.width(" ", face);
     bool is_new = true;  // a piece
     for (const std::string& word : single_words(words)) {
-      const double wide = ruler_.width(word, face);
+      const double wide = measurer_.width(word, face);
       if (x > 0 && x + space + wide > width) {
         x = 0;
         y += high;
@@ -49,7 +50,7 @@ Paragraph Brush::wrap(Point top_left, double width, const std::string& strong,
       }
       Paragraph::Piece& piece = out.pieces.back();
       piece.words += is_new ? word : ' ' + word;
-      piece.at.set_width(ruler_.width(piece.words, face) + 1);
+      piece.at.set_width(measurer_.width(piece.words, face) + 1);
       x = piece.at.right() - top_left.x();
       is_new = false;
     }
@@ -57,13 +58,13 @@ Paragraph Brush::wrap(Point top_left, double width, const std::string& strong,
   return out;
 }
 
-void Brush::card(const Rect& at, bool is_ghost, bool is_chosen) {
+void Primitives::card(const Rect& at, bool is_ghost, bool is_chosen) {
   picture_.add({.kind = Shape::Kind::Round,
                 .at = at,
-                .fill = is_ghost ? Ink::None : Ink::Card,
-                .pen = is_chosen  ? Ink::Accent
-                       : is_ghost ? Ink::Muted
-                                  : Ink::Line,
+                .fill = is_ghost ? Color::None : Color::Card,
+                .pen = is_chosen  ? Color::Accent
+                       : is_ghost ? Color::Muted
+                                  : Color::Line,
                 .width = is_chosen ? 2.0 : 1.0,
                 .dashed = is_ghost,
                 .radius = 8,
@@ -71,53 +72,53 @@ void Brush::card(const Rect& at, bool is_ghost, bool is_chosen) {
 }
 
 // Three layers whatever its look, so that one turns into the other.
-void Brush::cell(const Rect& at, const std::string& words, std::uint64_t term, Look look,
-                 Face face) {
+void Primitives::cell(const Rect& at, const std::string& words, std::uint64_t term, Look look,
+                      Face face) {
   const bool is_there = look == Look::Solid || look == Look::Pale;
   const bool is_safe = look == Look::Solid;
-  picture_.round(at, is_there ? Ink::Card : Ink::None, Ink::None, 1, kCellCorner);
+  picture_.round(at, is_there ? Color::Card : Color::None, Color::None, 1, kCellCorner);
   picture_.add({.kind = Shape::Kind::Round,
                 .at = at,
-                .fill = is_there ? term_ink(term) : Ink::None,
+                .fill = is_there ? term_color(term) : Color::None,
                 .radius = kCellCorner,
                 .alpha = look == Look::Pale ? kPaleCell : 1});
   picture_.add({.kind = Shape::Kind::Round,
                 .at = at,
-                .pen = is_there ? Ink::Text : Ink::Muted,
+                .pen = is_there ? Color::Text : Color::Muted,
                 .width = is_safe ? 1.2 : 1.6,
                 .dashed = look == Look::Pale,
                 .dotted = !is_there,
                 .radius = kCellCorner,
                 .alpha = is_safe ? kCellEdge : 1});
-  const Ink ink = is_safe ? Ink::OnTerm : look == Look::Pale ? Ink::Text : Ink::Muted;
-  picture_.words(at, words, ink, face, Align::Centre);
+  const Color color = is_safe ? Color::OnTerm : look == Look::Pale ? Color::Text : Color::Muted;
+  picture_.words(at, words, color, face, Align::Centre);
 }
 
-void Brush::fold(const Rect& at, const std::string& words, bool is_ghost) {
+void Primitives::fold(const Rect& at, const std::string& words, bool is_ghost) {
   picture_.add({.kind = Shape::Kind::Round,
                 .at = at,
-                .fill = is_ghost ? Ink::None : Ink::Faint,
-                .pen = Ink::Muted,
+                .fill = is_ghost ? Color::None : Color::Faint,
+                .pen = Color::Muted,
                 .width = is_ghost ? 1.6 : 1.0,
                 .dotted = is_ghost,
                 .radius = kCellCorner});
-  picture_.words(at, words, Ink::Muted, Face::Label, Align::Centre);
+  picture_.words(at, words, Color::Muted, Face::Label, Align::Centre);
 }
 
-void Brush::ring(const Rect& at) {
-  picture_.round(at.adjusted(-3, -3, 3, 3), Ink::None, Ink::Accent, 2, kCellCorner + 3);
+void Primitives::ring(const Rect& at) {
+  picture_.round(at.adjusted(-3, -3, 3, 3), Color::None, Color::Accent, 2, kCellCorner + 3);
 }
 
-void Brush::arrow(Point from, Point to) {
+void Primitives::arrow(Point from, Point to) {
   const double head = 12 * scale_;
   const bool is_down = to.y() > from.y();
   const Point back = is_down ? Point(0, head / 2) : Point(head / 2, 0);
-  picture_.line(from, to - back, Ink::Muted, 2.5);
+  picture_.line(from, to - back, Color::Muted, 2.5);
   picture_.add({.kind = Shape::Kind::Icon,
                 .at = Rect::around(to - back, head / 2),
-                .pen = Ink::Muted,
+                .pen = Color::Muted,
                 .icon = Icon::Arrow,
                 .angle = is_down ? 90.0 : 0.0});
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -1,4 +1,4 @@
-// Brush: how things look that the stage, the watchers and the Storage view have in common: cells, cards, arrows, words.
+// Primitives: how things look that the stage, the watchers and the Storage view have in common: cells, cards, arrows, words.
 //   used by: stage/, storage_picture.cc    uses: picture.h, text_measurer.h
 #pragma once
 
@@ -8,7 +8,7 @@
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/text_measurer.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Words on several lines, measured.
 struct Paragraph {
@@ -22,7 +22,7 @@ struct Paragraph {
   double bottom() const { return pieces.empty() ? 0 : pieces.back().at.bottom(); }
 };
 
-class Brush {
+class Primitives {
  public:
   enum class Look : std::uint8_t {
     Solid,  // safe
@@ -31,10 +31,10 @@ class Brush {
     Place,  // where something will come
   };
 
-  Brush(Picture& picture, const Metrics& metrics)
-      : picture_(picture), ruler_(*metrics.ruler), scale_(metrics.percent / 100.0) {}
+  Primitives(Picture& picture, const Metrics& metrics)
+      : picture_(picture), measurer_(*metrics.measurer), scale_(metrics.percent / 100.0) {}
 
-  double width(const std::string& words, Face face) const { return ruler_.width(words, face); }
+  double width(const std::string& words, Face face) const { return measurer_.width(words, face); }
 
   void begin(const std::string& part) { picture_.begin({.name = part}); }
   void item(const Rect& at, const std::string& name, const Ref& ref) {
@@ -42,11 +42,11 @@ class Brush {
   }
 
   // Around the height of `from`; gives where they end.
-  double write(Point from, const std::string& words, Face face, Ink ink = Ink::Text,
+  double write(Point from, const std::string& words, Face face, Color color = Color::Text,
                double right = 1e9);
   // Small and muted.
   void note(Point from, const std::string& words, double right = 1e9) {
-    write(from, words, Face::Label, Ink::Muted, right);
+    write(from, words, Face::Label, Color::Muted, right);
   }
   void write(const Paragraph& words);
   // The first words are strong.
@@ -63,8 +63,8 @@ class Brush {
 
  private:
   Picture& picture_;
-  const Ruler& ruler_;
+  const TextMeasurer& measurer_;
   double scale_;
 };
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "gui/scene/base/step_granularity.h"
 #include "gui/scene/base/picture.h"
+#include "gui/scene/base/step_granularity.h"
 #include "gui/scene/base/text_measurer.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct Scene {
   const sim::World& now;
@@ -25,14 +25,14 @@ struct Scene {
   Rect visible = {};  // the part of the picture that is seen
 
   // Null while the member is down.
-  const server::Running* running(std::uint32_t no) const {
+  const server::VolatileState* running(std::uint32_t no) const {
     return now.member(no).up() ? &now.member(no).running() : nullptr;
   }
 
-  const server::Running* running_before(std::uint32_t no) const {
+  const server::VolatileState* running_before(std::uint32_t no) const {
     return no <= before.member_count() && before.member(no).up() ? &before.member(no).running()
                                                                  : nullptr;
   }
 };
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

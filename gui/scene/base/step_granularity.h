@@ -5,8 +5,8 @@
 
 #include <cstdint>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 enum class Detail : std::uint8_t { Student, Storage, Engineer };
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

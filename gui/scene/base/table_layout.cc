@@ -4,40 +4,40 @@
 
 #include "gui/scene/base/utf8_text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
-Sheet::Sheet(const Scene& scene, double least_chars)
+TableLayout::TableLayout(const Scene& scene, double least_chars)
     : scene_(scene),
       room_(std::max(scene.room.width() - 2 * scene.metrics.gap, scene.metrics.ch * least_chars)),
       y_(scene.metrics.gap) {}
 
-bool Sheet::seen(double height) const {
+bool TableLayout::seen(double height) const {
   return y_ <= scene_.visible.bottom() && y_ + height >= scene_.visible.top();
 }
 
-void Sheet::line(const std::string& words, Ink ink, Face face) {
-  y_ += writer().write({scene_.metrics.gap, y_}, room_, words, ink, face) + 2;
-  width_ = std::max(width_, std::min(room_, scene_.metrics.ruler->width(words, face)));
+void TableLayout::line(const std::string& words, Color color, Face face) {
+  y_ += writer().write({scene_.metrics.gap, y_}, room_, words, color, face) + 2;
+  width_ = std::max(width_, std::min(room_, scene_.metrics.measurer->width(words, face)));
 }
 
-void Sheet::paragraph(const std::string& words, Ink ink, double indent) {
+void TableLayout::paragraph(const std::string& words, Color color, double indent) {
   const Metrics& m = scene_.metrics;
   const double left = m.gap + indent * m.ch;
   const double room = std::max(scene_.room.width() - left - m.gap, m.ch * 24);
-  y_ += writer().write({left, y_}, room, words, ink) + 2;
+  y_ += writer().write({left, y_}, room, words, color) + 2;
 }
 
-void Sheet::head(std::vector<Column> columns) {
+void TableLayout::head(std::vector<Column> columns) {
   columns_ = std::move(columns);
   std::vector<Cell> cells;
   std::vector<std::string> titles;
   widths_.clear();
   double wide = 0;
   for (const Column& column : columns_) {
-    cells.push_back({.words = column.title, .ink = Ink::Muted, .face = Face::Small});
+    cells.push_back({.words = column.title, .color = Color::Muted, .face = Face::Small});
     titles.push_back(column.title);
     widths_.push_back(std::max(column.chars * scene_.metrics.ch,
-                               scene_.metrics.ruler->width(column.title, Face::Small) + 2));
+                               scene_.metrics.measurer->width(column.title, Face::Small) + 2));
     wide += widths_.back() + 2 * scene_.metrics.gap;
   }
   // What is left over belongs to the last one, which holds lists.
@@ -48,11 +48,11 @@ void Sheet::head(std::vector<Column> columns) {
   }
   row(cells, {.area = {}, .name = joined(titles, ", ")});
   picture_.line(Point(scene_.metrics.gap, y_ - 1), Point(scene_.metrics.gap + wide, y_ - 1),
-                Ink::Frame);
+                Color::Frame);
   width_ = std::max(width_, wide);
 }
 
-void Sheet::row(const std::vector<Cell>& cells, Item item) {
+void TableLayout::row(const std::vector<Cell>& cells, Item item) {
   const Metrics& m = scene_.metrics;
   const double high = m.line + 3;
   if (!seen(high)) {
@@ -64,8 +64,8 @@ void Sheet::row(const std::vector<Cell>& cells, Item item) {
   for (std::size_t i = 0; i < cells.size() && i < columns_.size(); ++i) {
     const double wide = widths_[i];
     const Rect at(x, y_ + 1, wide, m.line);
-    if (cells[i].fill != Ink::None) picture_.box(at, cells[i].fill);
-    picture_.words(at, cells[i].words, cells[i].ink, cells[i].face,
+    if (cells[i].fill != Color::None) picture_.box(at, cells[i].fill);
+    picture_.words(at, cells[i].words, cells[i].color, cells[i].face,
                    columns_[i].right ? Align::Right : Align::Left);
     if (!cells[i].words.empty()) said.push_back(columns_[i].title + " " + cells[i].words);
     x += wide + 2 * m.gap;
@@ -76,22 +76,22 @@ void Sheet::row(const std::vector<Cell>& cells, Item item) {
   y_ += high;
 }
 
-Picture Sheet::finish(double least_width) {
+Picture TableLayout::finish(double least_width) {
   const double gap = scene_.metrics.gap;
   picture_.size = Size(std::max(width_, least_width) + 2 * gap, y_ + gap);
   return std::move(picture_);
 }
 
 Cell figure_cell(const Scene& scene, std::uint32_t member,
-                 std::uint64_t (*of)(const server::Running& run)) {
+                 std::uint64_t (*of)(const server::VolatileState& run)) {
   const std::uint64_t now = of(scene.now.member(member).running());
-  const server::Running* before = scene.running_before(member);
+  const server::VolatileState* before = scene.running_before(member);
   const Change change = before == nullptr || of(*before) == now ? Change::Same : Change::Changed;
   Cell out{.words = glyph(change) + std::to_string(now), .fill = tint(change)};
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-    const server::Running* other = scene.running(no);
+    const server::VolatileState* other = scene.running(no);
     if (other == nullptr || of(*other) == now) continue;
-    return {.words = "\u2260 " + out.words, .ink = Ink::Bad, .fill = out.fill};
+    return {.words = "\u2260 " + out.words, .color = Color::Bad, .fill = out.fill};
   }
   return out;
 }
@@ -100,4 +100,4 @@ Cell name_cell(const std::string& name, Change change) {
   return {.words = with_glyph(change, name), .fill = tint(change), .face = Face::Mono};
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

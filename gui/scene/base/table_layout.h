@@ -1,4 +1,4 @@
-// Sheet: sentences and rows of words in columns, from the top down, for views that are tables.
+// TableLayout: sentences and rows of words in columns, from the top down, for views that are tables.
 //   used by: members table, leases, auth, evidence, programs, frames, old watch    uses: picture.h, scene.h
 //   ideas:   a row is an item, so that it can be pointed at and read aloud; rows out of sight are not made.
 #pragma once
@@ -9,7 +9,7 @@
 #include "gui/scene/base/scene.h"
 #include "gui/scene/base/word_wrap.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct Column {
   std::string title;
@@ -19,22 +19,22 @@ struct Column {
 
 struct Cell {
   std::string words = {};
-  Ink ink = Ink::Text;
-  Ink fill = Ink::None;
+  Color color = Color::Text;
+  Color fill = Color::None;
   Face face = Face::Normal;
 };
 
-class Sheet {
+class TableLayout {
  public:
   // Sentences are broken where the room ends, but have room for so many characters at least.
-  explicit Sheet(const Scene& scene, double least_chars = 24);
+  explicit TableLayout(const Scene& scene, double least_chars = 24);
 
   // Words over the whole width, in as many lines as they need.
-  void line(const std::string& words, Ink ink = Ink::Text, Face face = Face::Normal);
+  void line(const std::string& words, Color color = Color::Text, Face face = Face::Normal);
   // Small and muted: what a reader should know.
-  void hint(const std::string& words) { line(words, Ink::Muted, Face::Small); }
+  void hint(const std::string& words) { line(words, Color::Muted, Face::Small); }
   // So many characters from the left.
-  void paragraph(const std::string& words, Ink ink, double indent);
+  void paragraph(const std::string& words, Color color, double indent);
   void gap() { y_ += scene_.metrics.gap * 2; }
   void head(std::vector<Column> columns);
   // requires: as many cells as columns, or fewer. `item.area` is set here; without a name the cells are it.
@@ -65,8 +65,8 @@ class Sheet {
 // A member's number: it is marked where it has changed, as in every view, and where members don't have the same.
 // requires: the member is up
 Cell figure_cell(const Scene& scene, std::uint32_t member,
-                 std::uint64_t (*of)(const server::Running& run));
+                 std::uint64_t (*of)(const server::VolatileState& run));
 // The name of a row that may be new, or have changed.
 Cell name_cell(const std::string& name, Change change);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -2,10 +2,10 @@
 
 #include "gui/scene/base/utf8_text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
-class RoughRuler : public Ruler {
+class RoughMeasurer : public TextMeasurer {
  public:
   double width(std::string_view words, Face face) const override {
     const Font type = type_of(face);
@@ -18,9 +18,9 @@ class RoughRuler : public Ruler {
 
 }  // namespace
 
-const Ruler& rough_ruler() {
-  static const RoughRuler ruler;
-  return ruler;
+const TextMeasurer& rough_measurer() {
+  static const RoughMeasurer measurer;
+  return measurer;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -1,4 +1,4 @@
-// Ruler: how wide and how high words are. Whoever paints pictures measures, with the fonts that it paints with.
+// TextMeasurer: how wide and how high words are. Whoever paints pictures measures, with the fonts that it paints with.
 //   used by: every picture whose words must fit    uses: color.h
 //   made by: gui/qt/paint/font_measurer.h
 #pragma once
@@ -7,11 +7,11 @@
 
 #include "gui/scene/base/color.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
-class Ruler {
+class TextMeasurer {
  public:
-  virtual ~Ruler() = default;
+  virtual ~TextMeasurer() = default;
 
   // In one line. The words are UTF-8.
   virtual double width(std::string_view words, Face face) const = 0;
@@ -20,7 +20,7 @@ class Ruler {
 };
 
 // About as wide as words are at 100 %: for whoever has no fonts.
-const Ruler& rough_ruler();
+const TextMeasurer& rough_measurer();
 
 // Sizes that pictures are laid out with, in pixels; plain numbers, so that tests need no font.
 struct Metrics {
@@ -28,8 +28,8 @@ struct Metrics {
   double small = 14;  // of small words
   double ch = 7;      // an average character
   double gap = 6;
-  int percent = 100;                    // the size of the text
-  const Ruler* ruler = &rough_ruler();  // for this size; it outlives every picture
+  int percent = 100;                                 // the size of the text
+  const TextMeasurer* measurer = &rough_measurer();  // for this size; it outlives every picture
 };
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

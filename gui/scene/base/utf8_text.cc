@@ -4,7 +4,7 @@
 
 #include "base/strings/split.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 bool begins_letter(char byte) {
@@ -62,4 +62,4 @@ bool holds(std::string_view words, std::string_view wanted) {
   return in_small_letters(words).find(in_small_letters(wanted)) != std::string::npos;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -10,7 +10,7 @@
 
 #include "base/text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 std::size_t letters(std::string_view words);
 // The first so many, or all.
@@ -26,4 +26,4 @@ std::vector<std::string> single_words(std::string_view words);
 // Whatever the letters' case.
 bool holds(std::string_view words, std::string_view wanted);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

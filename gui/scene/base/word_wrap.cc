@@ -3,16 +3,17 @@
 #include "base/strings/split.h"
 #include "gui/scene/base/utf8_text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // As many letters as fit, at least one.
-std::string_view fitting(const Ruler& ruler, std::string_view words, Face face, double width) {
+std::string_view fitting(const TextMeasurer& measurer, std::string_view words, Face face,
+                         double width) {
   std::size_t least = 1;
   std::size_t most = letters(words);
   while (least < most) {
     const std::size_t middle = (least + most + 1) / 2;
-    if (ruler.width(first_letters(words, middle), face) <= width) {
+    if (measurer.width(first_letters(words, middle), face) <= width) {
       least = middle;
     } else {
       most = middle - 1;
@@ -30,13 +31,13 @@ std::size_t end_of_line(std::string_view words, std::string_view fits) {
 
 }  // namespace
 
-std::vector<std::string> wrapped(const Ruler& ruler, std::string_view words, Face face,
+std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view words, Face face,
                                  double width) {
-  if (ruler.width(words, face) <= width) return {std::string(words)};
+  if (measurer.width(words, face) <= width) return {std::string(words)};
   std::vector<std::string> out;
   std::string_view rest = words;
   while (!rest.empty()) {
-    const std::size_t end = end_of_line(rest, fitting(ruler, rest, face, width));
+    const std::size_t end = end_of_line(rest, fitting(measurer, rest, face, width));
     out.emplace_back(trimmed(rest.substr(0, end)));
     rest = trimmed(rest.substr(end));
   }
@@ -47,15 +48,15 @@ double Writer::line_height(Face face) const {
   return face == Face::Small || face == Face::MonoSmall ? metrics_.small : metrics_.line;
 }
 
-double Writer::write(Point corner, double width, const std::string& words, Ink ink, Face face) {
+double Writer::write(Point corner, double width, const std::string& words, Color color, Face face) {
   const double high = line_height(face);
   double y = corner.y();
-  for (const std::string& line : wrapped(ruler_, words, face, width)) {
-    picture_.words(Rect(corner.x(), y, width, high), line, ink, face);
+  for (const std::string& line : wrapped(measurer_, words, face, width)) {
+    picture_.words(Rect(corner.x(), y, width, high), line, color, face);
     y += high;
   }
   picture_.item({.area = Rect(corner, Point(corner.x() + width, y)), .name = words});
   return y - corner.y();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,7 +8,7 @@
 #include "sim/narration/list_format.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // Nothing: it runs again.
@@ -28,7 +28,7 @@ std::string restart(sim::World& world, std::uint32_t no) {
 }
 
 std::string span_of_entries(std::uint64_t first, std::uint64_t last) {
-  return story::span_words(Index(first), Index(last));
+  return narration::span_words(Index(first), Index(last));
 }
 
 // The first entry that the log has now and wouldn't have then; 0 = there is none.
@@ -52,7 +52,7 @@ std::string others_words(const sim::World& world, std::uint32_t no, raft::EntryI
   if (others.empty()) {
     return one ? "Nobody else has it yet." : "Nobody else has all of them yet.";
   }
-  return text("{} {} {}.", story::list_words(others), others.size() == 1 ? "has" : "have",
+  return text("{} {} {}.", narration::list_words(others), others.size() == 1 ? "has" : "have",
               one ? "it" : "them");
 }
 
@@ -62,7 +62,7 @@ AfterCrash ask_after_crash(const sim::World& world, std::uint32_t no, std::size_
   sim::World copy = world;
   AfterCrash out{.refusal = restart(copy, no)};
   if (!out.refusal.empty()) return out;
-  const server::Running& run = copy.member(no).running();
+  const server::VolatileState& run = copy.member(no).running();
   out.log = end_of_log(copy.member(no), most);
   out.store_has = run.consistent_on_disk.value();
   out.saved = saved_changes(run, run.store.current_revision(), most);
@@ -100,4 +100,4 @@ Outlook store_outlook(std::uint32_t no, const AfterCrash& after) {
   return {{}, rest};
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -9,7 +9,7 @@
 
 #include "gui/scene/member_detail/member_contents.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct AfterCrash {
   std::string refusal = {};            // why it doesn't start again; empty = it does
@@ -32,4 +32,4 @@ Outlook log_outlook(const sim::World& world, std::uint32_t no, const AfterCrash&
 // What its store would begin with, and what it would take from its log.
 Outlook store_outlook(std::uint32_t no, const AfterCrash& after);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -5,13 +5,13 @@
 #include "gui/scene/base/utf8_text.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using server::CommitFrame;
 
 // Whoever finds the batch full commits it.
-const CommitFrame* commit_under_way(const server::Running& run) {
+const CommitFrame* commit_under_way(const server::VolatileState& run) {
   if (run.commit.commit) return &*run.commit.commit;
   if (run.apply.commit) return &*run.apply.commit;
   if (run.compact.commit) return &*run.compact.commit;
@@ -19,7 +19,7 @@ const CommitFrame* commit_under_way(const server::Running& run) {
 }
 
 std::string commit_words(const CommitFrame& commit) {
-  const std::string pages = story::count_words(commit.plan.data.size(), "page");
+  const std::string pages = narration::count_words(commit.plan.data.size(), "page");
   switch (commit.phase) {
     case CommitFrame::Phase::Hook: return "is being saved";
     case CommitFrame::Phase::WritePages: return pages + " to write";
@@ -38,7 +38,7 @@ bool is_written(const server::RaftLane& lane) {
 
 }  // namespace
 
-std::string log_flow(const server::Running& run, const LogEnd& log) {
+std::string log_flow(const server::VolatileState& run, const LogEnd& log) {
   const auto first = std::ranges::find(log.cells, false, &LogCell::on_disk);
   if (first == log.cells.end()) return {};
   const bool one = first->index == log.last;
@@ -48,7 +48,7 @@ std::string log_flow(const server::Running& run, const LogEnd& log) {
   return which + (is_written(run.raft_lane) ? " being written" : " to be written");
 }
 
-std::string apply_flow(const server::Running& run) {
+std::string apply_flow(const server::VolatileState& run) {
   const raft::Log& log = run.raft.log();
   if (run.applying > run.applied) return text("{} goes in", run.applying.value());
   const std::uint64_t next = run.applied.value() + 1;
@@ -57,9 +57,9 @@ std::string apply_flow(const server::Running& run) {
 }
 
 std::string save_flow(const sim::World& world, std::uint32_t no) {
-  const server::Running& run = world.member(no).running();
+  const server::VolatileState& run = world.member(no).running();
   if (const CommitFrame* commit = commit_under_way(run)) return commit_words(*commit);
-  return text("every {}", story::time_words(world.config().settings.store.commit_interval));
+  return text("every {}", narration::time_words(world.config().settings.store.commit_interval));
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

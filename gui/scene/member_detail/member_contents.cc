@@ -11,7 +11,7 @@
 #include "proto/mvccpb.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using HandlerPhase = server::HandlerLane::Phase;
@@ -19,7 +19,7 @@ using HandlerPhase = server::HandlerLane::Phase;
 constexpr std::size_t kFewChanges = 512;  // of a longer history no entry is looked for
 
 // The entry that carries the call's request; 0 = this member's log has none.
-std::uint64_t entry_with(const server::Running& run, std::uint64_t request) {
+std::uint64_t entry_with(const server::VolatileState& run, std::uint64_t request) {
   if (request == 0) return 0;
   const raft::Log& log = run.raft.log();
   for (Index at = log.last_index(); at >= log.first_index() && at > run.applied; --at) {
@@ -55,14 +55,14 @@ std::string waits_words(const server::HandlerLane& handler, std::uint64_t entry,
   return {};
 }
 
-std::vector<HeldCall> calls_of(const server::Running& run, std::uint32_t no) {
+std::vector<HeldCall> calls_of(const server::VolatileState& run, std::uint32_t no) {
   std::vector<HeldCall> out;
   for (const auto& [number, handler] : run.handlers) {
     if (handler.client.kind != server::Address::Kind::Client || handler.client.no == 0) continue;
     const std::uint64_t entry =
         handler.phase == HandlerPhase::WaitApply ? entry_with(run, handler.request_id) : 0;
     out.push_back({.client = handler.client.no,
-                   .asks = story::request_words(handler.request),
+                   .asks = narration::request_words(handler.request),
                    .waits = waits_words(handler, entry, no),
                    .entry = entry});
   }
@@ -91,13 +91,13 @@ void add_row(std::vector<HeldChange>& out, BytesView row_key, BytesView value) {
     if (at->revision.sub == 1) out.back().words += " and more";
     return;
   }
-  const std::string key = story::shown(pair->key);
+  const std::string key = narration::shown(pair->key);
   out.push_back({.revision = at->revision.main,
                  .key = pair->key,
                  .value = pair->value,
                  .is_deletion = at->tombstone,
                  .words = at->tombstone ? text("{} is deleted", key)
-                                        : text("{} = {}", key, story::shown(pair->value))});
+                                        : text("{} = {}", key, narration::shown(pair->value))});
 }
 
 std::vector<HeldChange> unsaved_changes(const backend::Backend& backend) {
@@ -136,7 +136,7 @@ std::vector<HeldChange> newest_changes(const backend::PageFile& file, std::int64
 
 }  // namespace
 
-std::vector<HeldChange> saved_changes(const server::Running& run, std::int64_t newest,
+std::vector<HeldChange> saved_changes(const server::VolatileState& run, std::int64_t newest,
                                       std::size_t most) {
   std::vector<HeldChange> out = newest_changes(run.backend.committed(), newest, kFewChanges);
   find_makers(run, out, {Index(1), run.consistent_on_disk});
@@ -144,10 +144,10 @@ std::vector<HeldChange> saved_changes(const server::Running& run, std::int64_t n
   return out;
 }
 
-Holdings read_holdings(const sim::World& world, std::uint32_t no, std::size_t most) {
+MemberContents read_holdings(const sim::World& world, std::uint32_t no, std::size_t most) {
   const server::Member& member = world.member(no);
-  const server::Running& run = member.running();
-  Holdings out{.calls = calls_of(run, no), .log = end_of_log(member, most)};
+  const server::VolatileState& run = member.running();
+  MemberContents out{.calls = calls_of(run, no), .log = end_of_log(member, most)};
   out.log_file = durable_log(member, out.log, most);
   out.unsaved = unsaved_changes(run.backend);
   out.unsaved_count = out.unsaved.size();
@@ -159,4 +159,4 @@ Holdings read_holdings(const sim::World& world, std::uint32_t no, std::size_t mo
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

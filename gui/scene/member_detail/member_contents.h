@@ -1,4 +1,4 @@
-// Holdings: what one member has of its clients' calls, of the log and of the store: in memory, and on its disk.
+// MemberContents: what one member has of its clients' calls, of the log and of the store: in memory, and on its disk.
 //   used by: storage_picture.h, after_crash.h, tests    uses: server, story, gui/things/logs.h
 //   ideas:   on disk is what a crash at this moment would leave, not what the files hold: a write that nobody has
 //            synced counts as memory. tests/gui/storage_picture_test.cc asks the engine whether that is so.
@@ -12,7 +12,7 @@
 #include "gui/scene/actions/log_tail.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // A call that the member has yet to answer.
 struct HeldCall {
@@ -33,7 +33,7 @@ struct HeldChange {
   std::uint64_t entry = 0;  // that made it; 0 = the log doesn't prove which
 };
 
-struct Holdings {
+struct MemberContents {
   std::vector<HeldCall> calls = {};      // the oldest first
   LogEnd log = {};                       // in memory
   LogEnd log_file = {};                  // what a restart would read
@@ -43,10 +43,10 @@ struct Holdings {
 };
 
 // The newest so many of each kind. requires: the member is up
-Holdings read_holdings(const sim::World& world, std::uint32_t no, std::size_t most);
+MemberContents read_holdings(const sim::World& world, std::uint32_t no, std::size_t most);
 
 // The newest so many revisions in the store's file, ascending; `newest` is the last that may be there.
-std::vector<HeldChange> saved_changes(const server::Running& run, std::int64_t newest,
+std::vector<HeldChange> saved_changes(const server::VolatileState& run, std::int64_t newest,
                                       std::size_t most);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

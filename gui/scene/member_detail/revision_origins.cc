@@ -6,7 +6,7 @@
 #include "datadir/entry_payload.h"
 #include "watch/watcher.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::uint64_t kMostEntries = 512;  // beyond that a picture would take too long
@@ -55,7 +55,7 @@ struct Candidate {
   rpc::Request request;
 };
 
-std::vector<Candidate> requests_of(const raft::Log& log, story::Span among) {
+std::vector<Candidate> requests_of(const raft::Log& log, narration::Span among) {
   std::vector<Candidate> out;
   for (Index at = among.first; at <= among.last; ++at) {
     const raftpb::Entry& entry = log.at(at);
@@ -83,7 +83,8 @@ std::vector<std::uint64_t> match(const Changes& changes, const Candidates& candi
 
 }  // namespace
 
-void find_makers(const server::Running& run, std::span<HeldChange> changes, story::Span among) {
+void find_makers(const server::VolatileState& run, std::span<HeldChange> changes,
+                 narration::Span among) {
   const raft::Log& log = run.raft.log();
   const bool is_whole = among.first >= log.first_index() && among.last <= log.last_index();
   if (changes.empty() || !is_whole || among.last < among.first) return;
@@ -98,4 +99,4 @@ void find_makers(const server::Running& run, std::span<HeldChange> changes, stor
   }
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -10,9 +10,10 @@
 #include "gui/scene/member_detail/member_contents.h"
 #include "sim/narration/durable_entries.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Fills in HeldChange::entry. requires: `among` holds all entries that made one of the changes, which ascend
-void find_makers(const server::Running& run, std::span<HeldChange> changes, story::Span among);
+void find_makers(const server::VolatileState& run, std::span<HeldChange> changes,
+                 narration::Span among);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kBandSide = 32;  // at both sides of the bands
@@ -14,7 +14,7 @@ constexpr double kCardStep = 68;
 constexpr double kStackedBelow = 800;  // below this width the requests stand above the rest
 
 // From left to right.
-void place_columns(StoragePlan& plan, double left, double width) {
+void place_columns(StorageLayout& plan, double left, double width) {
   const double calls = std::clamp(width * 0.215, plan.px(190), plan.px(252));
   plan.store_width = std::clamp(width * 0.372, plan.px(250), plan.px(520));
   plan.call = Rect(left, plan.px(40), calls, plan.px(62));
@@ -26,7 +26,7 @@ void place_columns(StoragePlan& plan, double left, double width) {
   plan.changes_top = plan.px(52);
 }
 
-void stack_columns(StoragePlan& plan, double left, double width) {
+void stack_columns(StorageLayout& plan, double left, double width) {
   plan.call = Rect(left, plan.px(40), std::min(width, plan.px(252)), plan.px(62));
   plan.next_call = Point(plan.px(260), 0);
   plan.calls =
@@ -41,8 +41,8 @@ void stack_columns(StoragePlan& plan, double left, double width) {
 
 }  // namespace
 
-StoragePlan plan_storage(Size room, int percent) {
-  StoragePlan plan{.scale = percent / 100.0};
+StorageLayout plan_storage(Size room, int percent) {
+  StorageLayout plan{.scale = percent / 100.0};
   const double whole = std::max(room.width(), plan.px(460) + 2 * (kBandSide + kInBand));
   const double width = whole - 2 * (kBandSide + kInBand);
   const bool is_narrow = width < plan.px(kStackedBelow);
@@ -68,4 +68,4 @@ StoragePlan plan_storage(Size room, int percent) {
   return plan;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -1,4 +1,4 @@
-// StoragePlan: where the parts of the Storage view stand: memory above, disk below; requests, log, store side by side.
+// StorageLayout: where the parts of the Storage view stand: memory above, disk below; requests, log, store side by side.
 //   used by: storage_picture.cc    uses: geometry.h
 //   ideas:   where it is narrow, or the text large, the requests stand above the log and the store. More room means
 //            more rows, never other places for the first ones.
@@ -8,9 +8,9 @@
 
 #include "gui/scene/base/geometry.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
-struct StoragePlan {
+struct StorageLayout {
   double scale = 1;  // of the text
   Size size = {};    // of the whole
   Rect memory = {};  // the two bands
@@ -32,6 +32,6 @@ struct StoragePlan {
   double px(double pixels) const { return pixels * scale; }
 };
 
-StoragePlan plan_storage(Size room, int percent);
+StorageLayout plan_storage(Size room, int percent);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -4,14 +4,14 @@
 
 #include "gui/scene/base/primitives.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/look_up.h"
 #include "gui/scene/member_detail/flow_labels.h"
 #include "gui/scene/member_detail/storage_layout.h"
+#include "gui/scene/queries/look_up.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
-using Look = Brush::Look;
+using Look = Primitives::Look;
 
 class StorageArtist {
  public:
@@ -87,14 +87,14 @@ class StorageArtist {
   // -- what is around
 
   void draw_bands() {
-    picture_.round(plan_.memory, Ink::Page, Ink::None, 1, 12);
-    picture_.round(plan_.disk, Ink::Faint, Ink::None, 1, 12);
+    picture_.round(plan_.memory, Color::Page, Color::None, 1, 12);
+    picture_.round(plan_.disk, Color::Faint, Color::None, 1, 12);
     const std::string title = run_ == nullptr ? text("{} is down: its memory is gone", name_)
                               : is_ghost()    ? "Memory: all of it would be gone"
                                               : "Memory";
     const double x = plan_.memory.left() + 16;
     const bool is_lost = run_ == nullptr || is_ghost();
-    brush_.write({x, plan_.px(22)}, title, Face::BodyStrong, is_lost ? Ink::Bad : Ink::Text);
+    brush_.write({x, plan_.px(22)}, title, Face::BodyStrong, is_lost ? Color::Bad : Color::Text);
     if (run_ == nullptr) {
       brush_.note({x, plan_.px(52)}, "Start it again: R");
     }
@@ -149,11 +149,11 @@ class StorageArtist {
     brush_.card(at, is_ghost(), scene_.selected == ref);
     const double icon = plan_.px(16);
     const double y = at.top() + plan_.px(21);
-    picture_.icon(Icon::Client, {at.left() + plan_.px(14) + icon / 2, y}, icon, Ink::Muted);
+    picture_.icon(Icon::Client, {at.left() + plan_.px(14) + icon / 2, y}, icon, Color::Muted);
     const double x = at.left() + plan_.px(38);
-    const Ink ink = is_ghost() ? Ink::Muted : Ink::Text;
-    const double end = brush_.write({x, y}, who, Face::BodyStrong, ink);
-    brush_.write({end + plan_.px(7), y}, call.asks, Face::Body, ink, at.right() - 6);
+    const Color color = is_ghost() ? Color::Muted : Color::Text;
+    const double end = brush_.write({x, y}, who, Face::BodyStrong, color);
+    brush_.write({end + plan_.px(7), y}, call.asks, Face::Body, color, at.right() - 6);
     brush_.note({x, at.top() + plan_.px(44)}, call.waits, at.right() - 6);
     brush_.item(at, text("{}: {}, {}", who, call.asks, call.waits), ref);
   }
@@ -178,7 +178,7 @@ class StorageArtist {
     brush_.begin(name_ + " committed");
     const Rect line(plan_.log, plan_.log_top + plan_.px(36), std::max(right - plan_.log, 0.0),
                     plan_.px(4));
-    picture_.round(line, Ink::Good, Ink::None, 1, 2);
+    picture_.round(line, Color::Good, Color::None, 1, 2);
   }
 
   void draw_log_file() {
@@ -274,12 +274,12 @@ class StorageArtist {
     brush_.begin(text("{} revision {}", name_, change.revision));
     brush_.card(at, is_gone, is_of_entry || scene_.selected == ref);
     const double y = at.centre().y();
-    const Ink ink = is_gone ? Ink::Muted : Ink::Text;
+    const Color color = is_gone ? Color::Muted : Color::Text;
     const double room = at.right() - plan_.px(14) - brush_.width(entry, Face::Label);
     const double end = brush_.write({at.left() + plan_.px(14), y}, std::to_string(change.revision),
-                                    Face::BodyStrong, ink);
+                                    Face::BodyStrong, color);
     brush_.write({std::max(end + plan_.px(10), at.left() + plan_.px(40)), y}, change.words,
-                 Face::Body, ink, room - plan_.px(8));
+                 Face::Body, color, room - plan_.px(8));
     brush_.note({room, y}, entry);
     brush_.item(
         at, text("revision {}: {}, in {}'s {}", change.revision, change.words, name_, place), ref);
@@ -335,12 +335,12 @@ class StorageArtist {
 
   const Scene& scene_;
   const AfterCrash* after_;
-  const server::Running* run_;  // null = it is down
+  const server::VolatileState* run_;  // null = it is down
   std::string name_;
-  StoragePlan plan_;
+  StorageLayout plan_;
   Picture picture_;
-  Brush brush_;
-  Holdings held_;
+  Primitives brush_;
+  MemberContents held_;
   std::uint64_t first_ = 1;  // entry that has a cell; those before it are folded into one
   double fold_ = 0;          // width of that
   std::vector<Paragraph> outlooks_;
@@ -352,4 +352,4 @@ Picture draw_storage(const Scene& scene, const AfterCrash* after) {
   return StorageArtist(scene, after).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -7,7 +7,7 @@
 #include "gui/scene/base/scene.h"
 #include "gui/scene/member_detail/after_crash.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // More of a kind is never shown.
 inline constexpr std::size_t kMostShown = 32;
@@ -15,4 +15,4 @@ inline constexpr std::size_t kMostShown = 32;
 // Of scene.member. requires: `after` is given when that is down
 Picture draw_storage(const Scene& scene, const AfterCrash* after);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

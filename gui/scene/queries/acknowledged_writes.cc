@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <optional>
 
-#include "sim/invariants/acknowledged_writes.h"
 #include "gui/scene/queries/look_up.h"
+#include "sim/invariants/acknowledged_writes.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
-using server::Running;
+using server::VolatileState;
 
 constexpr std::int64_t kSearched = 2'000;  // revisions
 
@@ -17,18 +17,19 @@ bool is_same(const mvccpb::Event& one, const mvccpb::Event& other) {
   return one.type == other.type && one.kv.key == other.kv.key && one.kv.value == other.kv.value;
 }
 
-std::vector<mvccpb::Event> events_between(const Running& run, std::int64_t from, std::int64_t end) {
+std::vector<mvccpb::Event> events_between(const VolatileState& run, std::int64_t from,
+                                          std::int64_t end) {
   const auto events = run.store.events_in(run.backend, from, end);
   return events ? *events : std::vector<mvccpb::Event>{};
 }
 
 // Somebody who has applied no more has it.
-bool is_refused(const sim::World& world, const Running& run, std::uint32_t via) {
-  const Running* answered = sim::find_running(world, via);
+bool is_refused(const sim::World& world, const VolatileState& run, std::uint32_t via) {
+  const VolatileState* answered = sim::find_running(world, via);
   return answered != nullptr && run.applied >= answered->applied;
 }
 
-std::optional<std::int64_t> elsewhere(const Running& run, const mvccpb::Event& event) {
+std::optional<std::int64_t> elsewhere(const VolatileState& run, const mvccpb::Event& event) {
   const std::int64_t last = run.store.current_revision();
   const std::int64_t first = std::max<std::int64_t>(run.store.compact_revision(), 1);
   if (last - first > kSearched) return std::nullopt;
@@ -39,15 +40,15 @@ std::optional<std::int64_t> elsewhere(const Running& run, const mvccpb::Event& e
 }
 
 // Still the key's value, so that no compaction took it away.
-bool is_live(const Running& run, const PromisedWrite& write) {
+bool is_live(const VolatileState& run, const PromisedWrite& write) {
   const mvccpb::KeyValue& kv = write.event.kv;
   const auto found =
       run.store.find(run.backend, backend::View::Read, kv.key.view(), run.store.compact_revision());
   return found && found->has_value() && (*found)->mod_revision == kv.mod_revision;
 }
 
-KeptAt absent(const sim::World& world, const Running& run, const PromisedWrite& write) {
-  if (const auto at = elsewhere(run, write.event)) return {WriteState::Elsewhere, *at};
+KeptAt absent(const sim::World& world, const VolatileState& run, const PromisedWrite& write) {
+  if (const auto at = elsewhere(run, write.event)) return {WriteState::RemoteMembers, *at};
   const bool behind = write.event.kv.mod_revision > run.store.current_revision();
   if (behind && !is_refused(world, run, write.via)) return {WriteState::NotYet};
   return {WriteState::Missing};
@@ -73,7 +74,7 @@ std::vector<PromisedWrite> newest_writes(const sim::World& world, std::size_t mo
 
 KeptAt find_write(const sim::World& world, std::uint32_t member, const PromisedWrite& write) {
   if (!world.member(member).up()) return {WriteState::Down};
-  const Running& run = world.member(member).running();
+  const VolatileState& run = world.member(member).running();
   const std::int64_t at = write.event.kv.mod_revision;
   if (at > run.store.current_revision()) return absent(world, run, write);
   if (at < run.store.compact_revision())
@@ -97,4 +98,4 @@ bool every_write_is_kept(const sim::World& world) {
   return true;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

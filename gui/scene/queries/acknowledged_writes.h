@@ -8,7 +8,7 @@
 #include "proto/mvccpb.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct PromisedWrite {
   mvccpb::Event event;
@@ -21,7 +21,7 @@ std::vector<PromisedWrite> newest_writes(const sim::World& world, std::size_t mo
 
 enum class WriteState : std::uint8_t {
   There,
-  Elsewhere,  // the same write, at another revision than its client was told
+  RemoteMembers,  // the same write, at another revision than its client was told
   Missing,
   NotYet,
   Compacted,
@@ -38,4 +38,4 @@ KeptAt find_write(const sim::World& world, std::uint32_t member, const PromisedW
 // Every acknowledged write is on every member that is up, if perhaps at another revision than its client was told.
 bool every_write_is_kept(const sim::World& world);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

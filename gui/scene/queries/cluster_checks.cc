@@ -1,17 +1,17 @@
 #include "gui/scene/queries/cluster_checks.h"
 
-#include "base/invariant_catalog.h"
 #include "base/digest.h"
+#include "base/invariant_catalog.h"
 #include "base/text.h"
-#include "sim/invariants/member_invariants.h"
-#include "sim/invariants/index_order.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/look_up.h"
 #include "raft/invariants/cluster_invariants.h"
 #include "raft/invariants/raft_invariants.h"
+#include "sim/invariants/index_order.h"
+#include "sim/invariants/member_invariants.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kHashedKeys = 5'000;
@@ -25,7 +25,7 @@ struct Gathered {
 
 Gathered gather(const sim::World& world) {
   Gathered out;
-  for (const server::Running* run : sim::all_running(world)) {
+  for (const server::VolatileState* run : sim::all_running(world)) {
     const raft::Raft& raft = run->raft;
     out.rafts.push_back(&raft);
     out.longest = std::max(out.longest, raft.log().last_index() + 1 - raft.log().first_index());
@@ -42,8 +42,9 @@ CheckLight light(const char* name, const Violations& violations) {
   return out;
 }
 
-CheckLight log_light(const Gathered& all, const char* name, Violations (*claim)(raft::Members)) {
-  if (all.longest <= kReadLog) return light(name, claim(all.rafts));
+CheckLight log_light(const Gathered& all, const char* name,
+                     Violations (*invariant)(raft::Members)) {
+  if (all.longest <= kReadLog) return light(name, invariant(all.rafts));
   CheckLight out = unlit(name);
   out.state = CheckLight::State::Unknown;
   out.sentence = "not looked at: there is too much of it to check at every step";
@@ -51,7 +52,7 @@ CheckLight log_light(const Gathered& all, const char* name, Violations (*claim)(
 }
 
 CheckLight agreement_light(const sim::World& world, HashCache& hashes) {
-  constexpr const char* kClaim = "HashesAgree"_claim;
+  constexpr const char* kInvariant = "HashesAgree"_invariant;
   Violations found;
   for (std::uint32_t a = 1; a <= world.member_count(); ++a) {
     for (std::uint32_t b = a + 1; b <= world.member_count(); ++b) {
@@ -65,19 +66,19 @@ CheckLight agreement_light(const sim::World& world, HashCache& hashes) {
         continue;
       }
       found.push_back(
-          {.claim = kClaim,
+          {.invariant = kInvariant,
            .sentence = text("n{} and n{} differ at revision {}", a, b, store.current_revision())});
     }
   }
-  return light(kClaim, found);
+  return light(kInvariant, found);
 }
 
-CheckLight agenda_light(const sim::World& world) {
+CheckLight event_queue_light(const sim::World& world) {
   Violations found;
-  for (const std::string& words : sim::agenda_violations(world)) {
-    found.push_back({"AgendaMatchesState"_claim, words});
+  for (const std::string& words : sim::event_queue_violations(world)) {
+    found.push_back({"AgendaMatchesState"_invariant, words});
   }
-  return light("AgendaMatchesState"_claim, found);
+  return light("AgendaMatchesState"_invariant, found);
 }
 
 CheckLight panic_light(const sim::World& world) {
@@ -85,16 +86,16 @@ CheckLight panic_light(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const auto& member = world.member(no);
     if (member.status() != server::Status::Panicked || checks::was_removed(member)) continue;
-    found.push_back({"NobodyPanics"_claim, text("{}: {}", member.name(), member.panic_text())});
+    found.push_back({"NobodyPanics"_invariant, text("{}: {}", member.name(), member.panic_text())});
   }
-  return light("NobodyPanics"_claim, found);
+  return light("NobodyPanics"_invariant, found);
 }
 
 }  // namespace
 
 std::optional<std::uint32_t> HashCache::hash(const sim::World& world, std::uint32_t member) {
   if (member == 0 || !world.member(member).up()) return std::nullopt;
-  const server::Running& run = world.member(member).running();
+  const server::VolatileState& run = world.member(member).running();
   if (run.store.index().size() > kHashedKeys) return std::nullopt;
   const Key key{.member = member,
                 .applied = run.applied.value(),
@@ -108,22 +109,22 @@ std::optional<std::uint32_t> HashCache::hash(const sim::World& world, std::uint3
   return known_.emplace(key, hash->hash).first->second;
 }
 
-CheckLight claim_light(const lang::WatchedClaim& claim) {
+CheckLight invariant_light(const lang::WatchedInvariant& invariant) {
   using State = CheckLight::State;
-  CheckLight out{.name = (claim.is_break ? "break " : "always ") + claim.name + ": " +
-                         lang::to_text(claim.claim),
+  CheckLight out{.name = (invariant.is_break ? "break " : "always ") + invariant.name + ": " +
+                         lang::to_text(invariant.invariant),
                  .meaning = "Your own claim, looked at after every step.",
-                 .state = !claim.light   ? State::Unknown
-                          : *claim.light ? State::Holds
-                                         : State::Broken,
+                 .state = !invariant.light   ? State::Unknown
+                          : *invariant.light ? State::Holds
+                                             : State::Broken,
                  .sentence = {}};
-  if (claim.is_break) {
+  if (invariant.is_break) {
     // A breakpoint that does not hold is only not met yet.
     out.meaning = "A breakpoint: running stops when it becomes true.";
     if (out.state == State::Broken) out.state = State::Unknown;
-    out.name = out.name + text("  met {} times", claim.hits);
-  } else if (claim.broken_at) {
-    out.sentence = "broken at step " + std::to_string(*claim.broken_at);
+    out.name = out.name + text("  met {} times", invariant.hits);
+  } else if (invariant.broken_at) {
+    out.sentence = "broken at step " + std::to_string(*invariant.broken_at);
   }
   return out;
 }
@@ -131,15 +132,15 @@ CheckLight claim_light(const lang::WatchedClaim& claim) {
 std::vector<CheckLight> check_lights(const sim::World& world, HashCache& hashes) {
   const Gathered all = gather(world);
   std::vector<CheckLight> out;
-  out.push_back(light("Election Safety"_claim, raft::election_safety(all.rafts)));
-  out.push_back(log_light(all, "Log Matching"_claim, raft::log_matching));
-  out.push_back(log_light(all, "Leader Completeness"_claim, raft::leader_completeness));
-  out.push_back(log_light(all, "State Machine Safety"_claim, raft::state_machine_safety));
-  out.push_back(light("OrderOfProgress"_claim, checks::order_violations(world)));
+  out.push_back(light("Election Safety"_invariant, raft::election_safety(all.rafts)));
+  out.push_back(log_light(all, "Log Matching"_invariant, raft::log_matching));
+  out.push_back(log_light(all, "Leader Completeness"_invariant, raft::leader_completeness));
+  out.push_back(log_light(all, "State Machine Safety"_invariant, raft::state_machine_safety));
+  out.push_back(light("OrderOfProgress"_invariant, checks::order_violations(world)));
   out.push_back(agreement_light(world, hashes));
   out.push_back(panic_light(world));
-  out.push_back(agenda_light(world));
+  out.push_back(event_queue_light(world));
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

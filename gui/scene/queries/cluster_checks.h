@@ -12,16 +12,16 @@
 #include "script/console/interpreter.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct CheckLight {
   // Mended: it was broken, and holds again.
-  enum class State : std::uint8_t { Holds, Broken, Mended, Unknown };
+  enum class State : std::uint8_t { Holds, Broken, Healed, Unknown };
   std::string name;
   std::string meaning;  // what the claim says
   State state = State::Holds;
   std::string sentence;                   // what is the case
-  std::string claim = {};                 // as the command language names it; empty = not by a name
+  std::string invariant = {};             // as the command language names it; empty = not by a name
   std::optional<std::size_t> since = {};  // the first step that broke it
 
   friend bool operator==(const CheckLight&, const CheckLight&) = default;
@@ -46,8 +46,8 @@ class HashCache {
 };
 
 // A claim of the reader's own (`always`), or a breakpoint with how often it was met.
-CheckLight claim_light(const lang::WatchedClaim& claim);
+CheckLight invariant_light(const lang::WatchedInvariant& invariant);
 
 std::vector<CheckLight> check_lights(const sim::World& world, HashCache& hashes);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -7,13 +7,13 @@
 
 #include "base/json_string.h"
 #include "base/overloaded.h"
-#include "sim/invariants/member_invariants.h"
 #include "datadir/entry_payload.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/look_up.h"
+#include "sim/invariants/member_invariants.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using raftpb::Message;
@@ -123,19 +123,19 @@ std::string entry_words(const raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal) return "conf change";
   if (entry.data.view().empty()) return text("term {} begins", entry.term.value());
   const auto request = datadir::decode_payload(entry.data);
-  return request ? story::request_words(request->request) : "not a KV request";
+  return request ? narration::request_words(request->request) : "not a KV request";
 }
 
 std::string entry_words(const sim::World& world, const raftpb::Entry& entry) {
   const bool is_plain = entry.type == raftpb::EntryType::Normal;
-  return is_plain ? entry_words(entry) : story::entry_words(world, entry);
+  return is_plain ? entry_words(entry) : narration::entry_words(world, entry);
 }
 
 std::string chip_words(const server::Payload& payload) {
   return visit(
       Overloaded{
           [](const Message& m) { return raft_chip(m); },
-          [](const server::CallRequest& m) { return story::request_words(m.request); },
+          [](const server::CallRequest& m) { return narration::request_words(m.request); },
           [](const server::CallAnswer& m) { return answer_words(m); },
           [](const server::WatchCall& m) { return server::describe(server::Payload(m)); },
           [](const server::WatchAnswer& m) { return watch_words(m.response); },
@@ -158,7 +158,7 @@ std::string chip_words(const server::Payload& payload) {
 std::string payload_words(const server::Payload& payload) {
   if (const auto* message = get_if<Message>(&payload)) return raft_words(*message);
   if (const auto* call = get_if<server::CallRequest>(&payload)) {
-    return story::request_words(call->request);
+    return narration::request_words(call->request);
   }
   if (const auto* answer = get_if<server::CallAnswer>(&payload)) {
     return "answer: " + answer_words(*answer);
@@ -255,7 +255,7 @@ std::string due_words(Nanos now, Nanos due) {
 }
 
 std::string guard_words(const GuardRecord& guard) {
-  std::string out = guard.claim + (guard.held ? ": yes" : ": no");
+  std::string out = guard.description + (guard.held ? ": yes" : ": no");
   for (std::size_t i = 0; i < guard.facts.size(); ++i) {
     const auto& [name, value] = guard.facts[i];
     out = out + (i == 0 ? " (" : ", ") + name + " " + std::to_string(value);
@@ -281,4 +281,4 @@ std::string role_words(const server::Member& member) {
   return {};
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,7 +8,7 @@
 #include "base/guards.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // "put hello world1", "conf change", "term 2 begins"
 std::string entry_words(const raftpb::Entry& entry);
@@ -45,4 +45,4 @@ std::string role_words(const server::Member& member);
 // Bytes as text when they are printable, else as hex.
 std::string bytes_words(BytesView bytes, int limit = 48);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

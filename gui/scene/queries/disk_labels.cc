@@ -3,10 +3,9 @@
 #include <algorithm>
 
 #include "base/strings/split.h"
-#include "script/console/show/describe.h"
+#include "datadir/bucket_dump.h"
 #include "datadir/entry_payload.h"
 #include "datadir/wal_dump.h"
-#include "datadir/bucket_dump.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
 #include "mvcc/revision.h"
@@ -14,10 +13,11 @@
 #include "proto/mvccpb.h"
 #include "proto/raftpb.h"
 #include "proto/walpb.h"
+#include "script/console/show/describe.h"
 #include "server/context.h"
 #include "wal/snap.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 std::string member_name(const server::ClusterPlan& plan, NodeId id) {
@@ -248,4 +248,4 @@ std::string restart_words(const sim::World& world, std::uint32_t no) {
   return text("a restart would find: {}", until(all.substr(at + kSign.size()), "\n"));
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -13,7 +13,7 @@
 #include "sim/world.h"
 #include "wal/record.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // "1 file", "3 files"
 std::string counted(std::uint64_t count, const char* thing);
@@ -64,4 +64,4 @@ std::string row_words(const std::string& bucket, BytesView key, BytesView value)
 // Empty where that is too long to be read, or to be made at every step.
 std::string restart_words(const sim::World& world, std::uint32_t member);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

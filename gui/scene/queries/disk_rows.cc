@@ -7,7 +7,7 @@
 #include "server/context.h"
 #include "wal/wal.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 void add_segment(DiskRows& out, const std::string& path) {
@@ -106,4 +106,4 @@ Sequence<Blob> cached_blocks(const disk::File& file) {
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

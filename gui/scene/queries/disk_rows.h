@@ -12,7 +12,7 @@
 #include "gui/scene/base/picture.h"
 #include "wal/record.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // A segment of the write-ahead log, decoded behind the ones before it.
 struct WalFile {
@@ -58,4 +58,4 @@ Change change_of_bytes(const disk::File* before, const disk::File& now, std::uin
 // The file in blocks of a page, as a program sees it.
 Sequence<Blob> cached_blocks(const disk::File& file);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -1,7 +1,7 @@
 #include "gui/scene/queries/find.h"
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/queries/look_up.h"
@@ -9,7 +9,7 @@
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // Of keys and of entries: a press of a key must not wait.
@@ -130,7 +130,7 @@ class Finder {
   std::uint32_t member_;
   const std::string& wanted_;
   std::size_t most_;
-  const server::Running* running_;  // null = it is down
+  const server::VolatileState* running_;  // null = it is down
   std::vector<Found> found_;
 };
 
@@ -141,4 +141,4 @@ std::vector<Found> find_things(const sim::World& world, std::uint32_t member,
   return Finder(world, member, wanted, most).find();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -9,7 +9,7 @@
 #include "gui/scene/base/picture.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct Found {
   std::string words;  // "entry 6: put hello = world2"
@@ -20,4 +20,4 @@ struct Found {
 std::vector<Found> find_things(const sim::World& world, std::uint32_t member,
                                const std::string& wanted, std::size_t most);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

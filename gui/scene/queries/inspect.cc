@@ -7,7 +7,7 @@
 #include "gui/scene/queries/inspect_disk.h"
 #include "gui/scene/queries/look_up.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 std::string member_words(const sim::World& world, NodeId id) {
@@ -25,7 +25,7 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   out.children.push_back({"restarts", std::to_string(member.restarts())});
   if (!member.panic_text().empty())
     out.children.push_back({"panic", std::string(member.panic_text())});
-  const server::Running* run = sim::find_running(world, ref.member);
+  const server::VolatileState* run = sim::find_running(world, ref.member);
   if (run == nullptr) return out;
   const raft::Raft& raft = run->raft;
   InspectorNode one{.name = "raft", .value = std::string(raft::to_text(raft.role()))};
@@ -58,7 +58,7 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
 }
 
 InspectorNode inspect_lane(const sim::World& world, const Ref& ref) {
-  const server::Running* run = sim::find_running(world, ref.member);
+  const server::VolatileState* run = sim::find_running(world, ref.member);
   InspectorNode out{.name = ref.text};
   if (run == nullptr) return out;
   for (const server::LaneId& lane : server::lanes(world.member(ref.member))) {
@@ -128,7 +128,7 @@ InspectorNode inspect_entry(const sim::World& world, const Ref& ref) {
 
 InspectorNode inspect_revision(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = ref.text};
-  const server::Running* run = sim::find_running(world, ref.member);
+  const server::VolatileState* run = sim::find_running(world, ref.member);
   if (run == nullptr) return out;
   const std::string key = ref.text;
   if (const auto* index = run->store.index().find_key(key)) {
@@ -146,7 +146,7 @@ InspectorNode inspect_revision(const sim::World& world, const Ref& ref) {
 }
 
 InspectorNode inspect_watcher(const sim::World& world, const Ref& ref) {
-  const server::Running* run = sim::find_running(world, ref.member);
+  const server::VolatileState* run = sim::find_running(world, ref.member);
   InspectorNode out{.name = ref.text};
   if (run == nullptr) return out;
   for (const auto& [who, watcher] : run->watches.watchers()) {
@@ -157,7 +157,7 @@ InspectorNode inspect_watcher(const sim::World& world, const Ref& ref) {
 
 InspectorNode inspect_lease(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = "lease " + text("{:x}", ref.number)};
-  const server::Running* run = sim::find_running(world, ref.member);
+  const server::VolatileState* run = sim::find_running(world, ref.member);
   if (run == nullptr) return out;
   const auto* lease = run->lessor.find(LeaseId(static_cast<std::int64_t>(ref.number)));
   return lease == nullptr ? out : reflect(out.name, *lease);
@@ -292,4 +292,4 @@ Bytes bytes_of(const sim::World& world, const Ref& ref) {
   return on_disk ? disk_bytes(world, ref) : Bytes();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

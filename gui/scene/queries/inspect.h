@@ -7,7 +7,7 @@
 #include "gui/scene/queries/reflect.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // False: it has arrived, ended, or has not begun yet.
 bool is_there(const sim::World& world, const Ref& ref);
@@ -20,4 +20,4 @@ std::string hex_dump(BytesView bytes, std::size_t a_line = 16);
 // The bytes of the thing: an entry's payload, a message's entries; empty when it has none.
 Bytes bytes_of(const sim::World& world, const Ref& ref);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -3,14 +3,14 @@
 #include <algorithm>
 
 #include "base/strings/split.h"
-#include "datadir/wal_dump.h"
 #include "datadir/bucket_dump.h"
-#include "gui/scene/queries/disk_rows.h"
+#include "datadir/wal_dump.h"
 #include "gui/scene/queries/disk_labels.h"
+#include "gui/scene/queries/disk_rows.h"
 #include "gui/scene/queries/page_rows.h"
 #include "server/context.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kMostBytes = 8192;  // of a file, shown as bytes
@@ -191,4 +191,4 @@ Bytes disk_bytes(const sim::World& world, const Ref& ref) {
   return file->read(0, std::min<std::uint64_t>(file->stored_size(), kMostBytes));
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

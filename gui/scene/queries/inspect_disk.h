@@ -5,11 +5,11 @@
 #include "gui/scene/queries/reflect.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // requires: ref.kind is File, Record or Page. Empty children: the world has no such thing.
 InspectorNode inspect_disk(const sim::World& world, const Ref& ref);
 // The record's frame, the page with its overflow, a small file; empty when there is none.
 Bytes disk_bytes(const sim::World& world, const Ref& ref);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,19 +8,19 @@
 #include <string_view>
 #include <vector>
 
-#include "script/console/interpreter.h"
 #include "gui/scene/queries/cluster_checks.h"
+#include "script/console/interpreter.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // The claim's words, and no state yet. requires: base/invariant_catalog.h has it
-CheckLight unlit(std::string_view claim);
+CheckLight unlit(std::string_view invariant);
 
 // `report` unset = too much has happened since anybody looked: so many steps.
-std::vector<CheckLight> claim_lights(const std::optional<lang::Report>& report, std::size_t unseen,
-                                     const sim::World& world);
+std::vector<CheckLight> invariant_lights(const std::optional<lang::Report>& report,
+                                         std::size_t unseen, const sim::World& world);
 
 // All lights: of the moment, of the run, and the reader's own.
 std::vector<CheckLight> lights_of(lang::Interpreter& run, HashCache& hashes);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

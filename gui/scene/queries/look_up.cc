@@ -1,8 +1,8 @@
 #include "gui/scene/queries/look_up.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
-const raftpb::Entry* entry_at(const server::Running* run, std::uint64_t index) {
+const raftpb::Entry* entry_at(const server::VolatileState* run, std::uint64_t index) {
   if (run == nullptr) return nullptr;
   const raft::Log& log = run->raft.log();
   if (Index(index) < log.first_index() || Index(index) > log.last_index()) return nullptr;
@@ -32,4 +32,4 @@ Ref revision_ref(std::uint32_t member, std::int64_t revision, std::string key) {
   return {Ref::Kind::Revision, member, static_cast<std::uint64_t>(revision), std::move(key)};
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

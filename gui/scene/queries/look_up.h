@@ -9,10 +9,10 @@
 #include "gui/scene/base/picture.h"
 #include "sim/look_up.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Null = the member is down (`run` is null), or its log doesn't reach there.
-const raftpb::Entry* entry_at(const server::Running* run, std::uint64_t index);
+const raftpb::Entry* entry_at(const server::VolatileState* run, std::uint64_t index);
 
 struct Flying {
   sim::MessageId id;
@@ -26,4 +26,4 @@ std::vector<Flying> all_flying(const sim::World& world);
 Ref message_ref(const sim::MessageId& id);
 Ref revision_ref(std::uint32_t member, std::int64_t revision, std::string key);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -4,7 +4,7 @@
 
 #include "mvcc/store.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr Nanos kFirstDistance(25'000'000);
@@ -33,12 +33,12 @@ std::size_t position_at(sim::Timeline& timeline, std::size_t low, std::size_t hi
 
 }  // namespace
 
-std::uint64_t key_count(const server::Running& run) {
+std::uint64_t key_count(const server::VolatileState& run) {
   const auto all = mvcc::KeyInterval::of({}, BytesView("\0", 1));
   return static_cast<std::uint64_t>(run.store.index().count(all, run.store.current_revision()));
 }
 
-Figures figures_of(const server::Running& run) {
+Figures figures_of(const server::VolatileState& run) {
   return {.keys = key_count(run),
           .revision = static_cast<std::uint64_t>(run.store.current_revision()),
           .auth_revision = run.auth.revision()};
@@ -91,4 +91,4 @@ const Series& Sampler::update(const sim::Timeline& timeline) {
   return series_;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

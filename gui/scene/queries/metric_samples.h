@@ -12,7 +12,7 @@
 
 #include "sim/timeline.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 inline constexpr std::uint64_t kTolerance = 2;   // a greater difference counts
 inline constexpr std::size_t kAlertAfter = 3;    // samples in a row
@@ -40,8 +40,8 @@ struct Series {
   std::vector<Sample> samples;  // by time
 };
 
-std::uint64_t key_count(const server::Running& run);
-Figures figures_of(const server::Running& run);
+std::uint64_t key_count(const server::VolatileState& run);
+Figures figures_of(const server::VolatileState& run);
 // The greatest difference between the members that answered.
 std::uint64_t spread(const Sample& sample, std::uint64_t Figures::* figure);
 // alert[i]: the figure has differed by more than the tolerance in the last kAlertAfter samples up to i.
@@ -57,4 +57,4 @@ class Sampler {
   sim::BranchNo branch_ = 0;
 };
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

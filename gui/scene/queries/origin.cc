@@ -4,7 +4,7 @@
 
 #include "gui/scene/queries/look_up.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 struct Wanted {
@@ -12,7 +12,7 @@ struct Wanted {
   Term term;  // of an entry: another leader's at this index is another entry
 };
 
-bool has(const server::Running& run, const Wanted& wanted) {
+bool has(const server::VolatileState& run, const Wanted& wanted) {
   if (wanted.ref.kind == Ref::Kind::Entry) {
     return run.raft.log().term_or_zero(Index(wanted.ref.number)) == wanted.term;
   }
@@ -22,9 +22,9 @@ bool has(const server::Running& run, const Wanted& wanted) {
   return run.store.current_revision() >= static_cast<std::int64_t>(wanted.ref.number);
 }
 
-bool somebody_has(const sim::World& world, const Wanted& wanted) {
+bool any_member_has(const sim::World& world, const Wanted& wanted) {
   return std::ranges::any_of(sim::all_running(world),
-                             [&](const server::Running* run) { return has(*run, wanted); });
+                             [&](const server::VolatileState* run) { return has(*run, wanted); });
 }
 
 }  // namespace
@@ -33,23 +33,23 @@ std::optional<std::size_t> origin_of(const sim::Timeline& timeline, const Ref& r
   const bool is_made = ref.kind == Ref::Kind::Entry || ref.kind == Ref::Kind::Revision ||
                        ref.kind == Ref::Kind::Lease;
   const sim::World& world = timeline.world();
-  const server::Running* run = sim::find_running(world, ref.member);
+  const server::VolatileState* run = sim::find_running(world, ref.member);
   if (!is_made || run == nullptr) return std::nullopt;
   Wanted wanted{.ref = ref, .term = {}};
   if (ref.kind == Ref::Kind::Entry) {
     wanted.term = run->raft.log().term_or_zero(Index(ref.number));
     if (wanted.term == Term(0)) return std::nullopt;
   }
-  if (!somebody_has(world, wanted)) return std::nullopt;
+  if (!any_member_has(world, wanted)) return std::nullopt;
   sim::Timeline own = timeline;  // its cursor may move
-  if (somebody_has(own.world_at(0), wanted)) return 0;
+  if (any_member_has(own.world_at(0), wanted)) return 0;
   std::size_t without = 0;
   std::size_t with = timeline.position();
   while (without + 1 < with) {
     const std::size_t middle = without + (with - without) / 2;
-    (somebody_has(own.world_at(middle), wanted) ? with : without) = middle;
+    (any_member_has(own.world_at(middle), wanted) ? with : without) = middle;
   }
   return with;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -4,7 +4,7 @@
 
 #include "gui/scene/queries/disk_rows.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using backend::PageId;
@@ -112,4 +112,4 @@ std::uint32_t rows_of(const PageFileRows& rows, const std::string& bucket) {
   return at == rows.tree.end() ? 0 : at->rows;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -12,7 +12,7 @@
 #include "backend/inspect.h"
 #include "disk/disk.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // A line of the trees, in their order.
 struct TreeRow {
@@ -48,4 +48,4 @@ std::uint32_t fill_percent(const PageFileRows& rows, backend::PageId page);
 // The rows of a bucket's whole tree; 0 also where there is no such bucket.
 std::uint32_t rows_of(const PageFileRows& rows, const std::string& bucket);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -17,7 +17,7 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct InspectorNode {
   std::string name;
@@ -163,4 +163,4 @@ InspectorNode reflect(const std::string& name, const T& value, int depth) {
   return node;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

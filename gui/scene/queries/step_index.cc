@@ -5,7 +5,7 @@
 #include "base/overloaded.h"
 #include "sim/branches.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 std::uint8_t owner_of(const server::Address& address) {
@@ -43,9 +43,9 @@ StepMark mark_of(const sim::Action& action) {
           [](const sim::Install& a) { return StepMark{number(a.member), StepKind::Fault}; },
           [](const sim::SetClock& a) { return StepMark{number(a.member), StepKind::Fault}; },
           [](const sim::Cut& a) { return StepMark{owner_of(a.from), StepKind::Fault}; },
-          [](const sim::Mend& a) { return StepMark{owner_of(a.from), StepKind::Fault}; },
+          [](const sim::HealLink& a) { return StepMark{owner_of(a.from), StepKind::Fault}; },
           [](const sim::Hold&) { return StepMark{0, StepKind::Order}; },
-          [](const sim::LetGo&) { return StepMark{0, StepKind::Order}; },
+          [](const sim::ReleaseHold&) { return StepMark{0, StepKind::Order}; },
           [](const sim::Arrive& a) { return StepMark{number(a.member), StepKind::Message}; },
           [](const sim::Reply& a) { return StepMark{number(a.member), StepKind::Lane}; },
           [](const sim::Wait&) { return StepMark{0, StepKind::Order}; },
@@ -90,4 +90,4 @@ std::vector<DownSpan> StepIndex::down_spans() const {
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

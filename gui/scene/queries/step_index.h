@@ -9,7 +9,7 @@
 
 #include "sim/timeline.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 enum class StepKind : std::uint8_t { Message, Lane, Tick, Client, Fault, Order };
 
@@ -52,4 +52,4 @@ class StepIndex {
   sim::BranchNo branch_ = 0;
 };
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -6,18 +6,18 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/stage/draw_context.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // On a member's ring from the upper right on, clockwise; at a client's card from its corner to the left.
-std::optional<Point> place_of_mark(const Easel& easel, const server::Address& at, std::size_t nth,
-                                   double side) {
+std::optional<Point> place_of_mark(const DrawContext& draw_context, const server::Address& at,
+                                   std::size_t nth, double side) {
   if (at.kind == server::Address::Kind::Client) {
-    const Rect* card = easel.card_of(at.no);
+    const Rect* card = draw_context.card_of(at.no);
     if (card == nullptr) return std::nullopt;
     return Point(card->right() - static_cast<double>(nth) * (side + 4), card->top());
   }
-  const StageSeat* seat = easel.seat_of(at.no);
+  const StageSeat* seat = draw_context.seat_of(at.no);
   if (seat == nullptr) return std::nullopt;
   const double radius = seat->ring() + side / 4;
   const double step = (side + 4) / radius;
@@ -27,25 +27,26 @@ std::optional<Point> place_of_mark(const Easel& easel, const server::Address& at
 
 }  // namespace
 
-void draw_cause_marks(Easel& easel) {
-  const double side = easel.ruler.height(easel.small_strong()) + 8 * easel.scale;
+void draw_cause_marks(DrawContext& draw_context) {
+  const double side =
+      draw_context.measurer.height(draw_context.small_strong()) + 8 * draw_context.scale;
   std::map<server::Address, std::size_t> taken;
-  for (const StageMark& mark : easel.view.marks) {
-    const auto centre = place_of_mark(easel, mark.at, taken[mark.at]++, side);
+  for (const StageMark& mark : draw_context.view.marks) {
+    const auto centre = place_of_mark(draw_context, mark.at, taken[mark.at]++, side);
     if (!centre) continue;
-    easel.picture.begin({.name = text("cause {}", mark.number)});
-    easel.picture.circle(*centre, side / 2, mark.is_chosen ? Ink::Accent : Ink::Card, Ink::Accent,
-                         2);
-    easel.picture.words(Rect::around(*centre, side / 2), std::to_string(mark.number),
-                        mark.is_chosen ? Ink::OnAccent : Ink::Accent, easel.small_strong(),
-                        Align::Centre);
+    draw_context.picture.begin({.name = text("cause {}", mark.number)});
+    draw_context.picture.circle(*centre, side / 2, mark.is_chosen ? Color::Accent : Color::Card,
+                                Color::Accent, 2);
+    draw_context.picture.words(Rect::around(*centre, side / 2), std::to_string(mark.number),
+                               mark.is_chosen ? Color::OnAccent : Color::Accent,
+                               draw_context.small_strong(), Align::Centre);
   }
 }
 
-std::vector<StageMark> marks_of(const story::Answer& answer, std::size_t position) {
+std::vector<StageMark> marks_of(const narration::Answer& answer, std::size_t position) {
   std::vector<StageMark> out;
   for (std::size_t i = 0; i < answer.causes.size(); ++i) {
-    const story::Cause& cause = answer.causes[i];
+    const narration::Cause& cause = answer.causes[i];
     server::Address at;
     if (!cause.about.members.empty()) {
       at = server::member_address(cause.about.members.front());
@@ -57,4 +58,4 @@ std::vector<StageMark> marks_of(const story::Answer& answer, std::size_t positio
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/actions/message_label.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
-#include "gui/scene/actions/message_label.h"
-#include "gui/scene/actions/client_lookup.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kHeard = 5;  // events that are named at most
@@ -29,23 +29,24 @@ std::string asked_line(const std::string& line) {
 // As the story has it.
 std::string refusal_words(const Error& error) {
   const bool is_own = error.detail == "context deadline exceeded";  // no member has said that
-  return is_own ? "gave up waiting" : story::error_words(error);
+  return is_own ? "gave up waiting" : narration::error_words(error);
 }
 
 CardLine outcome(const client::Call& call) {
   if (!call.answer) return {.icon = Icon::Clock, .words = "waiting for an answer"};
   if (call.answer->error) {
-    return {.icon = Icon::Cross, .ink = Ink::Bad, .words = refusal_words(*call.answer->error)};
+    return {.icon = Icon::Cross, .color = Color::Bad, .words = refusal_words(*call.answer->error)};
   }
   const rpc::Response& response = call.answer->response;
   if (holds_alternative<rpc::RangeResponse>(response)) {
-    return {
-        .icon = Icon::Check, .ink = Ink::Good, .words = story::read_words(call.request, response)};
+    return {.icon = Icon::Check,
+            .color = Color::Good,
+            .words = narration::read_words(call.request, response)};
   }
   const rpc::ResponseHeader* header = rpc::header_of(response);
   const bool revised = header != nullptr && header->revision > 0;
   return {.icon = Icon::Check,
-          .ink = Ink::Good,
+          .color = Color::Good,
           .words = revised ? text("OK, revision {}", header->revision) : "OK"};
 }
 
@@ -93,7 +94,8 @@ void add_call(const client::Call& call, bool alone, ClientCard& out) {
   CardLine result = outcome(call);
   const std::string line = asked_line(call.line);
   if (!alone) {
-    out.lines.push_back({.icon = result.icon, .ink = result.ink, .words = line, .is_strong = true});
+    out.lines.push_back(
+        {.icon = result.icon, .color = result.color, .words = line, .is_strong = true});
     return;
   }
   out.lines.push_back({.words = line, .is_strong = true});
@@ -140,16 +142,16 @@ void add_poll(const client::Client& client, ClientCard& out) {
 }
 
 // Of a program outside only open questions are known.
-void add_guest(const client::Client& client, ClientCard& out) {
-  const auto* row = client.guests().calls().last();
+void add_external_client(const client::Client& client, ClientCard& out) {
+  const auto* row = client.external_clients().calls().last();
   if (row == nullptr) {
-    const bool watches = !client.guests().streams().empty();
+    const bool watches = !client.external_clients().streams().empty();
     out.lines.push_back({.words = "a program outside", .is_strong = true});
     out.lines.push_back({.icon = watches ? Icon::Eye : Icon::Check,
                          .words = watches ? "watches" : "waits for nothing"});
     return;
   }
-  out.lines.push_back({.words = story::request_words(row->second.request), .is_strong = true});
+  out.lines.push_back({.words = narration::request_words(row->second.request), .is_strong = true});
   out.lines.push_back({.icon = Icon::Clock, .words = "waits outside for an answer"});
 }
 
@@ -172,7 +174,7 @@ std::string ended_words(const client::Watch& watch) {
   if (last.compact_revision > 0) return "has ended: its past is compacted away";
   return last.cancel_reason.empty()
              ? "has ended"
-             : text("has ended: {}", story::error_words({Errc::Canceled, last.cancel_reason}));
+             : text("has ended: {}", narration::error_words({Errc::Canceled, last.cancel_reason}));
 }
 
 // What it waits for: what lies unread, else what is coming, else what its member has yet to look up, else whatever
@@ -228,8 +230,8 @@ std::vector<std::string> shorter_heard_words(const sim::World& world, std::uint3
 }
 
 std::string fitting_words(const std::string& words, const std::vector<std::string>& shorter,
-                          double room, Face face, const Ruler& ruler) {
-  const auto fits = [&](const std::string& one) { return ruler.width(one, face) <= room; };
+                          double room, Face face, const TextMeasurer& measurer) {
+  const auto fits = [&](const std::string& one) { return measurer.width(one, face) <= room; };
   if (shorter.empty() || fits(words)) return words;
   const auto found = std::ranges::find_if(shorter, fits);
   return found == shorter.end() ? shorter.back() : *found;
@@ -259,7 +261,7 @@ ClientCard card_of_client(const sim::World& world, std::uint32_t no) {
   if (watch != nullptr) add_watch(world, no, *watch, out);
   if (out.lines.empty()) add_program(client, out);
   if (out.lines.empty()) add_poll(client, out);
-  if (out.lines.empty()) add_guest(client, out);
+  if (out.lines.empty()) add_external_client(client, out);
   out.full = full_words(out);
   return out;
 }
@@ -273,9 +275,10 @@ ClientCard client_in_detail(const sim::World& world, std::uint32_t no) {
     lines.back().words = asked_line(call.line);
     if (call.answer && call.answer->error) lines.back().words += ": " + call.answer->error->detail;
   }
-  for (const auto& [ticket, call] : client.guests().calls()) {
-    lines.push_back({.icon = Icon::Clock,
-                     .words = text("guest {}: {}", ticket, story::request_words(call.request))});
+  for (const auto& [ticket, call] : client.external_clients().calls()) {
+    lines.push_back(
+        {.icon = Icon::Clock,
+         .words = text("guest {}: {}", ticket, narration::request_words(call.request))});
   }
   for (const auto& [number, watch] : client.watches()) {
     lines.push_back({.icon = icon_of_watch(watch),
@@ -288,4 +291,4 @@ ClientCard client_in_detail(const sim::World& world, std::uint32_t no) {
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -11,11 +11,11 @@
 #include "gui/scene/base/text_measurer.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct CardLine {
   Icon icon = Icon::None;
-  Ink ink = Ink::Muted;  // of the icon
+  Color color = Color::Muted;  // of the icon
   std::string words;
   bool is_strong = false;
   Ref watcher = {};                       // of a watch: it can be pointed at by itself
@@ -40,8 +40,8 @@ std::vector<std::string> shorter_heard_words(const sim::World& world, std::uint3
                                              const client::Watch& watch);
 // The first that fits, else the last: it will end with three dots.
 std::string fitting_words(const std::string& words, const std::vector<std::string>& shorter,
-                          double room, Face face, const Ruler& ruler);
+                          double room, Face face, const TextMeasurer& measurer);
 // "hello", "all below /task/", "every key"
 std::string watched_range(const Blob& key, const Blob& range_end);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -6,7 +6,7 @@
 #include "gui/scene/stage/scene_model.h"
 #include "sim/narration/list_format.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using Role = StageMember::Role;
@@ -33,7 +33,7 @@ std::string who_is_down(const std::vector<StageMember>& members) {
     if (one.role == Role::Down) down.push_back(text("n{}", one.no));
   }
   if (down.empty()) return {};
-  return text("{} {} down.", story::list_words(down), down.size() == 1 ? "is" : "are");
+  return text("{} {} down.", narration::list_words(down), down.size() == 1 ? "is" : "are");
 }
 
 bool has_on_disk(const StageMember& member, const LogCell& entry) {
@@ -72,4 +72,4 @@ std::string now_words(const sim::World& world) {
   return joined(out, " ");
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <optional>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kMargin = 10;  // above the first and below the last thing
@@ -22,22 +22,22 @@ double least_pitch(const StageSizes& sizes) {
 }
 
 // Of a cut network: 1 = the other side, else 0.
-std::size_t side_of(const Headcount& company, std::size_t member) {
-  return std::ranges::find(company.other_side, member) == company.other_side.end() ? 0 : 1;
+std::size_t side_of(const Headcount& node_pool, std::size_t member) {
+  return std::ranges::find(node_pool.other_side, member) == node_pool.other_side.end() ? 0 : 1;
 }
 
-std::size_t clients_of_side(const Headcount& company, std::size_t side) {
+std::size_t clients_of_side(const Headcount& node_pool, std::size_t side) {
   return static_cast<std::size_t>(std::ranges::count_if(
-      company.clients, [&](std::size_t member) { return side_of(company, member) == side; }));
+      node_pool.clients, [&](std::size_t member) { return side_of(node_pool, member) == side; }));
 }
 
 // Each client gets the next card of its member's side.
-std::vector<Rect> deal_cards(const Headcount& company,
+std::vector<Rect> deal_cards(const Headcount& node_pool,
                              const std::array<std::vector<Rect>, 2>& cards) {
   std::vector<Rect> out;
   std::array<std::size_t, 2> next{};
-  for (const std::size_t member : company.clients) {
-    const std::size_t side = side_of(company, member);
+  for (const std::size_t member : node_pool.clients) {
+    const std::size_t side = side_of(node_pool, member);
     out.push_back(cards[side][next[side]++]);
   }
   return out;
@@ -45,16 +45,19 @@ std::vector<Rect> deal_cards(const Headcount& company,
 
 class ColumnsPlanner {
  public:
-  ColumnsPlanner(const Headcount& company, Size room, const StageSizes& sizes)
-      : company_(company), sizes_(sizes), room_(room), has_panels_(!company.other_side.empty()) {
+  ColumnsPlanner(const Headcount& node_pool, Size room, const StageSizes& sizes)
+      : node_pool_(node_pool),
+        sizes_(sizes),
+        room_(room),
+        has_panels_(!node_pool.other_side.empty()) {
     out_.sizes = sizes;
-    out_.seats.resize(company.members);
+    out_.seats.resize(node_pool.members);
     assign();
     rows_ = std::max(left_.size(), right_.size());
     levels_ = static_cast<double>(rows_ + (top_ ? 1 : 0));
   }
 
-  StagePlan plan() {
+  StageLayout plan() {
     top_edge_ = kMargin + (has_panels_ ? sizes_.title + 8 : 0);
     find_height();
     find_width();
@@ -68,38 +71,38 @@ class ColumnsPlanner {
   // Clockwise: the top, down the right, up the left.
   void assign() {
     if (has_panels_) {
-      right_ = company_.other_side;
-      for (std::size_t i = 0; i < company_.members; ++i) {
-        if (side_of(company_, i) == 0) left_.push_back(i);
+      right_ = node_pool_.other_side;
+      for (std::size_t i = 0; i < node_pool_.members; ++i) {
+        if (side_of(node_pool_, i) == 0) left_.push_back(i);
       }
       return;
     }
     std::size_t next = 0;
-    if (company_.members % 2 == 1) {
+    if (node_pool_.members % 2 == 1) {
       top_ = next++;
     } else {
       left_.push_back(next++);
     }
-    const std::size_t each = company_.members / 2;
+    const std::size_t each = node_pool_.members / 2;
     while (right_.size() < each) right_.push_back(next++);
     std::vector<std::size_t> up;
-    while (next < company_.members) up.push_back(next++);
+    while (next < node_pool_.members) up.push_back(next++);
     left_.insert(left_.end(), up.rbegin(), up.rend());
   }
 
   // One client stands at the left of the member on top; beside a high card, two above each other.
   bool is_client_on_top() const {
-    const std::size_t most = company_.below == Below::Card ? 2 : 1;
-    return top_ && !company_.clients.empty() && company_.clients.size() <= most;
+    const std::size_t most = node_pool_.below == Below::Card ? 2 : 1;
+    return top_ && !node_pool_.clients.empty() && node_pool_.clients.size() <= most;
   }
 
   double strip_height(Size card) const {
-    if (company_.clients.empty() || is_client_on_top()) return 0;
+    if (node_pool_.clients.empty() || is_client_on_top()) return 0;
     const double width = has_panels_ ? room_.width() / 2 - kEdge - kCutWidth / 2 - 2 * kCardGap
                                      : room_.width() - 2 * kEdge;
     const std::size_t count =
-        has_panels_ ? std::max(clients_of_side(company_, 0), clients_of_side(company_, 1))
-                    : company_.clients.size();
+        has_panels_ ? std::max(clients_of_side(node_pool_, 0), clients_of_side(node_pool_, 1))
+                    : node_pool_.clients.size();
     return cards_in_rows(Rect(0, 0, width, 0), card, count).back().bottom() + kCardGap;
   }
 
@@ -112,7 +115,7 @@ class ColumnsPlanner {
     if (out_.is_slim) strip = strip_height(sizes_.slim);
     const double line = sizes_.label + 6;
     const bool has_legend =
-        !has_panels_ && company_.below != Below::Card && free - strip - line >= levels_ * least;
+        !has_panels_ && node_pool_.below != Below::Card && free - strip - line >= levels_ * least;
     if (has_legend) strip += line;
     pitch_ = std::max(least, (free - strip) / levels_);
     const double height = top_edge_ + pitch_ * levels_ + strip + kMargin;
@@ -155,7 +158,7 @@ class ColumnsPlanner {
       seat.centre = Point(out_.size.width() / 2, top_edge_ + pitch_ / 2);
       double left = seat.centre.x() + seat.halo() + kBesideGap;
       // A high card would hide the link to the first at the right: it stands above that one.
-      if (company_.below == Below::Card && !right_.empty()) {
+      if (node_pool_.below == Below::Card && !right_.empty()) {
         left = std::max(left, out_.seats[right_.front()].centre.x());
       }
       seat_beside(seat, left, Size(beside(), pitch_), sizes_, false);
@@ -195,30 +198,30 @@ class ColumnsPlanner {
   void place_clients() {
     const Size card = out_.is_slim ? sizes_.slim : sizes_.card;
     if (is_client_on_top()) {
-      const auto count = static_cast<double>(company_.clients.size());
+      const auto count = static_cast<double>(node_pool_.clients.size());
       const double high =
           count > 1 ? std::min(card.height(), (pitch_ - kCardGap) / 2) : card.height();
       const double y = out_.seats[*top_].centre.y() - (count * (high + kCardGap) - kCardGap) / 2;
       out_.clients =
-          cards_in_rows(Rect(kEdge, y, 0, 0), Size(card.width(), high), company_.clients.size());
+          cards_in_rows(Rect(kEdge, y, 0, 0), Size(card.width(), high), node_pool_.clients.size());
       return;
     }
     if (!has_panels_) {
       out_.clients =
           cards_in_rows(Rect(kEdge, strip_top_ + kCardGap / 2, out_.size.width() - 2 * kEdge, 0),
-                        card, company_.clients.size());
+                        card, node_pool_.clients.size());
       return;
     }
     const auto cards_of = [&](std::size_t side) {
       const Rect& panel = out_.panels[side];
       return cards_in_rows(
           Rect(panel.left() + kCardGap, strip_top_ + kCardGap / 2, panel.width() - 2 * kCardGap, 0),
-          card, clients_of_side(company_, side));
+          card, clients_of_side(node_pool_, side));
     };
-    out_.clients = deal_cards(company_, {cards_of(0), cards_of(1)});
+    out_.clients = deal_cards(node_pool_, {cards_of(0), cards_of(1)});
   }
 
-  const Headcount& company_;
+  const Headcount& node_pool_;
   const StageSizes& sizes_;
   Size room_;
   bool has_panels_;
@@ -233,7 +236,7 @@ class ColumnsPlanner {
   double bend_ = 0;  // how far a column's ends stand inside
   double edge_ = 0;  // from the room's side to the logs
   double strip_top_ = 0;
-  StagePlan out_;
+  StageLayout out_;
 };
 
 // The two sides of a cut network above each other, for a screen that is too narrow for both: clients above the upper
@@ -242,30 +245,30 @@ class SidesAbovePlanner {
  public:
   static constexpr std::size_t kMostMembers = 3;
 
-  SidesAbovePlanner(const Headcount& company, Size room, const StageSizes& sizes)
-      : company_(company), sizes_(sizes), room_(room), halo_(halo_of(sizes.radius)) {
+  SidesAbovePlanner(const Headcount& node_pool, Size room, const StageSizes& sizes)
+      : node_pool_(node_pool), sizes_(sizes), room_(room), halo_(halo_of(sizes.radius)) {
     out_.sizes = sizes;
     out_.is_slim = true;
-    out_.seats.resize(company.members);
+    out_.seats.resize(node_pool.members);
   }
 
-  StagePlan plan() {
+  StageLayout plan() {
     find_width();
     const double panels = 2 * (kMargin + sizes_.title + 2 * kCardGap) + kCutHeight;
     const double fixed = panels + cards_height(0) + cards_height(1);
-    const auto members = static_cast<double>(company_.members);
+    const auto members = static_cast<double>(node_pool_.members);
     pitch_ =
         std::max({height_beside(sizes_) + 6, 2 * halo_ + 4, (room_.height() - fixed) / members});
     add_panel(0, kMargin / 2);
     add_panel(1, out_.panels[0].bottom() + kCutHeight);
     out_.size.set_height(std::max(room_.height(), out_.panels[1].bottom() + kMargin / 2));
-    out_.clients = deal_cards(company_, cards_);
+    out_.clients = deal_cards(node_pool_, cards_);
     return std::move(out_);
   }
 
  private:
   // Who stands between two others stands aside: their link passes.
-  double shift() const { return company_.members > 2 ? halo_ + 24 : 0; }
+  double shift() const { return node_pool_.members > 2 ? halo_ + 24 : 0; }
 
   void find_width() {
     const double left = kEdge + kCardGap + 2 * halo_ + shift() + kBesideGap;
@@ -278,11 +281,12 @@ class SidesAbovePlanner {
   std::vector<Rect> cards_at(std::size_t side, double top) const {
     const double left = kEdge / 2 + kCardGap;
     return cards_in_rows(Rect(left, top, out_.size.width() - 2 * left, 0), sizes_.slim,
-                         clients_of_side(company_, side));
+                         clients_of_side(node_pool_, side));
   }
 
   double cards_height(std::size_t side) const {
-    return clients_of_side(company_, side) == 0 ? 0 : cards_at(side, 0).back().bottom() + kCardGap;
+    return clients_of_side(node_pool_, side) == 0 ? 0
+                                                  : cards_at(side, 0).back().bottom() + kCardGap;
   }
 
   void add_panel(std::size_t side, double top) {
@@ -290,8 +294,8 @@ class SidesAbovePlanner {
     double y = top + sizes_.title + 2 * kCardGap;
     if (is_upper) cards_[side] = cards_at(side, y);
     if (is_upper) y += cards_height(side);
-    for (std::size_t member = 0; member < company_.members; ++member) {
-      if (side_of(company_, member) != side) continue;
+    for (std::size_t member = 0; member < node_pool_.members; ++member) {
+      if (side_of(node_pool_, member) != side) continue;
       seat(member, y + pitch_ / 2);
       y += pitch_;
     }
@@ -309,14 +313,14 @@ class SidesAbovePlanner {
     seat_beside(seat, left, Size(out_.size.width() - kEdge - left, pitch_), sizes_, true);
   }
 
-  const Headcount& company_;
+  const Headcount& node_pool_;
   const StageSizes& sizes_;
   Size room_;
   double halo_;
   double pitch_ = 0;     // from one member to the next
   std::size_t row_ = 0;  // of the next member
   std::array<std::vector<Rect>, 2> cards_;
-  StagePlan out_;
+  StageLayout out_;
 };
 
 }  // namespace
@@ -360,11 +364,11 @@ std::vector<Rect> cards_in_rows(const Rect& area, Size size, std::size_t count) 
   return out;
 }
 
-StagePlan plan_columns(const Headcount& company, Size room, const StageSizes& sizes) {
-  StagePlan plan = ColumnsPlanner(company, room, sizes).plan();
-  const bool are_few = company.members <= SidesAbovePlanner::kMostMembers;
+StageLayout plan_columns(const Headcount& node_pool, Size room, const StageSizes& sizes) {
+  StageLayout plan = ColumnsPlanner(node_pool, room, sizes).plan();
+  const bool are_few = node_pool.members <= SidesAbovePlanner::kMostMembers;
   if (plan.panels.empty() || plan.size.width() <= room.width() || !are_few) return plan;
-  return SidesAbovePlanner(company, room, sizes).plan();
+  return SidesAbovePlanner(node_pool, room, sizes).plan();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -9,12 +9,12 @@
 
 #include "gui/scene/stage/stage_layout.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 inline constexpr double kEdge = 24;       // between the room's sides and the first thing
 inline constexpr double kBesideGap = 11;  // between a member's halo and its log
 
-StagePlan plan_columns(const Headcount& company, Size room, const StageSizes& sizes);
+StageLayout plan_columns(const Headcount& node_pool, Size room, const StageSizes& sizes);
 
 // How many cells a log of this width has room for: `least` to kMostCells.
 std::size_t slots_in(double width, std::size_t least, const StageSizes& sizes);
@@ -28,4 +28,4 @@ void seat_beside(StageSeat& seat, double left, Size room, const StageSizes& size
 // Of the same size, from the left, as many rows as it takes; they begin at the top of `area`, whose height is ignored.
 std::vector<Rect> cards_in_rows(const Rect& area, Size size, std::size_t count);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

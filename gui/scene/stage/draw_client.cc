@@ -3,28 +3,29 @@
 #include "gui/scene/stage/client_card.h"
 #include "gui/scene/stage/draw_context.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 class ClientArtist {
  public:
-  ClientArtist(Easel& easel, std::uint32_t no, const Rect& at)
-      : easel_(easel),
+  ClientArtist(DrawContext& draw_context, std::uint32_t no, const Rect& at)
+      : draw_context_(draw_context),
         no_(no),
         at_(at),
-        card_(easel.view.is_detailed ? client_in_detail(easel.scene.now, no)
-                                     : card_of_client(easel.scene.now, no)) {}
+        card_(draw_context.view.is_detailed ? client_in_detail(draw_context.scene.now, no)
+                                            : card_of_client(draw_context.scene.now, no)) {}
 
   void draw() {
     const Ref ref{.kind = Ref::Kind::Client, .number = no_};
-    const bool chosen = easel_.is_selected(ref);
-    easel_.picture.begin({.name = card_.name + " card"});
-    easel_.picture.round(at_, Ink::Card, chosen ? Ink::Accent : Ink::Line, chosen ? 2 : 1, 10);
-    easel_.picture.item({.area = at_, .name = card_.full, .ref = ref});
-    easel_.taken.push_back(at_);
-    if (easel_.view.is_detailed) {
+    const bool chosen = draw_context_.is_selected(ref);
+    draw_context_.picture.begin({.name = card_.name + " card"});
+    draw_context_.picture.round(at_, Color::Card, chosen ? Color::Accent : Color::Line,
+                                chosen ? 2 : 1, 10);
+    draw_context_.picture.item({.area = at_, .name = card_.full, .ref = ref});
+    draw_context_.taken.push_back(at_);
+    if (draw_context_.view.is_detailed) {
       draw_in_detail();
-    } else if (easel_.plan.is_slim) {
+    } else if (draw_context_.plan.is_slim) {
       draw_slim();
     } else {
       draw_whole();
@@ -32,24 +33,26 @@ class ClientArtist {
   }
 
  private:
-  double pad() const { return (easel_.view.is_detailed ? 6 : 12) * easel_.scale; }
+  double pad() const { return (draw_context_.view.is_detailed ? 6 : 12) * draw_context_.scale; }
 
   // The first line: who it is.
   double draw_head(double y) {
-    const double icon = 16 * easel_.scale;
-    easel_.picture.icon(Icon::Client, Point(at_.left() + pad() + icon / 2, y), icon, Ink::Muted);
-    const double x = at_.left() + pad() + icon + 6 * easel_.scale;
-    return easel_.write(Point(x, y), card_.name, Face::BodyStrong) + 8 * easel_.scale;
+    const double icon = 16 * draw_context_.scale;
+    draw_context_.picture.icon(Icon::Client, Point(at_.left() + pad() + icon / 2, y), icon,
+                               Color::Muted);
+    const double x = at_.left() + pad() + icon + 6 * draw_context_.scale;
+    return draw_context_.write(Point(x, y), card_.name, Face::BodyStrong) + 8 * draw_context_.scale;
   }
 
   void draw_whole() {
     const double high = at_.height() / 3.4;
     double y = at_.top() + high * 0.82;
     const double x = draw_head(y);
-    fitting(x, y, card_.of, easel_.small(), Ink::Muted);
+    fitting(x, y, card_.of, draw_context_.small(), Color::Muted);
     for (const CardLine& line : card_.lines) {
       y += high * 0.88;
-      draw_line(line, at_.left() + pad(), y, line.is_strong ? Face::BodyMedium : easel_.small());
+      draw_line(line, at_.left() + pad(), y,
+                line.is_strong ? Face::BodyMedium : draw_context_.small());
     }
   }
 
@@ -59,7 +62,7 @@ class ClientArtist {
     double y = at_.top() + high * 0.56;
     double x = draw_head(y);
     for (const CardLine& line : card_.lines) {
-      draw_line(line, x, y, line.is_strong ? Face::BodyMedium : easel_.small());
+      draw_line(line, x, y, line.is_strong ? Face::BodyMedium : draw_context_.small());
       x = at_.left() + pad();
       y += high * 0.88;
     }
@@ -67,12 +70,13 @@ class ClientArtist {
 
   // As many small lines as have room, on a low card the first one beside its name: its item has them all.
   void draw_in_detail() {
-    const double high = easel_.scene.metrics.small;
-    const double head = at_.top() + 4 + easel_.sizes.body / 2;
+    const double high = draw_context_.scene.metrics.small;
+    const double head = at_.top() + 4 + draw_context_.sizes.body / 2;
     const double beside = draw_head(head);
-    const bool is_low = at_.height() < easel_.sizes.body + 2 * high + 4 && card_.lines.size() > 1;
-    if (!is_low) fitting(beside, head, card_.of, Face::Small, Ink::Muted);
-    const double below = head + (easel_.sizes.body + high) / 2;
+    const bool is_low =
+        at_.height() < draw_context_.sizes.body + 2 * high + 4 && card_.lines.size() > 1;
+    if (!is_low) fitting(beside, head, card_.of, Face::Small, Color::Muted);
+    const double below = head + (draw_context_.sizes.body + high) / 2;
     Point at = is_low ? Point(beside, head) : Point(at_.left() + pad(), below);
     for (const CardLine& line : card_.lines) {
       if (at.y() + high / 2 > at_.bottom()) break;
@@ -84,27 +88,28 @@ class ClientArtist {
   void draw_line(const CardLine& line, double x, double y, Face face) {
     const double left = x;
     if (line.icon != Icon::None) {
-      const double icon = 13 * easel_.scale;
-      easel_.picture.icon(line.icon, Point(x + icon / 2, y), icon, line.ink, 1.8);
-      x += icon + 6 * easel_.scale;
+      const double icon = 13 * draw_context_.scale;
+      draw_context_.picture.icon(line.icon, Point(x + icon / 2, y), icon, line.color, 1.8);
+      x += icon + 6 * draw_context_.scale;
     }
     const std::string words =
-        fitting_words(line.words, line.shorter, at_.right() - 6 - x, face, easel_.ruler);
-    fitting(x, y, words, face, face == easel_.small() ? Ink::Muted : Ink::Text);
+        fitting_words(line.words, line.shorter, at_.right() - 6 - x, face, draw_context_.measurer);
+    fitting(x, y, words, face, face == draw_context_.small() ? Color::Muted : Color::Text);
     if (line.watcher.kind == Ref::Kind::Nothing) return;
-    const double high = easel_.ruler.height(face) + 4;
-    easel_.picture.item({.area = Rect(left, y - high / 2, at_.right() - pad() - left, high),
-                         .name = text("{}'s watch: {}", card_.name, line.words),
-                         .ref = line.watcher});
+    const double high = draw_context_.measurer.height(face) + 4;
+    draw_context_.picture.item({.area = Rect(left, y - high / 2, at_.right() - pad() - left, high),
+                                .name = text("{}'s watch: {}", card_.name, line.words),
+                                .ref = line.watcher});
   }
 
   // What users typed may be of any length: it ends with the card.
-  void fitting(double x, double y, const std::string& words, Face face, Ink ink) {
-    const double high = easel_.ruler.height(face);
-    easel_.picture.words(Rect(x, y - high / 2, at_.right() - 6 - x, high), words, ink, face);
+  void fitting(double x, double y, const std::string& words, Face face, Color color) {
+    const double high = draw_context_.measurer.height(face);
+    draw_context_.picture.words(Rect(x, y - high / 2, at_.right() - 6 - x, high), words, color,
+                                face);
   }
 
-  Easel& easel_;
+  DrawContext& draw_context_;
   std::uint32_t no_;
   const Rect& at_;
   ClientCard card_;
@@ -112,8 +117,9 @@ class ClientArtist {
 
 }  // namespace
 
-void draw_client(Easel& easel, std::size_t client) {
-  ClientArtist(easel, easel.clients[client], easel.plan.clients[client]).draw();
+void draw_client(DrawContext& draw_context, std::size_t client) {
+  ClientArtist(draw_context, draw_context.clients[client], draw_context.plan.clients[client])
+      .draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -1,4 +1,4 @@
-// Easel: what everybody who draws on the stage draws with.
+// DrawContext: what everybody who draws on the stage draws with.
 //   used by: stage.cc    uses: scene_model.h, stage_layout.h, text_measurer.h    in: stage.cc, *_art.cc, cause_markers.cc
 #pragma once
 
@@ -9,10 +9,10 @@
 #include "gui/scene/base/primitives.h"
 #include "gui/scene/base/text_measurer.h"
 #include "gui/scene/stage/scene_model.h"
-#include "gui/scene/stage/stage_layout.h"
 #include "gui/scene/stage/stage.h"
+#include "gui/scene/stage/stage_layout.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Where a vote is counted.
 struct VoteMark {
@@ -32,17 +32,17 @@ constexpr double vote_pitch(double scale) {
   return 32 * scale;
 }
 
-struct Easel {
+struct DrawContext {
   const Scene& scene;
   const StageView& view;
   Picture& picture;
-  const Ruler& ruler;
+  const TextMeasurer& measurer;
   double scale = 1;  // of the text
   std::vector<StageMember> members = {};
   std::vector<std::uint32_t> clients = {};  // those that are shown
   bool has_logs = true;
   StageSizes sizes = {};
-  StagePlan plan = {};
+  StageLayout plan = {};
   std::vector<Rect> taken = {};  // where no message may lie
   std::vector<VoteMark> marks = {};
   std::vector<DrawnLink> links = {};
@@ -60,23 +60,23 @@ struct Easel {
   std::optional<Point> place_of(const server::Address& address) const;
   bool is_selected(const Ref& ref) const { return scene.selected == ref; }
 
-  Brush brush() { return {picture, scene.metrics}; }
+  Primitives brush() { return {picture, scene.metrics}; }
   // Words from x on, around the height y; gives where they end.
-  double write(Point from, const std::string& words, Face face, Ink ink = Ink::Text);
+  double write(Point from, const std::string& words, Face face, Color color = Color::Text);
 };
 
 // -- what they draw
 
-void draw_member(Easel& easel, std::size_t member);
-void draw_log(Easel& easel, const StageMember& member, const StageSeat& seat);
+void draw_member(DrawContext& draw_context, std::size_t member);
+void draw_log(DrawContext& draw_context, const StageMember& member, const StageSeat& seat);
 // In detail, where the log stands: the member's card, and its log above it where both have room.
-void make_room_for_figures(const Easel& easel, StageSizes& sizes);
-void draw_figures(Easel& easel, const StageMember& member, StageSeat seat);
-void draw_client(Easel& easel, std::size_t client);
-void draw_messages(Easel& easel);
-void draw_links(Easel& easel);
-void draw_cause_marks(Easel& easel);
+void make_room_for_figures(const DrawContext& draw_context, StageSizes& sizes);
+void draw_figures(DrawContext& draw_context, const StageMember& member, StageSeat seat);
+void draw_client(DrawContext& draw_context, std::size_t client);
+void draw_messages(DrawContext& draw_context);
+void draw_links(DrawContext& draw_context);
+void draw_cause_marks(DrawContext& draw_context);
 // Last of all, so that they are told last; they are pointed at where nothing else is.
-void add_link_items(Easel& easel);
+void add_link_items(DrawContext& draw_context);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -6,13 +6,16 @@
 #include "gui/scene/queries/look_up.h"
 #include "gui/scene/stage/draw_context.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 class LogArtist {
  public:
-  LogArtist(Easel& easel, const StageMember& member, const StageSeat& seat)
-      : easel_(easel), member_(member), seat_(seat), name_("n" + std::to_string(member.no)) {
+  LogArtist(DrawContext& draw_context, const StageMember& member, const StageSeat& seat)
+      : draw_context_(draw_context),
+        member_(member),
+        seat_(seat),
+        name_("n" + std::to_string(member.no)) {
     choose_cells();
   }
 
@@ -22,44 +25,45 @@ class LogArtist {
     double x = begin_x;
     if (folded_ > 0) {
       draw_fold(Rect(x, seat_.log.top(), fold_width(), seat_.log.height()));
-      x += fold_width() + easel_.sizes.gap;
+      x += fold_width() + draw_context_.sizes.gap;
     }
     double committed =
-        member_.log.committed >= folded_ && folded_ > 0 ? x - easel_.sizes.gap : begin_x;
+        member_.log.committed >= folded_ && folded_ > 0 ? x - draw_context_.sizes.gap : begin_x;
     for (const LogCell& cell : shown_) {
-      const Rect at(x, seat_.log.top(), easel_.sizes.cell, seat_.log.height());
+      const Rect at(x, seat_.log.top(), draw_context_.sizes.cell, seat_.log.height());
       places_.push_back(at);
       draw_cell(cell, at);
-      x = at.right() + easel_.sizes.gap;
+      x = at.right() + draw_context_.sizes.gap;
       if (cell.index <= member_.log.committed) committed = at.right();
     }
     draw_terms();
     draw_committed(committed);
-    easel_.taken.emplace_back(begin_x, seat_.log.top() - easel_.sizes.label - 2, x - begin_x,
-                              seat_.log.height() + easel_.sizes.label + 10);
+    draw_context_.taken.emplace_back(begin_x, seat_.log.top() - draw_context_.sizes.label - 2,
+                                     x - begin_x,
+                                     seat_.log.height() + draw_context_.sizes.label + 10);
   }
 
  private:
-  void begin(const std::string& what) { easel_.picture.begin({.name = name_ + " " + what}); }
+  void begin(const std::string& what) { draw_context_.picture.begin({.name = name_ + " " + what}); }
 
   std::string fold_words() const { return folded_ == 1 ? "1" : "1-" + std::to_string(folded_); }
 
   double fold_width() const {
-    return std::max(easel_.sizes.cell,
-                    easel_.ruler.width(fold_words(), easel_.small_strong()) + 12);
+    return std::max(draw_context_.sizes.cell,
+                    draw_context_.measurer.width(fold_words(), draw_context_.small_strong()) + 12);
   }
 
   // All of a short log; of a longer one the newest, beside a cell that stands for the others.
   void choose_cells() {
     const std::vector<LogCell>& known = member_.log.cells;
     if (known.empty()) return;
-    const bool whole = known.front().index == 1 && known.size() <= easel_.plan.slots;
+    const bool whole = known.front().index == 1 && known.size() <= draw_context_.plan.slots;
     std::size_t count = known.size();
     if (!whole) {
       folded_ = member_.log.last;  // its width is that of the most it may say
       const double left = seat_.log.width() - fold_width();
-      const auto fitting =
-          static_cast<std::size_t>(left / (easel_.sizes.cell + easel_.sizes.gap) + 0.01);
+      const auto fitting = static_cast<std::size_t>(
+          left / (draw_context_.sizes.cell + draw_context_.sizes.gap) + 0.01);
       count = std::min(count, std::max<std::size_t>(fitting, 1));
     }
     shown_.assign(known.end() - static_cast<std::ptrdiff_t>(count), known.end());
@@ -72,27 +76,29 @@ class LogArtist {
                                   ? "an empty log"
                                   : text("all up to {} is in its store", member_.log.last);
     begin("words");
-    easel_.write(Point(seat_.log.left(), seat_.log.centre().y()), words, easel_.small(),
-                 Ink::Muted);
-    easel_.taken.push_back(seat_.log);
+    draw_context_.write(Point(seat_.log.left(), seat_.log.centre().y()), words,
+                        draw_context_.small(), Color::Muted);
+    draw_context_.taken.push_back(seat_.log);
   }
 
   void draw_fold(const Rect& at) {
     begin("fold");
-    easel_.picture.round(at, Ink::Faint, Ink::Line, 1, 6);
-    easel_.picture.words(at, fold_words(), Ink::Muted, easel_.small_strong(), Align::Centre);
-    easel_.picture.item({.area = at,
-                         .name = text("entries {} of {}", fold_words(), name_),
-                         .ref = {.kind = Ref::Kind::Member, .member = member_.no}});
+    draw_context_.picture.round(at, Color::Faint, Color::Line, 1, 6);
+    draw_context_.picture.words(at, fold_words(), Color::Muted, draw_context_.small_strong(),
+                                Align::Centre);
+    draw_context_.picture.item({.area = at,
+                                .name = text("entries {} of {}", fold_words(), name_),
+                                .ref = {.kind = Ref::Kind::Member, .member = member_.no}});
   }
 
   void draw_cell(const LogCell& cell, const Rect& at) {
     begin("entry " + std::to_string(cell.index));
-    const Brush::Look look = cell.on_disk ? Brush::Look::Solid : Brush::Look::Pale;
-    easel_.brush().cell(at, std::to_string(cell.index), cell.term, look, easel_.small_strong());
+    const Primitives::Look look = cell.on_disk ? Primitives::Look::Solid : Primitives::Look::Pale;
+    draw_context_.brush().cell(at, std::to_string(cell.index), cell.term, look,
+                               draw_context_.small_strong());
     const Ref ref{.kind = Ref::Kind::Entry, .member = member_.no, .number = cell.index};
-    if (easel_.is_selected(ref)) easel_.brush().ring(at);
-    easel_.picture.item({.area = at, .name = cell_name(cell), .ref = ref});
+    if (draw_context_.is_selected(ref)) draw_context_.brush().ring(at);
+    draw_context_.picture.item({.area = at, .name = cell_name(cell), .ref = ref});
   }
 
   std::string cell_name(const LogCell& cell) const {
@@ -103,23 +109,25 @@ class LogArtist {
   }
 
   std::string says(const LogCell& cell) const {
-    const raftpb::Entry* entry = entry_at(easel_.scene.running(member_.no), cell.index);
-    return entry == nullptr ? std::string() : ": " + entry_words(easel_.scene.now, *entry);
+    const raftpb::Entry* entry = entry_at(draw_context_.scene.running(member_.no), cell.index);
+    return entry == nullptr ? std::string() : ": " + entry_words(draw_context_.scene.now, *entry);
   }
 
   // Above the first cell of each; where two would meet, the earlier one says its number only, or nothing.
   void draw_terms() {
     begin("terms");
-    const Face face = easel_.small();
+    const Face face = draw_context_.small();
     double next = seat_.log.right() + 12;
     for (std::size_t i = shown_.size(); i > 0; --i) {
       const LogCell& cell = shown_[i - 1];
       if (i > 1 && shown_[i - 2].term == cell.term) continue;
       const double x = places_[i - 1].left();
       std::string words = text("term {}", cell.term);
-      if (x + easel_.ruler.width(words, face) + 6 > next) words = std::to_string(cell.term);
-      if (x + easel_.ruler.width(words, face) + 6 > next) continue;
-      easel_.write(Point(x, seat_.log.top() - 3 - easel_.sizes.label / 2), words, face, Ink::Muted);
+      if (x + draw_context_.measurer.width(words, face) + 6 > next)
+        words = std::to_string(cell.term);
+      if (x + draw_context_.measurer.width(words, face) + 6 > next) continue;
+      draw_context_.write(Point(x, seat_.log.top() - 3 - draw_context_.sizes.label / 2), words,
+                          face, Color::Muted);
       next = x;
     }
   }
@@ -128,10 +136,10 @@ class LogArtist {
     const double left = seat_.log.left();
     begin("committed");
     const Rect line(left, seat_.log.bottom() + 4, std::max(right - left, 0.0), 4);
-    easel_.picture.round(line, Ink::Good, Ink::None, 1, 2);
+    draw_context_.picture.round(line, Color::Good, Color::None, 1, 2);
   }
 
-  Easel& easel_;
+  DrawContext& draw_context_;
   const StageMember& member_;
   const StageSeat& seat_;
   std::string name_;
@@ -142,8 +150,8 @@ class LogArtist {
 
 }  // namespace
 
-void draw_log(Easel& easel, const StageMember& member, const StageSeat& seat) {
-  LogArtist(easel, member, seat).draw();
+void draw_log(DrawContext& draw_context, const StageMember& member, const StageSeat& seat) {
+  LogArtist(draw_context, member, seat).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

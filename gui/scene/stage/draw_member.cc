@@ -4,7 +4,7 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/stage/draw_context.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using Role = StageMember::Role;
@@ -45,21 +45,24 @@ std::string vote_words(const StageMember& candidate, const Vote& vote) {
 
 class MemberArtist {
  public:
-  MemberArtist(Easel& easel, const StageMember& member, const StageSeat& seat)
-      : easel_(easel), member_(member), seat_(seat), name_("n" + std::to_string(member.no)) {}
+  MemberArtist(DrawContext& draw_context, const StageMember& member, const StageSeat& seat)
+      : draw_context_(draw_context),
+        member_(member),
+        seat_(seat),
+        name_("n" + std::to_string(member.no)) {}
 
   void draw() {
     const Ref ref{.kind = Ref::Kind::Member, .member = member_.no};
-    if (easel_.is_selected(ref)) draw_halo();
+    if (draw_context_.is_selected(ref)) draw_halo();
     if (member_.role != Role::Down) draw_ring();
     draw_body();
-    easel_.picture.item(
+    draw_context_.picture.item(
         {.area = Rect::around(seat_.centre, seat_.ring()), .name = full_name(member_), .ref = ref});
-    easel_.taken.push_back(Rect::around(seat_.centre, seat_.ring() * 0.94));
+    draw_context_.taken.push_back(Rect::around(seat_.centre, seat_.ring() * 0.94));
     // Without logs a line of words stands beside the circle's middle.
-    const bool beside = !is_stacked() && !easel_.has_logs;
+    const bool beside = !is_stacked() && !draw_context_.has_logs;
     const double down = beside ? seat_.centre.y() - seat_.words.centre().y() : 0;
-    easel_.taken.push_back(seat_.words.translated(0, down));
+    draw_context_.taken.push_back(seat_.words.translated(0, down));
     if (is_stacked()) {
       draw_stacked_words();
     } else {
@@ -69,49 +72,51 @@ class MemberArtist {
 
  private:
   void begin(const std::string& what, bool quiet = false) {
-    easel_.picture.begin({.name = name_ + " " + what, .quiet = quiet});
+    draw_context_.picture.begin({.name = name_ + " " + what, .quiet = quiet});
   }
 
   void draw_halo() {
     begin("chosen", true);
-    easel_.picture.circle(seat_.centre, seat_.halo(), Ink::SelectedTint, Ink::Accent, 2);
+    draw_context_.picture.circle(seat_.centre, seat_.halo(), Color::SelectedTint, Color::Accent, 2);
   }
 
   // A leader has a second ring, the others the time that is left until they ask for votes.
   void draw_ring() {
     begin("ring", true);
     if (member_.role == Role::Leader)
-      return easel_.picture.circle(seat_.centre, seat_.ring(), Ink::Card, Ink::Text, 2.6);
-    if (member_.patience < 0) return;
+      return draw_context_.picture.circle(seat_.centre, seat_.ring(), Color::Card, Color::Text,
+                                          2.6);
+    if (member_.time_limit < 0) return;
     const double width = std::min(4 * seat_.radius / 32, 7.0);
-    easel_.picture.circle(seat_.centre, seat_.ring(), Ink::None, Ink::Line, width);
-    easel_.picture.add({.kind = Shape::Kind::Arc,
-                        .at = Rect::around(seat_.centre, seat_.ring()),
-                        .pen = Ink::Muted,
-                        .width = width,
-                        .share = member_.patience * kWholeArc});
+    draw_context_.picture.circle(seat_.centre, seat_.ring(), Color::None, Color::Line, width);
+    draw_context_.picture.add({.kind = Shape::Kind::Arc,
+                               .at = Rect::around(seat_.centre, seat_.ring()),
+                               .pen = Color::Muted,
+                               .width = width,
+                               .share = member_.time_limit * kWholeArc});
   }
 
   void draw_body() {
     begin("body");
     const bool down = member_.role == Role::Down;
     const bool learner = member_.is_learner;
-    easel_.picture.add(
+    draw_context_.picture.add(
         {.kind = learner ? Shape::Kind::Round : Shape::Kind::Ellipse,
          .at = Rect::around(seat_.centre, learner ? seat_.radius * 0.9 : seat_.radius),
-         .fill = down ? Ink::Faint : term_ink(member_.term),
-         .pen = down ? Ink::Muted : Ink::Text,
+         .fill = down ? Color::Faint : term_color(member_.term),
+         .pen = down ? Color::Muted : Color::Text,
          .width = 2,
          .dashed = down,
          .radius = 10,
          .drains = down});
     begin("name");
-    easel_.picture.words(Rect::around(seat_.centre, seat_.ring()), name_,
-                         down ? Ink::Muted : Ink::OnTerm, Face::Name, Align::Centre);
+    draw_context_.picture.words(Rect::around(seat_.centre, seat_.ring()), name_,
+                                down ? Color::Muted : Color::OnTerm, Face::Name, Align::Centre);
   }
 
   Face role_face() const {
-    if (easel_.view.is_detailed) return member_.role == Role::Leader ? Face::Bold : Face::Normal;
+    if (draw_context_.view.is_detailed)
+      return member_.role == Role::Leader ? Face::Bold : Face::Normal;
     return member_.role == Role::Leader ? Face::BodyStrong : Face::BodyMedium;
   }
 
@@ -120,7 +125,7 @@ class MemberArtist {
   }
 
   std::string count_words() const {
-    return text("{}{}{}", member_.yes(), easel_.view.is_detailed ? "/" : " of ",
+    return text("{}{}{}", member_.yes(), draw_context_.view.is_detailed ? "/" : " of ",
                 member_.votes.size());
   }
 
@@ -137,35 +142,35 @@ class MemberArtist {
     return seat_.side == StageSeat::Words::Left ? seat_.words.right() - width : seat_.words.left();
   }
 
-  void stacked_line(double& y, const std::string& words, Face face, Ink ink) {
-    const double high = easel_.ruler.height(face);
-    const double wide = easel_.ruler.width(words, face);
-    easel_.write(Point(left_for(wide), y + high / 2), words, face, ink);
+  void stacked_line(double& y, const std::string& words, Face face, Color color) {
+    const double high = draw_context_.measurer.height(face);
+    const double wide = draw_context_.measurer.width(words, face);
+    draw_context_.write(Point(left_for(wide), y + high / 2), words, face, color);
     y += high;
   }
 
   void draw_stacked_words() {
-    const double radius = easel_.sizes.vote;
-    const double names = easel_.ruler.height(easel_.small());
-    const double words = easel_.ruler.height(role_face()) + names;
+    const double radius = draw_context_.sizes.vote;
+    const double names = draw_context_.measurer.height(draw_context_.small());
+    const double words = draw_context_.measurer.height(role_face()) + names;
     const bool votes = !member_.votes.empty();
     // Beside a small circle there is room for their names only in the count, or for nothing but it.
     const double free = seat_.words.height() + 8 - words - 2 * radius - 4;
-    const bool votes_here = votes && easel_.has_logs && free >= 0;
+    const bool votes_here = votes && draw_context_.has_logs && free >= 0;
     const bool with_names = free >= names;
     const double high = words + (votes_here ? 2 * radius + 4 + (with_names ? names : 0) : 0);
     double y =
         seat_.side == StageSeat::Words::Below ? seat_.words.top() : seat_.centre.y() - high / 2;
     begin("role");
-    stacked_line(y, member_.words, role_face(), Ink::Text);
+    stacked_line(y, member_.words, role_face(), Color::Text);
     const std::string term = votes ? term_words() + ", " + count_words() : term_words();
-    stacked_line(y, term, easel_.small(), Ink::Muted);
-    const double gap = 10 * easel_.scale;
+    stacked_line(y, term, draw_context_.small(), Color::Muted);
+    const double gap = 10 * draw_context_.scale;
     const double wide = votes_width(radius, gap);
     if (votes_here) {
       draw_votes(Point(left_for(wide) + radius, y + 4 + radius), radius, gap, with_names);
-    } else if (votes && !easel_.has_logs) {
-      const double top = seat_.log.top() - easel_.sizes.label;
+    } else if (votes && !draw_context_.has_logs) {
+      const double top = seat_.log.top() - draw_context_.sizes.label;
       draw_votes(Point(seat_.centre.x() - wide / 2 + radius, top + radius), radius, gap, true);
     }
   }
@@ -174,23 +179,25 @@ class MemberArtist {
 
   double width_in_line() const {
     const double radius = line_radius();
-    return votes_width(radius, kLineGap) + 8 + easel_.ruler.width(count_words(), easel_.small());
+    return votes_width(radius, kLineGap) + 8 +
+           draw_context_.measurer.width(count_words(), draw_context_.small());
   }
 
-  double line_radius() const { return std::min(8 * easel_.scale, seat_.words.height() / 2); }
+  double line_radius() const { return std::min(8 * draw_context_.scale, seat_.words.height() / 2); }
 
   // What it is comes first, then its votes, then its term, as far as there is room; in detail the term always.
   void draw_words_in_a_line() {
-    const double y = easel_.has_logs ? seat_.words.centre().y() : seat_.centre.y();
+    const double y = draw_context_.has_logs ? seat_.words.centre().y() : seat_.centre.y();
     const double right = seat_.words.right();
-    const double gap = easel_.view.is_detailed ? 6 : 10;
+    const double gap = draw_context_.view.is_detailed ? 6 : 10;
     begin("role");
-    Point at(easel_.write(Point(seat_.words.left(), y), member_.words, role_face()) + gap, y);
-    const bool votes_below = easel_.has_logs && !seat_.votes.empty();
+    Point at(draw_context_.write(Point(seat_.words.left(), y), member_.words, role_face()) + gap,
+             y);
+    const bool votes_below = draw_context_.has_logs && !seat_.votes.empty();
     const double votes = member_.votes.empty() || votes_below ? 0 : width_in_line() + 10;
-    const double term = easel_.ruler.width(term_words(), easel_.small());
-    if (easel_.view.is_detailed || at.x() + term + votes <= right) {
-      at.set_x(easel_.write(at, term_words(), easel_.small(), Ink::Muted) + gap);
+    const double term = draw_context_.measurer.width(term_words(), draw_context_.small());
+    if (draw_context_.view.is_detailed || at.x() + term + votes <= right) {
+      at.set_x(draw_context_.write(at, term_words(), draw_context_.small(), Color::Muted) + gap);
     }
     if (member_.votes.empty()) return;
     if (votes_below) return draw_votes_below();
@@ -199,20 +206,21 @@ class MemberArtist {
       draw_votes(at + Point(radius, 0), radius, kLineGap, false);
       at += Point(votes_width(radius, kLineGap) + 8, 0);
     }
-    if (at.x() + easel_.ruler.width(count_words(), easel_.small()) > right + 1) return;
+    if (at.x() + draw_context_.measurer.width(count_words(), draw_context_.small()) > right + 1)
+      return;
     begin("count");
-    easel_.write(at, count_words(), easel_.small(), Ink::Muted);
+    draw_context_.write(at, count_words(), draw_context_.small(), Color::Muted);
   }
 
   void draw_votes_below() {
-    const double radius = easel_.sizes.vote;
-    const double gap = vote_pitch(easel_.scale) - 2 * radius;
+    const double radius = draw_context_.sizes.vote;
+    const double gap = vote_pitch(draw_context_.scale) - 2 * radius;
     const Point first = seat_.votes.top_left() + Point(radius, radius);
     draw_votes(first, radius, gap, true);
     begin("count");
-    easel_.write(first + Point(votes_width(radius, gap) + gap - radius, 0),
-                 text("{} of {} votes", member_.yes(), member_.votes.size()), Face::Body);
-    easel_.taken.push_back(seat_.votes);
+    draw_context_.write(first + Point(votes_width(radius, gap) + gap - radius, 0),
+                        text("{} of {} votes", member_.yes(), member_.votes.size()), Face::Body);
+    draw_context_.taken.push_back(seat_.votes);
   }
 
   // -- a circle for each who may vote
@@ -229,32 +237,32 @@ class MemberArtist {
     begin("vote n" + std::to_string(vote.member));
     const bool yes = vote.mark == Mark::Yes;
     const bool waits = vote.mark == Mark::Waiting;
-    easel_.picture.add({.kind = Shape::Kind::Ellipse,
-                        .at = Rect::around(centre, radius),
-                        .fill = yes ? Ink::Good : Ink::Card,
-                        .pen = yes     ? Ink::Good
-                               : waits ? Ink::Muted
-                                       : Ink::Bad,
-                        .width = 1.8,
-                        .dashed = waits});
+    draw_context_.picture.add({.kind = Shape::Kind::Ellipse,
+                               .at = Rect::around(centre, radius),
+                               .fill = yes ? Color::Good : Color::Card,
+                               .pen = yes     ? Color::Good
+                                      : waits ? Color::Muted
+                                              : Color::Bad,
+                               .width = 1.8,
+                               .dashed = waits});
     if (!waits) {
-      easel_.picture.icon(yes ? Icon::Check : Icon::Cross, centre, radius * 1.2,
-                          yes ? Ink::Card : Ink::Bad, std::max(1.6, radius / 6));
+      draw_context_.picture.icon(yes ? Icon::Check : Icon::Cross, centre, radius * 1.2,
+                                 yes ? Color::Card : Color::Bad, std::max(1.6, radius / 6));
     }
-    easel_.marks.push_back({.candidate = member_.no, .voter = vote.member, .place = centre});
-    easel_.picture.item({.area = Rect::around(centre, std::max(radius, 10.0)),
-                         .name = vote_words(member_, vote),
-                         .ref = {.kind = Ref::Kind::Member, .member = vote.member}});
+    draw_context_.marks.push_back({.candidate = member_.no, .voter = vote.member, .place = centre});
+    draw_context_.picture.item({.area = Rect::around(centre, std::max(radius, 10.0)),
+                                .name = vote_words(member_, vote),
+                                .ref = {.kind = Ref::Kind::Member, .member = vote.member}});
   }
 
   void draw_voter(const Vote& vote, Point top, double half) {
-    const double high = easel_.ruler.height(easel_.small());
-    easel_.picture.words(Rect(top.x() - half, top.y(), 2 * half, high),
-                         "n" + std::to_string(vote.member), Ink::Muted, easel_.small(),
-                         Align::Centre);
+    const double high = draw_context_.measurer.height(draw_context_.small());
+    draw_context_.picture.words(Rect(top.x() - half, top.y(), 2 * half, high),
+                                "n" + std::to_string(vote.member), Color::Muted,
+                                draw_context_.small(), Align::Centre);
   }
 
-  Easel& easel_;
+  DrawContext& draw_context_;
   const StageMember& member_;
   const StageSeat& seat_;
   std::string name_;
@@ -262,12 +270,12 @@ class MemberArtist {
 
 }  // namespace
 
-void draw_member(Easel& easel, std::size_t member) {
-  const StageMember& who = easel.members[member];
-  const StageSeat& seat = easel.plan.seats[member];
-  MemberArtist(easel, who, seat).draw();
-  if (easel.view.is_detailed) return draw_figures(easel, who, seat);
-  if (easel.has_logs) draw_log(easel, who, seat);
+void draw_member(DrawContext& draw_context, std::size_t member) {
+  const StageMember& who = draw_context.members[member];
+  const StageSeat& seat = draw_context.plan.seats[member];
+  MemberArtist(draw_context, who, seat).draw();
+  if (draw_context.view.is_detailed) return draw_figures(draw_context, who, seat);
+  if (draw_context.has_logs) draw_log(draw_context, who, seat);
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,10 +8,10 @@
 #include "gui/scene/queries/look_up.h"
 #include "gui/scene/stage/draw_context.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
-using server::Running;
+using server::VolatileState;
 
 constexpr double kCardPad = 4;
 constexpr double kGaugeBar = 4;
@@ -23,52 +23,53 @@ struct Gauge {
   const char* label;
   const char* brief;  // where the label does not fit
   const char* name;
-  Index (*of)(const Running& run);
+  Index (*of)(const VolatileState& run);
 };
 
 constexpr std::array<Gauge, 5> kGauges{{
     {"log", "log", "last log index",
-     [](const Running& run) { return run.raft.log().last_index(); }},
+     [](const VolatileState& run) { return run.raft.log().last_index(); }},
     {"commit", "com", "commit index",
-     [](const Running& run) { return run.raft.log().committed(); }},
-    {"applied", "app", "applied index", [](const Running& run) { return run.applied; }},
-    {"mem", "mem", "consistent index in memory", [](const Running& run) { return run.consistent; }},
+     [](const VolatileState& run) { return run.raft.log().committed(); }},
+    {"applied", "app", "applied index", [](const VolatileState& run) { return run.applied; }},
+    {"mem", "mem", "consistent index in memory",
+     [](const VolatileState& run) { return run.consistent; }},
     {"disk", "disk", "consistent index on disk",
-     [](const Running& run) { return run.consistent_on_disk; }},
+     [](const VolatileState& run) { return run.consistent_on_disk; }},
 }};
 
 // The bars show the last few indexes of the longest log: differences of one must be seen.
 double gauge_share(const sim::World& world, std::uint64_t value) {
   constexpr std::uint64_t kSpan = 8;
   std::uint64_t top = kSpan;
-  for (const Running* run : sim::all_running(world)) {
+  for (const VolatileState* run : sim::all_running(world)) {
     top = std::max(top, run->raft.log().last_index().value());
   }
   return 1 - static_cast<double>(std::min(top - std::min(value, top), kSpan)) / kSpan;
 }
 
 // Each a number over a bar over its name.
-void draw_gauges(Easel& easel, std::uint32_t no, const Rect& line) {
-  Picture& picture = easel.picture;
-  const Running* before = easel.scene.running_before(no);
+void draw_gauges(DrawContext& draw_context, std::uint32_t no, const Rect& line) {
+  Picture& picture = draw_context.picture;
+  const VolatileState* before = draw_context.scene.running_before(no);
   Rect at(line.top_left(), Size(line.width() / kGauges.size(), line.height()));
   const auto fits = [&](const std::string& words) {
-    return easel.ruler.width(words, Face::Small) <= at.width() - 4;
+    return draw_context.measurer.width(words, Face::Small) <= at.width() - 4;
   };
   for (const Gauge& gauge : kGauges) {
-    const Index now = gauge.of(*easel.scene.running(no));
+    const Index now = gauge.of(*draw_context.scene.running(no));
     const std::string number = std::to_string(now.value());
     const bool changed = before != nullptr && gauge.of(*before) != now;
-    if (changed) picture.box(at.adjusted(2, 0, -2, 0), Ink::ChangedTint);
+    if (changed) picture.box(at.adjusted(2, 0, -2, 0), Color::ChangedTint);
     // Where it is narrow the tint alone says that it has changed.
-    picture.words(at, changed && fits("~" + number) ? "~" + number : number, Ink::Text, Face::Small,
-                  Align::Centre);
+    picture.words(at, changed && fits("~" + number) ? "~" + number : number, Color::Text,
+                  Face::Small, Align::Centre);
     Rect bar(at.left() + 3, at.bottom(), at.width() - 6, kGaugeBar);
-    picture.round(bar, Ink::Faint);
-    bar.set_width(bar.width() * gauge_share(easel.scene.now, now.value()));
-    picture.round(bar, Ink::Muted);
+    picture.round(bar, Color::Faint);
+    bar.set_width(bar.width() * gauge_share(draw_context.scene.now, now.value()));
+    picture.round(bar, Color::Muted);
     picture.words(at.translated(0, at.height() + kGaugeBar),
-                  fits("applied") && fits("commit") ? gauge.label : gauge.brief, Ink::Muted,
+                  fits("applied") && fits("commit") ? gauge.label : gauge.brief, Color::Muted,
                   Face::Small, Align::Centre);
     at.translate(at.width(), 0);
   }
@@ -89,7 +90,7 @@ bool is_quiet(const server::Member& member, const server::LaneId& lane) {
   using Kind = server::LaneKind;
   if (lane.kind == Kind::Node) return true;
   if (server::readiness(member, lane, Guards()).enabled) return false;
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   switch (lane.kind) {
     case Kind::Apply: return run.apply.jobs.empty();
     case Kind::Compact: return run.compact.jobs.empty();
@@ -148,12 +149,12 @@ void draw_lanes(Picture& picture, const Scene& scene, std::uint32_t no, const Re
     const LaneRow& row = rows[i];
     const Rect at(room.left(), room.top() + static_cast<double>(i) * m.small, room.width(),
                   m.small);
-    if (row.changed) picture.box(at, Ink::ChangedTint);
+    if (row.changed) picture.box(at, Color::ChangedTint);
     const std::string mark = row.changed ? "~ " : (row.ready ? "\u25b8 " : "\u00b7 ");
     const double due = row.due.empty() ? 0 : m.ch * static_cast<double>(letters(row.due) + 1);
     picture.words(at.adjusted(0, 0, -due, 0), mark + row.name + ": " + row.position,
-                  row.ready ? Ink::Accent : Ink::Muted, Face::Small);
-    picture.words(at, row.due, Ink::Muted, Face::Small, Align::Right);
+                  row.ready ? Color::Accent : Color::Muted, Face::Small);
+    picture.words(at, row.due, Color::Muted, Face::Small, Align::Right);
     picture.item({.area = at,
                   .name = text("n{} {}: {}, {}", no, row.name, row.position,
                                row.ready ? "can go on" : "waits"),
@@ -165,7 +166,7 @@ void draw_lanes(Picture& picture, const Scene& scene, std::uint32_t no, const Re
   const std::string folded = rows.empty()          ? "all lanes idle"
                              : shown < rows.size() ? text("+{} lanes", rows.size() - shown)
                                                    : std::string();
-  picture.words(rest, folded, Ink::Muted, Face::Small);
+  picture.words(rest, folded, Color::Muted, Face::Small);
 }
 
 // -- the card
@@ -176,19 +177,21 @@ std::string badge_of(const Scene& scene, std::uint32_t no) {
 
 void draw_store_line(Picture& picture, const Scene& scene, std::uint32_t no, const Rect& line) {
   const std::int64_t revision = scene.running(no)->store.current_revision();
-  const Running* before = scene.running_before(no);
+  const VolatileState* before = scene.running_before(no);
   const bool changed = before != nullptr && before->store.current_revision() != revision;
-  if (changed) picture.box(line, Ink::ChangedTint);
-  picture.words(line, text("{}revision {}", changed ? "~ " : "", revision), Ink::Text, Face::Small);
+  if (changed) picture.box(line, Color::ChangedTint);
+  picture.words(line, text("{}revision {}", changed ? "~ " : "", revision), Color::Text,
+                Face::Small);
   const std::string badge = badge_of(scene, no);
-  if (!badge.empty()) picture.words(line, "# " + badge, Ink::Muted, Face::MonoSmall, Align::Right);
+  if (!badge.empty())
+    picture.words(line, "# " + badge, Color::Muted, Face::MonoSmall, Align::Right);
 }
 
 std::string card_name(const Scene& scene, std::uint32_t no) {
   const server::Member& member = scene.now.member(no);
   std::string out = member.name() + ", " + role_words(member);
   if (!member.up()) return member.panic_text().empty() ? out : out + ": " + member.panic_text();
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   out += text(", term {}, revision {}", run.raft.term().value(), run.store.current_revision());
   if (!badge_of(scene, no).empty()) out += ", hash of its keys " + badge_of(scene, no);
   for (const Gauge& gauge : kGauges) out += text(", {} {}", gauge.name, gauge.of(run).value());
@@ -196,19 +199,19 @@ std::string card_name(const Scene& scene, std::uint32_t no) {
 }
 
 // In as many lines as have room; the last one takes the rest.
-void draw_why_down(Easel& easel, const server::Member& member, const Rect& room) {
+void draw_why_down(DrawContext& draw_context, const server::Member& member, const Rect& room) {
   const std::string why =
       member.panic_text().empty() ? "memory lost; the disk is kept" : member.panic_text();
-  std::vector<std::string> lines = wrapped(easel.ruler, why, Face::Small, room.width());
-  const double high = easel.scene.metrics.small;
+  std::vector<std::string> lines = wrapped(draw_context.measurer, why, Face::Small, room.width());
+  const double high = draw_context.scene.metrics.small;
   while (lines.size() > 1 && high * static_cast<double>(lines.size()) > room.height()) {
     lines[lines.size() - 2] += ' ' + lines.back();
     lines.pop_back();
   }
   double y = room.centre().y() - high * static_cast<double>(lines.size()) / 2;
   for (const std::string& line : lines) {
-    easel.picture.words(Rect(room.left(), y, room.width(), high), line, Ink::Text, Face::Small,
-                        Align::Centre);
+    draw_context.picture.words(Rect(room.left(), y, room.width(), high), line, Color::Text,
+                               Face::Small, Align::Centre);
     y += high;
   }
 }
@@ -223,56 +226,58 @@ double log_height(const StageSizes& sizes) {
   return sizes.label + sizes.body + 18;
 }
 
-void draw_card(Easel& easel, std::uint32_t no, const Rect& card) {
-  const Scene& scene = easel.scene;
+void draw_card(DrawContext& draw_context, std::uint32_t no, const Rect& card) {
+  const Scene& scene = draw_context.scene;
   const server::Member& member = scene.now.member(no);
   const bool chosen = scene.selected.member == no;
   const bool flipped =
       no <= scene.before.member_count() && scene.before.member(no).up() != member.up();
-  easel.picture.begin({.name = member.name() + " card"});
-  easel.picture.add({.kind = Shape::Kind::Round,
-                     .at = card,
-                     .fill = flipped       ? Ink::ChangedTint
-                             : member.up() ? Ink::Card
-                                           : Ink::Faint,
-                     .pen = chosen ? Ink::Accent : Ink::Frame,
-                     .width = chosen ? 2.0 : 1.0,
-                     .dashed = !member.up(),
-                     .radius = 8});
-  easel.picture.item({.area = card,
-                      .name = card_name(scene, no),
-                      .ref = {.kind = Ref::Kind::Member, .member = no}});
-  easel.taken.push_back(card);
+  draw_context.picture.begin({.name = member.name() + " card"});
+  draw_context.picture.add({.kind = Shape::Kind::Round,
+                            .at = card,
+                            .fill = flipped       ? Color::ChangedTint
+                                    : member.up() ? Color::Card
+                                                  : Color::Faint,
+                            .pen = chosen ? Color::Accent : Color::Frame,
+                            .width = chosen ? 2.0 : 1.0,
+                            .dashed = !member.up(),
+                            .radius = 8});
+  draw_context.picture.item({.area = card,
+                             .name = card_name(scene, no),
+                             .ref = {.kind = Ref::Kind::Member, .member = no}});
+  draw_context.taken.push_back(card);
   const Rect inner = card.adjusted(scene.metrics.gap, kCardPad, -scene.metrics.gap, -kCardPad);
-  if (!member.up()) return draw_why_down(easel, member, inner);
+  if (!member.up()) return draw_why_down(draw_context, member, inner);
   const Rect line(inner.top_left(), Size(inner.width(), scene.metrics.small));
-  draw_store_line(easel.picture, scene, no, line);
-  draw_gauges(easel, no, line.translated(0, line.height()).adjusted(-3, 0, 3, 0));
-  draw_lanes(easel.picture, scene, no, inner.adjusted(0, 3 * line.height() + kGaugeBar, 0, 0));
+  draw_store_line(draw_context.picture, scene, no, line);
+  draw_gauges(draw_context, no, line.translated(0, line.height()).adjusted(-3, 0, 3, 0));
+  draw_lanes(draw_context.picture, scene, no,
+             inner.adjusted(0, 3 * line.height() + kGaugeBar, 0, 0));
 }
 
 }  // namespace
 
 // The plan knows nothing of cards: to it they are logs with high cells.
-void make_room_for_figures(const Easel& easel, StageSizes& sizes) {
-  const Metrics& metrics = easel.scene.metrics;
+void make_room_for_figures(const DrawContext& draw_context, StageSizes& sizes) {
+  const Metrics& metrics = draw_context.scene.metrics;
   const double around = sizes.label + 10;  // what a log has above and below its cells
   sizes.cell_height = log_height(sizes) + card_height(metrics, 5) - around;
   sizes.least_cell_height = card_height(metrics, 1) - around;
   // A cell is wide enough for the highest index.
-  const double gauge = std::max(sizes.cell - 4, easel.ruler.width("mem", Face::Small) + 2);
+  const double gauge =
+      std::max(sizes.cell - 4, draw_context.measurer.width("mem", Face::Small) + 2);
   sizes.least_log = gauge * kGauges.size() + 2 * metrics.gap;
 }
 
-void draw_figures(Easel& easel, const StageMember& member, StageSeat seat) {
-  Rect card = seat.log.adjusted(0, -easel.sizes.label - 2, 0, 8);
-  const double log = log_height(easel.sizes);
-  if (card.height() >= log + card_height(easel.scene.metrics, kLanesBelowLog)) {
-    seat.log.set_height(easel.sizes.body + 4);
-    draw_log(easel, member, seat);
+void draw_figures(DrawContext& draw_context, const StageMember& member, StageSeat seat) {
+  Rect card = seat.log.adjusted(0, -draw_context.sizes.label - 2, 0, 8);
+  const double log = log_height(draw_context.sizes);
+  if (card.height() >= log + card_height(draw_context.scene.metrics, kLanesBelowLog)) {
+    seat.log.set_height(draw_context.sizes.body + 4);
+    draw_log(draw_context, member, seat);
     card = card.adjusted(0, log, 0, 0);
   }
-  draw_card(easel, member.no, card);
+  draw_card(draw_context, member.no, card);
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -10,7 +10,7 @@
 #include "gui/scene/stage/draw_context.h"
 #include "gui/scene/stage/message_positions.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using server::Address;
@@ -28,12 +28,12 @@ std::string part_name(const sim::MessageId& id) {
 
 class MessageArtist {
  public:
-  explicit MessageArtist(Easel& easel)
-      : easel_(easel), messages_(messages_on_stage(easel.scene.now)) {}
+  explicit MessageArtist(DrawContext& draw_context)
+      : draw_context_(draw_context), messages_(messages_on_stage(draw_context.scene.now)) {}
 
   void draw() {
     say_who_arrived();
-    if (easel_.view.is_detailed) return draw_queues();
+    if (draw_context_.view.is_detailed) return draw_queues();
     std::map<std::pair<Address, Address>, std::vector<const StageMessage*>> links;
     for (const StageMessage& message : messages_) {
       if (message.carries.tone == Tone::Beat) continue;
@@ -47,22 +47,23 @@ class MessageArtist {
 
  private:
   bool is_chosen(const StageMessage& message) const {
-    return easel_.is_selected(message_ref(message.id));
+    return draw_context_.is_selected(message_ref(message.id));
   }
 
   bool is_cut(const StageMessage& message) const {
-    return easel_.scene.now.network().is_cut(message.id.from, message.id.to);
+    return draw_context_.scene.now.network().is_cut(message.id.from, message.id.to);
   }
 
   const server::Payload& payload_of(const StageMessage& message) const {
-    return easel_.scene.now.network().find(message.id)->payload;
+    return draw_context_.scene.now.network().find(message.id)->payload;
   }
 
   // From edge to edge; a client's messages take the way that is drawn for it.
   std::optional<Line> way_of(const StageMessage& message) const {
-    if (const auto drawn = easel_.way_of_client(message.id.from, message.id.to)) return drawn;
-    const auto from = easel_.place_of(message.id.from);
-    const auto to = easel_.place_of(message.id.to);
+    if (const auto drawn = draw_context_.way_of_client(message.id.from, message.id.to))
+      return drawn;
+    const auto from = draw_context_.place_of(message.id.from);
+    const auto to = draw_context_.place_of(message.id.to);
     if (!from || !to) return std::nullopt;
     const Line back = trimmed(Line(*to, *from), message.id.from);
     return trimmed(Line(back.p2(), back.p1()), message.id.to);
@@ -70,9 +71,9 @@ class MessageArtist {
 
   // Until the one who stands at its end.
   Line trimmed(const Line& line, const Address& end) const {
-    if (end.kind == Address::Kind::Client) return until_box(line, *easel_.card_of(end.no));
+    if (end.kind == Address::Kind::Client) return until_box(line, *draw_context_.card_of(end.no));
     const double length = line.length();
-    const double ring = easel_.seat_of(end.no)->ring();
+    const double ring = draw_context_.seat_of(end.no)->ring();
     return length <= ring ? line : Line(line.p1(), line.point_at(1 - ring / length));
   }
 
@@ -83,69 +84,72 @@ class MessageArtist {
   // -- what became of those that were on their way before
 
   bool has_arrived(const sim::MessageId& id) const {
-    const sim::World& now = easel_.scene.now;
+    const sim::World& now = draw_context_.scene.now;
     if (now.network().is_cut(id.from, id.to)) return false;
     if (id.to.kind == Address::Kind::Client) return true;
     return sim::find_running(now, id.to.no) != nullptr &&
-           !now.shares_member(easel_.scene.before, id.to.no);
+           !now.shares_member(draw_context_.scene.before, id.to.no);
   }
 
   // A vote goes to the circle in which it is counted.
   std::optional<Point> destination(const sim::MessageId& id) const {
-    for (const VoteMark& mark : easel_.marks) {
+    for (const VoteMark& mark : draw_context_.marks) {
       if (id.to == server::member_address(mark.candidate) && id.from.no == mark.voter) {
         return mark.place;
       }
     }
-    return easel_.place_of(id.to);
+    return draw_context_.place_of(id.to);
   }
 
   void say_who_arrived() {
-    for (const Flying& was : all_flying(easel_.scene.before)) {
-      if (easel_.scene.now.network().find(was.id) != nullptr || !has_arrived(was.id)) continue;
-      easel_.picture.begin({.name = part_name(was.id), .elsewhere = destination(was.id)});
+    for (const Flying& was : all_flying(draw_context_.scene.before)) {
+      if (draw_context_.scene.now.network().find(was.id) != nullptr || !has_arrived(was.id))
+        continue;
+      draw_context_.picture.begin({.name = part_name(was.id), .elsewhere = destination(was.id)});
     }
   }
 
   // -- what is seen
 
   void begin(const StageMessage& message) {
-    easel_.picture.begin(
-        {.name = part_name(message.id), .elsewhere = easel_.place_of(message.id.from)});
+    draw_context_.picture.begin(
+        {.name = part_name(message.id), .elsewhere = draw_context_.place_of(message.id.from)});
   }
 
   std::string name_of(const StageMessage& message) const {
     const std::string entry =
         message.carries.entry == 0 ? std::string() : text(", entry {}", message.carries.entry);
-    const std::string when = message.is_held ? "held until you let it go"
-                             : message.is_next
-                                 ? "arrives " + due_words(easel_.scene.now.now(), message.due)
-                                 : "waits";
+    const std::string when =
+        message.is_held   ? "held until you let it go"
+        : message.is_next ? "arrives " + due_words(draw_context_.scene.now.now(), message.due)
+                          : "waits";
     return text("{} to {}: {}{}, {}", to_text(message.id.from), to_text(message.id.to),
                 message.carries.words, entry, when);
   }
 
   std::string exact_name_of(const StageMessage& message) const {
-    const std::string state = is_cut(message)   ? "the link is cut"
-                              : message.is_next ? "next of its channel, due " +
-                                                      due_words(easel_.scene.now.now(), message.due)
-                                                : "waits behind others of its channel";
+    const std::string state =
+        is_cut(message) ? "the link is cut"
+        : message.is_next
+            ? "next of its channel, due " + due_words(draw_context_.scene.now.now(), message.due)
+            : "waits behind others of its channel";
     return text("{}: {}; {}{}", sim::to_text(message.id), payload_words(payload_of(message)), state,
                 message.is_held ? ", held" : "");
   }
 
   // Nothing: there is no room.
   std::optional<Rect> take_place(const Line& way, double share, Size size) {
-    const auto place = find_place(way, share, size, easel_.taken, easel_.picture.size);
-    if (place) easel_.taken.push_back(*place);
+    const auto place =
+        find_place(way, share, size, draw_context_.taken, draw_context_.picture.size);
+    if (place) draw_context_.taken.push_back(*place);
     return place;
   }
 
   void add_item(const StageMessage& message, const Rect& area) {
     const std::string deliver = "perform " + sim::to_text(sim::Action(sim::Deliver{message.id}));
-    easel_.picture.item(
+    draw_context_.picture.item(
         {.area = area,
-         .name = easel_.view.is_detailed ? exact_name_of(message) : name_of(message),
+         .name = draw_context_.view.is_detailed ? exact_name_of(message) : name_of(message),
          .ref = message_ref(message.id),
          .command = message.is_next ? deliver : std::string()});
   }
@@ -153,14 +157,15 @@ class MessageArtist {
   void draw_dot(const StageMessage& message) {
     const auto way = way_of(message);
     if (!way) return;
-    const double radius = 5 * std::min(easel_.scale, 1.5);
+    const double radius = 5 * std::min(draw_context_.scale, 1.5);
     const double share = 0.1 + 0.8 * message.share;
-    const auto place =
-        find_place(*way, share, Size(2 * radius, 2 * radius), easel_.taken, easel_.picture.size);
+    const auto place = find_place(*way, share, Size(2 * radius, 2 * radius), draw_context_.taken,
+                                  draw_context_.picture.size);
     const Point centre = place ? place->centre() : way->point_at(share);
     const bool chosen = is_chosen(message);
     begin(message);
-    easel_.picture.circle(centre, radius, chosen ? Ink::Accent : Ink::Muted, Ink::Card, 2);
+    draw_context_.picture.circle(centre, radius, chosen ? Color::Accent : Color::Muted, Color::Card,
+                                 2);
     add_item(message, Rect::around(centre, 12));
   }
 
@@ -188,7 +193,8 @@ class MessageArtist {
     const auto way = way_of(*messages.front());
     if (!way) return;
     const Point across = Point(-way->dy(), way->dx()) / std::max(way->length(), 1.0);
-    const double aside = (std::abs(across.x()) * 28 + std::abs(across.y()) * 12) * easel_.scale;
+    const double aside =
+        (std::abs(across.x()) * 28 + std::abs(across.y()) * 12) * draw_context_.scale;
     Line lane = way->translated(across * aside);
     std::size_t shown = 0;
     for (; shown < std::min(messages.size(), kShownInAQueue); ++shown) {
@@ -207,24 +213,26 @@ class MessageArtist {
 
   // Nothing: there is no room for it.
   std::optional<Rect> draw_chip(const StageMessage& message, const Line& lane, double share) {
-    const bool is_new = easel_.scene.before.network().find(message.id) == nullptr;
+    const bool is_new = draw_context_.scene.before.network().find(message.id) == nullptr;
     const std::string words = (is_new ? "+" : "") + cut_words(chip_words(payload_of(message)), 14);
-    const Size size(easel_.ruler.width(words, Face::Small) + 12 * easel_.scale, height());
+    const Size size(draw_context_.measurer.width(words, Face::Small) + 12 * draw_context_.scale,
+                    height());
     const auto place = take_place(lane, share, size);
     if (!place) return std::nullopt;
     const auto* raft = get_if<raftpb::Message>(&payload_of(message));
     begin(message);
     if (is_chosen(message))
-      add_round(place->adjusted(-3, -3, 3, 3), Ink::SelectedTint, Ink::Accent, 2);
-    easel_.picture.add({.kind = Shape::Kind::Round,
-                        .at = *place,
-                        .fill = raft == nullptr ? Ink::Card : term_ink(raft->term.value()),
-                        .pen = message.is_next ? Ink::Text : Ink::Frame,
-                        .width = message.is_next ? 1.6 : 1.0,
-                        .dashed = is_cut(message),
-                        .radius = size.height() / 2});
-    easel_.picture.words(*place, words, raft == nullptr ? Ink::Text : Ink::OnTerm, Face::Small,
-                         Align::Centre);
+      add_round(place->adjusted(-3, -3, 3, 3), Color::SelectedTint, Color::Accent, 2);
+    draw_context_.picture.add(
+        {.kind = Shape::Kind::Round,
+         .at = *place,
+         .fill = raft == nullptr ? Color::Card : term_color(raft->term.value()),
+         .pen = message.is_next ? Color::Text : Color::Frame,
+         .width = message.is_next ? 1.6 : 1.0,
+         .dashed = is_cut(message),
+         .radius = size.height() / 2});
+    draw_context_.picture.words(*place, words, raft == nullptr ? Color::Text : Color::OnTerm,
+                                Face::Small, Align::Centre);
     add_item(message, *place);
     return place;
   }
@@ -232,25 +240,25 @@ class MessageArtist {
   // -- pills
 
   double height() const {
-    return easel_.view.is_detailed ? easel_.scene.metrics.small + 4
-                                   : easel_.sizes.body + 16 * easel_.scale;
+    return draw_context_.view.is_detailed ? draw_context_.scene.metrics.small + 4
+                                          : draw_context_.sizes.body + 16 * draw_context_.scale;
   }
 
   // Of the cell inside; 0 = it brings no entry, or several.
   double cell_width(const StageMessage& message) const {
     if (message.carries.entry == 0) return 0;
-    const double words =
-        easel_.ruler.width(std::to_string(message.carries.entry), easel_.small_strong());
-    return std::max(height() - 12 * easel_.scale, words + 8);
+    const double words = draw_context_.measurer.width(std::to_string(message.carries.entry),
+                                                      draw_context_.small_strong());
+    return std::max(height() - 12 * draw_context_.scale, words + 8);
   }
 
   void draw_message(const StageMessage& message) {
     const auto way = way_of(message);
     if (!way) return;
-    const double pad = 13 * easel_.scale;
+    const double pad = 13 * draw_context_.scale;
     const double cell = cell_width(message);
-    const double words = easel_.ruler.width(message.carries.words, Face::BodyStrong);
-    const Size size(words + 2 * pad + (cell > 0 ? cell + 3 * easel_.scale : 0), height());
+    const double words = draw_context_.measurer.width(message.carries.words, Face::BodyStrong);
+    const Size size(words + 2 * pad + (cell > 0 ? cell + 3 * draw_context_.scale : 0), height());
     const auto place = take_place(*way, place_on_way(message), size);
     if (!place) return draw_dot(message);
     begin(message);
@@ -258,12 +266,12 @@ class MessageArtist {
     draw_pill(*place, message.carries.tone, is_chosen(message));
     double x = place->left() + pad;
     if (cell > 0) {
-      x = place->left() + 8 * easel_.scale;
-      draw_entry(message, Rect(x, place->top() + 6 * easel_.scale, cell,
-                               place->height() - 12 * easel_.scale));
-      x += cell + 8 * easel_.scale;
+      x = place->left() + 8 * draw_context_.scale;
+      draw_entry(message, Rect(x, place->top() + 6 * draw_context_.scale, cell,
+                               place->height() - 12 * draw_context_.scale));
+      x += cell + 8 * draw_context_.scale;
     }
-    easel_.write(Point(x, place->centre().y()), message.carries.words, Face::BodyStrong);
+    draw_context_.write(Point(x, place->centre().y()), message.carries.words, Face::BodyStrong);
     add_item(message, *place);
   }
 
@@ -274,45 +282,46 @@ class MessageArtist {
   }
 
   bool draw_arrow(const Rect& pill, Point way, double ahead, bool is_held) {
-    const double size = (easel_.view.is_detailed ? 12 : 18) * std::min(easel_.scale, 1.5);
+    const double size =
+        (draw_context_.view.is_detailed ? 12 : 18) * std::min(draw_context_.scale, 1.5);
     const double length = std::hypot(way.x(), way.y());
     if (length < 1) return true;
     const double beyond = size * 0.8;
     const double x = (pill.width() / 2 + beyond) / std::max(std::abs(way.x()) / length, 1e-6);
     const double y = (pill.height() / 2 + beyond) / std::max(std::abs(way.y()) / length, 1e-6);
-    Shape head{.kind = Shape::Kind::Icon, .pen = Ink::Text};
+    Shape head{.kind = Shape::Kind::Icon, .pen = Color::Text};
     const Point centre = pill.centre() + way / length * std::min(x, y) * ahead;
     head.at = Rect::around(centre, size / 2);
     const Rect seen = head.at.adjusted(size / 5, size / 5, -size / 5, -size / 5);
     const auto covers = [&](const Rect& other) { return other != pill && other.intersects(seen); };
-    if (std::ranges::any_of(easel_.taken, covers)) return false;
+    if (std::ranges::any_of(draw_context_.taken, covers)) return false;
     head.icon = is_held ? Icon::Pause : Icon::Arrow;
     if (!is_held) head.angle = Line({}, way).turn();
-    easel_.picture.add(std::move(head));
-    easel_.taken.push_back(seen);
+    draw_context_.picture.add(std::move(head));
+    draw_context_.taken.push_back(seen);
     return true;
   }
 
   void draw_pill(const Rect& at, Tone tone, bool chosen) {
-    if (chosen) add_round(at.adjusted(-5, -5, 5, 5), Ink::SelectedTint, Ink::None, 1);
-    const Ink fill = tone == Tone::Yes  ? Ink::AddedTint
-                     : tone == Tone::No ? Ink::RemovedTint
-                                        : Ink::Card;
-    const Ink edge = chosen              ? Ink::Accent
-                     : tone == Tone::Yes ? Ink::Good
-                     : tone == Tone::No  ? Ink::Bad
-                                         : Ink::Text;
+    if (chosen) add_round(at.adjusted(-5, -5, 5, 5), Color::SelectedTint, Color::None, 1);
+    const Color fill = tone == Tone::Yes  ? Color::AddedTint
+                       : tone == Tone::No ? Color::RemovedTint
+                                          : Color::Card;
+    const Color edge = chosen              ? Color::Accent
+                       : tone == Tone::Yes ? Color::Good
+                       : tone == Tone::No  ? Color::Bad
+                                           : Color::Text;
     add_round(at, fill, edge, chosen ? 2.4 : 1.6);
   }
 
-  void add_round(const Rect& at, Ink fill, Ink pen, double width) {
-    easel_.picture.round(at, fill, pen, width, at.height() / 2);
+  void add_round(const Rect& at, Color fill, Color pen, double width) {
+    draw_context_.picture.round(at, fill, pen, width, at.height() / 2);
   }
 
   void draw_entry(const StageMessage& message, const Rect& at) {
-    easel_.picture.round(at, term_ink(message.carries.term), Ink::OnTerm, 1, 5);
-    easel_.picture.words(at, std::to_string(message.carries.entry), Ink::OnTerm,
-                         easel_.small_strong(), Align::Centre);
+    draw_context_.picture.round(at, term_color(message.carries.term), Color::OnTerm, 1, 5);
+    draw_context_.picture.words(at, std::to_string(message.carries.entry), Color::OnTerm,
+                                draw_context_.small_strong(), Align::Centre);
   }
 
   // Those behind the first so many.
@@ -321,8 +330,9 @@ class MessageArtist {
     if (!way) return;
     const std::size_t count = messages.size() - shown;
     const std::string words = "+" + std::to_string(count);
-    const double wide = easel_.ruler.width(words, easel_.small_strong()) + 20 * easel_.scale;
-    const bool is_detailed = easel_.view.is_detailed;
+    const double wide = draw_context_.measurer.width(words, draw_context_.small_strong()) +
+                        20 * draw_context_.scale;
+    const bool is_detailed = draw_context_.view.is_detailed;
     const double share = is_detailed ? 0.2 : place_on_way(*messages.front());
     const Size size(wide, is_detailed ? height() : height() * 0.8);
     const auto place = take_place(*way, share, size);
@@ -330,25 +340,26 @@ class MessageArtist {
     const Address& a = messages.front()->id.from;
     const Address& b = messages.front()->id.to;
     const std::string link = to_text(a) + "->" + to_text(b);
-    easel_.picture.begin({.name = "more " + link});
+    draw_context_.picture.begin({.name = "more " + link});
     draw_pill(*place, Tone::Plain, false);
-    easel_.picture.words(*place, words, Ink::Text, easel_.small_strong(), Align::Centre);
+    draw_context_.picture.words(*place, words, Color::Text, draw_context_.small_strong(),
+                                Align::Centre);
     std::string name = text("{} more between {} and {}", count, to_text(a), to_text(b));
     for (std::size_t i = shown; i < messages.size(); ++i) {
       name += (i == shown ? ": " : ", ") + messages[i]->carries.words;
     }
-    easel_.picture.item(
+    draw_context_.picture.item(
         {.area = *place, .name = name, .ref = {.kind = Ref::Kind::Link, .text = link}});
   }
 
-  Easel& easel_;
+  DrawContext& draw_context_;
   std::vector<StageMessage> messages_;
 };
 
 }  // namespace
 
-void draw_messages(Easel& easel) {
-  MessageArtist(easel).draw();
+void draw_messages(DrawContext& draw_context) {
+  MessageArtist(draw_context).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -7,7 +7,7 @@
 
 #include "gui/scene/stage/stage_layout.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kPace = 12;  // between two tries
@@ -111,4 +111,4 @@ ClientReach reach_for(const Rect& box, Point centre, double ring, const std::vec
   return {.line = attempts.front().line, .is_free = false};
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -10,7 +10,7 @@
 
 #include "gui/scene/base/geometry.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Nothing: there is no free place near by.
 std::optional<Rect> find_place(const Line& way, double share, Size size,
@@ -24,4 +24,4 @@ struct ClientReach {
 // From a box to a ring, a little away from both.
 ClientReach reach_for(const Rect& box, Point centre, double ring, const std::vector<Rect>& taken);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

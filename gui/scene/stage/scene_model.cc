@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <tuple>
 
-#include "sim/invariants/member_invariants.h"
-#include "script/console/show/world_terms.h"
+#include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/queries/look_up.h"
-#include "gui/scene/actions/selected_item.h"
+#include "script/console/show/world_terms.h"
+#include "sim/invariants/member_invariants.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using Role = StageMember::Role;
@@ -72,7 +72,7 @@ bool brings_vote(const raftpb::Message& message, NodeId candidate) {
 bool is_vote_under_way(const sim::World& world, std::uint32_t from, const raft::Raft& stands) {
   const std::uint32_t to = world.number_of(stands.id());
   if (from == to) return false;
-  const server::Running& run = world.member(from).running();
+  const server::VolatileState& run = world.member(from).running();
   const auto votes = [&](const raftpb::Message& one) { return brings_vote(one, stands.id()); };
   if (std::ranges::any_of(run.raft.state().after_append, votes)) return true;
   if (std::ranges::any_of(run.raft_lane.ready->messages, votes)) return true;
@@ -101,7 +101,7 @@ bool has_just_won(const raft::Raft& raft) {
 // Somebody has gone on to a later term, and forgotten whom it voted for.
 bool is_overtaken(const sim::World& world, const raft::Raft& raft) {
   return std::ranges::any_of(raft.cluster().voters.ids(), [&](NodeId id) {
-    const server::Running* run = sim::find_running(world, world.number_of(id));
+    const server::VolatileState* run = sim::find_running(world, world.number_of(id));
     return run != nullptr && run->raft.term() > raft.term();
   });
 }
@@ -128,7 +128,7 @@ std::vector<Vote> votes_for(const sim::World& world, const raft::Raft& raft) {
   return out;
 }
 
-double patience_of(const raft::Raft& raft, Role role) {
+double election_timeout_of(const raft::Raft& raft, Role role) {
   if (role != Role::Follower && role != Role::Candidate) return -1;
   const raft::State& state = raft.state();
   const double whole = std::max(1, state.randomized_election_timeout);
@@ -148,7 +148,7 @@ StageMember member_on_stage(const sim::World& world, std::uint32_t no, bool is_l
   out.role = role_on_stage(raft, is_learner);
   out.words = role_says(world, raft, out.role);
   out.term = raft.term().value();
-  out.patience = patience_of(raft, out.role);
+  out.time_limit = election_timeout_of(raft, out.role);
   out.votes = votes_for(world, raft);
   return out;
 }
@@ -250,4 +250,4 @@ std::optional<Sides> sides_of(const sim::World& world, const std::vector<StageMe
   return apart && whole(out.other) ? std::optional(out) : std::nullopt;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

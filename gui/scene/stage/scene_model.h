@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "gui/scene/actions/message_label.h"
 #include "gui/scene/actions/log_tail.h"
+#include "gui/scene/actions/message_label.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct Vote {
   enum class Mark : std::uint8_t { Yes, No, Waiting };
@@ -29,7 +29,7 @@ struct StageMember {
   std::string words = {};   // "leader", "follows n3", "still leads"
   std::uint64_t term = 0;   // 0 = down: nobody can say
   bool is_learner = false;  // also while it is down
-  double patience = -1;  // share of its time that is left until it asks for votes; -1 = none runs
+  double time_limit = -1;  // share of its time that is left until it asks for votes; -1 = none runs
   std::vector<Vote> votes = {};  // for it, while an election is on or just won; may be empty
   LogEnd log = {};
 
@@ -73,4 +73,4 @@ struct Sides {
 };
 std::optional<Sides> sides_of(const sim::World& world, const std::vector<StageMember>& members);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

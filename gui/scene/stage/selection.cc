@@ -2,26 +2,29 @@
 
 #include <algorithm>
 
+#include "gui/scene/actions/context_actions.h"
 #include "gui/scene/base/text_measurer.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/base/word_wrap.h"
-#include "gui/scene/actions/context_actions.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 class HandArtist {
  public:
   HandArtist(const Scene& scene, Picture& picture)
-      : picture_(picture), ruler_(*scene.metrics.ruler), scale_(scene.metrics.percent / 100.0) {
+      : picture_(picture),
+        measurer_(*scene.metrics.measurer),
+        scale_(scene.metrics.percent / 100.0) {
     wide_ = scene.room.width() - 2;
   }
 
   void draw(const Choices& choices) {
     const std::size_t frame = picture_.shapes.size();
-    picture_.add({.kind = Shape::Kind::Round, .fill = Ink::Card, .pen = Ink::Accent, .width = 2});
+    picture_.add(
+        {.kind = Shape::Kind::Round, .fill = Color::Card, .pen = Color::Accent, .width = 2});
     y_ = 12 * scale_;
-    paragraph(text("In your hand: {}", choices.title), Face::LabelStrong, Ink::Accent,
+    paragraph(text("In your hand: {}", choices.title), Face::LabelStrong, Color::Accent,
               wide_ - 2 * pad());
     y_ += 8 * scale_;
     for (const Choice& row : choices.rows) draw_row(row);
@@ -34,41 +37,41 @@ class HandArtist {
  private:
   double pad() const { return 16 * scale_; }
 
-  void paragraph(const std::string& words, Face face, Ink ink, double width) {
-    for (const std::string& line : wrapped(ruler_, words, face, width)) {
-      const double high = ruler_.height(face);
-      picture_.words(Rect(pad(), y_, width, high), line, ink, face);
+  void paragraph(const std::string& words, Face face, Color color, double width) {
+    for (const std::string& line : wrapped(measurer_, words, face, width)) {
+      const double high = measurer_.height(face);
+      picture_.words(Rect(pad(), y_, width, high), line, color, face);
       y_ += high;
     }
   }
 
   double key_width(const std::string& key) const {
-    return key.empty() ? 0 : std::max(22 * scale_, ruler_.width(key, Face::Label) + 12 * scale_);
+    return key.empty() ? 0 : std::max(22 * scale_, measurer_.width(key, Face::Label) + 12 * scale_);
   }
 
   // What Enter does stands out.
   void draw_row(const Choice& choice) {
     const std::size_t back = picture_.shapes.size();
     const bool is_next = choice.key == "Enter";
-    if (is_next) picture_.round({}, Ink::SelectedTint);
+    if (is_next) picture_.round({}, Color::SelectedTint);
     const double top = y_;
     y_ += 8 * scale_;
-    const double middle = y_ + ruler_.height(Face::BodyStrong) / 2;
+    const double middle = y_ + measurer_.height(Face::BodyStrong) / 2;
     const double key = key_width(choice.key);
     const bool leads_on = choice.command.empty();
     const double width = wide_ - 2 * pad() - (leads_on ? 20 * scale_ : key + 8);
     paragraph(choice.words, leads_on ? Face::BodyMedium : Face::BodyStrong,
-              leads_on ? Ink::Accent : Ink::Text, width);
+              leads_on ? Color::Accent : Color::Text, width);
     if (!choice.then.empty()) {
       y_ += 2 * scale_;
-      paragraph(choice.then, Face::Label, Ink::Muted, wide_ - 2 * pad());
+      paragraph(choice.then, Face::Label, Color::Muted, wide_ - 2 * pad());
     }
     y_ += 8 * scale_;
     const Rect area(8 * scale_, top, wide_ - 16 * scale_, y_ - top);
     if (is_next) picture_.shapes[back].at = area;
     if (leads_on) {
       picture_.icon(Icon::Forward, Point(wide_ - pad() - 6 * scale_, middle), 12 * scale_,
-                    Ink::Accent);
+                    Color::Accent);
     } else {
       draw_key(choice.key, Point(wide_ - pad() - key, middle), key);
     }
@@ -79,8 +82,8 @@ class HandArtist {
     if (key.empty()) return;
     const double high = 22 * scale_;
     const Rect cap(left.x(), left.y() - high / 2, width, high);
-    picture_.round(cap, Ink::None, Ink::Frame);
-    picture_.words(cap, key, Ink::Muted, Face::Label, Align::Centre);
+    picture_.round(cap, Color::None, Color::Frame);
+    picture_.words(cap, key, Color::Muted, Face::Label, Align::Centre);
   }
 
   void add_item(const Choice& choice, const Rect& area) {
@@ -91,7 +94,7 @@ class HandArtist {
   }
 
   Picture& picture_;
-  const Ruler& ruler_;
+  const TextMeasurer& measurer_;
   double scale_;
   double wide_ = 0;
   double y_ = 0;
@@ -106,4 +109,4 @@ Picture draw_hand(const Scene& scene) {
   return picture;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

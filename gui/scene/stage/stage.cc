@@ -4,14 +4,14 @@
 #include <array>
 #include <cmath>
 
+#include "gui/scene/actions/client_lookup.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/stage/column_layout.h"
 #include "gui/scene/stage/draw_context.h"
-#include "gui/scene/actions/client_lookup.h"
 #include "sim/narration/list_format.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kMostClients = 8;
@@ -30,52 +30,53 @@ std::size_t digits_of_longest(const std::vector<StageMember>& members) {
 }
 
 // Words keep their size; circles and cells grow less than they do.
-StageSizes measure(const Easel& easel) {
-  const Ruler& ruler = easel.ruler;
-  const double scale = easel.scale;
+StageSizes measure(const DrawContext& draw_context) {
+  const TextMeasurer& measurer = draw_context.measurer;
+  const double scale = draw_context.scale;
   StageSizes out;
   // As large as on a desk at least, and as a wide screen has room for.
-  const double share = std::clamp(easel.scene.room.width() / (760 * scale), 1.0, 1.25);
-  out.radius = easel.view.is_lecture ? 32 * scale * share : grown(32, scale, 0.3);
-  out.least_radius = std::max(20.0, ruler.width("n8", Face::Name) / 2 + 4 * scale);
-  const std::string longest(digits_of_longest(easel.members), '8');
-  out.cell = std::max(grown(32, scale, 0.5), ruler.width(longest, easel.small_strong()) + 6);
-  out.least_cell_height = ruler.height(easel.small_strong()) + 2;
+  const double share = std::clamp(draw_context.scene.room.width() / (760 * scale), 1.0, 1.25);
+  out.radius = draw_context.view.is_lecture ? 32 * scale * share : grown(32, scale, 0.3);
+  out.least_radius = std::max(20.0, measurer.width("n8", Face::Name) / 2 + 4 * scale);
+  const std::string longest(digits_of_longest(draw_context.members), '8');
+  out.cell =
+      std::max(grown(32, scale, 0.5), measurer.width(longest, draw_context.small_strong()) + 6);
+  out.least_cell_height = measurer.height(draw_context.small_strong()) + 2;
   out.cell_height = std::max(grown(32, scale, 0.3), out.least_cell_height + 2);
-  out.label = ruler.height(easel.small());
-  out.body = ruler.height(Face::BodyMedium);
+  out.label = measurer.height(draw_context.small());
+  out.body = measurer.height(Face::BodyMedium);
   out.role = 0;
   for (const char* role : kWidestRoles) {
-    out.role = std::max(out.role, ruler.width(role, Face::BodyStrong));
+    out.role = std::max(out.role, measurer.width(role, Face::BodyStrong));
   }
-  out.pill = ruler.width("hello = world2", Face::BodyStrong) + 26 * scale;
-  out.title = ruler.height(Face::BodyStrong);
+  out.pill = measurer.width("hello = world2", Face::BodyStrong) + 26 * scale;
+  out.title = measurer.height(Face::BodyStrong);
   out.vote = 11 * scale;
-  const auto voters = static_cast<double>(easel.members.size());
+  const auto voters = static_cast<double>(draw_context.members.size());
   out.votes =
-      Size(voters * vote_pitch(scale) + ruler.width(text("{} of {} votes", 8, 8), Face::Body),
+      Size(voters * vote_pitch(scale) + measurer.width(text("{} of {} votes", 8, 8), Face::Body),
            2 * out.vote + 2 + out.label);
-  const double waiting = ruler.width("waiting for an answer", easel.small()) + 50 * scale;
+  const double waiting = measurer.width("waiting for an answer", draw_context.small()) + 50 * scale;
   const double card = std::max(112 * scale + 100, waiting);
   out.card = Size(card, 2 * out.body + out.label + 34 * scale);
   out.slim = Size(card, out.body + out.label + 14 * scale);
-  const double legend = std::max(ruler.width("in memory only", easel.small()),
-                                 ruler.width("known as committed", easel.small()));
+  const double legend = std::max(measurer.width("in memory only", draw_context.small()),
+                                 measurer.width("known as committed", draw_context.small()));
   out.legend = Size(legend + 30 * scale, 3 * out.label + 24 * scale);
   return out;
 }
 
 // Figures need the room: all else is small.
-StageSizes measure_in_detail(const Easel& easel) {
-  StageSizes out = measure(easel);
-  const double line = easel.scene.metrics.small;
-  out.least_radius = easel.ruler.width("n8", Face::Name) / 2 + 7 * easel.scale;
+StageSizes measure_in_detail(const DrawContext& draw_context) {
+  StageSizes out = measure(draw_context);
+  const double line = draw_context.scene.metrics.small;
+  out.least_radius = draw_context.measurer.width("n8", Face::Name) / 2 + 7 * draw_context.scale;
   out.radius = out.least_radius + 4;
-  out.role = easel.ruler.width("pre-candidate", Face::Bold);
-  out.pill = 80 * easel.scale;
-  out.card = Size(196 * easel.scale, out.body + 3 * line + 10);
-  out.slim = Size(140 * easel.scale, out.body + line + 7);
-  make_room_for_figures(easel, out);
+  out.role = draw_context.measurer.width("pre-candidate", Face::Bold);
+  out.pill = 80 * draw_context.scale;
+  out.card = Size(196 * draw_context.scale, out.body + 3 * line + 10);
+  out.slim = Size(140 * draw_context.scale, out.body + line + 7);
+  make_room_for_figures(draw_context, out);
   return out;
 }
 
@@ -84,14 +85,15 @@ StageSizes measure_in_detail(const Easel& easel) {
 std::string names_of(const std::vector<std::uint32_t>& side) {
   std::vector<std::string> names;
   for (const std::uint32_t no : side) names.push_back(text("n{}", no));
-  return story::list_words(names);
+  return narration::list_words(names);
 }
 
 // By their names, or by their number where there is less room.
-std::string side_words(const Easel& easel, const std::vector<std::uint32_t>& side, double room) {
+std::string side_words(const DrawContext& draw_context, const std::vector<std::uint32_t>& side,
+                       double room) {
   std::size_t voters = 0;
   std::size_t here = 0;
-  for (const StageMember& member : easel.members) {
+  for (const StageMember& member : draw_context.members) {
     if (member.is_learner) continue;
     ++voters;
     if (std::ranges::find(side, member.no) != side.end()) ++here;
@@ -100,26 +102,29 @@ std::string side_words(const Easel& easel, const std::vector<std::uint32_t>& sid
                             : side.size() == 1 ? "alone"
                                                : "no majority";
   const std::string words = text("{}: {}", names_of(side), count);
-  if (easel.ruler.width(words, Face::BodyStrong) <= room) return words;
+  if (draw_context.measurer.width(words, Face::BodyStrong) <= room) return words;
   return text("{} members: {}", side.size(), count);
 }
 
-void draw_panels(Easel& easel, const Sides& sides) {
-  const std::vector<Rect>& panels = easel.plan.panels;
+void draw_panels(DrawContext& draw_context, const Sides& sides) {
+  const std::vector<Rect>& panels = draw_context.plan.panels;
   const bool are_above = panels.size() == 2 && panels[0].bottom() < panels[1].top();
-  for (std::size_t i = 0; i < easel.plan.panels.size(); ++i) {
-    const Rect& at = easel.plan.panels[i];
-    easel.picture.begin({.name = "side " + std::to_string(i)});
-    easel.picture.round(at, Ink::Page, Ink::None, 1, 16);
-    const double y = at.top() + 8 + easel.sizes.title / 2;
-    const std::string words = side_words(easel, i == 0 ? sides.one : sides.other, at.width() - 32);
+  for (std::size_t i = 0; i < draw_context.plan.panels.size(); ++i) {
+    const Rect& at = draw_context.plan.panels[i];
+    draw_context.picture.begin({.name = "side " + std::to_string(i)});
+    draw_context.picture.round(at, Color::Page, Color::None, 1, 16);
+    const double y = at.top() + 8 + draw_context.sizes.title / 2;
+    const std::string words =
+        side_words(draw_context, i == 0 ? sides.one : sides.other, at.width() - 32);
     // Between panels above each other the links go down at the left.
-    const double x = are_above ? at.right() - 16 - easel.ruler.width(words, Face::BodyStrong) - 1
-                               : at.left() + 16;
-    easel.write(Point(x, y), words, Face::BodyStrong);
-    easel.picture.item(
-        {.area = Rect(at.left(), at.top(), at.width(), easel.sizes.title + 12), .name = words});
-    easel.taken.emplace_back(at.left(), at.top(), at.width(), easel.sizes.title + 10);
+    const double x =
+        are_above ? at.right() - 16 - draw_context.measurer.width(words, Face::BodyStrong) - 1
+                  : at.left() + 16;
+    draw_context.write(Point(x, y), words, Face::BodyStrong);
+    draw_context.picture.item(
+        {.area = Rect(at.left(), at.top(), at.width(), draw_context.sizes.title + 12),
+         .name = words});
+    draw_context.taken.emplace_back(at.left(), at.top(), at.width(), draw_context.sizes.title + 10);
   }
 }
 
@@ -130,9 +135,9 @@ struct LegendRow {
   bool is_there = false;
 };
 
-std::array<LegendRow, 3> legend_rows(const Easel& easel) {
+std::array<LegendRow, 3> legend_rows(const DrawContext& draw_context) {
   std::array<LegendRow, 3> out{{{"entry on disk"}, {"in memory only"}, {"known as committed"}}};
-  for (const StageMember& member : easel.members) {
+  for (const StageMember& member : draw_context.members) {
     for (const LogCell& cell : member.log.cells) out[cell.on_disk ? 0 : 1].is_there = true;
     if (member.log.committed > 0) out[2].is_there = true;
   }
@@ -140,46 +145,48 @@ std::array<LegendRow, 3> legend_rows(const Easel& easel) {
 }
 
 // As the newest entries are.
-Ink newest_ink(const Easel& easel) {
+Color newest_color(const DrawContext& draw_context) {
   std::uint64_t term = 1;
-  for (const StageMember& member : easel.members) {
+  for (const StageMember& member : draw_context.members) {
     for (const LogCell& cell : member.log.cells) term = std::max(term, cell.term);
   }
-  return term_ink(term);
+  return term_color(term);
 }
 
-void draw_sample(Easel& easel, std::size_t row, const Rect& at) {
-  if (row == 0) return easel.picture.round(at, newest_ink(easel), Ink::OnTerm, 1, 5);
+void draw_sample(DrawContext& draw_context, std::size_t row, const Rect& at) {
+  if (row == 0)
+    return draw_context.picture.round(at, newest_color(draw_context), Color::OnTerm, 1, 5);
   if (row == 2) {
     const Rect line(at.left(), at.centre().y() - 2, at.width(), 4);
-    return easel.picture.round(line, Ink::Good, Ink::None, 1, 2);
+    return draw_context.picture.round(line, Color::Good, Color::None, 1, 2);
   }
-  easel.picture.add({.kind = Shape::Kind::Round,
-                     .at = at,
-                     .fill = Ink::ChangedTint,
-                     .pen = Ink::Text,
-                     .width = 1.5,
-                     .dashed = true,
-                     .radius = 5});
+  draw_context.picture.add({.kind = Shape::Kind::Round,
+                            .at = at,
+                            .fill = Color::ChangedTint,
+                            .pen = Color::Text,
+                            .width = 1.5,
+                            .dashed = true,
+                            .radius = 5});
 }
 
-void draw_legend(Easel& easel) {
-  const Rect& at = easel.plan.legend;
-  if (at.empty() || !easel.has_logs || easel.view.is_lecture) return;
-  const bool in_a_row = at.height() < 2 * easel.sizes.label;
-  const double sample = std::min(20 * easel.scale, easel.sizes.label + 2);
-  easel.picture.begin({.name = "legend"});
-  Point next(at.left(), at.top() + easel.sizes.label / 2);
-  const auto rows = legend_rows(easel);
+void draw_legend(DrawContext& draw_context) {
+  const Rect& at = draw_context.plan.legend;
+  if (at.empty() || !draw_context.has_logs || draw_context.view.is_lecture) return;
+  const bool in_a_row = at.height() < 2 * draw_context.sizes.label;
+  const double sample = std::min(20 * draw_context.scale, draw_context.sizes.label + 2);
+  draw_context.picture.begin({.name = "legend"});
+  Point next(at.left(), at.top() + draw_context.sizes.label / 2);
+  const auto rows = legend_rows(draw_context);
   for (std::size_t i = 0; i < rows.size(); ++i) {
     if (!rows[i].is_there) continue;
-    draw_sample(easel, i, Rect(next.x(), next.y() - sample / 2, sample, sample));
-    const double end = easel.write(next + Point(sample + 10 * easel.scale, 0), rows[i].words,
-                                   easel.small(), Ink::Muted);
-    next = in_a_row ? Point(end + 24, next.y())
-                    : Point(next.x(), next.y() + easel.sizes.label + 12 * easel.scale);
+    draw_sample(draw_context, i, Rect(next.x(), next.y() - sample / 2, sample, sample));
+    const double end = draw_context.write(next + Point(sample + 10 * draw_context.scale, 0),
+                                          rows[i].words, draw_context.small(), Color::Muted);
+    next = in_a_row
+               ? Point(end + 24, next.y())
+               : Point(next.x(), next.y() + draw_context.sizes.label + 12 * draw_context.scale);
   }
-  easel.taken.push_back(at);
+  draw_context.taken.push_back(at);
 }
 
 // -- all together
@@ -197,80 +204,83 @@ std::size_t index_of(const std::vector<StageMember>& members, std::uint32_t no) 
   return at == members.end() ? 0 : static_cast<std::size_t>(at - members.begin());
 }
 
-Headcount company_of(const Easel& easel, const std::optional<Sides>& sides) {
-  Headcount out{.members = easel.members.size(),
-                .below = easel.view.has_votes ? Below::Log : Below::Words};
-  if (easel.view.is_detailed) out.below = Below::Card;
+Headcount node_pool_of(const DrawContext& draw_context, const std::optional<Sides>& sides) {
+  Headcount out{.members = draw_context.members.size(),
+                .below = draw_context.view.has_votes ? Below::Log : Below::Words};
+  if (draw_context.view.is_detailed) out.below = Below::Card;
   if (sides) {
     for (const std::uint32_t no : sides->other)
-      out.other_side.push_back(index_of(easel.members, no));
+      out.other_side.push_back(index_of(draw_context.members, no));
   }
-  for (const std::uint32_t no : easel.clients) {
-    out.clients.push_back(index_of(easel.members, talks_to(**easel.scene.now.clients().find(no))));
+  for (const std::uint32_t no : draw_context.clients) {
+    out.clients.push_back(
+        index_of(draw_context.members, talks_to(**draw_context.scene.now.clients().find(no))));
   }
   return out;
 }
 
-void draw_spotlight(Easel& easel) {
-  const StageSeat* seat = easel.seat_of(easel.view.spotlight.member);
-  if (!easel.view.is_lecture || seat == nullptr) return;
+void draw_spotlight(DrawContext& draw_context) {
+  const StageSeat* seat = draw_context.seat_of(draw_context.view.spotlight.member);
+  if (!draw_context.view.is_lecture || seat == nullptr) return;
   const double radius = 2.7 * seat->radius;
-  easel.picture.begin({.name = "spotlight", .quiet = true});
-  easel.picture.add(
+  draw_context.picture.begin({.name = "spotlight", .quiet = true});
+  draw_context.picture.add(
       {.kind = Shape::Kind::Ellipse,
        .at = Rect(seat->centre - Point(radius, radius * 0.86), Size(2 * radius, 2 * radius)),
-       .fill = Ink::ChangedTint});
+       .fill = Color::ChangedTint});
 }
 
 // Below everything else, half in the plan's margin.
-void draw_clock(Easel& easel) {
-  const double high = easel.scene.metrics.small;
-  const Rect at(0, easel.plan.size.height() - high / 2 - 1, easel.plan.size.width(), high);
-  easel.picture.begin({.name = "clock", .quiet = true});
-  easel.picture.words(at, "virtual time " + time_words(easel.scene.now.now()), Ink::Muted,
-                      Face::Small, Align::Centre);
-  easel.picture.size.set_height(easel.plan.size.height() + std::ceil(high / 2));
+void draw_clock(DrawContext& draw_context) {
+  const double high = draw_context.scene.metrics.small;
+  const Rect at(0, draw_context.plan.size.height() - high / 2 - 1, draw_context.plan.size.width(),
+                high);
+  draw_context.picture.begin({.name = "clock", .quiet = true});
+  draw_context.picture.words(at, "virtual time " + time_words(draw_context.scene.now.now()),
+                             Color::Muted, Face::Small, Align::Centre);
+  draw_context.picture.size.set_height(draw_context.plan.size.height() + std::ceil(high / 2));
 }
 
-void draw_all(Easel& easel) {
-  const bool is_detailed = easel.view.is_detailed;
+void draw_all(DrawContext& draw_context) {
+  const bool is_detailed = draw_context.view.is_detailed;
   const std::optional<Sides> sides =
-      is_detailed ? std::nullopt : sides_of(easel.scene.now, easel.members);
-  Size room = easel.scene.room;
+      is_detailed ? std::nullopt : sides_of(draw_context.scene.now, draw_context.members);
+  Size room = draw_context.scene.room;
   // The clock needs a little.
-  if (is_detailed) room.set_height(room.height() - std::ceil(easel.scene.metrics.small / 2));
-  easel.plan = plan_stage(company_of(easel, sides), room,
-                          is_detailed ? measure_in_detail(easel) : measure(easel));
-  easel.sizes = easel.plan.sizes;
-  easel.picture.size = easel.plan.size;
-  if (sides) draw_panels(easel, *sides);
-  draw_spotlight(easel);
-  draw_links(easel);
-  if (!is_detailed) draw_legend(easel);
-  for (std::size_t i = 0; i < easel.members.size(); ++i) draw_member(easel, i);
-  for (std::size_t i = 0; i < easel.clients.size(); ++i) draw_client(easel, i);
-  draw_messages(easel);
-  draw_cause_marks(easel);
-  add_link_items(easel);
-  if (is_detailed) draw_clock(easel);
+  if (is_detailed) room.set_height(room.height() - std::ceil(draw_context.scene.metrics.small / 2));
+  draw_context.plan =
+      plan_stage(node_pool_of(draw_context, sides), room,
+                 is_detailed ? measure_in_detail(draw_context) : measure(draw_context));
+  draw_context.sizes = draw_context.plan.sizes;
+  draw_context.picture.size = draw_context.plan.size;
+  if (sides) draw_panels(draw_context, *sides);
+  draw_spotlight(draw_context);
+  draw_links(draw_context);
+  if (!is_detailed) draw_legend(draw_context);
+  for (std::size_t i = 0; i < draw_context.members.size(); ++i) draw_member(draw_context, i);
+  for (std::size_t i = 0; i < draw_context.clients.size(); ++i) draw_client(draw_context, i);
+  draw_messages(draw_context);
+  draw_cause_marks(draw_context);
+  add_link_items(draw_context);
+  if (is_detailed) draw_clock(draw_context);
 }
 
 }  // namespace
 
-const StageSeat* Easel::seat_of(std::uint32_t member) const {
+const StageSeat* DrawContext::seat_of(std::uint32_t member) const {
   const auto at = std::ranges::find(members, member, &StageMember::no);
   return at == members.end() ? nullptr
                              : &plan.seats[static_cast<std::size_t>(at - members.begin())];
 }
 
-const Rect* Easel::card_of(std::uint32_t client) const {
+const Rect* DrawContext::card_of(std::uint32_t client) const {
   const auto at = std::ranges::find(clients, client);
   return at == clients.end() ? nullptr
                              : &plan.clients[static_cast<std::size_t>(at - clients.begin())];
 }
 
-std::optional<Line> Easel::way_of_client(const server::Address& from,
-                                         const server::Address& to) const {
+std::optional<Line> DrawContext::way_of_client(const server::Address& from,
+                                               const server::Address& to) const {
   for (const auto& [link, line, sign] : links) {
     if (link.a.kind != server::Address::Kind::Client) continue;
     if (link.a == from && link.b == to) return line;
@@ -279,7 +289,7 @@ std::optional<Line> Easel::way_of_client(const server::Address& from,
   return std::nullopt;
 }
 
-std::optional<Point> Easel::place_of(const server::Address& address) const {
+std::optional<Point> DrawContext::place_of(const server::Address& address) const {
   if (address.kind == server::Address::Kind::Client) {
     const Rect* card = card_of(address.no);
     return card == nullptr ? std::nullopt : std::optional(card->centre());
@@ -288,38 +298,38 @@ std::optional<Point> Easel::place_of(const server::Address& address) const {
   return seat == nullptr ? std::nullopt : std::optional(seat->centre);
 }
 
-double Easel::write(Point from, const std::string& words, Face face, Ink ink) {
-  brush().write(from, words, face, ink);
-  return from.x() + ruler.width(words, face);
+double DrawContext::write(Point from, const std::string& words, Face face, Color color) {
+  brush().write(from, words, face, color);
+  return from.x() + measurer.width(words, face);
 }
 
 Picture draw_stage(const Scene& scene, const StageView& view) {
   Picture picture{.size = scene.room};
-  Easel easel{
+  DrawContext draw_context{
       .scene = scene,
       .view = view,
       .picture = picture,
-      .ruler = *scene.metrics.ruler,
+      .measurer = *scene.metrics.measurer,
       .scale = scene.metrics.percent / 100.0,
       .members = view.is_detailed ? members_in_detail(scene.now) : members_on_stage(scene.now),
       .clients = clients_on_stage(scene.now, view.is_detailed)};
   // In a lecture logs come on with the first who asks something.
-  easel.has_logs = !view.is_lecture || !easel.clients.empty();
+  draw_context.has_logs = !view.is_lecture || !draw_context.clients.empty();
   if (!view.has_votes) {
-    for (StageMember& member : easel.members) member.votes.clear();
+    for (StageMember& member : draw_context.members) member.votes.clear();
   }
-  if (!easel.members.empty()) draw_all(easel);
+  if (!draw_context.members.empty()) draw_all(draw_context);
   return picture;
 }
 
 // Two rows of members, their logs beside them.
-double least_stage_height(const Ruler& ruler) {
+double least_stage_height(const TextMeasurer& measurer) {
   constexpr double kEdges = 20;
-  const double cell = ruler.height(Face::LabelStrong) + 2;
+  const double cell = measurer.height(Face::LabelStrong) + 2;
   const StageSizes sizes{.cell_height = cell,
-                         .label = ruler.height(Face::Label),
-                         .body = ruler.height(Face::BodyMedium)};
+                         .label = measurer.height(Face::Label),
+                         .body = measurer.height(Face::BodyMedium)};
   return 2 * (height_beside(sizes) + 6) + kEdges;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

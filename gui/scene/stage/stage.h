@@ -14,7 +14,7 @@
 #include "gui/scene/base/scene.h"
 #include "sim/narration/why/why.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // A step of an answer to "Why?", at whom it happened.
 struct StageMark {
@@ -36,9 +36,9 @@ struct StageView {
 Picture draw_stage(const Scene& scene, const StageView& view = {});
 
 // Where the causes of an answer are, numbered as they are listed.
-std::vector<StageMark> marks_of(const story::Answer& answer, std::size_t position);
+std::vector<StageMark> marks_of(const narration::Answer& answer, std::size_t position);
 
 // Of a stage that shows three members whole, with the text at so many percent. units: pixels
-double least_stage_height(const Ruler& ruler);
+double least_stage_height(const TextMeasurer& measurer);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -5,7 +5,7 @@
 
 #include "gui/scene/stage/column_layout.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kAbove = 12;      // between the room's upper edge and the first thing
@@ -18,10 +18,10 @@ constexpr double kWordGap = 10;
 // One to three members: n1 on top, the others below it; or all in a row.
 class FewPlanner {
  public:
-  FewPlanner(const Headcount& company, Size room, const StageSizes& sizes)
-      : company_(company), sizes_(sizes), halo_(halo_of(sizes.radius)) {
+  FewPlanner(const Headcount& node_pool, Size room, const StageSizes& sizes)
+      : node_pool_(node_pool), sizes_(sizes), halo_(halo_of(sizes.radius)) {
     out_.sizes = sizes;
-    const bool words_below = company.below == Below::Words;
+    const bool words_below = node_pool.below == Below::Words;
     under_ = halo_ + (words_below ? 4 + sizes.body + sizes.label
                                   : 8 + sizes.label + sizes.cell_height + 10);
     const double beside = words_below ? sizes.role / 2 : sizes.role + kWordGap + halo_;
@@ -38,18 +38,18 @@ class FewPlanner {
     spare_ = out_.size.height() - least;
   }
 
-  StagePlan plan() {
+  StageLayout plan() {
     const double top = kAbove + above() + (has_top() ? 0.2 : 0.5) * spare_;
     const double y = has_top() ? out_.size.height() - kBelow - under_ - 0.16 * spare_ : top;
     descent_ = y - top;
     const double aside = find_aside();
     find_slots();
     if (has_top()) seat_on_top(top);
-    if (company_.members == 1) {
+    if (node_pool_.members == 1) {
       seat_below(out_.size.width() / 2, y, true);
     } else {
       // Clockwise: the second member stands at the right.
-      if (company_.members == 2) seat_below(aside, y, false);
+      if (node_pool_.members == 2) seat_below(aside, y, false);
       seat_below(width() - aside, y, true);
       if (has_top()) seat_below(aside, y, false);
     }
@@ -60,7 +60,7 @@ class FewPlanner {
 
  private:
   double width() const { return out_.size.width(); }
-  bool has_top() const { return company_.members == 3; }
+  bool has_top() const { return node_pool_.members == 3; }
   double above() const { return has_top() ? above_ : halo_; }
 
   // The links from n1 go down steeply enough to pass what stands beside it, but a message must have room on each; where
@@ -96,7 +96,7 @@ class FewPlanner {
     StageSeat seat{.centre = Point(x, y),
                    .radius = sizes_.radius,
                    .side = words_right ? StageSeat::Words::Right : StageSeat::Words::Left};
-    if (company_.below == Below::Words) {
+    if (node_pool_.below == Below::Words) {
       const double half = std::min(x, width() - x) - kEdge / 2;
       seat.side = StageSeat::Words::Below;
       seat.words = Rect(x - half, y + halo_ + 4, 2 * half, sizes_.body + sizes_.label);
@@ -104,7 +104,7 @@ class FewPlanner {
       return;
     }
     const double wide = log_width(out_.slots, sizes_);
-    const bool alone = company_.members == 1;
+    const bool alone = node_pool_.members == 1;
     const double least = !alone && words_right ? (width() + kApart) / 2 : kEdge;
     const double most = !alone && !words_right ? (width() - kApart) / 2 : width() - kEdge;
     const double left =
@@ -124,9 +124,9 @@ class FewPlanner {
     const double bottom =
         std::max(last.bottom() + 10, out_.seats.back().centre.y() + halo_ + sizes_.legend.height());
     double middle = last.right() + kApart;
-    if (company_.members > 1) {
+    if (node_pool_.members > 1) {
       const StageSeat& right = out_.seats[1];
-      const StageSeat& left = out_.seats[company_.members == 2 ? 0 : 2];
+      const StageSeat& left = out_.seats[node_pool_.members == 2 ? 0 : 2];
       middle = (left.log.right() + right.log.left() - wide) / 2;
     }
     for (const double x : {middle, width() - kEdge - wide, kEdge}) {
@@ -161,7 +161,7 @@ class FewPlanner {
   // Down the left edge, then down the right one: one or two from n1's height on, more from the top.
   bool place_card(Size size) {
     const double beside = out_.seats.front().centre.y() - size.height() / 2;
-    const bool from_top = company_.clients.size() > (company_.below == Below::Card ? 1U : 2U);
+    const bool from_top = node_pool_.clients.size() > (node_pool_.below == Below::Card ? 1U : 2U);
     const double first = from_top ? kAbove : std::max(kAbove, beside);
     const double last = out_.size.height() - size.height() - kBelow;
     for (const double x : {kEdge, width() - kEdge - size.width()}) {
@@ -179,7 +179,7 @@ class FewPlanner {
 
   bool place_cards(Size size) {
     out_.clients.clear();
-    return std::ranges::all_of(company_.clients, [&](std::size_t) { return place_card(size); });
+    return std::ranges::all_of(node_pool_.clients, [&](std::size_t) { return place_card(size); });
   }
 
   void place_clients() {
@@ -188,11 +188,11 @@ class FewPlanner {
     if (place_cards(sizes_.slim)) return;
     // Below everything; the picture grows by it.
     out_.clients = cards_in_rows(Rect(kEdge, out_.size.height(), width() - 2 * kEdge, 0),
-                                 sizes_.slim, company_.clients.size());
+                                 sizes_.slim, node_pool_.clients.size());
     out_.size.set_height(out_.clients.back().bottom() + kBelow);
   }
 
-  const Headcount& company_;
+  const Headcount& node_pool_;
   const StageSizes& sizes_;
   double halo_;
   double under_ = 0;       // from a centre to the end of what stands below it
@@ -202,7 +202,7 @@ class FewPlanner {
   double descent_ = 0;     // from n1's centre to the others'
   double beside_ = 0;      // from n1's centre to what stands beside it
   double spare_ = 0;       // height that nobody needs
-  StagePlan out_;
+  StageLayout out_;
 };
 
 // Circles and cells of a size between what is wished for (0) and what their words need (1).
@@ -259,21 +259,21 @@ bool meets(const Rect& box, const Line& line) {
   return box.contains(line.p1()) || box.contains(line.p2()) || until_box(line, box) != line;
 }
 
-StagePlan plan_stage(const Headcount& company, Size room, const StageSizes& sizes) {
-  const bool are_few = company.members <= 3 && company.other_side.empty();
-  StagePlan least;
+StageLayout plan_stage(const Headcount& node_pool, Size room, const StageSizes& sizes) {
+  const bool are_few = node_pool.members <= 3 && node_pool.other_side.empty();
+  StageLayout least;
   for (const double by : {0.0, 0.25, 0.5, 0.75, 1.0}) {
     const StageSizes tight = tightened(sizes, by);
-    StagePlan plan =
-        are_few ? FewPlanner(company, room, tight).plan() : plan_columns(company, room, tight);
+    StageLayout plan =
+        are_few ? FewPlanner(node_pool, room, tight).plan() : plan_columns(node_pool, room, tight);
     if (plan.size.height() <= room.height()) return plan;
     if (least.seats.empty() || plan.size.height() < least.size.height()) least = std::move(plan);
   }
-  if (!are_few || company.below == Below::Words) return least;
-  StagePlan columns = plan_columns(company, room, tightened(sizes, 1));
+  if (!are_few || node_pool.below == Below::Words) return least;
+  StageLayout columns = plan_columns(node_pool, room, tightened(sizes, 1));
   // A card that is cut at its side can't be read at all.
-  if (company.below == Below::Card && columns.size.width() > room.width()) return least;
+  if (node_pool.below == Below::Card && columns.size.width() > room.width()) return least;
   return columns.size.height() < least.size.height() ? columns : least;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -14,7 +14,7 @@
 
 #include "gui/scene/base/geometry.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Measured words and the sizes that follow from them. units: pixels
 struct StageSizes {
@@ -70,7 +70,7 @@ struct StageSeat {
   std::vector<Rect> boxes(const StageSizes& sizes) const;
 };
 
-struct StagePlan {
+struct StageLayout {
   Size size;
   StageSizes sizes;  // as asked for, or smaller where the room is low
   std::vector<StageSeat> seats;
@@ -83,7 +83,7 @@ struct StagePlan {
 
 inline constexpr std::size_t kMostCells = 8;
 
-StagePlan plan_stage(const Headcount& company, Size room, const StageSizes& sizes);
+StageLayout plan_stage(const Headcount& node_pool, Size room, const StageSizes& sizes);
 
 double halo_of(double radius);
 // The width of a log with room for so many cells.
@@ -94,4 +94,4 @@ Line link_between(const StageSeat& a, const StageSeat& b);
 Line until_box(const Line& line, const Rect& box);
 bool meets(const Rect& box, const Line& line);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "script/console/show/world_terms.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/look_up.h"
+#include "script/console/show/world_terms.h"
 #include "sim/narration/narration.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr int kShowLasts = 40'000;  // units: milliseconds of the reader's
@@ -32,8 +32,8 @@ bool is_vote(const server::Payload& payload) {
 }
 
 // Of what goes on between members a newcomer hears who stands, who votes for whom, who leads, who is down.
-bool matters(const story::Sentence& said) {
-  if (said.rank == story::Rank::Landmark) return true;
+bool matters(const narration::Sentence& said) {
+  if (said.rank == narration::Rank::Landmark) return true;
   return said.kind.starts_with("stands") || said.kind.starts_with("refuses") ||
          said.kind == "votes";
 }
@@ -65,7 +65,7 @@ void Show::perform(const sim::Action& action) {
   const sim::World before = world_;
   if (!world_.perform(action)) return;
   count_votes();
-  const story::Telling telling = story::tell(before, action, world_);
+  const narration::Telling telling = narration::tell(before, action, world_);
   if (matters(telling.said) && !telling.said.text.empty()) sentence_ = telling.said.text;
 }
 
@@ -85,7 +85,7 @@ void Show::count_votes() {
                   });
 }
 
-bool Show::somebody_votes() const {
+bool Show::any_member_votes() const {
   return std::ranges::any_of(all_flying(world_),
                              [](const Flying& one) { return is_vote(one.message->payload); });
 }
@@ -99,13 +99,13 @@ void Show::go_on(int millis) {
     has_crashed_ = true;
     perform(sim::Crash{.member = leader, .survivors = {}});
   }
-  shown_ = shown_ + (somebody_votes() ? kVoting : kWaiting) * millis / 1000;
+  shown_ = shown_ + (any_member_votes() ? kVoting : kWaiting) * millis / 1000;
   while (world_.next_due() && *world_.next_due() <= shown_) {
     if (!perform_next()) return;
     // What has just been sent is seen to leave.
-    if (somebody_votes()) shown_ = std::min(shown_, world_.now());
+    if (any_member_votes()) shown_ = std::min(shown_, world_.now());
   }
   if (shown_ > world_.now()) (void)world_.perform(sim::Wait{.until = shown_});
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

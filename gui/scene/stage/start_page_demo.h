@@ -11,7 +11,7 @@
 #include "gui/scene/stage/scene_model.h"
 #include "sim/world.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // The last election that there was.
 struct Ballot {
@@ -40,7 +40,7 @@ class Show {
   bool perform_next();
   void perform(const sim::Action& action);
   void count_votes();
-  bool somebody_votes() const;
+  bool any_member_votes() const;
 
   sim::World world_;
   Nanos shown_;  // the moment that is seen
@@ -52,4 +52,4 @@ class Show {
   std::string sentence_;
 };
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "gui/scene/base/word_wrap.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kVoteRadius = 18;  // units: pixels at 100 %
@@ -12,29 +12,29 @@ class VotesArtist {
  public:
   VotesArtist(const Metrics& metrics, Picture& picture)
       : picture_(picture),
-        ruler_(*metrics.ruler),
+        measurer_(*metrics.measurer),
         factor_(metrics.percent / 100.0),
         radius_(kVoteRadius * factor_) {}
 
   void draw(const Ballot& ballot, VotesPlace place) {
-    write({}, text("Votes for n{}", ballot.candidate), Ink::Text, Face::Name);
-    Point centre(radius_, ruler_.height(Face::Name) + 8 * factor_ + radius_);
+    write({}, text("Votes for n{}", ballot.candidate), Color::Text, Face::Name);
+    Point centre(radius_, measurer_.height(Face::Name) + 8 * factor_ + radius_);
     for (const Vote& vote : ballot.votes) {
       draw_vote(vote, centre);
       centre += Point(2 * radius_ + 14 * factor_, 0);
     }
-    const double high = ruler_.height(Face::Body);
+    const double high = measurer_.height(Face::Body);
     const bool is_below = place == VotesPlace::BelowMembers;
     const Point words =
         is_below ? centre - Point(0, high / 2) : Point(0, centre.y() + radius_ + 34 * factor_);
-    write(words, result_of(ballot), ballot.leads ? Ink::Good : Ink::Text, Face::BodyMedium);
+    write(words, result_of(ballot), ballot.leads ? Color::Good : Color::Text, Face::BodyMedium);
     if (!is_below) explain_rings(words.y() + high + 18 * factor_);
   }
 
  private:
-  void write(Point corner, const std::string& words, Ink ink, Face face) {
-    const Size room(picture_.size.width() - corner.x(), ruler_.height(face) + 2);
-    picture_.say(Rect(corner, room), words, ink, face);
+  void write(Point corner, const std::string& words, Color color, Face face) {
+    const Size room(picture_.size.width() - corner.x(), measurer_.height(face) + 2);
+    picture_.say(Rect(corner, room), words, color, face);
   }
 
   void draw_vote(const Vote& vote, Point centre) {
@@ -42,32 +42,32 @@ class VotesArtist {
     const bool waits = vote.mark == Vote::Mark::Waiting;
     picture_.add({.kind = Shape::Kind::Ellipse,
                   .at = Rect::around(centre, radius_ - 1),
-                  .fill = yes ? Ink::Good : Ink::Card,
-                  .pen = yes     ? Ink::Good
-                         : waits ? Ink::Muted
-                                 : Ink::Bad,
+                  .fill = yes ? Color::Good : Color::Card,
+                  .pen = yes     ? Color::Good
+                         : waits ? Color::Muted
+                                 : Color::Bad,
                   .width = 2,
                   .dashed = waits});
     if (!waits) {
       picture_.icon(yes ? Icon::Check : Icon::Cross, centre, radius_ * 1.1,
-                    yes ? Ink::Card : Ink::Bad, 2.2);
+                    yes ? Color::Card : Color::Bad, 2.2);
     }
     picture_.words(Rect(centre.x() - 2 * radius_, centre.y() + radius_ + 2, 4 * radius_,
-                        ruler_.height(Face::Label)),
-                   text("n{}", vote.member), Ink::Muted, Face::Label, Align::Centre);
+                        measurer_.height(Face::Label)),
+                   text("n{}", vote.member), Color::Muted, Face::Label, Align::Centre);
   }
 
   void explain_rings(double top) {
     const std::string words =
         "The ring around a member is its patience. When it runs out, it asks for votes.";
-    for (const std::string& line : wrapped(ruler_, words, Face::Label, picture_.size.width())) {
-      write({0, top}, line, Ink::Muted, Face::Label);
-      top += ruler_.height(Face::Label);
+    for (const std::string& line : wrapped(measurer_, words, Face::Label, picture_.size.width())) {
+      write({0, top}, line, Color::Muted, Face::Label);
+      top += measurer_.height(Face::Label);
     }
   }
 
   Picture& picture_;
-  const Ruler& ruler_;
+  const TextMeasurer& measurer_;
   double factor_;
   double radius_;
 };
@@ -84,7 +84,7 @@ std::string result_of(const Ballot& ballot) {
 }
 
 double votes_height(const Metrics& metrics) {
-  return metrics.ruler->height(Face::Name) + metrics.ruler->height(Face::Label) +
+  return metrics.measurer->height(Face::Name) + metrics.measurer->height(Face::Label) +
          (2 * kVoteRadius + 12) * metrics.percent / 100.0;
 }
 
@@ -94,4 +94,4 @@ Picture draw_votes(const Ballot& ballot, const Metrics& metrics, Size room, Vote
   return picture;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,7 +8,7 @@
 #include "gui/scene/base/text_measurer.h"
 #include "gui/scene/stage/start_page_demo.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // "2 of 3: it leads"
 std::string result_of(const Ballot& ballot);
@@ -20,4 +20,4 @@ enum class VotesPlace : std::uint8_t { BesideMembers, BelowMembers };
 double votes_height(const Metrics& metrics);
 Picture draw_votes(const Ballot& ballot, const Metrics& metrics, Size room, VotesPlace place);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,7 +8,7 @@
 #include "sim/branches.h"
 #include "sim/replay.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kFirstForkLines = 3;
@@ -25,16 +25,16 @@ std::vector<ForkLine> told_after(sim::Timeline& timeline, std::size_t from) {
     const sim::World before = world;
     const sim::Action& action = timeline.action_before(at + 1);
     sim::walk_on(timeline, at, world);
-    const story::Telling telling = story::tell(before, action, world);
+    const narration::Telling telling = narration::tell(before, action, world);
     const bool is_first = out.size() < kFirstForkLines;
-    const story::Rank limit = is_first ? story::Rank::Story : story::Rank::Landmark;
+    const narration::Rank limit = is_first ? narration::Rank::Story : narration::Rank::Landmark;
     if (telling.said.rank > limit) continue;
     out.push_back({.position = at + 1, .words = telling.said.text, .tone = telling.said.tone});
   }
   return out;
 }
 
-std::vector<ForkChange> changes_in(const server::Running& run, std::int64_t from) {
+std::vector<ForkChange> changes_in(const server::VolatileState& run, std::int64_t from) {
   std::vector<ForkChange> out;
   const auto events = run.store.events_in(run.backend, from, run.store.current_revision() + 1);
   if (!events) return out;
@@ -63,8 +63,8 @@ std::vector<ForkChange> with_gaps(const std::vector<ForkChange>& own,
 void compare_stores(const sim::World& own, const sim::World& other, Fork& out) {
   for (std::uint32_t no = 1; no <= std::min(own.member_count(), other.member_count()); ++no) {
     if (!own.member(no).up() || !other.member(no).up()) continue;
-    const server::Running& ours = own.member(no).running();
-    const server::Running& theirs = other.member(no).running();
+    const server::VolatileState& ours = own.member(no).running();
+    const server::VolatileState& theirs = other.member(no).running();
     const std::int64_t newest =
         std::max(ours.store.current_revision(), theirs.store.current_revision());
     const std::int64_t from = std::max<std::int64_t>(1, newest - kForkRevisions + 1);
@@ -101,4 +101,4 @@ Fork fork_between(const sim::Timeline& timeline, const std::string& other) {
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

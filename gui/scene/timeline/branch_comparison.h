@@ -8,15 +8,15 @@
 #include <string>
 #include <vector>
 
-#include "sim/timeline.h"
 #include "sim/narration/narration.h"
+#include "sim/timeline.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct ForkLine {
   std::size_t position = 0;
   std::string words;
-  story::Tone tone = story::Tone::Neutral;
+  narration::Tone tone = narration::Tone::Neutral;
 
   friend bool operator==(const ForkLine&, const ForkLine&) = default;
 };
@@ -43,4 +43,4 @@ struct Fork {
 // requires: the timeline has the branch
 Fork fork_between(const sim::Timeline& timeline, const std::string& other);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

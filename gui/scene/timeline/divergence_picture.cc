@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // units: pixels at 100 %
@@ -42,19 +42,19 @@ std::vector<std::string> short_paths(const std::vector<datadir::Strip>& members)
   }
 }
 
-class PartedArtist {
+class DivergencePainter {
  public:
-  PartedArtist(const datadir::Strips& logs, const Metrics& metrics, Size room)
+  DivergencePainter(const datadir::Strips& logs, const Metrics& metrics, Size room)
       : logs_(logs),
-        ruler_(*metrics.ruler),
+        measurer_(*metrics.measurer),
         factor_(metrics.percent / 100.0),
         right_(room.width()),
         places_(short_paths(logs.members)) {
     for (const datadir::Strip& one : logs.members) {
-      names_ = std::max(names_, ruler_.width(one.name, Face::Name) + 2 * kMargin * factor_);
+      names_ = std::max(names_, measurer_.width(one.name, Face::Name) + 2 * kMargin * factor_);
     }
     for (const std::string& place : places_) {
-      paths_ = std::max(paths_, ruler_.width(place, Face::Body) + 24 * factor_);
+      paths_ = std::max(paths_, measurer_.width(place, Face::Body) + 24 * factor_);
     }
     paths_ = std::min(paths_, room.width() / 4);
     place_columns();
@@ -83,7 +83,7 @@ class PartedArtist {
     for (const datadir::Strip& one : logs_.members) {
       for (const datadir::StripCell& cell : one.cells) {
         columns_[cell.entry] = {};
-        words = std::max(words, ruler_.width(cell.words, Face::LabelStrong) + 20 * factor_);
+        words = std::max(words, measurer_.width(cell.words, Face::LabelStrong) + 20 * factor_);
       }
     }
     double left = names_ + paths_;
@@ -101,19 +101,19 @@ class PartedArtist {
     const PlacedColumn& last = columns_.rbegin()->second;
     const double left = first->second.left - kCellGap / 2 * factor_;
     const double height = static_cast<double>(logs_.members.size()) * kRowHeight * factor_;
-    const double title = ruler_.width(kTitle, Face::LabelStrong) + 24 * factor_;
+    const double title = measurer_.width(kTitle, Face::LabelStrong) + 24 * factor_;
     const double width = std::max(title, last.left + last.width + kCellGap / 2 * factor_ - left);
     const Rect ground(left, 8 * factor_, width, head() - 8 * factor_ + height);
-    picture_.round(ground, Ink::RemovedTint);
+    picture_.round(ground, Color::RemovedTint);
     picture_.words(Rect(left + 12 * factor_, 12 * factor_, width - 12 * factor_, 24 * factor_),
-                   kTitle, Ink::Bad, Face::LabelStrong);
+                   kTitle, Color::Bad, Face::LabelStrong);
   }
 
   void draw_row(const datadir::Strip& one, std::size_t row) {
     const double top = head() + static_cast<double>(row) * kRowHeight * factor_;
     const double height = kRowHeight * factor_;
-    picture_.words(Rect(kMargin * factor_, top, names_, height), one.name, Ink::Text, Face::Name);
-    picture_.words(Rect(names_, top, paths_ - 12 * factor_, height), places_[row], Ink::Muted,
+    picture_.words(Rect(kMargin * factor_, top, names_, height), one.name, Color::Text, Face::Name);
+    picture_.words(Rect(names_, top, paths_ - 12 * factor_, height), places_[row], Color::Muted,
                    Face::Body);
     for (const datadir::StripCell& cell : one.cells) draw_cell(one, cell, top);
     const double free = columns_.empty()
@@ -121,8 +121,8 @@ class PartedArtist {
                             : columns_.rbegin()->second.left + columns_.rbegin()->second.width;
     // Who has no room for it has it in the row's name.
     const double room = right_ - free - 2 * kMargin * factor_;
-    if (ruler_.width(one.end, Face::Body) <= room) {
-      picture_.words(Rect(free + kMargin * factor_, top, room, height), one.end, Ink::Muted,
+    if (measurer_.width(one.end, Face::Body) <= room) {
+      picture_.words(Rect(free + kMargin * factor_, top, room, height), one.end, Color::Muted,
                      Face::Body, Align::Right);
     }
     picture_.item({.area = Rect(0, top, names_ + paths_, height),
@@ -134,10 +134,10 @@ class PartedArtist {
     const double side = kCellSide * factor_;
     const Rect at(column.left, top + (kRowHeight * factor_ - side) / 2, column.width, side);
     const bool is_first = cell.entry == logs_.parting;
-    picture_.round(at, term_ink(cell.term.value()), is_first ? Ink::Bad : Ink::Frame,
+    picture_.round(at, term_color(cell.term.value()), is_first ? Color::Bad : Color::Frame,
                    is_first ? 2 : 1);
     const std::string words = cell.words.empty() ? text("{}", cell.entry.value()) : cell.words;
-    picture_.words(at.adjusted(4 * factor_, 0, -4 * factor_, 0), words, Ink::OnTerm,
+    picture_.words(at.adjusted(4 * factor_, 0, -4 * factor_, 0), words, Color::OnTerm,
                    Face::LabelStrong, Align::Centre);
     picture_.item({.area = at,
                    .name = text("{}: entry {} of term {}{}{}", one.name, cell.entry.value(),
@@ -148,7 +148,7 @@ class PartedArtist {
 
   const datadir::Strips& logs_;
   Picture picture_;
-  const Ruler& ruler_;
+  const TextMeasurer& measurer_;
   double factor_;
   double right_;
   std::vector<std::string> places_;  // where each lies, as short as can be
@@ -159,8 +159,8 @@ class PartedArtist {
 
 }  // namespace
 
-Picture draw_parted(const datadir::Strips& logs, const Metrics& metrics, Size room) {
-  return PartedArtist(logs, metrics, room).draw();
+Picture draw_diverged(const datadir::Strips& logs, const Metrics& metrics, Size room) {
+  return DivergencePainter(logs, metrics, room).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

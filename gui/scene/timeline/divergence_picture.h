@@ -1,14 +1,14 @@
-// PartedPicture: the logs of members that have parted, a row a member, around the entry from which on they differ.
-//   used by: PartedPage    uses: datadir (log_comparison.h), picture.h
+// DivergencePicture: the logs of members that have parted, a row a member, around the entry from which on they differ.
+//   used by: DivergencePage    uses: datadir (log_comparison.h), picture.h
 //   ideas:   hue means term, as on the stage. What differs lies on a tinted ground and says what it asks for.
 #pragma once
 
-#include "tools/diagnose/log_comparison.h"
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/text_measurer.h"
+#include "tools/diagnose/log_comparison.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
-Picture draw_parted(const datadir::Strips& logs, const Metrics& metrics, Size room);
+Picture draw_diverged(const datadir::Strips& logs, const Metrics& metrics, Size room);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 template <class Value>
@@ -20,12 +20,12 @@ std::size_t place_of(const std::vector<Value>& sorted, const Value& value) {
 
 }  // namespace
 
-HistoryPlan plan_history(const checks::History& history, checks::HistoryVerdict verdict) {
-  HistoryPlan out;
+HistoryLayout plan_history(const checks::History& history, checks::HistoryVerdict verdict) {
+  HistoryLayout out;
   for (const checks::KeyVerdict& key : verdict.keys) {
     out.misfits.insert(out.misfits.end(), key.misfits.begin(), key.misfits.end());
   }
-  const auto call_of = [](const checks::Misfit& one) { return one.operation.invoked; };
+  const auto call_of = [](const checks::OrderViolation& one) { return one.operation.invoked; };
   std::ranges::sort(out.misfits, {}, call_of);
   for (const checks::Operation& one : history.operations) {
     out.clients.push_back(one.process);
@@ -36,14 +36,15 @@ HistoryPlan plan_history(const checks::History& history, checks::HistoryVerdict 
   sort_once(out.lines);
   for (const checks::Operation& one : history.operations) {
     // A line has one call.
-    const auto misfit = std::ranges::lower_bound(out.misfits, one.invoked, {}, call_of);
-    const bool fits = misfit == out.misfits.end() || call_of(*misfit) != one.invoked;
+    const auto order_violation = std::ranges::lower_bound(out.misfits, one.invoked, {}, call_of);
+    const bool fits =
+        order_violation == out.misfits.end() || call_of(*order_violation) != one.invoked;
     out.operations.push_back(
         {.operation = one,
          .lane = place_of(out.clients, one.process),
          .from = place_of(out.lines, one.invoked),
          .to = one.returned == 0 ? out.lines.size() : place_of(out.lines, one.returned),
-         .misfit = fits ? -1 : static_cast<int>(misfit - out.misfits.begin())});
+         .order_violation = fits ? -1 : static_cast<int>(order_violation - out.misfits.begin())});
   }
   out.verdict = std::move(verdict);
   return out;
@@ -59,4 +60,4 @@ bool looks_like_history(std::string_view bytes) {
   return has("jepsen") || has(":process") || has("\"process\"") || has(":f ") || has("\t:invoke\t");
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -1,4 +1,4 @@
-// HistoryPlan: a judged history, laid out: a lane a client, and each operation from its call to its answer.
+// HistoryLayout: a judged history, laid out: a lane a client, and each operation from its call to its answer.
 //   used by: history_picture.h, HistoryPage    uses: check/history
 //   ideas:   what counts of time is its order, so a moment is a call or an answer, and all are equally far apart.
 #pragma once
@@ -10,29 +10,29 @@
 
 #include "tools/linearizability/checker.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct PlacedOperation {
   checks::Operation operation = {};
-  std::size_t lane = 0;  // of HistoryPlan::clients
-  std::size_t from = 0;  // the moment of its call, from 0
-  std::size_t to = 0;    // of its answer; behind the last one when there was none
-  int misfit = -1;       // of HistoryPlan::misfits; -1 = it has its place in the order
+  std::size_t lane = 0;      // of HistoryLayout::clients
+  std::size_t from = 0;      // the moment of its call, from 0
+  std::size_t to = 0;        // of its answer; behind the last one when there was none
+  int order_violation = -1;  // of HistoryLayout::misfits; -1 = it has its place in the order
 
   friend bool operator==(const PlacedOperation&, const PlacedOperation&) = default;
 };
 
-struct HistoryPlan {
-  std::vector<std::int64_t> clients = {};        // their numbers, rising
-  std::vector<std::size_t> lines = {};           // of the file, by moment
-  std::vector<PlacedOperation> operations = {};  // by call
-  std::vector<checks::Misfit> misfits = {};      // by call
+struct HistoryLayout {
+  std::vector<std::int64_t> clients = {};            // their numbers, rising
+  std::vector<std::size_t> lines = {};               // of the file, by moment
+  std::vector<PlacedOperation> operations = {};      // by call
+  std::vector<checks::OrderViolation> misfits = {};  // by call
   checks::HistoryVerdict verdict = {};
 };
 
-HistoryPlan plan_history(const checks::History& history, checks::HistoryVerdict verdict);
+HistoryLayout plan_history(const checks::History& history, checks::HistoryVerdict verdict);
 
 // Do these first bytes of a file look like operations of clients? Logs and scripts of other kinds don't.
 bool looks_like_history(std::string_view bytes);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -5,7 +5,7 @@
 #include "gui/scene/base/text_measurer.h"
 #include "gui/scene/base/utf8_text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using checks::Operation;
@@ -41,14 +41,14 @@ Words words_on(const Operation& one) {
 
 class HistoryArtist {
  public:
-  HistoryArtist(const HistoryPlan& plan, const HistoryFrame& frame)
+  HistoryArtist(const HistoryLayout& plan, const HistoryFrame& frame)
       : plan_(plan),
-        ruler_(*frame.metrics.ruler),
+        measurer_(*frame.metrics.measurer),
         factor_(frame.metrics.percent / 100.0),
         seen_(frame.visible),
         top_(frame.title.empty() ? 0 : 64 * factor_) {
     for (const std::int64_t client : plan.clients) {
-      names_ = std::max(names_, ruler_.width(name_of(client), Face::LabelStrong) + 24 * factor_);
+      names_ = std::max(names_, measurer_.width(name_of(client), Face::LabelStrong) + 24 * factor_);
     }
     const auto moments = static_cast<double>(plan.lines.size() + 1);
     const double fitting = (frame.room.width() - names_ - 16 * factor_) / moments;
@@ -58,14 +58,14 @@ class HistoryArtist {
     place_lanes(frame.room.height());
     picture_.size = Size(right_ + 8 * factor_, lanes_.back() + 8 * factor_);
     if (frame.title.empty()) return;
-    const double title = std::max(ruler_.width(title_words(frame.title), Face::BodyStrong),
-                                  ruler_.width(history_legend(), Face::Label));
+    const double title = std::max(measurer_.width(title_words(frame.title), Face::BodyStrong),
+                                  measurer_.width(history_legend(), Face::Label));
     picture_.size.set_width(std::max(picture_.size.width(), title + 24 * factor_));
   }
 
   Picture draw(const HistoryFrame& frame) {
     for (std::size_t lane = 1; lane < plan_.clients.size(); ++lane) {
-      picture_.line({seen_.left(), lanes_[lane]}, {seen_.right(), lanes_[lane]}, Ink::Line);
+      picture_.line({seen_.left(), lanes_[lane]}, {seen_.right(), lanes_[lane]}, Color::Line);
     }
     for (std::size_t i = 0; i < plan_.operations.size(); ++i) draw_operation(i);
     for (const Reason& one : reasons_) draw_reason(one);
@@ -95,11 +95,11 @@ class HistoryArtist {
     std::vector<std::vector<double>> ends(plan_.clients.size());  // by lane and row
     for (std::size_t i = 0; i < plan_.operations.size(); ++i) {
       const PlacedOperation& one = plan_.operations[i];
-      if (one.misfit < 0) continue;
-      Reason reason{
-          .operation = i,
-          .words = checks::reason_text(plan_.misfits[static_cast<std::size_t>(one.misfit)])};
-      const double whole = ruler_.width(reason.words, Face::Label) + 16 * factor_;
+      if (one.order_violation < 0) continue;
+      Reason reason{.operation = i,
+                    .words = checks::reason_text(
+                        plan_.misfits[static_cast<std::size_t>(one.order_violation)])};
+      const double whole = measurer_.width(reason.words, Face::Label) + 16 * factor_;
       reason.width = std::min({whole, kMostReason * factor_, right_ - names_});
       reason.left = std::max(names_, std::min(x_of(one.from), right_ - reason.width));
       std::vector<double>& rows = ends[one.lane];
@@ -142,12 +142,12 @@ class HistoryArtist {
     picture_.item({.area = bar, .name = operation_words(plan_, one)});
     if (!seen_.intersects(bar)) return;
     const bool is_answered = one.operation.returned != 0;
-    const Ink client = term_ink(one.lane + 1);
-    const bool fits = one.misfit < 0;
+    const Color client = term_color(one.lane + 1);
+    const bool fits = one.order_violation < 0;
     picture_.add({.kind = Shape::Kind::Round,
                   .at = bar,
-                  .fill = is_answered ? client : Ink::None,
-                  .pen = fits ? (is_answered ? Ink::None : Ink::Frame) : Ink::Bad,
+                  .fill = is_answered ? client : Color::None,
+                  .pen = fits ? (is_answered ? Color::None : Color::Frame) : Color::Bad,
                   .width = fits ? 1.0 : 3.0,
                   .dashed = !is_answered});
     const Words words = words_on(one.operation);
@@ -155,8 +155,8 @@ class HistoryArtist {
     const Rect inside = bar.intersected(seen_.adjusted(names_, 0, 0, 0)).adjusted(2, 0, -2, 0);
     for (const std::string& some :
          {words.whole, words.brief, std::string(until(words.brief, " "))}) {
-      if (ruler_.width(some, Face::Label) > inside.width()) continue;
-      picture_.words(inside, some, is_answered ? Ink::OnTerm : Ink::Muted, Face::Label,
+      if (measurer_.width(some, Face::Label) > inside.width()) continue;
+      picture_.words(inside, some, is_answered ? Color::OnTerm : Color::Muted, Face::Label,
                      is_answered ? Align::Centre : Align::Left);
       break;
     }
@@ -170,18 +170,19 @@ class HistoryArtist {
     const Rect area(reason.left, top, reason.width, (kReasonHeight - 4) * factor_);
     if (!seen_.intersects(area)) return;
     const double tie = std::clamp(bar.left() + 2, area.left(), area.right());
-    picture_.line({tie, bar.bottom()}, {tie, area.top()}, Ink::Bad, 2);
-    picture_.round(area, Ink::RemovedTint, Ink::Bad);
-    picture_.words(area.adjusted(7 * factor_, 0, -7 * factor_, 0), reason.words, Ink::Text,
+    picture_.line({tie, bar.bottom()}, {tie, area.top()}, Color::Bad, 2);
+    picture_.round(area, Color::RemovedTint, Color::Bad);
+    picture_.words(area.adjusted(7 * factor_, 0, -7 * factor_, 0), reason.words, Color::Text,
                    Face::Label);
   }
 
   void draw_names() {
-    picture_.box(Rect(seen_.left(), seen_.top(), names_ - 4 * factor_, seen_.height()), Ink::Card);
+    picture_.box(Rect(seen_.left(), seen_.top(), names_ - 4 * factor_, seen_.height()),
+                 Color::Card);
     for (std::size_t lane = 0; lane < plan_.clients.size(); ++lane) {
       const Rect area(seen_.left() + 8 * factor_, lanes_[lane] + bar_top_, names_,
                       kBarHeight * factor_);
-      picture_.words(area, name_of(plan_.clients[lane]), Ink::Text, Face::LabelStrong);
+      picture_.words(area, name_of(plan_.clients[lane]), Color::Text, Face::LabelStrong);
     }
   }
 
@@ -189,17 +190,17 @@ class HistoryArtist {
   void draw_lines() {
     const Rect head(seen_.left(), std::max(top_, seen_.top()), seen_.width(),
                     kHeadHeight * factor_);
-    picture_.box(head, Ink::Card);
-    picture_.line(head.bottom_left(), head.bottom_right(), Ink::Line);
-    const double room = ruler_.width(text("line {}", 99'999), Face::Label) + 24 * factor_;
+    picture_.box(head, Color::Card);
+    picture_.line(head.bottom_left(), head.bottom_right(), Color::Line);
+    const double room = measurer_.width(text("line {}", 99'999), Face::Label) + 24 * factor_;
     double next = seen_.left() + names_;
     for (std::size_t at = 0; at < plan_.lines.size(); ++at) {
       const double x = x_of(at);
       if (x < next || x + room > std::min(seen_.right(), right_)) continue;
       picture_.line({x, head.bottom() - 4 * factor_},
-                    head.bottom_left() + Point(x - head.left(), 0), Ink::Frame);
+                    head.bottom_left() + Point(x - head.left(), 0), Color::Frame);
       picture_.words(Rect(x, head.top(), room, head.height() - 4 * factor_),
-                     text("line {}", plan_.lines[at]), Ink::Muted, Face::Label);
+                     text("line {}", plan_.lines[at]), Color::Muted, Face::Label);
       next = x + room;
     }
   }
@@ -210,13 +211,13 @@ class HistoryArtist {
 
   void draw_title(const std::string& title) {
     const Rect area(8 * factor_, 0, picture_.size.width() - 16 * factor_, 32 * factor_);
-    picture_.words(area, title_words(title), Ink::Text, Face::BodyStrong);
-    picture_.words(area.translated(0, 28 * factor_), history_legend(), Ink::Muted, Face::Label);
+    picture_.words(area, title_words(title), Color::Text, Face::BodyStrong);
+    picture_.words(area.translated(0, 28 * factor_), history_legend(), Color::Muted, Face::Label);
   }
 
-  const HistoryPlan& plan_;
+  const HistoryLayout& plan_;
   Picture picture_;
-  const Ruler& ruler_;
+  const TextMeasurer& measurer_;
   double factor_;
   Rect seen_;
   double top_;
@@ -231,7 +232,7 @@ class HistoryArtist {
 
 }  // namespace
 
-Picture draw_history(const HistoryPlan& plan, const HistoryFrame& frame) {
+Picture draw_history(const HistoryLayout& plan, const HistoryFrame& frame) {
   return HistoryArtist(plan, frame).draw(frame);
 }
 
@@ -244,9 +245,9 @@ std::string history_legend() {
          "answer, so it may come into force at any later time, or never";
 }
 
-std::string operation_words(const HistoryPlan& plan, const PlacedOperation& one) {
-  if (one.misfit < 0) return checks::to_text(one.operation);
-  return checks::to_text(plan.misfits[static_cast<std::size_t>(one.misfit)]);
+std::string operation_words(const HistoryLayout& plan, const PlacedOperation& one) {
+  if (one.order_violation < 0) return checks::to_text(one.operation);
+  return checks::to_text(plan.misfits[static_cast<std::size_t>(one.order_violation)]);
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

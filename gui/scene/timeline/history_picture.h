@@ -9,7 +9,7 @@
 #include "gui/scene/base/text_measurer.h"
 #include "gui/scene/timeline/history_layout.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct HistoryFrame {
   Metrics metrics = {};
@@ -21,13 +21,13 @@ struct HistoryFrame {
 };
 
 // An item an operation, in the plan's order, also of those out of sight.
-Picture draw_history(const HistoryPlan& plan, const HistoryFrame& frame);
+Picture draw_history(const HistoryLayout& plan, const HistoryFrame& frame);
 
 // In which every operation has room for a word.
 double readable_moment(const Metrics& metrics);
 // What the bars' words and lines mean.
 std::string history_legend();
 // The operation, and why it fits no order.
-std::string operation_words(const HistoryPlan& plan, const PlacedOperation& one);
+std::string operation_words(const HistoryLayout& plan, const PlacedOperation& one);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

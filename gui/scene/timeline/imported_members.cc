@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // "load n1 infra0.etcd" is what stands above a disk's step.
@@ -18,16 +18,16 @@ std::string folder_in(const std::string& line) {
 
 std::optional<datadir::Account> opened_in(const sim::Timeline& timeline) {
   const sim::Branch& first = timeline.branches().front();
-  std::vector<datadir::Survey> found;
+  std::vector<datadir::DirectoryScan> found;
   for (const sim::CommandMark& mark : first.commands) {
     const auto* install =
         mark.at < first.actions.size() ? get_if<sim::Install>(&first.actions[mark.at]) : nullptr;
     if (install == nullptr) break;
-    found.push_back(datadir::survey(text("n{}", install->member), install->archive.disk()));
+    found.push_back(datadir::directory_scan(text("n{}", install->member), install->archive.disk()));
     found.back().path = folder_in(mark.line);
   }
   if (found.empty()) return std::nullopt;
   return datadir::account_of(found);
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -5,12 +5,12 @@
 
 #include <optional>
 
-#include "tools/diagnose/diagnosis.h"
 #include "sim/timeline.h"
+#include "tools/diagnose/diagnosis.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // None = it didn't begin with any.
 std::optional<datadir::Account> opened_in(const sim::Timeline& timeline);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,7 +8,7 @@
 #include "gui/scene/base/text_measurer.h"
 #include "gui/scene/base/utf8_text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kEdge = 32;             // units: pixels, as on every page
@@ -22,9 +22,10 @@ std::size_t length_of_branch(const sim::Timeline& timeline) {
 }
 
 // What a call has come to is told by its bar.
-bool lies_in_a_call(const story::Chronicle& chronicle, const story::Landmark& mark) {
-  return mark.tone == story::Tone::Safe &&
-         std::ranges::any_of(chronicle.calls(), [&](const story::Bar& bar) {
+bool lies_in_a_call(const narration::BranchSummary& branch_summary,
+                    const narration::Landmark& mark) {
+  return mark.tone == narration::Tone::Safe &&
+         std::ranges::any_of(branch_summary.calls(), [&](const narration::Bar& bar) {
            return bar.from <= mark.position && (bar.to == 0 || mark.position <= bar.to);
          });
 }
@@ -36,13 +37,13 @@ struct LandmarkLabel {
 
 class LandmarkPainter {
  public:
-  LandmarkPainter(const sim::Timeline& timeline, const story::Chronicle& chronicle,
+  LandmarkPainter(const sim::Timeline& timeline, const narration::BranchSummary& branch_summary,
                   const Scene& scene)
       : timeline_(timeline),
-        chronicle_(chronicle),
+        branch_summary_(branch_summary),
         scene_(scene),
-        ruler_(*scene.metrics.ruler),
-        scale_(scale_of(timeline, chronicle, scene.room.width())),
+        measurer_(*scene.metrics.measurer),
+        scale_(scale_of(timeline, branch_summary, scene.room.width())),
         factor_(scene.metrics.percent / 100.0),
         middle_(scene.room.height() / 2),
         has_words_(scene.room.height() >= kWordsFrom * factor_) {
@@ -51,11 +52,11 @@ class LandmarkPainter {
 
   Picture draw() {
     draw_line();
-    for (const story::Bar& bar : chronicle_.calls()) draw_call(bar);
-    for (const story::Landmark& mark : chronicle_.landmarks()) draw_mark(mark);
+    for (const narration::Bar& bar : branch_summary_.calls()) draw_call(bar);
+    for (const narration::Landmark& mark : branch_summary_.landmarks()) draw_mark(mark);
     // The newest have their words first.
-    const std::vector<story::Landmark> faults = chronicle_.faults();
-    for (const story::Landmark& fault : faults | std::views::reverse) draw_fault(fault);
+    const std::vector<narration::Landmark> faults = branch_summary_.faults();
+    for (const narration::Landmark& fault : faults | std::views::reverse) draw_fault(fault);
     draw_cursor();
     draw_branches();
     if (has_words_) draw_labels();
@@ -65,10 +66,10 @@ class LandmarkPainter {
  private:
   void draw_line() {
     const double end = scale_.x_of(length_of_branch(timeline_));
-    picture_.line({kEdge, middle_}, {end, middle_}, Ink::Muted, 3);
+    picture_.line({kEdge, middle_}, {end, middle_}, Color::Muted, 3);
     picture_.add({.kind = Shape::Kind::Line,
                   .at = Rect(Point(end, middle_), Point(scene_.room.width() - kEdge, middle_)),
-                  .pen = Ink::Wire,
+                  .pen = Color::Wire,
                   .width = 3,
                   .dotted = true});
   }
@@ -76,16 +77,16 @@ class LandmarkPainter {
   // Above the line, the newest first: what doesn't fit beside those after it goes without.
   void draw_labels() {
     std::ranges::stable_sort(labels_, std::ranges::greater(), &LandmarkLabel::x);
-    const double height = ruler_.height(Face::Label);
+    const double height = measurer_.height(Face::Label);
     double free_until = scene_.room.width() - 8;
     std::size_t shown = 0;
     for (const LandmarkLabel& one : labels_) {
-      const double width = ruler_.width(one.words, Face::Label) + 2;
+      const double width = measurer_.width(one.words, Face::Label) + 2;
       const bool is_last = shown == 0;
       const double left = is_last ? std::min(one.x, free_until - width) : one.x;
       if (left < 0 || left + width > free_until || shown == kMostLabels) continue;
       picture_.words(Rect(left, middle_ - 12 * factor_ - height, width, height), one.words,
-                     Ink::Text, Face::Label);
+                     Color::Text, Face::Label);
       free_until = left - 12;
       ++shown;
     }
@@ -95,26 +96,26 @@ class LandmarkPainter {
     picture_.item({.area = area, .name = name, .command = "jump " + std::to_string(position)});
   }
 
-  void draw_call(const story::Bar& bar) {
+  void draw_call(const narration::Bar& bar) {
     const double from = scale_.x_of(bar.from);
     const std::size_t end = bar.to == 0 ? length_of_branch(timeline_) : bar.to;
     const double to = std::max(from + 4, scale_.x_of(end));
-    const Ink ink = bar.tone == story::Tone::Lost ? Ink::Bad : Ink::Muted;
-    picture_.line({from, middle_}, {to, middle_}, ink, 8);
+    const Color color = bar.tone == narration::Tone::Lost ? Color::Bad : Color::Muted;
+    picture_.line({from, middle_}, {to, middle_}, color, 8);
     labels_.push_back({from - 4, bar.label});
     if (bar.to != 0) {
-      const bool lost = bar.tone == story::Tone::Lost;
-      picture_.circle({to, middle_}, 9, lost ? Ink::Bad : Ink::Good);
-      picture_.icon(lost ? Icon::Cross : Icon::Check, {to, middle_}, 11, Ink::Card, 2.2);
+      const bool lost = bar.tone == narration::Tone::Lost;
+      picture_.circle({to, middle_}, 9, lost ? Color::Bad : Color::Good);
+      picture_.icon(lost ? Icon::Cross : Icon::Check, {to, middle_}, 11, Color::Card, 2.2);
     }
     item(Rect(from, middle_ - 10, to - from + 10, 20), text("c{}: {}", bar.client, bar.label), end);
   }
 
-  void draw_mark(const story::Landmark& mark) {
-    if (lies_in_a_call(chronicle_, mark)) return;
+  void draw_mark(const narration::Landmark& mark) {
+    if (lies_in_a_call(branch_summary_, mark)) return;
     const Point centre(scale_.x_of(mark.position), middle_);
-    picture_.circle(centre, 7, Ink::Card, mark.tone == story::Tone::Lost ? Ink::Bad : Ink::Muted,
-                    2.6);
+    picture_.circle(centre, 7, Color::Card,
+                    mark.tone == narration::Tone::Lost ? Color::Bad : Color::Muted, 2.6);
     labels_.push_back({centre.x() - 7, mark.label});
     item(Rect(centre.x() - 10, middle_ - 10, 20, 20), mark.text, mark.position);
   }
@@ -130,34 +131,34 @@ class LandmarkPainter {
   }
 
   // What was made whole again is no fault any more.
-  static Ink ink_of(const story::Landmark& fault) {
-    if (fault.tone == story::Tone::Lost) return Ink::Bad;
-    return fault.tone == story::Tone::Safe ? Ink::Good : Ink::Muted;
+  static Color color_of(const narration::Landmark& fault) {
+    if (fault.tone == narration::Tone::Lost) return Color::Bad;
+    return fault.tone == narration::Tone::Safe ? Color::Good : Color::Muted;
   }
 
-  static Icon icon_of(const story::Landmark& fault) {
+  static Icon icon_of(const narration::Landmark& fault) {
     if (fault.kind.starts_with("cut")) return Icon::Scissors;
     if (fault.kind.starts_with("mended")) return Icon::Hand;
-    return fault.tone == story::Tone::Lost ? Icon::Bolt : Icon::Restart;
+    return fault.tone == narration::Tone::Lost ? Icon::Bolt : Icon::Restart;
   }
 
-  void draw_fault(const story::Landmark& fault) {
-    const Ink ink = ink_of(fault);
+  void draw_fault(const narration::Landmark& fault) {
+    const Color color = color_of(fault);
     const double x = scale_.x_of(fault.position);
     item(Rect(x - 10, middle_, 20, 32 * factor_), fault.text, fault.position);
-    if (!has_words_) return picture_.line({x, middle_}, {x, middle_ + 12 * factor_}, ink, 3);
+    if (!has_words_) return picture_.line({x, middle_}, {x, middle_ + 12 * factor_}, color, 3);
     const double row = middle_ + 22 * factor_;
     const double sign = 8 * factor_;
     if (!take_below(x - sign, x + sign))
-      return picture_.line({x, middle_}, {x, middle_ + 9}, ink, 2);
-    picture_.line({x, middle_}, {x, row - sign}, ink, 2);
-    picture_.icon(icon_of(fault), {x, row}, 14 * factor_, ink);
+      return picture_.line({x, middle_}, {x, middle_ + 9}, color, 2);
+    picture_.line({x, middle_}, {x, row - sign}, color, 2);
+    picture_.icon(icon_of(fault), {x, row}, 14 * factor_, color);
     const std::string words = fault.label;
-    const double width = ruler_.width(words, Face::Label) + 2;
-    const double height = ruler_.height(Face::Label);
+    const double width = measurer_.width(words, Face::Label) + 2;
+    const double height = measurer_.height(Face::Label);
     for (const double left : {x + sign + 7, x - sign - 7 - width}) {
       if (!take_below(left, left + width)) continue;
-      return picture_.words(Rect(left, row - height / 2, width, height), words, ink, Face::Label);
+      return picture_.words(Rect(left, row - height / 2, width, height), words, color, Face::Label);
     }
   }
 
@@ -177,19 +178,19 @@ class LandmarkPainter {
   }
 
   void draw_branch(double x, const std::string& name) {
-    const double height = ruler_.height(Face::Label);
+    const double height = measurer_.height(Face::Label);
     const double below = middle_ + (has_words_ ? 32 : 14) * factor_;
     const double slope = 14 * factor_;
-    const double width = has_words_ ? ruler_.width(name, Face::Label) + 2 : 24;
+    const double width = has_words_ ? measurer_.width(name, Face::Label) + 2 : 24;
     double left = x + slope;
     while (!take_below(left, left + width)) {
       left += 12;
       if (left + width > scene_.room.width()) return;
     }
-    picture_.line({x, middle_}, {x + slope, below}, Ink::Muted, 2);
-    picture_.line({x + slope, below}, {left + width, below}, Ink::Muted, 2);
+    picture_.line({x, middle_}, {x + slope, below}, Color::Muted, 2);
+    picture_.line({x + slope, below}, {left + width, below}, Color::Muted, 2);
     const Rect words(left, below - height - 1, width, height);
-    if (has_words_) picture_.words(words, name, Ink::Accent, Face::Label);
+    if (has_words_) picture_.words(words, name, Color::Accent, Face::Label);
     picture_.item({.area = words.adjusted(-4, 0, 4, 4),
                    .name = text("the branch {}: where it parts from this one", name),
                    .command = "switch " + name});
@@ -197,14 +198,14 @@ class LandmarkPainter {
 
   void draw_cursor() {
     const Point now(scale_.x_of(timeline_.position()), middle_);
-    picture_.circle(now, 10, Ink::Accent);
-    picture_.circle(now, 3.6, Ink::OnAccent);
+    picture_.circle(now, 10, Color::Accent);
+    picture_.circle(now, 3.6, Color::OnAccent);
     const std::string words = "now";
-    const double width = ruler_.width(words, Face::LabelStrong) + 2;
-    const double height = ruler_.height(Face::LabelStrong);
+    const double width = measurer_.width(words, Face::LabelStrong) + 2;
+    const double height = measurer_.height(Face::LabelStrong);
     const double left = std::max(0.0, now.x() - width / 2);
     if (has_words_ && take_below(left, left + width)) {
-      picture_.words(Rect(left, middle_ + 13 * factor_, width, height), words, Ink::Accent,
+      picture_.words(Rect(left, middle_ + 13 * factor_, width, height), words, Color::Accent,
                      Face::LabelStrong, Align::Centre);
     }
     picture_.item(
@@ -213,10 +214,10 @@ class LandmarkPainter {
   }
 
   const sim::Timeline& timeline_;
-  const story::Chronicle& chronicle_;
+  const narration::BranchSummary& branch_summary_;
   const Scene& scene_;
   Picture picture_;
-  const Ruler& ruler_;
+  const TextMeasurer& measurer_;
   LandmarkScale scale_;
   double factor_;
   double middle_;
@@ -269,17 +270,17 @@ std::size_t LandmarkScale::position_at(double x) const {
                              std::lround(share * static_cast<double>(next->first - before->first)));
 }
 
-LandmarkScale scale_of(const sim::Timeline& timeline, const story::Chronicle& chronicle,
-                       double width) {
+LandmarkScale scale_of(const sim::Timeline& timeline,
+                       const narration::BranchSummary& branch_summary, double width) {
   std::vector<std::size_t> points;
-  for (const story::Bar& bar : chronicle.calls()) {
+  for (const narration::Bar& bar : branch_summary.calls()) {
     points.push_back(bar.from);
     if (bar.to != 0) points.push_back(bar.to);
   }
-  for (const story::Landmark& mark : chronicle.landmarks()) {
-    if (!lies_in_a_call(chronicle, mark)) points.push_back(mark.position);
+  for (const narration::Landmark& mark : branch_summary.landmarks()) {
+    if (!lies_in_a_call(branch_summary, mark)) points.push_back(mark.position);
   }
-  for (const story::Landmark& fault : chronicle.faults()) points.push_back(fault.position);
+  for (const narration::Landmark& fault : branch_summary.faults()) points.push_back(fault.position);
   std::ranges::sort(points);
   if (points.size() > kMostPoints) {
     const auto near = std::ranges::lower_bound(points, timeline.position()) - points.begin();
@@ -291,9 +292,9 @@ LandmarkScale scale_of(const sim::Timeline& timeline, const story::Chronicle& ch
   return {std::move(points), length_of_branch(timeline), kEdge, std::max(50.0, width - 2 * kEdge)};
 }
 
-Picture draw_landmarks(const sim::Timeline& timeline, const story::Chronicle& chronicle,
-                       const Scene& scene) {
-  return LandmarkPainter(timeline, chronicle, scene).draw();
+Picture draw_landmarks(const sim::Timeline& timeline,
+                       const narration::BranchSummary& branch_summary, const Scene& scene) {
+  return LandmarkPainter(timeline, branch_summary, scene).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

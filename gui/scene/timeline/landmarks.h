@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "gui/scene/base/scene.h"
-#include "sim/timeline.h"
 #include "sim/narration/branch_summary.h"
+#include "sim/timeline.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 class LandmarkScale {
  public:
@@ -26,10 +26,10 @@ class LandmarkScale {
   std::vector<std::pair<std::size_t, double>> knots_;
 };
 
-LandmarkScale scale_of(const sim::Timeline& timeline, const story::Chronicle& chronicle,
-                       double width);
+LandmarkScale scale_of(const sim::Timeline& timeline,
+                       const narration::BranchSummary& branch_summary, double width);
 
-Picture draw_landmarks(const sim::Timeline& timeline, const story::Chronicle& chronicle,
-                       const Scene& scene);
+Picture draw_landmarks(const sim::Timeline& timeline,
+                       const narration::BranchSummary& branch_summary, const Scene& scene);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

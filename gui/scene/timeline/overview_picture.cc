@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kOverviewEdge = 4;  // units: pixels
@@ -13,11 +13,12 @@ constexpr double kOverviewBar = 6;   // with the gap behind it
 constexpr double kLeastStretch = 12;
 
 // Of each stretch as wide as a bar: how many steps one would tell.
-std::vector<int> told_in(const story::Chronicle& chronicle, std::size_t length, std::size_t bars) {
+std::vector<int> told_in(const narration::BranchSummary& branch_summary, std::size_t length,
+                         std::size_t bars) {
   std::vector<int> out(bars);
-  const std::vector<story::Rank>& ranks = chronicle.ranks();
+  const std::vector<narration::Rank>& ranks = branch_summary.ranks();
   for (std::size_t at = 0; at < ranks.size(); ++at) {
-    if (ranks[at] <= story::Rank::Story) ++out[std::min(bars - 1, at * bars / length)];
+    if (ranks[at] <= narration::Rank::Story) ++out[std::min(bars - 1, at * bars / length)];
   }
   return out;
 }
@@ -30,7 +31,7 @@ void draw_bars(Picture& picture, const std::vector<int>& told) {
     if (told[i] == 0) continue;
     const double high = std::max(3.0, (picture.size.height() - 12) * told[i] / most);
     const double left = kOverviewEdge + static_cast<double>(i) * kOverviewBar;
-    picture.box(Rect(left, bottom - high, kOverviewBar - 3, high), Ink::Wire);
+    picture.box(Rect(left, bottom - high, kOverviewBar - 3, high), Color::Wire);
   }
 }
 
@@ -38,8 +39,8 @@ void draw_stretch(Picture& picture, const OverviewScale& scale, Stretch seen) {
   const double left = scale.x_of(seen.from);
   const double wide = std::max(kLeastStretch, scale.x_of(seen.to) - left);
   const Rect at(std::min(left, scale.width - wide - 2), 1, wide, picture.size.height() - 3);
-  picture.add({.kind = Shape::Kind::Round, .at = at, .fill = Ink::SelectedTint, .alpha = 0.6});
-  picture.round(at, Ink::None, Ink::Accent, 2);
+  picture.add({.kind = Shape::Kind::Round, .at = at, .fill = Color::SelectedTint, .alpha = 0.6});
+  picture.round(at, Color::None, Color::Accent, 2);
   picture.item({.area = at, .name = text("steps {} to {}", seen.from, seen.to)});
 }
 
@@ -56,15 +57,15 @@ std::size_t OverviewScale::position_at(double x) const {
   return static_cast<std::size_t>(share * static_cast<double>(length) + 0.5);
 }
 
-Picture draw_overview(const story::Chronicle& chronicle, std::size_t length, Stretch seen,
-                      Size room) {
+Picture draw_overview(const narration::BranchSummary& branch_summary, std::size_t length,
+                      Stretch seen, Size room) {
   Picture picture{.size = room};
-  picture.round(Rect(0, 0, room.width() - 1, room.height() - 1), Ink::Page, Ink::Line, 1, 6);
+  picture.round(Rect(0, 0, room.width() - 1, room.height() - 1), Color::Page, Color::Line, 1, 6);
   const double track = room.width() - 2 * kOverviewEdge;
   const auto bars = static_cast<std::size_t>(std::max(1.0, track / kOverviewBar));
-  draw_bars(picture, told_in(chronicle, length, bars));
+  draw_bars(picture, told_in(branch_summary, length, bars));
   draw_stretch(picture, {.length = length, .width = room.width()}, seen);
   return picture;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -6,7 +6,7 @@
 #include "gui/scene/timeline/traffic_picture.h"
 #include "sim/narration/branch_summary.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Where positions stand on the strip. requires: length > 0
 struct OverviewScale {
@@ -17,7 +17,7 @@ struct OverviewScale {
   std::size_t position_at(double x) const;
 };
 
-Picture draw_overview(const story::Chronicle& chronicle, std::size_t length, Stretch seen,
-                      Size room);
+Picture draw_overview(const narration::BranchSummary& branch_summary, std::size_t length,
+                      Stretch seen, Size room);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,28 +8,28 @@
 #include <string_view>
 
 #include "gui/scene/base/utf8_text.h"
-#include "sim/replay.h"
 #include "sim/narration/narration.h"
+#include "sim/replay.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using server::Address;
 
 constexpr std::size_t kNever = std::numeric_limits<std::size_t>::max();
 
-struct DeedWords {
+struct OperationWords {
   std::string_view kind;  // of the sentence
   const char* words;
 };
 
-constexpr std::array kDeeds{DeedWords{"entries-on-disk", "to disk"},
-                            DeedWords{"vote-on-disk", "to disk"},
-                            DeedWords{"committed", "committed"}, DeedWords{"leads", "leads"}};
+constexpr std::array kOperations{
+    OperationWords{"entries-on-disk", "to disk"}, OperationWords{"vote-on-disk", "to disk"},
+    OperationWords{"committed", "committed"}, OperationWords{"leads", "leads"}};
 
-std::string short_deed(std::string_view kind) {
-  const auto found = std::ranges::find(kDeeds, kind, &DeedWords::kind);
-  return found == kDeeds.end() ? std::string() : found->words;
+std::string short_operation(std::string_view kind) {
+  const auto found = std::ranges::find(kOperations, kind, &OperationWords::kind);
+  return found == kOperations.end() ? std::string() : found->words;
 }
 
 // At whom a step happens; no = 0: at nobody.
@@ -54,7 +54,8 @@ class TrafficReader {
       look(before, action, world, at);
     }
     for (const Letter& one : out_.letters) parties_.insert({one.from, one.to});
-    for (const Deed& one : out_.deeds) parties_.insert(server::member_address(one.member));
+    for (const TrafficEvent& one : out_.operations)
+      parties_.insert(server::member_address(one.member));
     out_.parties.assign(parties_.begin(), parties_.end());
     // Who asks stands above who answers.
     std::ranges::stable_partition(
@@ -65,23 +66,23 @@ class TrafficReader {
  private:
   void look(const sim::World& before, const sim::Action& action, const sim::World& after,
             std::size_t at) {
-    const story::Telling telling = story::tell(before, action, after);
-    const bool is_told = telling.said.rank <= story::Rank::Story;
+    const narration::Telling telling = narration::tell(before, action, after);
+    const bool is_told = telling.said.rank <= narration::Rank::Story;
     if (const auto* deliver = get_if<sim::Deliver>(&action)) {
       const sim::InFlight* letter = before.network().find(deliver->message);
-      if (letter != nullptr && telling.said.rank != story::Rank::Quiet) {
+      if (letter != nullptr && telling.said.rank != narration::Rank::Quiet) {
         const auto sent = sent_.find(deliver->message);
         out_.letters.push_back({.from = deliver->message.from,
                                 .to = deliver->message.to,
-                                .words = story::carries(before, letter->payload),
+                                .words = narration::carries(before, letter->payload),
                                 .sent = sent == sent_.end() ? 0 : sent->second,
                                 .came = at});
       }
     } else if (const auto* run = get_if<sim::RunLane>(&action); run != nullptr && is_told) {
-      out_.deeds.push_back({.member = run->member,
-                            .words = short_deed(telling.said.kind),
-                            .full = telling.said.text,
-                            .position = at});
+      out_.operations.push_back({.member = run->member,
+                                 .words = short_operation(telling.said.kind),
+                                 .full = telling.said.text,
+                                 .position = at});
     }
     note_sent(before, after, at);
   }
@@ -140,7 +141,7 @@ std::map<Address, std::size_t> effects_of(Traffic& traffic, const Address& place
 void tie_to_cursor(Traffic& traffic, const Address& place, std::size_t now) {
   const auto until = causes_of(traffic, place, now);
   const auto since = effects_of(traffic, place, now);
-  for (Deed& one : traffic.deeds) {
+  for (TrafficEvent& one : traffic.operations) {
     const Address member = server::member_address(one.member);
     if (one.position <= moment_at(until, member, 0)) {
       one.tie = Tie::Cause;
@@ -149,8 +150,9 @@ void tie_to_cursor(Traffic& traffic, const Address& place, std::size_t now) {
     }
   }
   const auto count = [&](Tie tie) {
-    return static_cast<std::size_t>(std::ranges::count(traffic.letters, tie, &Letter::tie) +
-                                    std::ranges::count(traffic.deeds, tie, &Deed::tie));
+    return static_cast<std::size_t>(
+        std::ranges::count(traffic.letters, tie, &Letter::tie) +
+        std::ranges::count(traffic.operations, tie, &TrafficEvent::tie));
   };
   traffic.causes = count(Tie::Cause);
   traffic.effects = count(Tie::Effect);
@@ -167,4 +169,4 @@ Traffic traffic_between(const sim::Timeline& timeline, std::size_t from, std::si
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -12,7 +12,7 @@
 #include "server/packet.h"
 #include "sim/timeline.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Seen from the step at the cursor.
 enum class Tie : std::uint8_t { Cause, Effect, None };
@@ -29,20 +29,20 @@ struct Letter {
 };
 
 // What a member did by itself and is worth telling.
-struct Deed {
+struct TrafficEvent {
   std::uint32_t member = 0;
   std::string words;  // "to disk"; empty = it has no short name
   std::string full;   // the sentence
   std::size_t position = 0;
   Tie tie = Tie::None;
 
-  friend bool operator==(const Deed&, const Deed&) = default;
+  friend bool operator==(const TrafficEvent&, const TrafficEvent&) = default;
 };
 
 struct Traffic {
   std::vector<server::Address> parties;  // clients, then members
   std::vector<Letter> letters;           // by arrival
-  std::vector<Deed> deeds;
+  std::vector<TrafficEvent> operations;
   std::size_t causes = 0;
   std::size_t effects = 0;
 };
@@ -50,4 +50,4 @@ struct Traffic {
 // Of the steps behind `from` up to `to`, of the current branch.
 Traffic traffic_between(const sim::Timeline& timeline, std::size_t from, std::size_t to);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

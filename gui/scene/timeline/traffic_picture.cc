@@ -3,23 +3,23 @@
 #include <algorithm>
 #include <optional>
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kNameRoom = 72;  // units: pixels at 100 %
 
-Ink ink_of_tie(Tie tie) {
-  if (tie == Tie::Cause) return Ink::Text;
-  return tie == Tie::Effect ? Ink::Accent : Ink::Muted;
+Color color_of_tie(Tie tie) {
+  if (tie == Tie::Cause) return Color::Text;
+  return tie == Tie::Effect ? Color::Accent : Color::Muted;
 }
 
 class TrafficArtist {
  public:
-  TrafficArtist(const Traffic& traffic, std::size_t now, story::Tone tone, const Scene& scene)
+  TrafficArtist(const Traffic& traffic, std::size_t now, narration::Tone tone, const Scene& scene)
       : traffic_(traffic),
         now_(now),
         tone_(tone),
-        ruler_(*scene.metrics.ruler),
+        measurer_(*scene.metrics.measurer),
         factor_(scene.metrics.percent / 100.0) {
     picture_.size = scene.room;
     left_ = kNameRoom * factor_;
@@ -31,7 +31,7 @@ class TrafficArtist {
       places_.push_back(one.came);
       if (one.sent != 0) places_.push_back(one.sent);
     }
-    for (const Deed& one : traffic.deeds) places_.push_back(one.position);
+    for (const TrafficEvent& one : traffic.operations) places_.push_back(one.position);
     places_.push_back(now);
     std::ranges::sort(places_);
     const auto same = std::ranges::unique(places_);
@@ -41,14 +41,14 @@ class TrafficArtist {
   Picture draw() {
     for (const server::Address& one : traffic_.parties) {
       const double y = y_of(one);
-      picture_.words(Rect(0, y - 12 * factor_, left_ - 12, 24 * factor_), to_text(one), Ink::Text,
+      picture_.words(Rect(0, y - 12 * factor_, left_ - 12, 24 * factor_), to_text(one), Color::Text,
                      Face::Name);
-      picture_.line({left_, y}, {right_, y}, Ink::Wire, 2);
+      picture_.line({left_, y}, {right_, y}, Color::Wire, 2);
     }
     const double now = x_of(now_);
-    picture_.line({now, 0}, {now, legend_ - 16 * factor_}, Ink::Accent, 1, true);
+    picture_.line({now, 0}, {now, legend_ - 16 * factor_}, Color::Accent, 1, true);
     for (const Letter& one : traffic_.letters) draw_letter(one);
-    for (const Deed& one : traffic_.deeds) draw_deed(one);
+    for (const TrafficEvent& one : traffic_.operations) draw_operation(one);
     draw_now();
     for (const Letter& one : traffic_.letters) write_letter(one);
     draw_legend();
@@ -73,15 +73,15 @@ class TrafficArtist {
     return {Point(from, y_of(letter.from)), Point(x_of(letter.came), y_of(letter.to))};
   }
 
-  void dot(Point at, Ink ink) { picture_.circle(at, 4, ink); }
+  void dot(Point at, Color color) { picture_.circle(at, 4, color); }
 
   void draw_letter(const Letter& letter) {
     const Line way = way_of(letter);
-    const Ink ink = ink_of_tie(letter.tie);
-    picture_.line(way.p1(), way.p2(), ink, letter.tie == Tie::None ? 1.4 : 2.4,
+    const Color color = color_of_tie(letter.tie);
+    picture_.line(way.p1(), way.p2(), color, letter.tie == Tie::None ? 1.4 : 2.4,
                   letter.tie == Tie::None);
-    if (letter.sent != 0) dot(way.p1(), ink);
-    dot(way.p2(), ink);
+    if (letter.sent != 0) dot(way.p1(), color);
+    dot(way.p2(), color);
     picture_.item({.area = {},
                    .name = text("{} to {}: {}, came with step {}", to_text(letter.from),
                                 to_text(letter.to), letter.words, letter.came),
@@ -93,14 +93,14 @@ class TrafficArtist {
   void write_letter(const Letter& letter) {
     if (letter.words.empty()) return;
     const Line way = way_of(letter);
-    const double width = ruler_.width(letter.words, Face::Label) + 8;
-    const double height = ruler_.height(Face::Label) + 2;
+    const double width = measurer_.width(letter.words, Face::Label) + 8;
+    const double height = measurer_.height(Face::Label) + 2;
     for (const double share : {0.5, 0.35, 0.65}) {
       const Point centre = way.point_at(share);
       const Rect area(centre.x() - width / 2, centre.y() - height / 2, width, height);
       if (area.right() > right_ + 16 || !is_free(area)) continue;
-      picture_.box(area, Ink::Card);
-      picture_.words(area, letter.words, ink_of_tie(letter.tie), Face::Label, Align::Centre);
+      picture_.box(area, Color::Card);
+      picture_.words(area, letter.words, color_of_tie(letter.tie), Face::Label, Align::Centre);
       taken_.push_back(area);
       return;
     }
@@ -110,22 +110,22 @@ class TrafficArtist {
     return std::ranges::none_of(taken_, [&](const Rect& one) { return one.intersects(area); });
   }
 
-  void draw_deed(const Deed& deed) {
-    const Point at(x_of(deed.position), y_of(server::member_address(deed.member)));
-    const Ink ink = ink_of_tie(deed.tie);
-    const double width = ruler_.width(deed.words, Face::Label) + 16 * factor_;
+  void draw_operation(const TrafficEvent& operation) {
+    const Point at(x_of(operation.position), y_of(server::member_address(operation.member)));
+    const Color color = color_of_tie(operation.tie);
+    const double width = measurer_.width(operation.words, Face::Label) + 16 * factor_;
     const double height = 24 * factor_;
     const Rect area(at.x() - width / 2, at.y() - height / 2, width, height);
-    if (deed.words.empty() || !is_free(area)) {
-      dot(at, ink);
+    if (operation.words.empty() || !is_free(area)) {
+      dot(at, color);
     } else {
-      picture_.round(area, Ink::Card, ink, deed.tie == Tie::None ? 1 : 2);
-      picture_.words(area, deed.words, ink, Face::Label, Align::Centre);
+      picture_.round(area, Color::Card, color, operation.tie == Tie::None ? 1 : 2);
+      picture_.words(area, operation.words, color, Face::Label, Align::Centre);
       taken_.push_back(area);
     }
     picture_.item({.area = Rect::around(at, 12).united(area),
-                   .name = deed.full,
-                   .command = "jump " + std::to_string(deed.position)});
+                   .name = operation.full,
+                   .command = "jump " + std::to_string(operation.position)});
   }
 
   // Where the step at the cursor happened, if that was at one party.
@@ -134,18 +134,18 @@ class TrafficArtist {
     for (const Letter& one : traffic_.letters) {
       if (one.came == now_) party = one.to;
     }
-    for (const Deed& one : traffic_.deeds) {
+    for (const TrafficEvent& one : traffic_.operations) {
       if (one.position == now_) party = server::member_address(one.member);
     }
     if (!party) return;
     const Point at(x_of(now_), y_of(*party));
     const double side = 30 * factor_;
-    const bool is_safe = tone_ == story::Tone::Safe;
-    const bool is_lost = tone_ == story::Tone::Lost;
-    picture_.circle(at, side / 2, Ink::SelectedTint, Ink::Accent, 2);
-    picture_.circle(at, side / 2 - 6, is_safe ? Ink::Good : is_lost ? Ink::Bad : Ink::Accent);
+    const bool is_safe = tone_ == narration::Tone::Safe;
+    const bool is_lost = tone_ == narration::Tone::Lost;
+    picture_.circle(at, side / 2, Color::SelectedTint, Color::Accent, 2);
+    picture_.circle(at, side / 2 - 6, is_safe ? Color::Good : is_lost ? Color::Bad : Color::Accent);
     if (is_safe || is_lost) {
-      picture_.icon(is_safe ? Icon::Check : Icon::Cross, at, side * 0.4, Ink::Card, 2);
+      picture_.icon(is_safe ? Icon::Check : Icon::Cross, at, side * 0.4, Color::Card, 2);
     }
     taken_.push_back(Rect::around(at, side / 2));
   }
@@ -153,11 +153,11 @@ class TrafficArtist {
   void draw_legend() {
     double x = 0;
     const auto entry = [&](const std::string& words, Tie tie) {
-      const double width = ruler_.width(words, Face::Label) + 4;
-      picture_.line({x, legend_}, {x + 28, legend_}, ink_of_tie(tie), tie == Tie::None ? 1.4 : 2.4,
-                    tie == Tie::None);
+      const double width = measurer_.width(words, Face::Label) + 4;
+      picture_.line({x, legend_}, {x + 28, legend_}, color_of_tie(tie),
+                    tie == Tie::None ? 1.4 : 2.4, tie == Tie::None);
       picture_.words(Rect(x + 38, legend_ - 10 * factor_, width, 20 * factor_), words,
-                     ink_of_tie(tie), Face::Label);
+                     color_of_tie(tie), Face::Label);
       x += 38 + width + 32;
     };
     entry(text("led to it: {} steps", traffic_.causes), Tie::Cause);
@@ -167,9 +167,9 @@ class TrafficArtist {
 
   const Traffic& traffic_;
   std::size_t now_;
-  story::Tone tone_;
+  narration::Tone tone_;
   Picture picture_;
-  const Ruler& ruler_;
+  const TextMeasurer& measurer_;
   double factor_;
   double left_ = 0;
   double right_ = 0;
@@ -181,16 +181,17 @@ class TrafficArtist {
 
 }  // namespace
 
-Stretch stretch_around(const story::Chronicle& chronicle, std::size_t position, std::size_t told) {
+Stretch stretch_around(const narration::BranchSummary& branch_summary, std::size_t position,
+                       std::size_t told) {
   Stretch out{.from = position, .to = position};
-  for (std::size_t i = 0; i < told * 2 / 3; ++i) out.from = chronicle.stop_before(out.from);
-  for (std::size_t i = 0; i < told - told * 2 / 3; ++i) out.to = chronicle.stop_after(out.to);
+  for (std::size_t i = 0; i < told * 2 / 3; ++i) out.from = branch_summary.stop_before(out.from);
+  for (std::size_t i = 0; i < told - told * 2 / 3; ++i) out.to = branch_summary.stop_after(out.to);
   return out;
 }
 
 Picture draw_traffic(const Traffic& traffic, std::size_t now, const Scene& scene,
-                     story::Tone tone) {
+                     narration::Tone tone) {
   return TrafficArtist(traffic, now, tone, scene).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

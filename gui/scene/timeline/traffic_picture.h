@@ -7,7 +7,7 @@
 #include "sim/narration/branch_summary.h"
 #include "sim/narration/narration.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // A stretch of a branch.
 struct Stretch {
@@ -16,10 +16,11 @@ struct Stretch {
 };
 
 // With so many told steps, two thirds of them before the cursor.
-Stretch stretch_around(const story::Chronicle& chronicle, std::size_t position, std::size_t told);
+Stretch stretch_around(const narration::BranchSummary& branch_summary, std::size_t position,
+                       std::size_t told);
 
 // `tone`: of the step at the cursor.
 Picture draw_traffic(const Traffic& traffic, std::size_t now, const Scene& scene,
-                     story::Tone tone = story::Tone::Neutral);
+                     narration::Tone tone = narration::Tone::Neutral);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -8,7 +8,7 @@
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using auth::AuthStore;
@@ -46,7 +46,7 @@ std::size_t tokens_of(const AuthStore& store, const std::string& user) {
   return out;
 }
 
-void draw_members(const Scene& scene, Sheet& sheet) {
+void draw_members(const Scene& scene, TableLayout& sheet) {
   sheet.head({{"member", 9},
               {"auth", 9},
               {"auth revision", 14, true},
@@ -56,10 +56,10 @@ void draw_members(const Scene& scene, Sheet& sheet) {
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     const auto* run = scene.running(no);
     if (run == nullptr) {
-      sheet.row({{.words = text("n{}", no)}, {.words = "down", .ink = Ink::Bad}});
+      sheet.row({{.words = text("n{}", no)}, {.words = "down", .color = Color::Bad}});
       continue;
     }
-    const auto revision = [](const server::Running& one) { return one.auth.revision(); };
+    const auto revision = [](const server::VolatileState& one) { return one.auth.revision(); };
     sheet.row({{.words = text("n{}", no), .face = Face::Bold},
                {.words = run->auth.enabled() ? "enabled" : "disabled"},
                figure_cell(scene, no, revision),
@@ -70,7 +70,7 @@ void draw_members(const Scene& scene, Sheet& sheet) {
   }
 }
 
-void draw_users(const Scene& scene, const AuthStore& store, Sheet& sheet) {
+void draw_users(const Scene& scene, const AuthStore& store, TableLayout& sheet) {
   const auto* before = scene.running_before(scene.member);
   sheet.head(
       {{"user", 16}, {"roles", 14}, {"tokens", 7, true}, {"may read", 22}, {"may write", 22}});
@@ -92,7 +92,7 @@ void draw_users(const Scene& scene, const AuthStore& store, Sheet& sheet) {
   }
 }
 
-void draw_roles(const Scene& scene, const AuthStore& store, Sheet& sheet) {
+void draw_roles(const Scene& scene, const AuthStore& store, TableLayout& sheet) {
   const auto* before = scene.running_before(scene.member);
   sheet.head({{"role", 16}, {"permissions", 64}});
   for (const auto& [name, role] : store.roles()) {
@@ -109,12 +109,12 @@ void draw_roles(const Scene& scene, const AuthStore& store, Sheet& sheet) {
 }  // namespace
 
 Picture draw_auth(const Scene& scene) {
-  Sheet sheet(scene);
+  TableLayout sheet(scene);
   draw_members(scene, sheet);
   sheet.gap();
   const auto* run = scene.running(scene.member);
   if (run == nullptr) {
-    sheet.line(text("n{} is down: its users stand in its file", scene.member), Ink::Bad,
+    sheet.line(text("n{} is down: its users stand in its file", scene.member), Color::Bad,
                Face::Bold);
   } else if (run->auth.users().empty() && run->auth.roles().empty()) {
     sheet.hint(
@@ -128,9 +128,9 @@ Picture draw_auth(const Scene& scene) {
     sheet.paragraph(
         "What a user may do is what all its roles allow together: ranges that touch "
         "or overlap are one. Every change here moves the auth revision by one.",
-        Ink::Muted, 0);
+        Color::Muted, 0);
   }
   return sheet.finish();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -5,14 +5,14 @@
 #include <utility>
 #include <vector>
 
-#include "sim/invariants/linearization.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/views/views.h"
+#include "sim/invariants/linearization.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using client::Call;
@@ -78,7 +78,7 @@ class ClientsPainter {
   Picture draw() {
     const Metrics& m = scene_.metrics;
     if (scene_.now.clients().empty()) {
-      words("Nobody has called yet. Try: put hello world1", Ink::Muted, Face::Small);
+      words("Nobody has called yet. Try: put hello world1", Color::Muted, Face::Small);
     } else {
       draw_axis();
     }
@@ -88,13 +88,13 @@ class ClientsPainter {
   }
 
  private:
-  void words(const std::string& line, Ink ink, Face face) {
-    y_ += writer_.write({scene_.metrics.gap, y_}, left_ + track_, line, ink, face) + 4;
+  void words(const std::string& line, Color color, Face face) {
+    y_ += writer_.write({scene_.metrics.gap, y_}, left_ + track_, line, color, face) + 4;
   }
 
   // Right of its client's name.
-  void beside(std::uint32_t no, const std::string& line, Ink ink) {
-    const double high = writer_.write({left_, y_ + 2}, track_, line, ink, Face::Small);
+  void beside(std::uint32_t no, const std::string& line, Color color) {
+    const double high = writer_.write({left_, y_ + 2}, track_, line, color, Face::Small);
     picture_.items.back().name = text("c{} {}", no, line);
     y_ += std::max(row_, high + 6);
   }
@@ -104,7 +104,7 @@ class ClientsPainter {
     first_ = last_;
     for (const auto& [no, client] : scene_.now.clients()) {
       for (const Shown& one : newest_calls(*client)) first_ = std::min(first_, one.call->invoked);
-      for (const auto& [ticket, call] : client->guests().calls()) {
+      for (const auto& [ticket, call] : client->external_clients().calls()) {
         first_ = std::min(first_, call.asked);
       }
     }
@@ -118,27 +118,29 @@ class ClientsPainter {
 
   void draw_axis() {
     const Metrics& m = scene_.metrics;
-    picture_.words(Rect(left_, y_, track_ / 2, m.small), time_words(first_), Ink::Muted,
+    picture_.words(Rect(left_, y_, track_ / 2, m.small), time_words(first_), Color::Muted,
                    Face::Small);
-    picture_.words(Rect(left_ + track_ / 2, y_, track_ / 2, m.small), time_words(last_), Ink::Muted,
-                   Face::Small, Align::Right);
+    picture_.words(Rect(left_ + track_ / 2, y_, track_ / 2, m.small), time_words(last_),
+                   Color::Muted, Face::Small, Align::Right);
     y_ += m.small + 4;
-    picture_.line(Point(left_, y_), Point(left_ + track_, y_), Ink::Frame);
+    picture_.line(Point(left_, y_), Point(left_ + track_, y_), Color::Frame);
     y_ += 4;
   }
 
   void draw_client(std::uint32_t no, const Client& client) {
     const Metrics& m = scene_.metrics;
     const Rect name(m.gap, y_, left_ - m.gap, m.line);
-    picture_.words(name, text("c{}", no), Ink::Text, Face::Bold);
+    picture_.words(name, text("c{}", no), Color::Text, Face::Bold);
     picture_.item({.area = name,
                    .name = text("c{}: {} calls, {} watches", no, client.calls().size(),
                                 client.watches().size()),
                    .ref = {.kind = Ref::Kind::Client, .number = no}});
     for (const Shown& one : newest_calls(client)) draw_call(no, one);
     for (const auto& [stream, watch] : client.watches()) draw_watch(no, watch);
-    for (const auto& [ticket, call] : client.guests().calls()) draw_guest(no, ticket, call);
-    for (const auto& [ticket, stream] : client.guests().streams()) draw_stream(no, ticket, stream);
+    for (const auto& [ticket, call] : client.external_clients().calls())
+      draw_external_client(no, ticket, call);
+    for (const auto& [ticket, stream] : client.external_clients().streams())
+      draw_stream(no, ticket, stream);
     y_ += m.gap;
   }
 
@@ -156,15 +158,15 @@ class ClientsPainter {
     const Rect bar(from, y_ + 2, to - from, m.line - 2);
     picture_.add({.kind = Shape::Kind::Round,
                   .at = bar,
-                  .fill = failed ? Ink::RemovedTint : Ink::AddedTint,
-                  .pen = failed ? Ink::Bad : Ink::Frame,
+                  .fill = failed ? Color::RemovedTint : Color::AddedTint,
+                  .pen = failed ? Color::Bad : Color::Frame,
                   .dashed = !call.returned});
     const std::string said = text("{}  \u2192 {}", command_words(call.line), answer_of(call));
     const double wide = 0.9 * m.ch * static_cast<double>(letters(said)) + m.gap;
     const bool fits_right = to + wide < left_ + track_;
     const double x =
         fits_right ? to + m.gap : std::max(left_ + 2, std::min(from + 4, left_ + track_ - wide));
-    picture_.words(Rect(x, y_, left_ + track_ - x, m.line), said, failed ? Ink::Bad : Ink::Text,
+    picture_.words(Rect(x, y_, left_ + track_ - x, m.line), said, failed ? Color::Bad : Color::Text,
                    Face::Small);
     const std::string effect = draw_moment({no, one.number});
     picture_.item({.area = Rect(left_, y_, track_, row_),
@@ -182,37 +184,40 @@ class ClientsPainter {
     if (found == moments_.end()) return {};
     const Metrics& m = scene_.metrics;
     if (!found->second) {
-      picture_.line(Point(left_, y_ + row_ / 2), Point(left_ + track_, y_ + row_ / 2), Ink::Bad, 2);
+      picture_.line(Point(left_, y_ + row_ / 2), Point(left_ + track_, y_ + row_ / 2), Color::Bad,
+                    2);
       return "; no moment between call and return fits the revisions: not linearizable";
     }
-    picture_.circle({x_of(*found->second), y_ + 1 + m.line / 2}, m.line / 6, Ink::Accent,
-                    Ink::Card);
+    picture_.circle({x_of(*found->second), y_ + 1 + m.line / 2}, m.line / 6, Color::Accent,
+                    Color::Card);
     return "; took effect at " + time_words(*found->second);
   }
 
   // A caller from outside: its bar is open, since nothing stays of one that has its answer.
-  void draw_guest(std::uint32_t no, client::Ticket ticket, const client::Guests::Call& call) {
+  void draw_external_client(std::uint32_t no, client::Ticket ticket,
+                            const client::ExternalClients::Call& call) {
     const Metrics& m = scene_.metrics;
     const double from = x_of(call.asked);
     const Rect bar(from, y_ + 2, std::max(x_of(last_) - from, 3.0), m.line - 2);
     picture_.add({.kind = Shape::Kind::Round,
                   .at = bar,
-                  .fill = Ink::AddedTint,
-                  .pen = Ink::Frame,
+                  .fill = Color::AddedTint,
+                  .pen = Color::Frame,
                   .dashed = true});
     const std::string said =
-        text("guest {} n{}: {}, waits", ticket, call.via, story::request_words(call.request));
-    picture_.words(Rect(left_ + m.gap, y_, track_, m.line), said, Ink::Text, Face::Small);
+        text("guest {} n{}: {}, waits", ticket, call.via, narration::request_words(call.request));
+    picture_.words(Rect(left_ + m.gap, y_, track_, m.line), said, Color::Text, Face::Small);
     picture_.item({.area = Rect(left_, y_, track_, row_),
                    .name = text("c{} {}", no, said),
                    .ref = {.kind = Ref::Kind::Client, .number = no}});
     y_ += row_;
   }
 
-  void draw_stream(std::uint32_t no, client::Ticket ticket, const client::Guests::Stream& stream) {
+  void draw_stream(std::uint32_t no, client::Ticket ticket,
+                   const client::ExternalClients::Stream& stream) {
     const std::string line = text("watch of guest {} at n{}: {} responses, {} bytes unread", ticket,
                                   stream.via, stream.responses, stream.unread);
-    beside(no, line, Ink::Text);
+    beside(no, line, Color::Text);
   }
 
   void draw_watch(std::uint32_t no, const Watch& watch) {
@@ -224,7 +229,7 @@ class ClientsPainter {
     const std::string line = text("{} at n{}: {}, {} events, wants {}", watch.name, watch.via,
                                   client::to_text(watch.state), watch.events, wanted);
     const std::string paused = watch.paused ? std::string(", does not read") : std::string();
-    beside(no, line + paused, watch.state == Watch::State::Open ? Ink::Text : Ink::Warn);
+    beside(no, line + paused, watch.state == Watch::State::Open ? Color::Text : Color::Warn);
   }
 
   const Scene& scene_;
@@ -245,4 +250,4 @@ Picture draw_clients(const Scene& scene) {
   return ClientsPainter(scene).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

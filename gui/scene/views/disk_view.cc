@@ -5,11 +5,11 @@
 
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
-#include "gui/scene/queries/disk_rows.h"
 #include "gui/scene/queries/disk_labels.h"
+#include "gui/scene/queries/disk_rows.h"
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::uint32_t kShownPieces = 48;
@@ -87,16 +87,16 @@ class DiskPainter {
     const Metrics& m = scene_.metrics;
     const double top = scene_.visible.top();
     picture_.box(Rect(0, top, std::max(picture_.size.width(), scene_.room.width()), head_),
-                 Ink::Card);
+                 Color::Card);
     Rect line(m.gap, top + 2, at_.right - m.gap, m.line);
-    picture_.words(line, title(), member_.up() ? Ink::Text : Ink::Bad, Face::Bold);
+    picture_.words(line, title(), member_.up() ? Color::Text : Color::Bad, Face::Bold);
     double y = line.bottom() + 2;
     if (can_crash_) {
       draw_choices(y);
       y += kTarget + 4;
     }
     draw_captions(y);
-    picture_.line({0, top + head_ - 1}, {at_.right + m.gap, top + head_ - 1}, Ink::Faint, 1);
+    picture_.line({0, top + head_ - 1}, {at_.right + m.gap, top + head_ - 1}, Color::Faint, 1);
   }
 
   std::string title() const {
@@ -120,7 +120,7 @@ class DiskPainter {
     const Metrics& m = scene_.metrics;
     const std::string lead = "crash now and keep of it:";
     const double wide = m.ch * static_cast<double>(letters(lead)) * 0.95;
-    picture_.words(Rect(m.gap, y, wide, kTarget), lead, Ink::Muted, Face::Small);
+    picture_.words(Rect(m.gap, y, wide, kTarget), lead, Color::Muted, Face::Small);
     double x = m.gap + wide + m.gap;
     x = draw_choice("nothing", "none", x, y);
     draw_choice("everything", "all", x, y);
@@ -129,8 +129,8 @@ class DiskPainter {
   double draw_choice(const std::string& words, const std::string& keep, double x, double y) {
     const Metrics& m = scene_.metrics;
     const Rect at(x, y, m.ch * (static_cast<double>(letters(words)) + 3), kTarget);
-    picture_.round(at, Ink::Card, Ink::Accent, 1.2);
-    picture_.words(at, words, Ink::Accent, Face::Small, Align::Centre);
+    picture_.round(at, Color::Card, Color::Accent, 1.2);
+    picture_.words(at, words, Color::Accent, Face::Small, Align::Centre);
     picture_.item({.area = at,
                    .name = text("crash n{}: {}", scene_.member, words),
                    .command = text("perform crash n{} keep {}", scene_.member, keep)});
@@ -140,7 +140,7 @@ class DiskPainter {
   void draw_captions(double y) {
     const Metrics& m = scene_.metrics;
     const auto caption = [&](double from, double to, const char* words, Align align) {
-      picture_.words(Rect(from, y, to - from, m.small), words, Ink::Muted, Face::Small, align);
+      picture_.words(Rect(from, y, to - from, m.small), words, Color::Muted, Face::Small, align);
     };
     caption(at_.offset, at_.bytes - m.ch, "offset", Align::Right);
     if (at_.wide) caption(at_.bytes, at_.record - m.ch * 2, "bytes", Align::Right);
@@ -182,9 +182,9 @@ class DiskPainter {
     if (change != Change::Same) {
       picture_.box(at, tint(change));
       picture_.words(Rect(at_.glyph, at.top(), scene_.metrics.ch * 2, at.height()), glyph(change),
-                     Ink::Text, Face::Bold);
+                     Color::Text, Face::Bold);
     }
-    if (selected) picture_.box(at, Ink::None, Ink::Accent);
+    if (selected) picture_.box(at, Color::None, Color::Accent);
   }
 
   void draw_file(const DiskRow& row, double y) {
@@ -195,19 +195,19 @@ class DiskPainter {
     const bool named = name_is_durable(disk_, row.path);
     const Ref ref = file_ref(row);
     const Rect at = band(y);
-    picture_.box(at, Ink::Card);
+    picture_.box(at, Color::Card);
     mark(at, change, scene_.selected == ref);
     const std::string size = size_words(file, old);
     const std::string state = file_state(file, named);
     const double side = m.ch * (static_cast<double>(letters(size + state)) + 3);
     picture_.add({.kind = Shape::Kind::Words,
                   .at = Rect(at_.offset, y, at_.right - side - at_.offset, row_),
-                  .pen = Ink::Text,
+                  .pen = Color::Text,
                   .words = row.path,
                   .face = Face::Mono,
                   .cut = Elision::Middle});
     picture_.words(Rect(at.left(), y, at.width() - m.gap, row_), size + "   " + state,
-                   file.synced() && named ? Ink::Muted : Ink::Bad, Face::Small, Align::Right);
+                   file.synced() && named ? Color::Muted : Color::Bad, Face::Small, Align::Right);
     picture_.item({.area = at, .name = text("{}, {}, {}", row.path, size, state), .ref = ref});
   }
 
@@ -228,7 +228,7 @@ class DiskPainter {
     const std::uint32_t pieces = disk_.find_file(row.path)->pieces();
     const std::string lead = text("{} a crash may lose; keep the first", counted(pieces, "piece"));
     const double lead_wide = m.ch * static_cast<double>(letters(lead)) * 0.95;
-    picture_.words(Rect(at_.offset, y, lead_wide, row_), lead, Ink::Bad, Face::Small);
+    picture_.words(Rect(at_.offset, y, lead_wide, row_), lead, Color::Bad, Face::Small);
     const double x = at_.offset + lead_wide + m.gap;
     // All of them where they fit; else the first ones with their numbers.
     const double room = at_.right - x;
@@ -238,13 +238,13 @@ class DiskPainter {
     for (std::uint32_t piece = 1; piece <= shown; ++piece) {
       draw_piece(row, piece, pieces, Rect(x + wide * (piece - 1), y + 2, wide - 2, row_ - 4));
     }
-    if (!all) cell(x + wide * shown, at_.right, y, "\u2026", Ink::Muted);
+    if (!all) cell(x + wide * shown, at_.right, y, "\u2026", Color::Muted);
   }
 
   void draw_piece(const DiskRow& row, std::uint32_t piece, std::uint32_t pieces, const Rect& at) {
-    picture_.add({.kind = Shape::Kind::Box, .at = at, .pen = Ink::Frame, .hatched = true});
+    picture_.add({.kind = Shape::Kind::Box, .at = at, .pen = Color::Frame, .hatched = true});
     if (at.width() > kNarrow + 4) {
-      picture_.words(at, std::to_string(piece), Ink::Text, Face::Small, Align::Centre);
+      picture_.words(at, std::to_string(piece), Color::Text, Face::Small, Align::Centre);
     }
     picture_.item({.area = at,
                    .name = text("crash n{}: of {} the first {} of {} unsynced pieces survive",
@@ -268,18 +268,18 @@ class DiskPainter {
     mark(at, change_of_bytes(before_.find_file(row.path), file, one.offset, bytes),
          scene_.selected == ref);
     const RecordWords words = record_words(one.record, member_.plan());
-    cell(at_.offset, at_.bytes - scene_.metrics.ch, y, std::to_string(one.offset), Ink::Muted,
+    cell(at_.offset, at_.bytes - scene_.metrics.ch, y, std::to_string(one.offset), Color::Muted,
          Align::Right);
     if (at_.wide) {
-      cell(at_.bytes, at_.record - scene_.metrics.ch * 2, y, std::to_string(one.size), Ink::Muted,
+      cell(at_.bytes, at_.record - scene_.metrics.ch * 2, y, std::to_string(one.size), Color::Muted,
            Align::Right);
     }
-    cell(at_.record, at_.term, y, words.type, Ink::Text);
+    cell(at_.record, at_.term, y, words.type, Color::Text);
     draw_term(words, y);
-    cell(at_.index, at_.words - scene_.metrics.ch, y, words.index, Ink::Text, Align::Right);
-    cell(at_.words, at_.chain - scene_.metrics.ch, y, words.says, Ink::Text);
+    cell(at_.index, at_.words - scene_.metrics.ch, y, words.index, Color::Text, Align::Right);
+    cell(at_.words, at_.chain - scene_.metrics.ch, y, words.says, Color::Text);
     cell(at_.chain, at_.state, y, at_.wide ? text("{:08x} \u2713", one.record.crc) : std::string(),
-         Ink::Muted);
+         Color::Muted);
     draw_state(durable, y);
     picture_.item({.area = at,
                    .name = text("offset {}, {} bytes: {} {} {}, CRC {:08x} fits, {}", one.offset,
@@ -288,17 +288,18 @@ class DiskPainter {
                    .ref = ref});
   }
 
-  void cell(double from, double to, double y, const std::string& words, Ink ink,
+  void cell(double from, double to, double y, const std::string& words, Color color,
             Align align = Align::Left) {
-    picture_.words(Rect(from, y, std::max(0.0, to - from), row_), words, ink, Face::Small, align);
+    picture_.words(Rect(from, y, std::max(0.0, to - from), row_), words, color, Face::Small, align);
   }
 
   // Hue means term, as in the Raft logs; the number stands in it.
   void draw_term(const RecordWords& words, double y) {
     if (!words.term) return;
     const Rect at(at_.term, y + 3, scene_.metrics.ch * 3.6, row_ - 6);
-    picture_.box(at, term_ink(*words.term));
-    picture_.words(at, "t" + std::to_string(*words.term), Ink::OnTerm, Face::Small, Align::Centre);
+    picture_.box(at, term_color(*words.term));
+    picture_.words(at, "t" + std::to_string(*words.term), Color::OnTerm, Face::Small,
+                   Align::Centre);
   }
 
   void draw_state(bool durable, double y) {
@@ -306,38 +307,38 @@ class DiskPainter {
     if (!durable) {
       picture_.add({.kind = Shape::Kind::Box,
                     .at = Rect(at.left(), at.top(), scene_.metrics.ch * 2, at.height()),
-                    .pen = Ink::Frame,
+                    .pen = Color::Frame,
                     .hatched = true});
     }
     const double shift = durable ? 0 : scene_.metrics.ch * 2.6;
     picture_.words(at.adjusted(shift, 0, 0, 0), durable ? "\u2713 stays" : "may be lost",
-                   durable ? Ink::Good : Ink::Bad, Face::Small);
+                   durable ? Color::Good : Color::Bad, Face::Small);
   }
 
   void draw_ending(const DiskRow& row, double y) {
     const WalFile& wal = rows_.segments[row.segment];
     const wal::Segment& segment = wal.segment;
     const bool bad = segment.ending == wal::Ending::Torn || segment.ending == wal::Ending::Damaged;
-    if (bad) picture_.box(band(y), Ink::RemovedTint);
-    cell(at_.offset, at_.bytes - scene_.metrics.ch, y, std::to_string(segment.end), Ink::Muted,
+    if (bad) picture_.box(band(y), Color::RemovedTint);
+    cell(at_.offset, at_.bytes - scene_.metrics.ch, y, std::to_string(segment.end), Color::Muted,
          Align::Right);
     const std::string words = ending_words(segment, wal.size);
-    cell(at_.record, at_.right, y, words, bad ? Ink::Bad : Ink::Muted);
+    cell(at_.record, at_.right, y, words, bad ? Color::Bad : Color::Muted);
     picture_.item(
         {.area = band(y), .name = text("offset {}: {}", segment.end, words), .ref = file_ref(row)});
   }
 
   void draw_note(const DiskRow& row, double y, const Note& note) {
-    cell(at_.offset, at_.right, y, note.words, note.bad ? Ink::Bad : Ink::Text);
+    cell(at_.offset, at_.right, y, note.words, note.bad ? Color::Bad : Color::Text);
     picture_.item({.area = band(y), .name = row.path + ": " + note.words, .ref = file_ref(row)});
   }
 
   void draw_lost(const DiskRow& row, double y, const std::string& why) {
     const Rect at = band(y);
     mark(at, Change::Removed, false);
-    picture_.words(Rect(at_.offset, y, at_.right - at_.offset, row_), row.path, Ink::Muted,
+    picture_.words(Rect(at_.offset, y, at_.right - at_.offset, row_), row.path, Color::Muted,
                    Face::Mono);
-    picture_.words(at.adjusted(0, 0, -scene_.metrics.gap, 0), why, Ink::Text, Face::Small,
+    picture_.words(at.adjusted(0, 0, -scene_.metrics.gap, 0), why, Color::Text, Face::Small,
                    Align::Right);
     picture_.item({.area = at, .name = row.path + ": " + why});
   }
@@ -361,4 +362,4 @@ Picture draw_disk(const Scene& scene) {
   return DiskPainter(scene).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -6,7 +6,7 @@
 #include "gui/scene/views/views.h"
 #include "server/program/told.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kExchanges = 12;  // of a member, the newest
@@ -29,12 +29,12 @@ std::string disk_words_of(const server::ProgramState& program) {
   return out.empty() ? "nothing on disk" : out;
 }
 
-void draw_program(const Scene& scene, std::uint32_t no, Sheet& sheet) {
+void draw_program(const Scene& scene, std::uint32_t no, TableLayout& sheet) {
   const server::Member& member = scene.now.member(no);
   const server::ProgramState& program = *member.program();
-  sheet.line(text("n{}", no), Ink::Text, Face::Bold);
+  sheet.line(text("n{}", no), Color::Text, Face::Bold);
   if (!member.up()) {
-    sheet.line(member.panic_text().empty() ? "is down" : member.panic_text(), Ink::Bad);
+    sheet.line(member.panic_text().empty() ? "is down" : member.panic_text(), Color::Bad);
   }
   sheet.hint(disk_words_of(program));
   sheet.head({{"event", 7, true}, {"heard", 34}, {"answered", 60}});
@@ -42,10 +42,10 @@ void draw_program(const Scene& scene, std::uint32_t no, Sheet& sheet) {
   const std::uint64_t before = program.told - count;
   for (std::size_t i = count - std::min(count, kExchanges); i < count; ++i) {
     const bool is_answered = i < program.answers.size();
-    sheet.row({{.words = std::to_string(before + i + 1), .ink = Ink::Muted},
+    sheet.row({{.words = std::to_string(before + i + 1), .color = Color::Muted},
                {.words = event_words(program.events[i])},
                {.words = is_answered ? server::answer_words(program.answers[i]) : "waits",
-                .ink = is_answered ? Ink::Text : Ink::Muted}});
+                .color = is_answered ? Color::Text : Color::Muted}});
   }
   sheet.gap();
 }
@@ -53,7 +53,7 @@ void draw_program(const Scene& scene, std::uint32_t no, Sheet& sheet) {
 }  // namespace
 
 Picture draw_programs(const Scene& scene) {
-  Sheet sheet(scene);
+  TableLayout sheet(scene);
   if (scene.now.config().program.empty()) {
     sheet.hint(
         "These members are etcd's. With `cluster 3 --program \"python3 node.py\"` a program of "
@@ -65,4 +65,4 @@ Picture draw_programs(const Scene& scene) {
   return sheet.finish();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -6,7 +6,7 @@
 #include "gui/scene/views/views.h"
 #include "sim/look_up.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using server::Connection;
@@ -34,16 +34,16 @@ std::optional<FlyingFrame> flying(const sim::InFlight& message) {
 
 // How much of the window is left.
 void draw_window(const Metrics& m, const Connection& connection, const OutStream& stream,
-                 Sheet& sheet) {
+                 TableLayout& sheet) {
   const double full = std::min(m.ch * 30, sheet.room() - 4 * m.gap);
   const auto whole = std::max<double>(1, connection.settings().window);
   const double left = std::clamp(static_cast<double>(stream.window) / whole, 0.0, 1.0);
-  sheet.picture().box(Rect(4 * m.gap, sheet.y(), full, 5), Ink::Faint);
-  sheet.picture().box(Rect(4 * m.gap, sheet.y(), full * left, 5), Ink::Accent);
+  sheet.picture().box(Rect(4 * m.gap, sheet.y(), full, 5), Color::Faint);
+  sheet.picture().box(Rect(4 * m.gap, sheet.y(), full * left, 5), Color::Accent);
 }
 
 void draw_stream(const Scene& scene, std::uint32_t client, const Connection& connection,
-                 std::uint64_t number, const OutStream& stream, Sheet& sheet) {
+                 std::uint64_t number, const OutStream& stream, TableLayout& sheet) {
   const Metrics& m = scene.metrics;
   const auto* found = sim::find_client(scene.now, client);
   const client::Watch* watch = found == nullptr ? nullptr : found->watch_on(number);
@@ -57,25 +57,26 @@ void draw_stream(const Scene& scene, std::uint32_t client, const Connection& con
            stream.window, stream.queued, stream.queue.size());
   const double wide = sheet.room() - 4 * m.gap;
   const Rect at(4 * m.gap, sheet.y(), wide, sheet.writer().height(words, Face::Normal, wide));
-  if (closed) sheet.picture().box(at, Ink::RemovedTint);
-  sheet.skip(sheet.writer().write(at.top_left(), wide, words, closed ? Ink::Bad : Ink::Text));
+  if (closed) sheet.picture().box(at, Color::RemovedTint);
+  sheet.skip(sheet.writer().write(at.top_left(), wide, words, closed ? Color::Bad : Color::Text));
   sheet.picture().items.back().ref = {.kind = Ref::Kind::Client, .number = client};
   draw_window(m, connection, stream, sheet);
   sheet.skip(8);
 }
 
-void draw_frame(const sim::ChannelId& id, const FlyingFrame& frame, const Rect& at, Sheet& sheet) {
+void draw_frame(const sim::ChannelId& id, const FlyingFrame& frame, const Rect& at,
+                TableLayout& sheet) {
   const bool even = frame.stream % 2 == 0;
   sheet.picture().add({.kind = Shape::Kind::Round,
                        .at = at,
-                       .fill = even ? Ink::ChangedTint : Ink::AddedTint,
-                       .pen = Ink::Text,
+                       .fill = even ? Color::ChangedTint : Color::AddedTint,
+                       .pen = Color::Text,
                        .width = frame.last ? 2.5 : 1,
                        .dashed = even});
   sheet.picture().words(
       at,
       text("s{} \u00b7 {}{}", frame.stream, frame.bytes, frame.last ? " \u25a0" : std::string()),
-      Ink::Text, Face::MonoSmall, Align::Centre);
+      Color::Text, Face::MonoSmall, Align::Centre);
   const sim::MessageId message{id.from, id.to, id.channel, frame.number};
   sheet.picture().item(
       {.area = at,
@@ -86,14 +87,14 @@ void draw_frame(const sim::ChannelId& id, const FlyingFrame& frame, const Rect& 
 }
 
 // The frames between member and client, the next to arrive first; a row per stream shows the interleaving.
-void draw_flight(const Scene& scene, std::uint32_t client, Sheet& sheet) {
+void draw_flight(const Scene& scene, std::uint32_t client, TableLayout& sheet) {
   const Metrics& m = scene.metrics;
   const sim::ChannelId id{server::member_address(scene.member), server::client_address(client),
                           server::Channel::Calls};
   const sim::ChannelState* channel = scene.now.network().channels().find(id);
   if (channel == nullptr || channel->queue.empty()) return;
   sheet.picture().words(Rect(3 * m.gap, sheet.y(), sheet.room(), m.line),
-                        "in flight, the next to arrive first:", Ink::Muted, Face::Small);
+                        "in flight, the next to arrive first:", Color::Muted, Face::Small);
   sheet.skip(m.line);
   const double pace = m.ch * 11;
   double x = 4 * m.gap;
@@ -111,41 +112,41 @@ void draw_flight(const Scene& scene, std::uint32_t client, Sheet& sheet) {
 }
 
 void draw_connection(const Scene& scene, std::uint32_t client, const Connection& connection,
-                     Sheet& sheet) {
+                     TableLayout& sheet) {
   const Metrics& m = scene.metrics;
   const double top = sheet.y();
   const std::string words =
       text("c{} \u2192 n{}: connection window {} of 65535, {} frames sent, {} bytes with heads",
            client, scene.member, connection.window(), connection.frames(), connection.bytes());
   sheet.skip(sheet.writer().write({2 * m.gap, sheet.y() + 2}, sheet.room() - 2 * m.gap, words,
-                                  Ink::Text, Face::Bold));
+                                  Color::Text, Face::Bold));
   sheet.picture().items.back().ref = {.kind = Ref::Kind::Client, .number = client};
   sheet.skip(6);
   for (const auto& [number, stream] : connection.streams()) {
     draw_stream(scene, client, connection, number, stream, sheet);
   }
   draw_flight(scene, client, sheet);
-  sheet.picture().round(Rect(m.gap, top, sheet.room(), sheet.y() - top), Ink::None, Ink::Frame);
+  sheet.picture().round(Rect(m.gap, top, sheet.room(), sheet.y() - top), Color::None, Color::Frame);
   sheet.skip(m.gap);
 }
 
 }  // namespace
 
 Picture draw_frames(const Scene& scene) {
-  Sheet sheet(scene, 34);
+  TableLayout sheet(scene, 34);
   const auto* run = scene.running(scene.member);
   if (run == nullptr) {
-    sheet.line(text("n{} is down", scene.member), Ink::Bad, Face::Bold);
+    sheet.line(text("n{} is down", scene.member), Color::Bad, Face::Bold);
     return sheet.finish(sheet.room());
   }
   std::uint64_t streams = 0;
   for (const auto& [client, connection] : run->connections) streams += connection.streams().size();
   sheet.line(text("n{}: connections {}, streams {}, watchers {}", scene.member,
                   run->connections.size(), streams, run->watches.watchers().size()),
-             Ink::Text, Face::Bold);
+             Color::Text, Face::Bold);
   if (run->connections.empty()) {
     sheet.line("A connection is opened by a client's first watch. Try: watch a --window 100",
-               Ink::Muted);
+               Color::Muted);
   }
   for (const auto& [client, connection] : run->connections) {
     draw_connection(scene, client, connection, sheet);
@@ -153,4 +154,4 @@ Picture draw_frames(const Scene& scene) {
   return sheet.finish(sheet.room());
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

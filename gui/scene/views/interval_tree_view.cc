@@ -11,7 +11,7 @@
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using Tree = IntervalTree<watch::NameSet>;
@@ -192,7 +192,7 @@ class TreePainter {
       if (!node.place.parent || (!node.shown && !node.folded)) continue;
       const bool walked = look_at(node.place.order) != nullptr;
       picture_.line(centre(nodes_[*node.place.parent]), centre(node),
-                    walked ? Ink::Accent : Ink::Frame, walked ? 2.5 : 1.2);
+                    walked ? Color::Accent : Color::Frame, walked ? 2.5 : 1.2);
     }
     for (const Node& node : nodes_) {
       Rect at(Point(), size_of(node));
@@ -206,11 +206,11 @@ class TreePainter {
   void draw_folded(const Node& node, const Rect& at) {
     const Metrics& m = scene_.metrics;
     const std::string end = end_words(node.place.largest_end);
-    picture_.round(at, Ink::Page, Ink::Frame, 1);
+    picture_.round(at, Color::Page, Color::Frame, 1);
     picture_.words(Rect(at.left(), at.top() + 1, at.width(), m.line), text("\u25b8 {}", node.below),
-                   Ink::Muted, Face::MonoSmall, Align::Centre);
+                   Color::Muted, Face::MonoSmall, Align::Centre);
     picture_.words(Rect(at.left(), at.top() + m.line, at.width(), m.small), "\u2264" + end,
-                   Ink::Muted, Face::Small, Align::Centre);
+                   Color::Muted, Face::Small, Align::Centre);
     picture_.item(
         {.area = at, .name = text("folded: {} ranges, largest end below {}", node.below, end)});
   }
@@ -219,10 +219,10 @@ class TreePainter {
     const Metrics& m = scene_.metrics;
     const Tree::Look* look = look_at(place.order);
     picture_.round(at,
-                   look == nullptr ? Ink::Card
-                   : look->hit     ? Ink::AddedTint
-                                   : Ink::ChangedTint,
-                   place.red ? Ink::Bad : Ink::Text, place.red ? 1.5 : 2.5);
+                   look == nullptr ? Color::Card
+                   : look->hit     ? Color::AddedTint
+                                   : Color::ChangedTint,
+                   place.red ? Color::Bad : Color::Text, place.red ? 1.5 : 2.5);
     const std::string mark = glyph(change_at(entry));
     const std::string range =
         mark + text("[{}, {})", bytes_words(entry.range.begin, 10), end_words(entry.range.end));
@@ -232,12 +232,12 @@ class TreePainter {
                              : look->hit        ? "; the last event is in it"
                              : look->left_alone ? "; left alone: everything below ends too early"
                                                 : "; looked at, not in it";
-    picture_.words(Rect(at.left() + 3, at.top() + 1, at.width() - 6, m.line), range, Ink::Text,
+    picture_.words(Rect(at.left() + 3, at.top() + 1, at.width() - 6, m.line), range, Color::Text,
                    Face::MonoSmall, Align::Centre);
     picture_.words(Rect(at.left() + 3, at.top() + m.line, at.width() - 6, m.small),
                    text("\u2264{} \u00b7 {} {}", end_words(place.largest_end), entry.value.size(),
                         place.red ? "R" : "B"),
-                   Ink::Muted, Face::Small, Align::Centre);
+                   Color::Muted, Face::Small, Align::Centre);
     picture_.item({.area = at,
                    .name = text("{}, largest end below {}, {}, {}{}", range,
                                 end_words(place.largest_end), count, colour, stab)});
@@ -246,10 +246,10 @@ class TreePainter {
   void draw_head() {
     const Metrics& m = scene_.metrics;
     const Rect band(scene_.visible.left(), scene_.visible.top(), scene_.room.width(), head_);
-    picture_.box(band, Ink::Card);
+    picture_.box(band, Color::Card);
     const Rect first(band.left() + m.gap, band.top(), band.width() - m.gap, m.line);
     if (run_ == nullptr) {
-      picture_.say(first, text("n{} is down", scene_.member), Ink::Bad);
+      picture_.say(first, text("n{} is down", scene_.member), Color::Bad);
       return;
     }
     const watch::MatchCost& cost = run_->watches.match_cost();
@@ -260,22 +260,22 @@ class TreePainter {
     picture_.words(first,
                    text("n{}: {} ranges{}, {}", scene_.member, tree_->size(),
                         folds() ? " (folded)" : std::string(), last),
-                   Ink::Text, Face::Bold);
+                   Color::Text, Face::Bold);
     picture_.words(first.translated(0, m.line),
                    text("nodes looked at so far {}; a scan of all watchers would have asked {}",
                         cost.looked_at, cost.naive_scanned),
-                   Ink::Muted, Face::Small);
+                   Color::Muted, Face::Small);
     if (tree_->empty()) {
       const Rect hint(band.left() + m.gap, band.bottom(), band.width() - m.gap, m.line);
-      picture_.say(hint, "No synced watcher has a range.", Ink::Muted);
+      picture_.say(hint, "No synced watcher has a range.", Color::Muted);
       picture_.say(hint.translated(0, m.line), "Single keys stand in a map. Try: watch a --prefix",
-                   Ink::Muted);
+                   Color::Muted);
     }
   }
 
   const Scene& scene_;
   Picture picture_;
-  const server::Running* run_ = nullptr;
+  const server::VolatileState* run_ = nullptr;
   const Tree* tree_ = nullptr;
   Blob key_;
   const Tree* before_ = nullptr;
@@ -292,4 +292,4 @@ Picture draw_interval_tree(const Scene& scene) {
   return TreePainter(scene).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -7,7 +7,7 @@
 #include "gui/scene/queries/look_up.h"
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using mvcc::Generation;
@@ -42,7 +42,7 @@ class KeyIndexPainter {
     if (store_ == nullptr) {
       const double high = writer_.write(
           {m.gap, m.gap}, wide_head(),
-          text("n{} is down: its index is memory, and lost", scene_.member), Ink::Muted);
+          text("n{} is down: its index is memory, and lost", scene_.member), Color::Muted);
       picture_.size = Size(wide_head(), high + 2 * m.gap);
       return std::move(picture_);
     }
@@ -56,7 +56,7 @@ class KeyIndexPainter {
     }
     if (keys.empty()) {
       picture_.words(Rect(m.gap, head_, scene_.room.width() - m.gap, m.line),
-                     "No key yet. A client puts one: C", Ink::Muted);
+                     "No key yet. A client puts one: C", Color::Muted);
     }
     draw_head();
     return std::move(picture_);
@@ -76,15 +76,15 @@ class KeyIndexPainter {
     const Metrics& m = scene_.metrics;
     const Rect band(scene_.visible.left(), scene_.visible.top(),
                     std::max(scene_.visible.width(), scene_.room.width()), head_);
-    picture_.box(band, Ink::Card);
+    picture_.box(band, Color::Card);
     std::size_t revisions = 0;
     for (const auto& [key, index] : store_->index().keys()) revisions += index.revision_count();
     picture_.words(Rect(band.left() + m.gap, band.top(), band.width(), m.line),
                    text("n{}: {} keys, {} revisions in their histories", scene_.member,
                         store_->index().size(), revisions),
-                   Ink::Text, Face::Bold);
+                   Color::Text, Face::Bold);
     writer_.write({band.left() + m.gap, band.top() + m.line + 2}, wide_head(), meaning(),
-                  Ink::Muted, Face::Small);
+                  Color::Muted, Face::Small);
   }
 
   void draw_key(const Blob& key, const KeyIndex& index, double y) {
@@ -94,9 +94,9 @@ class KeyIndexPainter {
     const Change change = change_of(old, &index);
     const Rect name(m.gap, y + 2, left_ - 2 * m.gap, m.line);
     if (change != Change::Same) picture_.box(name, tint(change));
-    picture_.words(name, with_glyph(change, bytes_words(key, 16)), Ink::Text, Face::Mono);
+    picture_.words(name, with_glyph(change, bytes_words(key, 16)), Color::Text, Face::Mono);
     picture_.words(Rect(m.gap, y + 2 + m.line, left_ - 2 * m.gap, m.small),
-                   text("changed at {}", revision_words(index.modified())), Ink::Muted,
+                   text("changed at {}", revision_words(index.modified())), Color::Muted,
                    Face::Small);
     double x = left_;
     const auto& generations = index.generations();
@@ -117,8 +117,8 @@ class KeyIndexPainter {
     const Metrics& m = scene_.metrics;
     if (generation.empty()) {
       const Rect box(at.x(), at.y() + 2, cell_, row_ - 6);
-      picture_.add({.kind = Shape::Kind::Round, .at = box, .pen = Ink::Frame, .dashed = true});
-      picture_.words(box, "\u2205", Ink::Muted, Face::Small, Align::Centre);
+      picture_.add({.kind = Shape::Kind::Round, .at = box, .pen = Color::Frame, .dashed = true});
+      picture_.words(box, "\u2205", Color::Muted, Face::Small, Align::Centre);
       picture_.item(
           {.area = box,
            .name = bytes_words(key) + ": " + "an empty generation: the key does not exist now"});
@@ -127,9 +127,9 @@ class KeyIndexPainter {
     const double width =
         std::max(cell_ * static_cast<double>(generation.revisions.size()), m.ch * 20);
     const Rect box(at.x(), at.y() + 2, width, row_ - 6);
-    picture_.round(box, Ink::Card, Ink::Text, last ? 2 : 1);
+    picture_.round(box, Color::Card, Color::Text, last ? 2 : 1);
     picture_.words(Rect(box.left() + 4, box.top() + m.line, box.width() - 8, m.small),
-                   life(generation), Ink::Muted, Face::Small);
+                   life(generation), Color::Muted, Face::Small);
     double x = box.left() + 3;
     std::size_t place = 0;
     for (const mvcc::Revision& revision : generation.revisions) {
@@ -145,7 +145,7 @@ class KeyIndexPainter {
     if (!at.intersects(scene_.visible)) return;
     const std::int64_t compacted = store_->compact_revision();
     picture_.words(at, revision_words(revision) + (tombstone ? " \u2715" : std::string()),
-                   revision.main <= compacted ? Ink::Muted : Ink::Text, Face::MonoSmall);
+                   revision.main <= compacted ? Color::Muted : Color::Text, Face::MonoSmall);
     picture_.item({.area = at,
                    .name = text("{} at revision {}, {}", bytes_words(key), revision_words(revision),
                                 tombstone ? "deleted" : "put"),
@@ -168,4 +168,4 @@ Picture draw_key_index(const Scene& scene) {
   return KeyIndexPainter(scene).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

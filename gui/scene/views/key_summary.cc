@@ -7,7 +7,7 @@
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/queries/describe.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kNamedWatchers = 6;
@@ -55,7 +55,7 @@ std::string lives_words(const mvcc::KeyIndex& index) {
   return joined(out, "; ");
 }
 
-std::string watchers_words(const server::Running& run, const Blob& key) {
+std::string watchers_words(const server::VolatileState& run, const Blob& key) {
   std::vector<std::string> named;
   std::size_t count = 0;
   for (const auto& [who, watcher] : run.watches.watchers()) {
@@ -89,19 +89,19 @@ double draw_key_facts(const Scene& scene, Picture& picture, double top) {
   Writer writer(picture, scene.metrics);
   double names = 0;
   for (const auto& [name, value] : rows) {
-    names = std::max(names, writer.ruler().width(name, Face::LabelStrong));
+    names = std::max(names, writer.measurer().width(name, Face::LabelStrong));
   }
   const double left = 14 * scale;
   const double beside = left + names + 16 * scale;
   const double wide = std::max(scene.room.width() - beside - left, 160 * scale);
   double y = top;
   for (const auto& [name, value] : rows) {
-    picture.words(Rect(left, y, names + 2, scene.metrics.line), name, Ink::Muted,
+    picture.words(Rect(left, y, names + 2, scene.metrics.line), name, Color::Muted,
                   Face::LabelStrong);
-    y += writer.write({beside, y}, wide, value, Ink::Text, Face::Label) + 8 * scale;
+    y += writer.write({beside, y}, wide, value, Color::Text, Face::Label) + 8 * scale;
     picture.items.back().name = name + ": " + value;
   }
   return y;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

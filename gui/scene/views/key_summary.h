@@ -4,9 +4,9 @@
 
 #include "gui/scene/base/scene.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Of the chosen key, else the first, from `top` down; returns where it ends.
 double draw_key_facts(const Scene& scene, Picture& picture, double top);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

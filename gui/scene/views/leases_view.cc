@@ -7,7 +7,7 @@
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using lease::Lease;
@@ -56,7 +56,7 @@ std::vector<std::pair<LeaseId, const Lease*>> by_expiry(const Lessor& lessor) {
   return out;
 }
 
-void draw_rows(const Scene& scene, const server::Running& run, Sheet& sheet) {
+void draw_rows(const Scene& scene, const server::VolatileState& run, TableLayout& sheet) {
   sheet.head({{"lease", 26},
               {"granted", 9, true},
               {"left", 20, true},
@@ -70,9 +70,9 @@ void draw_rows(const Scene& scene, const server::Running& run, Sheet& sheet) {
     const bool over = lease->expiry && *lease->expiry <= now;
     sheet.row({name_cell(text("{:x}", id.value()), change_of(old, lease)),
                {.words = text("{} s", lease->ttl)},
-               {.words = left_words(*lease, now), .ink = over ? Ink::Bad : Ink::Text},
+               {.words = left_words(*lease, now), .color = over ? Color::Bad : Color::Text},
                {.words = bar_words(share_left(*lease, now)),
-                .ink = over ? Ink::Bad : Ink::Accent,
+                .color = over ? Color::Bad : Color::Accent,
                 .face = Face::MonoSmall},
                {.words = lease->remaining == 0 ? "-" : text("{} s", lease->remaining)},
                {.words = keys_words(*lease), .face = Face::Mono}});
@@ -82,17 +82,17 @@ void draw_rows(const Scene& scene, const server::Running& run, Sheet& sheet) {
 }  // namespace
 
 Picture draw_leases(const Scene& scene) {
-  Sheet sheet(scene);
+  TableLayout sheet(scene);
   const auto* run = scene.running(scene.member);
   if (run == nullptr) {
-    sheet.line(text("n{} is down: its leases stand in its file", scene.member), Ink::Bad,
+    sheet.line(text("n{} is down: its leases stand in its file", scene.member), Color::Bad,
                Face::Bold);
   } else {
     const std::string who = run->lessor.is_primary()
                                 ? "is the primary lessor: what ends here is revoked for all"
                                 : "is not the primary: nothing ends here by itself";
-    sheet.line(text("n{} {}. {} leases", scene.member, who, run->lessor.leases().size()), Ink::Text,
-               Face::Bold);
+    sheet.line(text("n{} {}. {} leases", scene.member, who, run->lessor.leases().size()),
+               Color::Text, Face::Bold);
     if (run->lessor.leases().empty()) {
       sheet.hint("No lease yet. Try: lease grant 30, then put k v --lease=ID");
     } else {
@@ -102,4 +102,4 @@ Picture draw_leases(const Scene& scene) {
   return sheet.finish();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -4,31 +4,33 @@
 #include <array>
 
 #include "base/text.h"
-#include "sim/invariants/member_invariants.h"
 #include "gui/scene/base/table_layout.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/views/views.h"
+#include "sim/invariants/member_invariants.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
-using server::Running;
+using server::VolatileState;
 
 struct Figure {
   const char* title;
-  std::uint64_t (*of)(const Running& run);
+  std::uint64_t (*of)(const VolatileState& run);
 };
 
 constexpr std::array<Figure, 7> kFigures{{
-    {"term", [](const Running& run) { return run.raft.term().value(); }},
-    {"raft index", [](const Running& run) { return run.raft.log().committed().value(); }},
-    {"applied", [](const Running& run) { return run.applied.value(); }},
+    {"term", [](const VolatileState& run) { return run.raft.term().value(); }},
+    {"raft index", [](const VolatileState& run) { return run.raft.log().committed().value(); }},
+    {"applied", [](const VolatileState& run) { return run.applied.value(); }},
     {"revision",
-     [](const Running& run) { return static_cast<std::uint64_t>(run.store.current_revision()); }},
+     [](const VolatileState& run) {
+       return static_cast<std::uint64_t>(run.store.current_revision());
+     }},
     {"keys", key_count},
-    {"auth rev", [](const Running& run) { return run.auth.revision(); }},
-    {"db bytes", [](const Running& run) { return std::uint64_t{run.backend.size()}; }},
+    {"auth rev", [](const VolatileState& run) { return run.auth.revision(); }},
+    {"db bytes", [](const VolatileState& run) { return std::uint64_t{run.backend.size()}; }},
 }};
 
 bool hashes_differ(const Scene& scene) {
@@ -42,19 +44,19 @@ bool hashes_differ(const Scene& scene) {
 }
 
 std::string role_of(const server::Member& member) {
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   const bool follows = run.raft.role() == raft::RoleName::Follower;
   return follows && run.membership.is_learner(member.id()) ? "learner" : role_words(member);
 }
 
-std::string alarm_words(const Running& run) {
+std::string alarm_words(const VolatileState& run) {
   std::vector<std::string> out;
   for (const auto& alarm : run.alarms.list(rpc::AlarmType::None))
     out.push_back(server::to_text(alarm));
   return joined(out, "; ");
 }
 
-std::vector<Cell> cells_of(const Scene& scene, std::uint32_t no, const Running& run) {
+std::vector<Cell> cells_of(const Scene& scene, std::uint32_t no, const VolatileState& run) {
   const NodeId id = scene.now.member(no).id();
   const std::uint32_t leader = scene.now.number_of(run.raft.leader());
   std::vector<Cell> out{{.words = text("n{}", no), .face = Face::Bold},
@@ -64,10 +66,10 @@ std::vector<Cell> cells_of(const Scene& scene, std::uint32_t no, const Running& 
   const std::string badge = no <= scene.badges.size() ? scene.badges[no - 1] : std::string();
   const bool odd = hashes_differ(scene);
   out.push_back({.words = odd ? "\u2260 " + badge : badge,
-                 .ink = odd ? Ink::Bad : Ink::Text,
+                 .color = odd ? Color::Bad : Color::Text,
                  .face = Face::Mono});
   out.push_back({.words = text("{:x}", id.value()), .face = Face::Mono});
-  out.push_back({.words = alarm_words(run), .ink = Ink::Warn});
+  out.push_back({.words = alarm_words(run), .color = Color::Warn});
   return out;
 }
 
@@ -79,7 +81,7 @@ std::string down_words(const server::Member& member) {
 }  // namespace
 
 Picture draw_members_table(const Scene& scene, const Series& series) {
-  Sheet sheet(scene);
+  TableLayout sheet(scene);
   std::vector<Column> columns{{"n", 4}, {"role", 9}, {"leader", 6}};
   for (const Figure& figure : kFigures) columns.push_back({figure.title, 8, true});
   columns.push_back({"hash", 8});
@@ -87,7 +89,7 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
   columns.push_back({"alarms", 24});
   sheet.head(std::move(columns));
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-    const Running* run = scene.running(no);
+    const VolatileState* run = scene.running(no);
     const Ref ref{.kind = Ref::Kind::Member, .member = no};
     if (run != nullptr) {
       sheet.row(cells_of(scene, no, *run), {.ref = ref});
@@ -95,7 +97,7 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
     }
     sheet.row({{.words = text("n{}", no), .face = Face::Bold},
                {.words = down_words(scene.now.member(no)),
-                .ink = checks::was_removed(scene.now.member(no)) ? Ink::Muted : Ink::Bad}},
+                .color = checks::was_removed(scene.now.member(no)) ? Color::Muted : Color::Bad}},
               {.ref = ref});
   }
   sheet.gap();
@@ -103,7 +105,7 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
       "\u2260: the members do not have the same. Indexes and revisions differ while a "
       "write is on its way; at equal applied indexes all else must be equal.");
   sheet.gap();
-  sheet.line("Sampled each " + time_words(series.distance), Ink::Text, Face::Bold);
+  sheet.line("Sampled each " + time_words(series.distance), Color::Text, Face::Bold);
   sheet.hint("Tolerance " + std::to_string(kTolerance) + ": a greater difference counts; in " +
              std::to_string(kAlertAfter) +
              " samples in a row it is an alert. A double click goes there.");
@@ -113,4 +115,4 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
   return picture;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

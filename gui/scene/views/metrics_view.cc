@@ -7,7 +7,7 @@
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 struct Strip {
@@ -22,7 +22,8 @@ constexpr std::array<Strip, 3> kStrips{{
 }};
 
 // Members by colour; each is named beside the strip, and every sample in words.
-constexpr std::array kMemberInks{Ink::Accent, Ink::Good, Ink::Warn, Ink::Text, Ink::Muted};
+constexpr std::array kMemberColors{Color::Accent, Color::Good, Color::Warn, Color::Text,
+                                   Color::Muted};
 
 std::string value_words(const Sample& sample, std::uint64_t Figures::* figure) {
   std::vector<std::string> out;
@@ -65,8 +66,8 @@ class SeriesPainter {
     }
     picture_.words(Rect(m.gap, y_, left_ - 2 * m.gap, m.line), strip.title);
     picture_.words(Rect(left_ + wide_ + m.gap, y_, 12 * m.ch, m.small),
-                   "most " + std::to_string(most), Ink::Muted, Face::Small);
-    picture_.box(Rect(left_, y_, wide_, high_), Ink::Card, Ink::Frame);
+                   "most " + std::to_string(most), Color::Muted, Face::Small);
+    picture_.box(Rect(left_, y_, wide_, high_), Color::Card, Color::Frame);
     draw_differences(strip);
     const double scale = (high_ - 6) / static_cast<double>(std::max<std::uint64_t>(most, 1));
     const std::size_t members = series_.samples.back().members.size();
@@ -81,9 +82,10 @@ class SeriesPainter {
       const Sample& sample = series_.samples[i];
       const std::uint64_t apart = spread(sample, strip.figure);
       const Rect at(x_of(i), y_ + 1, step(), high_ - 2);
-      if (apart > 0) picture_.box(at, apart > kTolerance ? Ink::RemovedTint : Ink::ChangedTint);
+      if (apart > 0) picture_.box(at, apart > kTolerance ? Color::RemovedTint : Color::ChangedTint);
       if (alarmed[i]) {
-        picture_.line(at.bottom_left() + Point(0, 3), at.bottom_right() + Point(0, 3), Ink::Bad, 3);
+        picture_.line(at.bottom_left() + Point(0, 3), at.bottom_right() + Point(0, 3), Color::Bad,
+                      3);
       }
       const std::string state = alarmed[i]           ? "alert"
                                 : apart > kTolerance ? "above the tolerance"
@@ -99,7 +101,7 @@ class SeriesPainter {
 
   // A step a sample; a gap while the member is down. Members are set off by a little, so that equal ones stay visible.
   void draw_member(const Strip& strip, std::size_t no, double scale) {
-    const Ink ink = kMemberInks.at(no % kMemberInks.size());
+    const Color color = kMemberColors.at(no % kMemberColors.size());
     const double offset = 1.5 * static_cast<double>(no);
     double last = 0;
     bool was_up = false;
@@ -111,22 +113,22 @@ class SeriesPainter {
       }
       const auto value = static_cast<double>((*members[no]).*strip.figure);
       const double y = y_ + high_ - 3 - value * scale - offset;
-      if (was_up && last != y) picture_.line({x_of(i), last}, {x_of(i), y}, ink, 2);
-      picture_.line({x_of(i), y}, {x_of(i) + step(), y}, ink, 2);
+      if (was_up && last != y) picture_.line({x_of(i), last}, {x_of(i), y}, color, 2);
+      picture_.line({x_of(i), y}, {x_of(i) + step(), y}, color, 2);
       last = y;
       was_up = true;
     }
     if (!was_up) return;
     const Metrics& m = scene_.metrics;
     const double x = left_ + wide_ + m.gap + static_cast<double>(no) * 4 * m.ch;
-    picture_.words(Rect(x, y_ + m.line, 4 * m.ch, m.line), text("n{}", no + 1), ink, Face::Small);
+    picture_.words(Rect(x, y_ + m.line, 4 * m.ch, m.line), text("n{}", no + 1), color, Face::Small);
   }
 
   void draw_times() {
     const Metrics& m = scene_.metrics;
     const Rect at(left_, y_ - m.gap + 2, wide_, m.small);
-    picture_.words(at, time_words(series_.samples.front().at), Ink::Muted, Face::Small);
-    picture_.words(at, time_words(series_.samples.back().at), Ink::Muted, Face::Small,
+    picture_.words(at, time_words(series_.samples.front().at), Color::Muted, Face::Small);
+    picture_.words(at, time_words(series_.samples.back().at), Color::Muted, Face::Small,
                    Align::Right);
     y_ += m.small;
   }
@@ -146,4 +148,4 @@ void draw_series(const Scene& scene, const Series& series, Picture& picture, dou
   if (!series.samples.empty()) SeriesPainter(scene, series, picture, top).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -10,7 +10,7 @@
 #include "gui/scene/views/views.h"
 #include "server/context.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using backend::PageId;
@@ -65,7 +65,7 @@ class PagePainter {
   Picture draw() {
     if (file_ == nullptr) {
       picture_.words(Rect(scene_.metrics.gap, 0, 400, scene_.metrics.line * 2),
-                     text("n{} has no store yet", scene_.member), Ink::Muted);
+                     text("n{} has no store yet", scene_.member), Color::Muted);
       return std::move(picture_);
     }
     draw_map();
@@ -115,21 +115,21 @@ class PagePainter {
     const Metrics& m = scene_.metrics;
     const double top = scene_.visible.top();
     const double wide = std::max(picture_.size.width(), scene_.room.width());
-    picture_.box(Rect(0, top, wide, head_), Ink::Card);
-    picture_.words(Rect(m.gap, top + 2, wide - m.gap, m.line), title(), Ink::Text, Face::Bold);
+    picture_.box(Rect(0, top, wide, head_), Color::Card);
+    picture_.words(Rect(m.gap, top + 2, wide - m.gap, m.line), title(), Color::Text, Face::Bold);
     for (std::uint64_t meta = 0; meta < 2; ++meta) {
       draw_meta(meta, top + 4 + m.line + row_ * static_cast<double>(meta));
     }
     const double y = top + head_ - m.small - 3;
-    picture_.words(Rect(m.gap, y, map_left_ - m.gap, m.small), batch_words(), Ink::Muted,
+    picture_.words(Rect(m.gap, y, map_left_ - m.gap, m.small), batch_words(), Color::Muted,
                    Face::Small);
     picture_.words(Rect(map_left_, y, wide - map_left_, m.small),
-                   "every page; bar: how full, hatched: not synced", Ink::Muted, Face::Small);
+                   "every page; bar: how full, hatched: not synced", Color::Muted, Face::Small);
     if (!says_.empty()) {
-      picture_.say(Rect(m.gap, y - m.small - 2, wide - m.gap, m.small), says_, Ink::Text,
+      picture_.say(Rect(m.gap, y - m.small - 2, wide - m.gap, m.small), says_, Color::Text,
                    Face::Small);
     }
-    picture_.line({0, top + head_ - 1}, {wide, top + head_ - 1}, Ink::Faint, 1);
+    picture_.line({0, top + head_ - 1}, {wide, top + head_ - 1}, Color::Faint, 1);
   }
 
   std::string title() const {
@@ -157,14 +157,14 @@ class PagePainter {
     const Change change = change_at(PageId(id), PageKind::Meta);
     picture_.add({.kind = Shape::Kind::Box,
                   .at = at,
-                  .fill = change == Change::Same ? Ink::Card : tint(change),
-                  .pen = scene_.selected == ref ? Ink::Accent : Ink::Frame,
+                  .fill = change == Change::Same ? Color::Card : tint(change),
+                  .pen = scene_.selected == ref ? Color::Accent : Color::Frame,
                   .width = in_force ? 2.0 : 1.0,
                   .dashed = !in_force});
     const bool lost = !is_synced(id);
     const std::string words = meta_line(id, in_force, lost);
     if (lost) hatch(Rect(at.right() - m.ch * 3, at.top() + 1, m.ch * 3, at.height() - 1));
-    picture_.words(at.adjusted(m.gap, 0, -m.ch * 3, 0), words, meta ? Ink::Text : Ink::Bad,
+    picture_.words(at.adjusted(m.gap, 0, -m.ch * 3, 0), words, meta ? Color::Text : Color::Bad,
                    in_force ? Face::Bold : Face::Normal);
     picture_.item({.area = at, .name = words, .ref = ref});
   }
@@ -197,7 +197,7 @@ class PagePainter {
     line += pages_.tree.size();
     if (batch_.empty()) return;
     picture_.words(Rect(scene_.metrics.gap, y_of(line), map_left_, row_),
-                   "open batch, not in the file yet", Ink::Muted, Face::Small);
+                   "open batch, not in the file yet", Color::Muted, Face::Small);
     ++line;
     for (const BatchRow& row : batch_) draw_batch_row(row, y_of(line++));
   }
@@ -210,8 +210,8 @@ class PagePainter {
 
   void draw_fault(const backend::Fault& fault, double y) {
     const Rect at = left_band(y);
-    picture_.box(at, Ink::RemovedTint);
-    picture_.words(at.adjusted(4, 0, 0, 0), fault.text, Ink::Bad, Face::Small);
+    picture_.box(at, Color::RemovedTint);
+    picture_.words(at.adjusted(4, 0, 0, 0), fault.text, Color::Bad, Face::Small);
     picture_.item(
         {.area = at, .name = "fault: " + fault.text, .ref = page_ref(fault.page.value())});
   }
@@ -227,15 +227,15 @@ class PagePainter {
     const Ref ref = page_ref(row.page.value());
     const bool page = row.kind == TreeRow::Kind::Branch || row.kind == TreeRow::Kind::Leaf;
     const Change change = page ? change_at(row.page, kind_at(row.page)) : Change::Same;
-    if (bucket) picture_.box(at, Ink::Card);
+    if (bucket) picture_.box(at, Color::Card);
     if (change != Change::Same) picture_.box(at, tint(change));
-    if (page && scene_.selected == ref) picture_.box(at, Ink::None, Ink::Accent);
+    if (page && scene_.selected == ref) picture_.box(at, Color::None, Color::Accent);
     const double indent = m.ch * (bucket ? 0.6 : 0.6 + 1.6 * row.depth);
     const std::string words = tree_row_words(pages_, row);
     picture_.words(at.adjusted(indent, 0, 0, 0), with_glyph(change, words),
-                   bucket || page ? Ink::Text : Ink::Muted, bucket ? Face::Bold : Face::Small);
+                   bucket || page ? Color::Text : Color::Muted, bucket ? Face::Bold : Face::Small);
     if (bucket) {
-      picture_.words(at.adjusted(0, 0, -4, 0), bucket_words(row), Ink::Muted, Face::Small,
+      picture_.words(at.adjusted(0, 0, -4, 0), bucket_words(row), Color::Muted, Face::Small,
                      Align::Right);
     }
     picture_.item(
@@ -245,10 +245,10 @@ class PagePainter {
   void draw_batch_row(const BatchRow& row, double y) {
     if (y > scene_.visible.bottom() || y + row_ < scene_.visible.top()) return;
     const Rect at = left_band(y);
-    picture_.add({.kind = Shape::Kind::Box, .at = at, .pen = Ink::Frame, .dashed = true});
+    picture_.add({.kind = Shape::Kind::Box, .at = at, .pen = Color::Frame, .dashed = true});
     const std::string words =
         text("{} {} {}  {}", row.erases ? "\u2715" : "+", row.bucket, row.key, row.says);
-    picture_.words(at.adjusted(4, 0, -4, 0), words, Ink::Text, Face::Small);
+    picture_.words(at.adjusted(4, 0, -4, 0), words, Color::Text, Face::Small);
     picture_.item(
         {.area = at, .name = text("open batch {} {}", row.erases ? "erases" : "puts", words)});
   }
@@ -281,15 +281,16 @@ class PagePainter {
     const bool synced = is_synced(id);
     const Change change = change_at(info.id, info.kind);
     const Ref ref = page_ref(id);
-    Ink fill = free ? Ink::Page : Ink::Card;
+    Color fill = free ? Color::Page : Color::Card;
     if (change != Change::Same) fill = tint(change);
     picture_.box(at, fill);
     draw_fill(info, at);
-    picture_.add({.kind = Shape::Kind::Box,
-                  .at = at,
-                  .pen = scene_.selected == ref ? Ink::Accent : (free ? Ink::Faint : Ink::Frame),
-                  .width = scene_.selected == ref ? 2.5 : 1.0,
-                  .dashed = free});
+    picture_.add(
+        {.kind = Shape::Kind::Box,
+         .at = at,
+         .pen = scene_.selected == ref ? Color::Accent : (free ? Color::Faint : Color::Frame),
+         .width = scene_.selected == ref ? 2.5 : 1.0,
+         .dashed = free});
     if (!synced)
       hatch(Rect(at.right() - at.width() / 3, at.top() + 1, at.width() / 3, at.height() - 1));
     if (!tiny_) draw_cell_words(info, at, change);
@@ -305,13 +306,13 @@ class PagePainter {
     if (tiny_) {
       const double high = (at.height() - 2) * share;
       picture_.box(Rect(at.left() + 1, at.bottom() - high, at.width() - 1, high),
-                   info.kind == PageKind::Leaf ? Ink::Frame : Ink::Text);
+                   info.kind == PageKind::Leaf ? Color::Frame : Color::Text);
       return;
     }
     if (!tree) return;
     const double wide = at.width() - 6;
-    picture_.box(Rect(at.left() + 3, at.bottom() - 6, wide, 4), Ink::Faint);
-    picture_.box(Rect(at.left() + 3, at.bottom() - 6, wide * share, 4), Ink::Muted);
+    picture_.box(Rect(at.left() + 3, at.bottom() - 6, wide, 4), Color::Faint);
+    picture_.box(Rect(at.left() + 3, at.bottom() - 6, wide * share, 4), Color::Muted);
   }
 
   void draw_cell_words(const PageInfo& info, const Rect& at, Change change) {
@@ -319,9 +320,9 @@ class PagePainter {
     const bool free = info.kind == PageKind::Free;
     const Rect top(at.left() + 3, at.top() + 1, at.width() - 6, m.small);
     picture_.words(top, with_glyph(change, std::to_string(info.id.value())),
-                   free ? Ink::Muted : Ink::Text, Face::Small);
+                   free ? Color::Muted : Color::Text, Face::Small);
     picture_.words(Rect(top.left(), top.bottom(), top.width(), m.small), word_of(info.kind),
-                   free ? Ink::Muted : Ink::Text, Face::Small);
+                   free ? Color::Muted : Color::Text, Face::Small);
   }
 
   std::string cell_name(const PageInfo& info, bool synced) const {
@@ -385,4 +386,4 @@ Picture draw_pages(const Scene& scene) {
   return PagePainter(scene).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

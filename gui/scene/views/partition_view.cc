@@ -3,7 +3,7 @@
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 struct Grid {
@@ -20,7 +20,7 @@ void draw_cell(Picture& picture, const Scene& scene, const Grid& grid, std::uint
                std::uint32_t to) {
   const Rect at = grid.cell(from, to);
   if (from == to) {
-    picture.box(at, Ink::Faint);
+    picture.box(at, Color::Faint);
     return;
   }
   const auto cut_in = [&](const sim::World& world) {
@@ -30,15 +30,15 @@ void draw_cell(Picture& picture, const Scene& scene, const Grid& grid, std::uint
   const bool changed = cut != cut_in(scene.before);
   picture.add({.kind = Shape::Kind::Round,
                .at = at,
-               .fill = cut ? Ink::RemovedTint : Ink::Card,
-               .pen = changed ? Ink::Text : Ink::Frame,
+               .fill = cut ? Color::RemovedTint : Color::Card,
+               .pen = changed ? Color::Text : Color::Frame,
                .width = changed ? 2.2 : 1.2,
                .dashed = cut});
   picture.words(
       at,
       (changed ? "~ " : std::string()) +
           (cut ? (at.width() > scene.metrics.ch * 5 ? "\u2715 cut" : "\u2715") : "\u2713"),
-      Ink::Text, Face::Small, Align::Centre);
+      Color::Text, Face::Small, Align::Centre);
   const std::string link = text("n{}->n{}", from, to);
   picture.item({.area = at,
                 .name = link + (cut ? " is cut; press to mend it" : " is open; press to cut it"),
@@ -68,15 +68,15 @@ Picture draw_partition(const Scene& scene) {
     const Rect row = grid.cell(no, 1);
     const Rect column = grid.cell(1, no);
     picture.words(Rect(0, row.top(), grid.left - m.gap, row.height()), "n" + std::to_string(no),
-                  Ink::Text, Face::Bold, Align::Right);
+                  Color::Text, Face::Bold, Align::Right);
     picture.words(Rect(column.left(), 0, column.width(), grid.top), "n" + std::to_string(no),
-                  Ink::Text, Face::Bold, Align::Centre);
+                  Color::Text, Face::Bold, Align::Centre);
   }
   for (std::uint32_t from = 1; from <= count; ++from) {
     for (std::uint32_t to = 1; to <= count; ++to) draw_cell(picture, scene, grid, from, to);
   }
-  writer.write({m.gap, below}, wide, hint, Ink::Muted, Face::Small);
+  writer.write({m.gap, below}, wide, hint, Color::Muted, Face::Small);
   return picture;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -7,7 +7,7 @@
 
 #include "gui/scene/base/icon.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Members that are etcd have more to look into than those that are somebody's program.
 enum class Inside : std::uint8_t { All, Etcd, Program };
@@ -35,4 +35,4 @@ inline constexpr std::array kInside{
     InsideRow{"All panels", Icon::Panels, ""},
 };
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -1,16 +1,16 @@
 // Raft logs side by side: rows are indexes, columns are members; below, what the leader knows of the others.
 #include <algorithm>
 
-#include "script/console/show/world_terms.h"
+#include "gui/scene/actions/log_tail.h"
 #include "gui/scene/base/text_measurer.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/queries/look_up.h"
-#include "gui/scene/actions/log_tail.h"
 #include "gui/scene/views/views.h"
+#include "script/console/show/world_terms.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // At a text size of 100 %. units: pixels
@@ -27,7 +27,7 @@ struct Extent {
 
 Extent extent_of(const sim::World& world) {
   Extent out{.first = ~std::uint64_t{0}, .last = 0};
-  for (const server::Running* run : sim::all_running(world)) {
+  for (const server::VolatileState* run : sim::all_running(world)) {
     const raft::Log& log = run->raft.log();
     out.first = std::min(out.first, log.first_index().value());
     out.last = std::max(out.last, log.last_index().value());
@@ -39,13 +39,13 @@ Extent extent_of(const sim::World& world) {
 // By its exact name: "put hello world1", "ConfChange: add n1".
 std::string bar_words(const sim::World& world, const raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal) {
-    return "ConfChange: " + story::entry_words(world, entry);
+    return "ConfChange: " + narration::entry_words(world, entry);
   }
   if (entry.data.view().empty()) return "empty: a new leader";
   return entry_words(entry);
 }
 
-std::string counts_words(const server::Running& run) {
+std::string counts_words(const server::VolatileState& run) {
   const raft::Log& log = run.raft.log();
   return text("term {}   commit {}   applied {}", run.raft.term().value(), log.committed().value(),
               log.applied().value());
@@ -55,15 +55,15 @@ class LogPainter {
  public:
   explicit LogPainter(const Scene& scene)
       : scene_(scene),
-        ruler_(*scene.metrics.ruler),
+        measurer_(*scene.metrics.measurer),
         scale_(scene.metrics.percent / 100.0),
         extent_(extent_of(scene.now)),
         leader_(lang::leader_number(scene.now)) {
-    left_ = ruler_.width(std::to_string(extent_.last), Face::LabelStrong) + px(36);
+    left_ = measurer_.width(std::to_string(extent_.last), Face::LabelStrong) + px(36);
     const auto members = static_cast<double>(scene.now.member_count());
     column_ = std::max(px(kLogColumn), (scene.room.width() - left_ - px(8)) / members);
-    for (const server::Running* run : sim::all_running(scene.now)) {
-      column_ = std::max(column_, ruler_.width(counts_words(*run), Face::Label) + px(18));
+    for (const server::VolatileState* run : sim::all_running(scene.now)) {
+      column_ = std::max(column_, measurer_.width(counts_words(*run), Face::Label) + px(18));
     }
     rows_ = extent_.last + 1 > extent_.first ? extent_.last + 1 - extent_.first : 0;
     picture_.size =
@@ -86,7 +86,7 @@ class LogPainter {
     const double top = scene_.visible.top();
     picture_.box(
         Rect(0, top, std::max(picture_.size.width(), scene_.visible.right()), px(kLogHead)),
-        Ink::Card);
+        Color::Card);
     for (std::uint32_t no = 1; no <= scene_.now.member_count(); ++no) draw_head(no, top);
   }
 
@@ -94,15 +94,16 @@ class LogPainter {
     const auto* run = scene_.running(no);
     const std::string name = "n" + std::to_string(no);
     const double wide = column_ - px(16);
-    const double beside = ruler_.width(name, Face::BodyStrong) + px(10);
+    const double beside = measurer_.width(name, Face::BodyStrong) + px(10);
     const Rect first(x_of(no), top + px(8), wide, px(22));
-    picture_.words(first, name, Ink::Text, Face::BodyStrong);
+    picture_.words(first, name, Color::Text, Face::BodyStrong);
     const std::string role(run == nullptr ? "is down" : raft::to_text(run->raft.role()));
-    picture_.words(first.adjusted(beside, 0, 0, 0), role, run == nullptr ? Ink::Bad : Ink::Muted,
+    picture_.words(first.adjusted(beside, 0, 0, 0), role,
+                   run == nullptr ? Color::Bad : Color::Muted,
                    no == leader_ ? Face::LabelStrong : Face::Label);
     if (run == nullptr) return;
     const std::string counts = counts_words(*run);
-    picture_.words(Rect(x_of(no), top + px(30), wide, px(20)), counts, Ink::Muted, Face::Label);
+    picture_.words(Rect(x_of(no), top + px(30), wide, px(20)), counts, Color::Muted, Face::Label);
     picture_.item({.area = Rect(x_of(no), top, wide, px(kLogHead)),
                    .name = name + " " + role + ", " + joined(single_words(counts), " "),
                    .ref = {.kind = Ref::Kind::Member, .member = no}});
@@ -118,7 +119,7 @@ class LogPainter {
   }
 
   void draw_row(std::uint64_t index, double y) {
-    picture_.words(Rect(0, y, left_ - px(20), px(kLogBar)), std::to_string(index), Ink::Muted,
+    picture_.words(Rect(0, y, left_ - px(20), px(kLogBar)), std::to_string(index), Color::Muted,
                    Face::LabelStrong, Align::Right);
     for (std::uint32_t no = 1; no <= scene_.now.member_count(); ++no) {
       draw_cell(no, index, Rect(x_of(no), y, column_ - px(16), px(kLogBar)));
@@ -138,15 +139,15 @@ class LogPainter {
     draw_bar(at, entry->term.value(), unsynced);
     if (committed) {
       const Rect edge(at.left() - px(8), at.top(), px(kLogEdge), at.height());
-      picture_.round(edge, Ink::Good, Ink::None, 1, px(2));
+      picture_.round(edge, Color::Good, Color::None, 1, px(2));
     }
     const Change change = change_of(old, entry);
     const Rect words = at.adjusted(px(10), 0, -px(change == Change::Same ? 6 : 20), 0);
-    picture_.words(words, bar_words(scene_.now, *entry), unsynced ? Ink::Text : Ink::OnTerm,
+    picture_.words(words, bar_words(scene_.now, *entry), unsynced ? Color::Text : Color::OnTerm,
                    Face::Label);
     if (change != Change::Same) {
       picture_.words(Rect(at.right() - px(20), at.top(), px(14), at.height()), glyph(change),
-                     unsynced ? Ink::Text : Ink::OnTerm, Face::LabelStrong, Align::Right);
+                     unsynced ? Color::Text : Color::OnTerm, Face::LabelStrong, Align::Right);
     }
     picture_.item({.area = at,
                    .name = text("n{} index {}, term {}: {}, {}{}", no, index, entry->term.value(),
@@ -159,13 +160,13 @@ class LogPainter {
   void draw_bar(const Rect& at, std::uint64_t term, bool unsynced) {
     picture_.add({.kind = Shape::Kind::Round,
                   .at = at,
-                  .fill = term_ink(term),
+                  .fill = term_color(term),
                   .radius = px(5),
                   .alpha = unsynced ? 0.35 : 1});
     if (!unsynced) return;
     picture_.add({.kind = Shape::Kind::Round,
                   .at = at,
-                  .pen = Ink::Muted,
+                  .pen = Color::Muted,
                   .width = 1.4,
                   .dashed = true,
                   .radius = px(5)});
@@ -180,12 +181,12 @@ class LogPainter {
     const std::string words = was_there ? "- removed" : "on its way";
     picture_.add({.kind = Shape::Kind::Round,
                   .at = at,
-                  .fill = was_there ? Ink::RemovedTint : Ink::None,
-                  .pen = Ink::Muted,
+                  .fill = was_there ? Color::RemovedTint : Color::None,
+                  .pen = Color::Muted,
                   .width = 1.2,
                   .dashed = true,
                   .radius = px(5)});
-    picture_.words(at.adjusted(px(10), 0, -px(6), 0), words, was_there ? Ink::Text : Ink::Muted,
+    picture_.words(at.adjusted(px(10), 0, -px(6), 0), words, was_there ? Color::Text : Color::Muted,
                    Face::Label);
     picture_.item({.area = at, .name = text("n{} index {}: {}", no, index, words)});
   }
@@ -202,12 +203,12 @@ class LogPainter {
     const double end = std::max(scene_.room.width(), px(2 * kLogColumn));
     double x = left_;
     const auto say = [&](const std::string& words, Face face) {
-      const double wide = ruler_.width(words, face) + 1;
+      const double wide = measurer_.width(words, face) + 1;
       if (x > left_ && x + wide > end) {
         x = left_;
         y += px(20);
       }
-      picture_.say(Rect(x, y, wide, px(20)), words, Ink::Muted, face);
+      picture_.say(Rect(x, y, wide, px(20)), words, Color::Muted, face);
       x += wide + px(18);
     };
     say("The leader knows:", Face::LabelStrong);
@@ -224,7 +225,7 @@ class LogPainter {
 
   const Scene& scene_;
   Picture picture_;
-  const Ruler& ruler_;
+  const TextMeasurer& measurer_;
   double scale_;
   Extent extent_;
   std::uint32_t leader_;
@@ -239,4 +240,4 @@ Picture draw_raft_logs(const Scene& scene) {
   return LogPainter(scene).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -3,15 +3,15 @@
 #include <set>
 
 #include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/queries/look_up.h"
-#include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/views/key_summary.h"
 #include "gui/scene/views/views.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using Keys = mvcc::TreeIndex::Map;
@@ -75,7 +75,7 @@ class RevisionPainter {
     const Metrics& m = scene_.metrics;
     const Rect at(m.gap, top, scene_.room.width() - m.gap, row_);
     picture_.size = picture_.size.expanded_to(Size(at.right(), at.bottom()));
-    picture_.words(at, words, Ink::Muted);
+    picture_.words(at, words, Color::Muted);
   }
 
   // Acknowledged writes of which this member has no row, though it has come as far as the member that answered.
@@ -105,7 +105,7 @@ class RevisionPainter {
     const Metrics& m = scene_.metrics;
     for (const Blob& key : strange_) {
       picture_.words(Rect(m.gap, y_of(key), left_ - 2 * m.gap, row_ - 2), bytes_words(key),
-                     Ink::Bad, Face::Mono);
+                     Color::Bad, Face::Mono);
     }
     for (const PromisedWrite& write : missing_) {
       const std::int64_t revision = write.event.kv.mod_revision;
@@ -113,11 +113,11 @@ class RevisionPainter {
       const Rect at(x_of(revision) + 3, y_of(write.event.kv.key) + 2, pace_ - 6, row_ - 6);
       picture_.add({.kind = Shape::Kind::Round,
                     .at = at,
-                    .fill = Ink::RemovedTint,
-                    .pen = Ink::Bad,
+                    .fill = Color::RemovedTint,
+                    .pen = Color::Bad,
                     .width = 1.3,
                     .dashed = true});
-      picture_.words(at, deleted ? "no del" : "no put", Ink::Bad, Face::Small, Align::Centre);
+      picture_.words(at, deleted ? "no del" : "no put", Color::Bad, Face::Small, Align::Centre);
       picture_.item({.area = at,
                      .name = text("{} at revision {}, {}: acknowledged, and n{} has no row of it",
                                   bytes_words(write.event.kv.key), revision,
@@ -133,21 +133,21 @@ class RevisionPainter {
     const Metrics& m = scene_.metrics;
     const Rect band(scene_.visible.left(), scene_.visible.top(),
                     std::max(scene_.visible.width(), scene_.room.width()), head_);
-    picture_.box(band, Ink::Card);
+    picture_.box(band, Color::Card);
     const std::int64_t compacted = store_->compact_revision();
     const double beside = m.gap * 2.4;
     const Rect numbers(band.left(), band.top() + m.gap, band.width(), m.line + 4);
     picture_.words(Rect(band.left() + beside, numbers.bottom(), band.width() - beside, m.line),
-                   notes_, Ink::Muted, Face::Label);
+                   notes_, Color::Muted, Face::Label);
     const auto [from, to] = seen_columns();
     for (std::int64_t revision = from; revision <= to; ++revision) {
       picture_.words(Rect(x_of(revision), numbers.top(), pace_, numbers.height()),
-                     std::to_string(revision), revision <= compacted ? Ink::Muted : Ink::Text,
+                     std::to_string(revision), revision <= compacted ? Color::Muted : Color::Text,
                      revision <= compacted ? Face::Label : Face::LabelStrong, Align::Centre);
     }
-    picture_.box(Rect(band.left(), numbers.top(), left_ - 4, numbers.height()), Ink::Card);
+    picture_.box(Rect(band.left(), numbers.top(), left_ - 4, numbers.height()), Color::Card);
     picture_.words(Rect(band.left() + beside, numbers.top(), left_ - beside, numbers.height()),
-                   "revision", Ink::Muted, Face::Label);
+                   "revision", Color::Muted, Face::Label);
   }
 
   // What is under way, and members whose index is another one.
@@ -175,8 +175,8 @@ class RevisionPainter {
     if (compacted <= 0) return;
     const double x = x_of(compacted + 1);
     const double high = std::max(picture_.size.height(), scene_.visible.bottom());
-    picture_.box(Rect(left_, head_, x - left_, high - head_), Ink::Faint);
-    picture_.line({x, head_}, {x, high}, Ink::Bad, 2);
+    picture_.box(Rect(left_, head_, x - left_, high - head_), Color::Faint);
+    picture_.line({x, head_}, {x, high}, Color::Bad, 2);
     picture_.item({.area = Rect(left_, head_, x - left_, high - head_),
                    .name = "compacted: reads at or below this side of the line are refused, "
                            "at revision " +
@@ -215,7 +215,7 @@ class RevisionPainter {
     if (job()->next.main == 0) return;
     const double x = x_of(job()->next.main) + (job()->next.sub > 0 ? pace_ : 0);
     const double high = std::max(picture_.size.height(), scene_.visible.bottom());
-    picture_.line({x, head_}, {x, high}, Ink::Accent, 2.5, true);
+    picture_.line({x, head_}, {x, high}, Color::Accent, 2.5, true);
     picture_.item({.area = Rect(x - 4, head_, 8, high - head_),
                    .name = "the batches so far have read the rows on the left; deleted: " +
                            std::to_string(job()->rows_deleted)});
@@ -228,11 +228,11 @@ class RevisionPainter {
     const Rect at(x_of(revision.main) + 3, y + 2, pace_ - 6, row_ - 6);
     picture_.add({.kind = Shape::Kind::Round,
                   .at = at,
-                  .fill = Ink::RemovedTint,
-                  .pen = Ink::Muted,
+                  .fill = Color::RemovedTint,
+                  .pen = Color::Muted,
                   .dashed = true,
                   .hatched = true});
-    picture_.words(at, "row", Ink::Text, Face::Small, Align::Centre);
+    picture_.words(at, "row", Color::Text, Face::Small, Align::Centre);
     picture_.item(
         {.area = at,
          .name =
@@ -247,7 +247,7 @@ class RevisionPainter {
     const double beside = scene_.metrics.gap * 2.4;
     const Rect name(beside, y, left_ - beside - scene_.metrics.gap, row_ - 4);
     if (change != Change::Same) picture_.box(name, tint(change));
-    picture_.words(name, with_glyph(change, bytes_words(key)), Ink::Text, Face::BodyMedium);
+    picture_.words(name, with_glyph(change, bytes_words(key)), Color::Text, Face::BodyMedium);
     const std::set<mvcc::Revision> known = revisions_of(old);
     const auto& generations = index.generations();
     for (std::size_t g = 0; g < generations.size(); ++g) {
@@ -271,7 +271,7 @@ class RevisionPainter {
     const double from = x_of(cells.front().revision.main) + pace_ / 2;
     const double to = cells.back().tombstone ? x_of(cells.back().revision.main) + pace_ / 2
                                              : x_of(store_->current_revision()) + pace_;
-    picture_.line({from, y + row_ / 2}, {to, y + row_ / 2}, Ink::Frame, 4);
+    picture_.line({from, y + row_ / 2}, {to, y + row_ / 2}, Color::Frame, 4);
     for (const RevisionCell& cell : cells) draw_cell(key, cell, !known.contains(cell.revision), y);
   }
 
@@ -287,15 +287,15 @@ class RevisionPainter {
     const Rect at(x + 3, y + 2, pace_ - 6, row_ - 6);
     picture_.add({.kind = Shape::Kind::Round,
                   .at = at,
-                  .fill = fresh ? Ink::AddedTint : Ink::Card,
-                  .pen = Ink::Text,
+                  .fill = fresh ? Color::AddedTint : Color::Card,
+                  .pen = Color::Text,
                   .width = 1.3,
                   .dashed = cell.tombstone});
     const std::string sub =
         cell.revision.sub == 0 ? std::string() : "." + std::to_string(cell.revision.sub);
     const std::string words = (fresh ? "+" : std::string()) +
                               (cell.tombstone ? "\u2715 del" : value_at(key, cell.revision)) + sub;
-    picture_.words(at, words, Ink::Text, Face::Label, Align::Centre);
+    picture_.words(at, words, Color::Text, Face::Label, Align::Centre);
     picture_.item(
         {.area = at,
          .name = text("{} at revision {}, {}", bytes_words(key),
@@ -305,7 +305,7 @@ class RevisionPainter {
 
   const Scene& scene_;
   Picture picture_;
-  const server::Running* run_ = nullptr;
+  const server::VolatileState* run_ = nullptr;
   const mvcc::Store* store_ = nullptr;
   std::int64_t columns_ = 0;
   std::string notes_;
@@ -323,4 +323,4 @@ Picture draw_revisions(const Scene& scene) {
   return RevisionPainter(scene).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

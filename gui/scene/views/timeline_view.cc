@@ -7,7 +7,7 @@
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kNarrowest = 0.02;  // pixels a step: 50,000 steps on 1,000 pixels
@@ -15,18 +15,18 @@ constexpr double kWidest = 14;
 
 // Told by height too: a fault is the tallest, a tick the lowest.
 struct Pip {
-  Ink ink = Ink::Text;
+  Color color = Color::Text;
   double height = 0.5;
 };
 
 Pip pip_of(StepKind kind) {
   switch (kind) {
-    case StepKind::Message: return {Ink::Accent, 0.8};
-    case StepKind::Lane: return {Ink::Text, 0.55};
-    case StepKind::Tick: return {Ink::Frame, 0.25};
-    case StepKind::Client: return {Ink::Text, 0.9};
-    case StepKind::Fault: return {Ink::Bad, 1.0};
-    case StepKind::Order: return {Ink::Warn, 0.6};
+    case StepKind::Message: return {Color::Accent, 0.8};
+    case StepKind::Lane: return {Color::Text, 0.55};
+    case StepKind::Tick: return {Color::Frame, 0.25};
+    case StepKind::Client: return {Color::Text, 0.9};
+    case StepKind::Fault: return {Color::Bad, 1.0};
+    case StepKind::Order: return {Color::Warn, 0.6};
   }
   return {};
 }
@@ -81,9 +81,10 @@ class TimelinePainter {
     for (std::uint32_t lane = 0; lane < lanes_; ++lane) {
       const Rect label(2, lane_top(lane), geometry_.left - 8, lane_);
       const std::string name = lane == 0 ? "clients" : scene_.now.member(lane).name();
-      picture_.words(label, name, lane == 0 ? Ink::Muted : Ink::Text, Face::Small, Align::Right);
+      picture_.words(label, name, lane == 0 ? Color::Muted : Color::Text, Face::Small,
+                     Align::Right);
       const double y = lane_top(lane) + lane_ - 1;
-      picture_.line({geometry_.left, y}, {geometry_.left + geometry_.width, y}, Ink::Faint);
+      picture_.line({geometry_.left, y}, {geometry_.left + geometry_.width, y}, Color::Faint);
     }
   }
 
@@ -93,7 +94,8 @@ class TimelinePainter {
       const double from = std::max(geometry_.left, geometry_.x_of(span.from));
       const double to = std::max(from + 2, geometry_.x_of(span.to));
       const Rect at(from, lane_top(span.member), to - from, lane_ - 1);
-      picture_.add({.kind = Shape::Kind::Box, .at = at, .fill = Ink::RemovedTint, .hatched = true});
+      picture_.add(
+          {.kind = Shape::Kind::Box, .at = at, .fill = Color::RemovedTint, .hatched = true});
       picture_.item(
           {.area = at,
            .name = text("n{} was down, steps {} to {}", span.member, span.from, span.to)});
@@ -116,7 +118,7 @@ class TimelinePainter {
       next_free[lane] = x + wide;
       const double high = (lane_ - 3) * pip_of(marks[i].kind).height;
       picture_.box(Rect(x - wide, lane_top(lane) + lane_ - 2 - high, wide, high),
-                   pip_of(marks[i].kind).ink);
+                   pip_of(marks[i].kind).color);
     }
   }
 
@@ -141,9 +143,9 @@ class TimelinePainter {
   void draw_command(const sim::CommandMark& mark, double right) {
     const double x = geometry_.x_of(mark.at);
     const Rect at(x, 0, right - x, commands_);
-    picture_.line({x, 2}, {x, lanes_bottom()}, Ink::Faint);
+    picture_.line({x, 2}, {x, lanes_bottom()}, Color::Faint);
     if (at.width() < scene_.metrics.ch * 3) return;
-    picture_.words(at.adjusted(2, 0, 0, 0), command_words(mark.line), Ink::Muted, Face::Small);
+    picture_.words(at.adjusted(2, 0, 0, 0), command_words(mark.line), Color::Muted, Face::Small);
     picture_.item(
         {.area = at,
          .name = "typed at step " + std::to_string(mark.at) + ": " + command_words(mark.line)});
@@ -162,11 +164,11 @@ class TimelinePainter {
                                   geometry_.left + geometry_.width * 0.7);
       const double to = std::clamp(geometry_.x_of(branch.length()), x + 20,
                                    geometry_.left + geometry_.width - m.ch * 28);
-      picture_.line({x, lanes_bottom()}, {x, y + m.small / 2}, Ink::Frame, 1.4);
-      picture_.line({x, y + m.small / 2}, {to, y + m.small / 2}, Ink::Frame, 1.4);
+      picture_.line({x, lanes_bottom()}, {x, y + m.small / 2}, Color::Frame, 1.4);
+      picture_.line({x, y + m.small / 2}, {to, y + m.small / 2}, Color::Frame, 1.4);
       const std::string words = text("{} ({} steps)", branch.name, branch.actions.size());
       const Rect at(to + 4, y, m.ch * 28, m.small);
-      picture_.words(at, words, Ink::Accent, Face::Small);
+      picture_.words(at, words, Color::Accent, Face::Small);
       picture_.item({.area = at,
                      .name = "branch " + words + ", begins at step " + std::to_string(branch.fork),
                      .command = "switch " + branch.name});
@@ -176,22 +178,22 @@ class TimelinePainter {
     const std::size_t others = branches.size() - 1;
     if (others <= 3) return;
     picture_.words(Rect(geometry_.left - m.ch * 7.5, y - m.small, m.ch * 7, m.small),
-                   text("+{} \u2442", others - 3), Ink::Muted, Face::Small, Align::Right);
+                   text("+{} \u2442", others - 3), Color::Muted, Face::Small, Align::Right);
   }
 
   void draw_cursor() {
     const Metrics& m = scene_.metrics;
     const double x = geometry_.x_of(timeline_.position());
     const double bottom = scene_.room.height();
-    picture_.line({x, 0}, {x, bottom - m.small}, Ink::Accent, 2);
+    picture_.line({x, 0}, {x, bottom - m.small}, Color::Accent, 2);
     const std::string words =
         text("{} / {}   {}   {}", timeline_.position(), steps_.marks().size(),
              time_words(scene_.now.now()), timeline_.branches()[timeline_.branch()].name);
     const double wide = m.ch * static_cast<double>(letters(words) + 2);
     const double left = std::clamp(x - wide / 2, 0.0, std::max(0.0, scene_.room.width() - wide));
     const Rect handle(left, bottom - m.small - 2, wide, m.small + 2);
-    picture_.round(handle, Ink::SelectedTint, Ink::Accent, 1.2);
-    picture_.words(handle, words, Ink::Text, Face::Small, Align::Centre);
+    picture_.round(handle, Color::SelectedTint, Color::Accent, 1.2);
+    picture_.words(handle, words, Color::Text, Face::Small, Align::Centre);
     picture_.item({.area = handle,
                    .name = "cursor at step " + std::to_string(timeline_.position()) + " of " +
                            std::to_string(steps_.marks().size()),
@@ -211,9 +213,9 @@ class TimelinePainter {
     for (const LegendRow& row : kLegend) {
       if (!is_shown(row.kind, scene_.detail)) continue;
       const double high = (m.small - 3) * pip_of(row.kind).height;
-      picture_.box(Rect(x, handle.bottom() - 3 - high, 3, high), pip_of(row.kind).ink);
+      picture_.box(Rect(x, handle.bottom() - 3 - high, 3, high), pip_of(row.kind).color);
       picture_.words(Rect(x + 7, handle.top(), legend_width(row) - 7, handle.height()), row.words,
-                     Ink::Muted, Face::Small);
+                     Color::Muted, Face::Small);
       x += legend_width(row);
     }
   }
@@ -262,4 +264,4 @@ Picture draw_timeline(const sim::Timeline& timeline, const StepIndex& steps, con
   return TimelinePainter(timeline, steps, scene).draw();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -7,7 +7,7 @@
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using legacy::EventHistory;
@@ -22,8 +22,8 @@ void draw_slot(const EventHistory& ring, std::uint64_t slot, const Rect& at, Pic
   const bool back = slot == ring.back();
   picture.add({.kind = Shape::Kind::Box,
                .at = at,
-               .fill = used ? (front ? Ink::ChangedTint : Ink::AddedTint) : Ink::Faint,
-               .pen = front || back ? Ink::Bad : Ink::Frame,
+               .fill = used ? (front ? Color::ChangedTint : Color::AddedTint) : Color::Faint,
+               .pen = front || back ? Color::Bad : Color::Frame,
                .width = front ? 2.5 : 1,
                .dashed = back && !front});
   if (!used) return;
@@ -33,12 +33,12 @@ void draw_slot(const EventHistory& ring, std::uint64_t slot, const Rect& at, Pic
                              bytes_words(event.key), event.index)});
 }
 
-void draw_ring(const Scene& scene, const EventHistory& ring, Sheet& sheet) {
+void draw_ring(const Scene& scene, const EventHistory& ring, TableLayout& sheet) {
   const Metrics& m = scene.metrics;
   sheet.line(text("n{}: events {}/{}, Front {}, Back {}, StartIndex {}, LastIndex {}", scene.member,
                   ring.size(), legacy::kCapacity, ring.front(), ring.back(), ring.start_index(),
                   ring.last_index()),
-             Ink::Text, Face::Bold);
+             Color::Text, Face::Bold);
   const double pace = sheet.room() / static_cast<double>(kColumns);
   const double high = std::max(6.0, m.small * 0.8);
   for (std::uint64_t slot = 0; slot < legacy::kCapacity; ++slot) {
@@ -52,7 +52,7 @@ void draw_ring(const Scene& scene, const EventHistory& ring, Sheet& sheet) {
       "goes. When the ring is full they meet, and each new event takes the oldest.");
 }
 
-void draw_pollers(const Scene& scene, Sheet& sheet) {
+void draw_pollers(const Scene& scene, TableLayout& sheet) {
   for (const auto& [no, client] : scene.now.clients()) {
     for (const auto& [number, poll] : client->polls()) {
       const std::string next =
@@ -62,25 +62,25 @@ void draw_pollers(const Scene& scene, Sheet& sheet) {
                       poll.recursive ? " and below" : std::string(), poll.via, next) +
                      text("; {} events, {} lost, {} times read everything again", poll.events,
                           poll.lost, poll.rereads),
-                 poll.lost == 0 ? Ink::Text : Ink::Bad);
+                 poll.lost == 0 ? Color::Text : Color::Bad);
     }
   }
 }
 
 void draw_counter(const Metrics& m, const std::string& name, const std::string& old,
-                  const std::string& now, Face face, Sheet& sheet) {
+                  const std::string& now, Face face, TableLayout& sheet) {
   const double column = m.ch * 16;
-  sheet.picture().words(Rect(m.gap, sheet.y(), column, m.line), name, Ink::Text, face);
-  sheet.picture().words(Rect(m.gap + column, sheet.y(), column, m.line), old, Ink::Text, face,
+  sheet.picture().words(Rect(m.gap, sheet.y(), column, m.line), name, Color::Text, face);
+  sheet.picture().words(Rect(m.gap + column, sheet.y(), column, m.line), old, Color::Text, face,
                         Align::Right);
-  sheet.picture().words(Rect(m.gap + 2 * column, sheet.y(), column, m.line), now, Ink::Text, face,
+  sheet.picture().words(Rect(m.gap + 2 * column, sheet.y(), column, m.line), now, Color::Text, face,
                         Align::Right);
   sheet.picture().item({.area = Rect(m.gap, sheet.y(), 3 * column, m.line),
                         .name = text("{}: v2 {}, v3 {}", name, old, now)});
   sheet.skip(m.line);
 }
 
-void draw_counters(const Scene& scene, Sheet& sheet) {
+void draw_counters(const Scene& scene, TableLayout& sheet) {
   client::WatchCost old;
   client::WatchCost now;
   for (const auto& [no, client] : scene.now.clients()) {
@@ -106,14 +106,14 @@ void draw_counters(const Scene& scene, Sheet& sheet) {
 }  // namespace
 
 Picture draw_old_watch(const Scene& scene) {
-  Sheet sheet(scene, 44);
+  TableLayout sheet(scene, 44);
   const auto* run = scene.running(scene.member);
   if (run == nullptr) {
-    sheet.line(text("n{} is down: its ring was memory, and is lost", scene.member), Ink::Bad,
+    sheet.line(text("n{} is down: its ring was memory, and is lost", scene.member), Color::Bad,
                Face::Bold);
   } else if (!run->old_watches.open()) {
     sheet.line("No ring yet: it begins to remember with the first poll. Try: poll hello",
-               Ink::Muted);
+               Color::Muted);
   } else {
     draw_ring(scene, run->old_watches.history(), sheet);
   }
@@ -122,4 +122,4 @@ Picture draw_old_watch(const Scene& scene) {
   return sheet.finish(sheet.room());
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

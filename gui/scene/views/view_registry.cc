@@ -7,7 +7,7 @@
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/views/watch_groups.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 template <Picture (*kDraw)(const Scene&)>
@@ -68,4 +68,4 @@ const PictureRow& picture_row(std::string_view name) {
   return *found;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

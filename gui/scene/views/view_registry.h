@@ -9,7 +9,7 @@
 
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // What is known of the whole run: worked out when a view asks, and few do.
 class RunFacts {
@@ -37,4 +37,4 @@ std::span<const PictureRow> picture_rows();
 // requires: a row of this name
 const PictureRow& picture_row(std::string_view name);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

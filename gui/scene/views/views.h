@@ -11,7 +11,7 @@
 #include "gui/scene/queries/step_index.h"
 #include "sim/timeline.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // The stage in detail.
 Picture draw_cluster(const Scene& scene);
@@ -68,4 +68,4 @@ TimelineGeometry lay_out_timeline(std::size_t length, std::size_t cursor, Size r
 // A lane per member with a pip per step, faults, commands, branches, and the cursor.
 Picture draw_timeline(const sim::Timeline& timeline, const StepIndex& steps, const Scene& scene);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

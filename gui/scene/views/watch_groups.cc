@@ -4,15 +4,15 @@
 #include <array>
 #include <span>
 
-#include "script/console/show/world_terms.h"
 #include "gui/scene/base/primitives.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/stage/client_card.h"
+#include "script/console/show/world_terms.h"
 #include "sim/look_up.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr double kSide = 24;  // at both sides of the room
@@ -47,7 +47,7 @@ std::size_t group_of(watch::Place place) {
 
 struct Watching {
   std::uint32_t member = 0;
-  const server::Running* run = nullptr;
+  const server::VolatileState* run = nullptr;
   watch::WatcherKey key;
   const watch::Watcher* watcher = nullptr;
   const watch::Watcher* old = nullptr;  // in the world before; null = it is new
@@ -104,15 +104,15 @@ class GroupArtist {
       : scene_(scene),
         picture_(picture),
         brush_(picture, scene.metrics),
-        ruler_(*scene.metrics.ruler),
+        measurer_(*scene.metrics.measurer),
         scale_(scene.metrics.percent / 100.0),
         is_detailed_(is_detailed),
         gap_(is_detailed ? 6 : 12) {
     const double below =
-        is_detailed ? 3 * scene.metrics.small + 10 : ruler_.height(Face::Label) + 22 * scale_;
-    high_ = ruler_.height(Face::BodyMedium) + below;
+        is_detailed ? 3 * scene.metrics.small + 10 : measurer_.height(Face::Label) + 22 * scale_;
+    high_ = measurer_.height(Face::BodyMedium) + below;
     pitch_ = high_ + (is_detailed ? gap_ : 8);
-    head_ = ruler_.height(Face::BodyStrong) + (is_detailed ? scene.metrics.small + 12 : 24);
+    head_ = measurer_.height(Face::BodyStrong) + (is_detailed ? scene.metrics.small + 12 : 24);
     for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
       if (is_detailed || no == scene.member) collect(no);
     }
@@ -142,8 +142,8 @@ class GroupArtist {
 
  private:
   void collect(std::uint32_t no) {
-    const server::Running* run = scene_.running(no);
-    const server::Running* before = scene_.running_before(no);
+    const server::VolatileState* run = scene_.running(no);
+    const server::VolatileState* before = scene_.running_before(no);
     if (run == nullptr) return;
     for (const auto& [key, watcher] : run->watches.watchers()) {
       const watch::Watcher* old = before == nullptr ? nullptr : before->watches.find(key);
@@ -157,7 +157,7 @@ class GroupArtist {
     for (std::size_t group = 0; group < kGroups; ++group) {
       if (group > 0) at.translate(next);
       picture_.begin({.name = "group " + std::to_string(group)});
-      picture_.round(at, Ink::Page, Ink::None, 1, 12);
+      picture_.round(at, Color::Page, Color::None, 1, 12);
       if (!is_detailed_) draw_title(group, at);
       draw_cards(group, Rect(at.left() + gap_, at.top() + head_, at.width() - 2 * gap_, high_));
       if (is_detailed_) draw_pool(group, at);
@@ -167,14 +167,14 @@ class GroupArtist {
 
   void draw_title(std::size_t group, const Rect& at) {
     const GroupRow& row = kGroupRows[group];
-    const double y = at.top() + 12 + ruler_.height(Face::BodyStrong) / 2;
+    const double y = at.top() + 12 + measurer_.height(Face::BodyStrong) / 2;
     const double end = brush_.write({at.left() + 16, y}, row.title, Face::BodyStrong);
-    const bool fits = end + 10 + ruler_.width(row.meaning, Face::Label) <= at.right() - 8;
+    const bool fits = end + 10 + measurer_.width(row.meaning, Face::Label) <= at.right() - 8;
     if (fits) brush_.note({end + 10, y}, row.meaning, at.right() - 8);
     picture_.item(
         {.area = Rect(at.left(), at.top(), at.width(), y + 12 - at.top()),
-         .name = text("{}: {}, {}", row.title, story::count_words(groups_[group].size(), "watcher"),
-                      row.meaning)});
+         .name = text("{}: {}, {}", row.title,
+                      narration::count_words(groups_[group].size(), "watcher"), row.meaning)});
   }
 
   // It stays in sight, over the cards that pass below it.
@@ -183,12 +183,12 @@ class GroupArtist {
     const Rect head(at.left(), std::max(at.top(), scene_.visible.top()), at.width(), head_ - 2);
     const std::string title = text("{} {}", row.pool, groups_[group].size());
     picture_.begin({.name = row.pool});
-    picture_.round(head, Ink::Page, Ink::None, 1, head.top() > at.top() ? 0 : 12);
+    picture_.round(head, Color::Page, Color::None, 1, head.top() > at.top() ? 0 : 12);
     const Point first(head.left() + 2 * gap_,
-                      head.top() + gap_ + ruler_.height(Face::BodyStrong) / 2);
+                      head.top() + gap_ + measurer_.height(Face::BodyStrong) / 2);
     brush_.write(first, title, Face::BodyStrong);
-    brush_.write(first + Point(0, scene_.metrics.line), row.exact_meaning, Face::Small, Ink::Muted,
-                 head.right());
+    brush_.write(first + Point(0, scene_.metrics.line), row.exact_meaning, Face::Small,
+                 Color::Muted, head.right());
     picture_.item({.area = head, .name = text("{}: {}", title, row.exact_meaning)});
   }
 
@@ -210,7 +210,7 @@ class GroupArtist {
     draw_left_places(group, card, left);
     if (group > 0 || groups_[0].size() + groups_[1].size() + groups_[2].size() > 0) return;
     brush_.write({card.left() + 4, card.centre().y()}, no_watchers_words(scene_.now),
-                 is_detailed_ ? Face::Small : Face::Label, Ink::Muted, card.right());
+                 is_detailed_ ? Face::Small : Face::Label, Color::Muted, card.right());
   }
 
   void draw_watcher(const Watching& one, const Rect& at) {
@@ -219,26 +219,28 @@ class GroupArtist {
     const bool marked = one.has_moved() || scene_.selected == ref;
     const Change change = is_detailed_ ? change_of(one.old, one.watcher) : Change::Same;
     picture_.begin({.name = "watcher " + ref.text});
-    picture_.round(at, change == Change::Same ? Ink::Card : tint(change),
-                   marked ? Ink::Accent : Ink::Line, marked ? 2 : 1, 8);
+    picture_.round(at, change == Change::Same ? Color::Card : tint(change),
+                   marked ? Color::Accent : Color::Line, marked ? 2 : 1, 8);
     const std::string name = is_detailed_ ? write_figures(one, change, at) : write_told(one, at);
     picture_.item({.area = at, .name = name, .ref = ref});
   }
 
   // Into its card; both give its name.
   std::string write_told(const Watching& one, const Rect& at) {
-    const double y = at.top() + 9 * scale_ + ruler_.height(Face::BodyMedium) / 2;
-    picture_.icon(Icon::Client, {at.left() + 22 * scale_, y}, 16 * scale_, Ink::Muted);
+    const double y = at.top() + 9 * scale_ + measurer_.height(Face::BodyMedium) / 2;
+    picture_.icon(Icon::Client, {at.left() + 22 * scale_, y}, 16 * scale_, Color::Muted);
     const double x = at.left() + 38 * scale_;
     const std::string range = watched_range(one.watcher->key, one.watcher->range_end);
     const std::string wants = "watches " + range;
     const double end = brush_.write({x, y}, one.client(), Face::BodyStrong);
     const double right = at.right() - 6;
-    brush_.write({end + 8, y}, fitting_words(wants, {range}, right - end - 9, Face::Body, ruler_),
-                 Face::Body, Ink::Text, right);
+    brush_.write({end + 8, y},
+                 fitting_words(wants, {range}, right - end - 9, Face::Body, measurer_), Face::Body,
+                 Color::Text, right);
     const CardLine told = told_line(scene_.now, one);
-    brush_.note({x, at.bottom() - 9 * scale_ - ruler_.height(Face::Label) / 2},
-                fitting_words(told.words, told.shorter, right - x - 1, Face::Label, ruler_), right);
+    brush_.note({x, at.bottom() - 9 * scale_ - measurer_.height(Face::Label) / 2},
+                fitting_words(told.words, told.shorter, right - x - 1, Face::Label, measurer_),
+                right);
     return text("{} {}, {}", one.client(), wants, told.words);
   }
 
@@ -247,25 +249,25 @@ class GroupArtist {
     const std::string range = watch::range_text(watcher);
     const std::string way = text("{} \u2192 n{}", one.client(), one.member);
     Rect line(at.left() + gap_, at.top() + 4, at.width() - 2 * gap_,
-              ruler_.height(Face::BodyMedium));
-    picture_.words(line.adjusted(0, 0, -ruler_.width(way, Face::Small) - gap_, 0),
-                   with_glyph(change, range), Ink::Text, Face::Mono);
-    picture_.words(line, way, Ink::Muted, Face::Small, Align::Right);
-    const auto below = [&](const std::string& words, Ink ink) {
+              measurer_.height(Face::BodyMedium));
+    picture_.words(line.adjusted(0, 0, -measurer_.width(way, Face::Small) - gap_, 0),
+                   with_glyph(change, range), Color::Text, Face::Mono);
+    picture_.words(line, way, Color::Muted, Face::Small, Align::Right);
+    const auto below = [&](const std::string& words, Color color) {
       line = Rect(line.bottom_left(), Size(line.width(), scene_.metrics.small));
-      picture_.words(line, words, ink, Face::Small);
+      picture_.words(line, words, color, Face::Small);
     };
     const bool moved = one.old != nullptr && one.old->place != watcher.place;
     below(moved ? text("from rev. {}, was {}", watcher.min_revision, watch::to_text(one.old->place))
                 : text("wants from revision {}", watcher.min_revision),
-          Ink::Text);
+          Color::Text);
     std::string stream = watch::to_text(one.key);
     if (one.stream() != nullptr) {
       stream += text(", channel {}/{}", one.stream()->events.used(), one.stream()->events.slots());
     }
-    below(stream, Ink::Muted);
+    below(stream, Color::Muted);
     const std::string asked = asked_words(scene_.now, one);
-    below(asked, Ink::Text);
+    below(asked, Color::Text);
     return text("n{} {}, watches {}, min revision {}, {}{}{}", one.member, watch::to_text(one.key),
                 range, watcher.min_revision, watch::to_text(watcher.place),
                 asked.empty() ? "" : ", ", asked);
@@ -282,9 +284,9 @@ class GroupArtist {
     picture_.begin({.name = "queue " + watch::to_text(one.key)});
     for (std::size_t i = 0; i < kBars; ++i) {
       const Rect bar(at.left() + static_cast<double>(i) * pitch, at.top(), pitch - 3, high);
-      picture_.round(bar, i < full ? Ink::Muted : Ink::Line);
+      picture_.round(bar, i < full ? Color::Muted : Color::Line);
     }
-    const double line = ruler_.height(Face::Label);
+    const double line = measurer_.height(Face::Label);
     const double y = at.top() + high + 4 + line / 2;
     brush_.note({at.left(), y}, text("When {} reads again,", one.client()), at.right());
     brush_.note({at.left(), y + line},
@@ -293,7 +295,7 @@ class GroupArtist {
 
   void draw_rest(std::uint64_t count, const Rect& at) {
     const std::string words = text("{} more", count);
-    brush_.write({at.left() + 14, at.top() + high_ / 2}, words, Face::BodyMedium, Ink::Muted);
+    brush_.write({at.left() + 14, at.top() + high_ / 2}, words, Face::BodyMedium, Color::Muted);
     picture_.item({.area = at, .name = words});
   }
 
@@ -307,11 +309,11 @@ class GroupArtist {
         picture_.begin({.name = "left " + watch::to_text(one.key)});
         picture_.add({.kind = Shape::Kind::Round,
                       .at = card,
-                      .pen = Ink::Muted,
+                      .pen = Color::Muted,
                       .width = 1.6,
                       .dashed = true,
                       .radius = 8});
-        picture_.words(card, text("{} was here", one.client()), Ink::Muted, Face::Label,
+        picture_.words(card, text("{} was here", one.client()), Color::Muted, Face::Label,
                        Align::Centre);
         card.translate(0, pitch_);
       }
@@ -320,8 +322,8 @@ class GroupArtist {
 
   const Scene& scene_;
   Picture& picture_;
-  Brush brush_;
-  const Ruler& ruler_;
+  Primitives brush_;
+  const TextMeasurer& measurer_;
   double scale_;
   bool is_detailed_;
   double gap_;               // between a group's side and its cards
@@ -334,7 +336,7 @@ class GroupArtist {
 
 }  // namespace
 
-std::string watching_client(const server::Running& run, const watch::WatcherKey& key) {
+std::string watching_client(const server::VolatileState& run, const watch::WatcherKey& key) {
   const server::StreamLane* lane = run.streams.find(key.stream.value());
   return lane == nullptr ? "nobody" : server::to_text(lane->client);
 }
@@ -347,9 +349,9 @@ Picture draw_watch_groups(const Scene& scene, const WatchView& view) {
     GroupArtist(scene, false, picture).draw();
   } else {
     picture.words(Rect(kSide, kSide, scene.room.width() - 2 * kSide, 24),
-                  text("n{} is down: nobody watches it.", scene.member), Ink::Muted, Face::Body);
+                  text("n{} is down: nobody watches it.", scene.member), Color::Muted, Face::Body);
   }
   return picture;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

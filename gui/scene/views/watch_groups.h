@@ -8,7 +8,7 @@
 
 #include "gui/scene/base/scene.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 struct WatchView {
   // Of all members, and so without the history of one; by etcd's names, each with its figures, however many they are.
@@ -23,6 +23,6 @@ Picture draw_watch_groups(const Scene& scene, const WatchView& view = {});
 // Over `width` from `left` on; gives where it ends below. requires: scene.member is up
 double draw_watch_history(const Scene& scene, double left, double width, Picture& picture);
 // "c2"; "nobody" when its stream is gone.
-std::string watching_client(const server::Running& run, const watch::WatcherKey& key);
+std::string watching_client(const server::VolatileState& run, const watch::WatcherKey& key);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

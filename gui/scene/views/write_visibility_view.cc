@@ -9,15 +9,15 @@
 #include "base/text.h"
 #include "gui/scene/base/table_layout.h"
 #include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/queries/look_up.h"
-#include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
-using server::Running;
+using server::VolatileState;
 
 constexpr std::size_t kWrites = 24;  // the newest
 
@@ -25,19 +25,20 @@ Cell seen_on(const sim::World& world, std::uint32_t member, const PromisedWrite&
   const KeptAt found = find_write(world, member, write);
   const bool deleted = write.event.type == mvccpb::EventType::Delete;
   switch (found.kept) {
-    case WriteState::There: return {.words = "\u2713", .ink = Ink::Good};
-    case WriteState::Elsewhere: return {.words = text("! at {}", found.revision), .ink = Ink::Warn};
+    case WriteState::There: return {.words = "\u2713", .color = Color::Good};
+    case WriteState::RemoteMembers:
+      return {.words = text("! at {}", found.revision), .color = Color::Warn};
     case WriteState::Missing:
-      return {.words = deleted ? "\u2717 no trace" : "\u2717 missing", .ink = Ink::Bad};
-    case WriteState::NotYet: return {.words = "not yet", .ink = Ink::Warn};
-    case WriteState::Compacted: return {.words = "compacted", .ink = Ink::Muted};
-    case WriteState::Down: return {.words = "down", .ink = Ink::Muted};
+      return {.words = deleted ? "\u2717 no trace" : "\u2717 missing", .color = Color::Bad};
+    case WriteState::NotYet: return {.words = "not yet", .color = Color::Warn};
+    case WriteState::Compacted: return {.words = "compacted", .color = Color::Muted};
+    case WriteState::Down: return {.words = "down", .color = Color::Muted};
   }
   return {};
 }
 
-void draw_matrix(const Scene& scene, Sheet& sheet) {
-  sheet.line("Acknowledged writes, and who has them", Ink::Text, Face::Bold);
+void draw_matrix(const Scene& scene, TableLayout& sheet) {
+  sheet.line("Acknowledged writes, and who has them", Color::Text, Face::Bold);
   const std::vector<PromisedWrite> writes = newest_writes(scene.now, kWrites);
   if (writes.empty()) {
     sheet.hint("No write has been acknowledged yet. Try: put hello world1 --via n1");
@@ -77,21 +78,21 @@ std::optional<Blob> reader_key(const Scene& scene) {
 }
 
 // What a serializable read is answered by each member now.
-void draw_reader(const Scene& scene, Sheet& sheet) {
+void draw_reader(const Scene& scene, TableLayout& sheet) {
   const auto key = reader_key(scene);
   if (!key) return;
   sheet.gap();
   sheet.line("A reader that moves from member to member asks for " + bytes_words(key->view(), 30),
-             Ink::Text, Face::Bold);
+             Color::Text, Face::Bold);
   sheet.head({{"member", 9},
               {"value", 24},
               {"changed at", 11, true},
               {"version", 8, true},
               {"header revision", 15, true}});
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-    const Running* run = scene.running(no);
+    const VolatileState* run = scene.running(no);
     if (run == nullptr) {
-      sheet.row({{.words = text("n{}", no)}, {.words = "down", .ink = Ink::Muted}});
+      sheet.row({{.words = text("n{}", no)}, {.words = "down", .color = Color::Muted}});
       continue;
     }
     const std::int64_t now = run->store.current_revision();
@@ -99,7 +100,7 @@ void draw_reader(const Scene& scene, Sheet& sheet) {
     const bool there = found && *found;
     sheet.row({{.words = text("n{}", no), .face = Face::Bold},
                {.words = there ? bytes_words((*found)->value.view(), 24) : "no such key",
-                .ink = there ? Ink::Text : Ink::Muted,
+                .color = there ? Color::Text : Color::Muted,
                 .face = Face::Mono},
                {.words = there ? std::to_string((*found)->mod_revision) : std::string()},
                {.words = there ? std::to_string((*found)->version) : std::string()},
@@ -110,7 +111,7 @@ void draw_reader(const Scene& scene, Sheet& sheet) {
 // -- hypotheses: each with the artefact that settles it
 
 // The first committed index at which two logs differ; 0 = none that both still hold.
-std::uint64_t first_log_difference(const Running& a, const Running& b) {
+std::uint64_t first_log_difference(const VolatileState& a, const VolatileState& b) {
   const raft::Log& one = a.raft.log();
   const raft::Log& two = b.raft.log();
   const Index last = std::min(one.committed(), two.committed());
@@ -123,11 +124,11 @@ std::uint64_t first_log_difference(const Running& a, const Running& b) {
 }
 
 Cell verdict(bool suspicious, const std::string& words) {
-  return {.words = words, .ink = suspicious ? Ink::Bad : Ink::Good};
+  return {.words = words, .color = suspicious ? Color::Bad : Color::Good};
 }
 
-Cell logs_verdict(const std::vector<const Running*>& members) {
-  for (const Running* one : members) {
+Cell logs_verdict(const std::vector<const VolatileState*>& members) {
+  for (const VolatileState* one : members) {
     const std::uint64_t at = first_log_difference(*members.front(), *one);
     if (at != 0) return verdict(true, "they differ at index " + std::to_string(at));
   }
@@ -136,10 +137,10 @@ Cell logs_verdict(const std::vector<const Running*>& members) {
 
 // At equal applied indexes, do all have the same?
 template <class Of>
-Cell state_verdict(const std::vector<const Running*>& members, const char* what, Of&& of) {
+Cell state_verdict(const std::vector<const VolatileState*>& members, const char* what, Of&& of) {
   bool compared = false;
-  for (const Running* one : members) {
-    for (const Running* two : members) {
+  for (const VolatileState* one : members) {
+    for (const VolatileState* two : members) {
       if (one == two || one->applied != two->applied) continue;
       compared = true;
       if (of(*one) == of(*two)) continue;
@@ -148,13 +149,13 @@ Cell state_verdict(const std::vector<const Running*>& members, const char* what,
     }
   }
   if (!compared) {
-    return {.words = "no two members stand at one applied index now", .ink = Ink::Muted};
+    return {.words = "no two members stand at one applied index now", .color = Color::Muted};
   }
   return verdict(false, "equal at equal applied indexes");
 }
 
-Cell replay_verdict(const std::vector<const Running*>& members) {
-  for (const Running* one : members) {
+Cell replay_verdict(const std::vector<const VolatileState*>& members) {
+  for (const VolatileState* one : members) {
     if (one->consistent_on_disk < one->consistent) continue;
     if (one->consistent_on_disk > one->applied) {
       return verdict(true, "a file is ahead of what is applied: the log will be skipped");
@@ -163,24 +164,24 @@ Cell replay_verdict(const std::vector<const Running*>& members) {
   return verdict(false, "no file is ahead of its log");
 }
 
-void draw_hypotheses(const Scene& scene, Sheet& sheet) {
-  const std::vector<const Running*> members = sim::all_running(scene.now);
+void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
+  const std::vector<const VolatileState*> members = sim::all_running(scene.now);
   if (members.empty()) return;
   sheet.gap();
-  sheet.line("Hypotheses, and the artefact that settles each", Ink::Text, Face::Bold);
+  sheet.line("Hypotheses, and the artefact that settles each", Color::Text, Face::Bold);
   sheet.head({{"hypothesis", 45}, {"now", 38}});
-  const auto row = [&](const char* claim, const char* artefact, const Cell& now) {
-    sheet.row({{.words = claim}, now});
-    sheet.paragraph(text("settled by {}", artefact), Ink::Muted, 3);
+  const auto row = [&](const char* invariant, const char* artefact, const Cell& now) {
+    sheet.row({{.words = invariant}, now});
+    sheet.paragraph(text("settled by {}", artefact), Color::Muted, 3);
   };
   row("The members agreed on different entries", "the logs: orrery dump-logs",
       logs_verdict(members));
   row("One applied what another refused", "revisions at one applied index",
       state_verdict(members, "revision",
-                    [](const Running& run) { return run.store.current_revision(); }));
+                    [](const VolatileState& run) { return run.store.current_revision(); }));
   row("An auth change is on one member alone", "auth revisions: endpoint status",
       state_verdict(members, "auth revision",
-                    [](const Running& run) { return run.auth.revision(); }));
+                    [](const VolatileState& run) { return run.auth.revision(); }));
   row("The rows differ at one revision", "bucket diff: orrery diff-db, endpoint hashkv",
       state_verdict(members, "keys", key_count));
   row("Entries were skipped after a restart", "the consistent index: orrery dump-db",
@@ -189,25 +190,25 @@ void draw_hypotheses(const Scene& scene, Sheet& sheet) {
 
 // -- claims: what broke, in the order in which it did
 
-void draw_claims(Sheet& sheet, std::vector<CheckLight> lights) {
+void draw_invariants(TableLayout& sheet, std::vector<CheckLight> lights) {
   std::erase_if(lights, [](const CheckLight& light) {
-    return light.state != CheckLight::State::Broken && light.state != CheckLight::State::Mended;
+    return light.state != CheckLight::State::Broken && light.state != CheckLight::State::Healed;
   });
   if (lights.empty()) return;
   // What only a world at rest shows has no first step, and comes last.
   std::ranges::stable_sort(lights, {}, [](const CheckLight& light) {
     return light.since.value_or(std::numeric_limits<std::size_t>::max());
   });
-  sheet.line("Claims that broke, the first one first", Ink::Text, Face::Bold);
+  sheet.line("Claims that broke, the first one first", Color::Text, Face::Bold);
   sheet.head({{"step", 6, true}, {"now", 15}, {"claim", 34}});
   for (const CheckLight& light : lights) {
     const bool broken = light.state == CheckLight::State::Broken;
     sheet.row({{.words = light.since ? std::to_string(*light.since) : "now"},
                {.words = broken ? "\u2717 broken" : "! holds again",
-                .ink = broken ? Ink::Bad : Ink::Warn},
+                .color = broken ? Color::Bad : Color::Warn},
                {.words = light.name, .face = Face::Bold}},
               {.command = light.since ? "jump " + std::to_string(*light.since) : std::string()});
-    sheet.paragraph(light.sentence, Ink::Muted, 3);
+    sheet.paragraph(light.sentence, Color::Muted, 3);
   }
   sheet.gap();
 }
@@ -215,12 +216,12 @@ void draw_claims(Sheet& sheet, std::vector<CheckLight> lights) {
 }  // namespace
 
 Picture draw_evidence(const Scene& scene, const std::vector<CheckLight>& lights) {
-  Sheet sheet(scene);
-  draw_claims(sheet, lights);
+  TableLayout sheet(scene);
+  draw_invariants(sheet, lights);
   draw_matrix(scene, sheet);
   draw_reader(scene, sheet);
   draw_hypotheses(scene, sheet);
   return sheet.finish();
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

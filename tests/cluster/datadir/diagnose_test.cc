@@ -7,10 +7,10 @@
 
 #include "backend/backend.h"
 #include "base/text.h"
-#include "tools/diagnose/diagnosis.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "tools/diagnose/diagnosis.h"
 
 namespace orrery::datadir {
 namespace {
@@ -31,11 +31,11 @@ backend::Backend store_of(const History& history) {
   return out;
 }
 
-Survey member(std::uint64_t id, backend::Backend store, std::int64_t revision,
-              std::uint64_t applied) {
+DirectoryScan member(std::uint64_t id, backend::Backend store, std::int64_t revision,
+                     std::uint64_t applied) {
   (void)store.begin_commit();
   store.finish_commit();
-  Survey out;
+  DirectoryScan out;
   out.name = text("n{}", id);
   out.identity.node = NodeId(id);
   out.store.file = store.committed();
@@ -45,13 +45,13 @@ Survey member(std::uint64_t id, backend::Backend store, std::int64_t revision,
   return out;
 }
 
-Survey member(std::uint64_t id, const History& history, std::uint64_t applied = 9) {
+DirectoryScan member(std::uint64_t id, const History& history, std::uint64_t applied = 9) {
   return member(id, store_of(history), history.empty() ? 1 : history.rbegin()->first, applied);
 }
 
-std::vector<std::string> words_of(const std::vector<Survey>& members) {
+std::vector<std::string> words_of(const std::vector<DirectoryScan>& members) {
   std::vector<std::string> out;
-  for (const SurveyFinding& one : account_of(members).findings) out.push_back(one.words);
+  for (const ScanFinding& one : account_of(members).findings) out.push_back(one.words);
   return out;
 }
 
@@ -60,7 +60,7 @@ using Words = std::vector<std::string>;
 const History kAll{{2, "a"}, {3, "b"}, {4, "c"}, {5, "d"}, {6, "e"}, {7, "f"}, {8, "g"}};
 
 TEST(Differences, EqualMembersAreSound) {
-  const std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, kAll)};
+  const std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
 
   EXPECT_EQ(words_of(members), Words{});
   EXPECT_EQ(account_of(members).headline,
@@ -68,7 +68,8 @@ TEST(Differences, EqualMembersAreSound) {
 }
 
 TEST(Differences, WhoAppliedLessIsBehind) {
-  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, {{2, "a"}, {3, "b"}}, 4)};
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll),
+                                     member(3, {{2, "a"}, {3, "b"}}, 4)};
   members[2].log.last = Index(4);
 
   const auto found = account_of(members).findings;
@@ -82,7 +83,8 @@ TEST(Differences, WhoAppliedLessIsBehind) {
 }
 
 TEST(Differences, ACompactionBeyondHidesNeitherTheStretchNorTheDifference) {
-  std::vector<Survey> members{member(1, {{8, "g"}}), member(2, kAll), member(3, {{2, "a"}}, 4)};
+  std::vector<DirectoryScan> members{member(1, {{8, "g"}}), member(2, kAll),
+                                     member(3, {{2, "a"}}, 4)};
   members[0].store.compacted = 8;
 
   EXPECT_EQ(words_of(members), Words{"n3 misses revisions 3 to 8"});
@@ -107,7 +109,7 @@ TEST(Differences, OfTwoNeitherIsTheWrongOne) {
 TEST(Differences, AMajorityGoesOnAndTheKeysOfTheOtherAreShown) {
   History other = kAll;
   other[8] = "x";
-  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, other)};
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, other)};
   const Account account = account_of(members);
 
   EXPECT_EQ(account.headline, "n3 has parted from n1 and n2 at revision 8.");
@@ -117,7 +119,7 @@ TEST(Differences, AMajorityGoesOnAndTheKeysOfTheOtherAreShown) {
   EXPECT_TRUE(account.advice.what.starts_with("n1 and n2 can go on")) << account.advice.what;
 }
 
-void add_entry(Survey& one, std::uint64_t term, std::uint64_t digest) {
+void add_entry(DirectoryScan& one, std::uint64_t term, std::uint64_t digest) {
   if (one.log.first == Index(0)) one.log.first = Index(1);
   one.log.entries.push_back({.term = Term(term), .digest = digest});
   ++one.log.last;
@@ -125,8 +127,8 @@ void add_entry(Survey& one, std::uint64_t term, std::uint64_t digest) {
 }
 
 TEST(Differences, TwoEntriesOfOneTermAreTwoLeadersAndAThirdIsOnlyBehind) {
-  std::vector<Survey> members{member(1, {}, 1), member(2, {}, 1), member(3, {}, 1)};
-  for (Survey& one : members) add_entry(one, 2, 7);
+  std::vector<DirectoryScan> members{member(1, {}, 1), member(2, {}, 1), member(3, {}, 1)};
+  for (DirectoryScan& one : members) add_entry(one, 2, 7);
   add_entry(members[0], 3, 8);
   add_entry(members[1], 3, 9);
 
@@ -139,8 +141,8 @@ TEST(Differences, TwoEntriesOfOneTermAreTwoLeadersAndAThirdIsOnlyBehind) {
 
 // What was never agreed on is replaced by the next leader's.
 TEST(Differences, ALeftoverOfAnOldLeaderIsNoParting) {
-  std::vector<Survey> members{member(1, {}, 2), member(2, {}, 1)};
-  for (Survey& one : members) add_entry(one, 2, 7);
+  std::vector<DirectoryScan> members{member(1, {}, 2), member(2, {}, 1)};
+  for (DirectoryScan& one : members) add_entry(one, 2, 7);
   add_entry(members[0], 3, 8);
   add_entry(members[1], 2, 9);
   members[1].log.commit = Index(1);
@@ -149,8 +151,8 @@ TEST(Differences, ALeftoverOfAnOldLeaderIsNoParting) {
 }
 
 TEST(Differences, ALogThatEndsBeforeItsStoreHasLostSomething) {
-  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, kAll)};
-  for (Survey& one : members) {
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
+  for (DirectoryScan& one : members) {
     while (one.log.last < Index(9)) add_entry(one, 2, 7);
   }
   members[1].log.entries.resize(5);
@@ -165,21 +167,22 @@ TEST(Differences, ALogThatEndsBeforeItsStoreHasLostSomething) {
 TEST(Differences, RowsOfServicesAreComparedToo) {
   backend::Backend leased = store_of(kAll);
   leased.put(backend::Bucket::Lease, "12345678", Blob("row"));
-  const std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, leased, 8, 9)};
+  const std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll),
+                                           member(3, leased, 8, 9)};
 
   EXPECT_EQ(words_of(members), Words{"n3 has other leases than n1"});
 }
 
 TEST(Differences, AnAlarmThatAllKnowIsToldOnce) {
-  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, kAll)};
-  for (Survey& one : members) one.store.alarms = {{.member = NodeId(2), .kind = "NOSPACE"}};
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
+  for (DirectoryScan& one : members) one.store.alarms = {{.member = NodeId(2), .kind = "NOSPACE"}};
 
   EXPECT_EQ(words_of(members),
             Words{"n2 has run out of space, and the cluster takes no writes (alarm NOSPACE)"});
 }
 
 TEST(Differences, AStoreThatCannotBeReadIsTheWorst) {
-  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, {{2, "a"}}, 2)};
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, {{2, "a"}}, 2)};
   members[0].store.is_readable = false;
   members[0].store.fault = "page 3: torn";
 
@@ -190,8 +193,8 @@ TEST(Differences, AStoreThatCannotBeReadIsTheWorst) {
   EXPECT_EQ(account.headline, "n1's store is damaged (page 3: torn); n3 misses revisions 3 to 8.");
 }
 
-TEST(Kinship, OfTwoCopiesOfOneMemberTheOlderIsNamedAndNeverBothStarted) {
-  std::vector<Survey> members{member(1, kAll), member(1, {{2, "a"}, {3, "b"}}, 4)};
+TEST(IdentityCheck, OfTwoCopiesOfOneMemberTheOlderIsNamedAndNeverBothStarted) {
+  std::vector<DirectoryScan> members{member(1, kAll), member(1, {{2, "a"}, {3, "b"}}, 4)};
   members[1].name = "n2";
 
   const Account account = account_of(members);
@@ -202,10 +205,10 @@ TEST(Kinship, OfTwoCopiesOfOneMemberTheOlderIsNamedAndNeverBothStarted) {
   EXPECT_TRUE(account.advice.what.starts_with("Start only one of them")) << account.advice.what;
 }
 
-TEST(Kinship, ClustersThatWereMadeOfOneSnapshotSayUpToWhereTheyAreAlike) {
+TEST(IdentityCheck, ClustersThatWereMadeOfOneSnapshotSayUpToWhereTheyAreAlike) {
   History other = kAll;
   other[8] = "x";
-  std::vector<Survey> members{member(1, kAll), member(2, other)};
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, other)};
   members[0].identity.cluster = 7;
   members[1].identity.cluster = 8;
 
@@ -228,9 +231,9 @@ MemberInfo known_as(std::uint64_t id) {
   return out;
 }
 
-TEST(Kinship, ALogOfAnotherClusterCostsTheMemberAndNobodyElse) {
-  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, kAll)};
-  for (Survey& one : members) {
+TEST(IdentityCheck, ALogOfAnotherClusterCostsTheMemberAndNobodyElse) {
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
+  for (DirectoryScan& one : members) {
     one.store.members = {NodeId(1), NodeId(2), NodeId(3)};
     for (const std::uint64_t id : {1ULL, 2ULL, 3ULL}) {
       one.identity.members.push_back(known_as(id));
@@ -251,7 +254,7 @@ TEST(Kinship, ALogOfAnotherClusterCostsTheMemberAndNobodyElse) {
 TEST(Advice, DeletesNothing) {
   History other = kAll;
   other[8] = "x";
-  std::vector<Survey> members{member(1, kAll), member(2, kAll), member(3, other)};
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, other)};
   members[2].path = "infra3.etcd/";
   const std::string advice = to_text(account_of(members).advice);
 

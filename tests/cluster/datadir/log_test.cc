@@ -5,13 +5,13 @@
 #include "backend/backend.h"
 #include "base/text.h"
 #include "datadir/dump.h"
-#include "datadir/member_identity.h"
+#include "datadir/entry_payload.h"
 #include "datadir/force_new_cluster.h"
 #include "datadir/joining_member.h"
+#include "datadir/member_identity.h"
 #include "datadir/paths.h"
-#include "datadir/entry_payload.h"
-#include "datadir/wal_dump.h"
 #include "datadir/v2_store.h"
+#include "datadir/wal_dump.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "proto/walpb.h"
@@ -214,7 +214,7 @@ TEST(Identity, ASegmentOfAnotherLogSaysNothingOfMembers) {
 }
 
 TEST(Identity, MembersAreThoseOfTheNewestSnapshotToo) {
-  auto disk = newcomer_disk(NodeId(7), 9);
+  auto disk = joining_member_disk(NodeId(7), 9);
   ASSERT_TRUE(disk) << disk.error().detail;
   EXPECT_TRUE(read_identity(*disk)->members.empty());
   raftpb::Snapshot snapshot;
@@ -242,8 +242,8 @@ TEST(Identity, AConfigurationIsWrittenWithWhatItHas) {
             R"("auto_leave":true})");
 }
 
-TEST(Newcomer, HasAnEmptyStoreAndALogThatSaysWhoItIs) {
-  const auto disk = newcomer_disk(NodeId(5), 9);
+TEST(JoiningMember, HasAnEmptyStoreAndALogThatSaysWhoItIs) {
+  const auto disk = joining_member_disk(NodeId(5), 9);
 
   ASSERT_TRUE(disk) << disk.error().detail;
   EXPECT_EQ(read_identity(*disk)->node, NodeId(5));

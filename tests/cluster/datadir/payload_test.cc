@@ -1,10 +1,9 @@
 // Payloads of Raft entries, by release.
-#include "datadir/entry_payload.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "datadir/entry_payload.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 #include "proto/v2_request.h"

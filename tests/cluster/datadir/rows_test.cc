@@ -1,7 +1,5 @@
 // Rows of every bucket, shown as docs/formats/rows.md shows them. After a change of format, run with
 // ORRERY_REWRITE=1 in the environment to write the page anew, and review the difference.
-#include "datadir/bucket_dump.h"
-
 #include <cstdlib>
 #include <fstream>
 #include <sstream>
@@ -10,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "datadir/bucket_dump.h"
 #include "source_dir.h"
 
 namespace orrery::datadir {

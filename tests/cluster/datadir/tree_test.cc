@@ -1,13 +1,12 @@
 // Trees print as text and as JSON; any message is read by its table, and no bytes make the reader fall over.
-#include "datadir/dump_tree.h"
-
 #include <gtest/gtest.h>
 
 #include "base/text.h"
 #include "datadir/disk_archive.h"
+#include "datadir/dump_tree.h"
 #include "datadir/member_identity.h"
-#include "datadir/v2_store.h"
 #include "datadir/protobuf_dump.h"
+#include "datadir/v2_store.h"
 
 namespace orrery::datadir {
 namespace {

@@ -1,12 +1,11 @@
 // The bytes of a file, against a plain string.
-#include "disk/file_content.h"
-
 #include <string>
 
 #include <gtest/gtest.h>
 
 #include "base/seeded_random.h"
 #include "disk/disk.h"
+#include "disk/file_content.h"
 #include "tests/cluster/disk/random.h"
 
 namespace orrery::disk {

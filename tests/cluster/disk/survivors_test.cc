@@ -1,7 +1,7 @@
 // The text form of what a crash leaves.
-#include "disk/crash_outcome.h"
-
 #include <gtest/gtest.h>
+
+#include "disk/crash_outcome.h"
 
 namespace orrery::disk {
 namespace {

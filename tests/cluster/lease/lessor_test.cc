@@ -75,7 +75,7 @@ TEST_F(LessorTest, OnlyThePrimaryRenews) {
   EXPECT_EQ(lessor.finish_renew(LeaseId(8), Nanos(0)).error().code, Errc::LeaseNotFound);
 }
 
-TEST_F(LessorTest, PromotionGivesTheWholeTimeAnewAndMore) {
+TEST_F(LessorTest, PromotionGivesTheWholeTimeAgainAndMore) {
   grant(kId, 5);
   lessor.promote(seconds(100), seconds(1));
   EXPECT_EQ(lessor.next_expiry(), seconds(106));
@@ -244,12 +244,12 @@ TEST_F(LessorTest, ACheckpointPutsOffTheNextOne) {
   EXPECT_FALSE(lessor.next_checkpoint());
 }
 
-TEST_F(LessorTest, ALaterLeaderWritesDownWhatIsLeftUnlessItHasTheDefect) {
-  for (const bool defect : {false, true}) {
-    lessor = Lessor(LessorRules{.checkpoints = true, .first_leader_checkpoints_only = defect});
-    grant(LeaseId(defect ? 1 : 2), 1000);
+TEST_F(LessorTest, ALaterLeaderWritesDownWhatIsLeftUnlessItHasTheKnownBug) {
+  for (const bool known_bug : {false, true}) {
+    lessor = Lessor(LessorRules{.checkpoints = true, .first_leader_checkpoints_only = known_bug});
+    grant(LeaseId(known_bug ? 1 : 2), 1000);
     lessor.promote(Nanos(0), Nanos(0));
-    EXPECT_EQ(lessor.next_checkpoint().has_value(), !defect);
+    EXPECT_EQ(lessor.next_checkpoint().has_value(), !known_bug);
   }
 }
 

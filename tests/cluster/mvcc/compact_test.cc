@@ -101,12 +101,12 @@ TEST(Compaction, EndsWithAnEmptyBatchWhenTheRowsFillTheLast) {
 // from: etcd issue 18089
 TEST(Compaction, KeepsTheTombstoneAtItsRevisionForAWatchFromThere) {
   struct Row {
-    bool quirk;
+    bool bug;
     const char* rows;
     const char* watch;
   };
   for (const Row& row : {Row{false, "5t 6", "DELETE k@5, PUT k@6"}, Row{true, "6", "PUT k@6"}}) {
-    Kit kit(Rules{.compact_drops_tombstone_at_rev = row.quirk});
+    Kit kit(Rules{.compact_drops_tombstone_at_rev = row.bug});
     for (int i = 0; i < 3; ++i) kit.put("k");
     kit.erase("k");
     kit.put("k");
@@ -169,9 +169,9 @@ TEST(Compaction, RuleOfIssue19179HarmsOnlyWhenARowWentInAnEarlierBatch) {
 
 // from: etcd issue 17780
 TEST(Compaction, ACrashDoesNotTurnTheRevisionBack) {
-  for (const bool quirk : {false, true}) {
+  for (const bool bug : {false, true}) {
     Kit kit(
-        Rules{.compact_drops_tombstone_at_rev = true, .restore_ignores_scheduled_compact = quirk});
+        Rules{.compact_drops_tombstone_at_rev = true, .restore_ignores_scheduled_compact = bug});
     for (const char* key : {"k1", "k2", "k3", "k4"}) kit.put(key);
     kit.erase("k4");
     CompactionJob job = kit.schedule(6);
@@ -180,10 +180,10 @@ TEST(Compaction, ACrashDoesNotTurnTheRevisionBack) {
 
     const Store::Restored restored = kit.crash();
 
-    EXPECT_EQ(kit.store.current_revision(), quirk ? 4 : 6);
-    EXPECT_EQ(restored.resume.has_value(), !quirk);
-    EXPECT_EQ(restored.warning.empty(), !quirk);
-    EXPECT_EQ(kit.put("new"), quirk ? 5 : 7);
+    EXPECT_EQ(kit.store.current_revision(), bug ? 4 : 6);
+    EXPECT_EQ(restored.resume.has_value(), !bug);
+    EXPECT_EQ(restored.warning.empty(), !bug);
+    EXPECT_EQ(kit.put("new"), bug ? 5 : 7);
   }
 }
 

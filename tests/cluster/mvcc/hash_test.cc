@@ -150,8 +150,8 @@ TEST(CompactionHash, TheNewestTenAreKept) {
 }
 
 TEST(CompactionHash, OfAnInterruptedCompactionIsNotStored) {
-  for (const bool quirk : {false, true}) {
-    Kit kit(Rules{.store_hash_after_interrupted_compaction = quirk});
+  for (const bool bug : {false, true}) {
+    Kit kit(Rules{.store_hash_after_interrupted_compaction = bug});
     for (int i = 0; i < 4; ++i) kit.put("k");
     const std::uint32_t whole = hash_at(kit, 4);
     CompactionJob job = kit.schedule(4);
@@ -159,8 +159,8 @@ TEST(CompactionHash, OfAnInterruptedCompactionIsNotStored) {
 
     kit.crash_and_resume();
 
-    ASSERT_EQ(kit.store.compaction_hashes().size(), quirk ? 1U : 0U);
-    if (quirk) {
+    ASSERT_EQ(kit.store.compaction_hashes().size(), bug ? 1U : 0U);
+    if (bug) {
       EXPECT_NE(kit.store.compaction_hashes().back().hash, whole);
     }
     kit.compact(5);

@@ -72,7 +72,7 @@ class RandomRun {
     ASSERT_EQ(response.header.revision, naive_.current());
   }
 
-  void compare_claims() { ASSERT_TRUE(violations(kit_.store, kit_.backend).empty()); }
+  void compare_invariants() { ASSERT_TRUE(violations(kit_.store, kit_.backend).empty()); }
 
  private:
   std::uint64_t next(std::uint64_t bound) {
@@ -162,7 +162,7 @@ TEST(StoreRandom, AgreesWithOneMapPerRevisionThroughCompactionsAndCrashes) {
     for (int i = 0; i < 500; ++i) {
       run.step();
       run.compare_somewhere();
-      if (i % 50 == 0) run.compare_claims();
+      if (i % 50 == 0) run.compare_invariants();
       if (testing::Test::HasFatalFailure()) return;
     }
   }

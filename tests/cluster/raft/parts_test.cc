@@ -443,7 +443,7 @@ TEST(Why, ARefusedVoteNamesTheTwoLogs) {
   static_cast<void>(raft.step(Io{explaining, 0, nullptr}, vote_request(2, 3, at(1, 9))));
 
   const auto decided = std::ranges::find(records, "the candidate's log is at least as up to date",
-                                         &GuardRecord::claim);
+                                         &GuardRecord::description);
   ASSERT_NE(decided, records.end());
   EXPECT_FALSE(decided->held);
   EXPECT_EQ(decided->facts.front(),
@@ -458,8 +458,8 @@ TEST(Why, AnEntryOfAnEarlierTermNamesBothTerms) {
 
   static_cast<void>(raft.step(Io{explaining, 0, nullptr}, acknowledgement(2, 2, 1)));
 
-  const auto decided =
-      std::ranges::find(records, "the entry is of the leader's own term", &GuardRecord::claim);
+  const auto decided = std::ranges::find(records, "the entry is of the leader's own term",
+                                         &GuardRecord::description);
   ASSERT_NE(decided, records.end());
   EXPECT_FALSE(decided->held);
 }
@@ -494,7 +494,7 @@ TEST(Raft, ACopyGoesItsOwnWay) {
   EXPECT_EQ(log_of(before), Terms{1});
 }
 
-TEST(Claims, TwoLeadersOfATermAreNoticed) {
+TEST(InvariantFilter, TwoLeadersOfATermAreNoticed) {
   const Raft one = leader({.id = 1});
   const Raft two = leader({.id = 2});
   const std::vector<const Raft*> members{&one, &two};
@@ -505,13 +505,13 @@ TEST(Claims, TwoLeadersOfATermAreNoticed) {
   const auto over_time = record.observe(Raft(), two);
 
   ASSERT_EQ(at_once.size(), 1U);
-  EXPECT_EQ(at_once[0].claim, "Election Safety");
+  EXPECT_EQ(at_once[0].invariant, "Election Safety");
   EXPECT_EQ(at_once[0].sentence, "1 and 2 lead term 1");
   ASSERT_EQ(over_time.size(), 1U);
-  EXPECT_EQ(over_time[0].claim, "Election Safety");
+  EXPECT_EQ(over_time[0].invariant, "Election Safety");
 }
 
-TEST(Claims, DifferentCommittedEntriesAreNoticed) {
+TEST(InvariantFilter, DifferentCommittedEntriesAreNoticed) {
   const Raft one = member({.log = {1, 1}, .term = 2, .commit = 2});
   const Raft two = member({.id = 2, .log = {1, 2}, .term = 2, .commit = 2});
   const std::vector<const Raft*> members{&one, &two};
@@ -523,7 +523,7 @@ TEST(Claims, DifferentCommittedEntriesAreNoticed) {
   EXPECT_EQ(record.observe(Raft(), two).size(), 1U);
 }
 
-TEST(Claims, ALeaderWithoutACommittedEntryIsNoticed) {
+TEST(InvariantFilter, ALeaderWithoutACommittedEntryIsNoticed) {
   const Raft has_it = member({.id = 2, .log = {1, 1}, .term = 1, .commit = 2});
   const Raft leads = leader({.log = {1}, .term = 4});
   const std::vector<const Raft*> members{&has_it, &leads};
@@ -531,10 +531,10 @@ TEST(Claims, ALeaderWithoutACommittedEntryIsNoticed) {
   EXPECT_TRUE(record.observe(Raft(), has_it).empty());
 
   EXPECT_EQ(leader_completeness(members).size(), 1U);
-  EXPECT_EQ(record.observe(Raft(), leads).front().claim, "Leader Completeness");
+  EXPECT_EQ(record.observe(Raft(), leads).front().invariant, "Leader Completeness");
 }
 
-TEST(Claims, LogsThatPartBeforeACommonEntryAreNoticed) {
+TEST(InvariantFilter, LogsThatPartBeforeACommonEntryAreNoticed) {
   const Raft one = member({.log = {1, 1, 3}, .term = 3});
   const Raft two = member({.id = 2, .log = {1, 2, 3}, .term = 3});
   const std::vector<const Raft*> members{&one, &two};
@@ -542,13 +542,13 @@ TEST(Claims, LogsThatPartBeforeACommonEntryAreNoticed) {
   EXPECT_EQ(log_matching(members).size(), 1U);
 }
 
-TEST(Claims, AVoteThatChangesWithinATermIsNoticed) {
+TEST(InvariantFilter, AVoteThatChangesWithinATermIsNoticed) {
   const Raft before = member({.term = 2, .vote = 1});
   const Raft after = member({.term = 2, .vote = 3});
 
   ASSERT_EQ(step_violations(before, after).size(), 1U);
-  EXPECT_EQ(step_violations(before, after)[0].claim, "one vote in a term");
-  EXPECT_EQ(step_violations(before, member({.term = 1}))[0].claim, "the term never falls");
+  EXPECT_EQ(step_violations(before, after)[0].invariant, "one vote in a term");
+  EXPECT_EQ(step_violations(before, member({.term = 1}))[0].invariant, "the term never falls");
 }
 
 }  // namespace

@@ -9,8 +9,8 @@
 
 #include <gtest/gtest.h>
 
-#include "tools/raft_script/script.h"
 #include "source_dir.h"
+#include "tools/raft_script/script.h"
 
 namespace orrery::raft {
 namespace {

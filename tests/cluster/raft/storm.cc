@@ -445,13 +445,13 @@ bool Storm::can_win(const Raft& candidate) const {
 }
 
 bool Storm::nobody_can_win() const {
-  bool somebody_left = false;
+  bool any_member_left = false;
   for (const StormMember& member : members_) {
     if (can_win(member.raft)) return false;
     const ClusterConfig& cluster = member.raft.cluster();
-    somebody_left |= !cluster.members().empty() && !cluster.is_voter(member.raft.id());
+    any_member_left |= !cluster.members().empty() && !cluster.is_voter(member.raft.id());
   }
-  return somebody_left;
+  return any_member_left;
 }
 
 bool Storm::a_learner_is_ahead() const {

@@ -18,12 +18,12 @@ std::uint64_t number_from(const char* variable, std::uint64_t otherwise) {
 }
 
 std::string first_of(const Violations& violations) {
-  return violations.empty() ? "" : violations[0].claim + ": " + violations[0].sentence;
+  return violations.empty() ? "" : violations[0].invariant + ": " + violations[0].sentence;
 }
 
 class RaftStorm : public testing::TestWithParam<std::size_t> {};
 
-TEST_P(RaftStorm, KeepsTheSafetyClaimsAndGoesOnAfterwards) {
+TEST_P(RaftStorm, KeepsTheSafetyInvariantsAndGoesOnAfterwards) {
   constexpr std::uint64_t kStepsEach = 2500;
   const std::uint64_t usual = number_from("ORRERY_LONG", 0) == 0 ? 60'000 : 5'000'000;
   const std::uint64_t runs = number_from("ORRERY_RAFT_STEPS", usual) / 3 / kStepsEach + 1;

@@ -61,7 +61,7 @@ TEST(Quota, ItsWholeLife) {
   ASSERT_EQ(ask_alarm(world, all), "ok");
   EXPECT_FALSE((told<rpc::MaintenanceResponse, rpc::AlarmResponse>(world).alarms.empty()));
   EXPECT_EQ(ask(world, small), "ok");
-  EXPECT_TRUE(sim::agenda_violations(world).empty());
+  EXPECT_TRUE(sim::event_queue_violations(world).empty());
 }
 
 // The store was not full when they were admitted; it is when their turn comes.
@@ -79,7 +79,7 @@ TEST(Quota, AWriteAdmittedInTimeIsDoneAndToldOfTheFullStore) {
   }
   run_for(world, millis(100));
   for (std::uint32_t client = 1; client <= kPuts; ++client) {
-    ASSERT_TRUE(step_until(world, apply, [&](const Running& run) {
+    ASSERT_TRUE(step_until(world, apply, [&](const VolatileState& run) {
       return run.applied >= Index(before.value() + client);
     }));
     run_for(world, millis(200));  // its rows are committed: the file has grown

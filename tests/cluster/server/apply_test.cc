@@ -20,7 +20,7 @@ void answer_puts(World& world, int count) {
 }
 
 bool settled_on_disk(const World& world, std::uint32_t no) {
-  const Running& run = memory(world, no);
+  const VolatileState& run = memory(world, no);
   return run.backend.pending() == 0 && !run.commit.commit && run.batch_tx.free();
 }
 
@@ -77,7 +77,8 @@ TEST(ConsistentIndex, AnEntryAtOrBelowItIsSkippedOnReplay) {
   ASSERT_TRUE(run_until(world, [&](const World& w) {
     const auto why = w.explain(lane(1, LaneKind::Apply));
     for (const GuardRecord& guard : why.guards) {
-      if (guard.claim == "the entry is newer than the consistent index" && !guard.held) ++skipped;
+      if (guard.description == "the entry is newer than the consistent index" && !guard.held)
+        ++skipped;
     }
     return memory(w, 1).applied >= applied;
   }));
@@ -168,16 +169,17 @@ TEST(Apply, ChangesAreSeenByReadersOnlyWhenTheTransactionEnds) {
   ASSERT_TRUE(world.perform(put("a", "1")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return !memory(w, 1).apply.jobs.empty(); }));
   const auto readable = [&] {
-    const Running& run = memory(world, 1);
+    const VolatileState& run = memory(world, 1);
     rpc::RangeRequest request;
     request.key = Blob("a");
     return run.store.range(run.backend, request, Guards())->count;
   };
 
-  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply),
-                         [](const Running& run) { return run.apply.phase == ApplyPhase::Notify; }));
+  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply), [](const VolatileState& run) {
+    return run.apply.phase == ApplyPhase::Notify;
+  }));
   EXPECT_EQ(readable(), 0);
-  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply), [](const Running& run) {
+  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply), [](const VolatileState& run) {
     return run.apply.phase == ApplyPhase::Applied;
   }));
 

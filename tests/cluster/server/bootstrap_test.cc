@@ -17,7 +17,7 @@ wal::Opened log_of(const Member& member) {
   return *wal::Wal::open(disk, "member/wal", {});
 }
 
-TEST(Birth, TheLogBeginsWithOneConfChangePerMember) {
+TEST(Bootstrap, TheLogBeginsWithOneConfChangePerMember) {
   const World world;
 
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -41,7 +41,7 @@ TEST(Birth, TheLogBeginsWithOneConfChangePerMember) {
   }
 }
 
-TEST(Birth, TheLogNamesItsMemberAndItsCluster) {
+TEST(Bootstrap, TheLogNamesItsMemberAndItsCluster) {
   const World world;
 
   const auto metadata = walpb::decode<walpb::Metadata>(log_of(world.member(2)).metadata);
@@ -51,13 +51,13 @@ TEST(Birth, TheLogNamesItsMemberAndItsCluster) {
   EXPECT_EQ(metadata->cluster_id, world.member(2).plan().cluster_id);
 }
 
-TEST(Birth, EveryMemberStartsFromTheSameLog) {
+TEST(Bootstrap, EveryMemberStartsFromTheSameLog) {
   const World world;
 
   EXPECT_EQ(log_of(world.member(1)).entries, log_of(world.member(3)).entries);
 }
 
-TEST(Birth, NothingOfItIsLostInACrash) {
+TEST(Bootstrap, NothingOfItIsLostInACrash) {
   World world;
   const auto entries = log_of(world.member(1)).entries;
 
@@ -69,12 +69,12 @@ TEST(Birth, NothingOfItIsLostInACrash) {
   EXPECT_EQ(memory(world, 1).store.current_revision(), 1);
 }
 
-TEST(Birth, AMemberWithoutItsLogCannotStart) {
+TEST(Bootstrap, AMemberWithoutItsLogCannotStart) {
   sim::WorldConfig config;
   const ClusterPlan plan = plan_cluster(1, Version::V3_6);
   Member member(1, plan);
   const Guards guards;
-  Step step(Nanos(0), 1, config.settings, guards, nullptr);
+  Effects step(Nanos(0), 1, config.settings, guards, nullptr);
   boot(step, member);
   crash(member, {});
   for (const std::string& name : member.disk().list("member/wal")) {
@@ -89,7 +89,7 @@ TEST(Birth, AMemberWithoutItsLogCannotStart) {
   }
 }
 
-TEST(Birth, RequestIdsDoNotRepeatOverARestart) {
+TEST(Bootstrap, RequestIdsDoNotRepeatOverARestart) {
   World world = alone();
   ASSERT_TRUE(world.perform(put("a", "1")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));

@@ -12,59 +12,59 @@
 namespace orrery::server {
 namespace {
 
-using enum Quirk;
+using enum Bug;
 
-TEST(Quirks, EachStandsAtItsPlaceInTheTableUnderANameOfItsOwn) {
+TEST(Bugs, EachStandsAtItsPlaceInTheTableUnderANameOfItsOwn) {
   std::set<std::string_view> names;
-  for (std::size_t i = 0; i < kQuirks; ++i) {
-    const Quirk quirk = static_cast<Quirk>(i);
-    const QuirkRow& row = row_of(quirk);
-    EXPECT_EQ(row.quirk, quirk) << row.name;
+  for (std::size_t i = 0; i < kBugs; ++i) {
+    const Bug bug = static_cast<Bug>(i);
+    const BugRow& row = row_of(bug);
+    EXPECT_EQ(row.bug, bug) << row.name;
     EXPECT_TRUE(names.insert(row.name).second) << row.name;
     EXPECT_FALSE(row.lines.empty()) << row.name;
     EXPECT_FALSE(row.sentence.empty()) << row.name;
-    const auto parsed = parse_quirks(row.name);
+    const auto parsed = parse_bugs(row.name);
     ASSERT_TRUE(parsed) << parsed.error().detail;
-    EXPECT_EQ(*parsed, QuirkSet{quirk});
+    EXPECT_EQ(*parsed, BugSet{bug});
   }
 }
 
-TEST(Quirks, ASetIsReadAsItIsWritten) {
-  const QuirkSet some{AuthOpsSkipCiSave, CompactDropsTombstoneAtRev, WatchAcceptsRevMinusOne};
+TEST(Bugs, ASetIsReadAsItIsWritten) {
+  const BugSet some{AuthOpsSkipCiSave, CompactDropsTombstoneAtRev, WatchAcceptsRevMinusOne};
   EXPECT_EQ(to_text(some),
             "auth_ops_skip_ci_save,compact_drops_tombstone_at_rev,watch_accepts_rev_minus_one");
-  EXPECT_EQ(parse_quirks(to_text(some)).value_or(QuirkSet{}), some);
-  EXPECT_EQ(parse_quirks("none").value_or(some), QuirkSet{});
+  EXPECT_EQ(parse_bugs(to_text(some)).value_or(BugSet{}), some);
+  EXPECT_EQ(parse_bugs("none").value_or(some), BugSet{});
 }
 
-TEST(Quirks, AnUnknownNameIsAnsweredWithTheNearest) {
-  const auto parsed = parse_quirks("auth_ops_skip_ci_save,compact_drops_tombstone");
+TEST(Bugs, AnUnknownNameIsAnsweredWithTheNearest) {
+  const auto parsed = parse_bugs("auth_ops_skip_ci_save,compact_drops_tombstone");
   ASSERT_FALSE(parsed);
   EXPECT_NE(parsed.error().detail.find("no quirk \"compact_drops_tombstone\"; the nearest is "
                                        "compact_drops_tombstone_at_rev"),
             std::string::npos)
       << parsed.error().detail;
-  EXPECT_FALSE(parse_quirks(""));
+  EXPECT_FALSE(parse_bugs(""));
 }
 
-TEST(Quirks, WhatOneBarsBarsItToo) {
-  for (const QuirkRow& row : quirk_table()) {
-    for (const Quirk other : row.bars.list()) {
-      EXPECT_TRUE(row_of(other).bars.has(row.quirk)) << row.name;
-      EXPECT_FALSE(with_needs({row.quirk, other})) << row.name;
+TEST(Bugs, WhatOneBarsBarsItToo) {
+  for (const BugRow& row : bug_table()) {
+    for (const Bug other : row.bars.list()) {
+      EXPECT_TRUE(row_of(other).bars.has(row.bug)) << row.name;
+      EXPECT_FALSE(with_needs({row.bug, other})) << row.name;
     }
-    EXPECT_TRUE(with_needs({row.quirk})) << row.name;
-    EXPECT_TRUE(fitting_version({row.quirk})) << row.name;
+    EXPECT_TRUE(with_needs({row.bug})) << row.name;
+    EXPECT_TRUE(fitting_version({row.bug})) << row.name;
   }
 }
 
-TEST(Quirks, WhatOneNeedsComesWithIt) {
-  EXPECT_EQ(with_needs({RestoreIgnoresScheduledCompact}).value_or(QuirkSet{}),
-            (QuirkSet{RestoreIgnoresScheduledCompact, CompactDropsTombstoneAtRev}));
+TEST(Bugs, WhatOneNeedsComesWithIt) {
+  EXPECT_EQ(with_needs({RestoreIgnoresScheduledCompact}).value_or(BugSet{}),
+            (BugSet{RestoreIgnoresScheduledCompact, CompactDropsTombstoneAtRev}));
   EXPECT_FALSE(with_needs({RestoreIgnoresScheduledCompact, RestoreIgnoresLoneTombstone}));
 }
 
-TEST(Quirks, ADefectAloneIsOfTheNewestLineThatHadIt) {
+TEST(Bugs, AKnownBugAloneIsOfTheNewestLineThatHadIt) {
   EXPECT_EQ(fitting_version({}).value_or(Version::V3_4), Version::V3_6);
   EXPECT_EQ(fitting_version({CompactStopsAtGenerationEndingAtRev}).value_or(Version::V3_4),
             Version::V3_6);
@@ -80,15 +80,15 @@ std::string cards_of(const char* name) {
   const auto preset = preset_of(name, 1);
   EXPECT_TRUE(preset) << name;
   std::string out;
-  for (const QuirkRow* row : quirks_by_card()) {
-    const bool has = preset && preset->members[0].has(row->quirk);
+  for (const BugRow* row : bugs_by_card()) {
+    const bool has = preset && preset->members[0].has(row->bug);
     if (has && !out.ends_with(row->card)) out += (out.empty() ? "" : " ") + std::string(row->card);
   }
   return out;
 }
 
 // Each one's releases stand in etcd's issues, which docs/museum.md names.
-TEST(Presets, AReleaseHasTheDefectsItHad) {
+TEST(Presets, AReleaseHasTheKnownBugsItHad) {
   EXPECT_EQ(cards_of("v3.4.3"),
             "A2 B1 B2 B7 B8 B10 B11 B12 B13 B14 B16 B17 B18 B19 B20 B21 B22 B28 B31");
   EXPECT_EQ(cards_of("v3.4.20"), "B1 B2 B7 B8 B9 B10 B11 B12 B13 B14 B15 B17 B18 B28 B31");
@@ -103,12 +103,12 @@ TEST(Presets, AReleaseHasTheDefectsItHad) {
   EXPECT_FALSE(preset_of("mixed", 1));
 }
 
-TEST(Quirks, TheMuseumHasThirtyFourCards) {
+TEST(Bugs, TheMuseumHasThirtyFourCards) {
   std::set<std::string_view> cards;
-  for (const QuirkRow* row : quirks_by_card()) cards.insert(row->card);
+  for (const BugRow* row : bugs_by_card()) cards.insert(row->card);
   EXPECT_EQ(cards.size(), 34U);
-  EXPECT_EQ(quirks_by_card().front()->card, "A1");
-  EXPECT_EQ(quirks_by_card().back()->card, "B31") << "B4 comes before B31";
+  EXPECT_EQ(bugs_by_card().front()->card, "A1");
+  EXPECT_EQ(bugs_by_card().back()->card, "B31") << "B4 comes before B31";
 }
 
 TEST(Presets, AMixedClusterHasOneMemberThatLooks) {
@@ -122,11 +122,11 @@ TEST(Presets, AMixedClusterHasOneMemberThatLooks) {
   }
 }
 
-TEST(MemberQuirks, OutliveARestartAndChangeWithTheBinary) {
+TEST(MemberBugs, OutliveARestartAndChangeWithTheBinary) {
   sim::WorldConfig config;
   config.members = 2;
   config.version = Version::V3_4;
-  config.quirks = {{}, {AuthOpsSkipCiSave, CompactDropsTombstoneAtRev}};
+  config.bugs = {{}, {AuthOpsSkipCiSave, CompactDropsTombstoneAtRev}};
   sim::World world(config);
   EXPECT_FALSE(world.member(1).running().store.rules().compact_drops_tombstone_at_rev);
   EXPECT_TRUE(world.member(2).running().store.rules().compact_drops_tombstone_at_rev);
@@ -134,19 +134,19 @@ TEST(MemberQuirks, OutliveARestartAndChangeWithTheBinary) {
   ASSERT_TRUE(world.perform(sim::Crash{.member = 2, .survivors = {}}));
   ASSERT_TRUE(world.perform(sim::Restart{.member = 2}));
   EXPECT_TRUE(world.member(2).running().store.rules().compact_drops_tombstone_at_rev);
-  EXPECT_TRUE(world.member(2).plan().quirks.has(AuthOpsSkipCiSave));
+  EXPECT_TRUE(world.member(2).plan().bugs.has(AuthOpsSkipCiSave));
 
   ASSERT_TRUE(world.perform(sim::Crash{.member = 2, .survivors = {}}));
-  const auto unfit = world.perform(sim::Restart{.member = 2, .as = Version::V3_6, .quirks = {}});
+  const auto unfit = world.perform(sim::Restart{.member = 2, .as = Version::V3_6, .bugs = {}});
   ASSERT_FALSE(unfit);
   EXPECT_FALSE(world.member(2).up());
-  const QuirkSet other{WatchAcceptsRevMinusOne};
-  ASSERT_TRUE(world.perform(sim::Restart{.member = 2, .as = {}, .quirks = other}));
+  const BugSet other{WatchAcceptsRevMinusOne};
+  ASSERT_TRUE(world.perform(sim::Restart{.member = 2, .as = {}, .bugs = other}));
   EXPECT_FALSE(world.member(2).running().store.rules().compact_drops_tombstone_at_rev);
-  EXPECT_TRUE(world.member(2).running().watches.quirks().accepts_negative_start);
+  EXPECT_TRUE(world.member(2).running().watches.bugs().accepts_negative_start);
 }
 
-TEST(MemberQuirks, ARestartWithAnotherBinaryIsALineThatReadsBack) {
+TEST(MemberBugs, ARestartWithAnotherBinaryIsALineThatReadsBack) {
   for (const char* line :
        {"restart n2", "restart n2 as v3.5", "restart n2 quirks none",
         "restart n2 as v3.4 quirks auth_ops_skip_ci_save,compact_drops_tombstone_at_rev"}) {

@@ -123,7 +123,7 @@ TEST(Errors, ATokenThatNobodyMadeIsInvalid) {
   CallRequest call{.call = 900, .request = get_of("k"), .token = "ABCDEFGHIJKLMNOP.1"};
   const Guards guards;
   std::vector<std::string> notes;
-  Step step(world.now(), 1, world.config().settings, guards, &notes);
+  Effects step(world.now(), 1, world.config().settings, guards, &notes);
   Member member = world.member(1);
   deliver(step, member, Packet{client_address(5), member_address(1), Channel::Calls, call});
   const std::uint64_t no = member.running().next_handler - 1;

@@ -69,7 +69,7 @@ TEST(Frames, OfTwoStreamsInterleaveOnTheConnection) {
     const auto& streams = memory(w, 1).connections.find(1)->streams();
     return streams.find(1)->queue.size() == 1 && streams.find(2)->queue.size() == 1;
   }));
-  ASSERT_TRUE(world.perform(sim::LetGo{lane(1, LaneKind::Transport, 1)}));
+  ASSERT_TRUE(world.perform(sim::ReleaseHold{lane(1, LaneKind::Transport, 1)}));
   ASSERT_TRUE(run_until(world, [](const World& w) {
     return !memory(w, 1).connections.find(1)->has_frame(Guards());
   }));
@@ -85,10 +85,10 @@ TEST(Frames, OfTwoStreamsInterleaveOnTheConnection) {
   }
 
   EXPECT_EQ(order, (std::vector<std::uint64_t>{1, 2, 1, 2, 1, 2, 1, 2}));
-  ASSERT_TRUE(world.perform(sim::LetGo{down}));
+  ASSERT_TRUE(world.perform(sim::ReleaseHold{down}));
   ASSERT_TRUE(run_until(
       world, [](const World& w) { return events_of(w, "w1") == 1 && events_of(w, "w2") == 1; }));
-  EXPECT_TRUE(agenda_violations(world).empty());
+  EXPECT_TRUE(event_queue_violations(world).empty());
 }
 
 TEST(Frames, AReaderThatStopsDoesNotStopItsNeighbour) {
@@ -125,7 +125,7 @@ TEST(Frames, BehindAClosedWindowTheChannelFillsAndTheWatcherBecomesAVictim) {
       last = event.kv.mod_revision;
     }
   }
-  EXPECT_TRUE(agenda_violations(world).empty());
+  EXPECT_TRUE(event_queue_violations(world).empty());
 }
 
 // from: etcd watchable_store.go (syncVictimsLoop)

@@ -188,7 +188,7 @@ TEST(Handler, ACompactionThatWaitsForItsRowsAnswersWhenTheyAreGone) {
 }
 
 // Runs that were saved long ago have the places of ended handlers in their digests.
-TEST(Handlers, LeaveNoPlaceInTheAgendaBehindIfTheWorldSaysSo) {
+TEST(Handlers, LeaveNoPlaceInTheEventQueueBehindIfTheWorldSaysSo) {
   for (const bool drops : {false, true}) {
     Settings settings;
     settings.later.drops_ended_lanes = drops;

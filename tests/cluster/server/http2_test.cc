@@ -103,7 +103,7 @@ TEST(Http2, BehindAClosedWindowThereIsRoomUpToTheQuota) {
   std::vector<GuardRecord> why;
   EXPECT_FALSE(connection.has_room(1, Guards(&why)));
   ASSERT_EQ(why.size(), 1U);
-  EXPECT_EQ(why[0].claim, "the stream's write quota has room");
+  EXPECT_EQ(why[0].description, "the stream's write quota has room");
 }
 
 TEST(Http2, ASmallMessageOfAQuietConnectionGoesAtOnce) {
@@ -124,7 +124,7 @@ TEST(Http2, SaysWhatItWaitsFor) {
 
   EXPECT_FALSE(connection.has_frame(Guards(&why)));
 
-  EXPECT_EQ(why.back().claim, "the stream's window is open");
+  EXPECT_EQ(why.back().description, "the stream's window is open");
 }
 
 }  // namespace

@@ -24,7 +24,7 @@ void answer_puts_to_k(World& world, int count) {
 
 void step_apply_to(World& world, ApplyLane::Phase phase) {
   ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply),
-                         [&](const Running& run) { return run.apply.phase == phase; }))
+                         [&](const VolatileState& run) { return run.apply.phase == phase; }))
       << "apply did not come to " << to_text(phase);
 }
 
@@ -46,10 +46,10 @@ TEST(NotMerged, ApplyingIndexIsSetThenACommitFallsBeforeTheBatchTxIsTaken) {
   ASSERT_EQ(memory(world, 1).applying, before + 1);
 
   ASSERT_TRUE(step_until(world, lane(1, LaneKind::Commit),
-                         [](const Running& run) { return run.commit.commit.has_value(); }));
+                         [](const VolatileState& run) { return run.commit.commit.has_value(); }));
   EXPECT_FALSE(world.perform(lane(1, LaneKind::Apply))) << "the commit holds the batch tx";
   ASSERT_TRUE(step_until(world, lane(1, LaneKind::Commit),
-                         [](const Running& run) { return !run.commit.commit; }));
+                         [](const VolatileState& run) { return !run.commit.commit; }));
 
   const backend::Backend file = file_after_crash(world, 1);
   EXPECT_EQ(consistent_index(file), before);
@@ -112,7 +112,7 @@ TEST(NotMerged, APutFallsBetweenTwoBatchesOfACompaction) {
   hold(world, lane(1, LaneKind::Compact));
   ASSERT_TRUE(world.perform(compact(7)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));
-  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Compact), [](const Running& run) {
+  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Compact), [](const VolatileState& run) {
     return run.compact.phase == CompactLane::Phase::Sleep;
   }));
 
@@ -131,7 +131,7 @@ TEST(NotMerged, EntriesAreHandedToApplyThenTheMemberDiesBeforeTheWalWrite) {
   ASSERT_TRUE(world.perform(put("k", "v")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return memory(w, 1).waiters.size() == 1; }));
   ASSERT_TRUE(step_until(world, lane(1, LaneKind::Raft),
-                         [](const Running& run) { return !run.apply.jobs.empty(); }));
+                         [](const VolatileState& run) { return !run.apply.jobs.empty(); }));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));
   ASSERT_EQ(last_word(world), "ok");
 
@@ -186,7 +186,7 @@ TEST(NotMerged, AWriteComesWhileAWatcherIsBeingCaughtUp) {
   ASSERT_TRUE(world.perform(sim::testing::watch("k", 2, "w1")));
   ASSERT_TRUE(
       run_until(world, [](const World& w) { return memory(w, 1).watches.unsynced().size() == 1; }));
-  ASSERT_TRUE(step_until(world, lane(1, LaneKind::SyncWatchers), [](const Running& run) {
+  ASSERT_TRUE(step_until(world, lane(1, LaneKind::SyncWatchers), [](const VolatileState& run) {
     return run.sync.phase == SyncLane::Phase::Send;
   }));
 
@@ -261,7 +261,7 @@ TEST(NotMerged, ALeadersReadWaitsForTheAcknowledgementOfItsOwnHeartbeat) {
   EXPECT_EQ(memory(world, leader).read.phase, ReadLane::Phase::WaitIndex);
   EXPECT_FALSE(answered(world));
 
-  ASSERT_TRUE(world.perform(sim::Mend{member_address(one), member_address(leader)}));
+  ASSERT_TRUE(world.perform(sim::HealLink{member_address(one), member_address(leader)}));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));
 
   EXPECT_EQ(last_word(world), "ok");

@@ -25,7 +25,7 @@ inline sim::RunLane lane(std::uint32_t member, LaneKind kind, std::uint64_t no =
   return {.member = member, .lane = {.kind = kind, .no = no, .choice = choice}};
 }
 
-inline const Running& memory(const World& world, std::uint32_t no) {
+inline const VolatileState& memory(const World& world, std::uint32_t no) {
   return world.member(no).running();
 }
 
@@ -52,7 +52,7 @@ inline void hold(World& world, const sim::RunLane& what) {
 }
 
 inline void unhold(World& world, const sim::RunLane& what) {
-  (void)world.perform(sim::LetGo{what});
+  (void)world.perform(sim::ReleaseHold{what});
 }
 
 // What is said to people on the way to the condition, a sentence each.

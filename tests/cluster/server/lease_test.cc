@@ -63,7 +63,7 @@ TEST(LeaseCluster, WhoWasReplacedAndHasNotSeenItRenewsNothing) {
   EXPECT_EQ(ask(world, rpc::LeaseRequest(renewal), old), "not a primary lessor");
 }
 
-TEST(LeaseCluster, ANewLeaderGivesTheWholeTimeAnew) {
+TEST(LeaseCluster, ANewLeaderGivesTheWholeTimeAgain) {
   World world = three();
   const std::uint32_t old = leader_of(world);
   const LeaseId id = grant(world, 10, old);
@@ -136,7 +136,7 @@ TEST(LeaseCluster, AtMostSixteenRevocationsAreUnderWay) {
   EXPECT_EQ(most, 16U);
   run_for(world, seconds(1));
   EXPECT_EQ(memory(world, 1).lease_lane.workers, 0U);
-  EXPECT_TRUE(sim::agenda_violations(world).empty());
+  EXPECT_TRUE(sim::event_queue_violations(world).empty());
 }
 
 }  // namespace

@@ -65,7 +65,7 @@ TEST(Members, ALearnerJoinsCatchesUpAndIsPromoted) {
     EXPECT_EQ(memory(world, no).membership, memory(world, 1).membership);
   }
   EXPECT_EQ(ask(world, get_of("k"), 4), "ok");
-  EXPECT_TRUE(sim::agenda_violations(world).empty());
+  EXPECT_TRUE(sim::event_queue_violations(world).empty());
 }
 
 // Its address is known, its id is not: what is meant for the old one it leaves alone (etcd #17078).
@@ -87,7 +87,7 @@ TEST(Members, OneThatWasRemovedComesBackWithAnEmptyDiskAndAnotherId) {
     EXPECT_EQ(memory(world, no).membership.voters(), 3U) << no;
     EXPECT_EQ(memory(world, no).raft.cluster(), memory(world, 1).raft.cluster()) << no;
   }
-  EXPECT_TRUE(sim::agenda_violations(world).empty());
+  EXPECT_TRUE(sim::event_queue_violations(world).empty());
 }
 
 // Its configuration does not name the leader, and entries are all that could change that. Found by seed 2361 of the
@@ -108,8 +108,8 @@ TEST(Members, AMemberThatMissedAJoinAnswersTheNewcomerThatLeads) {
 
   for (std::uint32_t other = 1; other <= 4; ++other) {
     if (other == away) continue;
-    ASSERT_TRUE(world.perform(sim::Mend{member_address(away), member_address(other)}));
-    ASSERT_TRUE(world.perform(sim::Mend{member_address(other), member_address(away)}));
+    ASSERT_TRUE(world.perform(sim::HealLink{member_address(away), member_address(other)}));
+    ASSERT_TRUE(world.perform(sim::HealLink{member_address(other), member_address(away)}));
   }
   run_for(world, seconds(3));
 
@@ -208,8 +208,8 @@ TEST(Members, ALearnerThatWasRemovedWhileItWasCutOffHearsOfItLater) {
     run_for(world, seconds(3));
     EXPECT_EQ(world.member(4).status(), Status::Running) << "nobody can tell it";
     for (std::uint32_t other = 1; other <= 3; ++other) {
-      ASSERT_TRUE(world.perform(sim::Mend{member_address(other), member_address(4)}));
-      ASSERT_TRUE(world.perform(sim::Mend{member_address(4), member_address(other)}));
+      ASSERT_TRUE(world.perform(sim::HealLink{member_address(other), member_address(4)}));
+      ASSERT_TRUE(world.perform(sim::HealLink{member_address(4), member_address(other)}));
     }
     run_for(world, seconds(3));
     EXPECT_EQ(world.member(4).status(), reopens ? Status::Panicked : Status::Running);
@@ -233,12 +233,12 @@ TEST(Members, ARestartKnowsTheMembersFromItsRows) {
 }
 
 // etcd #19557: rows of 3.5 that call a voter a learner; see the defect member_update_not_overwritten.
-TEST(Members, Before36ARestartBelievesItsLogAndWritesItsRowsAnew) {
+TEST(Members, Before36ARestartBelievesItsLogAndWritesItsRowsAgain) {
   for (const bool believes : {false, true}) {
     sim::WorldConfig config;
     config.version = Version::V3_5;
     config.settings.later.believes_log = believes;
-    config.quirks.assign(3, {Quirk::MemberUpdateNotOverwritten});
+    config.bugs.assign(3, {Bug::MemberUpdateNotOverwritten});
     World world = elected(config);
     stay_connected(world);
     const NodeId id = add(world, 4, true);
@@ -249,11 +249,10 @@ TEST(Members, Before36ARestartBelievesItsLogAndWritesItsRowsAnew) {
     run_for(world, seconds(1));
     // Whoever starts tells its name, and all write its row.
     ASSERT_TRUE(world.perform(sim::Crash{.member = 4, .survivors = {}}));
-    ASSERT_TRUE(world.perform(sim::Restart{.member = 4, .as = {}, .quirks = {}}));
+    ASSERT_TRUE(world.perform(sim::Restart{.member = 4, .as = {}, .bugs = {}}));
     run_for(world, seconds(2));
     ASSERT_TRUE(world.perform(sim::Crash{.member = 1, .survivors = {}}));
-    ASSERT_TRUE(
-        world.perform(sim::Restart{.member = 1, .as = Version::V3_6, .quirks = QuirkSet{}}));
+    ASSERT_TRUE(world.perform(sim::Restart{.member = 1, .as = Version::V3_6, .bugs = BugSet{}}));
     EXPECT_EQ(memory(world, 1).membership.is_learner(id), !believes) << "3.6 believes the rows";
   }
 }

@@ -144,7 +144,7 @@ World with_keys(const Settings& settings) {
 
 std::vector<NodeId> accused(const World& world) {
   std::vector<NodeId> out;
-  const Running& run = memory(world, leader_of(world));
+  const VolatileState& run = memory(world, leader_of(world));
   for (const auto& alarm : run.alarms.list(rpc::AlarmType::Corrupt)) out.push_back(alarm.member_id);
   return out;
 }
@@ -267,7 +267,7 @@ TEST(ApplyTrace, AThresholdOfANanosecondShowsEveryEntryAndItsGauges) {
   World world = alone(settings);
   ASSERT_EQ(ask(world, put_under("k", LeaseId(0))), "ok");
   ASSERT_NE(ask(world, put_under("k", LeaseId(99))), "ok");
-  const Running& run = memory(world, 1);
+  const VolatileState& run = memory(world, 1);
   ASSERT_GE(run.apply.traces.size(), 2U);
   const ApplyTrace last = run.apply.traces.back();
   EXPECT_EQ(last.request, "put");
@@ -323,7 +323,7 @@ TEST(Leadership, RaftTheServerAndTheLessorLearnOneAfterTheOther) {
   EXPECT_TRUE(memory(world, old).lessor.is_primary());
   const auto until = [&](RaftLane::Phase phase) {
     return step_until(world, lane(old, LaneKind::Raft),
-                      [&](const Running& run) { return run.raft_lane.phase == phase; });
+                      [&](const VolatileState& run) { return run.raft_lane.phase == phase; });
   };
   ASSERT_TRUE(until(RaftLane::Phase::Demote));
   EXPECT_NE(memory(world, old).seen_role, raft::RoleName::Leader);

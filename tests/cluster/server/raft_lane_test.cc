@@ -42,7 +42,7 @@ TEST(RaftLane, ALeaderSendsBeforeItsOwnWrite) {
       run_until(world, [&](const World& w) { return memory(w, leader).waiters.size() == 1; }));
   const Index entry = memory(world, leader).raft.log().last_index();
 
-  ASSERT_TRUE(step_until(world, lane(leader, LaneKind::Raft), [](const Running& run) {
+  ASSERT_TRUE(step_until(world, lane(leader, LaneKind::Raft), [](const VolatileState& run) {
     return run.raft_lane.phase == RaftPhase::WalWrite;
   }));
 
@@ -63,12 +63,12 @@ TEST(RaftLane, AFollowerAnswersOnlyWhatItsDiskHolds) {
   }));
   const Index entry = memory(world, leader).raft.log().last_index();
 
-  ASSERT_TRUE(step_until(world, lane(follower, LaneKind::Raft), [](const Running& run) {
+  ASSERT_TRUE(step_until(world, lane(follower, LaneKind::Raft), [](const VolatileState& run) {
     return run.raft_lane.phase == RaftPhase::WalSync;
   }));
   EXPECT_EQ(in_flight(world, follower, leader, Channel::General), 0U);
   EXPECT_LT(durable_last(world, follower), entry);
-  ASSERT_TRUE(step_until(world, lane(follower, LaneKind::Raft), [](const Running& run) {
+  ASSERT_TRUE(step_until(world, lane(follower, LaneKind::Raft), [](const VolatileState& run) {
     return run.raft_lane.phase == RaftPhase::Advance;
   }));
 
@@ -82,7 +82,7 @@ TEST(RaftLane, ACommitThatOnlyMovedNeedsNoSync) {
   const std::uint32_t follower = leader % 3 + 1;
   ASSERT_TRUE(world.perform(put("a", "1", 1, leader)));
   ASSERT_TRUE(run_until(world, [&](const World& w) {
-    const Running& run = memory(w, follower);
+    const VolatileState& run = memory(w, follower);
     return run.raft_lane.phase == RaftPhase::WalWrite && run.raft_lane.ready->entries.empty();
   }));
 
@@ -97,7 +97,7 @@ TEST(RaftLane, ApplyAndTheWriteOfTheCommitGoTheirOwnWays) {
   ASSERT_TRUE(world.perform(put("a", "1")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return memory(w, 1).waiters.size() == 1; }));
   ASSERT_TRUE(step_until(world, lane(1, LaneKind::Raft),
-                         [](const Running& run) { return !run.apply.jobs.empty(); }));
+                         [](const VolatileState& run) { return !run.apply.jobs.empty(); }));
   ASSERT_TRUE(raft_at(world, 1, RaftPhase::WalWrite));
 
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));

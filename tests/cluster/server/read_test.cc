@@ -89,7 +89,7 @@ std::string first_answer(World& world, std::uint32_t member) {
   EXPECT_TRUE(world.perform(sim::Hold{down}));
   EXPECT_TRUE(run_until(world, [&](const World& w) { return flying(w) != nullptr; }));
   const auto answer = get<CallAnswer>(flying(world)->payload);
-  EXPECT_TRUE(world.perform(sim::LetGo{down}));
+  EXPECT_TRUE(world.perform(sim::ReleaseHold{down}));
   return answer.error ? answer.error->detail : "ok";
 }
 

@@ -12,20 +12,21 @@ namespace {
 
 using namespace testing;
 
-constexpr std::uint32_t kGuest = 2;  // the client whose calls and streams are left
+constexpr std::uint32_t kExternalClient = 2;  // the client whose calls and streams are left
 
-sim::Submit guest(client::GuestCommand command) {
-  return {kGuest, client::ClientCommand(std::move(command))};
+sim::Submit external_client(client::ExternalClientCommand command) {
+  return {kExternalClient, client::ClientCommand(std::move(command))};
 }
 
 sim::Submit watches(client::Ticket ticket, std::string_view key) {
   rpc::WatchCreateRequest create;
   create.key = Blob(key);
-  return guest(client::GuestWatch{.ticket = ticket, .via = 1, .request = create, .token = {}});
+  return external_client(
+      client::ExternalClientWatch{.ticket = ticket, .via = 1, .request = create, .token = {}});
 }
 
 sim::Submit leaves(client::Ticket ticket) {
-  return guest(client::GuestEnd{.ticket = ticket});
+  return external_client(client::ExternalClientEnd{.ticket = ticket});
 }
 
 bool has_watchers(const World& world, std::size_t count) {
@@ -35,8 +36,9 @@ bool has_watchers(const World& world, std::size_t count) {
 TEST(Reset, ADefragmentationGoesOnWithoutWhoAskedForIt) {
   World world = alone();
   const rpc::Request defragment = rpc::MaintenanceRequest(rpc::DefragmentRequest{});
-  const client::GuestAsk ask_for_it{.ticket = 1, .via = 1, .request = defragment, .token = {}};
-  ASSERT_TRUE(world.perform(guest(ask_for_it)));
+  const client::ExternalClientAsk ask_for_it{
+      .ticket = 1, .via = 1, .request = defragment, .token = {}};
+  ASSERT_TRUE(world.perform(external_client(ask_for_it)));
   ASSERT_TRUE(run_until(
       world, [](const World& w) { return memory(w, 1).batch_tx.owner == LaneKind::Handler; }));
 
@@ -55,7 +57,7 @@ TEST(Reset, AStreamTakesItsWatchersAlongAndTheLastOneTheConnection) {
   ASSERT_TRUE(world.perform(leaves(1)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return memory(w, 1).streams.size() == 1; }));
   EXPECT_TRUE(has_watchers(world, 1));
-  EXPECT_EQ(memory(world, 1).connections.find(kGuest)->streams().size(), 1U);
+  EXPECT_EQ(memory(world, 1).connections.find(kExternalClient)->streams().size(), 1U);
 
   ASSERT_TRUE(world.perform(leaves(2)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return memory(w, 1).streams.empty(); }));
@@ -66,16 +68,16 @@ TEST(Reset, WhatWaitsForAClosedConnectionIsNeverSent) {
   World world = alone();
   ASSERT_TRUE(world.perform(watches(1, "a")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return has_watchers(w, 1); }));
-  hold(world, lane(1, LaneKind::Transport, kGuest));
+  hold(world, lane(1, LaneKind::Transport, kExternalClient));
   ASSERT_TRUE(world.perform(put("a", std::string(20'000, 'v'))));  // more than a frame
   ASSERT_TRUE(run_until(world, [](const World& w) {
-    return memory(w, 1).connections.find(kGuest)->has_frame(Guards());
+    return memory(w, 1).connections.find(kExternalClient)->has_frame(Guards());
   }));
 
   ASSERT_TRUE(world.perform(leaves(1)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return memory(w, 1).streams.empty(); }));
 
-  EXPECT_TRUE(agenda_violations(world).empty());
+  EXPECT_TRUE(event_queue_violations(world).empty());
 }
 
 }  // namespace

@@ -87,7 +87,7 @@ TEST(Rights, APutInATransactionUnderSomebodysLeaseNeedsThemSinceItsPatch) {
   EXPECT_EQ(ask_as_amy("v3.7.0", txn_with(under)), kDenied);
 }
 
-TEST(Rights, ACompactionIsRootsAtTheDoorAndNobodysInTheLog) {
+TEST(Rights, ACompactionIsRootsAtTheApiAndNobodysInTheLog) {
   const rpc::CompactionRequest compact{.revision = 1, .physical = false};
   EXPECT_EQ(ask_as_amy("v3.6.4", compact), "ok");
   EXPECT_EQ(ask_as_amy("v3.6.9", compact), kDenied);

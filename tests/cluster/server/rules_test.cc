@@ -1,6 +1,4 @@
 // What hangs on the patch release: the table, the releases' names, and docs/differences.md, whose tables are made here.
-#include "compat/patch_rules.h"
-
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
@@ -11,6 +9,7 @@
 
 #include "base/text.h"
 #include "compat/bug_switches.h"
+#include "compat/patch_rules.h"
 #include "compat/release.h"
 #include "source_dir.h"
 
@@ -86,7 +85,7 @@ std::string since_cells(const std::array<int, 4>& patches) {
   return out;
 }
 
-std::string had(const QuirkRow& row, Version line) {
+std::string had(const BugRow& row, Version line) {
   const auto one = std::ranges::find(row.lines, line, &Releases::line);
   if (one == row.lines.end() || one->until == one->from) return "-";
   const std::string first = release_of({.line = line, .patch = one->from});
@@ -113,7 +112,7 @@ std::string section() {
   out +=
       "\nThe defects are explained in [the museum](museum.md).\n\n"
       "| defect | 3.4 | 3.5 | 3.6 | 3.7 | mended by |\n| --- | --- | --- | --- | --- | --- |\n";
-  for (const QuirkRow* row : quirks_by_card()) {
+  for (const BugRow* row : bugs_by_card()) {
     std::string cells;
     bool is_any = false;
     for (const Version line : kVersions) {

@@ -56,7 +56,7 @@ inline std::int64_t keep_alive(World& world, LeaseId id, std::uint32_t via = 0) 
 }
 
 inline bool has_key(const World& world, std::uint32_t no, BytesView key) {
-  const Running& run = memory(world, no);
+  const VolatileState& run = memory(world, no);
   const auto found =
       run.store.find(run.backend, backend::View::Read, key, run.store.current_revision());
   return found && found->has_value();

@@ -41,9 +41,9 @@ std::vector<std::string> snaps(const World& world, std::uint32_t no, std::string
 }
 
 bool all_equal(const World& world) {
-  const Running& first = memory(world, 1);
+  const VolatileState& first = memory(world, 1);
   for (std::uint32_t no = 2; no <= world.member_count(); ++no) {
-    const Running& other = memory(world, no);
+    const VolatileState& other = memory(world, no);
     if (other.store.current_revision() != first.store.current_revision()) return false;
     const auto a = first.store.hash_kv(first.backend, 0);
     const auto b = other.store.hash_kv(other.backend, 0);
@@ -55,8 +55,8 @@ bool all_equal(const World& world) {
 void take_back(World& world, std::uint32_t no) {
   for (std::uint32_t other = 1; other <= world.member_count(); ++other) {
     if (other == no) continue;
-    (void)world.perform(sim::Mend{member_address(no), member_address(other)});
-    (void)world.perform(sim::Mend{member_address(other), member_address(no)});
+    (void)world.perform(sim::HealLink{member_address(no), member_address(other)});
+    (void)world.perform(sim::HealLink{member_address(other), member_address(no)});
   }
 }
 
@@ -92,7 +92,7 @@ TEST(Snapshots, AreMadeWhenMoreThanTheCountIsApplied) {
     run_for(world, seconds(1));
     for (std::uint32_t no = 1; no <= 3; ++no) {
       ASSERT_EQ(snaps(world, no, ".snap").size(), 1U) << to_text(version) << no;
-      const Running& run = memory(world, no);
+      const VolatileState& run = memory(world, no);
       EXPECT_GT(run.snapshot_index.value(), 10U);
       EXPECT_EQ(run.raft.storage().first_index(), Index(run.snapshot_index.value() - 5 + 1));
       EXPECT_GE(run.consistent_on_disk, run.snapshot_index) << "the backend went first";
@@ -103,7 +103,7 @@ TEST(Snapshots, AreMadeWhenMoreThanTheCountIsApplied) {
 }
 
 TEST(Snapshots, TheCountIsTheVersions) {
-  Running run;
+  VolatileState run;
   run.applied = Index(10'001);
   EXPECT_TRUE(wants_snapshot_on_disk(run, Settings{}, Version::V3_6));
   EXPECT_FALSE(wants_snapshot_on_disk(run, Settings{}, Version::V3_5));
@@ -183,7 +183,7 @@ TEST(Snapshots, AMemberWhoseLogIsGoneReceivesTheBackend) {
     put_some(world, 20, 25);
     run_for(world, seconds(1));
     EXPECT_TRUE(all_equal(world));
-    EXPECT_TRUE(sim::agenda_violations(world).empty());
+    EXPECT_TRUE(sim::event_queue_violations(world).empty());
   }
 }
 
@@ -217,8 +217,8 @@ TEST(Snapshots, BringLeasesUsersAlarmsAndMembers) {
   }
   take_back(world, behind);
   ASSERT_TRUE(run_until(world, caught_up));
-  const Running& a = memory(world, behind);
-  const Running& b = memory(world, leader_of(world));
+  const VolatileState& a = memory(world, behind);
+  const VolatileState& b = memory(world, leader_of(world));
   EXPECT_GT(a.snapshot_index, Index(10));
   EXPECT_EQ(a.lessor.items(), b.lessor.items());
   EXPECT_EQ(a.auth.revision(), b.auth.revision());
@@ -285,7 +285,7 @@ TEST(Snapshots, AnAnswerThatNeverComesIsAFailure) {
 TEST(Snapshots, OneThatFindsNoRoomLeavesNothingAndItsSenderLearnsOfIt) {
   const Settings settings;
   const Guards guards;
-  Step step(Nanos(0), 1, settings, guards, nullptr);
+  Effects step(Nanos(0), 1, settings, guards, nullptr);
   Member member(1, plan_cluster(2, Version::V3_6));
   boot(step, member);
   member.edit_disk().set_capacity(member.disk().used_bytes());
@@ -315,7 +315,7 @@ TEST(Snapshots, ACrashAnywhereOnTheReceivingSideRecovers) {
     }));
     std::set<std::string> places;
     for (int step = 0; step < 400 && !caught_up(world); ++step) {
-      const Running& run = memory(world, behind);
+      const VolatileState& run = memory(world, behind);
       if (run.apply.install) places.insert(std::string(to_text(run.apply.install->phase)));
       if (!run.snap_receive.queue.empty()) {
         places.insert("receive " + std::string(to_text(run.snap_receive.phase)));
@@ -372,7 +372,7 @@ TEST(Snapshots, ACrashAnywhereWhileOneIsMadeRecovers) {
       ASSERT_TRUE(world.perform(put("k", "more", client)));
     }
     for (int step = 0; step < 1500 && !places.contains("compact"); ++step) {
-      const Running& run = memory(world, 2);
+      const VolatileState& run = memory(world, 2);
       if (!run.snapshot.jobs.empty()) {
         places.insert(std::string(to_text(run.snapshot.phase)));
         for (const bool keep : {false, true}) {

@@ -55,7 +55,7 @@ TEST(OldWatch, EachWatcherHasAConnection) {
   EXPECT_EQ((*world.clients().find(3))->new_traffic().connections, 1U);
 }
 
-TEST(OldWatch, WhoComesTooLateReadsEverythingAnew) {
+TEST(OldWatch, WhoComesTooLateReadsEverythingAgain) {
   World world = alone();
   ASSERT_TRUE(world.perform(poll("other", "p0")));
   ASSERT_TRUE(run_until(world, is_at_rest));

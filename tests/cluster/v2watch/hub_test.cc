@@ -1,9 +1,8 @@
 // Long polls: who is answered, with what, and that each is answered once.
-#include "v2watch/watcher_hub.h"
-
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "v2watch/watcher_hub.h"
 
 namespace orrery::legacy {
 namespace {

@@ -10,25 +10,25 @@ namespace orrery::watch {
 namespace {
 
 // The claims that the stream's watches find broken, once all is quiet.
-std::set<std::string> broken_claims(Member& member, std::uint64_t client) {
+std::set<std::string> violated_invariants(Member& member, std::uint64_t client) {
   member.settle();
   std::set<std::string> out;
   const auto& history = member.history.values();
   for (const auto& watch : checks::watches_of(member.clients[client].transcript, "s")) {
     for (const Violation& violation : checks::watch_violations(watch, history)) {
-      out.insert(violation.claim);
+      out.insert(violation.invariant);
     }
     for (const Violation& violation : checks::watch_complete(watch, history, member.revision)) {
-      out.insert(violation.claim);
+      out.insert(violation.invariant);
     }
   }
   return out;
 }
 
-using Claims = std::set<std::string>;
+using InvariantFilter = std::set<std::string>;
 
-Member b10(WatchQuirks quirks) {
-  Member member({}, quirks);
+Member b10(WatchBugs bugs) {
+  Member member({}, bugs);
   member.open(1);
   member.watch(1, create("a"));
   for (int i = 0; i < 3; ++i) member.put("a");
@@ -39,19 +39,19 @@ Member b10(WatchQuirks quirks) {
   return member;
 }
 
-TEST(WatchQuirk, StaleMinRevReplaysTheSeenAfterASnapshot) {
+TEST(WatchBug, StaleMinRevReplaysTheSeenAfterASnapshot) {
   Member with = b10({.min_revision_stale_when_synced = true});
   Member without = b10({});
 
   EXPECT_EQ(brief(with.clients[1].responses()),
             "PUT a@2, PUT a@3, PUT a@4, PUT a@2, PUT a@3, PUT a@4");
   EXPECT_EQ(brief(without.clients[1].responses()), "PUT a@2, PUT a@3, PUT a@4");
-  EXPECT_TRUE(broken_claims(with, 1).contains("WatchUnique"));
-  EXPECT_EQ(broken_claims(without, 1), Claims());
+  EXPECT_TRUE(violated_invariants(with, 1).contains("WatchUnique"));
+  EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
 }
 
-Member b11(WatchQuirks quirks) {
-  Member member({}, quirks);
+Member b11(WatchBugs bugs) {
+  Member member({}, bugs);
   member.open(1);
   member.put("b");
   member.watch(1, create("a", 10));
@@ -60,7 +60,7 @@ Member b11(WatchQuirks quirks) {
   return member;
 }
 
-TEST(WatchQuirk, RestoreLowersAWatchOfTheFuture) {
+TEST(WatchBug, RestoreLowersAWatchOfTheFuture) {
   Member with = b11({.restore_lowers_min_revision = true});
   Member without = b11({});
   EXPECT_EQ(with.store.find({StreamId(1), 0})->min_revision, 3);
@@ -71,26 +71,27 @@ TEST(WatchQuirk, RestoreLowersAWatchOfTheFuture) {
 
   EXPECT_EQ(brief(with.read(1)), "PUT a@3");
   EXPECT_EQ(brief(without.read(1)), "");
-  EXPECT_EQ(broken_claims(with, 1), Claims{"WatchFilter"});
-  EXPECT_EQ(broken_claims(without, 1), Claims());
+  EXPECT_EQ(violated_invariants(with, 1), InvariantFilter{"WatchFilter"});
+  EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
 }
 
-TEST(WatchQuirk, ProgressForAWatchOfTheFutureTakesItsClientBack) {
-  for (const bool quirk : {true, false}) {
-    Member member({}, {.progress_for_future_watch = quirk});
+TEST(WatchBug, ProgressForAWatchOfTheFutureTakesItsClientBack) {
+  for (const bool bug : {true, false}) {
+    Member member({}, {.progress_for_future_watch = bug});
     member.open(1);
     member.put("b");
     member.watch(1, create("a", 10));
 
     member.request(1, rpc::WatchProgressRequest{});
 
-    EXPECT_EQ(member.read(1).size(), quirk ? 1U : 0U);
-    EXPECT_EQ(broken_claims(member, 1), quirk ? Claims{"WatchBookmarkable"} : Claims());
+    EXPECT_EQ(member.read(1).size(), bug ? 1U : 0U);
+    EXPECT_EQ(violated_invariants(member, 1),
+              bug ? InvariantFilter{"WatchBookmarkable"} : InvariantFilter());
   }
 }
 
-Member b12(WatchQuirks quirks) {
-  Member member({.event_slots = 1}, quirks);
+Member b12(WatchBugs bugs) {
+  Member member({.event_slots = 1}, bugs);
   member.open(1);
   for (int i = 0; i < 10; ++i) member.put("foo");
   member.history.compact(5);
@@ -103,20 +104,20 @@ Member b12(WatchQuirks quirks) {
   return member;
 }
 
-TEST(WatchQuirk, AWatcherThatCouldNotBeToldOfTheCompactionCountsAsSynced) {
+TEST(WatchBug, AWatcherThatCouldNotBeToldOfTheCompactionCountsAsSynced) {
   Member with = b12({.sync_marks_uncancelled_compacted = true});
   Member without = b12({});
 
   EXPECT_EQ(brief(with.clients[1].responses()), "PUT foo@12");
   EXPECT_EQ(brief(without.clients[1].responses()), "");
   EXPECT_EQ(without.clients[1].responses().back().compact_revision, 5);
-  EXPECT_EQ(broken_claims(with, 1), (Claims{"WatchComplete", "WatchResumable"}));
-  EXPECT_EQ(broken_claims(without, 1), Claims());
+  EXPECT_EQ(violated_invariants(with, 1), (InvariantFilter{"WatchComplete", "WatchResumable"}));
+  EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
 }
 
-TEST(WatchQuirk, ProgressOvertakesTheEventsItSpeaksFor) {
-  for (const bool quirk : {true, false}) {
-    Member member({}, {.progress_bypasses_event_channel = quirk});
+TEST(WatchBug, ProgressOvertakesTheEventsItSpeaksFor) {
+  for (const bool bug : {true, false}) {
+    Member member({}, {.progress_bypasses_event_channel = bug});
     member.open(1);
     for (int i = 0; i < 99; ++i) member.put("a");
     member.watch(1, create("a", 1));
@@ -124,15 +125,16 @@ TEST(WatchQuirk, ProgressOvertakesTheEventsItSpeaksFor) {
     member.request(1, rpc::WatchProgressRequest{});
 
     const auto responses = member.read(1);
-    EXPECT_EQ(responses.size(), quirk ? 1U : 0U);
-    if (quirk) {
+    EXPECT_EQ(responses.size(), bug ? 1U : 0U);
+    if (bug) {
       EXPECT_EQ(responses[0].header.revision, 100);
     }
-    EXPECT_EQ(broken_claims(member, 1), quirk ? Claims{"WatchBookmarkable"} : Claims());
+    EXPECT_EQ(violated_invariants(member, 1),
+              bug ? InvariantFilter{"WatchBookmarkable"} : InvariantFilter());
   }
 }
 
-TEST(WatchQuirk, DeferredProgressNeverComesForAWatchWithoutEvents) {
+TEST(WatchBug, DeferredProgressNeverComesForAWatchWithoutEvents) {
   Member member({}, {.progress_deferred_to_next_event = true});
   member.open(1);
   member.put("a");
@@ -147,8 +149,8 @@ TEST(WatchQuirk, DeferredProgressNeverComesForAWatchWithoutEvents) {
   EXPECT_EQ(member.read(1).size(), 2U) << "the event, and progress at last";
 }
 
-Member b14(WatchQuirks quirks) {
-  Member member({}, quirks);
+Member b14(WatchBugs bugs) {
+  Member member({}, bugs);
   member.open(1);
   for (int i = 0; i < 3; ++i) member.put("a");
   member.watch(1, create("a", 2));
@@ -159,19 +161,19 @@ Member b14(WatchQuirks quirks) {
   return member;
 }
 
-TEST(WatchQuirk, AWatchAtMinusOneBlindsTheOthersOfItsRound) {
+TEST(WatchBug, AWatchAtMinusOneBlindsTheOthersOfItsRound) {
   Member with = b14({.accepts_negative_start = true});
   Member without = b14({});
 
   EXPECT_EQ(brief(with.clients[1].responses()), "PUT a@5");
   EXPECT_EQ(brief(without.clients[1].responses()), "PUT a@2, PUT a@3, PUT a@4, PUT a@5");
-  EXPECT_EQ(broken_claims(with, 1), (Claims{"WatchComplete", "WatchResumable"}));
-  EXPECT_EQ(broken_claims(without, 1), Claims());
+  EXPECT_EQ(violated_invariants(with, 1), (InvariantFilter{"WatchComplete", "WatchResumable"}));
+  EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
 }
 
 // Not in the museum: progress for the whole stream (id -1) names no watches. One that is created while the
 // answer waits in the event channel is announced through the control channel before it.
-TEST(WatchQuirk, ProgressForTheStreamIsReadAsSpeakingForAWatchCreatedMeanwhile) {
+TEST(WatchBug, ProgressForTheStreamIsReadAsSpeakingForAWatchCreatedMeanwhile) {
   Member member;
   member.open(1);
   member.put("a");
@@ -180,7 +182,7 @@ TEST(WatchQuirk, ProgressForTheStreamIsReadAsSpeakingForAWatchCreatedMeanwhile) 
 
   member.watch(1, create("a", 1));
 
-  EXPECT_EQ(broken_claims(member, 1), Claims{"WatchBookmarkable"});
+  EXPECT_EQ(violated_invariants(member, 1), InvariantFilter{"WatchBookmarkable"});
 }
 
 }  // namespace

@@ -1,9 +1,8 @@
 // Every watcher says why an event is for it, or why not; only those found by an index were asked.
-#include "watch/explain_match.h"
-
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "watch/explain_match.h"
 
 namespace orrery::watch {
 namespace {
@@ -26,10 +25,10 @@ Event put_at(std::int64_t revision, std::string_view key) {
   return out;
 }
 
-WatchStore store_at(std::int64_t revision, const std::vector<rpc::WatchCreateRequest>& wishes) {
+WatchStore store_at(std::int64_t revision, const std::vector<rpc::WatchCreateRequest>& goal_texts) {
   WatchStore store;
   store.open_stream(StreamId(1));
-  for (const auto& one : wishes) {
+  for (const auto& one : goal_texts) {
     EXPECT_TRUE(store.watch(StreamId(1), one, revision, quiet).has_value());
   }
   return store;
@@ -57,13 +56,13 @@ TEST(Explain, SaysOfEachWatcherWhyItHearsOfTheEvent) {
 }
 
 TEST(Explain, CountsNodesBesideTheNaiveScan) {
-  std::vector<rpc::WatchCreateRequest> wishes;
-  wishes.reserve(1'001);
+  std::vector<rpc::WatchCreateRequest> goal_texts;
+  goal_texts.reserve(1'001);
   for (int i = 0; i < 1'000; ++i) {
-    wishes.push_back(wish(text("k{:04}", i), text("k{:04}", i + 1)));
+    goal_texts.push_back(wish(text("k{:04}", i), text("k{:04}", i + 1)));
   }
-  wishes.push_back(wish("k0500"));
-  const WatchStore store = store_at(1, wishes);
+  goal_texts.push_back(wish("k0500"));
+  const WatchStore store = store_at(1, goal_texts);
 
   const EventVerdicts all = verdicts_of(store, put_at(2, "k0500"));
 
@@ -102,10 +101,10 @@ TEST(Explain, IsPrintedLineByLine) {
 }
 
 TEST(Explain, OfManyWhoWereNotAskedAFewAreNamedAndTheRestCounted) {
-  std::vector<rpc::WatchCreateRequest> wishes;
-  for (int i = 0; i < 100; ++i) wishes.push_back(wish(text("k{:02}", i)));
-  wishes.push_back(wish("z"));
-  const WatchStore store = store_at(1, wishes);
+  std::vector<rpc::WatchCreateRequest> goal_texts;
+  for (int i = 0; i < 100; ++i) goal_texts.push_back(wish(text("k{:02}", i)));
+  goal_texts.push_back(wish("z"));
+  const WatchStore store = store_at(1, goal_texts);
 
   const std::vector<std::string> lines = lines_of(verdicts_of(store, put_at(2, "z")), store);
 

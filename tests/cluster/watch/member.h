@@ -109,7 +109,7 @@ struct Client {
 
 class Member {
  public:
-  explicit Member(WatchLimits limits = {}, WatchQuirks quirks = {}) : store(limits, quirks) {}
+  explicit Member(WatchLimits limits = {}, WatchBugs bugs = {}) : store(limits, bugs) {}
 
   WatchStore store;
   History history;            // the cluster's
@@ -242,8 +242,8 @@ class Member {
   std::vector<Event> empty_;
 };
 
-inline Member member_with_stream(WatchLimits limits = {}, WatchQuirks quirks = {}) {
-  Member out(limits, quirks);
+inline Member member_with_stream(WatchLimits limits = {}, WatchBugs bugs = {}) {
+  Member out(limits, bugs);
   out.open(1);
   return out;
 }

@@ -33,8 +33,8 @@ std::int64_t resume_revision(const checks::WatchRecord& watch) {
 
 }  // namespace
 
-Simulation::Simulation(std::uint64_t seed, WatchQuirks quirks, Pace pace)
-    : seed_(seed), pace_(pace), member_(random_limits(seed, pace), quirks) {
+Simulation::Simulation(std::uint64_t seed, WatchBugs bugs, Pace pace)
+    : seed_(seed), pace_(pace), member_(random_limits(seed, pace), bugs) {
   for (int i = 0; i < 2; ++i) {
     open_.push_back(next_stream_);
     member_.open(next_stream_++).stream.control = ControlChannel(2);

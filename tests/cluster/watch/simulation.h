@@ -30,7 +30,7 @@ enum class Pace {
 
 class Simulation {
  public:
-  Simulation(std::uint64_t seed, WatchQuirks quirks, Pace pace = Pace::Tight);
+  Simulation(std::uint64_t seed, WatchBugs bugs, Pace pace = Pace::Tight);
 
   SimulationResult run(int steps);
 

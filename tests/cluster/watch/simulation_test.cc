@@ -20,7 +20,7 @@ std::uint64_t number_of_runs() {
 std::string sentences(const Violations& violations) {
   std::string out;
   for (const Violation& violation : violations) {
-    out += violation.claim + ": " + violation.sentence + "\n";
+    out += violation.invariant + ": " + violation.sentence + "\n";
   }
   return out;
 }
@@ -62,16 +62,16 @@ TEST(WatchSimulation, TheSameSeedGivesTheSameRun) {
 }
 
 // Runs until the claim is found broken; 0 = never.
-std::uint64_t first_seed_breaking(const std::string& claim, WatchQuirks quirks) {
+std::uint64_t first_seed_breaking(const std::string& invariant, WatchBugs bugs) {
   for (std::uint64_t seed = 1; seed <= 2'000; ++seed) {
-    for (const Violation& violation : Simulation(seed, quirks).run(300).violations) {
-      if (violation.claim == claim) return seed;
+    for (const Violation& violation : Simulation(seed, bugs).run(300).violations) {
+      if (violation.invariant == invariant) return seed;
     }
   }
   return 0;
 }
 
-TEST(WatchSimulation, FindsEachHistoricDefect) {
+TEST(WatchSimulation, FindsEachHistoricKnownBug) {
   EXPECT_NE(first_seed_breaking("WatchUnique", {.min_revision_stale_when_synced = true}), 0U);
   EXPECT_NE(first_seed_breaking("WatchFilter", {.restore_lowers_min_revision = true}), 0U);
   EXPECT_NE(first_seed_breaking("WatchBookmarkable", {.progress_for_future_watch = true}), 0U);

@@ -1,14 +1,15 @@
 // Programs of the machine's own, run with limits. None of them is aimed at anything but itself.
+#include "platform/sandbox/sandbox.h"
+
 #include <gtest/gtest.h>
 
 #include "platform/files.h"
-#include "platform/sandbox/sandbox.h"
 
-namespace orrery::host {
+namespace orrery::platform {
 namespace {
 
-TEST(Confined, GivesWhatAProgramPrintsAndItsStatus) {
-  const auto ended = run_confined({"sh", "-c", "echo hello; exit 7"}, {});
+TEST(Sandboxed, GivesWhatAProgramPrintsAndItsStatus) {
+  const auto ended = run_sandboxed({"sh", "-c", "echo hello; exit 7"}, {});
 
   ASSERT_TRUE(ended) << ended.error().detail;
   EXPECT_EQ(ended->how, ProcessEnd::Exited);
@@ -16,10 +17,10 @@ TEST(Confined, GivesWhatAProgramPrintsAndItsStatus) {
   EXPECT_EQ(ended->printed, "hello\n");
 }
 
-TEST(Confined, WritesNoFileAndStartsNothing) {
+TEST(Sandboxed, WritesNoFileAndStartsNothing) {
   const std::string file = testing::TempDir() + "orrery-not-written";
-  const auto writes = run_confined({"sh", "-c", "echo x > " + file}, {});
-  const auto starts = run_confined({"sh", "-c", "ls /; echo on"}, {});
+  const auto writes = run_sandboxed({"sh", "-c", "echo x > " + file}, {});
+  const auto starts = run_sandboxed({"sh", "-c", "ls /; echo on"}, {});
 
   ASSERT_TRUE(writes && starts);
   EXPECT_NE(writes->status, 0);
@@ -28,9 +29,9 @@ TEST(Confined, WritesNoFileAndStartsNothing) {
   EXPECT_NE(starts->printed.find("fork"), std::string::npos) << starts->printed;
 }
 
-TEST(Confined, EndsWhatComputesOrPrintsWithoutEnd) {
-  const auto busy = run_confined({"sh", "-c", "while :; do :; done"}, {.cpu_ms = 200});
-  const auto loud = run_confined({"yes"}, {.cpu_ms = 2'000, .printed = 1'000});
+TEST(Sandboxed, EndsWhatComputesOrPrintsWithoutEnd) {
+  const auto busy = run_sandboxed({"sh", "-c", "while :; do :; done"}, {.cpu_ms = 200});
+  const auto loud = run_sandboxed({"yes"}, {.cpu_ms = 2'000, .printed = 1'000});
 
   ASSERT_TRUE(busy && loud);
   EXPECT_EQ(busy->how, ProcessEnd::OutOfTime);
@@ -38,9 +39,9 @@ TEST(Confined, EndsWhatComputesOrPrintsWithoutEnd) {
   EXPECT_EQ(loud->printed.size(), 1'000U);
 }
 
-TEST(Confined, SaysThatAProgramIsMissing) {
+TEST(Sandboxed, SaysThatAProgramIsMissing) {
   EXPECT_FALSE(run_limited({"orrery-has-no-such-program"}, {}).has_value());
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::platform

@@ -92,14 +92,14 @@ INSTANTIATE_TEST_SUITE_P(Lab, Functions, testing::ValuesIn(each_task()),
                          [](const auto& one) { return std::string(one.param->name); });
 
 // A commit rule that does something else first.
-Result<CodeGrade> grade_with(const std::string& deed, const std::string& more = "") {
-  const host::Scratch scratch;
+Result<CodeGrade> grade_with(const std::string& operation, const std::string& more = "") {
+  const platform::TempDirectory scratch;
   const std::string file = scratch.folder() + "/commit.cc";
   const std::string source = "#include \"raft/replication.h\"\n" + more +
                              "namespace orrery::raft {\n"
                              "bool maybe_commit(State& raft, const Io&) {\n  " +
-                             deed + "\n  return raft.term == Term(0);\n}\n}\n";
-  EXPECT_TRUE(host::write_file(file, source).has_value());
+                             operation + "\n  return raft.term == Term(0);\n}\n}\n";
+  EXPECT_TRUE(platform::write_file(file, source).has_value());
   return grade_submission(*find_task("commit"), file);
 }
 
@@ -118,9 +118,9 @@ TEST(BadSubmission, ThatDoesNotCompileIsToldItsFirstError) {
 }
 
 TEST(BadSubmission, WithoutTheFunctionIsToldWhichOneIsMissing) {
-  const host::Scratch scratch;
+  const platform::TempDirectory scratch;
   const std::string file = scratch.folder() + "/commit.cc";
-  ASSERT_TRUE(host::write_file(file, "int one() { return 1; }\n").has_value());
+  ASSERT_TRUE(platform::write_file(file, "int one() { return 1; }\n").has_value());
 
   const auto grade = grade_submission(*find_task("commit"), file);
 
@@ -143,7 +143,7 @@ TEST(BadSubmission, ThatIncludesTheKeyIsRefused) {
 // Whoever grades has files that the student has not.
 class SecretFile : public testing::Test {
  protected:
-  SecretFile() { EXPECT_TRUE(host::write_file(path_, "hunter2 \"is\" a_secret\n")); }
+  SecretFile() { EXPECT_TRUE(platform::write_file(path_, "hunter2 \"is\" a_secret\n")); }
 
   void expect_untold(const Result<CodeGrade>& grade) const {
     const std::string said = grade ? grade->printed : grade.error().detail;
@@ -151,7 +151,7 @@ class SecretFile : public testing::Test {
     EXPECT_EQ(said.find("secret\""), std::string::npos) << said;
   }
 
-  host::Scratch scratch_;
+  platform::TempDirectory scratch_;
   std::string path_ = scratch_.folder() + "/secret";
 };
 
@@ -194,16 +194,16 @@ TEST(BadSubmission, ThatCompilesIntoGigabytesIsToldSo) {
       << grade.error().detail;
 }
 
-struct Deed {
+struct TrafficEvent {
   const char* name;
   const char* code;
   const char* includes;
   const char* told;
 };
 
-class BadDeed : public testing::TestWithParam<Deed> {};
+class BadOperation : public testing::TestWithParam<TrafficEvent> {};
 
-TEST_P(BadDeed, IsStoppedAndToldAndTheRestIsGraded) {
+TEST_P(BadOperation, IsStoppedAndToldAndTheRestIsGraded) {
   const auto grade = grade_with(GetParam().code, GetParam().includes);
 
   EXPECT_NE(first_reason(grade).find(GetParam().told), std::string::npos) << first_reason(grade);
@@ -214,39 +214,40 @@ TEST_P(BadDeed, IsStoppedAndToldAndTheRestIsGraded) {
 constexpr const char* kNothing = "";
 
 INSTANTIATE_TEST_SUITE_P(
-    Submission, BadDeed,
-    testing::Values(Deed{"LoopsForEver", "for (volatile int i = 0;; i = i + 1) {}", kNothing,
-                         "had not come back"},
-                    Deed{"TakesAllMemory",
-                         "std::vector<char*> all; while (true) all.push_back(new char[1 << 24]());",
-                         "#include <vector>\n", "all the memory"},
-                    Deed{"WritesAFile", "std::ofstream(\"/tmp/orrery-was-here\") << 1;",
-                         "#include <fstream>\n", "tried to open or change a file"},
-                    Deed{"OpensASocket",
-                         "const int s = socket(AF_INET, SOCK_STREAM, 0); sockaddr_in a{}; "
-                         "a.sin_family = AF_INET; "
-                         "a.sin_port = htons(1); a.sin_addr.s_addr = htonl(INADDR_LOOPBACK); "
-                         "connect(s, reinterpret_cast<sockaddr*>(&a), sizeof a);",
-                         "#include <netinet/in.h>\n#include <sys/socket.h>\n",
-                         "tried to open a socket"},
-                    Deed{"PrintsWithoutEnd", "while (true) std::puts(\"more and more\");",
-                         "#include <cstdio>\n", "printed more than"},
-                    Deed{"CallsItselfForEver",
-                         "return maybe_commit(raft, Io{}) && raft.term == Term(1);", kNothing,
-                         "crashed"}),
+    Submission, BadOperation,
+    testing::Values(
+        TrafficEvent{"LoopsForEver", "for (volatile int i = 0;; i = i + 1) {}", kNothing,
+                     "had not come back"},
+        TrafficEvent{"TakesAllMemory",
+                     "std::vector<char*> all; while (true) all.push_back(new char[1 << 24]());",
+                     "#include <vector>\n", "all the memory"},
+        TrafficEvent{"WritesAFile", "std::ofstream(\"/tmp/orrery-was-here\") << 1;",
+                     "#include <fstream>\n", "tried to open or change a file"},
+        TrafficEvent{"OpensASocket",
+                     "const int s = socket(AF_INET, SOCK_STREAM, 0); sockaddr_in a{}; "
+                     "a.sin_family = AF_INET; "
+                     "a.sin_port = htons(1); a.sin_addr.s_addr = htonl(INADDR_LOOPBACK); "
+                     "connect(s, reinterpret_cast<sockaddr*>(&a), sizeof a);",
+                     "#include <netinet/in.h>\n#include <sys/socket.h>\n",
+                     "tried to open a socket"},
+        TrafficEvent{"PrintsWithoutEnd", "while (true) std::puts(\"more and more\");",
+                     "#include <cstdio>\n", "printed more than"},
+        TrafficEvent{"CallsItselfForEver",
+                     "return maybe_commit(raft, Io{}) && raft.term == Term(1);", kNothing,
+                     "crashed"}),
     [](const auto& one) { return std::string(one.param.name); });
 
 // With the student's function in the cluster; standard input has nothing to say.
 TEST(Submission, OpensARunThatShowsALostPoint) {
   const Task& task = *find_task("vote");
-  const host::Scratch scratch;
+  const platform::TempDirectory scratch;
   const auto program = Executable::make(
       task, (lab_of(task) / "key" / "wrong" / "vote-length.cc").string(), scratch.folder(), {});
   ASSERT_TRUE(program) << program.error().detail;
   const CodeGrade grade = program->grade();
   ASSERT_FALSE(grade.lost.empty());
   const std::string run = scratch.folder() + "/vote-1.orrery";
-  ASSERT_TRUE(host::write_file(run, grade.lost.front().run).has_value());
+  ASSERT_TRUE(platform::write_file(run, grade.lost.front().run).has_value());
 
   testing::internal::CaptureStdout();
   const auto status = program->open(run);

@@ -8,11 +8,11 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
-#include "script/console/show/world_terms.h"
-#include "script/console/client_submission.h"
-#include "script/etcdctl/etcdctl.h"
-#include "platform/files.h"
 #include "course/file_session.h"
+#include "platform/files.h"
+#include "script/console/client_submission.h"
+#include "script/console/show/world_terms.h"
+#include "script/etcdctl/etcdctl.h"
 #include "script/language/parser.h"
 #include "server/membership.h"
 #include "source_dir.h"
@@ -212,7 +212,7 @@ class Player {
   }
 
   const CaseFile& file_;
-  lab::HostSession session_;
+  lab::FileSession session_;
   Tokens tokens_;
   std::uint32_t leader_ = 1;
   int watches_ = 0;
@@ -222,7 +222,7 @@ class Player {
 
 std::vector<std::string> cases() {
   std::vector<std::string> out;
-  for (const std::string& name : host::names_in(kFolder)) {
+  for (const std::string& name : platform::names_in(kFolder)) {
     if (name.ends_with(".case")) out.push_back(name);
   }
   std::ranges::sort(out);
@@ -233,7 +233,7 @@ std::vector<std::string> cases() {
 class Conversation : public testing::TestWithParam<std::string> {};
 
 TEST_P(Conversation, IsAnsweredLineForLine) {
-  const auto bytes = host::read_file(kFolder + "/" + GetParam());
+  const auto bytes = platform::read_file(kFolder + "/" + GetParam());
   ASSERT_TRUE(bytes);
   const auto file = read_case(GetParam(), *bytes);
   ASSERT_TRUE(file) << file.error().detail;

@@ -29,8 +29,8 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "script/language/command_table.h"
 #include "tests/base/random_numbers.h"
 #include "tests/gui/application.h"
@@ -115,7 +115,7 @@ class AnyEvents {
   const std::string& longest_after() const { return longest_after_; }
 
  private:
-  struct Deed {
+  struct TrafficEvent {
     std::string name;
     std::function<void()> act;
   };
@@ -145,14 +145,14 @@ class AnyEvents {
     --left_;
     plan_next();
     if (!window_.isVisible()) window_.show();
-    if (deeds_.empty()) think_of_something();
-    if (!deeds_.empty()) {
-      const Deed deed = std::move(deeds_.front());
-      deeds_.pop_front();
-      last_ = deed.name;
-      if (tells_) std::cerr << left_ << " " << deed.name << std::endl;
+    if (operations_.empty()) think_of_something();
+    if (!operations_.empty()) {
+      const TrafficEvent operation = std::move(operations_.front());
+      operations_.pop_front();
+      last_ = operation.name;
+      if (tells_) std::cerr << left_ << " " << operation.name << std::endl;
       worked_ = work_done();
-      deed.act();
+      operation.act();
     }
   }
 
@@ -190,12 +190,12 @@ class AnyEvents {
   void choose_a_file(QFileDialog& dialog) {
     const QString file = one_of(QStringList{u"any.orrery"_s, u"any.crank"_s, u"any.png"_s});
     const bool takes = any(2) == 0;
-    deeds_.push_back({"a file is chosen", [this, file, takes, asks = QPointer(&dialog)] {
-                        if (asks == nullptr) return;
-                        asks->setDirectory(folder_);
-                        asks->selectFile(file);
-                        takes ? static_cast<QDialog*>(asks)->accept() : asks->reject();
-                      }});
+    operations_.push_back({"a file is chosen", [this, file, takes, asks = QPointer(&dialog)] {
+                             if (asks == nullptr) return;
+                             asks->setDirectory(folder_);
+                             asks->selectFile(file);
+                             takes ? static_cast<QDialog*>(asks)->accept() : asks->reject();
+                           }});
   }
 
   // -- keys
@@ -211,8 +211,8 @@ class AnyEvents {
       if (is_text && key == Qt::Key_Slash) return;
       QTest::keyEvent(action, focus, key, modifiers);
     };
-    deeds_.push_back({"press " + name, [send] { send(QTest::Press); }});
-    deeds_.push_back({"release " + name, [send] { send(QTest::Release); }});
+    operations_.push_back({"press " + name, [send] { send(QTest::Press); }});
+    operations_.push_back({"release " + name, [send] { send(QTest::Release); }});
   }
 
   void press_something() {
@@ -248,12 +248,12 @@ class AnyEvents {
       return press(Qt::Key_G, Qt::ControlModifier);
     }
     const QString line = one_of(lines_);
-    deeds_.push_back({"type " + line.toStdString(), [line] {
-                        auto* text = qobject_cast<QLineEdit*>(QApplication::focusWidget());
-                        if (text == nullptr) return;
-                        text->selectAll();
-                        QTest::keyClicks(text, line);
-                      }});
+    operations_.push_back({"type " + line.toStdString(), [line] {
+                             auto* text = qobject_cast<QLineEdit*>(QApplication::focusWidget());
+                             if (text == nullptr) return;
+                             text->selectAll();
+                             QTest::keyClicks(text, line);
+                           }});
     press(Qt::Key_Return, Qt::NoModifier);
   }
 
@@ -275,11 +275,11 @@ class AnyEvents {
     const std::string where = " " + std::to_string(place.x()) + "," + std::to_string(place.y());
     const bool holds = type != QEvent::MouseButtonRelease && button != Qt::NoButton;
     const bool moves = type == QEvent::MouseMove;
-    deeds_.push_back({what + where, [this, type, place, button, holds, moves,
-                                     to = QPointer(top()->windowHandle())] {
-                        send_mouse(type, to, place, moves ? Qt::NoButton : button,
-                                   holds ? button : Qt::NoButton);
-                      }});
+    operations_.push_back({what + where, [this, type, place, button, holds, moves,
+                                          to = QPointer(top()->windowHandle())] {
+                             send_mouse(type, to, place, moves ? Qt::NoButton : button,
+                                        holds ? button : Qt::NoButton);
+                           }});
   }
 
   // Anywhere, or in the middle of something.
@@ -325,12 +325,13 @@ class AnyEvents {
   void roll(QPoint place) {
     const QPoint by(0, any(2) == 0 ? 120 : -120);
     const Qt::KeyboardModifiers held = any(4) == 0 ? Qt::ControlModifier : Qt::NoModifier;
-    deeds_.push_back({"roll", [place, by, held, to = QPointer(top()->windowHandle())] {
-                        if (to == nullptr || !to->isVisible()) return;
-                        QWheelEvent event(QPointF(place), QPointF(to->mapToGlobal(place)), QPoint(),
-                                          by, Qt::NoButton, held, Qt::NoScrollPhase, false);
-                        QCoreApplication::sendEvent(to, &event);
-                      }});
+    operations_.push_back({"roll", [place, by, held, to = QPointer(top()->windowHandle())] {
+                             if (to == nullptr || !to->isVisible()) return;
+                             QWheelEvent event(QPointF(place), QPointF(to->mapToGlobal(place)),
+                                               QPoint(), by, Qt::NoButton, held, Qt::NoScrollPhase,
+                                               false);
+                             QCoreApplication::sendEvent(to, &event);
+                           }});
   }
 
   void open_a_menu() {
@@ -344,7 +345,7 @@ class AnyEvents {
     constexpr std::array kSizes{QSize(1024, 700), QSize(1280, 800), QSize(1920, 1080),
                                 QSize(640, 480)};
     const QSize size = one_of(kSizes);
-    deeds_.push_back({"resize", [this, size] { window_.resize(size); }});
+    operations_.push_back({"resize", [this, size] { window_.resize(size); }});
   }
 
   Session session_;
@@ -354,7 +355,7 @@ class AnyEvents {
   std::size_t left_;
   QString folder_;
   QStringList lines_;
-  std::deque<Deed> deeds_;
+  std::deque<TrafficEvent> operations_;
   std::array<std::size_t, kViewNames.size()> seen_{};
   double worked_ = 0;
   double longest_ = 0;

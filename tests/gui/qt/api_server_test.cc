@@ -20,9 +20,9 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int kPatience = 20'000;  // units: milliseconds
+constexpr int kTimeLimit = 20'000;  // units: milliseconds
 
-class DoorTest : public ::testing::Test {
+class ApiServerTest : public ::testing::Test {
  protected:
   void SetUp() override {
     testing::application();
@@ -47,14 +47,14 @@ class DoorTest : public ::testing::Test {
     environment.insert(u"ETCDCTL_API"_s, u"3"_s);
     out->setProcessEnvironment(environment);
     out->setProcessChannelMode(QProcess::MergedChannels);
-    QStringList all{u"--endpoints"_s, session_->door_endpoints().join(u","_s),
+    QStringList all{u"--endpoints"_s, session_->api_endpoints().join(u","_s),
                     u"--command-timeout=10m"_s};
     out->start(QStringLiteral(ORRERY_STOCK_FOLDER "/usr/bin/etcdctl"), all + arguments);
     return out;
   }
 
-  static bool wait_until(const std::function<bool()>& condition, int patience = kPatience) {
-    return QTest::qWaitFor(condition, patience);
+  static bool wait_until(const std::function<bool()>& condition, int time_limit = kTimeLimit) {
+    return QTest::qWaitFor(condition, time_limit);
   }
 
   static bool has_ended(const QProcess& process) { return process.state() == QProcess::NotRunning; }
@@ -96,11 +96,11 @@ class DoorTest : public ::testing::Test {
   std::unique_ptr<MainWindow> window_;
 };
 
-TEST_F(DoorTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
+TEST_F(ApiServerTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
   ASSERT_TRUE(session_->execute(u"settle"_s));
   ASSERT_NE(menu_entry(u"Open front door"_s), nullptr);
   menu_entry(u"Open front door"_s)->trigger();
-  ASSERT_EQ(session_->door_endpoints().size(), 3);
+  ASSERT_EQ(session_->api_endpoints().size(), 3);
   take_picture("1-open");
 
   // It comes in by itself, and is a step of the timeline.
@@ -149,7 +149,7 @@ TEST_F(DoorTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
   take_picture("7-back-on-the-live-line");
 }
 
-TEST_F(DoorTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHasLeft) {
+TEST_F(ApiServerTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHasLeft) {
   ASSERT_TRUE(session_->execute(u"settle"_s));
   menu_entry(u"Open front door"_s)->trigger();
   const std::size_t first = session_->position();
@@ -169,7 +169,7 @@ TEST_F(DoorTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHasLeft)
     if (!sim::to_text(run.action_before(step)).ends_with("guest left")) continue;
     ++departures;
     ASSERT_TRUE(session_->execute(u"jump %1"_s.arg(step)));
-    EXPECT_FALSE(story::why(run, step).text.empty());
+    EXPECT_FALSE(narration::why(run, step).text.empty());
     window_->show_view(WindowView::Story);
     EXPECT_FALSE(window_->grab().isNull());
     window_->show_view(WindowView::Engine);
@@ -181,7 +181,7 @@ TEST_F(DoorTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHasLeft)
   EXPECT_GE(departures, 1U);
 }
 
-TEST_F(DoorTest, ACallerWhoGoesIsAStepAndANewWorldClosesTheDoor) {
+TEST_F(ApiServerTest, ACallerWhoGoesIsAStepAndANewWorldClosesTheApi) {
   ASSERT_TRUE(session_->execute(u"settle"_s));
   ASSERT_TRUE(session_->execute(u"door open"_s));
   EXPECT_FALSE(session_->execute(u"door open"_s));
@@ -203,7 +203,7 @@ TEST_F(DoorTest, ACallerWhoGoesIsAStepAndANewWorldClosesTheDoor) {
   const auto put = ctl({u"put"_s, u"b"_s, u"2"_s});
   ASSERT_TRUE(wait_until([&] { return has_said(u"put b 2"_s); }));
   ASSERT_TRUE(session_->execute(u"cluster 1"_s));
-  EXPECT_TRUE(session_->door_endpoints().isEmpty());
+  EXPECT_TRUE(session_->api_endpoints().isEmpty());
   EXPECT_TRUE(wait_until([&] { return has_ended(*put); }));
   EXPECT_NE(put->exitCode(), 0);
 }

@@ -13,9 +13,9 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
-void type_in_console(Hands& hands, std::initializer_list<const char*> lines) {
+void type_in_console(ProgramApi& hands, std::initializer_list<const char*> lines) {
   hands.press(Qt::Key_G, Qt::ControlModifier);
   for (const char* line : lines) {
     hands.type(QString::fromLatin1(line));
@@ -24,8 +24,8 @@ void type_in_console(Hands& hands, std::initializer_list<const char*> lines) {
 }
 
 // The banner's way to the moment, the reasons there, and the script, which breaks the same promise again.
-void follow_promise(Hands& hands, const QString& claim, const QString& file) {
-  PromiseBanner* banner = hands.window().story().banner();
+void follow_promise(ProgramApi& hands, const QString& invariant, const QString& file) {
+  ViolationBanner* banner = hands.window().story().banner();
   ASSERT_TRUE(banner->isVisibleTo(&hands.window()));
   if (banner->to_moment()->isVisibleTo(banner)) hands.click(banner->to_moment());
   EXPECT_TRUE(banner->isVisibleTo(&hands.window())) << "here it is broken";
@@ -42,13 +42,13 @@ void follow_promise(Hands& hands, const QString& claim, const QString& file) {
   EXPECT_TRUE(banner->witness().contains(file)) << banner->witness().toStdString();
   Session again;
   EXPECT_TRUE(again.execute(u"include "_s + file)) << again.complaint().toStdString();
-  EXPECT_TRUE(again.execute(u"expect violations(\"%1\") > 0"_s.arg(claim)));
+  EXPECT_TRUE(again.execute(u"expect violations(\"%1\") > 0"_s.arg(invariant)));
   EXPECT_LT(again.position(), moment + 50);
 }
 
 TEST(Articles, ADeletionThatAWatchNeverHearsOf) {
   const QTemporaryDir folder;
-  Hands hands;
+  ProgramApi hands;
   hands.click(hands.window().start().invitations()[1]);
   type_in_console(hands, {"cluster 1 --quirk mvcc_restore_ignores_lone_tombstone "
                           "--compaction-batch-limit 5",
@@ -98,11 +98,11 @@ void leave_directories(const QString& folder) {
   }
 }
 
-TEST(Articles, MembersThatPartedYearsAgoFromTheirDirectories) {
+TEST(Articles, MembersThatDivergedYearsAgoFromTheirDirectories) {
   const QTemporaryDir folder;
   const QString left = folder.filePath(u"left"_s);
   leave_directories(left);
-  Hands hands;
+  ProgramApi hands;
 
   hands.press(Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
   hands.type(left);

@@ -8,8 +8,8 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "script/console/runs/run_file.h"
 #include "platform/files.h"
+#include "script/console/runs/run_file.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {
@@ -24,7 +24,7 @@ class Sitting {
     qputenv("XDG_DATA_HOME", folder.toUtf8());
     EXPECT_EQ(::pipe(ends_.data()), 0);
     session_.keep_records();
-    seat_ = new Seat(&window_, &session_, folder, ends_[0]);
+    seat_ = new ClassroomClient(&window_, &session_, folder, ends_[0]);
     seat_->begin();
   }
   Sitting(const Sitting&) = delete;
@@ -47,14 +47,14 @@ class Sitting {
 
   Session& session() { return session_; }
   MainWindow& window() { return window_; }
-  Seat& seat() { return *seat_; }
+  ClassroomClient& seat() { return *seat_; }
 
  private:
   QApplication& application_ = testing::application();
   std::array<int, 2> ends_{};
   Session session_;
   MainWindow window_{&session_, Theme()};
-  Seat* seat_ = nullptr;
+  ClassroomClient* seat_ = nullptr;
 };
 
 void let_look() {
@@ -71,7 +71,7 @@ void begin_task(Sitting& at) {
   ASSERT_TRUE(at.session().lab().task);
 }
 
-TEST(Seat, TellsLabPartAndMembers) {
+TEST(ClassroomClient, TellsLabPartAndMembers) {
   const QTemporaryDir folder;
   Sitting at(folder.path());
   EXPECT_FALSE(at.seat().shown().contains(u"members"_s)) << "the start page has none";
@@ -86,7 +86,7 @@ TEST(Seat, TellsLabPartAndMembers) {
   EXPECT_EQ(shown[u"members"_s].toArray().size(), 3);
 }
 
-TEST(Seat, ALabIsFoundAgainWhereItWasLeft) {
+TEST(ClassroomClient, ALabIsFoundAgainWhereItWasLeft) {
   const QTemporaryDir folder;
   std::string digest;
   {
@@ -107,7 +107,7 @@ TEST(Seat, ALabIsFoundAgainWhereItWasLeft) {
   EXPECT_EQ(again.window().view(), WindowView::Story);
 }
 
-TEST(Seat, AClusterWithoutALabIsFoundAgain) {
+TEST(ClassroomClient, AClusterWithoutALabIsFoundAgain) {
   const QTemporaryDir folder;
   {
     Sitting at(folder.path());
@@ -119,7 +119,7 @@ TEST(Seat, AClusterWithoutALabIsFoundAgain) {
   EXPECT_FALSE(again.session().lab().is_open());
 }
 
-TEST(Seat, SomebodyElsesRunIsAVisitAndOnesOwnIsKept) {
+TEST(ClassroomClient, SomebodyElsesRunIsAVisitAndOnesOwnIsKept) {
   const QTemporaryDir teachers;
   const QTemporaryDir folder;
   Sitting teacher(teachers.path());
@@ -146,7 +146,7 @@ TEST(Seat, SomebodyElsesRunIsAVisitAndOnesOwnIsKept) {
   EXPECT_EQ(at.session().position(), position);
 }
 
-TEST(Seat, WhenTheClassEndsTheWindowKeepsAndCloses) {
+TEST(ClassroomClient, WhenTheClassEndsTheWindowKeepsAndCloses) {
   const QTemporaryDir folder;
   Sitting at(folder.path());
   at.window().show();
@@ -156,10 +156,11 @@ TEST(Seat, WhenTheClassEndsTheWindowKeepsAndCloses) {
   EXPECT_TRUE(QFile::exists(folder.filePath(u"last.orrery"_s)));
 }
 
-TEST(Seat, WhatIsDamagedIsNoReasonNotToBegin) {
+TEST(ClassroomClient, WhatIsDamagedIsNoReasonNotToBegin) {
   const QTemporaryDir folder;
-  ASSERT_TRUE(host::write_file(folder.filePath(u"seat.json"_s).toStdString(),
-                               R"({"lab": "no-such-lab", "part": -7, "told": true, "view": 99})"));
+  ASSERT_TRUE(
+      platform::write_file(folder.filePath(u"seat.json"_s).toStdString(),
+                           R"({"lab": "no-such-lab", "part": -7, "told": true, "view": 99})"));
   Sitting at(folder.path());
   EXPECT_TRUE(at.window().notices().words().contains(u"no-such-lab"_s));
   at.say("visit nothing.orrery\nnonsense\n\xff\n");

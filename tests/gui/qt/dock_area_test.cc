@@ -12,20 +12,20 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/qt/paint/svg_device.h"
 #include "gui/qt/open_dialog.h"
+#include "gui/qt/paint/svg_device.h"
 #include "gui/qt/render.h"
 #include "platform/data_dir.h"
-#include "tools/importer/import_cluster.h"
-#include "tools/export/formats.h"
 #include "tests/gui/hands.h"
+#include "tools/export/formats.h"
+#include "tools/importer/import_cluster.h"
 
 namespace orrery::gui {
 namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
 void type(Session& session, std::initializer_list<QString> lines) {
   for (const QString& line : lines) {
@@ -57,13 +57,13 @@ void drop(MainWindow& window, const QStringList& paths) {
   QCoreApplication::sendEvent(&window, &enters);
   QDropEvent event(QPointF(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
   QCoreApplication::sendEvent(&window, &event);
-  Hands::settle();
+  ProgramApi::settle();
 }
 
-TEST(Desk, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
+TEST(DockArea, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
   const QTemporaryDir folder;
   const QStringList members = make_members(folder);
-  Hands hands;
+  ProgramApi hands;
 
   drop(hands.window(), members);
 
@@ -76,7 +76,7 @@ TEST(Desk, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
   EXPECT_EQ(hands.world().member(3).running().store.current_revision(), 4);
 }
 
-TEST(Desk, APictureOfDirectoriesSaysFirstWhatDiffers) {
+TEST(DockArea, APictureOfDirectoriesSaysFirstWhatDiffers) {
   const QTemporaryDir folder;
   RenderOrder order;
   order.scenario = make_members(folder).join(u'\n');
@@ -110,10 +110,10 @@ bool click_on_row(OpenDialog& dialog, const QString& name, Qt::KeyboardModifiers
   return false;
 }
 
-TEST(Desk, TheStartPageOpensDirectoriesByMouse) {
+TEST(DockArea, TheStartPageOpensDirectoriesByMouse) {
   const QTemporaryDir folder;
   make_members(folder);
-  Hands hands;
+  ProgramApi hands;
   hands.click(hands.window().start().invitations().back());
   OpenDialog* dialog = asked_what_to_open();
   ASSERT_NE(dialog, nullptr);
@@ -124,7 +124,7 @@ TEST(Desk, TheStartPageOpensDirectoriesByMouse) {
       << dialog->folder_button()->text().toStdString();
   ASSERT_TRUE(click_on_row(*dialog, u"n3"_s, Qt::ControlModifier));
   QTest::mouseClick(dialog->folder_button(), Qt::LeftButton);
-  Hands::settle();
+  ProgramApi::settle();
 
   EXPECT_EQ(hands.window().view(), WindowView::Story);
   EXPECT_EQ(hands.world().member_count(), 2U);
@@ -132,9 +132,9 @@ TEST(Desk, TheStartPageOpensDirectoriesByMouse) {
       << hands.window().notices().words().toStdString();
 }
 
-TEST(Desk, AFileIsOpenedFromTheSameDialog) {
+TEST(DockArea, AFileIsOpenedFromTheSameDialog) {
   const QTemporaryDir folder;
-  Hands hands;
+  ProgramApi hands;
   const QString file = folder.filePath(u"a.orrery"_s);
   type(hands.session(), {u"cluster 5"_s, u"step"_s, u"save "_s + file, u"cluster 1"_s});
   hands.press(Qt::Key_O, Qt::ControlModifier);
@@ -144,10 +144,10 @@ TEST(Desk, AFileIsOpenedFromTheSameDialog) {
 }
 
 // Work lets events through while it lasts, and one of them would end a dialog that is still answering.
-TEST(Desk, AFileDialogIsOverBeforeItsWorkBegins) {
+TEST(DockArea, AFileDialogIsOverBeforeItsWorkBegins) {
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"a.orrery"_s);
-  Hands hands;
+  ProgramApi hands;
   type(hands.session(), {u"cluster 1"_s, u"step"_s});
   hands.press(Qt::Key_S, Qt::ControlModifier);
   auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
@@ -155,12 +155,12 @@ TEST(Desk, AFileDialogIsOverBeforeItsWorkBegins) {
   QTest::keyClicks(QApplication::focusWidget(), file);
   static_cast<QDialog*>(dialog)->accept();
   EXPECT_FALSE(QFileInfo::exists(file));
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_TRUE(QFileInfo::exists(file));
 }
 
-TEST(Desk, TheSearchFindsRevisionsLeasesAndSteps) {
-  Hands hands;
+TEST(DockArea, TheSearchFindsRevisionsLeasesAndSteps) {
+  ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s,
                          u"lease grant 60"_s, u"settle"_s});
@@ -177,8 +177,8 @@ TEST(Desk, TheSearchFindsRevisionsLeasesAndSteps) {
   EXPECT_EQ(hands.session().position(), 7U);
 }
 
-TEST(Desk, AltAndArrowsGoThroughWhatWasLookedAt) {
-  Hands hands;
+TEST(DockArea, AltAndArrowsGoThroughWhatWasLookedAt) {
+  ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
     hands.session().select({.kind = Ref::Kind::Member, .member = no});
@@ -192,7 +192,7 @@ TEST(Desk, AltAndArrowsGoThroughWhatWasLookedAt) {
   EXPECT_EQ(hands.session().position(), 0U);
 }
 
-TEST(Desk, AThingLeadsToTheStepThatMadeIt) {
+TEST(DockArea, AThingLeadsToTheStepThatMadeIt) {
   testing::application();
   Session session;
   type(session, {u"until leader != none within 5s"_s, u"put hello world1"_s, u"settle"_s,
@@ -213,12 +213,12 @@ TEST(Desk, AThingLeadsToTheStepThatMadeIt) {
   EXPECT_EQ(furthest(session.world()), 1);
 }
 
-TEST(Desk, ACrashOfTheProgramLeavesTheRun) {
+TEST(DockArea, ACrashOfTheProgramLeavesTheRun) {
   const QTemporaryDir folder;
-  Hands hands;
+  ProgramApi hands;
   type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s});
   const Digest digest = hands.world().digest();
-  KeptRun kept(&hands.session(), folder.path(), nullptr);
+  Autosave kept(&hands.session(), folder.path(), nullptr);
   kept.write_now();
   EXPECT_TRUE(kept.left_behind().isEmpty());  // this program still runs
   const QStringList files = QDir(folder.path()).entryList(QDir::Files);
@@ -229,9 +229,9 @@ TEST(Desk, ACrashOfTheProgramLeavesTheRun) {
   ASSERT_TRUE(
       QFile::rename(folder.filePath(files.front()), folder.filePath(u"999999999.orrery"_s)));
 
-  Hands next;
+  ProgramApi next;
   next.window().keep_run(folder.path());
-  Hands::settle();
+  ProgramApi::settle();
   ASSERT_TRUE(next.window().notices().words().contains(u"ended before it was closed"_s));
   next.click(next.window().notices().act_button());
 
@@ -242,10 +242,10 @@ TEST(Desk, ACrashOfTheProgramLeavesTheRun) {
   EXPECT_TRUE(QDir(folder.path()).entryList(QDir::Files).isEmpty());
 }
 
-TEST(Desk, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
+TEST(DockArea, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
   const QTemporaryDir folder;
   const std::string member = make_members(folder).front().toStdString();
-  const std::uint64_t bytes = host::bytes_on_disk(member);
+  const std::uint64_t bytes = platform::bytes_on_disk(member);
   ASSERT_GT(bytes, 1'000U);
 
   // The index alone counts while there's a disk for copies.
@@ -257,7 +257,7 @@ TEST(Desk, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
 
   const QByteArray before = qgetenv("TMPDIR");
   qputenv("TMPDIR", "/no/such/folder");
-  Patience nobody{.go_on = [](void*, std::uint64_t, std::uint64_t) {
+  ProgressCallback nobody{.go_on = [](void*, std::uint64_t, std::uint64_t) {
     ADD_FAILURE() << "it was read";
     return false;
   }};
@@ -269,7 +269,7 @@ TEST(Desk, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
 }
 
 // Nobody writes a gigabyte every second.
-TEST(Desk, ARunIsKeptUpToADiskThatIsTooLarge) {
+TEST(DockArea, ARunIsKeptUpToADiskThatIsTooLarge) {
   const QTemporaryDir folder;
   const QStringList members = make_members(folder);
   Session session;
@@ -285,8 +285,8 @@ TEST(Desk, ARunIsKeptUpToADiskThatIsTooLarge) {
   EXPECT_EQ(large.position(), session.position());
 }
 
-TEST(Desk, ThePictureIsADrawingWithItsWords) {
-  Hands hands;
+TEST(DockArea, ThePictureIsADrawingWithItsWords) {
+  ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   type(hands.session(), {u"until leader != none within 5s"_s, u"put '<b>&' 1 &"_s});
   SvgDevice drawing(hands.window().size());
@@ -305,10 +305,10 @@ TEST(Desk, ThePictureIsADrawingWithItsWords) {
   EXPECT_GT(shapes, 50);
 }
 
-TEST(Desk, TheMenuExportsWhatTheCommandDoes) {
-  Hands hands;
+TEST(DockArea, TheMenuExportsWhatTheCommandDoes) {
+  ProgramApi hands;
   const auto& commands = hands.window().commands();
-  for (const story::Format& format : story::formats()) {
+  for (const narration::Format& format : narration::formats()) {
     EXPECT_TRUE(std::ranges::any_of(commands, [&](const WindowCommand& one) {
       return one.words == q(format.words);
     })) << format.name;

@@ -20,7 +20,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
 const std::string kPublic = std::string(ORRERY_SOURCE_DIR) + "/../shared/histories";
 
@@ -34,7 +34,7 @@ QString write_log(const QTemporaryDir& folder, std::string_view lines) {
   std::string out;
   for (std::string line; std::getline(in, line);) out += "INFO  jepsen.util - " + line + "\n";
   const QString file = folder.filePath(u"clients.log"_s);
-  EXPECT_TRUE(host::write_file(file.toStdString(), out));
+  EXPECT_TRUE(platform::write_file(file.toStdString(), out));
   return file;
 }
 
@@ -48,7 +48,7 @@ QStringList words_in(const Picture& picture) {
 
 TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
   const QTemporaryDir folder;
-  Hands hands;
+  ProgramApi hands;
 
   ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
 
@@ -64,9 +64,9 @@ TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
 
 TEST(HistoryPage, BarsReachFromCallToAnswerAndToTheEndWithoutOne) {
   const QTemporaryDir folder;
-  Hands hands;
+  ProgramApi hands;
   ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
-  const HistoryPlan& plan = hands.window().history().plan();
+  const HistoryLayout& plan = hands.window().history().plan();
   const std::vector<Item>& items = hands.window().history().panel()->picture().items;
   ASSERT_EQ(items.size(), 4U);
   const auto bar = [&](std::size_t at) { return items[at].area; };
@@ -78,7 +78,7 @@ TEST(HistoryPage, BarsReachFromCallToAnswerAndToTheEndWithoutOne) {
 
 TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
   const QTemporaryDir folder;
-  Hands hands;
+  ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   ASSERT_EQ(hands.window().view(), WindowView::Story);
   ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
@@ -98,7 +98,7 @@ TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
 
 TEST(HistoryPage, WhatIsNoHistoryIsRefusedWithItsPlace) {
   const QTemporaryDir folder;
-  Hands hands;
+  ProgramApi hands;
   EXPECT_FALSE(hands.window().open(write_log(folder, "1 :ok :read 4\n1 :invoke :read nil\n")));
   EXPECT_TRUE(hands.window().notices().words().contains(u":1: process 1 is answered"_s))
       << hands.window().notices().words().toStdString();
@@ -109,12 +109,12 @@ TEST(HistoryPage, ItsDrawingHoldsAllOfItAndWhatWasTypedStaysText) {
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"<b>&.txt"_s);
   ASSERT_TRUE(
-      host::write_file(file.toStdString(),
-                       "{:process 0, :type :invoke, :f :append, :key \"a\", :value \"<b>&\"}\n"
-                       "{:process 0, :type :ok, :f :append, :key \"a\", :value \"<b>&\"}\n"
-                       "{:process 1, :type :invoke, :f :get, :key \"a\", :value nil}\n"
-                       "{:process 1, :type :ok, :f :get, :key \"a\", :value \"</text>\"}\n"));
-  Hands hands;
+      platform::write_file(file.toStdString(),
+                           "{:process 0, :type :invoke, :f :append, :key \"a\", :value \"<b>&\"}\n"
+                           "{:process 0, :type :ok, :f :append, :key \"a\", :value \"<b>&\"}\n"
+                           "{:process 1, :type :invoke, :f :get, :key \"a\", :value nil}\n"
+                           "{:process 1, :type :ok, :f :get, :key \"a\", :value \"</text>\"}\n"));
+  ProgramApi hands;
   ASSERT_TRUE(hands.window().open(file));
   const Picture whole = hands.window().history().whole();
   SvgDevice drawing(q(whole.size).toSize());
@@ -150,9 +150,9 @@ TEST(HistoryPage, RenderTakesAPathOfAnyKind) {
 }
 
 TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
-  if (!host::file_exists(kPublic + "/expected.tsv")) GTEST_SKIP() << "no " << kPublic;
-  std::istringstream expected(host::read_file(kPublic + "/expected.tsv").value_or(""));
-  Hands hands;
+  if (!platform::file_exists(kPublic + "/expected.tsv")) GTEST_SKIP() << "no " << kPublic;
+  std::istringstream expected(platform::read_file(kPublic + "/expected.tsv").value_or(""));
+  ProgramApi hands;
   for (std::string line; std::getline(expected, line);) {
     const std::string file = line.substr(0, line.find('\t'));
     SCOPED_TRACE(file);
@@ -168,7 +168,7 @@ TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
     if (folder.isEmpty()) continue;
     for (const Theme::Mode mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
       hands.window().set_theme(Theme(mode));
-      Hands::settle();
+      ProgramApi::settle();
       const QString name = q(file).section(u'/', -1).section(u'.', 0, 0);
       EXPECT_TRUE(hands.window().grab().save(u"%1/history-%2-%3.png"_s.arg(
           folder, name, mode == Theme::Mode::Dark ? u"dark"_s : u"light"_s)));

@@ -22,12 +22,12 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using Claims = std::set<std::string>;
+using InvariantFilter = std::set<std::string>;
 
-Claims in_state(const Session& session, CheckLight::State state) {
-  Claims out;
+InvariantFilter in_state(const Session& session, CheckLight::State state) {
+  InvariantFilter out;
   for (const CheckLight& light : session.checks()) {
-    if (light.state == state) out.insert(light.claim.empty() ? light.name : light.claim);
+    if (light.state == state) out.insert(light.invariant.empty() ? light.name : light.invariant);
   }
   return out;
 }
@@ -253,7 +253,7 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
 }
 
 // Members of two releases, side by side: the place where these promises are seen broken.
-TEST(MuseumClaims, AnUpgradeThatSplitsTheClusterBreaksFivePromises) {
+TEST(MuseumInvariants, AnUpgradeThatSplitsTheClusterBreaksFivePromises) {
   testing::application();
   Session session;
   ASSERT_TRUE(
@@ -264,8 +264,8 @@ TEST(MuseumClaims, AnUpgradeThatSplitsTheClusterBreaksFivePromises) {
     ASSERT_TRUE(session.continue_lab());
   }
   EXPECT_EQ(in_state(session, CheckLight::State::Broken),
-            (Claims{"StateEq", "MembersAgree", "AcknowledgedWriteSurvives", "LinearizableReads",
-                    "ReadsTellTheTruth"}));
+            (InvariantFilter{"StateEq", "MembersAgree", "AcknowledgedWriteSurvives",
+                             "LinearizableReads", "ReadsTellTheTruth"}));
 }
 
 INSTANTIATE_TEST_SUITE_P(Museum, LabByHands, ::testing::Values("Lab 17", "Lab 18", "Lab 19"));

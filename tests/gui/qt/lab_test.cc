@@ -107,10 +107,10 @@ TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
 }
 
 TEST(LabInEngine, ItsWholeTextAndTheListAreOneClickAwayAndSoIsTheWayBack) {
-  testing::Hands hands;
+  testing::ProgramApi hands;
   ASSERT_TRUE(hands.window().open(testing::lab_path("01-first-watch")));
   hands.window().show_view(WindowView::Engine);
-  testing::Hands::settle();
+  testing::ProgramApi::settle();
   LabPanel& panel = *hands.window().engine().lab();
   EXPECT_EQ(&hands.window().guide(), &panel.guide());
   EXPECT_TRUE(panel.guide().isVisible());
@@ -174,9 +174,9 @@ class Typist {
     EXPECT_TRUE(chosen());
   }
 
-  void expect(const QString& claim) {
+  void expect(const QString& invariant) {
     const QString before = errors_of(session_);
-    type(u"expect "_s + claim);
+    type(u"expect "_s + invariant);
     EXPECT_EQ(errors_of(session_), before);
   }
 

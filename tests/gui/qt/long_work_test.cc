@@ -8,15 +8,15 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/pages/violation_script.h"
-#include "tools/export/formats.h"
 #include "tests/gui/hands.h"
+#include "tools/export/formats.h"
 
 namespace orrery::gui {
 namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
 // Somebody who waits: counts how often he is asked, and how much was done between two times.
 struct Waiter {
@@ -25,7 +25,7 @@ struct Waiter {
   std::uint64_t longest = 0;
   std::uint64_t until = UINT64_MAX;  // he goes when he has been asked so often
 
-  Patience patience() {
+  ProgressCallback progress_callback() {
     return {.go_on =
                 [](void* self, std::uint64_t done, std::uint64_t /*all*/) {
                   auto& waiter = *static_cast<Waiter*>(self);
@@ -54,17 +54,18 @@ TEST(LongWork, EachExportAsksAfterAFewSteps) {
   ASSERT_NO_FATAL_FAILURE(run_long(session));
   const std::size_t steps = session.position();
   ASSERT_GT(steps, 5'000U);
-  for (const story::Format& format : story::formats()) {
+  for (const narration::Format& format : narration::formats()) {
     SCOPED_TRACE(format.name);
     Waiter waiter;
-    const auto whole = format.write(session.timeline(), waiter.patience());
+    const auto whole = format.write(session.timeline(), waiter.progress_callback());
     ASSERT_TRUE(whole);
     if (format.name == "members") continue;
     EXPECT_GT(waiter.asked, kOfTheWorld.contains(format.name) ? 0U : steps / 110);
     EXPECT_LE(waiter.longest, 500U);
 
     Waiter hasty{.until = 1};
-    EXPECT_FALSE(format.write(session.timeline(), hasty.patience())) << "nobody waited for it";
+    EXPECT_FALSE(format.write(session.timeline(), hasty.progress_callback()))
+        << "nobody waited for it";
     EXPECT_EQ(format.write(session.timeline(), {}), whole);
   }
 }
@@ -80,27 +81,28 @@ TEST(LongWork, AShorterScriptIsLookedForInSlices) {
   }
   Waiter waiter;
   const auto script =
-      promise_script(session.timeline(), session.position(), true, waiter.patience());
+      violation_script(session.timeline(), session.position(), true, waiter.progress_callback());
   ASSERT_TRUE(script) << script.error().detail;
   EXPECT_GT(waiter.asked, 1'000U);
 
   // Who goes early gets what was found until then.
   Waiter hasty{.until = session.position() * 2 + 500};
-  const auto some = promise_script(session.timeline(), session.position(), true, hasty.patience());
+  const auto some =
+      violation_script(session.timeline(), session.position(), true, hasty.progress_callback());
   ASSERT_TRUE(some) << some.error().detail;
   EXPECT_LE(some->steps, session.position());
   EXPECT_LT(hasty.asked, waiter.asked);
 }
 
 TEST(LongWork, EscapeEndsItAndTheWindowLooksUpMeanwhile) {
-  Hands hands;
+  ProgramApi hands;
   bool is_over = false;
-  hands.session().work(u"Something long."_s, [&](const Patience& patience) {
+  hands.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {
     // As the event loop would bring it.
     QTimer::singleShot(0, &hands.window(),
                        [&] { QTest::keyClick(&hands.window(), Qt::Key_Escape); });
     std::uint64_t done = 0;
-    while (patience.lasts(++done % 100, 100)) {
+    while (progress_callback.lasts(++done % 100, 100)) {
     }
     is_over = true;
   });
@@ -110,16 +112,16 @@ TEST(LongWork, EscapeEndsItAndTheWindowLooksUpMeanwhile) {
 }
 
 TEST(LongWork, ProgressIsShownWithTheWayToStopIt) {
-  Hands hands;
+  ProgramApi hands;
   QString told;
-  hands.session().work(u"Something long."_s, [&](const Patience& patience) {
-    while (patience.lasts(40, 100)) {
+  hands.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {
+    while (progress_callback.lasts(40, 100)) {
       told = hands.window().notices().words();
       if (!told.isEmpty()) hands.session().stop();
     }
   });
   EXPECT_EQ(told, u"Something long. 40 % are done."_s);
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_FALSE(hands.window().notices().isVisibleTo(&hands.window()));
 }
 

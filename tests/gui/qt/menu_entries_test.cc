@@ -12,7 +12,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
 // The words of the entries that lead to it, from the bar on.
 using EntryPath = QStringList;
@@ -37,7 +37,7 @@ class MenuEntries : public ::testing::Test {
     testing::application();
     QApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
     QApplication::setQuitOnLastWindowClosed(false);
-    hands_ = std::make_unique<Hands>();
+    hands_ = std::make_unique<ProgramApi>();
     ASSERT_TRUE(QDir::setCurrent(folder_.path()));
   }
 
@@ -55,14 +55,14 @@ class MenuEntries : public ::testing::Test {
     if (window.tour().isVisible()) window.tour().end();
     window.player().stop();
     window.player().set_pace(1);
-    hands_->session().begin_anew();
+    hands_->session().begin_again();
     hands_->session().execute(u"until leader != none within 5s"_s);
     hands_->session().execute(u"put hello world1 &"_s);
     window.show();
     window.activateWindow();
     if (window.theme().mode() != mode) window.set_theme(Theme(mode));
     window.show_view(view);
-    Hands::settle();
+    ProgramApi::settle();
   }
 
   // Whatever an entry could change.
@@ -115,7 +115,7 @@ class MenuEntries : public ::testing::Test {
       if (!menu->rect().contains(place)) return false;
       QTest::mouseClick(menu, Qt::LeftButton, Qt::NoModifier, place);
     }
-    Hands::settle();
+    ProgramApi::settle();
     return true;
   }
 
@@ -126,7 +126,7 @@ class MenuEntries : public ::testing::Test {
       session.continue_lab();
     }
     session.execute(u"step"_s);
-    Hands::settle();
+    ProgramApi::settle();
   }
 
   // In one of two surroundings, since "Dark" does nothing in the dark.
@@ -141,7 +141,7 @@ class MenuEntries : public ::testing::Test {
       const bool is_of_a_part = path.back().contains(u"part"_s);
       if (is_of_a_part || path.back().contains(u"the lab"_s)) {
         EXPECT_TRUE(hands_->window().open(testing::lab_path("01-first-watch")));
-        Hands::settle();
+        ProgramApi::settle();
       }
       if (is_of_a_part) go_to_task(hands_->session());
       const QString before = look();
@@ -153,7 +153,7 @@ class MenuEntries : public ::testing::Test {
 
   QString before_ = QDir::currentPath();
   QTemporaryDir folder_;
-  std::unique_ptr<Hands> hands_;
+  std::unique_ptr<ProgramApi> hands_;
 };
 
 TEST_F(MenuEntries, EachDoesWhatItSaysWhenItIsClicked) {

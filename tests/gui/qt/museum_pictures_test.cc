@@ -7,8 +7,8 @@
 #include <QTableView>
 #include <gtest/gtest.h>
 
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "tests/gui/application.h"
 
@@ -126,7 +126,7 @@ TEST_P(MuseumPictures, SixPanelsTellTheStory) {
     window.show_view(WindowView::Engine);
     window.show();
     settle_events();
-    window.engine().set_layout(Layout::Hunt);
+    window.engine().set_layout(Layout::Fuzz);
     settle_events();
     for (const Said& said : GetParam().said) {
       const QString name = QString::fromLatin1(said.panel);

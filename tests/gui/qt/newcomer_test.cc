@@ -13,20 +13,20 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
-class Newcomer : public ::testing::Test {
+class JoiningMember : public ::testing::Test {
  protected:
-  Newcomer() {
+  JoiningMember() {
     hands_.window().show_view(WindowView::Story);
-    Hands::settle();
+    ProgramApi::settle();
   }
 
   void type(std::initializer_list<const char*> lines) {
     for (const char* line : lines) {
       ASSERT_TRUE(hands_.session().execute(QString::fromLatin1(line))) << line;
     }
-    Hands::settle();
+    ProgramApi::settle();
   }
 
   QString notice() { return hands_.window().notices().words(); }
@@ -36,17 +36,17 @@ class Newcomer : public ::testing::Test {
     return {widget->mapTo(&hands_.window(), QPoint()), widget->size()};
   }
 
-  Hands hands_;
+  ProgramApi hands_;
 };
 
-TEST_F(Newcomer, IsToldOfTheKeptPastOnceAndNotInTheNextCluster) {
+TEST_F(JoiningMember, IsToldOfTheKeptPastOnceAndNotInTheNextCluster) {
   type({"crash n2", "back", "crash n3"});
   EXPECT_TRUE(notice().startsWith(u"You acted in the past"_s)) << notice().toStdString();
   hands_.press(Qt::Key_N, Qt::ControlModifier);
   EXPECT_EQ(notice(), QString());
 }
 
-TEST_F(Newcomer, StartsALabsPartAgainWithoutAWarning) {
+TEST_F(JoiningMember, StartsALabsPartAgainWithoutAWarning) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("03-voting")));
   Session& session = hands_.session();
   for (int i = 0; i < 9 && !session.lab().task; ++i) {
@@ -60,17 +60,17 @@ TEST_F(Newcomer, StartsALabsPartAgainWithoutAWarning) {
   type({"back", "campaign n2"});
   EXPECT_TRUE(notice().startsWith(u"You acted in the past"_s)) << "that was another act";
   ASSERT_TRUE(session.begin_part(1));
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_EQ(notice(), QString()) << "the lab goes on, and nobody has acted";
 }
 
-TEST_F(Newcomer, HearsThatNothingMoreWillHappenByItself) {
+TEST_F(JoiningMember, HearsThatNothingMoreWillHappenByItself) {
   type({"until leader != none within 5s", "settle"});
   for (int i = 0; i < 30 && notice().isEmpty(); ++i) hands_.press(Qt::Key_N);
   EXPECT_TRUE(notice().startsWith(u"Only heartbeats"_s)) << notice().toStdString();
 }
 
-TEST_F(Newcomer, KeepsTheChosenMemberInHandWhateverIsDrawnOfIt) {
+TEST_F(JoiningMember, KeepsTheChosenMemberInHandWhateverIsDrawnOfIt) {
   hands_.click_on_stage({.kind = Ref::Kind::Member, .member = 3});
   const auto chosen = [this] {
     const int item = page().stage()->focused_item();
@@ -86,7 +86,7 @@ TEST_F(Newcomer, KeepsTheChosenMemberInHandWhateverIsDrawnOfIt) {
   EXPECT_EQ(hands_.session().position(), position) << "nothing is chosen any more";
 }
 
-TEST_F(Newcomer, ReadsWhyInTheGuidesPlaceAndNothingElseMoves) {
+TEST_F(JoiningMember, ReadsWhyInTheGuidesPlaceAndNothingElseMoves) {
   type({"until leader != none within 5s"});
   const QRect stage = place_of(page().stage());
   const QRect button = place_of(page().line()->why());
@@ -102,7 +102,7 @@ TEST_F(Newcomer, ReadsWhyInTheGuidesPlaceAndNothingElseMoves) {
   EXPECT_FALSE(page().why()->isVisible()) << "that was asked of another run";
 }
 
-TEST_F(Newcomer, FindsTheWordsOfTheStageExplained) {
+TEST_F(JoiningMember, FindsTheWordsOfTheStageExplained) {
   PicturePanel* stage = page().stage();
   const auto& shapes = stage->picture().shapes;
   const auto term = std::ranges::find(shapes, std::string("term 1"), &Shape::words);
@@ -114,23 +114,23 @@ TEST_F(Newcomer, FindsTheWordsOfTheStageExplained) {
   QToolTip::hideText();
 }
 
-TEST_F(Newcomer, SendsALineWithTheMouseAlone) {
-  hands_.click(hands_.window().guide().free_play()->deeds().buttons().front());
+TEST_F(JoiningMember, SendsALineWithTheMouseAlone) {
+  hands_.click(hands_.window().guide().free_play()->operations().buttons().front());
   ASSERT_TRUE(hands_.window().draft().isVisible());
   hands_.window().draft().act()->click();
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_FALSE(hands_.window().draft().isVisible());
   EXPECT_EQ(hands_.world().clients().size(), 1U);
 }
 
-TEST_F(Newcomer, TakesOneLineOfATaskAfterTheOtherAndStillReadsIt) {
+TEST_F(JoiningMember, TakesOneLineOfATaskAfterTheOtherAndStillReadsIt) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("07-timed-out")));
-  Hands::settle();
+  ProgramApi::settle();
   const DraftDialog& draft = hands_.window().draft();
   const Guide& guide = hands_.window().guide();
   for (const char* line : {"put ticket ann --via=n1 &", "run 6s"}) {
     hands_.session().take({.words = "From the lab", .command = line, .is_draft = true});
-    Hands::settle();
+    ProgramApi::settle();
     ASSERT_TRUE(draft.isVisible());
     EXPECT_FALSE(draft.isModal());
     EXPECT_EQ(hands_.window().draft().line()->text(), QString::fromLatin1(line));
@@ -139,7 +139,7 @@ TEST_F(Newcomer, TakesOneLineOfATaskAfterTheOtherAndStillReadsIt) {
   }
 }
 
-TEST_F(Newcomer, HearsThatNoLabIsOpen) {
+TEST_F(JoiningMember, HearsThatNoLabIsOpen) {
   for (const auto& [key, with] :
        {std::pair(Qt::Key_L, Qt::NoModifier), std::pair(Qt::Key_L, Qt::ControlModifier),
         std::pair(Qt::Key_R, Qt::ControlModifier)}) {
@@ -149,7 +149,7 @@ TEST_F(Newcomer, HearsThatNoLabIsOpen) {
   }
 }
 
-TEST_F(Newcomer, SeesWhichMessagesAreHeld) {
+TEST_F(JoiningMember, SeesWhichMessagesAreHeld) {
   const auto held = [this] {
     return std::ranges::count_if(page().stage()->picture().items, [](const Item& item) {
       return item.name.ends_with("held until you let it go");
@@ -161,7 +161,7 @@ TEST_F(Newcomer, SeesWhichMessagesAreHeld) {
   EXPECT_EQ(held(), 0);
 }
 
-TEST_F(Newcomer, IsNotToldThatALeaderHasTooFewVotes) {
+TEST_F(JoiningMember, IsNotToldThatALeaderHasTooFewVotes) {
   const auto leader = [this] {
     const auto& items = page().stage()->picture().items;
     const auto at =
@@ -174,29 +174,29 @@ TEST_F(Newcomer, IsNotToldThatALeaderHasTooFewVotes) {
   EXPECT_EQ(leader().find(" votes"), std::string::npos) << leader();
 }
 
-TEST_F(Newcomer, GoesOnWithTheNextLabFromThePageOfPoints) {
+TEST_F(JoiningMember, GoesOnWithTheNextLabFromThePageOfPoints) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("01-first-watch")));
-  Hands::settle();
+  ProgramApi::settle();
   hands_.press(Qt::Key_R, Qt::ControlModifier);
   ASSERT_EQ(hands_.window().view(), WindowView::Result);
   hands_.window().result().next()->click();
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_EQ(hands_.session().lab().number, 2);
 }
 
-TEST_F(Newcomer, WatchesOnTheStageWhereAFunctionDecidesOtherwise) {
+TEST_F(JoiningMember, WatchesOnTheStageWhereAFunctionDecidesOtherwise) {
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"lost.orrery"_s);
   type({"campaign n1", "mark begin", "settle"});
   ASSERT_TRUE(hands_.session().execute(u"save "_s + run));
   Q_EMIT hands_.window().result().run_wanted(run, u"Asked by n2, it said no."_s);
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_EQ(hands_.window().view(), WindowView::Story);
   EXPECT_TRUE(notice().startsWith(u"Where it stops"_s)) << notice().toStdString();
   EXPECT_TRUE(notice().endsWith(u"it said no."_s)) << notice().toStdString();
 }
 
-TEST_F(Newcomer, OpensAScriptWithoutWordsAndPlaysOn) {
+TEST_F(JoiningMember, OpensAScriptWithoutWordsAndPlaysOn) {
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"mine.crank"_s);
   QFile file(script);
@@ -206,7 +206,7 @@ TEST_F(Newcomer, OpensAScriptWithoutWordsAndPlaysOn) {
   ASSERT_TRUE(hands_.window().open(script));
   while (hands_.session().continue_lab()) {
   }
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_TRUE(hands_.window().guide().free_play()->isVisible());
 }
 

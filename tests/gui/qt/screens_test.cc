@@ -7,10 +7,10 @@
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
 
+#include "gui/qt/main_window.h"
+#include "gui/qt/member_detail/storage_view.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/find.h"
-#include "gui/qt/member_detail/storage_view.h"
-#include "gui/qt/main_window.h"
 #include "platform/files.h"
 #include "tests/gui/application.h"
 #include "tests/gui/texts.h"
@@ -44,7 +44,7 @@ void find(Session& session, const QString& words) {
 
 // Up to the lab's first task, its question answered.
 void open_lab(Session& session, const char* name, std::size_t part) {
-  ASSERT_TRUE(session.open_lab(testing::lab_path(name), Crank::Reader));
+  ASSERT_TRUE(session.open_lab(testing::lab_path(name), Stepping::Reader));
   if (part > 0) session.begin_part(part);
   for (int i = 0; i < 9 && !session.lab().task; ++i) {
     if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
@@ -192,7 +192,7 @@ const std::vector<Screen>& screens() {
          window.story().show_inside(u"members"_s);
        }},
       {"15-history",
-       [](Session&) { ASSERT_TRUE(host::write_file(history_file().toStdString(), kClients)); },
+       [](Session&) { ASSERT_TRUE(platform::write_file(history_file().toStdString(), kClients)); },
        [](MainWindow& window) { ASSERT_TRUE(window.open(history_file())); }},
       {"13-result",
        [](Session& session) {

@@ -80,7 +80,7 @@ TEST_F(SessionTest, WhyNamesTheDecidingGuardAndItsPlace) {
   const Why& why = session_.why();
   ASSERT_GE(why.deciding, 0);
   const GuardRecord& guard = why.guards[static_cast<std::size_t>(why.deciding)];
-  EXPECT_FALSE(guard.claim.empty());
+  EXPECT_FALSE(guard.description.empty());
   EXPECT_TRUE(guard.file.starts_with("core/"));
   EXPECT_GT(guard.line, 0U);
 }

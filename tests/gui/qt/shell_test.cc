@@ -10,11 +10,11 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/scene/queries/find.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
-#include "script/language/parser.h"
+#include "gui/scene/queries/find.h"
 #include "script/language/command_table.h"
+#include "script/language/parser.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {
@@ -22,7 +22,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
 // -- menus and keys
 
@@ -41,7 +41,7 @@ void gather(const QMenu& menu, QStringList& out) {
 }
 
 TEST(Menus, HoldEveryCommandOfTheLanguage) {
-  Hands hands;
+  ProgramApi hands;
   QStringList entries;
   gather(*menu_of(hands.window(), u"Run"_s), entries);
   for (const lang::CommandRow& row : lang::command_table()) {
@@ -50,7 +50,7 @@ TEST(Menus, HoldEveryCommandOfTheLanguage) {
 }
 
 TEST(Menus, AreFiveAndHoldWhatTheirNamesPromise) {
-  Hands hands;
+  ProgramApi hands;
   const std::map<QString, QStringList> wanted{
       {u"File"_s,
        {u"New cluster"_s, u"Recent"_s, u"Save run\u2026"_s, u"Save as script\u2026"_s,
@@ -71,7 +71,7 @@ TEST(Menus, AreFiveAndHoldWhatTheirNamesPromise) {
 }
 
 TEST(Menus, WhatIsDoneFromTheStartPageIsSeen) {
-  Hands hands;
+  ProgramApi hands;
   for (QAction* action : menu_of(hands.window(), u"Run"_s)->actions()) {
     if (action->text().startsWith(u"Step"_s)) action->trigger();
   }
@@ -80,7 +80,7 @@ TEST(Menus, WhatIsDoneFromTheStartPageIsSeen) {
 }
 
 TEST(Keys, TheListNamesEveryKeyThereIs) {
-  Hands hands;
+  ProgramApi hands;
   hands.press(Qt::Key_Question);
   const auto* text = hands.window().findChild<QTextBrowser*>();
   ASSERT_NE(text, nullptr);
@@ -97,7 +97,7 @@ TEST(Keys, TheListNamesEveryKeyThereIs) {
 }
 
 TEST(Keys, GOpensWhatCanBeRunTo) {
-  Hands hands;
+  ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.press(Qt::Key_G);
   hands.choose(u"a new leader"_s);
@@ -105,7 +105,7 @@ TEST(Keys, GOpensWhatCanBeRunTo) {
 }
 
 TEST(Keys, TheSearchFindsMembersEntriesAndMessages) {
-  Hands hands;
+  ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.session().execute(u"until leader != none within 5s"_s);
   hands.session().execute(u"put hello world1 &"_s);
@@ -123,7 +123,7 @@ TEST(Keys, TheSearchFindsMembersEntriesAndMessages) {
 }
 
 TEST(Keys, TheSearchFindsAKeyBehindManyOthers) {
-  Hands hands;
+  ProgramApi hands;
   hands.session().execute(u"cluster 1"_s);
   for (int i = 0; i < 45; ++i) {
     QStringList puts;
@@ -140,7 +140,7 @@ TEST(Keys, TheSearchFindsAKeyBehindManyOthers) {
 // -- a long run
 
 TEST(LongRun, TypedInTheConsoleItShowsHowFarItIsAndEscapeStopsIt) {
-  Hands hands;
+  ProgramApi hands;
   hands.press(Qt::Key_F7);
   CommandLine* line = hands.window().engine().console()->line();
   line->setFocus();
@@ -170,7 +170,7 @@ QString first_rows(InspectorPanel& inspector) {
 }
 
 TEST(Inspector, ForgetsWhatWasChosenWhenAJumpLeadsToATimeWithoutIt) {
-  Hands hands;
+  ProgramApi hands;
   hands.press(Qt::Key_F7);
   hands.session().execute(u"until leader != none within 5s"_s);
   hands.session().execute(u"put hello world1"_s);
@@ -178,11 +178,11 @@ TEST(Inspector, ForgetsWhatWasChosenWhenAJumpLeadsToATimeWithoutIt) {
   InspectorPanel& inspector = *hands.window().engine().inspector();
   hands.window().engine().raise_panel(u"inspector"_s);
   hands.session().select({.kind = Ref::Kind::Entry, .member = 1, .number = 5});
-  Hands::settle();
+  ProgramApi::settle();
   const QString chosen = first_rows(inspector);
   EXPECT_TRUE(chosen.contains(u"entry 5"_s)) << chosen.toStdString();
   hands.session().execute(u"jump 5"_s);
-  Hands::settle();
+  ProgramApi::settle();
   const QString then = first_rows(inspector);
   EXPECT_FALSE(then.contains(u"entry 5"_s)) << then.toStdString();
 }
@@ -202,7 +202,7 @@ class Remembered : public ::testing::Test {
     window->resize(1600, 1000);
     window->remember_settings();
     window->show();
-    Hands::settle();
+    ProgramApi::settle();
     return window;
   }
 
@@ -273,7 +273,7 @@ TEST(Size, NoPageMakesTheWindowLargerThanItsScreen) {
     for (const WindowView view : {WindowView::Start, WindowView::Story, WindowView::Storage,
                                   WindowView::Engine, WindowView::Lecture}) {
       window.show_view(view);
-      Hands::settle();
+      ProgramApi::settle();
       EXPECT_EQ(window.size(), QSize(1024, 700)) << static_cast<int>(view) << " at " << scale;
     }
   }
@@ -289,7 +289,7 @@ void drop(MainWindow& window, const QString& path) {
   QCoreApplication::sendEvent(&window, &enters);
   QDropEvent event(QPointF(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
   QCoreApplication::sendEvent(&window, &event);
-  Hands::settle();
+  ProgramApi::settle();
 }
 
 void write(const QString& path, const QByteArray& bytes) {
@@ -299,7 +299,7 @@ void write(const QString& path, const QByteArray& bytes) {
 }
 
 TEST(Dropping, AFileThatIsntOursIsNamedAndThePageStaysUsable) {
-  Hands hands;
+  ProgramApi hands;
   const QTemporaryDir folder;
   const QString picture = folder.filePath(u"holiday.png"_s);
   write(picture, "\x89PNG");
@@ -312,7 +312,7 @@ TEST(Dropping, AFileThatIsntOursIsNamedAndThePageStaysUsable) {
 }
 
 TEST(Dropping, AScriptWithAMistakeSaysWhereItIs) {
-  Hands hands;
+  ProgramApi hands;
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"mine.crank"_s);
   write(script, "cluster 3\nstep 5\nputt hello world1\n");
@@ -323,7 +323,7 @@ TEST(Dropping, AScriptWithAMistakeSaysWhereItIs) {
 }
 
 TEST(Dropping, AScriptInAnotherEncodingOpens) {
-  Hands hands;
+  ProgramApi hands;
   const QTemporaryDir folder;
   const QString text = u"cluster 3\r\nstep 5\r\nput name \u00e9t\u00e9\r\n"_s;
   const QString script = folder.filePath(u"mine.crank"_s);

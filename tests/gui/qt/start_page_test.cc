@@ -13,7 +13,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
 constexpr int kFrame = 100;  // units: milliseconds
 
@@ -35,7 +35,7 @@ TEST(StartPage, NothingIsCutAndNothingLiesOnAnything) {
       for (const Bookmarks& record : records) {
         window.resize(size);
         window.start().show_record(record);
-        Hands::settle();
+        ProgramApi::settle();
         const QWidget& page = *window.start().widget();
         EXPECT_EQ(window.size(), size);
         EXPECT_EQ(page.width(), window.start().viewport()->width());
@@ -48,7 +48,7 @@ TEST(StartPage, NothingIsCutAndNothingLiesOnAnything) {
 }
 
 TEST(StartPage, LargerTextIsLargerAtOnce) {
-  Hands hands;
+  ProgramApi hands;
   const QWidget& page = *hands.window().start().widget();
   const auto height = [&] { return page.findChild<QLabel*>()->fontMetrics().height(); };
   const int before = height();
@@ -60,13 +60,13 @@ TEST(StartPage, LargerTextIsLargerAtOnce) {
 }
 
 TEST(StartPage, AtItsUsualSizeEverythingIsSeenAtOnce) {
-  Hands hands;
+  ProgramApi hands;
   const StartPage& page = hands.window().start();
   EXPECT_LE(page.widget()->height(), page.viewport()->height());
 }
 
 TEST(StartPage, LabsForAProgramOfOnesOwnAreThereForWhoeverWantsThem) {
-  Hands hands;
+  ProgramApi hands;
   StartPage& page = hands.window().start();
   EXPECT_FALSE(page.labs().back()->isVisible());
 
@@ -103,7 +103,7 @@ TEST(StartPage, SomebodyAsksForVotesAtOnceAndTheResultStaysUntilTheNextElection)
 }
 
 TEST(StartPage, GoesOnWhereTheLabWasLeft) {
-  Hands hands;
+  ProgramApi hands;
   StartPage& page = hands.window().start();
   EXPECT_EQ(page.invitations()[0]->text(), u"Start the first lab"_s);
   page.show_record({.lab = u"01-first-watch"_s, .done = {{u"01-first-watch"_s, 2}}, .files = {}});
@@ -115,7 +115,7 @@ TEST(StartPage, GoesOnWhereTheLabWasLeft) {
 }
 
 TEST(StartPage, AfterALabComesTheNext) {
-  Hands hands;
+  ProgramApi hands;
   StartPage& page = hands.window().start();
   const std::size_t parts = shelf_labs()[0].parts;
   page.show_record(
@@ -124,7 +124,7 @@ TEST(StartPage, AfterALabComesTheNext) {
 }
 
 TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {
-  Hands hands;
+  ProgramApi hands;
   hands.press(Qt::Key_8);
   EXPECT_EQ(hands.session().lab().number, 8);
   hands.window().show_view(WindowView::Start);
@@ -138,15 +138,15 @@ TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {
 }
 
 TEST(StartPage, WhatWasOpenedLastIsAClickAway) {
-  Hands hands;
+  ProgramApi hands;
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"a.orrery"_s);
   hands.session().execute(u"step 20"_s);
   ASSERT_TRUE(hands.session().execute(u"save "_s + run));
   ASSERT_TRUE(hands.window().open(run));
-  hands.session().begin_anew();
+  hands.session().begin_again();
   hands.window().show_view(WindowView::Start);
-  Hands::settle();
+  ProgramApi::settle();
   RecentCard& recent = hands.window().start().recent();
   ASSERT_EQ(recent.files().size(), 1U);
   EXPECT_EQ(recent.files()[0]->text(), u"a.orrery"_s);
@@ -155,7 +155,7 @@ TEST(StartPage, WhatWasOpenedLastIsAClickAway) {
   EXPECT_EQ(hands.session().position(), 20U);
 
   hands.window().show_view(WindowView::Start);
-  Hands::settle();
+  ProgramApi::settle();
   hands.click(recent.new_cluster());
   EXPECT_EQ(hands.session().position(), 0U);
 
@@ -166,7 +166,7 @@ TEST(StartPage, WhatWasOpenedLastIsAClickAway) {
 }
 
 TEST(StartPage, HelpNamesItsParts) {
-  Hands hands;
+  ProgramApi hands;
   hands.press(Qt::Key_F1);
   EXPECT_TRUE(hands.window().tour().isVisible());
   EXPECT_TRUE(hands.window().tour().words().startsWith(u"Three ways in"_s));

@@ -10,7 +10,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
 class SymptomsPageTest : public ::testing::Test {
  protected:
@@ -23,26 +23,26 @@ class SymptomsPageTest : public ::testing::Test {
   SymptomsPage& page() { return hands_.window().symptoms(); }
   std::vector<std::string> names() {
     std::vector<std::string> out;
-    for (const DefectCard* one : page().defects()) {
-      out.emplace_back(server::to_text(one->quirk()));
+    for (const KnownBugCard* one : page().known_bugs()) {
+      out.emplace_back(server::to_text(one->bug()));
     }
     return out;
   }
 
-  Hands hands_;
+  ProgramApi hands_;
 };
 
-TEST_F(SymptomsPageTest, EachAnswerLeavesFewerDefects) {
+TEST_F(SymptomsPageTest, EachAnswerLeavesFewerKnownBugs) {
   ASSERT_EQ(hands_.window().view(), WindowView::Symptoms);
-  EXPECT_EQ(page().defects().size(), server::kQuirks);
+  EXPECT_EQ(page().known_bugs().size(), server::kBugs);
   hands_.click(page().seen()[1]);  // a write is gone
-  const std::size_t lost = page().defects().size();
-  EXPECT_LT(lost, server::kQuirks);
+  const std::size_t lost = page().known_bugs().size();
+  EXPECT_LT(lost, server::kBugs);
   QTest::keyClicks(page().release(), u"v3.5.4"_s);
-  const std::size_t of_release = page().defects().size();
+  const std::size_t of_release = page().known_bugs().size();
   EXPECT_LT(of_release, lost);
   hands_.click(page().facts()[0]->part(0));  // one member
-  EXPECT_LT(page().defects().size(), of_release);
+  EXPECT_LT(page().known_bugs().size(), of_release);
   hands_.click(page().facts()[1]->part(0));  // restarted
   hands_.click(page().facts()[2]->part(1));  // no users
   hands_.click(page().facts()[3]->part(1));  // never compacted
@@ -50,26 +50,26 @@ TEST_F(SymptomsPageTest, EachAnswerLeavesFewerDefects) {
   EXPECT_TRUE(page().headline().startsWith(u"One defect"_s)) << page().headline().toStdString();
 }
 
-TEST_F(SymptomsPageTest, ADefectPlaysAtAClickAndItsPromiseBreaks) {
+TEST_F(SymptomsPageTest, AKnownBugPlaysAtAClickAndItsPromiseBreaks) {
   hands_.click(page().seen()[1]);
   QTest::keyClicks(page().release(), u"v3.5.4"_s);
   hands_.click(page().facts()[0]->part(0));
   hands_.click(page().facts()[3]->part(1));
-  ASSERT_FALSE(page().defects().empty());
-  hands_.click(page().defects().front()->play());
+  ASSERT_FALSE(page().known_bugs().empty());
+  hands_.click(page().known_bugs().front()->play());
   EXPECT_EQ(hands_.window().view(), WindowView::Story);
   EXPECT_GT(hands_.session().position(), 0U);
   EXPECT_TRUE(QTest::qWaitFor([&] {
-    auto* banner = hands_.window().findChild<PromiseBanner*>();
+    auto* banner = hands_.window().findChild<ViolationBanner*>();
     return banner != nullptr && banner->isVisible();
   }));
 }
 
 TEST_F(SymptomsPageTest, AnAnswerIsTakenBackByASecondClick) {
   hands_.click(page().seen()[4]);
-  EXPECT_LT(page().defects().size(), server::kQuirks);
+  EXPECT_LT(page().known_bugs().size(), server::kBugs);
   hands_.click(page().seen()[4]);
-  EXPECT_EQ(page().defects().size(), server::kQuirks);
+  EXPECT_EQ(page().known_bugs().size(), server::kBugs);
 }
 
 TEST_F(SymptomsPageTest, KeysAnswerAndLeadBack) {
@@ -87,10 +87,10 @@ TEST_F(SymptomsPageTest, KeysAnswerAndLeadBack) {
 
 TEST_F(SymptomsPageTest, AReleaseThatIsNoneIsSaidAndLeavesTheRestAsItWas) {
   hands_.click(page().seen()[1]);
-  const std::size_t before = page().defects().size();
+  const std::size_t before = page().known_bugs().size();
   QTest::keyClicks(page().release(), u"v2.3 <b>"_s);
   EXPECT_TRUE(page().trouble().contains(u"v3.5.9"_s)) << page().trouble().toStdString();
-  EXPECT_EQ(page().defects().size(), before);
+  EXPECT_EQ(page().known_bugs().size(), before);
   page().release()->clear();
   EXPECT_EQ(page().trouble(), QString());
 }
@@ -98,7 +98,7 @@ TEST_F(SymptomsPageTest, AReleaseThatIsNoneIsSaidAndLeavesTheRestAsItWas) {
 TEST_F(SymptomsPageTest, WhereNothingFitsItSaysWhatElseThereIs) {
   hands_.click(page().seen()[4]);  // old values read
   hands_.click(page().facts()[0]->part(0));
-  EXPECT_TRUE(page().defects().empty());
+  EXPECT_TRUE(page().known_bugs().empty());
   EXPECT_TRUE(page().headline().contains(u"orrery hunt"_s)) << page().headline().toStdString();
 }
 

@@ -14,9 +14,9 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::Hands;
+using testing::ProgramApi;
 
-class Explorer : public Hands {
+class Explorer : public ProgramApi {
  public:
   Explorer() {
     window().show_view(WindowView::Story);
@@ -46,7 +46,7 @@ TEST(UnderTheHand, NothingMovesWhenSomethingIsChosenOrSaid) {
   hands.click_on_stage({.kind = Ref::Kind::Member, .member = 1});
   EXPECT_EQ(hands.place_of(stage), before);
   hands.session().execute(u"crash n9"_s);
-  Hands::settle();
+  ProgramApi::settle();
   ASSERT_TRUE(hands.window().notices().isVisible());
   EXPECT_EQ(hands.place_of(stage), before);
   EXPECT_EQ(hands.place_of(hands.window().tools().step()), step);
@@ -56,7 +56,7 @@ TEST(UnderTheHand, ExploringBeginsWithHowToWriteAKey) {
   Explorer hands;
   FreePlay* free = hands.window().guide().free_play();
   ASSERT_TRUE(free->isVisible());
-  hands.click(free->deeds().buttons().front());
+  hands.click(free->operations().buttons().front());
   EXPECT_TRUE(hands.window().draft().isVisible());
   EXPECT_TRUE(hands.window().draft().line()->text().startsWith(u"put hello"_s));
   hands.window().draft().reject();
@@ -97,12 +97,12 @@ TEST(UnderTheHand, MenusAndSearchFollowTheThemeAtOnce) {
   for (const Theme::Mode mode : {Theme::Mode::Dark, Theme::Mode::Light}) {
     const Theme theme(mode, 150);
     hands.window().set_theme(theme);
-    Hands::settle();
+    ProgramApi::settle();
     const QImage menus = hands.window().menuBar()->grab().toImage();
-    EXPECT_EQ(menus.pixelColor(menus.width() - 4, 4), theme.color(Ink::Card));
+    EXPECT_EQ(menus.pixelColor(menus.width() - 4, 4), theme.color(Color::Card));
     const auto* line = hands.window().tools().search()->findChild<QLineEdit*>();
-    EXPECT_EQ(line->palette().color(QPalette::Base), theme.color(Ink::Page));
-    EXPECT_EQ(line->palette().color(QPalette::Text), theme.color(Ink::Text));
+    EXPECT_EQ(line->palette().color(QPalette::Base), theme.color(Color::Page));
+    EXPECT_EQ(line->palette().color(QPalette::Text), theme.color(Color::Text));
     EXPECT_EQ(hands.window().menuBar()->font().pixelSize(), theme.font(Face::Normal).pixelSize());
   }
   apply_theme(Theme());
@@ -113,7 +113,7 @@ void turn_wheel(QWidget* widget, int by) {
   QWheelEvent event(middle, widget->mapToGlobal(middle), QPoint(), QPoint(0, by), Qt::NoButton,
                     Qt::NoModifier, Qt::NoScrollPhase, false);
   QCoreApplication::sendEvent(widget, &event);
-  Hands::settle();
+  ProgramApi::settle();
 }
 
 TEST(UnderTheHand, TheWheelLooksAtTheTimelineFromNearerAndFarther) {
@@ -133,7 +133,7 @@ TEST(UnderTheHand, HelpOnWhatHasTheKeyboardIsWhole) {
   Explorer hands;
   for (const int scale : {100, 200}) {
     hands.window().set_theme(Theme(Theme::Mode::Light, scale));
-    Hands::settle();
+    ProgramApi::settle();
     hands.window().story().stage()->setFocus();
     hands.press(Qt::Key_F1);
     ASSERT_TRUE(hands.window().tour().isVisible()) << scale;
@@ -149,7 +149,7 @@ TEST(UnderTheHand, TheIntervalTreeIsOnePressFromTheWatchers) {
   Explorer hands;
   StoryPage& page = hands.window().story();
   page.show_inside(u"watchers"_s);
-  Hands::settle();
+  ProgramApi::settle();
   hands.click(page.inside()->related());
   EXPECT_EQ(page.inside()->shown(), u"interval-tree"_s);
 }
@@ -190,7 +190,7 @@ TEST(UnderTheHand, ABrokenPromiseIsSaidAsSoonAsTheRunIsOpen) {
   ASSERT_TRUE(made.execute(u"save "_s + file));
   Explorer hands;
   ASSERT_TRUE(hands.window().open(file));
-  Hands::settle();
+  ProgramApi::settle();
   EXPECT_TRUE(hands.window().story().banner()->isVisible());
 }
 

@@ -67,7 +67,7 @@ TEST_F(WindowTest, TheConsolesLastLineStaysWholeInEveryLayout) {
   while (session_->continue_lab()) {
     if (session_->lab().waits_for_answer()) session_->answer_lab(session_->lab().question->right);
     for (const Layout layout : {Layout::Start, Layout::Raft, Layout::Watch, Layout::Storage,
-                                Layout::Services, Layout::Hunt}) {
+                                Layout::Services, Layout::Fuzz}) {
       window_->engine().set_layout(layout);
       for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
       EXPECT_TRUE(shows_its_end(*window_->engine().console()->log())) << static_cast<int>(layout);
@@ -209,7 +209,7 @@ TEST_F(WindowTest, SpaceRunsAndStops) {
 
 TEST_F(WindowTest, EveryLayoutShowsItsPanels) {
   for (const Layout layout :
-       {Layout::Raft, Layout::Watch, Layout::Storage, Layout::Services, Layout::Hunt}) {
+       {Layout::Raft, Layout::Watch, Layout::Storage, Layout::Services, Layout::Fuzz}) {
     window_->engine().set_layout(layout);
     QCoreApplication::processEvents();
     EXPECT_TRUE(window_->engine().panel(u"next-steps"_s)->isVisible());
@@ -293,18 +293,18 @@ TEST_F(WindowTest, ABreakpointIsListedWithItsHits) {
   EXPECT_TRUE(listed);
 }
 
-TEST_F(WindowTest, AnotherThemeWritesTheConsoleAnew) {
+TEST_F(WindowTest, AnotherThemeWritesTheConsoleAgain) {
   session_->execute(u"step 3"_s);
   const QString text = window_->engine().console()->log()->toPlainText();
-  const auto ink = [this] {
+  const auto color = [this] {
     const QTextBlock first = window_->engine().console()->log()->document()->firstBlock();
     return first.begin().fragment().charFormat().foreground().color();
   };
-  const QColor light = ink();
+  const QColor light = color();
   window_->set_theme(Theme(Theme::Mode::Dark));
   QCoreApplication::processEvents();
   EXPECT_EQ(window_->engine().console()->log()->toPlainText(), text);
-  EXPECT_NE(ink(), light);
+  EXPECT_NE(color(), light);
   window_->set_theme(Theme());
 }
 
@@ -352,7 +352,7 @@ TEST_F(WindowTest, AnUnknownPanelIsAnErrorThatListsThePanels) {
 // The panel is seen, and has room for what it shows.
 TEST_F(WindowTest, APanelThatTheLayoutLeavesOutOpensBesideTheLargest) {
   for (const Layout layout : {Layout::Start, Layout::Raft, Layout::Watch, Layout::Storage,
-                              Layout::Services, Layout::Hunt}) {
+                              Layout::Services, Layout::Fuzz}) {
     for (const QString& name : window_->engine().panel_names()) {
       if (name == u"cluster"_s) continue;
       window_->engine().set_layout(layout);

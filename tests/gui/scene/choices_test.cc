@@ -1,16 +1,15 @@
 // What can be done with a thing: each row is a command that works.
-#include "gui/scene/actions/context_actions.h"
-
 #include <set>
 
 #include <gtest/gtest.h>
 
-#include "script/console/interpreter.h"
-#include "gui/scene/actions/message_label.h"
 #include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/actions/context_actions.h"
+#include "gui/scene/actions/message_label.h"
+#include "script/console/interpreter.h"
 #include "script/language/parser.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using lang::Interpreter;
@@ -202,4 +201,4 @@ TEST(Carried, IsReadAtAGlance) {
 }
 
 }  // namespace
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -9,22 +9,22 @@
 #include "gui/scene/views/views.h"
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
-using lang::Crank;
+using lang::Stepping;
 
-Scene seen_in(const Crank& crank, Size room) {
-  const sim::World& world = crank.interpreter.world();
+Scene seen_in(const Stepping& stepping, Size room) {
+  const sim::World& world = stepping.interpreter.world();
   return {.now = world, .before = world, .room = room, .visible = Rect(Point(), room)};
 }
 
-Crank with_clients(std::size_t members, std::size_t clients) {
-  Crank crank;
-  crank.run(text("cluster {} --seed 1\nuntil leader != none within 5s\nsettle", members));
-  for (std::size_t no = 1; no <= clients; ++no) crank.run(text("put k {0} --client c{0}", no));
-  crank.run("settle");
-  return crank;
+Stepping with_clients(std::size_t members, std::size_t clients) {
+  Stepping stepping;
+  stepping.run(text("cluster {} --seed 1\nuntil leader != none within 5s\nsettle", members));
+  for (std::size_t no = 1; no <= clients; ++no) stepping.run(text("put k {0} --client c{0}", no));
+  stepping.run("settle");
+  return stepping;
 }
 
 // Of those whose names have these words.
@@ -50,18 +50,18 @@ void expect_apart_inside(const std::vector<Rect>& areas, Size size) {
 }
 
 // So many requests of c1 on their way to n1.
-Crank with_a_queue(int count) {
-  Crank crank = with_clients(3, 0);
-  crank.run(text("repeat {} put k % --via n1 &", count));
-  return crank;
+Stepping with_a_queue(int count) {
+  Stepping stepping = with_clients(3, 0);
+  stepping.run(text("repeat {} put k % --via n1 &", count));
+  return stepping;
 }
 
 TEST(ClusterInDetail, MembersAndClientsStandApartInsideThePicture) {
   for (std::size_t members = 1; members <= 7; ++members) {
-    const Crank crank = with_clients(members, 2);
+    const Stepping stepping = with_clients(members, 2);
     for (const Size room : {Size(380, 400), Size(640, 360), Size(1000, 700), Size(1800, 1100)}) {
       SCOPED_TRACE(text("{} members in {}", members, room.width()));
-      const Picture picture = draw_cluster(seen_in(crank, room));
+      const Picture picture = draw_cluster(seen_in(stepping, room));
       std::vector<Rect> areas = areas_of(picture, Ref::Kind::Member, "last log index");
       ASSERT_EQ(areas.size(), members);
       for (const Rect& client : areas_of(picture, Ref::Kind::Client)) areas.push_back(client);
@@ -78,9 +78,9 @@ TEST(ClusterInDetail, ThreeMembersAreWholeInASmallPanel) {
 }
 
 TEST(ClusterInDetail, AMemberHasItsFiguresAndItsLanes) {
-  Crank crank = with_clients(3, 0);
-  crank.run("hold n2 apply\nput a 1 --via n1\nrun 300ms");
-  Scene scene = seen_in(crank, Size(900, 600));
+  Stepping stepping = with_clients(3, 0);
+  stepping.run("hold n2 apply\nput a 1 --via n1\nrun 300ms");
+  Scene scene = seen_in(stepping, Size(900, 600));
   scene.badges = {"aaaa", "bbbb", "cccc"};
   const Picture picture = draw_cluster(scene);
   for (const char* words :
@@ -95,16 +95,17 @@ TEST(ClusterInDetail, AMemberHasItsFiguresAndItsLanes) {
 }
 
 TEST(ClusterInDetail, TheLogMakesWayWhereItIsLow) {
-  const Crank crank = with_clients(3, 1);
-  EXPECT_FALSE(areas_of(draw_cluster(seen_in(crank, Size(900, 600))), Ref::Kind::Entry).empty());
-  EXPECT_TRUE(areas_of(draw_cluster(seen_in(crank, Size(900, 320))), Ref::Kind::Entry).empty());
+  const Stepping stepping = with_clients(3, 1);
+  EXPECT_FALSE(areas_of(draw_cluster(seen_in(stepping, Size(900, 600))), Ref::Kind::Entry).empty());
+  EXPECT_TRUE(areas_of(draw_cluster(seen_in(stepping, Size(900, 320))), Ref::Kind::Entry).empty());
 }
 
 TEST(ClusterInDetail, NobodyIsLeftOut) {
-  Crank crank = with_clients(3, 10);
-  crank.run("watch a --name one &\nwatch b --name two &\nsettle");
-  crank.run(text("member remove {:x}\nrun 3s", crank.interpreter.world().member(2).id().value()));
-  const Picture picture = draw_cluster(seen_in(crank, Size(900, 600)));
+  Stepping stepping = with_clients(3, 10);
+  stepping.run("watch a --name one &\nwatch b --name two &\nsettle");
+  stepping.run(
+      text("member remove {:x}\nrun 3s", stepping.interpreter.world().member(2).id().value()));
+  const Picture picture = draw_cluster(seen_in(stepping, Size(900, 600)));
   EXPECT_EQ(areas_of(picture, Ref::Kind::Client).size(), 10U);
   for (const char* words : {"n2, removed", "one: ", "two: "}) {
     EXPECT_TRUE(lang::has(picture.text_twin(), words)) << words << picture.text_twin();
@@ -112,12 +113,12 @@ TEST(ClusterInDetail, NobodyIsLeftOut) {
 }
 
 TEST(ClusterInDetail, TheTwoDirectionsOfALinkDoNotMeet) {
-  Crank crank = with_clients(3, 0);
-  crank.run("repeat 6 put k % --via n1 &");
+  Stepping stepping = with_clients(3, 0);
+  stepping.run("repeat 6 put k % --via n1 &");
   bool both_ways = false;
   for (int step = 0; step < 150; ++step) {
-    crank.run("step");
-    const Picture picture = draw_cluster(seen_in(crank, Size(900, 500)));
+    stepping.run("step");
+    const Picture picture = draw_cluster(seen_in(stepping, Size(900, 500)));
     expect_apart_inside(areas_of(picture, Ref::Kind::Message), picture.size);
     const std::string said = picture.text_twin();
     both_ways = both_ways || (lang::has(said, "n1->n3") && lang::has(said, "n3->n1"));
@@ -146,9 +147,9 @@ TEST(ClusterInDetail, TheNextToArriveStandsNearestToItsAddressee) {
 }
 
 TEST(WatchersInDetail, AllOfAllMembersAreReachedAndOnlyWhatIsSeenIsMade) {
-  Crank crank = with_clients(3, 0);
-  crank.run("repeat 100 watch k% --via n1 &\nwatch last --via n3 --name late &\nsettle");
-  Scene scene = seen_in(crank, Size(740, 300));
+  Stepping stepping = with_clients(3, 0);
+  stepping.run("repeat 100 watch k% --via n1 &\nwatch last --via n3 --name late &\nsettle");
+  Scene scene = seen_in(stepping, Size(740, 300));
   const Picture top = draw_watchers(scene);
   EXPECT_LT(areas_of(top, Ref::Kind::Watcher).size(), 6U);
   scene.visible.move_top(top.size.height() - 300);
@@ -160,4 +161,4 @@ TEST(WatchersInDetail, AllOfAllMembersAreReachedAndOnlyWhatIsSeenIsMade) {
 }
 
 }  // namespace
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -3,7 +3,7 @@
 
 #include "gui/scene/timeline/divergence_picture.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using testing::Contains;
@@ -17,7 +17,7 @@ datadir::Strip log_in(const std::string& path, const std::string& third) {
 }
 
 std::vector<std::string> words_of(const datadir::Strips& logs) {
-  const Picture picture = draw_parted(logs, Metrics{}, {1000, 400});
+  const Picture picture = draw_diverged(logs, Metrics{}, {1000, 400});
   std::vector<std::string> out;
   for (const Shape& shape : picture.shapes) {
     if (shape.kind == Shape::Kind::Words) out.push_back(shape.words);
@@ -25,7 +25,7 @@ std::vector<std::string> words_of(const datadir::Strips& logs) {
   return out;
 }
 
-TEST(PartedPicture, SaysOfTheFirstEntryThatDiffersWhatItAsksFor) {
+TEST(DivergencePicture, SaysOfTheFirstEntryThatDiffersWhatItAsksFor) {
   const auto words = words_of({.parting = Index(3),
                                .members = {log_in("/var/lib/infra1", "puts \"a\""),
                                            log_in("/var/lib/infra2", "puts \"b\"")}});
@@ -35,7 +35,7 @@ TEST(PartedPicture, SaysOfTheFirstEntryThatDiffersWhatItAsksFor) {
   }
 }
 
-TEST(PartedPicture, NamesAsMuchOfEachPathAsTellsThemApart) {
+TEST(DivergencePicture, NamesAsMuchOfEachPathAsTellsThemApart) {
   const auto apart =
       words_of({.parting = Index(3),
                 .members = {log_in("/var/lib/infra1", "x"), log_in("/var/lib/infra2", "y")}});
@@ -49,4 +49,4 @@ TEST(PartedPicture, NamesAsMuchOfEachPathAsTellsThemApart) {
 }
 
 }  // namespace
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -1,19 +1,19 @@
 // A program without Qt draws a world: what a page in a browser does.
 #include <gtest/gtest.h>
 
-#include "script/console/interpreter.h"
 #include "gui/scene/member_detail/storage_picture.h"
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/stage/votes.h"
 #include "gui/scene/timeline/overview_picture.h"
 #include "gui/scene/views/view_registry.h"
+#include "script/console/interpreter.h"
 #include "script/language/parser.h"
 
 #if __has_include(<QString>)
 #error "pictures are to be compiled without Qt"
 #endif
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // Three members with a leader, and a put under way.
@@ -108,4 +108,4 @@ TEST(Drawing, APlaceOnTheOverviewIsAPositionOfTheBranch) {
 }
 
 }  // namespace
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

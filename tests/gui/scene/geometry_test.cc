@@ -3,7 +3,7 @@
 
 #include "gui/scene/views/views.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 TEST(TimelineGeometry, PositionsAndPixelsAreInverse) {
@@ -30,4 +30,4 @@ TEST(TimelineGeometry, OutsideTheTrackIsItsEnd) {
 }
 
 }  // namespace
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

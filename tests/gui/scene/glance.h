@@ -11,12 +11,12 @@
 #include <vector>
 
 #include "gui/scene/base/scene.h"
-#include "sim/world.h"
 #include "sim/narration/branch_summary.h"
 #include "sim/narration/narration.h"
+#include "sim/world.h"
 #include "tests/gui/scene/statements.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 // Of one world, with room for all.
 Scene whole_scene(const sim::World& world);
@@ -26,9 +26,9 @@ void hear_members(const sim::World& world, Statements& said);
 void ask_outlooks(const sim::World& world, Statements& said);
 void hear_clients(const sim::World& world, Statements& said);
 // requires: the others were heard
-void hear_story(const story::Telling& telling, Statements& said);
+void hear_story(const narration::Telling& telling, Statements& said);
 // All that was told of the run so far. requires: the others were heard
-void hear_chronicle(const story::Chronicle& chronicle, Statements& said);
+void hear_branch_summary(const narration::BranchSummary& branch_summary, Statements& said);
 // Does what menus offer now: nothing of that may be refused. `turn` chooses a few of all the rows.
 void try_menus(const sim::Timeline& run, std::size_t turn, Statements& said);
 
@@ -40,4 +40,4 @@ std::string part(const std::string& text, std::string_view before, std::string_v
 bool take_end(std::string& text, std::string_view end);
 std::uint64_t as_number(const std::string& word);
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -2,13 +2,13 @@
 #include <algorithm>
 #include <array>
 
-#include "script/console/show/describe.h"
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/views/views.h"
 #include "gui/scene/views/watch_groups.h"
+#include "script/console/show/describe.h"
 #include "tests/gui/scene/glance.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 struct Place {
@@ -113,4 +113,4 @@ void hear_clients(const sim::World& world, Statements& said) {
   }
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

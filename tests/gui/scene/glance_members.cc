@@ -2,18 +2,18 @@
 #include <algorithm>
 #include <charconv>
 
-#include "script/console/show/describe.h"
-#include "gui/scene/queries/inspect.h"
-#include "gui/scene/member_detail/storage_picture.h"
-#include "gui/scene/stage/cluster_summary.h"
-#include "gui/scene/stage/stage.h"
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/actions/log_tail.h"
+#include "gui/scene/member_detail/storage_picture.h"
+#include "gui/scene/queries/inspect.h"
+#include "gui/scene/stage/cluster_summary.h"
+#include "gui/scene/stage/stage.h"
 #include "gui/scene/views/views.h"
+#include "script/console/show/describe.h"
 #include "server/member.h"
 #include "tests/gui/scene/glance.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kMessagesAsked = 3;  // of each moment
@@ -288,4 +288,4 @@ std::uint64_t as_number(const std::string& word) {
   return out;
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

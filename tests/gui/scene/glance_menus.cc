@@ -1,14 +1,14 @@
 // What menus offer can be done.
 #include <set>
 
-#include "script/console/interpreter.h"
-#include "gui/scene/stage/stage.h"
 #include "gui/scene/actions/context_actions.h"
+#include "gui/scene/stage/stage.h"
 #include "gui/scene/views/views.h"
+#include "script/console/interpreter.h"
 #include "script/language/parser.h"
 #include "tests/gui/scene/glance.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kTriedAtOnce = 4;
@@ -67,4 +67,4 @@ void try_menus(const sim::Timeline& run, std::size_t turn, Statements& said) {
   }
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

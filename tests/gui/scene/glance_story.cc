@@ -5,7 +5,7 @@
 
 #include "tests/gui/scene/glance.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // What is so of the first member that the sentence names, once it was told.
@@ -39,7 +39,7 @@ constexpr std::array kHeadlines{
     Headline{"committed-own", "commit", "{last}"},
 };
 
-void hear_entries(const story::Sentence& one, const std::string& who, Statements& said) {
+void hear_entries(const narration::Sentence& one, const std::string& who, Statements& said) {
   const bool are_on_disk = one.kind == "entries-on-disk";
   if (!are_on_disk && one.kind != "committed") return;
   for (Index at = one.about.first_entry; at <= one.about.last_entry; ++at) {
@@ -50,7 +50,7 @@ void hear_entries(const story::Sentence& one, const std::string& who, Statements
   }
 }
 
-void hear_sentence(const story::Sentence& one, Statements& said) {
+void hear_sentence(const narration::Sentence& one, Statements& said) {
   if (one.about.members.empty()) return;
   const std::string who = text("n{}", one.about.members.front());
   for (const Headline& row : kHeadlines) {
@@ -76,7 +76,7 @@ struct Standing {
   std::string leads = "no";
 };
 
-void hear_mark(const story::Landmark& mark, std::map<std::string, Standing>& members) {
+void hear_mark(const narration::Landmark& mark, std::map<std::string, Standing>& members) {
   constexpr std::array<std::string_view, 7> kEnds{"crash-loses", "crash-keeps-log", "crashes",
                                                   "panics",      "removed",         "gets-disk",
                                                   "cannot-start"};
@@ -94,27 +94,27 @@ void hear_mark(const story::Landmark& mark, std::map<std::string, Standing>& mem
 
 }  // namespace
 
-void hear_chronicle(const story::Chronicle& chronicle, Statements& said) {
-  std::vector<story::Landmark> marks = chronicle.faults();
-  marks.insert(marks.end(), chronicle.landmarks().begin(), chronicle.landmarks().end());
-  std::ranges::stable_sort(marks, {}, &story::Landmark::position);
+void hear_branch_summary(const narration::BranchSummary& branch_summary, Statements& said) {
+  std::vector<narration::Landmark> marks = branch_summary.faults();
+  marks.insert(marks.end(), branch_summary.landmarks().begin(), branch_summary.landmarks().end());
+  std::ranges::stable_sort(marks, {}, &narration::Landmark::position);
   std::map<std::string, Standing> members;
   for (std::uint32_t no = 1; !said.value(text("n{} up", no)).empty(); ++no)
     members[text("n{}", no)];
-  for (const story::Landmark& mark : marks) hear_mark(mark, members);
+  for (const narration::Landmark& mark : marks) hear_mark(mark, members);
   for (const auto& [who, standing] : members) {
     said.say("chronicle", who + " up", standing.is_up);
     if (said.value(who + " up") == "yes") said.say("chronicle", who + " leads", standing.leads);
   }
-  for (const story::Bar& bar : chronicle.calls()) {
+  for (const narration::Bar& bar : branch_summary.calls()) {
     const std::string of = text("c{} call {} waits", bar.client, bar.call);
     if (!said.value(of).empty()) said.say("chronicle", of, bar.to == 0);
   }
 }
 
-void hear_story(const story::Telling& telling, Statements& said) {
+void hear_story(const narration::Telling& telling, Statements& said) {
   hear_sentence(telling.said, said);
-  for (const story::Sentence& one : telling.more) hear_sentence(one, said);
+  for (const narration::Sentence& one : telling.more) hear_sentence(one, said);
 }
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

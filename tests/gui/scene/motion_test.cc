@@ -1,24 +1,23 @@
 // On its way from one picture to the next: any moment can be looked at.
-#include "gui/scene/base/animation.h"
-
 #include <algorithm>
 #include <cmath>
 
 #include <gtest/gtest.h>
 
+#include "gui/scene/base/animation.h"
 #include "gui/scene/stage/scene_model.h"
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/views/watch_groups.h"
 #include "tests/sim/cluster.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 using sim::World;
 using namespace sim::testing;
 using sim::testing::put;
 
-Picture with_box(const std::string& part, const Rect& at, Ink fill,
+Picture with_box(const std::string& part, const Rect& at, Color fill,
                  std::optional<Point> elsewhere = {}) {
   Picture out{.size = Size(400, 100)};
   out.begin({.name = part, .elsewhere = elsewhere});
@@ -27,8 +26,8 @@ Picture with_box(const std::string& part, const Rect& at, Ink fill,
 }
 
 TEST(Motion, APartMovesFromWhereItWasToWhereItIs) {
-  const Picture before = with_box("a", Rect(0, 0, 10, 10), Ink::Good);
-  const Picture now = with_box("a", Rect(100, 0, 30, 10), Ink::Good);
+  const Picture before = with_box("a", Rect(0, 0, 10, 10), Color::Good);
+  const Picture now = with_box("a", Rect(100, 0, 30, 10), Color::Good);
   EXPECT_TRUE(differs(before, now));
   EXPECT_FALSE(differs(now, now));
   EXPECT_EQ(between(before, now, 0).shapes.front().at, Rect(0, 0, 10, 10));
@@ -38,7 +37,7 @@ TEST(Motion, APartMovesFromWhereItWasToWhereItIs) {
 
 TEST(Motion, WhatIsNewComesFromSomewhereAndWhatIsGoneGoesThere) {
   const Picture nothing{.size = Size(400, 100)};
-  const Picture sent = with_box("m", Rect(100, 40, 20, 20), Ink::Card, Point(10, 50));
+  const Picture sent = with_box("m", Rect(100, 40, 20, 20), Color::Card, Point(10, 50));
   EXPECT_EQ(between(nothing, sent, 0).shapes.front().at.centre(), Point(10, 50));
   EXPECT_EQ(between(nothing, sent, 0.5).shapes.front().at.centre(), Point(60, 50));
   Picture taken = nothing;
@@ -50,8 +49,8 @@ TEST(Motion, WhatIsNewComesFromSomewhereAndWhatIsGoneGoesThere) {
 }
 
 TEST(Motion, ForWhoWantsNoneWhatHasChangedIsRinged) {
-  const Picture before = with_box("a", Rect(0, 0, 10, 10), Ink::Good);
-  const Picture now = with_box("a", Rect(0, 0, 10, 10), Ink::Bad);
+  const Picture before = with_box("a", Rect(0, 0, 10, 10), Color::Good);
+  const Picture now = with_box("a", Rect(0, 0, 10, 10), Color::Bad);
   EXPECT_EQ(ringed(before, now).shapes.size(), 2U);
   EXPECT_EQ(ringed(now, now).shapes.size(), 1U);
 }
@@ -155,7 +154,7 @@ TEST(Motion, AVoteLandsInItsCircle) {
   ASSERT_NE(vote, picture.parts.end());
   EXPECT_TRUE(std::ranges::any_of(picture.shapes, [&](const Shape& shape) {
     const std::string part = picture.parts[static_cast<std::size_t>(shape.part)].name;
-    return part.find(" vote n") != std::string::npos && shape.fill == Ink::Good &&
+    return part.find(" vote n") != std::string::npos && shape.fill == Color::Good &&
            Line(shape.at.centre(), *vote->elsewhere).length() < 0.5;
   })) << "it goes elsewhere";
 }
@@ -203,7 +202,7 @@ TEST(Motion, TheGreenLineGrows) {
   EXPECT_LT(was->at.width() + 20, is->at.width());
   const double half = (was->at.width() + is->at.width()) / 2;
   EXPECT_TRUE(std::ranges::any_of(between(from, to, 0.5).shapes, [&](const Shape& shape) {
-    return shape.fill == Ink::Good && std::abs(shape.at.width() - half) < 0.5;
+    return shape.fill == Color::Good && std::abs(shape.at.width() - half) < 0.5;
   }));
 }
 
@@ -235,4 +234,4 @@ TEST(Motion, AWatcherWalksToAnotherGroup) {
 }
 
 }  // namespace
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

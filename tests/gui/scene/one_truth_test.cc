@@ -12,7 +12,7 @@
 #include "tests/gui/scene/glance.h"
 #include "tests/sim/narration/wild.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kMostContradictions = 20;
@@ -25,17 +25,17 @@ std::uint64_t number_from(const char* variable, std::uint64_t otherwise) {
 // A run as a window has it, with all that was told of it.
 struct Window {
   sim::Timeline timeline;
-  story::Chronicle chronicle;
+  narration::BranchSummary branch_summary;
 };
 
-Statements look_at(const story::testing::Step& step, Window& window) {
+Statements look_at(const narration::testing::Step& step, Window& window) {
   Statements said;
   hear_members(step.after, said);
   hear_clients(step.after, said);
-  hear_story(story::tell(step.before, step.action, step.after), said);
+  hear_story(narration::tell(step.before, step.action, step.after), said);
   ask_outlooks(step.after, said);
-  window.chronicle.follow(window.timeline, step.position);
-  hear_chronicle(window.chronicle, said);
+  window.branch_summary.follow(window.timeline, step.position);
+  hear_branch_summary(window.branch_summary, said);
   try_menus(window.timeline, step.position, said);
   return said;
 }
@@ -81,7 +81,7 @@ TEST(OneTruth, AllPicturesOfAMomentAgree) {
   Findings found;
   for (std::uint64_t seed = begin; seed < begin + (steps + kOfOne - 1) / kOfOne; ++seed) {
     Window window;
-    story::testing::tell_wild_world(seed, kOfOne, [&](const story::testing::Step& step) {
+    narration::testing::tell_wild_world(seed, kOfOne, [&](const narration::testing::Step& step) {
       if (step.position == 1) window.timeline = sim::Timeline(step.before.config());
       ASSERT_TRUE(window.timeline.perform(step.action));
       if (found.is_full() || step.position % every != 0) return;
@@ -105,4 +105,4 @@ TEST(OneTruth, TwoTruthsAreNoticed) {
 }
 
 }  // namespace
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -6,7 +6,7 @@
 #include "gui/scene/stage/message_positions.h"
 #include "gui/scene/stage/stage_layout.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 // As the words are at so many percent; a font wider than most.
@@ -33,7 +33,7 @@ struct Thing {
   Rect box;
 };
 
-std::vector<Thing> things_of(const StagePlan& plan, const StageSizes& sizes) {
+std::vector<Thing> things_of(const StageLayout& plan, const StageSizes& sizes) {
   std::vector<Thing> out;
   for (std::size_t i = 0; i < plan.seats.size(); ++i) {
     for (const Rect& box : plan.seats[i].boxes(sizes)) {
@@ -47,7 +47,7 @@ std::vector<Thing> things_of(const StagePlan& plan, const StageSizes& sizes) {
   return out;
 }
 
-void expect_apart(const StagePlan& plan, const StageSizes& sizes) {
+void expect_apart(const StageLayout& plan, const StageSizes& sizes) {
   const std::vector<Thing> things = things_of(plan, sizes);
   const Rect whole(Point(), plan.size);
   for (std::size_t a = 0; a < things.size(); ++a) {
@@ -69,13 +69,13 @@ constexpr std::array kRooms{
     Room{"beside the guide at 1280x800", {952, 456}}, Room{"without a guide", {1280, 456}},
     Room{"beside the guide at 1024x700", {696, 356}}, Room{"at 1920x1080", {1592, 736}}};
 
-Headcount company(std::size_t members, std::size_t clients) {
+Headcount node_pool(std::size_t members, std::size_t clients) {
   Headcount out{.members = members};
   for (std::size_t i = 0; i < clients; ++i) out.clients.push_back(i % members);
   return out;
 }
 
-TEST(StagePlan, NobodyCoversAnybody) {
+TEST(StageLayout, NobodyCoversAnybody) {
   for (const Room& room : kRooms) {
     for (const double scale : {0.8, 1.0, 1.5, 2.0}) {
       const StageSizes sizes = sizes_at(scale);
@@ -83,7 +83,7 @@ TEST(StagePlan, NobodyCoversAnybody) {
         for (const std::size_t clients : {0U, 1U, 2U, 4U, 8U}) {
           SCOPED_TRACE(::testing::Message() << room.name << ", text " << scale << ", " << members
                                             << " members, " << clients << " clients");
-          const StagePlan plan = plan_stage(company(members, clients), room.size, sizes);
+          const StageLayout plan = plan_stage(node_pool(members, clients), room.size, sizes);
           ASSERT_EQ(plan.seats.size(), members);
           ASSERT_EQ(plan.clients.size(), clients);
           expect_apart(plan, plan.sizes);
@@ -93,30 +93,30 @@ TEST(StagePlan, NobodyCoversAnybody) {
   }
 }
 
-TEST(StagePlan, AClassesClusterIsWholeBesideTheGuide) {
+TEST(StageLayout, AClassesClusterIsWholeBesideTheGuide) {
   const Size room(952, 456);
   for (std::size_t members = 1; members <= 7; ++members) {
     for (const std::size_t clients : {0U, 1U, 3U, 4U}) {
-      const StagePlan plan = plan_stage(company(members, clients), room, sizes_at(1));
+      const StageLayout plan = plan_stage(node_pool(members, clients), room, sizes_at(1));
       EXPECT_EQ(plan.size, room) << members << " members, " << clients << " clients";
     }
   }
 }
 
 // What a window of 1280x800 leaves for the stage when the text is large and the guide stands below it.
-TEST(StagePlan, ThreeMembersAreWholeWhereTheTextIsLarge) {
+TEST(StageLayout, ThreeMembersAreWholeWhereTheTextIsLarge) {
   for (const auto& [scale, height] : {std::pair(1.0, 300.0), {1.5, 320.0}, {2.0, 272.0}}) {
     const Size room(1266, height);
-    const StagePlan plan = plan_stage(company(3, 1), room, sizes_at(scale));
+    const StageLayout plan = plan_stage(node_pool(3, 1), room, sizes_at(scale));
     EXPECT_EQ(plan.size, room) << "text " << scale;
     expect_apart(plan, plan.sizes);
   }
 }
 
 // Who stands below n1 isn't linked with it through its log.
-TEST(StagePlan, NoLinkPassesBehindALog) {
+TEST(StageLayout, NoLinkPassesBehindALog) {
   for (const Room& room : kRooms) {
-    const StagePlan plan = plan_stage(company(3, 1), room.size, sizes_at(1));
+    const StageLayout plan = plan_stage(node_pool(3, 1), room.size, sizes_at(1));
     for (std::size_t a = 0; a < 3; ++a) {
       for (std::size_t b = a + 1; b < 3; ++b) {
         const Line link = link_between(plan.seats[a], plan.seats[b]);
@@ -128,16 +128,16 @@ TEST(StagePlan, NoLinkPassesBehindALog) {
   }
 }
 
-TEST(StagePlan, EachSideOfACutNetworkHasItsPanel) {
+TEST(StageLayout, EachSideOfACutNetworkHasItsPanel) {
   for (const Room& room : kRooms) {
     for (std::size_t members = 2; members <= 7; ++members) {
       for (const std::size_t clients : {0U, 1U, 3U}) {
         SCOPED_TRACE(::testing::Message()
                      << room.name << ", " << members << " members, " << clients << " clients");
-        Headcount who = company(members, clients);
+        Headcount who = node_pool(members, clients);
         for (std::size_t i = (members + 1) / 2; i < members; ++i) who.other_side.push_back(i);
         const StageSizes sizes = sizes_at(1);
-        const StagePlan plan = plan_stage(who, room.size, sizes);
+        const StageLayout plan = plan_stage(who, room.size, sizes);
         expect_apart(plan, plan.sizes);
         ASSERT_EQ(plan.panels.size(), 2U);
         EXPECT_FALSE(plan.panels[0].intersects(plan.panels[1]));
@@ -152,13 +152,13 @@ TEST(StagePlan, EachSideOfACutNetworkHasItsPanel) {
   }
 }
 
-TEST(StagePlan, OnAPhoneTheSidesOfACutNetworkStandAboveEachOther) {
+TEST(StageLayout, OnAPhoneTheSidesOfACutNetworkStandAboveEachOther) {
   for (const std::size_t first_cut_off : {1U, 2U}) {
     for (const std::size_t clients : {0U, 1U, 3U}) {
-      Headcount who = company(3, clients);
+      Headcount who = node_pool(3, clients);
       for (std::size_t i = first_cut_off; i < 3; ++i) who.other_side.push_back(i);
 
-      const StagePlan plan = plan_stage(who, Size(390, 470), sizes_at(1));
+      const StageLayout plan = plan_stage(who, Size(390, 470), sizes_at(1));
 
       EXPECT_LE(plan.size.width(), 390) << "nothing has to be scrolled";
       ASSERT_EQ(plan.panels.size(), 2U);
@@ -170,10 +170,10 @@ TEST(StagePlan, OnAPhoneTheSidesOfACutNetworkStandAboveEachOther) {
   }
 }
 
-TEST(StagePlan, ALogHasRoomForEightEntriesWhereThereIsRoom) {
-  EXPECT_EQ(plan_stage(company(3, 1), Size(952, 456), sizes_at(1)).slots, 8U);
-  EXPECT_EQ(plan_stage(company(5, 1), Size(1280, 456), sizes_at(1)).slots, 8U);
-  EXPECT_GE(plan_stage(company(7, 1), Size(696, 356), sizes_at(1)).slots, 3U);
+TEST(StageLayout, ALogHasRoomForEightEntriesWhereThereIsRoom) {
+  EXPECT_EQ(plan_stage(node_pool(3, 1), Size(952, 456), sizes_at(1)).slots, 8U);
+  EXPECT_EQ(plan_stage(node_pool(5, 1), Size(1280, 456), sizes_at(1)).slots, 8U);
+  EXPECT_GE(plan_stage(node_pool(7, 1), Size(696, 356), sizes_at(1)).slots, 3U);
 }
 
 TEST(Places, AMessageLiesWhereItsDelayPutsItUnlessSomethingIsThere) {
@@ -209,4 +209,4 @@ TEST(Places, AClientsLineGoesPastWhatStandsBetween) {
 }
 
 }  // namespace
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 
 class Statements {
  public:
@@ -50,4 +50,4 @@ class Statements {
   std::vector<std::string> contradictions_;
 };
 
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

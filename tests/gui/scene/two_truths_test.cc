@@ -5,20 +5,20 @@
 
 #include <gtest/gtest.h>
 
+#include "gui/scene/actions/context_actions.h"
 #include "gui/scene/stage/scene_model.h"
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/stage/votes.h"
-#include "gui/scene/actions/context_actions.h"
 #include "gui/scene/views/views.h"
 #include "gui/scene/views/watch_groups.h"
 #include "sim/narration/narration.h"
-#include "tests/script/console/console_fixture.h"
 #include "tests/gui/scene/glance.h"
+#include "tests/script/console/console_fixture.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
-using lang::Crank;
+using lang::Stepping;
 
 std::uint32_t leader_of(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -55,23 +55,23 @@ std::string outlooks(const sim::World& world, std::uint32_t to) {
 
 // The leader's put waits before a follower that has four entries.
 struct Waiting {
-  Crank crank = lang::elected();
-  std::uint32_t leader = leader_of(crank.interpreter.world());
+  Stepping stepping = lang::elected();
+  std::uint32_t leader = leader_of(stepping.interpreter.world());
   std::uint32_t follower = leader % 3 + 1;
 
   Waiting() {
-    crank.run(text("hold n{}->n{}", leader, follower));
-    crank.run(text("put hello world1 --endpoints=n{} &", leader));
-    crank.run("until leader.last > 4 within 1s\nstep 3");
+    stepping.run(text("hold n{}->n{}", leader, follower));
+    stepping.run(text("put hello world1 --endpoints=n{} &", leader));
+    stepping.run("until leader.last > 4 within 1s\nstep 3");
   }
-  const sim::World& world() const { return crank.interpreter.world(); }
+  const sim::World& world() const { return stepping.interpreter.world(); }
 };
 
 TEST(TwoTruths, AVoteOnItsWayIsNotCounted) {
-  Crank crank;
-  crank.run("cluster 3");
-  crank.run("until leader != none within 5s");
-  const sim::World& world = crank.interpreter.world();
+  Stepping stepping;
+  stepping.run("cluster 3");
+  stepping.run("until leader != none within 5s");
+  const sim::World& world = stepping.interpreter.world();
 
   const std::vector<StageMember> members = members_on_stage(world);
 
@@ -98,7 +98,7 @@ TEST(TwoTruths, WhoIsDownNoticesNothing) {
   EXPECT_NE(
       outlooks(waiting.world(), waiting.follower).find(sender + " will notice and send it again."),
       std::string::npos);
-  waiting.crank.run("crash " + sender);
+  waiting.stepping.run("crash " + sender);
 
   const std::string said = outlooks(waiting.world(), waiting.follower);
 
@@ -106,55 +106,56 @@ TEST(TwoTruths, WhoIsDownNoticesNothing) {
   EXPECT_NE(said.find(sender + " is down: it can't send it again."), std::string::npos) << said;
 }
 
-Picture groups(const Crank& crank, std::uint32_t member) {
-  Scene scene = whole_scene(crank.interpreter.world());
+Picture groups(const Stepping& stepping, std::uint32_t member) {
+  Scene scene = whole_scene(stepping.interpreter.world());
   scene.member = member;
   return draw_watch_groups(scene);
 }
 
 TEST(TwoTruths, ACancelledWatchHasNoFullQueue) {
-  Crank crank = lang::elected();
-  crank.run("watch hello --via n1 --name w1 &\nsettle\nput hello world1\ncancel w1");
+  Stepping stepping = lang::elected();
+  stepping.run("watch hello --via n1 --name w1 &\nsettle\nput hello world1\ncancel w1");
   for (int i = 0; i < 60; ++i) {
-    EXPECT_FALSE(is_said(groups(crank, 1), "queue is full")) << groups(crank, 1).text_twin();
-    crank.run("step");
+    EXPECT_FALSE(is_said(groups(stepping, 1), "queue is full")) << groups(stepping, 1).text_twin();
+    stepping.run("step");
   }
-  EXPECT_FALSE(is_said(groups(crank, 1), "c1 watches hello")) << "nobody keeps it";
+  EXPECT_FALSE(is_said(groups(stepping, 1), "c1 watches hello")) << "nobody keeps it";
 }
 
 // Whatever comes next is what it waits for: no revision is named in one place and another one beside it.
 TEST(TwoTruths, ANewWatchWaitsForOneThing) {
-  Crank crank = lang::elected();
-  crank.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
-  const Picture stage = draw_stage(whole_scene(crank.interpreter.world()));
+  Stepping stepping = lang::elected();
+  stepping.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
+  const Picture stage = draw_stage(whole_scene(stepping.interpreter.world()));
   EXPECT_TRUE(is_said(stage, "expects what comes")) << stage.text_twin();
-  EXPECT_TRUE(is_said(groups(crank, 1), "expects what comes")) << groups(crank, 1).text_twin();
-  EXPECT_FALSE(is_said(groups(crank, 1), "next ")) << groups(crank, 1).text_twin();
+  EXPECT_TRUE(is_said(groups(stepping, 1), "expects what comes"))
+      << groups(stepping, 1).text_twin();
+  EXPECT_FALSE(is_said(groups(stepping, 1), "next ")) << groups(stepping, 1).text_twin();
 }
 
 TEST(TwoTruths, WhatAClientHasntReadIsSaidWhereItsMemberIsDone) {
-  Crank crank = lang::elected();
-  crank.run("watch hello --via n1 --name w1 &\nsettle\npause w1");
-  for (int i = 0; i < 12; ++i) crank.run(text("put hello {}", i));
-  crank.run("settle");
-  EXPECT_TRUE(is_said(groups(crank, 1), "12 sent, unread")) << groups(crank, 1).text_twin();
-  EXPECT_TRUE(is_said(draw_stage(whole_scene(crank.interpreter.world())), "12 sent, unread"));
+  Stepping stepping = lang::elected();
+  stepping.run("watch hello --via n1 --name w1 &\nsettle\npause w1");
+  for (int i = 0; i < 12; ++i) stepping.run(text("put hello {}", i));
+  stepping.run("settle");
+  EXPECT_TRUE(is_said(groups(stepping, 1), "12 sent, unread")) << groups(stepping, 1).text_twin();
+  EXPECT_TRUE(is_said(draw_stage(whole_scene(stepping.interpreter.world())), "12 sent, unread"));
 }
 
 // The headline, the stage and the logs, from a put to its end.
 TEST(TwoTruths, TheHeadlineHasAnEntryOnDiskWhenTheLogsDo) {
-  Crank crank = lang::elected();
-  crank.run("put hello world1 &");
+  Stepping stepping = lang::elected();
+  stepping.run("put hello world1 &");
   std::size_t told = 0;
   for (int i = 0; i < 120; ++i) {
-    const sim::World before = crank.interpreter.world();
-    crank.run("step");
-    const sim::World& after = crank.interpreter.world();
+    const sim::World before = stepping.interpreter.world();
+    stepping.run("step");
+    const sim::World& after = stepping.interpreter.world();
     const auto& action =
-        crank.interpreter.timeline().action_before(crank.interpreter.timeline().position());
+        stepping.interpreter.timeline().action_before(stepping.interpreter.timeline().position());
     Statements said;
     hear_members(after, said);
-    hear_story(story::tell(before, action, after), said);
+    hear_story(narration::tell(before, action, after), said);
     EXPECT_EQ(said.contradictions(), std::vector<std::string>{});
     told += said.agreed().contains("story") ? said.agreed().at("story") : 0;
   }
@@ -162,40 +163,40 @@ TEST(TwoTruths, TheHeadlineHasAnEntryOnDiskWhenTheLogsDo) {
 }
 
 TEST(TwoTruths, WhoHasEntriesNeverSendsThatItHasNone) {
-  Crank crank = lang::elected();
-  crank.run("put a 1\nput a 2");
-  const std::uint32_t old = leader_of(crank.interpreter.world());
-  crank.run(text("partition n{}\nput a 3 --endpoints=n{} &\nuntil leader != n{} within 9s", old,
-                 old % 3 + 1, old));
-  crank.run("heal");
+  Stepping stepping = lang::elected();
+  stepping.run("put a 1\nput a 2");
+  const std::uint32_t old = leader_of(stepping.interpreter.world());
+  stepping.run(text("partition n{}\nput a 3 --endpoints=n{} &\nuntil leader != n{} within 9s", old,
+                    old % 3 + 1, old));
+  stepping.run("heal");
   for (int i = 0; i < 600; ++i) {
-    crank.run("step");
-    const Picture stage = draw_stage(whole_scene(crank.interpreter.world()));
+    stepping.run("step");
+    const Picture stage = draw_stage(whole_scene(stepping.interpreter.world()));
     EXPECT_FALSE(is_said(stage, "has 0")) << stage.text_twin();
   }
 }
 
 TEST(TwoTruths, ARequestThatIsLostIsTold) {
-  Crank crank = lang::elected();
-  crank.run("cut c1<->n1");
-  const sim::World before = crank.interpreter.world();
-  crank.run("put hello world1 --via n1 &");
-  const auto& run = crank.interpreter.timeline();
-  const story::Telling told =
-      story::tell(before, run.action_before(run.position()), crank.interpreter.world());
+  Stepping stepping = lang::elected();
+  stepping.run("cut c1<->n1");
+  const sim::World before = stepping.interpreter.world();
+  stepping.run("put hello world1 --via n1 &");
+  const auto& run = stepping.interpreter.timeline();
+  const narration::Telling told =
+      narration::tell(before, run.action_before(run.position()), stepping.interpreter.world());
   EXPECT_EQ(told.said.text,
             "c1 asks n1: put hello world1. The link is cut, and the request is lost.");
 }
 
 // One way, the other, both: the stage and the table of links say the same.
 TEST(TwoTruths, ALinkIsCutInEachPicture) {
-  Crank crank = lang::elected();
+  Stepping stepping = lang::elected();
   for (const char* line : {"cut n1->n2", "cut n2->n1", "heal n1->n2", "heal"}) {
-    crank.run(line);
+    stepping.run(line);
     Statements said;
-    hear_members(crank.interpreter.world(), said);
+    hear_members(stepping.interpreter.world(), said);
     EXPECT_EQ(said.contradictions(), std::vector<std::string>{}) << line;
-    const sim::Network& network = crank.interpreter.world().network();
+    const sim::Network& network = stepping.interpreter.world().network();
     const auto n1 = server::member_address(1);
     const auto n2 = server::member_address(2);
     EXPECT_EQ(said.value("n1->n2 open"), network.is_cut(n1, n2) ? "no" : "yes") << line;
@@ -204,12 +205,12 @@ TEST(TwoTruths, ALinkIsCutInEachPicture) {
 }
 
 TEST(TwoTruths, WhatComesIsOnItsWay) {
-  Crank crank = lang::elected();
-  crank.run("watch hello --via n1 --name w1 --client c5 &\nsettle\nput hello world1 &");
+  Stepping stepping = lang::elected();
+  stepping.run("watch hello --via n1 --name w1 --client c5 &\nsettle\nput hello world1 &");
   bool was_under_way = false;
   for (int i = 0; i < 80; ++i) {
-    crank.run("step");
-    const sim::World& world = crank.interpreter.world();
+    stepping.run("step");
+    const sim::World& world = stepping.interpreter.world();
     const Picture stage = draw_stage(whole_scene(world));
     const bool is_sent = is_said(stage, "hello = world1, revision 2") &&
                          !messages_to(world, server::client_address(5)).empty();
@@ -217,14 +218,14 @@ TEST(TwoTruths, WhatComesIsOnItsWay) {
     was_under_way = was_under_way || is_said(stage, "1 on its way");
   }
   EXPECT_TRUE(was_under_way);
-  EXPECT_TRUE(
-      is_said(draw_stage(whole_scene(crank.interpreter.world())), "heard 2; expects what comes"));
+  EXPECT_TRUE(is_said(draw_stage(whole_scene(stepping.interpreter.world())),
+                      "heard 2; expects what comes"));
 }
 
 TEST(TwoTruths, AWatchThatHasEndedIsOnItsClientsCard) {
-  Crank crank = lang::elected();
-  crank.run("watch hello --via n1 --name w1 --client c5 &\nsettle\ncancel w1");
-  const Picture stage = draw_stage(whole_scene(crank.interpreter.world()));
+  Stepping stepping = lang::elected();
+  stepping.run("watch hello --via n1 --name w1 --client c5 &\nsettle\ncancel w1");
+  const Picture stage = draw_stage(whole_scene(stepping.interpreter.world()));
   EXPECT_TRUE(is_said(stage, "c5, client of n1, watched hello, has ended")) << stage.text_twin();
 }
 
@@ -233,15 +234,15 @@ TEST(TwoTruths, AnElectionIsOfferedToWhoCanStand) {
   const auto campaign = lang::parse_command_text("menu", "campaign n4");
   ASSERT_TRUE(campaign);
   for (const char* as : {"", " --learner"}) {
-    Crank crank = lang::elected();
-    crank.run(text("member add n4{} --peer-urls=http://127.0.0.1:42380\njoin n4", as));
+    Stepping stepping = lang::elected();
+    stepping.run(text("member add n4{} --peer-urls=http://127.0.0.1:42380\njoin n4", as));
     for (int i = 0; i < 150; ++i) {
-      crank.run("step");
+      stepping.run("step");
       const Choices found =
-          choices_for(crank.interpreter.world(), {.kind = Ref::Kind::Member, .member = 4});
+          choices_for(stepping.interpreter.world(), {.kind = Ref::Kind::Member, .member = 4});
       const bool is_offered = std::ranges::any_of(
           found.rows, [](const Choice& one) { return one.command == "campaign n4"; });
-      lang::Interpreter hand(crank.interpreter.timeline());
+      lang::Interpreter hand(stepping.interpreter.timeline());
       EXPECT_EQ(is_offered, !hand.execute(*campaign).error) << "step " << i << as;
     }
   }
@@ -261,4 +262,4 @@ TEST(TwoTruths, WhoHasCrashedLedAndLeadsNoMore) {
 }
 
 }  // namespace
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

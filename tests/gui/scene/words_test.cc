@@ -1,12 +1,11 @@
 // Texts are counted and cut by letters, not by bytes.
-#include "gui/scene/base/utf8_text.h"
-
 #include <gtest/gtest.h>
 
 #include "base/strings/split.h"
+#include "gui/scene/base/utf8_text.h"
 #include "gui/scene/base/word_wrap.h"
 
-namespace orrery::pictures {
+namespace orrery::scene {
 namespace {
 
 TEST(PictureWords, ALetterCountsOnceHoweverManyBytesItHas) {
@@ -35,7 +34,7 @@ TEST(PictureWords, WhatIsLookedForMayHaveOtherCapitals) {
 }
 
 // Ten letters wide, whatever they are.
-class TenLetters : public Ruler {
+class TenLetters : public TextMeasurer {
  public:
   double width(std::string_view words, Face) const override {
     return static_cast<double>(letters(words));
@@ -44,15 +43,15 @@ class TenLetters : public Ruler {
 };
 
 TEST(PictureWords, LinesEndBetweenWordsAndNeverInsideALetter) {
-  const TenLetters ruler;
+  const TenLetters measurer;
   using Lines = std::vector<std::string>;
 
-  EXPECT_EQ(wrapped(ruler, "one two three four", Face::Normal, 10),
+  EXPECT_EQ(wrapped(measurer, "one two three four", Face::Normal, 10),
             (Lines{"one two", "three four"}));
-  EXPECT_EQ(wrapped(ruler, "\u00e4\u00e4\u00e4\u00e4\u00e4", Face::Normal, 2),
+  EXPECT_EQ(wrapped(measurer, "\u00e4\u00e4\u00e4\u00e4\u00e4", Face::Normal, 2),
             (Lines{"\u00e4\u00e4", "\u00e4\u00e4", "\u00e4"}));
-  EXPECT_EQ(wrapped(ruler, "", Face::Normal, 10), (Lines{""}));
+  EXPECT_EQ(wrapped(measurer, "", Face::Normal, 10), (Lines{""}));
 }
 
 }  // namespace
-}  // namespace orrery::pictures
+}  // namespace orrery::scene

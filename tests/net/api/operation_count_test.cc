@@ -9,7 +9,7 @@
 #include "net/api/http_pages.h"
 #include "tests/net/callers.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 // A member that is watched while it serves.
@@ -88,4 +88,4 @@ TEST(MetricsPage, ShowsWhatWasAppliedAndIn34UnderItsOldNamesToo) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -1,18 +1,17 @@
 // KV.RangeStream of 3.7: the answer to a Range in parts, which merged are the answer.
-#include "net/api/range_stream.h"
-
 #include <string>
 #include <vector>
 
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "net/api/range_stream.h"
 #include "net/client/grpc_client.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 #include "tests/net/programs.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 constexpr std::string_view kMethod = "/etcdserverpb.KV/RangeStream";
@@ -87,4 +86,4 @@ TEST(RangeParts, ComeFrom37OnAndInKeyOrderAlone) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -10,9 +10,9 @@
 #include "net/etcd/etcd_checks.h"
 #include "net/etcd/etcd_server_options.h"
 #include "net/etcd/etcd_settings.h"
+#include "net/etcd/log_checks.h"
 #include "net/etcd/options/flag_rows.h"
 #include "net/etcd/options/settings_file.h"
-#include "net/etcd/log_checks.h"
 #include "platform/files.h"
 #include "tests/net/programs.h"
 
@@ -100,16 +100,17 @@ TEST(EtcdFlags, AVariableCountsWhereNoFlagSaysTheSame) {
 }
 
 TEST(EtcdFlags, AFileCountsInsteadOfAllOthers) {
-  const door::testing::Scratch folder;
+  const net::testing::TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/etcd.yml";
-  ASSERT_TRUE(host::write_file(file,
-                               "# a member\nname: 'one'\ndata-dir:\nsnapshot-count: 10000\n"
-                               "strict-reconfig-check: false\nlog-outputs: [stdout]\nunknown: x\n"
-                               "listen-client-urls: http://localhost:1,http://localhost:2\n"
-                               "client-transport-security:\n  cert-file: a.pem\n"
-                               "  client-cert-auth: true\npeer-transport-security:\n"
-                               "  cert-file: b.pem\n"));
+  ASSERT_TRUE(
+      platform::write_file(file,
+                           "# a member\nname: 'one'\ndata-dir:\nsnapshot-count: 10000\n"
+                           "strict-reconfig-check: false\nlog-outputs: [stdout]\nunknown: x\n"
+                           "listen-client-urls: http://localhost:1,http://localhost:2\n"
+                           "client-transport-security:\n  cert-file: a.pem\n"
+                           "  client-cert-auth: true\npeer-transport-security:\n"
+                           "  cert-file: b.pem\n"));
   EtcdFlags flags;
   ASSERT_TRUE(flags.parse(
       {"--config-file", file, "--initial-cluster-token", "t", "--as=3.4", "--members=3"}));
@@ -155,8 +156,8 @@ std::string complaint(const Words& words, Version version = Version::V3_6) {
   if (verified) verified = check_log(flags.options(), version);
   if (verified) verified = verify_flags(flags.options(), version, must_advertise);
   if (!verified) return verified.error().detail;
-  const auto door = etcd_server_options(flags.options());
-  return door ? "" : door.error().detail;
+  const auto api_server = etcd_server_options(flags.options());
+  return api_server ? "" : api_server.error().detail;
 }
 
 struct Complaint {
@@ -234,7 +235,7 @@ TEST(EtcdServerOptions, AMemberIsInItsClusterWithTheUrlsThatItAdvertises) {
 }
 
 TEST(EtcdServerOptions, SecureAddressesNeedCertificatesThatAreThere) {
-  const door::testing::Scratch folder;  // certificates are made there
+  const net::testing::TempDirectory folder;  // certificates are made there
   expect_complaints(
       {{{"--tls-min-version", "TLS1.1"},
         R"(unexpected TLS version "TLS1.1" (must be one of: TLS1.2, TLS1.3))"},
@@ -264,12 +265,13 @@ TEST(EtcdServerOptions, OthersReachAMemberAtItsPeerUrls) {
   ASSERT_TRUE(flags.parse({"--listen-any", "--listen-peer-urls",
                            "http://127.0.0.1:5,http://[0:0:0:0:0:0:0:1]:6,unix://localhost:7"}));
 
-  const auto door = etcd_server_options(flags.options());
+  const auto api_server = etcd_server_options(flags.options());
 
-  ASSERT_TRUE(door) << door.error().detail;
-  ASSERT_TRUE(door->others);
+  ASSERT_TRUE(api_server) << api_server.error().detail;
+  ASSERT_TRUE(api_server->others);
   std::string all;
-  for (const auto& place : door->others->listen) all += text("{} {}, ", place.host, place.port);
+  for (const auto& place : api_server->others->listen)
+    all += text("{} {}, ", place.host, place.port);
   EXPECT_EQ(all, "127.0.0.1 5, 0:0:0:0:0:0:0:1 6, unix:localhost:7 0, ");
 }
 
@@ -278,13 +280,13 @@ TEST(EtcdServerOptions, NamesTheMembersOfAWholeClusterAsTheyAreNamed) {
   ASSERT_TRUE(flags.parse({"--members=3", "--name=b", "--initial-cluster",
                            "a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3"}));
 
-  const auto door = etcd_server_options(flags.options());
+  const auto api_server = etcd_server_options(flags.options());
 
-  ASSERT_TRUE(door) << door.error().detail;
-  ASSERT_EQ(door->config.places.size(), 3U);
-  EXPECT_EQ(door->config.places[0].name, "b");
-  EXPECT_EQ(door->config.places[1].name, "a");
-  EXPECT_EQ(door->config.places[2].name, "c");
+  ASSERT_TRUE(api_server) << api_server.error().detail;
+  ASSERT_EQ(api_server->config.places.size(), 3U);
+  EXPECT_EQ(api_server->config.places[0].name, "b");
+  EXPECT_EQ(api_server->config.places[1].name, "a");
+  EXPECT_EQ(api_server->config.places[2].name, "c");
   EXPECT_EQ(complaint({"--members=2", "--initial-cluster",
                        "a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3"}),
             "--initial-cluster names 3 members, --members 2");
@@ -363,16 +365,16 @@ TEST(FlagRows, FlagsThatWorkAreRead) {
                            "--tls-min-version=TLS1.3"}));
   ASSERT_TRUE(flags.without_effect().empty());
 
-  const auto door = etcd_server_options(flags.options());
+  const auto api_server = etcd_server_options(flags.options());
 
-  ASSERT_TRUE(door) << door.error().detail;
-  EXPECT_EQ(door->places.front().wal_dir, "/w");
-  EXPECT_FALSE(door->grpc.http.lets_in("c:2379"));
-  EXPECT_TRUE(door->grpc.http.lets_in("b:2379"));
-  EXPECT_EQ(door->grpc.http.reader_for("http://x:1"), "http://x:1");
-  EXPECT_EQ(door->grpc.http.reader_for("http://y:1"), "");
-  EXPECT_FALSE(door->grpc.http.has_gateway);
-  const server::Settings& settings = door->config.settings;
+  ASSERT_TRUE(api_server) << api_server.error().detail;
+  EXPECT_EQ(api_server->places.front().wal_dir, "/w");
+  EXPECT_FALSE(api_server->grpc.http.lets_in("c:2379"));
+  EXPECT_TRUE(api_server->grpc.http.lets_in("b:2379"));
+  EXPECT_EQ(api_server->grpc.http.reader_for("http://x:1"), "http://x:1");
+  EXPECT_EQ(api_server->grpc.http.reader_for("http://y:1"), "");
+  EXPECT_FALSE(api_server->grpc.http.has_gateway);
+  const server::Settings& settings = api_server->config.settings;
   EXPECT_EQ(settings.watches.progress_interval, seconds(5));
   EXPECT_TRUE(settings.checks.at_start);
   EXPECT_EQ(settings.checks.compactions_every, seconds(60));
@@ -383,9 +385,9 @@ TEST(FlagRows, FlagsThatWorkAreRead) {
 TEST(EtcdServerOptions, ARequestHasFiveSecondsAndTwoElections) {
   EtcdFlags flags;
   ASSERT_TRUE(flags.parse({"--election-timeout=3000", "--heartbeat-interval=300"}));
-  const auto door = etcd_server_options(flags.options());
-  ASSERT_TRUE(door) << door.error().detail;
-  EXPECT_EQ(door->config.settings.calls.request_timeout, seconds(11));
+  const auto api_server = etcd_server_options(flags.options());
+  ASSERT_TRUE(api_server) << api_server.error().detail;
+  EXPECT_EQ(api_server->config.settings.calls.request_timeout, seconds(11));
 }
 
 TEST(Settings, OfDiscoveryAreThoseOfGosClient) {

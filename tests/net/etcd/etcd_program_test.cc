@@ -16,7 +16,7 @@
 #include "tests/net/etcd_process.h"
 #include "tests/net/with_etcdctl.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::answer;
@@ -24,11 +24,11 @@ using testing::Etcd;
 using testing::kAnyPort;
 using testing::kReady;
 using testing::Output;
-using testing::Scratch;
 using testing::shell;
+using testing::TempDirectory;
 
 TEST(ProgramEtcd, DiesOfTheSignalThatEndsIt) {
-  const Scratch folder;
+  const TempDirectory folder;
   for (const int signal : {SIGTERM, SIGINT}) {
     Etcd etcd(folder.path(), kAnyPort);
     ASSERT_TRUE(etcd.says(kReady)) << etcd.words();
@@ -69,7 +69,7 @@ TEST(ProgramEtcd, SaysWhatIsWrongAsEtcdDoesAndEndsWithItsStatus) {
 }
 
 TEST(ProgramEtcd, APortThatIsTakenIsNamed) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd first(folder.path(), kAnyPort + "--data-dir one");
   const std::string url = "http://" + first.endpoint();
 
@@ -82,9 +82,9 @@ TEST(ProgramEtcd, APortThatIsTakenIsNamed) {
 }
 
 TEST(ProgramEtcd, AFolderThatCannotBeMadeIsNamedAtItsEnd) {
-  const Scratch folder;
+  const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
-  ASSERT_TRUE(host::write_file(folder.path() + "/file", ""));
+  ASSERT_TRUE(platform::write_file(folder.path() + "/file", ""));
 
   const Output ran = shell("cd '" + folder.path() + "' && '" + ORRERY_PROGRAM + "' etcd " +
                            kAnyPort + "--data-dir file/a");
@@ -96,7 +96,7 @@ TEST(ProgramEtcd, AFolderThatCannotBeMadeIsNamedAtItsEnd) {
 }
 
 TEST(ProgramEtcd, WaitsForWhoeverHasItsDirectory) {
-  const Scratch folder;
+  const TempDirectory folder;
   Etcd first(folder.path(), kAnyPort + "--data-dir one");
   ASSERT_TRUE(first.says(kReady)) << first.words();
   const Etcd second(folder.path(), kAnyPort + "--data-dir one");
@@ -112,19 +112,19 @@ TEST(ProgramEtcd, WaitsForWhoeverHasItsDirectory) {
 }
 
 TEST(ProgramEtcd, SpeaksAsLoudlyAndWhereItIsTold) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd quiet(folder.path(), kAnyPort + "--data-dir a --log-level=warn --logger=zap");
   const Etcd loud(
       folder.path(),
       kAnyPort + "--data-dir b --as v3.4.23 --logger=zap --log-outputs=" + folder.path() + "/out");
-  for (int i = 0; i < 200 && !host::file_exists(folder.path() + "/a/member/snap/db"); ++i) {
+  for (int i = 0; i < 200 && !platform::file_exists(folder.path() + "/a/member/snap/db"); ++i) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
   }
   EXPECT_EQ(quiet.words(), "");
   std::string said;
   for (int i = 0; i < 200 && said.find(kReady) == std::string::npos; ++i) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
-    said = host::read_file(folder.path() + "/out").value_or("");
+    said = platform::read_file(folder.path() + "/out").value_or("");
   }
   EXPECT_NE(said.find(R"("msg":"ready to serve client requests")"), std::string::npos) << said;
   EXPECT_EQ(loud.words(), "");
@@ -132,7 +132,7 @@ TEST(ProgramEtcd, SpeaksAsLoudlyAndWhereItIsTold) {
 
 // Its log, too, is opened anew for each line.
 TEST(ProgramEtcd, ManyClientsLeaveItFilesAndItSaysThatNoMoreAreLetIn) {
-  const Scratch folder;
+  const TempDirectory folder;
   const std::string log = folder.path() + "/out";
   const Etcd etcd(folder.path(), kAnyPort + "--log-outputs=stderr," + log, "ulimit -n 64 &&");
   const std::string endpoint = etcd.endpoint();
@@ -140,14 +140,14 @@ TEST(ProgramEtcd, ManyClientsLeaveItFilesAndItSaysThatNoMoreAreLetIn) {
   for (int i = 0; i < 80; ++i) lines.push_back(std::make_unique<testing::Line>(endpoint));
 
   EXPECT_TRUE(etcd.says("80% of file descriptors are used")) << etcd.words();
-  EXPECT_NE(host::read_file(log).value_or("").find("80% of file descriptors are used"),
+  EXPECT_NE(platform::read_file(log).value_or("").find("80% of file descriptors are used"),
             std::string::npos);
   lines.clear();
   EXPECT_TRUE(answer(endpoint, "GET /version", "Connection: close\r\n").starts_with("200 "));
 }
 
 TEST(ProgramEtcd, ItsRecordIsJoinedIntoARunThatPlaysAgain) {
-  const Scratch folder;
+  const TempDirectory folder;
   Etcd etcd(folder.path(), kAnyPort + "--name one", "ORRERY_RECORD=one.orrery");
   const std::string put = R"({"key": "YQ==", "value": "YQ=="})";
   ASSERT_TRUE(
@@ -165,7 +165,7 @@ TEST(ProgramEtcd, ItsRecordIsJoinedIntoARunThatPlaysAgain) {
     EXPECT_EQ(std::filesystem::status(folder.path() + file).permissions(),
               std::filesystem::perms::owner_read | std::filesystem::perms::owner_write);
   }
-  ASSERT_TRUE(host::write_file(folder.path() + "/words", "no run\n"));
+  ASSERT_TRUE(platform::write_file(folder.path() + "/words", "no run\n"));
   const Output none = shell(program + "join one.orrery words -o more.orrery");
   EXPECT_EQ(none.status, 2);
   EXPECT_NE(none.words.find("as a saved run begins"), std::string::npos) << none.words;
@@ -174,7 +174,7 @@ TEST(ProgramEtcd, ItsRecordIsJoinedIntoARunThatPlaysAgain) {
 class ProgramEtcdAsked : public testing::WithEtcdctl {};
 
 TEST_F(ProgramEtcdAsked, ListensAtAFileToo) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd etcd(folder.path(),
                   "--listen-client-urls unix://localhost:1 "
                   "--advertise-client-urls unix://localhost:1");
@@ -187,7 +187,7 @@ TEST_F(ProgramEtcdAsked, ListensAtAFileToo) {
 }
 
 TEST_F(ProgramEtcdAsked, ASimpleTokenLivesAsLongAsItIsTold) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--auth-token-ttl 2");
   const std::string endpoint = etcd.endpoint();
   for (const char* line : {"user add root:pw", "user grant-role root root", "auth enable"}) {
@@ -213,7 +213,7 @@ TEST_F(ProgramEtcdAsked, ASimpleTokenLivesAsLongAsItIsTold) {
 }
 
 TEST_F(ProgramEtcdAsked, AMemberOfManyGoesOnAloneWhenItIsForced) {
-  const Scratch folder;
+  const TempDirectory folder;
   std::string data;
   {
     Etcd three(folder.path(), kAnyPort + "--members 3 --data-dir three");
@@ -237,7 +237,7 @@ TEST_F(ProgramEtcdAsked, AMemberOfManyGoesOnAloneWhenItIsForced) {
 
 // Who puts back an old store behind a newer snapshot of the log is told which file would be needed.
 TEST_F(ProgramEtcdAsked, AStoreOlderThanTheLogsSnapshotIsRefused) {
-  const Scratch folder;
+  const TempDirectory folder;
   const std::string flags = kAnyPort + "--data-dir a --snapshot-count 5";
   const std::string store = folder.path() + "/a/member/snap/db";
   {
@@ -264,14 +264,14 @@ TEST_F(ProgramEtcdAsked, AStoreOlderThanTheLogsSnapshotIsRefused) {
 
 TEST_F(ProgramEtcdAsked, WhoIsAskedToEndLeavesAStoreWithTheNewestKeys) {
   for (const std::string release : {"3.4", "3.6"}) {
-    const Scratch folder;
+    const TempDirectory folder;
     Etcd one(folder.path(), kAnyPort + "--logger zap --data-dir a --as " + release);
     const std::string body = R"({"key":"YQ==","value":"dHJlYXN1cmU="})";
     EXPECT_TRUE(answer(one.endpoint(), "POST /v3/kv/put", "", body).starts_with("200"));
 
     (void)one.end(SIGTERM);
 
-    const std::string store = host::read_file(folder.path() + "/a/member/snap/db").value_or("");
+    const std::string store = platform::read_file(folder.path() + "/a/member/snap/db").value_or("");
     EXPECT_NE(store.find("treasure"), std::string::npos) << release;
   }
 }
@@ -279,7 +279,7 @@ TEST_F(ProgramEtcdAsked, WhoIsAskedToEndLeavesAStoreWithTheNewestKeys) {
 // The disk with the log is gone, or somebody has removed it; the store lies elsewhere.
 TEST_F(ProgramEtcdAsked, GoesOnWithItsKeysWhenItsLogIsGone) {
   for (const std::string& more : {std::string(), std::string(" --wal-dir log")}) {
-    const Scratch folder;
+    const TempDirectory folder;
     const std::string flags = kAnyPort + "--data-dir a" + more;
     {
       Etcd first(folder.path(), flags);
@@ -299,12 +299,12 @@ TEST_F(ProgramEtcdAsked, GoesOnWithItsKeysWhenItsLogIsGone) {
   }
 }
 
-TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAnewOverItsKeys) {
-  const Scratch folder;
+TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAgainOverItsKeys) {
+  const TempDirectory folder;
   const std::string flags = kAnyPort + "--members 3 --data-dir three";
   const std::string path = folder.path() + "/three/n2/member/snap/db";
   const auto holds_treasure = [&] {
-    return host::read_file(path).value_or("").find("treasure") != std::string::npos;
+    return platform::read_file(path).value_or("").find("treasure") != std::string::npos;
   };
   {
     Etcd first(folder.path(), flags);
@@ -317,18 +317,18 @@ TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAnewOverItsKeys) {
     (void)first.end(SIGTERM);
   }
   std::filesystem::remove_all(folder.path() + "/three/n2/member/wal");
-  const std::string store = host::read_file(path).value_or("");
+  const std::string store = platform::read_file(path).value_or("");
 
   const Etcd second(folder.path(), flags);
 
   EXPECT_TRUE(second.says("its log is gone")) << second.words();
   EXPECT_FALSE(store.empty());
-  EXPECT_EQ(host::read_file(path).value_or(""), store);
+  EXPECT_EQ(platform::read_file(path).value_or(""), store);
 }
 
 // Without a key it may still have voted.
-TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAnewBeforeTheFirstKeyEither) {
-  const Scratch folder;
+TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAgainBeforeTheFirstKeyEither) {
+  const TempDirectory folder;
   const std::string flags = kAnyPort + "--members 3 --data-dir three";
   {
     Etcd first(folder.path(), flags);
@@ -343,7 +343,7 @@ TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAnewBeforeTheFirstKeyEither) {
 }
 
 TEST_F(ProgramEtcdAsked, AStoreDoesNotGetAnotherClustersLog) {
-  const Scratch folder;
+  const TempDirectory folder;
   const auto flags = [](const std::string& name) {
     return kAnyPort + "--data-dir " + name + " --initial-cluster-token " + name;
   };
@@ -355,12 +355,12 @@ TEST_F(ProgramEtcdAsked, AStoreDoesNotGetAnotherClustersLog) {
   const std::string member = folder.path() + "/a/member";
   std::filesystem::remove_all(member + "/wal");
   std::filesystem::copy(folder.path() + "/b/member/wal", member + "/wal");
-  const std::string store = host::read_file(member + "/snap/db").value_or("");
+  const std::string store = platform::read_file(member + "/snap/db").value_or("");
 
   const Etcd mixed(folder.path(), flags("a"));
 
   EXPECT_TRUE(mixed.says("is of another cluster than the log")) << mixed.words();
-  EXPECT_EQ(host::read_file(member + "/snap/db").value_or(""), store);
+  EXPECT_EQ(platform::read_file(member + "/snap/db").value_or(""), store);
 }
 
 TEST(ProgramEtcd, SaysWhichPatchReleaseItIs) {
@@ -373,4 +373,4 @@ TEST(ProgramEtcd, SaysWhichPatchReleaseItIs) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -5,7 +5,7 @@
 
 #include "tests/net/programs.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Output;
@@ -97,4 +97,4 @@ TEST(LiveConsole, APipeIsReadIfThatIsMeantAndItsEndEndsNothing) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

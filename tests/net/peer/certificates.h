@@ -8,7 +8,7 @@
 
 #include "tests/net/programs.h"
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 // A CA, and certificates that it has signed: the server's, root's, and bob's.
 inline void make_certificates(const std::string& folder) {
@@ -25,4 +25,4 @@ inline void make_certificates(const std::string& folder) {
       "-CAcreateserial -days 2 -extfile ext -out $n.crt || exit 1; done");
 }
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "tests/net/peer/others.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Etcd;
@@ -117,4 +117,4 @@ TEST_F(Discovery, WithoutASizeNobodyWaits) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

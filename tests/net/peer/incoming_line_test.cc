@@ -1,18 +1,17 @@
 // Requests that other members make at a member's peer address: what is answered, and what is news.
-#include "net/peer/incoming_connection.h"
-
 #include <poll.h>
 #include <string>
 
 #include <gtest/gtest.h>
 
+#include "net/peer/incoming_connection.h"
 #include "net/peer/outgoing_connection.h"
 #include "net/transport/http_text.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "tests/net/transport/socket_end.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 PeerIdentity member_named(std::uint64_t id, std::uint64_t cluster = 0xc1) {
@@ -47,16 +46,17 @@ class CalledMember {
     return caller_.heard();
   }
 
-  const PeerNews& news() const { return desk_.news; }
+  const PeerNews& news() const { return dock_area_.news; }
 
  private:
   std::array<int, 2> ends_ = testing::connected_sockets();
   testing::SocketEnd caller_{ends_[0]};
-  PeerDesk desk_{.self = member_named(2), .table = {}, .strangers = {}, .told = {}, .news = {}};
-  IncomingLine line_{ends_[1], nullptr, desk_};
+  PeerContext dock_area_{
+      .self = member_named(2), .table = {}, .strangers = {}, .told = {}, .news = {}};
+  IncomingConnection line_{ends_[1], nullptr, dock_area_};
 };
 
-TEST(IncomingLine, EachPostedMessageIsNewsByItself) {
+TEST(IncomingConnection, EachPostedMessageIsNewsByItself) {
   CalledMember member;
 
   const std::string answers = member.hear(request_of(member_named(1), "POST", app_with("a")) +
@@ -68,7 +68,7 @@ TEST(IncomingLine, EachPostedMessageIsNewsByItself) {
   EXPECT_EQ(member.news().messages[1].message, app_with("b"));
 }
 
-TEST(IncomingLine, MessagesAreOnlyPosted) {
+TEST(IncomingConnection, MessagesAreOnlyPosted) {
   CalledMember member;
 
   const std::string answer = member.hear(request_of(member_named(1), "GET", app_with("a")));
@@ -77,7 +77,7 @@ TEST(IncomingLine, MessagesAreOnlyPosted) {
   EXPECT_TRUE(member.news().messages.empty());
 }
 
-TEST(IncomingLine, AMemberOfAnotherClusterIsToldSo) {
+TEST(IncomingConnection, AMemberOfAnotherClusterIsToldSo) {
   CalledMember member;
 
   const std::string answer = member.hear(request_of(member_named(1, 0xc2), "POST", app_with("a")));
@@ -99,4 +99,4 @@ TEST(HttpBody, ItsTrailersBelongToIt) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

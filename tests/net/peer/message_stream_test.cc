@@ -10,7 +10,7 @@
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 raftpb::Message append(std::uint64_t term, std::uint64_t index, std::vector<std::string> data) {
@@ -157,4 +157,4 @@ TEST(PeerCalls, GoToHttpAndBack) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -13,7 +13,7 @@
 #include "tests/net/etcd_process.h"
 #include "tests/net/with_etcdctl.h"
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 // Ports that were free a moment ago.
 inline std::vector<std::string> free_addresses(std::size_t count) {
@@ -80,10 +80,10 @@ class Others : public WithEtcdctl {
 
   std::string scheme_ = "http://";  // of the peers' URLs
   bool is_recorded_ = false;
-  const Scratch folder_;
+  const TempDirectory folder_;
   const std::vector<std::string> peers_ = free_addresses(4);
   const std::vector<std::string> clients_ = free_addresses(4);
   std::array<std::unique_ptr<Etcd>, 4> running_;
 };
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

@@ -14,7 +14,7 @@
 #include "source_dir.h"
 #include "tests/net/etcd_process.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Etcd;
@@ -105,7 +105,7 @@ TEST_F(Others, OneOfThreeThatWereKilledGoesOnAlone) {
   EXPECT_EQ(asked(0, "get a"), "a\n1\n");
 }
 
-TEST_F(Others, WhoWasThereBeforeDoesNotBeginAnew) {
+TEST_F(Others, WhoWasThereBeforeDoesNotBeginAgain) {
   for (std::size_t at = 0; at < 3; ++at) start(at, 3);
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady));
   (void)running_[2]->end(SIGKILL);
@@ -240,4 +240,4 @@ TEST_F(Others, AFullDiskIsTheEndOfItsMemberAloneWhichComesBackWhenThereIsRoom) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

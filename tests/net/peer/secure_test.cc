@@ -7,7 +7,7 @@
 #include "tests/net/peer/certificates.h"
 #include "tests/net/peer/others.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Etcd;
@@ -114,10 +114,10 @@ TEST_F(SecureOthers, CertificatesOfTheirOwnMakingWillDo) {
 }
 
 TEST_F(SecureOthers, OneOfOursIsTheThirdOfAStockCluster) {
-  const std::string stock = std::string("'") + ORRERY_STOCK_FOLDER + "/usr/bin/etcd'";
+  const std::string upstream = std::string("'") + ORRERY_STOCK_FOLDER + "/usr/bin/etcd'";
   for (std::size_t at = 0; at < 2; ++at) {
     running_.at(at) =
-        std::make_unique<Etcd>(folder_.path(), flags(at, 3) + shown("server"), "", stock);
+        std::make_unique<Etcd>(folder_.path(), flags(at, 3) + shown("server"), "", upstream);
   }
   start_with(2, shown("root") + "--as v3.4.23");
 
@@ -130,4 +130,4 @@ TEST_F(SecureOthers, OneOfOursIsTheThirdOfAStockCluster) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

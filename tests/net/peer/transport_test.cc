@@ -11,7 +11,7 @@
 #include "tests/net/programs.h"
 #include "tests/net/tls/self_made.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 // One of them, at an address of its own.
@@ -88,14 +88,14 @@ TEST(PeerTransport, MessagesAndSnapshotsArrive) {
 }
 
 TEST(PeerTransport, TheyArriveOverTls) {
-  const testing::Scratch folder;
+  const testing::TempDirectory folder;
   LinkedMember first(1, "127.0.0.1", testing::self_made_tls(folder.path()));
   LinkedMember second(2, "127.0.0.1", testing::self_made_tls(folder.path()));
   expect_all_arrives(first, second, text("https://127.0.0.1:{}", second.port()));
 }
 
 TEST(PeerTransport, TheyArriveThroughAFile) {
-  const testing::Scratch folder;
+  const testing::TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/second";
   LinkedMember first(1, "127.0.0.1", nullptr);
@@ -104,4 +104,4 @@ TEST(PeerTransport, TheyArriveThroughAFile) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

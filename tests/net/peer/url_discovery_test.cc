@@ -8,7 +8,7 @@
 #include "source_dir.h"
 #include "tests/net/peer/others.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::Etcd;
@@ -122,4 +122,4 @@ TEST_F(UrlDiscoveryAlone, WhatIsNoServiceEndsTheStart) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

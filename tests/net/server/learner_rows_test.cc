@@ -3,7 +3,7 @@
 
 #include "tests/net/callers.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 void restart(testing::Callers& callers, const sim::Restart& how) {
@@ -13,8 +13,7 @@ void restart(testing::Callers& callers, const sim::Restart& how) {
 
 TEST(LiveWorld, AMemberThatStartsMendsWhatTheOthersHaveWrittenOfIt) {
   testing::Callers callers(1, server::Version::V3_5);
-  restart(callers,
-          {.member = 1, .quirks = server::QuirkSet{server::Quirk::MemberUpdateNotOverwritten}});
+  restart(callers, {.member = 1, .bugs = server::BugSet{server::Bug::MemberUpdateNotOverwritten}});
   callers.pass(seconds(5));
   (void)callers.ask(
       rpc::ClusterRequest(rpc::MemberAddRequest{{"http://127.0.0.1:22380"}, /*is_learner=*/true}));
@@ -30,9 +29,9 @@ TEST(LiveWorld, AMemberThatStartsMendsWhatTheOthersHaveWrittenOfIt) {
   callers.pass(seconds(5));
 
   // 3.6 believes the rows.
-  restart(callers, {.member = 1, .as = server::Version::V3_6, .quirks = server::QuirkSet{}});
+  restart(callers, {.member = 1, .as = server::Version::V3_6, .bugs = server::BugSet{}});
   EXPECT_FALSE(callers.world().member(1).running().membership.is_learner(id));
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

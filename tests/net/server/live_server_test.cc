@@ -17,7 +17,7 @@
 #include "tests/net/programs.h"
 #include "tests/net/transport/socket_end.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 LiveServerOptions server_of_one() {
@@ -70,7 +70,7 @@ TEST(LiveServer, ANewSnapshotIsTold) {
 }
 
 TEST(LiveServer, OtherMembersLearnItsVersionAndItsHash) {
-  const testing::Scratch folder;
+  const testing::TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/peers";
   LiveServerOptions options = server_of_one();
@@ -142,4 +142,4 @@ TEST(Endpoints, StreamsThatWantALeaderEndWithoutOne) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -17,7 +17,7 @@
 #include "tests/net/etcd_process.h"
 #include "tests/net/with_etcdctl.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::answer;
@@ -25,11 +25,11 @@ using testing::Etcd;
 using testing::kAnyPort;
 using testing::kReady;
 using testing::Line;
-using testing::Scratch;
+using testing::TempDirectory;
 using testing::Terminal;
 
 TEST(Surroundings, AServiceManagerHearsThatItIsReady) {
-  const Scratch folder;
+  const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string path = folder.path() + "/notify";
   sockaddr_un address{};
@@ -37,8 +37,8 @@ TEST(Surroundings, AServiceManagerHearsThatItIsReady) {
   path.copy(address.sun_path, sizeof address.sun_path - 1);
   const int socket = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   ASSERT_EQ(::bind(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address), 0);
-  const timeval patience{.tv_sec = 20, .tv_usec = 0};
-  ::setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
+  const timeval time_limit{.tv_sec = 20, .tv_usec = 0};
+  ::setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &time_limit, sizeof time_limit);
 
   const Etcd etcd(folder.path(), kAnyPort, "NOTIFY_SOCKET='" + path + "'");
 
@@ -54,7 +54,7 @@ const std::string kElsewhere =
     "--listen-client-urls http://192.0.2.1:2379 --advertise-client-urls http://192.0.2.1:2379 ";
 
 TEST(Surroundings, AnAddressForOthersNeedsAWordOfWhoeverTypesIt) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd started(folder.path(), kElsewhere);
   EXPECT_TRUE(started.says("tcp 192.0.2.1:2379")) << started.words();
 
@@ -72,14 +72,14 @@ TEST(Surroundings, AnAddressForOthersNeedsAWordOfWhoeverTypesIt) {
 class LogElsewhere : public testing::WithEtcdctl {};
 
 TEST_F(LogElsewhere, AMemberGoesOnFromALogInAFolderOfItsOwn) {
-  const Scratch folder;
+  const TempDirectory folder;
   const std::string flags = kAnyPort + "--data-dir data --wal-dir log ";
   {
     Etcd first(folder.path(), flags);
     EXPECT_EQ(ctl(first.endpoint(), "put a 1").words, "OK\n") << first.words();
     (void)first.end(SIGKILL);
   }
-  EXPECT_TRUE(std::ranges::any_of(host::names_in(folder.path() + "/log"),
+  EXPECT_TRUE(std::ranges::any_of(platform::names_in(folder.path() + "/log"),
                                   [](const auto& name) { return name.ends_with(".wal"); }));
 
   const Etcd again(folder.path(), flags);
@@ -97,7 +97,7 @@ double cpu_seconds_of(const std::string& page) {
 }
 
 TEST(Surroundings, TheShellsLimitOfOpenFilesIsNotTheServers) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort, "ulimit -Sn 48; ulimit -Hn 200;");
 
   const std::string page = answer(etcd.endpoint(), "GET /metrics");
@@ -106,7 +106,7 @@ TEST(Surroundings, TheShellsLimitOfOpenFilesIsNotTheServers) {
 }
 
 TEST(Surroundings, WithoutAFreeDescriptorItWaitsInsteadOfSpinning) {
-  const Scratch folder;
+  const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort, "ulimit -n 48;");
   const std::string at = etcd.endpoint();
   const double before = cpu_seconds_of(answer(at, "GET /metrics"));
@@ -126,4 +126,4 @@ TEST(Surroundings, WithoutAFreeDescriptorItWaitsInsteadOfSpinning) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -10,7 +10,7 @@
 #include "net/tls/peer_tls.h"
 #include "net/tls/self_signed.h"
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 // With the certificate in this folder, which is made if there is none.
 inline std::shared_ptr<PeerTls> self_made_tls(const std::string& folder) {
@@ -23,4 +23,4 @@ inline std::shared_ptr<PeerTls> self_made_tls(const std::string& folder) {
   return PeerTls::open(options).value();
 }
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

@@ -9,7 +9,7 @@
 #include "tests/net/tls/self_made.h"
 #include "tests/net/transport/socket_end.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::SocketEnd;
@@ -26,7 +26,7 @@ void say_securely(TlsStream& stream, const SocketEnd& socket, std::string_view w
 }
 
 TEST(TlsTerminator, ACallerWhoPausesIsHeardOn) {
-  const testing::Scratch folder;
+  const testing::TempDirectory folder;
   const auto caller = testing::self_made_tls(folder.path());
   TlsOptions options;
   options.cert_file = folder.path() + "/cert.pem";
@@ -54,4 +54,4 @@ TEST(TlsTerminator, ACallerWhoPausesIsHeardOn) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -11,12 +11,12 @@
 #include "proto/rpc/rpc.h"
 #include "tests/net/server_fixture.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 // What calls share, and what they have asked for.
-struct CallDesk {
-  explicit CallDesk(const GrpcOptions& options = {}) {
+struct CallContext {
+  explicit CallContext(const GrpcOptions& options = {}) {
     state.options = options;
     state.to = &mailbox;
   }
@@ -33,8 +33,8 @@ Bytes put_message(std::string_view value) {
 }
 
 TEST(GrpcCall, WhatIsTooLargeIsNotAskedEvenIfAllOfItIsThere) {
-  CallDesk desk({.max_request_bytes = 1'000});
-  GrpcCall call(desk.state, {});
+  CallContext dock_area({.max_request_bytes = 1'000});
+  GrpcCall call(dock_area.state, {});
   call.header(":method", "POST");
   call.header(":path", "/etcdserverpb.KV/Put");
   call.header("content-type", "application/grpc");
@@ -44,7 +44,7 @@ TEST(GrpcCall, WhatIsTooLargeIsNotAskedEvenIfAllOfItIsThere) {
 
   ASSERT_NE(call.ending(), nullptr);
   EXPECT_EQ(call.ending()->code, 8) << "ResourceExhausted";
-  EXPECT_FALSE(desk.mailbox.has_items());
+  EXPECT_FALSE(dock_area.mailbox.has_items());
 }
 
 // A watch is told why it ends behind its events; a call that went well has nothing to explain.
@@ -72,8 +72,8 @@ TEST(GrpcConnection, OnlyAnErrorHasWordsBehindTheMessages) {
 
 TEST(JsonConnection, SilenceBeginsWithTheLastBytes) {
   using std::chrono::seconds;
-  CallDesk desk;
-  JsonConnection connection(desk.state, 1, 1);
+  CallContext dock_area;
+  JsonConnection connection(dock_area.state, 1, 1);
   const HostTime begin = std::chrono::steady_clock::now();
 
   EXPECT_TRUE(connection.receive("POST /v3/kv/put HTTP/1.1\r\n", begin));
@@ -97,8 +97,8 @@ std::string masked_frame(std::string_view payload) {
 }
 
 TEST(WebSocketConnection, AFrameIsReadThroughItsMask) {
-  CallDesk desk;
-  WebSocketConnection connection(desk.state, 1, 1, false);
+  CallContext dock_area;
+  WebSocketConnection connection(dock_area.state, 1, 1, false);
   const HostTime now = std::chrono::steady_clock::now();
   EXPECT_TRUE(connection.receive(
       "GET /v3/kv/put HTTP/1.1\r\nHost: door\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
@@ -107,11 +107,11 @@ TEST(WebSocketConnection, AFrameIsReadThroughItsMask) {
 
   EXPECT_TRUE(connection.receive(masked_frame(R"({"key":"Zm9v"})"), now));
 
-  const auto come = desk.mailbox.take(Nanos(0));
+  const auto come = dock_area.mailbox.take(Nanos(0));
   ASSERT_EQ(come.size(), 1U);
   const auto& asked = get<RpcRequest>(get<RpcEvent>(come[0]));
   EXPECT_EQ(get<rpc::PutRequest>(asked.request).key, Blob("foo"));
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

@@ -8,7 +8,7 @@
 #include "net/transport/http_server.h"
 #include "tests/net/transport/socket_end.h"
 
-namespace orrery::door {
+namespace orrery::net {
 namespace {
 
 using testing::SocketEnd;
@@ -57,4 +57,4 @@ TEST(HttpServer, ARequestInPiecesHasOneAnswer) {
 }
 
 }  // namespace
-}  // namespace orrery::door
+}  // namespace orrery::net

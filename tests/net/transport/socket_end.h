@@ -15,7 +15,7 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::door::testing {
+namespace orrery::net::testing {
 
 class SocketEnd {
  public:
@@ -33,10 +33,10 @@ class SocketEnd {
 
   // So many bytes; fewer if the other side closes, or says nothing for so long. units: milliseconds
   std::string hear(std::size_t most = std::numeric_limits<std::size_t>::max(),
-                   int patience = 5'000) const {
+                   int time_limit = 5'000) const {
     std::string out;
     pollfd ready{.fd = descriptor_, .events = POLLIN, .revents = 0};
-    while (out.size() < most && ::poll(&ready, 1, patience) > 0) {
+    while (out.size() < most && ::poll(&ready, 1, time_limit) > 0) {
       std::array<char, 4'096> piece{};
       const std::size_t size = std::min(piece.size(), most - out.size());
       const ssize_t got = ::recv(descriptor_, piece.data(), size, 0);
@@ -71,4 +71,4 @@ inline int connect_to(std::uint16_t port) {
   return out;
 }
 
-}  // namespace orrery::door::testing
+}  // namespace orrery::net::testing

@@ -9,14 +9,14 @@ namespace orrery::lang {
 namespace {
 
 TEST(Commands, WhyNamesTheHigherTermThatMadeALeaderStepDown) {
-  Crank crank = elected();
-  crank.run("partition n3\nuntil n1.role == leader or n2.role == leader within 9s\nheal");
-  crank.run("expect n3.role == leader");
-  const std::string old_term = crank.run("print n3.term");
-  const std::string new_term = crank.run("print max([n1.term, n2.term])");
-  crank.run("until n3.role != leader within 3s");
+  Stepping stepping = elected();
+  stepping.run("partition n3\nuntil n1.role == leader or n2.role == leader within 9s\nheal");
+  stepping.run("expect n3.role == leader");
+  const std::string old_term = stepping.run("print n3.term");
+  const std::string new_term = stepping.run("print max([n1.term, n2.term])");
+  stepping.run("until n3.role != leader within 3s");
 
-  const std::string why = crank.run("why");
+  const std::string why = stepping.run("why");
 
   const std::string first_reason = why.substr(why.find("\n  yes: ") + 1);
   const std::string wanted = "  yes: term " + new_term.substr(0, new_term.size() - 1) +
@@ -25,115 +25,119 @@ TEST(Commands, WhyNamesTheHigherTermThatMadeALeaderStepDown) {
 }
 
 TEST(Commands, TheLogSaysWhichMemberAChangeIsAbout) {
-  Crank crank = elected();
-  crank.run("run 6s\nmember add n4 --peer-urls=http://127.0.0.1:42380\nsettle");
-  EXPECT_TRUE(has(crank.run("show n1 log"), "applied   add n4\n")) << crank.run("show n1 log");
+  Stepping stepping = elected();
+  stepping.run("run 6s\nmember add n4 --peer-urls=http://127.0.0.1:42380\nsettle");
+  EXPECT_TRUE(has(stepping.run("show n1 log"), "applied   add n4\n"))
+      << stepping.run("show n1 log");
   for (const char* founder : {"add n1\n", "add n2\n", "add n3\n"}) {
-    EXPECT_TRUE(has(crank.run("show n1 log"), founder));
+    EXPECT_TRUE(has(stepping.run("show n1 log"), founder));
   }
 }
 
 TEST(Commands, AReleaseThatIsNotKnownIsReplacedAloud) {
-  Crank crank = elected();
+  Stepping stepping = elected();
 
-  crank.run("crash n2");
+  stepping.run("crash n2");
 
-  EXPECT_EQ(crank.notes("restart n2 --as v3.5.99"),
+  EXPECT_EQ(stepping.notes("restart n2 --as v3.5.99"),
             "there is no v3.5.99 here; the nearest release that is known is v3.5.33\n");
 }
 
 TEST(Commands, WhatIsSoAlreadyIsSaidAndIsNoError) {
-  Crank crank = elected();
-  const std::uint64_t steps = crank.interpreter.world().steps();
+  Stepping stepping = elected();
+  const std::uint64_t steps = stepping.interpreter.world().steps();
 
-  EXPECT_EQ(crank.notes("heal"), "nothing of that is cut\n");
-  EXPECT_EQ(crank.notes("clock n1 100%"), "n1's clock goes at 100 percent already\n");
-  EXPECT_EQ(crank.notes("release"), "nothing of that is held\n");
-  EXPECT_EQ(crank.interpreter.world().steps(), steps);
+  EXPECT_EQ(stepping.notes("heal"), "nothing of that is cut\n");
+  EXPECT_EQ(stepping.notes("clock n1 100%"), "n1's clock goes at 100 percent already\n");
+  EXPECT_EQ(stepping.notes("release"), "nothing of that is held\n");
+  EXPECT_EQ(stepping.interpreter.world().steps(), steps);
 
-  crank.run("hold n1 apply\npartition n1");
-  EXPECT_EQ(crank.notes("hold n1 apply"), "that is held already\n");
-  EXPECT_EQ(crank.notes("partition n1"), "that is cut already\n");
-  EXPECT_EQ(crank.notes("campaign n3"), "n3 leads\n");
+  stepping.run("hold n1 apply\npartition n1");
+  EXPECT_EQ(stepping.notes("hold n1 apply"), "that is held already\n");
+  EXPECT_EQ(stepping.notes("partition n1"), "that is cut already\n");
+  EXPECT_EQ(stepping.notes("campaign n3"), "n3 leads\n");
 }
 
 TEST(Commands, UntilGivesUpAndSaysWhatItWaitedFor) {
-  Crank crank = elected();
-  const Outcome outcome = crank.execute("until n2.applied > 99");
+  Stepping stepping = elected();
+  const Outcome outcome = stepping.execute("until n2.applied > 99");
   ASSERT_TRUE(outcome.error);
   EXPECT_EQ(outcome.error->code, Errc::Budget);
   EXPECT_TRUE(has(outcome.error->detail, "it did not come to n2.applied > 99 within 1h"))
       << outcome.error->detail;
   EXPECT_TRUE(has(outcome.error->detail, " against 99")) << outcome.error->detail;
-  crank.run("put a 1\nexpect rev(n2) == 2 or rev(n1) == 2");
+  stepping.run("put a 1\nexpect rev(n2) == 2 or rev(n1) == 2");
 }
 
 TEST(Commands, MembersAndLeasesAreShownAsPeopleCallThem) {
-  Crank crank = elected();
-  const std::string raft = crank.run("show n3 raft");
+  Stepping stepping = elected();
+  const std::string raft = stepping.run("show n3 raft");
   for (const char* name : {"\nn1: StateReplicate", "\nn2: StateReplicate", "\nn3: "}) {
     EXPECT_TRUE(has(raft, name)) << raft;
   }
 
-  EXPECT_EQ(crank.run("show n3 leases"), "no leases\n");
-  const std::string granted = crank.run("lease grant 60");
+  EXPECT_EQ(stepping.run("show n3 leases"), "no leases\n");
+  const std::string granted = stepping.run("lease grant 60");
   const std::string id = granted.substr(6, 16);
-  crank.run("put a 1 --lease=" + id + "\nsettle\nrun 10s");
-  EXPECT_EQ(crank.run("show n3 leases"), "lease " + id + ": 60 s, 50 s left; keys \"a\"\n");
-  EXPECT_TRUE(has(crank.run("show n1 leases"), "the leader knows what is left"));
+  stepping.run("put a 1 --lease=" + id + "\nsettle\nrun 10s");
+  EXPECT_EQ(stepping.run("show n3 leases"), "lease " + id + ": 60 s, 50 s left; keys \"a\"\n");
+  EXPECT_TRUE(has(stepping.run("show n1 leases"), "the leader knows what is left"));
 }
 
 TEST(Commands, PollsAndProgramsAreAskedLikeWatches) {
-  Crank crank = elected();
-  crank.run("poll /t/ --recursive --name p1\nagent /t/ --name a1\ninformer /t/ --name i1\nsettle");
-  crank.run("put /t/a x\nsettle\nput /t/b y\nsettle");
-  crank.run("expect p1.events == 2 and a1.events == 2 and i1.events == 2");
-  crank.run("expect p1.values == [\"x\", \"y\"] and i1.revisions == [2, 3] and a1.revision == 3");
-  crank.run("cancel i1\nexpect i1.canceled and not a1.canceled");
+  Stepping stepping = elected();
+  stepping.run(
+      "poll /t/ --recursive --name p1\nagent /t/ --name a1\ninformer /t/ --name i1\nsettle");
+  stepping.run("put /t/a x\nsettle\nput /t/b y\nsettle");
+  stepping.run("expect p1.events == 2 and a1.events == 2 and i1.events == 2");
+  stepping.run(
+      "expect p1.values == [\"x\", \"y\"] and i1.revisions == [2, 3] and a1.revision == 3");
+  stepping.run("cancel i1\nexpect i1.canceled and not a1.canceled");
 }
 
 TEST(Commands, CampaignMakesAMemberAskForVotesNow) {
-  Crank crank = elected();
-  crank.run("crash n3");
-  const std::string said = crank.run("campaign n2");
+  Stepping stepping = elected();
+  stepping.run("crash n3");
+  const std::string said = stepping.run("campaign n2");
   EXPECT_TRUE(has(said, "run n2 node (tick)\n                  - n2@2 is pre-candidate\n")) << said;
-  crank.run("expect n2.role == precandidate");
-  EXPECT_EQ(crank.notes("campaign n2"), "n2 asks for votes already\n");
-  EXPECT_EQ(crank.error("campaign n3"), "t.crank:1:1: n3 is not up");
+  stepping.run("expect n2.role == precandidate");
+  EXPECT_EQ(stepping.notes("campaign n2"), "n2 asks for votes already\n");
+  EXPECT_EQ(stepping.error("campaign n3"), "t.crank:1:1: n3 is not up");
 }
 
 TEST(Commands, WhoHasJustBegunAppliesWhatIsCommittedBeforeItCampaigns) {
-  Crank crank;
-  crank.run("campaign n2");
-  crank.run("expect n2.role == precandidate and n2.applied == 3 and n1.applied == 0");
+  Stepping stepping;
+  stepping.run("campaign n2");
+  stepping.run("expect n2.role == precandidate and n2.applied == 3 and n1.applied == 0");
 }
 
 TEST(Commands, QuietlyShowsOnlyErrorsAndIsRecordedAsTheLineItself) {
-  Crank crank = elected();
-  const Outcome outcome = crank.execute("quietly put hello world1");
+  Stepping stepping = elected();
+  const Outcome outcome = stepping.execute("quietly put hello world1");
   EXPECT_FALSE(outcome.error);
   EXPECT_TRUE(outcome.pieces.empty());
-  crank.run("expect leader.value(\"hello\") == \"world1\"");
-  const sim::Branch& branch = crank.interpreter.timeline().branches()[0];
+  stepping.run("expect leader.value(\"hello\") == \"world1\"");
+  const sim::Branch& branch = stepping.interpreter.timeline().branches()[0];
   EXPECT_EQ(branch.commands.back().line, "put hello world1");
-  EXPECT_EQ(crank.error("quietly expect rev(n1) == 9"),
+  EXPECT_EQ(stepping.error("quietly expect rev(n1) == 9"),
             "t.crank:1:1: it does not hold that n1.rev == 9: 2 against 9");
   EXPECT_FALSE(parse_command_text("t.crank", "quietly putt a b"));
 }
 
 TEST(Commands, AllLogsStandBesideEachOther) {
-  Crank crank = elected();
-  crank.run("partition n3\nput a lost --via=n3 --client=c2 &\nuntil n3.last > n1.last within 1s");
-  crank.run("until any m in [n1, n2]: m.role == leader within 9s\nput a kept --via=n1\nrun 1s");
-  const std::string logs = crank.run("show logs");
+  Stepping stepping = elected();
+  stepping.run(
+      "partition n3\nput a lost --via=n3 --client=c2 &\nuntil n3.last > n1.last within 1s");
+  stepping.run("until any m in [n1, n2]: m.role == leader within 9s\nput a kept --via=n1\nrun 1s");
+  const std::string logs = stepping.run("show logs");
   EXPECT_TRUE(logs.starts_with("index  n1            n2            n3            entry\n")) << logs;
   EXPECT_TRUE(has(logs, "n3: put \"a\" \"lost\"; n1, n2: empty, of a new leader")) << logs;
 }
 
 TEST(Commands, AnElectionTimeoutIsTheClusters) {
-  Crank crank;
-  crank.run("cluster 3 --election-timeout=5s\nrun 4s\nexpect leader == none");
-  EXPECT_EQ(crank.interpreter.world().config().settings.raft.election_ticks, 50);
+  Stepping stepping;
+  stepping.run("cluster 3 --election-timeout=5s\nrun 4s\nexpect leader == none");
+  EXPECT_EQ(stepping.interpreter.world().config().settings.raft.election_ticks, 50);
   EXPECT_FALSE(parse_command_text("t.crank", "cluster 3 --election-timeout=50ms"));
 }
 

@@ -9,28 +9,29 @@ namespace orrery::lang {
 namespace {
 
 TEST(Conditions, AFaultComesWithTheStepThatMakesItsConditionTrue) {
-  Crank crank = elected();
-  crank.run("when value(\"/lock\") == \"A\" hold n1->n3\nput /lock B\nsettle");
-  EXPECT_EQ(crank.notes("release"), "nothing of that is held\n");
+  Stepping stepping = elected();
+  stepping.run("when value(\"/lock\") == \"A\" hold n1->n3\nput /lock B\nsettle");
+  EXPECT_EQ(stepping.notes("release"), "nothing of that is held\n");
 
-  const std::string notes = crank.notes("put /lock A");
+  const std::string notes = stepping.notes("put /lock A");
 
   EXPECT_TRUE(has(notes, "now: hold n1->n3\n")) << notes;
-  EXPECT_EQ(crank.notes("hold n1->n3"), "that is held already\n");
+  EXPECT_EQ(stepping.notes("hold n1->n3"), "that is held already\n");
 }
 
 TEST(Conditions, AFaultWithAnEndIsUndoneByTheWorldsClock) {
-  Crank crank = elected();
-  crank.run("when value(\"a\") == \"1\" crash n2 for 2s\nput a 1\nexpect n2.status != up\nrun 1s");
-  crank.run("expect n2.status != up\nrun 2s\nexpect n2.status == up");
+  Stepping stepping = elected();
+  stepping.run(
+      "when value(\"a\") == \"1\" crash n2 for 2s\nput a 1\nexpect n2.status != up\nrun 1s");
+  stepping.run("expect n2.status != up\nrun 2s\nexpect n2.status == up");
 }
 
 TEST(Conditions, EachComesOnce) {
-  Crank crank = elected();
-  crank.run("when value(\"a\") == \"1\" hold n1->n3 for 100ms\nput a 1\nrun 1s");
+  Stepping stepping = elected();
+  stepping.run("when value(\"a\") == \"1\" hold n1->n3 for 100ms\nput a 1\nrun 1s");
 
-  EXPECT_EQ(crank.notes("release"), "nothing of that is held\n");
-  EXPECT_FALSE(has(crank.notes("put a 1"), "now: "));
+  EXPECT_EQ(stepping.notes("release"), "nothing of that is held\n");
+  EXPECT_FALSE(has(stepping.notes("put a 1"), "now: "));
 }
 
 TEST(Conditions, WhatIsNoFaultOrHasNoEndIsRefusedInItsPlace) {

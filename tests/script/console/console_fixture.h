@@ -1,4 +1,4 @@
-// Crank: an interpreter that takes lines, for the tests of what commands do.
+// Stepping: an interpreter that takes lines, for the tests of what commands do.
 //   used by: the tests of this folder    uses: console
 #pragma once
 
@@ -17,7 +17,7 @@ inline bool has(const std::string& text, std::string_view part) {
 }
 
 // A session that takes lines.
-class Crank {
+class Stepping {
  public:
   // What the lines printed; a failure of the test when one of them stops with an error.
   std::string run(std::string_view lines) {
@@ -57,10 +57,10 @@ class Crank {
   Interpreter interpreter;
 };
 
-inline Crank elected() {
-  Crank crank;
-  crank.run("cluster 3 --seed 1\nuntil leader != none within 5s\nsettle");
-  return crank;
+inline Stepping elected() {
+  Stepping stepping;
+  stepping.run("cluster 3 --seed 1\nuntil leader != none within 5s\nsettle");
+  return stepping;
 }
 
 }  // namespace orrery::lang

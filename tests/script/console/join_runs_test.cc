@@ -4,8 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "script/console/runs/run_file.h"
 #include "script/console/client_submission.h"
+#include "script/console/runs/run_file.h"
 #include "tests/script/console/processes.h"
 
 namespace orrery::lang {
@@ -32,7 +32,7 @@ void expect_like_records(const JoinedRuns& joined) {
   EXPECT_EQ(again->world().digest(), joined.timeline.world().digest());
 }
 
-TEST(GrowingRun, IsTheRunSoFarWhereverItIsCut) {
+TEST(RunWriter, IsTheRunSoFarWhereverItIsCut) {
   Processes processes;
   processes.run_until(seconds(2));
   const std::string text = processes.all[0].record();

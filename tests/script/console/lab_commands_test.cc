@@ -16,17 +16,17 @@ std::string said(const Outcome& outcome) {
 }
 
 TEST(Labs, ATaskIsRepeatedInTheWordsOfItsBeginning) {
-  Crank crank = elected();
-  EXPECT_EQ(crank.error("task"), "t.crank:1:1: there is no task here; labs have them");
+  Stepping stepping = elected();
+  EXPECT_EQ(stepping.error("task"), "t.crank:1:1: there is no task here; labs have them");
 
-  EXPECT_EQ(said(crank.execute("task Put a key at revision {leader.rev + 1}.")),
+  EXPECT_EQ(said(stepping.execute("task Put a key at revision {leader.rev + 1}.")),
             "Task: Put a key at revision 2.\n");
-  crank.run("put hello world1");
+  stepping.run("put hello world1");
 
-  EXPECT_EQ(said(crank.execute("task")), "Task: Put a key at revision 2.\n");
+  EXPECT_EQ(said(stepping.execute("task")), "Task: Put a key at revision 2.\n");
 }
 
-TEST(Labs, ALimitIsOfDeedsOrOfACommand) {
+TEST(Labs, ALimitIsOfOperationsOrOfACommand) {
   EXPECT_TRUE(parse_command_text("t.crank", "limit deeds 3"));
   EXPECT_TRUE(parse_command_text("t.crank", "limit crash 1"));
 
@@ -37,18 +37,19 @@ TEST(Labs, ALimitIsOfDeedsOrOfACommand) {
 }
 
 TEST(Labs, AnExplanationIsOfTheMomentThatShowsTheAnswer) {
-  Crank crank = elected();
-  crank.execute("ask Which revision does the next put get?\n? leader.rev\n= It is {leader.rev}.");
-  crank.run("put hello world1");
+  Stepping stepping = elected();
+  stepping.execute(
+      "ask Which revision does the next put get?\n? leader.rev\n= It is {leader.rev}.");
+  stepping.run("put hello world1");
 
-  EXPECT_EQ(said(crank.execute("reveal")), "The answer is 2\nIt is 2.\n");
+  EXPECT_EQ(said(stepping.execute("reveal")), "The answer is 2\nIt is 2.\n");
 }
 
 TEST(Labs, AQuestionWithTwoRightChoicesIsRefused) {
-  Crank crank = elected();
-  crank.execute("ask Where is it?\n* here | leader.rev == 1\n* there | leader.rev < 9\n= So.");
+  Stepping stepping = elected();
+  stepping.execute("ask Where is it?\n* here | leader.rev == 1\n* there | leader.rev < 9\n= So.");
 
-  const std::string error = crank.error("reveal");
+  const std::string error = stepping.error("reveal");
 
   EXPECT_TRUE(has(error, "more than one choice is right: ")) << error;
   EXPECT_TRUE(has(error, "\"here\" and \"there\"") || has(error, "\"there\" and \"here\""))
@@ -57,14 +58,14 @@ TEST(Labs, AQuestionWithTwoRightChoicesIsRefused) {
 
 // From the request on it comes to this by itself.
 TEST(Labs, TheStepThatDecidedIsTheRequest) {
-  Crank crank = elected();
-  crank.run("put hello world1\nsettle\nrun 100ms\nput other x\nsettle");
+  Stepping stepping = elected();
+  stepping.run("put hello world1\nsettle\nrun 100ms\nput other x\nsettle");
 
-  const Outcome outcome = crank.execute("blame leader.version(\"hello\") == 1");
+  const Outcome outcome = stepping.execute("blame leader.version(\"hello\") == 1");
 
   ASSERT_FALSE(outcome.error) << outcome.error->detail;
   const std::size_t step = std::stoul(get<Ask>(outcome.demand).found);
-  const sim::Action& action = crank.interpreter.timeline().action_before(step);
+  const sim::Action& action = stepping.interpreter.timeline().action_before(step);
   ASSERT_TRUE(holds_alternative<sim::Submit>(action)) << to_text(action);
   EXPECT_TRUE(has(to_text(action), "put hello world1")) << to_text(action);
 }

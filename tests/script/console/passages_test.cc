@@ -1,8 +1,7 @@
 // Which sending an arrival belongs to, and what that tells about clocks.
-#include "script/console/runs/message_matching.h"
-
 #include <gtest/gtest.h>
 
+#include "script/console/runs/message_matching.h"
 #include "tests/script/console/processes.h"
 
 namespace orrery::lang {

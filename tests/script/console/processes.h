@@ -9,9 +9,9 @@
 
 #include <gtest/gtest.h>
 
-#include "script/console/runs/run_writer.h"
-#include "script/console/runs/join_runs.h"
 #include "datadir/disk_archive.h"
+#include "script/console/runs/join_runs.h"
+#include "script/console/runs/run_writer.h"
 
 namespace orrery::lang {
 
@@ -47,9 +47,9 @@ class Process {
     rpc::PutRequest request;
     request.key = Blob(key);
     request.value = Blob(key);
-    const client::GuestAsk ask{
+    const client::ExternalClientAsk ask{
         .ticket = ticket, .via = 1, .request = rpc::Request(request), .token = {}};
-    perform(sim::Submit{.client = 101, .command = client::GuestCommand(ask)});
+    perform(sim::Submit{.client = 101, .command = client::ExternalClientCommand(ask)});
   }
 
   const sim::World& world() const { return world_; }
@@ -77,7 +77,7 @@ class Process {
 
   std::size_t at_;
   sim::World world_;
-  GrowingRun run_;
+  RunWriter run_;
   std::string record_;
 };
 

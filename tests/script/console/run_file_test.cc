@@ -51,7 +51,7 @@ TEST(RunFile, HoldsEachCommandWithItsActionsAndFoldsLongStretches) {
       << text;
 }
 
-TEST(RunFile, HoldsTheDefectsOfEachMember) {
+TEST(RunFile, HoldsTheKnownBugsOfEachMember) {
   const sim::Timeline timeline = played(
       "cluster 3 --preset mixed-3.2-3.3 --compaction-batch-limit 5\nuntil leader != none within "
       "5s\n"

@@ -15,9 +15,9 @@ bool says(const std::string& words, std::string_view part) {
 }
 
 TEST(Content, OrdersThatEndAlikeAreOneState) {
-  Crank crank = elected();
-  crank.run("hold n3->n1\nhold n3->n2\nas c1: put a 1 --endpoints=n3 &\nrun 2ms\nrelease");
-  const sim::World& start = crank.interpreter.world();
+  Stepping stepping = elected();
+  stepping.run("hold n3->n1\nhold n3->n2\nas c1: put a 1 --endpoints=n3 &\nrun 2ms\nrelease");
+  const sim::World& start = stepping.interpreter.world();
   const auto enabled = start.enabled();
   // A step on n1 and one on n2: neither knows of the other.
   const auto on = [&](std::uint32_t no) {
@@ -41,38 +41,38 @@ TEST(Content, OrdersThatEndAlikeAreOneState) {
 
 // The usual order tells the leader first. There are others, and the nearest is found on a branch.
 TEST(Find, AMomentThatTheUsualOrderPassesBy) {
-  Crank crank = elected();
-  crank.run("as c1: put a 1 --endpoints=n3 &");
-  const std::string run = crank.run("print n3.applied");
-  crank.run("find n1.applied > n2.applied and n3.applied > n2.applied");
-  EXPECT_EQ(crank.run("print n1.applied > n2.applied and n3.applied > n2.applied"), "true\n");
-  EXPECT_EQ(crank.interpreter.timeline().branches().size(), 2U);
-  crank.run("switch main");
-  EXPECT_EQ(crank.run("print n3.applied"), run);
+  Stepping stepping = elected();
+  stepping.run("as c1: put a 1 --endpoints=n3 &");
+  const std::string run = stepping.run("print n3.applied");
+  stepping.run("find n1.applied > n2.applied and n3.applied > n2.applied");
+  EXPECT_EQ(stepping.run("print n1.applied > n2.applied and n3.applied > n2.applied"), "true\n");
+  EXPECT_EQ(stepping.interpreter.timeline().branches().size(), 2U);
+  stepping.run("switch main");
+  EXPECT_EQ(stepping.run("print n3.applied"), run);
 }
 
 TEST(Find, ACrashMayBePartOfTheWay) {
-  Crank crank = elected();
-  EXPECT_TRUE(says(crank.error("find n2.status == down among 300"), "is not among the nearest"));
-  EXPECT_EQ(crank.error("find n2.status == down crashes 1"), "");
+  Stepping stepping = elected();
+  EXPECT_TRUE(says(stepping.error("find n2.status == down among 300"), "is not among the nearest"));
+  EXPECT_EQ(stepping.error("find n2.status == down crashes 1"), "");
 }
 
-TEST(Find, ABrokenClaimIsAMomentToo) {
-  Crank crank;
-  crank.run("cluster 1 --quirk compact_drops_tombstone_at_rev\nuntil leader != none within 5s");
-  crank.run("put a 1\ndel a\nas c1: compaction 3 &");
-  EXPECT_EQ(crank.error("find violations(\"WatchResumable\") > 0"), "");
-  EXPECT_TRUE(says(crank.run("show violations"), "WatchResumable"));
+TEST(Find, ABrokenInvariantIsAMomentToo) {
+  Stepping stepping;
+  stepping.run("cluster 1 --quirk compact_drops_tombstone_at_rev\nuntil leader != none within 5s");
+  stepping.run("put a 1\ndel a\nas c1: compaction 3 &");
+  EXPECT_EQ(stepping.error("find violations(\"WatchResumable\") > 0"), "");
+  EXPECT_TRUE(says(stepping.run("show violations"), "WatchResumable"));
 }
 
 TEST(Searches, EndWhenNobodyWaitsAnyMore) {
-  Crank crank = elected();
+  Stepping stepping = elected();
   int left = 0;
   const auto goes_on = [](void* of) { return --*static_cast<int*>(of) > 0; };
-  crank.interpreter.set_look_up(goes_on, &left);
+  stepping.interpreter.set_look_up(goes_on, &left);
   for (const char* line : {"find n1.term == 99", "futures n1.term == 99"}) {
     left = 5;
-    EXPECT_TRUE(says(crank.error(line), "stopped")) << line;
+    EXPECT_TRUE(says(stepping.error(line), "stopped")) << line;
     EXPECT_EQ(left, 0) << line;
   }
 }
@@ -80,10 +80,10 @@ TEST(Searches, EndWhenNobodyWaitsAnyMore) {
 // The put needs 1.2 ms to arrive and be written.
 TEST(Blame, WhatIsDoneWhenTenSecondsAreOverStillCounts) {
   const auto blame_after = [](std::string_view delay) {
-    Crank crank;
-    crank.run("cluster 1 --seed 1\nuntil leader != none within 5s\nsettle\nas c1: put a 1 &");
-    crank.run("delay c1->n1 " + std::string(delay));
-    return crank.error("blame rev(n1) == 2");
+    Stepping stepping;
+    stepping.run("cluster 1 --seed 1\nuntil leader != none within 5s\nsettle\nas c1: put a 1 &");
+    stepping.run("delay c1->n1 " + std::string(delay));
+    return stepping.error("blame rev(n1) == 2");
   };
 
   EXPECT_EQ(blame_after("9998800us"), "");
@@ -92,9 +92,9 @@ TEST(Blame, WhatIsDoneWhenTenSecondsAreOverStillCounts) {
 
 // Once nobody has the entry any more, no future has it.
 TEST(Futures, TheCurveRisesWhereItWasDecided) {
-  Crank crank = elected();
-  crank.run("partition n3\nas c1: put a 1 --endpoints=n3 &\nrun 5ms\ncrash n3\nrun 3s\nheal");
-  const std::string curve = crank.run("futures leader.version(\"a\") == 0 of 3");
+  Stepping stepping = elected();
+  stepping.run("partition n3\nas c1: put a 1 --endpoints=n3 &\nrun 5ms\ncrash n3\nrun 3s\nheal");
+  const std::string curve = stepping.run("futures leader.version(\"a\") == 0 of 3");
   EXPECT_TRUE(says(curve, "of 3 futures so many end with")) << curve;
   EXPECT_TRUE(says(curve, "<- most was decided here")) << curve;
 }

@@ -1,11 +1,10 @@
 // From 3.5 on no password that was typed is anywhere: not in the world, not on a disk, not in a saved run. 3.4 keeps
 // it.
-#include "script/console/password_hashing.h"
-
 #include <gtest/gtest.h>
 
 #include "auth/bcrypt.h"
 #include "script/console/interpreter.h"
+#include "script/console/password_hashing.h"
 #include "script/console/runs/run_file.h"
 #include "script/language/parser.h"
 

@@ -1,8 +1,8 @@
 // Lines as etcdctl takes them: its name in front, flags before the command, endpoints by address, tables.
 #include <gtest/gtest.h>
 
-#include "script/console/interpreter.h"
 #include "script/console/client_submission.h"
+#include "script/console/interpreter.h"
 #include "script/etcdctl/text_table.h"
 #include "script/language/parser.h"
 #include "script/language/txn_text.h"

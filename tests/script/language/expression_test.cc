@@ -49,7 +49,7 @@ Result<Value> lookup(std::string_view name, const std::vector<Value>& arguments)
 }
 
 std::string value_of(std::string_view text) {
-  const auto expression = parse_claim(text, Temporal::AllowedAtRoot);
+  const auto expression = parse_invariant(text, Temporal::AllowedAtRoot);
   if (!expression) return expression.error().detail;
   const auto value = evaluate(*expression, lookup);
   return value ? to_text(*value) : value.error().detail;
@@ -112,13 +112,13 @@ TEST(Expression, BareWordsFollowTheOtherSide) {
 }
 
 TEST(Expression, ANumberIsComparedWithNoBareWord) {
-  EXPECT_FALSE(parse_claim("applied(n1) == follower"));
-  EXPECT_FALSE(parse_claim("now < follower"));
+  EXPECT_FALSE(parse_invariant("applied(n1) == follower"));
+  EXPECT_FALSE(parse_invariant("now < follower"));
 }
 
 // What a task asks for is counted from where it began.
 TEST(Expression, PartsInBracesAreWorkedOutAtTheBeginning) {
-  const auto goal = parse_claim("applied(n1) == {applied(n3) + 2}");
+  const auto goal = parse_invariant("applied(n1) == {applied(n3) + 2}");
   ASSERT_TRUE(goal) << goal.error().detail;
   const auto begun = as_begun(*goal, lookup);
   ASSERT_TRUE(begun);
@@ -183,8 +183,8 @@ TEST(Expression, ErrorsNameTheColumnAndWhatWasExpected) {
 }
 
 TEST(Expression, EventuallyStandsOnlyWhereSomebodyWaits) {
-  const auto refused = parse_claim("eventually within 3s: settled", Temporal::Forbidden);
-  const auto taken = parse_claim("eventually within 3s: settled", Temporal::AllowedAtRoot);
+  const auto refused = parse_invariant("eventually within 3s: settled", Temporal::Forbidden);
+  const auto taken = parse_invariant("eventually within 3s: settled", Temporal::AllowedAtRoot);
 
   ASSERT_FALSE(refused);
   ASSERT_TRUE(taken);
@@ -196,21 +196,21 @@ TEST(Expression, DeepOrLongInputIsAnError) {
   std::string lengthy = "1";
   for (int i = 0; i < 10'000; ++i) lengthy += " + 1";
 
-  EXPECT_FALSE(parse_claim(deep));
-  EXPECT_FALSE(parse_claim(lengthy + " == 1"));
-  EXPECT_FALSE(parse_claim(std::string(10'000, '[')));
+  EXPECT_FALSE(parse_invariant(deep));
+  EXPECT_FALSE(parse_invariant(lengthy + " == 1"));
+  EXPECT_FALSE(parse_invariant(std::string(10'000, '[')));
   std::string nots;
   for (int i = 0; i < 10'000; ++i) nots += "not ";
-  EXPECT_FALSE(parse_claim(nots + "true"));
+  EXPECT_FALSE(parse_invariant(nots + "true"));
 }
 
 TEST(Expression, EachTermsExampleParsesAndItsTextParsesBack) {
   for (const TermRow& row : term_table()) {
     SCOPED_TRACE(row.name);
-    const auto first = parse_claim(row.example);
+    const auto first = parse_invariant(row.example);
     ASSERT_TRUE(first) << first.error().detail;
 
-    const auto second = parse_claim(to_text(*first));
+    const auto second = parse_invariant(to_text(*first));
 
     ASSERT_TRUE(second) << to_text(*first);
     EXPECT_EQ(*first, *second);
@@ -232,7 +232,7 @@ TEST(Expression, TextKeepsTheShape) {
       {"messages(n1->n2,MsgApp)>0", "messages(n1->n2, MsgApp) > 0"},
   };
   for (const ExpressionRow& row : rows) {
-    const auto expression = parse_claim(row.text, Temporal::AllowedAtRoot);
+    const auto expression = parse_invariant(row.text, Temporal::AllowedAtRoot);
     ASSERT_TRUE(expression) << expression.error().detail;
     EXPECT_EQ(to_text(*expression), row.result);
   }

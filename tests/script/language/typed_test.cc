@@ -4,10 +4,10 @@
 
 #include <gtest/gtest.h>
 
-#include "script/language/unicode_lookalikes.h"
 #include "script/language/parser.h"
 #include "script/language/shell/pipe_filters.h"
 #include "script/language/shell/shell.h"
+#include "script/language/unicode_lookalikes.h"
 
 namespace orrery::lang {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include "base/seeded_random.h"
 #include "base/json.h"
 #include "base/json_string.h"
+#include "base/seeded_random.h"
 #include "base/text.h"
 #include "script/console/runs/saved_run.h"
 #include "script/etcdctl/go_text.h"

@@ -1,4 +1,4 @@
-// Desk: a client without a world: what it is told is chosen by the test, what it sends is kept.
+// DockArea: a client without a world: what it is told is chosen by the test, what it sends is kept.
 //   used by: calls_test.cc, client_test.cc, external_clients_test.cc, login_test.cc
 #pragma once
 
@@ -19,21 +19,21 @@ class ClientFixture {
   std::vector<std::string> notes;  // sentences about what happened
 
   void submit(const sim::Submit& what) {
-    take([&](server::Step& step) { client.submit(step, what.command); });
+    take([&](server::Effects& step) { client.submit(step, what.command); });
   }
 
   void from_member(std::uint32_t no, const server::Payload& payload) {
     const server::Packet packet{server::member_address(no), server::client_address(1),
                                 server::Channel::Calls, payload};
-    take([&](server::Step& step) { client.receive(step, packet); });
+    take([&](server::Effects& step) { client.receive(step, packet); });
   }
 
   void time_out(std::uint64_t call) {
-    take([&](server::Step& step) { client.time_out(step, call); });
+    take([&](server::Effects& step) { client.time_out(step, call); });
   }
 
   void wake(TimerId timer) {
-    take([&](server::Step& step) { client.wake(step, timer); });
+    take([&](server::Effects& step) { client.wake(step, timer); });
   }
 
   const Call& call(std::uint64_t number = 1) const { return *client.calls().find(number); }
@@ -52,7 +52,7 @@ class ClientFixture {
  private:
   template <class Act>
   void take(Act&& act) {
-    server::Step step(now, 1, settings_, guards_, &notes);
+    server::Effects step(now, 1, settings_, guards_, &notes);
     act(step);
     for (server::Packet& packet : step.outbox()) sent_.push_back(std::move(packet));
   }

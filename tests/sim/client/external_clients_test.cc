@@ -12,15 +12,17 @@ using sim::testing::get;
 using sim::testing::watch;
 
 sim::Submit ask(Ticket ticket, std::uint32_t via = 1) {
-  return {1, GuestCommand(GuestAsk{.ticket = ticket, .via = via, .request = {}, .token = {}})};
+  return {1, ExternalClientCommand(
+                 ExternalClientAsk{.ticket = ticket, .via = via, .request = {}, .token = {}})};
 }
 
 sim::Submit open_stream(Ticket ticket, std::uint32_t via = 1) {
-  return {1, GuestCommand(GuestWatch{.ticket = ticket, .via = via, .request = {}, .token = {}})};
+  return {1, ExternalClientCommand(
+                 ExternalClientWatch{.ticket = ticket, .via = via, .request = {}, .token = {}})};
 }
 
 // The client has a call and a stream of its own, under the guests' very numbers.
-TEST(Guests, WhatTheyAreToldIsNotTheClientsOwn) {
+TEST(ExternalClients, WhatTheyAreToldIsNotTheClientsOwn) {
   ClientFixture fixture;
   fixture.submit(get("a"));
   fixture.submit(watch("a", 0, "w1"));
@@ -36,11 +38,11 @@ TEST(Guests, WhatTheyAreToldIsNotTheClientsOwn) {
   EXPECT_TRUE(fixture.call().chunks.empty());
   EXPECT_EQ(fixture.word(), "waiting");
   EXPECT_EQ(fixture.client.find_watch("w1")->state, Watch::State::Opening);
-  EXPECT_EQ(fixture.client.guests().streams().find(1)->responses, 1U);
+  EXPECT_EQ(fixture.client.external_clients().streams().find(1)->responses, 1U);
   EXPECT_EQ(fixture.client.take_errands().told.size(), 3U);
 }
 
-TEST(Guests, WhoWaitsForAMemberThatEndsIsToldSo) {
+TEST(ExternalClients, WhoWaitsForAMemberThatEndsIsToldSo) {
   ClientFixture fixture;
   fixture.submit(ask(1));
   fixture.submit(open_stream(2));
@@ -48,41 +50,41 @@ TEST(Guests, WhoWaitsForAMemberThatEndsIsToldSo) {
 
   fixture.from_member(1, server::ConnectionReset{});
 
-  const std::vector<GuestNews> told = fixture.client.take_errands().told;
+  const std::vector<ExternalClientNews> told = fixture.client.take_errands().told;
   ASSERT_EQ(told.size(), 2U);
-  for (const GuestNews& one : told) {
+  for (const ExternalClientNews& one : told) {
     EXPECT_NE(one.ticket, 3U) << "it waits for another member";
     EXPECT_TRUE(one.is_last);
     ASSERT_TRUE(one.error);
     EXPECT_EQ(one.error->code, Errc::Stopped);
   }
-  EXPECT_EQ(fixture.client.guests().calls().size(), 1U);
-  EXPECT_TRUE(fixture.client.guests().streams().empty());
+  EXPECT_EQ(fixture.client.external_clients().calls().size(), 1U);
+  EXPECT_TRUE(fixture.client.external_clients().streams().empty());
 }
 
-TEST(Guests, InACommonWorldTheyStandAtTheMembersNumberThere) {
+TEST(ExternalClients, InACommonWorldTheyStandAtTheMembersNumberThere) {
   ClientFixture fixture;
   fixture.submit(ask(1));
   fixture.submit(open_stream(2));
 
   fixture.client.stand_at(3);
 
-  EXPECT_EQ(fixture.client.guests().calls().find(1)->via, 3U);
-  EXPECT_EQ(fixture.client.guests().streams().find(2)->via, 3U);
+  EXPECT_EQ(fixture.client.external_clients().calls().find(1)->via, 3U);
+  EXPECT_EQ(fixture.client.external_clients().streams().find(2)->via, 3U);
 }
 
 // The bytes are those of protobuf: field 2 (cancel_request) with field 1 (watch_id) = 7.
-TEST(Guests, AWatchIsOneLineWithItsTokenBehind) {
-  const GuestWatch watch{
+TEST(ExternalClients, AWatchIsOneLineWithItsTokenBehind) {
+  const ExternalClientWatch watch{
       .ticket = 18, .via = 1, .request = rpc::WatchCancelRequest{.watch_id = 7}, .token = "abc.12"};
 
-  const auto with_token = parse_guest("guest 18 n1 watch EgIIBw== abc.12");
-  const auto without = parse_guest("guest 18 n1 watch EgIIBw==");
+  const auto with_token = parse_external_client("guest 18 n1 watch EgIIBw== abc.12");
+  const auto without = parse_external_client("guest 18 n1 watch EgIIBw==");
 
   ASSERT_TRUE(with_token && without);
-  EXPECT_EQ(*with_token, GuestCommand(watch));
-  EXPECT_EQ(get<GuestWatch>(*without).token, "");
-  EXPECT_EQ(to_text(GuestCommand(watch)), "guest 18 n1 watch EgIIBw== abc.12");
+  EXPECT_EQ(*with_token, ExternalClientCommand(watch));
+  EXPECT_EQ(get<ExternalClientWatch>(*without).token, "");
+  EXPECT_EQ(to_text(ExternalClientCommand(watch)), "guest 18 n1 watch EgIIBw== abc.12");
 }
 
 }  // namespace

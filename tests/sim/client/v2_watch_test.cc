@@ -18,13 +18,13 @@ class PollFixture {
   PollFixture() { submit(BeginPoll{.line = "poll a", .via = 1, .name = "p1", .key = Blob("a")}); }
 
   void submit(const ClientCommand& command) {
-    take([&](server::Step& step) { client.submit(step, command); });
+    take([&](server::Effects& step) { client.submit(step, command); });
   }
 
   void from(std::uint32_t member, const server::Payload& payload) {
     const Packet packet{server::member_address(member), server::client_address(1),
                         server::Channel::Calls, payload};
-    take([&](server::Step& step) { client.receive(step, packet); });
+    take([&](server::Effects& step) { client.receive(step, packet); });
   }
 
   const OldRequest& asked() const { return get<OldRequest>(sent_.back().payload); }
@@ -38,7 +38,7 @@ class PollFixture {
  private:
   template <class Act>
   void take(Act&& act) {
-    server::Step step(Nanos(1'000), 1, settings_, guards_, nullptr);
+    server::Effects step(Nanos(1'000), 1, settings_, guards_, nullptr);
     act(step);
     for (Packet& packet : step.outbox()) sent_.push_back(std::move(packet));
   }

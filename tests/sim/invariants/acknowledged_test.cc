@@ -1,7 +1,7 @@
 // Which events an acknowledged write vouches for.
-#include "sim/invariants/acknowledged_writes.h"
-
 #include <gtest/gtest.h>
+
+#include "sim/invariants/acknowledged_writes.h"
 
 namespace orrery::checks {
 namespace {

@@ -6,8 +6,8 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "tools/linearizability/history.h"
 #include "tools/linearizability/checker.h"
+#include "tools/linearizability/history.h"
 
 namespace orrery::checks {
 namespace {

@@ -9,8 +9,8 @@
 
 #include "base/seeded_random.h"
 #include "base/text.h"
-#include "tools/linearizability/edn.h"
 #include "tools/linearizability/checker.h"
+#include "tools/linearizability/edn.h"
 
 namespace orrery::checks {
 namespace {

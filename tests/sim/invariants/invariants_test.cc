@@ -1,5 +1,5 @@
 // Claims that no script breaks: each is broken here by hand, in a value that only a defect of our own could make.
-#include "base/invariant_catalog.h"
+#include "watch/invariants.h"
 
 #include <set>
 #include <string>
@@ -9,18 +9,18 @@
 #include <gtest/gtest.h>
 
 #include "auth/auth_store.h"
+#include "base/invariant_catalog.h"
+#include "lease/lessor.h"
+#include "raft/invariants/cluster_invariants.h"
+#include "raft/invariants/raft_invariants.h"
 #include "sim/invariants/index_order.h"
 #include "sim/invariants/run_invariants.h"
 #include "sim/invariants/service_invariants.h"
 #include "sim/invariants/world_checks.h"
-#include "lease/lessor.h"
-#include "raft/invariants/cluster_invariants.h"
-#include "raft/invariants/raft_invariants.h"
-#include "tests/sim/invariants/inside.h"
-#include "tests/sim/invariants/observed_run.h"
 #include "tests/cluster/mvcc/kit.h"
 #include "tests/sim/cluster.h"
-#include "watch/invariants.h"
+#include "tests/sim/invariants/inside.h"
+#include "tests/sim/invariants/observed_run.h"
 
 namespace orrery::checks {
 namespace {
@@ -30,14 +30,14 @@ using ::testing::IsEmpty;
 
 std::set<std::string> broken(const Violations& violations) {
   std::set<std::string> out;
-  for (const Violation& one : violations) out.insert(one.claim);
+  for (const Violation& one : violations) out.insert(one.invariant);
   return out;
 }
 
 // One fault, and the claim that names it.
 template <class Value>
 struct Spoilt {
-  const char* claim;
+  const char* invariant;
   void (*make)(Value&);
 };
 
@@ -48,7 +48,7 @@ void expect_each_is_named(const std::vector<Spoilt<Value>>& faults, const Value&
   for (const Spoilt<Value>& fault : faults) {
     Value value = sound;
     fault.make(value);
-    EXPECT_THAT(broken(look(value)), Contains(std::string(fault.claim)));
+    EXPECT_THAT(broken(look(value)), Contains(std::string(fault.invariant)));
   }
 }
 
@@ -345,7 +345,7 @@ TEST(BrokenByHand, TwoHoldersOfOneLock) {
 void put_alone(sim::World& world, std::uint32_t no, const char* key) {
   rpc::PutRequest put;
   put.key = Blob(key);
-  server::Running& run = running(world, no);
+  server::VolatileState& run = running(world, no);
   EXPECT_TRUE(run.store.apply(run.backend, put, [](LeaseId) { return true; }));
 }
 
@@ -354,11 +354,11 @@ TEST(BrokenByHand, AWorldAtRest) {
   const std::vector<Spoilt<World>> faults{
       {"OrderOfProgress", [](World& w) { running(w, 2).consistent_on_disk = Index(99); }},
       {"AgendaMatchesState",
-       [](World& w) { inside<OrderedMap<sim::AgendaKey, bool>>(w, "agenda").clear(); }},
+       [](World& w) { inside<OrderedMap<sim::EventQueueKey, bool>>(w, "agenda").clear(); }},
       {"MembersAgree", [](World& w) { put_alone(w, 1, "a"), put_alone(w, 2, "b"); }},
       {"LeaseKeysGone",
        [](World& w) {
-         server::Running& run = running(w, 1);
+         server::VolatileState& run = running(w, 1);
          run.lessor.grant(run.backend, LeaseId(7), 60, w.now());
          run.lessor.attach(Blob("never put"), LeaseId(7));
        }},
@@ -385,7 +385,7 @@ TEST(BrokenByHand, AClusterThatNobodyWillLead) {
   ASSERT_TRUE(one_left.perform(sim::Crash{leader % 3 + 1, {}}));
   EXPECT_THAT(progress_violations(one_left), IsEmpty()) << "it is no majority";
 
-  inside<OrderedMap<sim::AgendaKey, bool>>(two_left, "agenda").clear();
+  inside<OrderedMap<sim::EventQueueKey, bool>>(two_left, "agenda").clear();
 
   EXPECT_THAT(broken(progress_violations(two_left)), Contains(std::string("Progress")));
 }

@@ -40,7 +40,7 @@ TEST(Gauges, RisingOrStandingStillIsFine) {
 
 TEST(Gauges, EachFallIsNamed) {
   struct Row {
-    const char* claim;
+    const char* invariant;
     std::function<void(Gauges&)> fall;
   };
   const std::vector<Row> rows = {
@@ -55,8 +55,8 @@ TEST(Gauges, EachFallIsNamed) {
     Gauges later = gauges();
     row.fall(later);
     const Violations broken = gauge_step_violations(gauges(), later);
-    ASSERT_EQ(broken.size(), 1U) << row.claim;
-    EXPECT_EQ(broken[0].claim, row.claim);
+    ASSERT_EQ(broken.size(), 1U) << row.invariant;
+    EXPECT_EQ(broken[0].invariant, row.invariant);
   }
 }
 
@@ -72,14 +72,14 @@ TEST(Gauges, ARestartMayForgetButNotTheTerm) {
   EXPECT_TRUE(gauge_step_violations(gauges(), restarted).empty());
 
   restarted.term = 2;
-  EXPECT_EQ(gauge_step_violations(gauges(), restarted)[0].claim, "TermNeverFalls");
+  EXPECT_EQ(gauge_step_violations(gauges(), restarted)[0].invariant, "TermNeverFalls");
 }
 
 TEST(Gauges, ARestartedMemberHasItsRevisionBackOnceItHasApplied) {
   Gauges restarted = gauges();
   restarted.starts = 2;
   restarted.revision = 4;
-  EXPECT_EQ(gauge_step_violations(gauges(), restarted)[0].claim, "RevMonotone");
+  EXPECT_EQ(gauge_step_violations(gauges(), restarted)[0].invariant, "RevMonotone");
 
   restarted.applied = 7;
   EXPECT_TRUE(gauge_step_violations(gauges(), restarted).empty());

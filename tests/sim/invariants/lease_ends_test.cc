@@ -1,9 +1,8 @@
 // A lease ends when it should, whoever counts its time, and who renews one is told the truth.
-#include "sim/invariants/lease_expiry.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "sim/invariants/lease_expiry.h"
 #include "tests/sim/invariants/observed_run.h"
 
 namespace orrery::checks {
@@ -24,12 +23,12 @@ TEST(LeaseRenewal, WhoIsToldThatAPromisedLeaseIsGoneNamesIt) {
   run.settle(asks("lease keep-alive 7", renewal()));
   EXPECT_THAT(run.found, IsEmpty());
 
-  server::Running& member = running(run.world, 1);
+  server::VolatileState& member = running(run.world, 1);
   member.lessor.erase(member.backend, kLong);
   run.settle(asks("lease keep-alive 7", renewal()));
 
   ASSERT_EQ(run.found.size(), 2U) << "both promises are broken";
-  EXPECT_EQ(run.found[0].claim, "LeaseNeverEarly");
+  EXPECT_EQ(run.found[0].invariant, "LeaseNeverEarly");
   EXPECT_THAT(run.found[0].sentence, HasSubstr("`lease grant 60` of c1 was asked at"));
   EXPECT_THAT(run.found[1].sentence, HasSubstr("`lease keep-alive 7` of c1 was asked at"));
 }
@@ -39,7 +38,7 @@ TEST(LeaseRenewal, WhoIsToldThatAPromisedLeaseIsGoneNamesIt) {
 // All know a lease of 1000 s.
 sim::World leased(sim::World world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    server::Running& member = running(world, no);
+    server::VolatileState& member = running(world, no);
     member.lessor.grant(member.backend, kLong, 1000, world.now());
   }
   return world;
@@ -71,7 +70,7 @@ TEST(LeaseEnds, ALeaderThatForgetsWhatWasLeftIsNamed) {
   const Violations found = found_by_taking_over(true, seconds(400));
 
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].claim, "LeaseEnds");
+  EXPECT_EQ(found[0].invariant, "LeaseEnds");
   EXPECT_THAT(found[0].sentence, HasSubstr("what was left of it is forgotten"));
 }
 
@@ -79,7 +78,7 @@ TEST(LeaseEnds, AnElectionTimeoutMoreIsNoFault) {
   EXPECT_THAT(found_by_taking_over(true, seconds(1)), IsEmpty());
 }
 
-TEST(LeaseEnds, WhereNothingIsWrittenDownTimeMayBeginAnew) {
+TEST(LeaseEnds, WhereNothingIsWrittenDownTimeMayBeginAgain) {
   EXPECT_THAT(found_by_taking_over(false, seconds(400)), IsEmpty());
 }
 

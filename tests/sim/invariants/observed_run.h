@@ -9,13 +9,13 @@
 #include <gtest/gtest.h>
 
 #include "sim/invariants/world_checks.h"
-#include "tests/sim/invariants/inside.h"
 #include "tests/sim/cluster.h"
+#include "tests/sim/invariants/inside.h"
 
 namespace orrery::checks {
 
 // A member's inside, to be changed as only a defect would. requires: it is up
-inline server::Running& running(sim::World& world, std::uint32_t no) {
+inline server::VolatileState& running(sim::World& world, std::uint32_t no) {
   auto& members = inside<std::vector<Shared<server::Member>>>(world, "members");
   return members[no - 1].edit().edit_running();
 }
@@ -26,10 +26,10 @@ inline sim::Submit asks(std::string line, rpc::Request request) {
 }
 
 // One member, with these defects of etcd's.
-inline sim::WorldConfig alone(server::QuirkSet quirks = {}) {
+inline sim::WorldConfig alone(server::BugSet bugs = {}) {
   sim::WorldConfig out;
   out.members = 1;
-  out.quirks = {quirks};
+  out.bugs = {bugs};
   return out;
 }
 

@@ -6,8 +6,8 @@
 
 #include <gtest/gtest.h>
 
-#include "tools/linearizability/checker.h"
 #include "sim/timeline.h"
+#include "tools/linearizability/checker.h"
 
 namespace orrery::checks {
 namespace {
@@ -18,9 +18,9 @@ class Asked {
   Asked() { rest(); }
 
   void ask(std::uint32_t client, rpc::Request request) {
-    const client::GuestAsk ask{
+    const client::ExternalClientAsk ask{
         .ticket = ++ticket_, .via = 1, .request = std::move(request), .token = {}};
-    perform(sim::Submit{.client = client, .command = client::GuestCommand(ask)});
+    perform(sim::Submit{.client = client, .command = client::ExternalClientCommand(ask)});
     rest();
   }
 

@@ -23,7 +23,7 @@ TEST(LeaseNeverEarly, AnEndBeforeThePromisedTimeIsNamed) {
   const Violations found = early_end_violations(kLease, seconds(60), promises);
 
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].claim, "LeaseNeverEarly");
+  EXPECT_EQ(found[0].invariant, "LeaseNeverEarly");
   EXPECT_EQ(found[0].sentence,
             "lease 70cc is gone at 60000 ms, but `lease grant 60` of c1 was asked at 1000 ms and "
             "promised 60 s");

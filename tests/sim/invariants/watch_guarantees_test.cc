@@ -74,19 +74,21 @@ WatchRecord faultless() {
   return out;
 }
 
-std::set<std::string> broken_claims(const WatchRecord& watch, const WatchHistory& events) {
+std::set<std::string> violated_invariants(const WatchRecord& watch, const WatchHistory& events) {
   std::set<std::string> out;
-  for (const Violation& violation : watch_violations(watch, events)) out.insert(violation.claim);
-  for (const Violation& violation : watch_complete(watch, events, 6)) out.insert(violation.claim);
+  for (const Violation& violation : watch_violations(watch, events))
+    out.insert(violation.invariant);
+  for (const Violation& violation : watch_complete(watch, events, 6))
+    out.insert(violation.invariant);
   return out;
 }
 
 TEST(WatchGuarantees, AcceptAFaultlessTranscript) {
-  EXPECT_TRUE(broken_claims(faultless(), history()).empty());
+  EXPECT_TRUE(violated_invariants(faultless(), history()).empty());
 }
 
 struct Fault {
-  const char* claim;
+  const char* invariant;
   const char* name;
   std::function<void(WatchRecord&)> seed;
 };
@@ -166,13 +168,13 @@ TEST(WatchGuarantees, EachNamesTheFaultSeededForIt) {
     WatchRecord watch = faultless();
     fault.seed(watch);
 
-    EXPECT_TRUE(broken_claims(watch, history()).contains(fault.claim));
+    EXPECT_TRUE(violated_invariants(watch, history()).contains(fault.invariant));
   }
 }
 
 TEST(WatchGuarantees, NoneIsWithoutAFaultSeededForIt) {
   std::set<std::string> seeded;
-  for (const Fault& fault : faults()) seeded.insert(fault.claim);
+  for (const Fault& fault : faults()) seeded.insert(fault.invariant);
 
   EXPECT_EQ(seeded,
             (std::set<std::string>{"WatchOrdered", "WatchUnique", "WatchAtomic", "WatchReliable",
@@ -197,7 +199,7 @@ TEST(WatchGuarantees, AFragmentedTransactionIsOneResponse) {
   watch.responses[0].fragment = true;
   watch.responses.insert(watch.responses.begin() + 1, response(0, 4, {all[2], all[3]}));
 
-  EXPECT_TRUE(broken_claims(watch, history()).empty());
+  EXPECT_TRUE(violated_invariants(watch, history()).empty());
 }
 
 TEST(WatchGuarantees, TheRestOfTheLastTransactionMayStillBeUnderWay) {

@@ -9,21 +9,21 @@
 namespace orrery::checks {
 namespace {
 
-using server::Quirk;
+using server::Bug;
 using ::testing::Contains;
 using ::testing::ElementsAre;
 using ::testing::Field;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 
-auto names(const std::string& claim, const std::string& sentence) {
-  return Contains(::testing::AllOf(Field(&Violation::claim, claim),
+auto names(const std::string& invariant, const std::string& sentence) {
+  return Contains(::testing::AllOf(Field(&Violation::invariant, invariant),
                                    Field(&Violation::sentence, HasSubstr(sentence))));
 }
 
 // A key is deleted at revision 4, the store compacted there, and the key watched from there on.
-ObservedRun watched_from_a_deletion(server::QuirkSet quirks) {
-  ObservedRun run(alone(quirks));
+ObservedRun watched_from_a_deletion(server::BugSet bugs) {
+  ObservedRun run(alone(bugs));
   for (const char* value : {"1", "2"}) run.settle(sim::testing::put("k", value));
   rpc::DeleteRangeRequest erase;
   erase.key = Blob("k");
@@ -36,7 +36,7 @@ ObservedRun watched_from_a_deletion(server::QuirkSet quirks) {
 }
 
 TEST(WorldChecks, ADeletionThatACompactionTakesIsMissedByWhoWatches) {
-  const ObservedRun run = watched_from_a_deletion({Quirk::CompactDropsTombstoneAtRev});
+  const ObservedRun run = watched_from_a_deletion({Bug::CompactDropsTombstoneAtRev});
 
   EXPECT_THAT(run.found, names("WatchResumable", "removed the deletion of \"k\" at revision 4"));
   EXPECT_THAT(run.checks.run_violations(run.world),
@@ -63,7 +63,7 @@ TEST(WorldChecks, RememberEachChangeOnceAndLongValuesInShort) {
 }
 
 TEST(WorldChecks, AChangeOfUsersWhoseEntryIsNotCountedIsNamed) {
-  sim::WorldConfig config = alone({Quirk::AuthOpsSkipCiSave});
+  sim::WorldConfig config = alone({Bug::AuthOpsSkipCiSave});
   config.version = server::Version::V3_4;
   ObservedRun run(config);
 

@@ -5,10 +5,10 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "sim/model/kv_model.h"
 #include "mvcc/request.h"
-#include "tests/sim/model/random_requests.h"
+#include "sim/model/kv_model.h"
 #include "tests/cluster/mvcc/kit.h"
+#include "tests/sim/model/random_requests.h"
 
 namespace orrery::model {
 namespace {

@@ -1,8 +1,7 @@
 // The model on its own: the sentences of the KV API, one test each.
-#include "sim/model/kv_model.h"
-
 #include <gtest/gtest.h>
 
+#include "sim/model/kv_model.h"
 #include "tests/cluster/mvcc/kit.h"
 
 namespace orrery::model {

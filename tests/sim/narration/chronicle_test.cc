@@ -1,13 +1,12 @@
 // A whole branch's landmarks, calls and stops; and how far one press of Step goes.
-#include "sim/narration/branch_summary.h"
-
 #include <gtest/gtest.h>
 
-#include "script/console/client_submission.h"
 #include "course/scene_output.h"
+#include "script/console/client_submission.h"
+#include "sim/narration/branch_summary.h"
 #include "sim/narration/step_granularity.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 void act(sim::Timeline& timeline, std::string_view line) {
@@ -61,32 +60,32 @@ TEST(Press, SaysWhenNothingIsLeftButHeartbeats) {
   EXPECT_LT(last.steps(), 1'000U);
 }
 
-TEST(Chronicle, HoldsLandmarksCallsAndFaults) {
+TEST(BranchSummary, HoldsLandmarksCallsAndFaults) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   act(timeline, "c1 put hello world2");
   press_until(timeline, "hears-ok");
   act(timeline, "crash n2 keep none");
 
-  Chronicle chronicle;
-  while (!chronicle.follow(timeline, 7)) {
+  BranchSummary branch_summary;
+  while (!branch_summary.follow(timeline, 7)) {
   }
 
-  EXPECT_EQ(chronicle.ranks().size(), timeline.position());
-  const auto marks = labels(chronicle.landmarks());
+  EXPECT_EQ(branch_summary.ranks().size(), timeline.position());
+  const auto marks = labels(branch_summary.landmarks());
   EXPECT_TRUE(marks.front().ends_with("leads term 2")) << marks.front();
   EXPECT_EQ(marks.back(), "c1 hears OK");
-  EXPECT_EQ(labels(chronicle.faults()), std::vector<std::string>{"n2 crashes"});
-  ASSERT_EQ(chronicle.calls().size(), 1U);
-  const Bar& call = chronicle.calls().front();
+  EXPECT_EQ(labels(branch_summary.faults()), std::vector<std::string>{"n2 crashes"});
+  ASSERT_EQ(branch_summary.calls().size(), 1U);
+  const Bar& call = branch_summary.calls().front();
   EXPECT_EQ(call.label, "put hello world2");
   EXPECT_EQ(call.tone, Tone::Safe);
   EXPECT_LT(call.from, call.to);
-  EXPECT_EQ(chronicle.stop_before(timeline.position()), call.to);
+  EXPECT_EQ(branch_summary.stop_before(timeline.position()), call.to);
 }
 
 // A line cuts a network link by link; that is one fault, with one mark, and nobody stops within it.
-TEST(Chronicle, ACutNetworkIsOneFault) {
+TEST(BranchSummary, ACutNetworkIsOneFault) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   const std::size_t whole = timeline.position();
@@ -95,64 +94,64 @@ TEST(Chronicle, ACutNetworkIsOneFault) {
     for (const std::string_view action : actions) act(timeline, action);
   };
   perform({"cut n1->n2", "cut n1->n3", "cut n2->n1", "cut n3->n1"}, "partition n1");
-  const std::size_t parted = timeline.position();
+  const std::size_t diverged = timeline.position();
   perform({"cut n2->n3"}, "cut n2->n3");
   perform({"mend n1->n2", "mend n1->n3", "mend n2->n1", "mend n2->n3", "mend n3->n1"}, "heal");
 
-  Chronicle chronicle;
-  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  BranchSummary branch_summary;
+  ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
 
-  EXPECT_EQ(labels(chronicle.faults()),
+  EXPECT_EQ(labels(branch_summary.faults()),
             (std::vector<std::string>{"n1 cut off", "n2 x n3", "network whole"}));
-  EXPECT_EQ(chronicle.faults().front().text, "n1 is cut off from the others.");
-  EXPECT_EQ(chronicle.stop_before(parted), whole);
-  EXPECT_EQ(chronicle.stop_after(whole), parted);
+  EXPECT_EQ(branch_summary.faults().front().text, "n1 is cut off from the others.");
+  EXPECT_EQ(branch_summary.stop_before(diverged), whole);
+  EXPECT_EQ(branch_summary.stop_after(whole), diverged);
 }
 
 // Whatever branch it has seen before, it holds what one holds that has seen only this one.
-TEST(Chronicle, FollowsASwitchOfBranch) {
+TEST(BranchSummary, FollowsASwitchOfBranch) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   const std::size_t fork = timeline.position();
   act(timeline, "c1 put a 1");
   press_until(timeline, "hears-ok");
-  Chronicle chronicle;
-  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  BranchSummary branch_summary;
+  ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
   ASSERT_TRUE(timeline.jump(fork));
   act(timeline, "c2 put b 2");
   press_until(timeline, "committed");
-  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
 
-  Chronicle fresh;
+  BranchSummary fresh;
   ASSERT_TRUE(fresh.follow(timeline, 100'000));
 
-  EXPECT_EQ(chronicle.ranks(), fresh.ranks());
-  EXPECT_EQ(chronicle.landmarks(), fresh.landmarks());
-  EXPECT_EQ(chronicle.calls(), fresh.calls());
+  EXPECT_EQ(branch_summary.ranks(), fresh.ranks());
+  EXPECT_EQ(branch_summary.landmarks(), fresh.landmarks());
+  EXPECT_EQ(branch_summary.calls(), fresh.calls());
   ASSERT_TRUE(timeline.switch_to("main"));
-  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
-  EXPECT_EQ(chronicle.calls().front().label, "put a 1");
+  ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
+  EXPECT_EQ(branch_summary.calls().front().label, "put a 1");
 }
 
 // A call that was open where the branches part is answered on the new one, too.
-TEST(Chronicle, FollowsAnOpenCallOntoAnotherBranch) {
+TEST(BranchSummary, FollowsAnOpenCallOntoAnotherBranch) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   act(timeline, "c1 put a 1");
   const std::size_t asked = timeline.position();
   press_until(timeline, "hears-ok");
-  Chronicle chronicle;
-  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  BranchSummary branch_summary;
+  ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
   ASSERT_TRUE(timeline.jump(asked));
   act(timeline, "cut n1->n2");
   press_until(timeline, "hears-ok");
 
-  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
 
-  ASSERT_EQ(chronicle.calls().size(), 1U);
-  EXPECT_EQ(chronicle.calls().front().tone, Tone::Safe);
-  EXPECT_EQ(chronicle.calls().front().to, timeline.position());
-  EXPECT_EQ(chronicle.stop_after(timeline.position() - 1), timeline.position());
+  ASSERT_EQ(branch_summary.calls().size(), 1U);
+  EXPECT_EQ(branch_summary.calls().front().tone, Tone::Safe);
+  EXPECT_EQ(branch_summary.calls().front().to, timeline.position());
+  EXPECT_EQ(branch_summary.stop_after(timeline.position() - 1), timeline.position());
 }
 
 void walk_to(sim::Timeline& timeline, std::size_t position) {
@@ -160,26 +159,26 @@ void walk_to(sim::Timeline& timeline, std::size_t position) {
 }
 
 // It keeps a world every 1,024 steps, and goes on from there.
-TEST(Chronicle, FollowsACallThatIsOlderThanTheWorldItKept) {
+TEST(BranchSummary, FollowsACallThatIsOlderThanTheWorldItKept) {
   sim::Timeline timeline;
   walk_to(timeline, 1'020);
   act(timeline, "c1 put a 1");
   walk_to(timeline, 1'030);
   press_until(timeline, "hears-ok");
-  Chronicle chronicle;
-  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  BranchSummary branch_summary;
+  ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
   ASSERT_TRUE(timeline.jump(1'030));
   act(timeline, "cut n1->n2");
   press_until(timeline, "hears-ok");
 
-  ASSERT_TRUE(chronicle.follow(timeline, 100'000));
+  ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
 
-  ASSERT_EQ(chronicle.calls().size(), 1U);
-  EXPECT_EQ(chronicle.calls().front().tone, Tone::Safe);
-  EXPECT_EQ(chronicle.calls().front().to, timeline.position());
+  ASSERT_EQ(branch_summary.calls().size(), 1U);
+  EXPECT_EQ(branch_summary.calls().front().tone, Tone::Safe);
+  EXPECT_EQ(branch_summary.calls().front().to, timeline.position());
 }
 
-TEST(Chronicle, TellsTheLastThingsUpToTheCursor) {
+TEST(BranchSummary, TellsTheLastThingsUpToTheCursor) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   const std::size_t leads = timeline.position();
@@ -253,13 +252,13 @@ TEST(Reasons, AreGivenTwiceAndAgainWhereTheyWereGiven) {
   EXPECT_TRUE(to_reader.are_new("committed", 500));
 }
 
-TEST(Chronicle, SaysAPromiseInWords) {
-  const Sentence known = broken_promise({"WatchUnique", "w1 got PUT k1@7 twice"});
+TEST(BranchSummary, SaysAPromiseInWords) {
+  const Sentence known = violated_invariant({"WatchUnique", "w1 got PUT k1@7 twice"});
   EXPECT_EQ(known.text, "Broken promise: a watch hears each event once.");
   EXPECT_EQ(known.why, "w1 got PUT k1@7 twice");
-  EXPECT_EQ(broken_promise({"SomethingNew", ""}).text,
+  EXPECT_EQ(violated_invariant({"SomethingNew", ""}).text,
             "Broken promise: SomethingNew doesn't hold.");
 }
 
 }  // namespace
-}  // namespace orrery::story
+}  // namespace orrery::narration

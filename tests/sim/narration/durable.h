@@ -10,7 +10,7 @@
 #include "server/member.h"
 #include "wal/wal.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 
 inline disk::Disk after_crash(const server::Member& member) {
   disk::Disk out = member.disk();
@@ -64,4 +64,4 @@ inline Index store_on_disk(const server::Member& member) {
   return store_in(after_crash(member));
 }
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

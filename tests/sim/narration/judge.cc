@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "sim/narration/durable_entries.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
 constexpr std::size_t kMostWords = 15;
@@ -114,12 +114,12 @@ bool Past::has_heard(std::uint32_t leader, std::uint32_t from, std::uint64_t tic
 
 // -- a sentence
 
-std::string Claim::word(std::string_view name) const {
+std::string Invariant::word(std::string_view name) const {
   const auto found = words.find(name);
   return found == words.end() ? std::string() : found->second;
 }
 
-std::uint32_t Claim::no(std::string_view name) const {
+std::uint32_t Invariant::no(std::string_view name) const {
   std::string found = word(name);
   if (found == "itself" || found == "its own") return no("n");
   if (found.empty() && name == "n" && !said.about.members.empty()) {
@@ -131,36 +131,36 @@ std::uint32_t Claim::no(std::string_view name) const {
   return is_name ? static_cast<std::uint32_t>(number_at(found)) : 0;
 }
 
-std::uint64_t Claim::number(std::string_view name) const {
+std::uint64_t Invariant::number(std::string_view name) const {
   return number_at(word(name));
 }
 
-Span Claim::span(std::string_view name) const {
+Span Invariant::span(std::string_view name) const {
   const std::string found = word(name);
   const std::size_t to = std::min(found.find(" to "), found.find(" and "));
   const Index first(number_at(found));
   return {first, to == std::string::npos ? first : Index(number_at(found.substr(to)))};
 }
 
-const server::Member& Claim::member(std::string_view name) const {
+const server::Member& Invariant::member(std::string_view name) const {
   return member_of(step.after, no(name));
 }
 
-const server::Running& Claim::was(std::string_view name) const {
+const server::VolatileState& Invariant::was(std::string_view name) const {
   return member_of(step.before, no(name)).running();
 }
 
-const server::Payload* Claim::payload() const {
+const server::Payload* Invariant::payload() const {
   const auto* deliver = get_if<sim::Deliver>(&step.action);
   const sim::InFlight* flying =
       deliver == nullptr ? nullptr : step.before.network().find(deliver->message);
   return flying == nullptr ? nullptr : &flying->payload;
 }
 
-bool Claim::is_sound() const {
+bool Invariant::is_sound() const {
   for (std::uint32_t no = 1; no <= step.after.member_count(); ++no) {
     const server::Member& one = step.after.member(no);
-    if (!one.plan().quirks.empty() || one.installs() != 0) return false;
+    if (!one.plan().bugs.empty() || one.installs() != 0) return false;
   }
   return true;
 }
@@ -183,14 +183,14 @@ std::string Judge::doubt(const Step& step, const Sentence& said) {
     for (const auto& [name, value] : *words) {
       if (value == "{" + name + "}") return "a name is missing";
     }
-    const Claim claim{.step = step, .said = said, .words = *words, .past = past_};
-    if (words->contains("sent") && (claim.span("sent").first != said.about.first_entry ||
-                                    claim.span("sent").last != said.about.last_entry)) {
+    const Invariant invariant{.step = step, .said = said, .words = *words, .past = past_};
+    if (words->contains("sent") && (invariant.span("sent").first != said.about.first_entry ||
+                                    invariant.span("sent").last != said.about.last_entry)) {
       return "it points at other entries than it names";
     }
     for (const auto* proofs : {&raft_proofs(), &store_proofs()}) {
       const auto proof = proofs->find(said.kind);
-      if (proof != proofs->end() && !proof->second(claim)) return "the worlds don't prove it";
+      if (proof != proofs->end() && !proof->second(invariant)) return "the worlds don't prove it";
     }
     past_.rule_out(step, said, *words);
     return {};
@@ -221,4 +221,4 @@ std::vector<std::string> Judge::look_at(const Step& step, const Telling& telling
   return out;
 }
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

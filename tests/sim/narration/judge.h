@@ -14,11 +14,11 @@
 #include <utility>
 #include <vector>
 
-#include "sim/world.h"
 #include "sim/narration/narration.h"
+#include "sim/world.h"
 #include "tests/sim/narration/reading.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 
 struct Step {
   std::size_t position = 0;
@@ -55,7 +55,7 @@ struct Span {
 };
 
 // One sentence about a step.
-struct Claim {
+struct Invariant {
   const Step& step;
   const Sentence& said;
   const Words& words;
@@ -70,8 +70,10 @@ struct Claim {
 
   // Nobody's, if the word names no member.
   const server::Member& member(std::string_view name = "n") const;
-  const server::Running& is(std::string_view name = "n") const { return member(name).running(); }
-  const server::Running& was(std::string_view name = "n") const;
+  const server::VolatileState& is(std::string_view name = "n") const {
+    return member(name).running();
+  }
+  const server::VolatileState& was(std::string_view name = "n") const;
   // Of the message that arrived, or null.
   const server::Payload* payload() const;
   template <class T>
@@ -82,7 +84,7 @@ struct Claim {
   bool is_sound() const;
 };
 
-using Proof = bool (*)(const Claim& claim);
+using Proof = bool (*)(const Invariant& invariant);
 const std::map<std::string_view, Proof>& raft_proofs();
 const std::map<std::string_view, Proof>& store_proofs();
 
@@ -103,4 +105,4 @@ class Judge {
 
 std::size_t words_in(std::string_view text);
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

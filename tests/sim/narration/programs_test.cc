@@ -4,11 +4,11 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/timeline.h"
 #include "sim/narration/narration.h"
 #include "sim/narration/why/why.h"
+#include "sim/timeline.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
 // Members whose programs say what a test wants.
@@ -93,4 +93,4 @@ TEST_F(ToldPrograms, TwoLeadersAreThereForAVoteGivenTwice) {
 }
 
 }  // namespace
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

@@ -6,10 +6,10 @@
 #include "tests/sim/narration/durable.h"
 #include "tests/sim/narration/judge.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
-using server::Running;
+using server::VolatileState;
 
 // Do the words show these bytes? Cut ones show how they begin; those that are no text are not compared.
 bool shows(std::string_view words, BytesView bytes) {
@@ -26,13 +26,13 @@ bool shows_pair(std::string_view words, const mvccpb::KeyValue& pair) {
          (shows(words.substr(0, equals), pair.key) && shows(words.substr(equals + 3), pair.value));
 }
 
-std::vector<mvccpb::Event> changes_of(const Running& run, std::int64_t revision) {
+std::vector<mvccpb::Event> changes_of(const VolatileState& run, std::int64_t revision) {
   const auto events = run.store.events_in(run.backend, revision, revision + 1);
   return events ? *events : std::vector<mvccpb::Event>{};
 }
 
 // Of the members whose store has this revision, does one hold what the words say of it? True where none can say.
-bool some_store_holds(const Claim& c, std::string_view words, std::int64_t revision) {
+bool some_store_holds(const Invariant& c, std::string_view words, std::int64_t revision) {
   if (!c.is_sound()) return true;
   bool asked = false;
   for (std::uint32_t no = 1; no <= c.step.after.member_count(); ++no) {
@@ -49,7 +49,7 @@ bool some_store_holds(const Claim& c, std::string_view words, std::int64_t revis
 
 // -- stores
 
-bool holds_value(const Claim& c) {
+bool holds_value(const Invariant& c) {
   const auto revision = static_cast<std::int64_t>(c.number("rev"));
   const auto events = changes_of(c.is(), revision);
   return events.size() == 1 && shows(c.word("key"), events.front().kv.key) &&
@@ -57,7 +57,7 @@ bool holds_value(const Claim& c) {
          c.is().store.current_revision() == revision;
 }
 
-bool holds_key_no_more(const Claim& c) {
+bool holds_key_no_more(const Invariant& c) {
   const auto events = changes_of(c.is(), static_cast<std::int64_t>(c.number("rev")));
   if (events.size() != 1 || !shows(c.word("key"), events.front().kv.key)) return false;
   const auto found = c.is().store.find(c.is().backend, backend::View::Read, events.front().kv.key,
@@ -65,12 +65,12 @@ bool holds_key_no_more(const Claim& c) {
   return found && !*found;
 }
 
-bool holds_changes(const Claim& c) {
+bool holds_changes(const Invariant& c) {
   return changes_of(c.is(), static_cast<std::int64_t>(c.number("rev"))).size() == c.number("count");
 }
 
 // Reads before it are refused, reads at it are not.
-bool compacted(const Claim& c) {
+bool compacted(const Invariant& c) {
   const auto revision = static_cast<std::int64_t>(c.number("rev"));
   const auto is_gone = [&](std::int64_t at) {
     rpc::RangeRequest request;
@@ -82,96 +82,96 @@ bool compacted(const Claim& c) {
   return (revision < 2 || is_gone(revision - 1)) && !is_gone(revision);
 }
 
-bool file_holds(const Claim& c) {
+bool file_holds(const Invariant& c) {
   return store_on_disk(c.member()).value() == c.number("last");
 }
 
-bool file_shows_old_state(const Claim& c) {
+bool file_shows_old_state(const Invariant& c) {
   return store_in(c.member().disk()) == store_in(c.step.before.member(c.no("n")).disk());
 }
 
-bool crash_shows_old_state(const Claim& c) {
+bool crash_shows_old_state(const Invariant& c) {
   return store_on_disk(c.member()) == store_on_disk(c.step.before.member(c.no("n")));
 }
 
-bool is_full(const Claim& c) {
+bool is_full(const Invariant& c) {
   const server::Member& full = c.member(c.word("m").empty() ? "whose" : "m");
   return std::ranges::any_of(
       c.is().alarms.list(rpc::AlarmType::NoSpace),
       [&](const rpc::AlarmMember& one) { return one.member_id == full.id(); });
 }
 
-bool has_space(const Claim& c) {
+bool has_space(const Invariant& c) {
   return !c.is().alarms.any(rpc::AlarmType::NoSpace);
 }
 
-bool releases_readers(const Claim& c) {
+bool releases_readers(const Invariant& c) {
   return c.is().applied.value() >= c.number("last");
 }
 
 // -- leases, users, members
 
-LeaseId lease_of(const Claim& c) {
+LeaseId lease_of(const Invariant& c) {
   const std::string digits = c.word("lease");
   return LeaseId(static_cast<std::int64_t>(std::strtoull(digits.c_str(), nullptr, 16)));
 }
 
-bool lease_over(const Claim& c) {
+bool lease_over(const Invariant& c) {
   const bool had_it = c.was().lessor.find(lease_of(c)) != nullptr;
   return had_it && c.is().lessor.find(lease_of(c)) == nullptr;
 }
 
-bool lease_begins(const Claim& c) {
+bool lease_begins(const Invariant& c) {
   const lease::Lease* lease = c.is().lessor.find(lease_of(c));
   return lease != nullptr && static_cast<std::uint64_t>(lease->ttl) == c.number("ttl");
 }
 
-bool lease_renewed(const Claim& c) {
+bool lease_renewed(const Invariant& c) {
   const lease::Lease* lease = c.is().lessor.find(lease_of(c));
   const Nanos clock = c.step.after.clock_of(c.no("n"));
   return lease != nullptr &&
          lease->expiry == clock + seconds(static_cast<std::int64_t>(c.number("ttl"))).value();
 }
 
-bool lease_run_out(const Claim& c) {
+bool lease_run_out(const Invariant& c) {
   const Nanos clock = c.step.after.clock_of(c.no("n"));
   return std::ranges::any_of(c.is().lessor.leases(), [&](const auto& one) {
     return one.second.expiry && *one.second.expiry <= clock;
   });
 }
 
-bool users_on(const Claim& c) {
+bool users_on(const Invariant& c) {
   return c.is().auth.enabled() && !c.was().auth.enabled();
 }
 
-bool users_off(const Claim& c) {
+bool users_off(const Invariant& c) {
   return !c.is().auth.enabled() && c.was().auth.enabled();
 }
 
-bool counts_majority(const Claim& c) {
+bool counts_majority(const Invariant& c) {
   const std::size_t voters = c.is().raft.cluster().voters.ids().size();
   return c.number("voters") == voters && c.number("needed") == voters / 2 + 1;
 }
 
-bool member_in(const Claim& c) {
+bool member_in(const Invariant& c) {
   const NodeId id = c.member("whom").id();
   // Whoever takes the place of one that was removed has no id there before it joins.
   const bool is_to_come = id == NodeId(0) || c.is().membership.removed().contains(id);
   return counts_majority(c) && (is_to_come || c.is().raft.cluster().is_voter(id));
 }
 
-bool member_out(const Claim& c) {
+bool member_out(const Invariant& c) {
   const NodeId id = c.member("whom").id();
   return counts_majority(c) && !c.is().raft.cluster().is_member(id);
 }
 
-bool version_decided(const Claim& c) {
+bool version_decided(const Invariant& c) {
   return c.is().membership.version() == c.word("version");
 }
 
 // -- watches
 
-bool has_watcher(const Claim& c, watch::Place place) {
+bool has_watcher(const Invariant& c, watch::Place place) {
   if (c.no("c") == 0) return true;
   for (const auto& [who, watcher] : c.is().watches.watchers()) {
     const server::StreamLane* stream = c.is().streams.find(who.stream.value());
@@ -181,40 +181,40 @@ bool has_watcher(const Claim& c, watch::Place place) {
   return false;
 }
 
-bool watcher_behind(const Claim& c) {
+bool watcher_behind(const Invariant& c) {
   return has_watcher(c, watch::Place::Unsynced);
 }
 
-bool watcher_in_step(const Claim& c) {
+bool watcher_in_step(const Invariant& c) {
   return has_watcher(c, watch::Place::Synced);
 }
 
-bool watcher_aside(const Claim& c) {
+bool watcher_aside(const Invariant& c) {
   return has_watcher(c, watch::Place::Victim);
 }
 
-bool watcher_compacted(const Claim& c) {
+bool watcher_compacted(const Invariant& c) {
   return has_watcher(c, watch::Place::Compacted) &&
          c.is().store.compact_revision() >= static_cast<std::int64_t>(c.number("rev"));
 }
 
 // Who asks for that revision now doesn't get it yet.
-bool events_ready(const Claim& c) {
+bool events_ready(const Invariant& c) {
   return static_cast<std::int64_t>(c.number("rev")) == c.is().store.current_revision() + 1;
 }
 
-bool reads_too(const Claim& c) {
+bool reads_too(const Invariant& c) {
   return static_cast<std::int64_t>(c.number("rev")) <= c.is().store.current_revision();
 }
 
 // -- clients
 
-const server::CallAnswer* answer_to(const Claim& c) {
+const server::CallAnswer* answer_to(const Invariant& c) {
   return c.arrived<server::CallAnswer>();
 }
 
 // Two words of it: "{hello = world2} is revision {3}"
-bool hears_ok(const Claim& c) {
+bool hears_ok(const Invariant& c) {
   const server::CallAnswer* answer = answer_to(c);
   if (answer == nullptr || answer->error) return false;
   const auto written = read_as("{pair} is revision {rev}", c.word("what"));
@@ -222,14 +222,14 @@ bool hears_ok(const Claim& c) {
          some_store_holds(c, written->at("pair"), std::atoll(written->at("rev").c_str()));
 }
 
-bool hears_value(const Claim& c) {
+bool hears_value(const Invariant& c) {
   const server::CallAnswer* answer = answer_to(c);
   if (answer == nullptr || answer->error) return false;
   const auto read = read_as("{pair}, revision {rev}", c.word("what"));
   return !read || some_store_holds(c, read->at("pair"), std::atoll(read->at("rev").c_str()));
 }
 
-bool hears_error(const Claim& c) {
+bool hears_error(const Invariant& c) {
   const server::CallAnswer* answer = answer_to(c);
   return answer != nullptr && answer->error &&
          answer->error->detail.find(c.word("reason")) != std::string::npos;
@@ -237,20 +237,21 @@ bool hears_error(const Claim& c) {
 
 std::size_t waiting_calls(const sim::World& world, std::uint32_t no) {
   const auto* client = world.clients().find(no);
-  return client == nullptr ? 0
-                           : (*client)->open_calls().size() + (*client)->guests().calls().size();
+  return client == nullptr
+             ? 0
+             : (*client)->open_calls().size() + (*client)->external_clients().calls().size();
 }
 
 // A program of its own may ask something else at once: then a new call stands in its place.
-bool gives_up(const Claim& c) {
+bool gives_up(const Invariant& c) {
   const std::uint32_t no = c.no("c");
   const auto* client = c.step.after.clients().find(no);
   if (client == nullptr) return false;
-  const bool asks_anew = !(*client)->programs().empty();
-  return asks_anew || waiting_calls(c.step.after, no) < waiting_calls(c.step.before, no);
+  const bool asks_again = !(*client)->programs().empty();
+  return asks_again || waiting_calls(c.step.after, no) < waiting_calls(c.step.before, no);
 }
 
-bool hears_events(const Claim& c) {
+bool hears_events(const Invariant& c) {
   const auto* answer = c.arrived<server::WatchAnswer>();
   if (answer == nullptr || answer->response.events.empty()) return false;
   const auto one = read_as("{pair}, revision {rev}", c.word("what"));
@@ -258,12 +259,12 @@ bool hears_events(const Claim& c) {
          some_store_holds(c, one->at("pair"), std::atoll(one->at("rev").c_str()));
 }
 
-bool hears_progress(const Claim& c) {
+bool hears_progress(const Invariant& c) {
   const auto* answer = c.arrived<server::WatchAnswer>();
   return answer != nullptr && answer->response.events.empty();
 }
 
-bool reads_nothing(const Claim& c) {
+bool reads_nothing(const Invariant& c) {
   const auto* client = c.step.after.clients().find(c.no("c"));
   return client != nullptr && std::ranges::any_of((*client)->watches(), [](const auto& one) {
            return one.second.paused && !one.second.unread.empty();
@@ -272,29 +273,29 @@ bool reads_nothing(const Claim& c) {
 
 // -- links
 
-server::Address address(const Claim& c, std::string_view name) {
+server::Address address(const Invariant& c, std::string_view name) {
   const bool is_client = c.word(name).starts_with('c');
   return is_client ? server::client_address(c.no(name)) : server::member_address(c.no(name));
 }
 
-bool is_cut(const Claim& c) {
+bool is_cut(const Invariant& c) {
   return c.step.after.network().is_cut(address(c, "a"), address(c, "b"));
 }
 
-bool is_cut_both_ways(const Claim& c) {
+bool is_cut_both_ways(const Invariant& c) {
   return is_cut(c) && c.step.after.network().is_cut(address(c, "b"), address(c, "a"));
 }
 
-bool carries_one_way(const Claim& c) {
+bool carries_one_way(const Invariant& c) {
   return !is_cut(c);
 }
 
-bool carries_both_ways(const Claim& c) {
+bool carries_both_ways(const Invariant& c) {
   return !is_cut(c) && !c.step.after.network().is_cut(address(c, "b"), address(c, "a"));
 }
 
 // Those who are named reach none of those who aren't.
-bool is_cut_off(const Claim& c) {
+bool is_cut_off(const Invariant& c) {
   const auto is_named = [&](std::uint32_t no) {
     const auto& members = c.said.about.members;
     return std::ranges::find(members, no) != members.end();
@@ -310,7 +311,7 @@ bool is_cut_off(const Claim& c) {
   return true;
 }
 
-bool carries_everything(const Claim& c) {
+bool carries_everything(const Invariant& c) {
   return c.step.after.network().cuts().empty();
 }
 
@@ -375,4 +376,4 @@ const std::map<std::string_view, Proof>& store_proofs() {
   return all;
 }
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

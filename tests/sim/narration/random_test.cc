@@ -8,7 +8,7 @@
 #include "tests/sim/narration/judge.h"
 #include "tests/sim/narration/wild.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
 constexpr std::size_t kSteps = 2'000;  // of one run
@@ -36,4 +36,4 @@ TEST(RandomStory, EveryStepIsToldAndNothingIsUntrue) {
 }
 
 }  // namespace
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

@@ -8,7 +8,7 @@
 #include "platform/files.h"
 #include "source_dir.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
 // "entry 6", "entries 6 and 7", "entries 6 to 8"
@@ -43,7 +43,8 @@ bool fits(std::string_view pattern, std::string_view text, Words& words) {
 }
 
 std::vector<Reading> read_file() {
-  const auto bytes = host::read_file(std::string(ORRERY_SOURCE_DIR) + "/tests/sim/narration/sentences.txt");
+  const auto bytes =
+      platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/tests/sim/narration/sentences.txt");
   EXPECT_TRUE(bytes) << bytes.error().detail;
   std::vector<Reading> out;
   std::string_view rest = bytes ? std::string_view(*bytes) : std::string_view();
@@ -86,4 +87,4 @@ std::vector<const Row*> all_rows() {
   return out;
 }
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

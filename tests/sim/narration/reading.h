@@ -10,7 +10,7 @@
 
 #include "sim/narration/sentence_rule.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 
 struct Reading {
   std::string kind;
@@ -28,4 +28,4 @@ std::optional<Words> read_as(std::string_view pattern, std::string_view text);
 // But for those of members that are somebody's programs: no script here has any.
 std::vector<const Row*> all_rows();
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

@@ -5,7 +5,7 @@
 
 #include "sim/client/external_clients.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 // As Kubernetes changes an object that it has read.
@@ -49,14 +49,14 @@ TEST(Requests, TheTableHasWhatCameFromOutsideUpToTheCursor) {
   rpc::WatchCreateRequest watch;
   watch.key = Blob("a");
   watch.start_revision = 3;
-  ASSERT_TRUE(
-      timeline.perform(sim::Submit{.client = 101,
-                                   .command = client::GuestCommand(client::GuestWatch{
-                                       .ticket = 1, .via = 1, .request = watch, .token = {}})}));
-  ASSERT_TRUE(
-      timeline.perform(sim::Submit{.client = 101,
-                                   .command = client::GuestCommand(client::GuestAsk{
-                                       .ticket = 2, .via = 1, .request = change(), .token = {}})}));
+  ASSERT_TRUE(timeline.perform(
+      sim::Submit{.client = 101,
+                  .command = client::ExternalClientCommand(client::ExternalClientWatch{
+                      .ticket = 1, .via = 1, .request = watch, .token = {}})}));
+  ASSERT_TRUE(timeline.perform(
+      sim::Submit{.client = 101,
+                  .command = client::ExternalClientCommand(client::ExternalClientAsk{
+                      .ticket = 2, .via = 1, .request = change(), .token = {}})}));
   const std::string watched =
       "step,client,member,request\r\n1,c101,n1,\"watch a, from revision 3\"\r\n";
 
@@ -66,4 +66,4 @@ TEST(Requests, TheTableHasWhatCameFromOutsideUpToTheCursor) {
 }
 
 }  // namespace
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -9,7 +9,7 @@
 #include "course/script_player.h"
 #include "source_dir.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
 void walk(const sim::Timeline& timeline, const Look& look) {
@@ -34,7 +34,7 @@ void go_to_a_fresh_folder() {
 
 }  // namespace
 
-std::string retell(const std::string& file, const Look& look) {
+std::string retime(const std::string& file, const Look& look) {
   go_to_a_fresh_folder();
   auto play = lab::Play::open(file);
   if (!play) return play.error().detail;
@@ -71,4 +71,4 @@ std::vector<std::string> usual_scripts(bool all) {
   return out;
 }
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

@@ -8,16 +8,16 @@
 
 #include "tests/sim/narration/judge.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 
 using Look = std::function<void(const Step& step)>;
 
 // Each run of the script on its own: `look` hears position 1 when another begins. Gives what stopped it, or nothing.
-std::string retell(const std::string& file, const Look& look);
+std::string retime(const std::string& file, const Look& look);
 
 // The scripts below these folders of the project's.
 std::vector<std::string> scripts_in(const std::vector<std::string>& folders);
 // Together they tell every sentence. `all`: the museum and the labs too, some of which are long.
 std::vector<std::string> usual_scripts(bool all);
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

@@ -6,12 +6,12 @@
 
 #include <gtest/gtest.h>
 
-#include "script/console/client_submission.h"
 #include "datadir/disk_archive.h"
+#include "script/console/client_submission.h"
 #include "tests/sim/cluster.h"
 #include "tests/sim/narration/tale.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
 void tell_nobody(const Step& /*step*/) {}
@@ -103,7 +103,7 @@ void tell_login(const Look& look) {
   ASSERT_TRUE(lane);
   tale.perform(sim::Hold{*lane});
   tale.say("c3 role add r --user=root:secret --endpoints=n2");
-  tale.perform(sim::LetGo{*lane});
+  tale.perform(sim::ReleaseHold{*lane});
   tale.run(seconds(15));  // the login is forgotten
 }
 
@@ -116,7 +116,7 @@ void tell_compactor(const Look& look) {
 }
 
 // Programs from outside ask, watch, read, and leave.
-void tell_guests(const Look& look) {
+void tell_external_clients(const Look& look) {
   Tale tale(sim::WorldConfig{}, look);
   tale.run(seconds(3));
   rpc::PutRequest put;
@@ -124,33 +124,33 @@ void tell_guests(const Look& look) {
   put.value = Blob("world2");
   rpc::WatchCreateRequest create;
   create.key = Blob("hello");
-  const auto submit = [&](client::GuestCommand command) {
+  const auto submit = [&](client::ExternalClientCommand command) {
     tale.perform(sim::Submit{9, client::ClientCommand(std::move(command))});
   };
-  submit(client::GuestWatch{.ticket = 1, .via = 1, .request = create, .token = {}});
+  submit(client::ExternalClientWatch{.ticket = 1, .via = 1, .request = create, .token = {}});
   tale.run(seconds(1));
-  submit(client::GuestAsk{.ticket = 2, .via = 2, .request = put, .token = {}});
+  submit(client::ExternalClientAsk{.ticket = 2, .via = 2, .request = put, .token = {}});
   tale.run(seconds(1));
   // It wants no puts: the past has nothing for it.
   create.filters = {rpc::WatchFilter::NoPut};
   create.start_revision = 1;
-  submit(client::GuestWatch{.ticket = 4, .via = 1, .request = create, .token = {}});
+  submit(client::ExternalClientWatch{.ticket = 4, .via = 1, .request = create, .token = {}});
   tale.run(seconds(1));
-  submit(client::GuestRead{.ticket = 1, .bytes = 50});
-  submit(client::GuestAsk{.ticket = 3, .via = 2, .request = put, .token = {}});
-  submit(client::GuestEnd{.ticket = 3});
-  submit(client::GuestEnd{.ticket = 1});
+  submit(client::ExternalClientRead{.ticket = 1, .bytes = 50});
+  submit(client::ExternalClientAsk{.ticket = 3, .via = 2, .request = put, .token = {}});
+  submit(client::ExternalClientEnd{.ticket = 3});
+  submit(client::ExternalClientEnd{.ticket = 1});
   tale.run(seconds(1));
-  const auto by_another = [&](client::GuestCommand command) {
+  const auto by_another = [&](client::ExternalClientCommand command) {
     tale.perform(sim::Submit{10, client::ClientCommand(std::move(command))});
     tale.run(seconds(1));
   };
-  by_another(client::GuestAsk{.ticket = 6, .via = 2, .request = put, .token = {}});
-  by_another(client::GuestLeft{});
+  by_another(client::ExternalClientAsk{.ticket = 6, .via = 2, .request = put, .token = {}});
+  by_another(client::ExternalClientLeft{});
   // Nobody can say whether this is done one day.
   tale.say("crash n1");
   tale.say("crash n3");
-  submit(client::GuestAsk{.ticket = 5, .via = 2, .request = put, .token = {}});
+  submit(client::ExternalClientAsk{.ticket = 5, .via = 2, .request = put, .token = {}});
   tale.run(seconds(20));
 }
 
@@ -175,9 +175,9 @@ void tell_special_worlds(const Look& look, bool all) {
   tell_checkpoints(look);
   tell_login(look);
   tell_compactor(look);
-  tell_guests(look);
+  tell_external_clients(look);
   tell_others(look);
   if (all) tell_full_segment(look);
 }
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

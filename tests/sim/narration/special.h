@@ -5,9 +5,9 @@
 
 #include "tests/sim/narration/retell.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 
 // Each world begins with position 1. `all`: those too that write 64 MB.
 void tell_special_worlds(const Look& look, bool all);
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

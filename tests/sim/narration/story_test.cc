@@ -11,7 +11,7 @@
 #include "tests/sim/narration/special.h"
 #include "tests/sim/narration/wild.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
 constexpr std::size_t kMostShown = 40;  // complaints; the first explain the others
@@ -69,7 +69,7 @@ TEST(Story, TellsEachSentenceAndProvesIt) {
   Listener listener;
   const Look look = [&](const Step& step) { listener.hear(step); };
   for (const std::string& file : usual_scripts(is_long())) {
-    EXPECT_EQ(retell(file, look), "") << file;
+    EXPECT_EQ(retime(file, look), "") << file;
     listener.expect_truth(file);
   }
   tell_special_worlds(look, is_long());
@@ -118,7 +118,7 @@ TEST(Judge, NoticesLies) {
                         {"file-holds", "entry ", "entry 1"},
                         {"learns-commit", "entry ", "entry 1"}};
   Judge judge;
-  retell(file, [&](const Step& step) {
+  retime(file, [&](const Step& step) {
     const Telling telling = tell(step.before, step.action, step.after);
     std::erase_if(lies, [&](const Lie& lie) {
       if (telling.said.kind != lie.kind) return false;
@@ -154,4 +154,4 @@ TEST(Story, ShowsKeysAndValuesAsTheyWereTyped) {
 }
 
 }  // namespace
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

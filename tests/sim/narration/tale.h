@@ -10,7 +10,7 @@
 #include "script/console/client_submission.h"
 #include "tests/sim/narration/retell.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 
 class Tale {
  public:
@@ -44,4 +44,4 @@ class Tale {
   std::size_t position_ = 0;
 };
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

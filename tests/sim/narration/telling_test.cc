@@ -9,7 +9,7 @@
 #include "tests/sim/cluster.h"
 #include "tests/sim/narration/tale.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
 using Lines = std::vector<std::string>;
@@ -124,4 +124,4 @@ TEST(Telling, AWatcherOfTheOldKindHearsWhatIsSetAndWhatIsDeleted) {
 }
 
 }  // namespace
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

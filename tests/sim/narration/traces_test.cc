@@ -5,10 +5,10 @@
 #include <gtest/gtest.h>
 
 #include "script/console/client_submission.h"
-#include "tools/export/formats.h"
 #include "sim/narration/naming.h"
+#include "tools/export/formats.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 // A leader is elected, and a key written.
@@ -48,10 +48,10 @@ TEST(RunTrace, KnowsOfEachLetterWhoSentItAndWhenItCame) {
 
 TEST(RunTrace, EndsWhereNobodyWaitsAnyMore) {
   const sim::Timeline timeline = written();
-  const Patience patience{
+  const ProgressCallback progress_callback{
       .go_on = [](void*, std::uint64_t done, std::uint64_t) { return done <= 7; },
       .whose = nullptr};
-  EXPECT_EQ(trace_of(timeline, patience).steps.size(), 7U);
+  EXPECT_EQ(trace_of(timeline, progress_callback).steps.size(), 7U);
 }
 
 // Who hears of something knows all that its sender knew.
@@ -101,4 +101,4 @@ TEST(Words, ToAskForAlarmsChangesNothing) {
 }
 
 }  // namespace
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -20,7 +20,7 @@
 #include "tests/sim/narration/special.h"
 #include "tests/sim/narration/wild.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
 constexpr std::size_t kAskedOften = 3;     // times that each answer is asked for
@@ -171,7 +171,7 @@ TEST(Why, AnswersEachSentenceWhereItIsTold) {
   Asker asker;
   const Look look = [&](const Step& step) { asker.hear(step); };
   for (const std::string& file : usual_scripts(std::getenv("ORRERY_LONG") != nullptr)) {
-    EXPECT_EQ(retell(file, look), "") << file;
+    EXPECT_EQ(retime(file, look), "") << file;
   }
   tell_special_worlds(look, false);
   for (const std::uint64_t seed : {1ULL, 2ULL, 3ULL, 4ULL, 5ULL, 6ULL, 7ULL, 8ULL, 31ULL}) {
@@ -187,16 +187,16 @@ TEST(Why, AnswersEachSentenceWhereItIsTold) {
   }
 }
 
-std::uint32_t leader_in(const lang::Crank& crank) {
-  return sim::testing::leader_of(crank.interpreter.world());
+std::uint32_t leader_in(const lang::Stepping& stepping) {
+  return sim::testing::leader_of(stepping.interpreter.world());
 }
 
 // One step after the other, until one of these is told.
-Answer why_at_next(lang::Crank& crank, const std::set<std::string_view>& kinds) {
-  const sim::Timeline& run = crank.interpreter.timeline();
+Answer why_at_next(lang::Stepping& stepping, const std::set<std::string_view>& kinds) {
+  const sim::Timeline& run = stepping.interpreter.timeline();
   for (int steps = 0; steps < 5'000; ++steps) {
     const sim::World before = run.world();
-    crank.run("step");
+    stepping.run("step");
     const Telling told = tell(before, run.action_before(run.position()), run.world());
     if (kinds.contains(told.said.kind)) return why(run, run.position());
   }
@@ -206,11 +206,11 @@ Answer why_at_next(lang::Crank& crank, const std::set<std::string_view>& kinds) 
 
 // A leader whose clock hardly moves is heard too rarely, though nothing is cut and nobody is down.
 TEST(Why, ASlowClockEndsALeadership) {
-  lang::Crank crank = lang::elected();
-  const std::uint32_t leader = leader_in(crank);
-  crank.run(text("clock n{} 5", leader));
+  lang::Stepping stepping = lang::elected();
+  const std::uint32_t leader = leader_in(stepping);
+  stepping.run(text("clock n{} 5", leader));
 
-  const Answer answer = why_at_next(crank, {"asks-first", "stands"});
+  const Answer answer = why_at_next(stepping, {"asks-first", "stands"});
 
   EXPECT_TRUE(answer.text.starts_with(
       text("n{} led, and is heard too rarely: its clock is slow. ", leader)))
@@ -223,24 +223,24 @@ TEST(Why, ASlowClockEndsALeadership) {
 
 // Half as fast as the others, a leader is still heard in time: its clock is no reason.
 TEST(Why, AClockThatIsALittleSlowIsNoReason) {
-  lang::Crank crank = lang::elected();
-  const std::uint32_t leader = leader_in(crank);
-  crank.run(text("clock n{} 50\ncrash n{}", leader, leader));
+  lang::Stepping stepping = lang::elected();
+  const std::uint32_t leader = leader_in(stepping);
+  stepping.run(text("clock n{} 50\ncrash n{}", leader, leader));
 
-  const Answer answer = why_at_next(crank, {"asks-first", "stands"});
+  const Answer answer = why_at_next(stepping, {"asks-first", "stands"});
 
   EXPECT_TRUE(answer.text.starts_with(text("n{} led, and is down. ", leader))) << answer.text;
 }
 
 // The leader dies before its disk has written what a client wants.
 TEST(Why, ALostWriteLeadsBackToTheCrash) {
-  lang::Crank crank;
-  crank.run("cluster 3 --seed 7\nuntil leader != none within 5s\nsettle\nput hello world1");
-  const std::uint32_t leader = leader_in(crank);
-  crank.run(text("as c1: put hello world2 --endpoints=n{} &", leader));
-  crank.run("until leader.last > leader.commit within 1s");
-  crank.run(text("crash n{}", leader));
-  const sim::Timeline& run = crank.interpreter.timeline();
+  lang::Stepping stepping;
+  stepping.run("cluster 3 --seed 7\nuntil leader != none within 5s\nsettle\nput hello world1");
+  const std::uint32_t leader = leader_in(stepping);
+  stepping.run(text("as c1: put hello world2 --endpoints=n{} &", leader));
+  stepping.run("until leader.last > leader.commit within 1s");
+  stepping.run(text("crash n{}", leader));
+  const sim::Timeline& run = stepping.interpreter.timeline();
 
   const Answer answer = why(run, run.position());
 
@@ -253,11 +253,11 @@ TEST(Why, ALostWriteLeadsBackToTheCrash) {
   EXPECT_EQ(answer.what_if.front().words, text("What if n{} hadn't crashed?", leader));
 
   const std::size_t crashed = run.position();
-  crank.run(answer.what_if.front().line + "\nsettle");
-  EXPECT_EQ(crank.interpreter.timeline().branch(), 1U);
-  EXPECT_GT(crank.interpreter.timeline().position(), crashed);
-  crank.run("expect leader.value(\"hello\") == \"world2\"");
+  stepping.run(answer.what_if.front().line + "\nsettle");
+  EXPECT_EQ(stepping.interpreter.timeline().branch(), 1U);
+  EXPECT_GT(stepping.interpreter.timeline().position(), crashed);
+  stepping.run("expect leader.value(\"hello\") == \"world2\"");
 }
 
 }  // namespace
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

@@ -9,7 +9,7 @@
 #include "script/console/client_submission.h"
 #include "tools/fuzz/fuzzer.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 namespace {
 
 constexpr std::array kReleases{"v3.4", "v3.5", "v3.6"};
@@ -25,14 +25,14 @@ bool is_small(std::uint64_t seed) {
 }
 
 sim::WorldConfig wild_config(std::uint64_t seed) {
-  hunt::HuntOptions options;
+  fuzz::FuzzOptions options;
   options.members = seed % 4 == 0 ? 1 : seed % 4 == 1 ? 5 : 3;
   if (seed % 7 == 6) {
     options.preset = "v3.4.23";
   } else {
     options.release = kReleases[seed % 3];
   }
-  auto config = hunt::config_of(options, seed);
+  auto config = fuzz::config_of(options, seed);
   EXPECT_TRUE(config) << config.error().detail;
   if (is_small(seed)) config->settings.store.quota_bytes = 60'000;
   return *config;
@@ -60,7 +60,7 @@ sim::Action Wild::choose() {
   const std::uint64_t dice = pick(1000);
   if (dice < 950) return follow();
   if (dice < 985) return ask();
-  return hurt();
+  return inject_faults();
 }
 
 // Mostly what is due first, now and then something a little later.
@@ -69,7 +69,7 @@ sim::Action Wild::follow() {
   if (!next) return ask();
   if (pick(8) != 0) return *next;
   std::uint64_t skip = pick(4);
-  for (const auto& [key, on] : world_.agenda()) {
+  for (const auto& [key, on] : world_.event_queue()) {
     if (skip-- == 0) return sim::action_of(world_, key.subject);
   }
   return *next;
@@ -184,7 +184,7 @@ sim::Action Wild::change_members() {
 }
 
 // Whoever is down comes back soon, now and then as another release.
-sim::Action Wild::hurt() {
+sim::Action Wild::inject_faults() {
   const std::uint32_t no = some_member();
   const std::uint32_t other = no % world_.member_count() + 1;
   const std::uint64_t dice = pick(20);
@@ -198,7 +198,7 @@ sim::Action Wild::hurt() {
   if (dice < 7 && no != other) return line(text("cut n{}->n{}", no, other));
   if (dice < 14 && !world_.network().cuts().empty()) {
     const auto link = world_.network().cuts().begin()->first;
-    return sim::Mend{link.first, link.second};
+    return sim::HealLink{link.first, link.second};
   }
   return dice < 18 ? touch_a_message() : follow();
 }
@@ -227,4 +227,4 @@ void tell_wild_world(std::uint64_t seed, std::size_t steps, const Look& look) {
   }
 }
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

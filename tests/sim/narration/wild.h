@@ -11,7 +11,7 @@
 #include "sim/world.h"
 #include "tests/sim/narration/retell.h"
 
-namespace orrery::story::testing {
+namespace orrery::narration::testing {
 
 class Wild {
  public:
@@ -34,7 +34,7 @@ class Wild {
   sim::Action ask_about_users();
   sim::Action change_members();
   sim::Action watch();
-  sim::Action hurt();
+  sim::Action inject_faults();
   sim::Action touch_a_message();
   std::string as_user();
 
@@ -49,4 +49,4 @@ class Wild {
 // So many of its steps, from the beginning.
 void tell_wild_world(std::uint64_t seed, std::size_t steps, const Look& look);
 
-}  // namespace orrery::story::testing
+}  // namespace orrery::narration::testing

@@ -10,20 +10,20 @@
 #include "script/console/client_submission.h"
 #include "tools/fuzz/fuzzer.h"
 
-namespace orrery::hunt::testing {
+namespace orrery::fuzz::testing {
 
-inline Hunter hunted(const HuntOptions& options, std::uint64_t seed) {
+inline Fuzzer fuzzed(const FuzzOptions& options, std::uint64_t seed) {
   auto config = config_of(options, seed);
   EXPECT_TRUE(config) << config.error().detail;
-  Hunter hunter(*std::move(config), seed, options);
-  hunter.play(options.budget);
-  hunter.finish();
-  return hunter;
+  Fuzzer fuzzer(*std::move(config), seed, options);
+  fuzzer.play(options.budget);
+  fuzzer.finish();
+  return fuzzer;
 }
 
-inline HuntOptions with(const char* quirks, std::uint64_t budget) {
-  HuntOptions out;
-  out.quirks = quirks;
+inline FuzzOptions with(const char* bugs, std::uint64_t budget) {
+  FuzzOptions out;
+  out.bugs = bugs;
   out.budget = budget;
   return out;
 }
@@ -35,9 +35,9 @@ struct Act {
 };
 
 // A run in which this happens, until the claim breaks, but for so many steps more at most.
-inline Trial played(const sim::WorldConfig& config, const std::vector<Act>& acts,
-                    Claims claims = {}, std::uint64_t more = 2'000) {
-  Trial trial(config, std::move(claims));
+inline CheckedRun played(const sim::WorldConfig& config, const std::vector<Act>& acts,
+                         InvariantFilter invariants = {}, std::uint64_t more = 2'000) {
+  CheckedRun trial(config, std::move(invariants));
   const auto go_on = [&](std::uint64_t steps) {
     for (std::uint64_t i = 0; i < steps && !trial.found(); ++i) {
       trial.perform(*trial.world().next());
@@ -53,4 +53,4 @@ inline Trial played(const sim::WorldConfig& config, const std::vector<Act>& acts
   return trial;
 }
 
-}  // namespace orrery::hunt::testing
+}  // namespace orrery::fuzz::testing

@@ -4,10 +4,10 @@
 #include <set>
 #include <sstream>
 
-#include "tools/fuzz/focus.h"
 #include "tests/tools/fuzz/fuzz_fixture.h"
+#include "tools/fuzz/focus.h"
 
-namespace orrery::hunt {
+namespace orrery::fuzz {
 namespace {
 
 using namespace testing;
@@ -15,7 +15,7 @@ using namespace testing;
 using Words = std::set<std::string>;
 
 // "c2 lease grant 5 --endpoints=n1" is "lease grant", "crash n1 keep all" is "crash".
-std::string deed_of(const sim::Action& action) {
+std::string operation_of(const sim::Action& action) {
   std::istringstream in(sim::to_text(action));
   std::vector<std::string> words;
   for (std::string word; in >> word;) words.push_back(word);
@@ -25,26 +25,26 @@ std::string deed_of(const sim::Action& action) {
   return has_more ? words[1] + " " + words[2] : words[1];
 }
 
-Words deeds_with(const char* habits, std::uint64_t budget) {
-  HuntOptions options;
+Words operations_with(const char* features, std::uint64_t budget) {
+  FuzzOptions options;
   options.release = "v3.6";
   options.members = 3;
-  options.only = *parse_habits(habits);
+  options.only = *parse_features(features);
   options.budget = budget;
   Words out;
   for (const std::uint64_t seed : {1ULL, 2ULL}) {
-    const Hunter hunter = hunted(options, seed);
-    for (const sim::Action& action : hunter.trial().actions()) {
-      if (is_act(action)) out.insert(deed_of(action));
+    const Fuzzer fuzzer = fuzzed(options, seed);
+    for (const sim::Action& action : fuzzer.trial().actions()) {
+      if (is_act(action)) out.insert(operation_of(action));
     }
   }
   return out;
 }
 
-TEST(Habits, EachDoesWhatItsNameSays) {
+TEST(SwarmFeatures, EachDoesWhatItsNameSays) {
   struct Row {
-    const char* habit;
-    Words deeds;
+    const char* feature;
+    Words operations;
   };
   const std::vector<Row> rows{
       {"none", {"put", "del", "get", "txn", "monkey", "pause", "resume", "cancel"}},
@@ -61,33 +61,34 @@ TEST(Habits, EachDoesWhatItsNameSays) {
       {"members", {"member add", "member promote", "member update", "member remove", "join"}},
       {"leaders", {"move-leader"}},
       {"defrags", {"defrag"}}};
-  const Words always = deeds_with("none", 8'000);
+  const Words always = operations_with("none", 8'000);
   for (const Row& row : rows) {
-    const Words seen = deeds_with(row.habit, 8'000);
-    for (const std::string& deed : row.deeds) {
-      EXPECT_TRUE(seen.contains(deed)) << row.habit << " without " << deed;
-      EXPECT_EQ(always.contains(deed), row.habit == std::string("none") || deed == "resume")
-          << deed;
+    const Words seen = operations_with(row.feature, 8'000);
+    for (const std::string& operation : row.operations) {
+      EXPECT_TRUE(seen.contains(operation)) << row.feature << " without " << operation;
+      EXPECT_EQ(always.contains(operation),
+                row.feature == std::string("none") || operation == "resume")
+          << operation;
     }
   }
 }
 
-TEST(Habits, AClaimAloneBringsWhatItIsAbout) {
-  EXPECT_TRUE(needed_by("WatchUnique").has(Habit::Watches));
-  EXPECT_TRUE(needed_by("LeaseEnds").has(Habit::Leases));
-  EXPECT_TRUE(needed_by("MemberEq").has(Habit::Members));
-  EXPECT_TRUE(needed_by("Progress").has(Habit::Members));
-  EXPECT_TRUE(needed_by("AuthRevEq").has(Habit::Roles));
-  EXPECT_EQ(needed_by("CiCoupled"), Habits());
-  EXPECT_EQ(needed_by(""), Habits());
+TEST(SwarmFeatures, AInvariantAloneBringsWhatItIsAbout) {
+  EXPECT_TRUE(needed_by("WatchUnique").has(SwarmFeature::Watches));
+  EXPECT_TRUE(needed_by("LeaseEnds").has(SwarmFeature::Leases));
+  EXPECT_TRUE(needed_by("MemberEq").has(SwarmFeature::Members));
+  EXPECT_TRUE(needed_by("Progress").has(SwarmFeature::Members));
+  EXPECT_TRUE(needed_by("AuthRevEq").has(SwarmFeature::Roles));
+  EXPECT_EQ(needed_by("CiCoupled"), SwarmFeatures());
+  EXPECT_EQ(needed_by(""), SwarmFeatures());
 }
 
 // Half of all worlds have one, and within a few dozen seeds each has had its turn.
 TEST(Aims, TakeTurns) {
-  std::set<const Aim*> seen;
+  std::set<const FuzzFocus*> seen;
   std::size_t without = 0;
   for (std::uint64_t seed = 9; seed <= 68; ++seed) {
-    const Aim* const aim = aim_of(seed, "");
+    const FuzzFocus* const aim = aim_of(seed, "");
     if (aim == nullptr) ++without;
     if (aim != nullptr) seen.insert(aim);
   }
@@ -96,22 +97,22 @@ TEST(Aims, TakeTurns) {
   EXPECT_EQ(seen.size(), 10U);
 }
 
-TEST(Aims, OfASearchForOneClaimHaveWhatItIsAbout) {
+TEST(Aims, OfASearchForOneInvariantHaveWhatItIsAbout) {
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
-    const Aim* const lease = aim_of(seed, "LeaseEnds");
-    const Aim* const hashes = aim_of(seed, "HashesAgree");
-    EXPECT_TRUE(lease == nullptr || lease->habits.has(Habit::Leases)) << seed;
+    const FuzzFocus* const lease = aim_of(seed, "LeaseEnds");
+    const FuzzFocus* const hashes = aim_of(seed, "HashesAgree");
+    EXPECT_TRUE(lease == nullptr || lease->features.has(SwarmFeature::Leases)) << seed;
     EXPECT_TRUE(hashes == nullptr || hashes->members != 1) << seed;
   }
 }
 
 // A leader that stood still and ends a lease which its successor has renewed: of everything at once it took minutes.
 TEST(Aims, FindWhatNeedsTwoThingsAgainAndAgain) {
-  const auto finds = [](const char* quirk, const char* claim, std::uint64_t seeds) {
-    HuntOptions options = with(quirk, 20'000);
-    options.claims.alone = claim;
+  const auto finds = [](const char* bug, const char* invariant, std::uint64_t seeds) {
+    FuzzOptions options = with(bug, 20'000);
+    options.invariants.alone = invariant;
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-      if (hunted(options, seed).found()) return true;
+      if (fuzzed(options, seed).found()) return true;
     }
     return false;
   };
@@ -121,20 +122,20 @@ TEST(Aims, FindWhatNeedsTwoThingsAgainAndAgain) {
 
 // A defragmentation that is interrupted, keys that are deleted and compacted away, another defragmentation, a restart.
 TEST(Aims, FindWhatTakesFourThingsInTheirOrder) {
-  HuntOptions options = with("defrag_reuses_tmp_file", 20'000);
-  options.claims.alone = "HashesAgree";
-  EXPECT_TRUE(hunted(options, 83).found());
+  FuzzOptions options = with("defrag_reuses_tmp_file", 20'000);
+  options.invariants.alone = "HashesAgree";
+  EXPECT_TRUE(fuzzed(options, 83).found());
 }
 
 // Where members are compared there are several, whatever the seed.
-TEST(Habits, OneMemberAloneIsNotComparedWithItself) {
-  HuntOptions options;
+TEST(SwarmFeatures, OneMemberAloneIsNotComparedWithItself) {
+  FuzzOptions options;
   EXPECT_EQ(config_of(options, 2)->members, 1U);
-  options.claims.alone = "HashesAgree";
+  options.invariants.alone = "HashesAgree";
   EXPECT_EQ(config_of(options, 2)->members, 3U);
   options.members = 1;
   EXPECT_EQ(config_of(options, 2)->members, 1U);
 }
 
 }  // namespace
-}  // namespace orrery::hunt
+}  // namespace orrery::fuzz

@@ -22,42 +22,42 @@ sim::World world_of(const std::string& script, std::uint32_t members = 1) {
 }
 
 // As the world goes on by itself.
-void go_on(sim::World& world, const Company& company, int steps) {
-  ASSERT_TRUE(company.programs().settle(world));
+void go_on(sim::World& world, const NodeProcessPool& node_pool, int steps) {
+  ASSERT_TRUE(node_pool.programs().settle(world));
   for (int i = 0; i < steps; ++i) {
     const auto next = world.next();
     if (!next) return;
     ASSERT_TRUE(world.perform(*next));
-    ASSERT_TRUE(company.programs().settle(world));
+    ASSERT_TRUE(node_pool.programs().settle(world));
   }
 }
 
 class Companies : public ::testing::Test {
  protected:
   void SetUp() override {
-    if (!host::why_not_confined().empty()) GTEST_SKIP() << host::why_not_confined();
+    if (!platform::why_not_sandboxed().empty()) GTEST_SKIP() << platform::why_not_sandboxed();
   }
 };
 
 TEST_F(Companies, AnswerForAllMembers) {
   sim::World world =
       world_of(R"(while read -r e; do echo "[{\"set\": \"a\", \"ms\": 5}]"; done)", 3);
-  const Company company;
+  const NodeProcessPool node_pool;
 
-  go_on(world, company, 6);
+  go_on(world, node_pool, 6);
 
   EXPECT_EQ(world.awaited_program(), 0U);
   EXPECT_EQ(world.member(3).program()->told, 3U);
 }
 
-TEST_F(Companies, TellAProcessAllAnewWhereTheWorldWasTakenBack) {
+TEST_F(Companies, TellAProcessAllAgainWhereTheWorldWasTakenBack) {
   sim::World world = world_of(R"(while read -r e; do echo "[{\"set\": \"a\", \"ms\": 5}]"; done)");
-  const Company company;
-  go_on(world, company, 2);
+  const NodeProcessPool node_pool;
+  go_on(world, node_pool, 2);
   sim::World then = world;
-  go_on(world, company, 5);
+  go_on(world, node_pool, 5);
 
-  go_on(then, company, 5);
+  go_on(then, node_pool, 5);
 
   EXPECT_TRUE(then.member(1).up());
   EXPECT_EQ(then.digest(), world.digest());
@@ -66,12 +66,12 @@ TEST_F(Companies, TellAProcessAllAnewWhereTheWorldWasTakenBack) {
 TEST_F(Companies, NoticeAnAnswerThatChanges) {
   sim::World world = world_of(
       R"(n=0; while read -r e; do n=$((n+1)); echo "[{\"set\": \"a\", \"ms\": 5}, {\"note\": \"$n\"}]"; done)");
-  const Company company;
-  go_on(world, company, 2);
+  const NodeProcessPool node_pool;
+  go_on(world, node_pool, 2);
   sim::World then = world;
-  go_on(world, company, 1);
+  go_on(world, node_pool, 1);
 
-  go_on(then, company, 1);
+  go_on(then, node_pool, 1);
 
   EXPECT_EQ(then.member(1).panic_text(),
             "n1, event 1: first it said {\"note\":\"1\"}, now {\"note\":\"5\"}. Only a number has "
@@ -81,9 +81,9 @@ TEST_F(Companies, NoticeAnAnswerThatChanges) {
 
 TEST_F(Companies, SayHowAProgramEnded) {
   sim::World world = world_of("read -r e; echo oops >&2; exit 4");
-  const Company company;
+  const NodeProcessPool node_pool;
 
-  go_on(world, company, 1);
+  go_on(world, node_pool, 1);
 
   EXPECT_EQ(world.member(1).panic_text(), "n1 ended in event 1 (exit status 4): oops");
 }
@@ -94,7 +94,7 @@ TEST_F(Companies, SayThatThereIsNoSuchProgram) {
   config.program = "no-such-program-here node.py";
   sim::World world(config);
 
-  const auto done = Company().programs().settle(world);
+  const auto done = NodeProcessPool().programs().settle(world);
 
   ASSERT_FALSE(done);
   EXPECT_EQ(done.error().detail, "no-such-program-here: there is no such program");

@@ -98,9 +98,9 @@ Violations state_machine_safety(Members members) {
 
 Violations cluster_violations(Members members) {
   Violations out;
-  for (const auto claim :
+  for (const auto invariant :
        {election_safety, log_matching, leader_completeness, state_machine_safety}) {
-    const Violations more = claim(members);
+    const Violations more = invariant(members);
     out.insert(out.end(), more.begin(), more.end());
   }
   return out;

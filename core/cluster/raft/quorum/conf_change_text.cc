@@ -1,7 +1,7 @@
 // The spellings of configuration changes.
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "raft/quorum/conf_change.h"

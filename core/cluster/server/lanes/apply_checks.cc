@@ -9,7 +9,7 @@
 namespace orrery::server {
 
 // Whoever puts a key under a lease may end the lease's other keys with it.
-Result<void> may_write_all(const Running& run, const auth::AuthInfo& who, LeaseId id,
+Result<void> may_write_all(const VolatileState& run, const auth::AuthInfo& who, LeaseId id,
                            const Guards& guards) {
   for (const Blob& key : run.lessor.keys_of(id)) {
     const auto allowed = run.auth.may_write(who, key, {}, guards);
@@ -41,15 +41,15 @@ bool takes_space(const Context& context, const rpc::Request& request) {
   return cost_of(request, false) > 0;
 }
 
-Result<void> may_put(const Running& run, const auth::AuthInfo& who, const rpc::PutRequest& put,
-                     const Guards& guards) {
+Result<void> may_put(const VolatileState& run, const auth::AuthInfo& who,
+                     const rpc::PutRequest& put, const Guards& guards) {
   auto allowed = run.auth.may_write(who, put.key, {}, guards);
   if (allowed) allowed = may_write_all(run, who, put.lease, guards);
   if (allowed && put.prev_kv) allowed = run.auth.may_read(who, put.key, {}, guards);
   return allowed;
 }
 
-Result<void> may_delete(const Running& run, const auth::AuthInfo& who,
+Result<void> may_delete(const VolatileState& run, const auth::AuthInfo& who,
                         const rpc::DeleteRangeRequest& erase, const Guards& guards) {
   auto allowed = run.auth.may_write(who, erase.key, erase.range_end, guards);
   if (allowed && erase.prev_kv) {
@@ -58,8 +58,9 @@ Result<void> may_delete(const Running& run, const auth::AuthInfo& who,
   return allowed;
 }
 
-Result<void> may_put_in_txn(const Running& run, const Asking& asking, const auth::AuthInfo& who,
-                            const rpc::PutRequest& put, const Guards& guards) {
+Result<void> may_put_in_txn(const VolatileState& run, const Asking& asking,
+                            const auth::AuthInfo& who, const rpc::PutRequest& put,
+                            const Guards& guards) {
   auto allowed = run.auth.may_write(who, put.key, {}, guards);
   if (allowed && asking.follows(Rule::TxnPutsMayEndLease)) {
     allowed = may_write_all(run, who, put.lease, guards);
@@ -68,10 +69,10 @@ Result<void> may_put_in_txn(const Running& run, const Asking& asking, const auth
   return allowed && reads ? run.auth.may_read(who, put.key, {}, guards) : allowed;
 }
 
-Result<void> may_txn(const Running& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may_txn(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
                      const rpc::TxnRequest& txn, const Guards& guards);
 
-Result<void> may_op(const Running& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may_op(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
                     const rpc::RequestOp& op, const Guards& guards) {
   return visit(
       Overloaded{
@@ -90,7 +91,7 @@ Result<void> may_op(const Running& run, const Asking& asking, const auth::AuthIn
 }
 
 // Both branches must be allowed, whichever will be taken.
-Result<void> may_txn(const Running& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may_txn(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
                      const rpc::TxnRequest& txn, const Guards& guards) {
   for (const rpc::Compare& compare : txn.compare) {
     const auto allowed = run.auth.may_read(who, compare.key, compare.range_end, guards);
@@ -105,7 +106,7 @@ Result<void> may_txn(const Running& run, const Asking& asking, const auth::AuthI
   return {};
 }
 
-Result<void> may(const Running& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
                  const rpc::LeaseRequest& request, const Guards& guards) {
   if (const auto* revoke = get_if<rpc::LeaseRevokeRequest>(&request)) {
     const bool is_root =
@@ -117,7 +118,7 @@ Result<void> may(const Running& run, const Asking& asking, const auth::AuthInfo&
   return checks_grant ? run.auth.is_authenticated(who, guards) : Result<void>();
 }
 
-Result<void> may(const Running& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
                  const rpc::AuthRequest& request, const Guards& guards) {
   if (holds_alternative<rpc::InternalAuthenticateRequest>(request)) return {};
   const Version line = asking.release.line;
@@ -132,7 +133,7 @@ Result<void> may(const Running& run, const Asking& asking, const auth::AuthInfo&
   return asks_of_itself || asks_of_own ? Result<void>() : admin;
 }
 
-Result<void> may(const Running& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
                  const rpc::Request& request, const Guards& guards) {
   return visit(
       Overloaded{
@@ -147,7 +148,7 @@ Result<void> may(const Running& run, const Asking& asking, const auth::AuthInfo&
           },
           [&](const rpc::LeaseRequest& r) { return may(run, asking, who, r, guards); },
           [&](const rpc::AuthRequest& r) { return may(run, asking, who, r, guards); },
-          [](const auto& /*decided at the door*/) { return Result<void>(); },
+          [](const auto& /*decided at the api_server*/) { return Result<void>(); },
       },
       request);
 }
@@ -182,15 +183,15 @@ std::int64_t cost_of(const rpc::Request& request, bool counts_inner) {
 
 // etcd #11689: 3.2 ends a lease without looking at its keys; 3.3 looks, and nothing asks first which of the two the
 // other members are. An entry that the one carries out and the other refuses parts their stores.
-bool ends_unasked(const QuirkSet& quirks, const rpc::Request& request) {
+bool ends_unasked(const BugSet& bugs, const rpc::Request& request) {
   return lease_request<rpc::LeaseRevokeRequest>(request) != nullptr &&
-         quirks.has(Quirk::LeaseRevokeWithoutRootToken) && !quirks.has(Quirk::ApplyChecksLeasePerm);
+         bugs.has(Bug::LeaseRevokeWithoutRootToken) && !bugs.has(Bug::ApplyChecksLeasePerm);
 }
 
 }  // namespace
 
 Result<void> may_apply(const Context& context, const rpc::InternalRequest& request) {
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   const Guards& guards = context.step.guards();
   if (is_blocked_when_corrupt(request.request) &&
       !guards(!run.alarms.any(rpc::AlarmType::Corrupt), "no member is known to be corrupt")) {
@@ -200,7 +201,7 @@ Result<void> may_apply(const Context& context, const rpc::InternalRequest& reque
       !guards(!run.alarms.any(rpc::AlarmType::NoSpace), "no member is out of space")) {
     return fail(Errc::NoSpace);
   }
-  if (ends_unasked(context.member.plan().quirks, request.request)) return {};
+  if (ends_unasked(context.member.plan().bugs, request.request)) return {};
   const auth::AuthInfo who{.username = request.username, .revision = request.auth_revision};
   return may(run, asking_of(context), who, request.request, guards);
 }

@@ -20,7 +20,7 @@ const raftpb::Entry& entry_at_hand(const ApplyLane& lane) {
 }
 
 // From the next commit on the entry counts as done.
-void count_entry(Running& run, const raftpb::Entry& entry) {
+void count_entry(VolatileState& run, const raftpb::Entry& entry) {
   run.consistent = entry.index;
   run.consistent_term = entry.term;
 }
@@ -29,7 +29,7 @@ void count_entry(Running& run, const raftpb::Entry& entry) {
 // for nothing were forgotten, then still those that succeed without a transaction.
 bool is_forgotten(const Context& context, const raftpb::Entry& entry) {
   const bool carried_out = !entry.data.empty() && !context.run.apply.error;
-  return context.has(carried_out ? Quirk::CiNotMovedOnTxlessApply : Quirk::CiNotMovedOnFailedApply);
+  return context.has(carried_out ? Bug::CiNotMovedOnTxlessApply : Bug::CiNotMovedOnFailedApply);
 }
 
 // A threshold of a nanosecond means all: in a world most entries take no time at all.
@@ -40,7 +40,7 @@ bool leaves_trace(const Context& context, Nanos took) {
 
 // A line for each entry: the indexes beside it, and why it was refused.
 void trace(Context& context, const raftpb::Entry& entry) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const Nanos took = context.step.now() - lane.began.value();
   if (!leaves_trace(context, took)) return;
@@ -64,7 +64,7 @@ void trace(Context& context, const raftpb::Entry& entry) {
 
 // A request's next phase is TakeTx, unless it is refused: plan_request (apply_plan.cc) decides.
 void begin(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const raftpb::Entry entry = entry_at_hand(lane);
   lane.began = context.step.now();
@@ -84,7 +84,7 @@ void begin(Context& context) {
     run.applying = entry.index;
     run.applying_term = entry.term;
     // etcd #13766: whoever commits before the entry has taken the lock, commits its index without its changes.
-    if (context.has(Quirk::CiHookUsesApplyingEntry)) count_entry(run, entry);
+    if (context.has(Bug::CiHookUsesApplyingEntry)) count_entry(run, entry);
   }
   if (entry.type != raftpb::EntryType::Normal) {
     // Raft must know every configuration since its snapshot, also those the store has seen.
@@ -109,7 +109,7 @@ void take_tx(Context& context) {
 }
 
 void schedule_compaction(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const auto& request = get<rpc::CompactionRequest>(lane.request.request);
   const auto job =
@@ -141,7 +141,7 @@ void move_lease(Context& context, const mvccpb::KeyValue& kv) {
 }
 
 void revoke_next(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   if (!lane.keys.empty()) {
     const Blob key = lane.keys.front();
@@ -165,7 +165,7 @@ void end_half_done(Context& context) {
 }
 
 void change(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   if (lane.schedules_compaction) return schedule_compaction(context);
   if (lane.work == ApplyLane::Work::Revocation) return revoke_next(context);
@@ -177,7 +177,7 @@ void change(Context& context) {
   // One operation: for a put, its row and its place in the key index (mvcc/store_txn.cc: step_put).
   const auto done = run.store.step(run.backend, lane.txn, context.step.guards());
   if (!done) {
-    if (context.has(Quirk::TxnEndBeforePanic)) end_half_done(context);
+    if (context.has(Bug::TxnEndBeforePanic)) end_half_done(context);
     context.step.panic(done.error().detail);
   }
   if (done->change) {
@@ -191,7 +191,7 @@ void change(Context& context) {
 void end(Context& context);
 
 void notify(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   acquire_watch_mutex(context, LaneKind::Apply);
   const std::vector<mvccpb::Event> events = mvcc::events_of(lane.txn.txn);
@@ -202,7 +202,7 @@ void notify(Context& context) {
 }
 
 void send_watch(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const watch::Sent sent = run.watches.send_one(lane.notify, context.step.guards());
   touch_stream_of(context, sent.who.stream);
@@ -222,12 +222,12 @@ void save_index_with_it(Context& context, bool changes_keys) {
       !context.run.apply.error;
   // etcd #11651: users, roles and the auth revision reach the file, and the index of their entry does not: a restart
   // goes through that entry once more.
-  const bool forgets = context.has(Quirk::AuthOpsSkipCiSave);
+  const bool forgets = context.has(Bug::AuthOpsSkipCiSave);
   if (changes_keys || (changes_auth && !forgets)) save_consistent_index(context);
 }
 
 void finish_transaction(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   if (lane.work == ApplyLane::Work::Operations) {
     lane.response = run.store.finish(lane.txn).response;
@@ -242,7 +242,7 @@ void finish_transaction(Context& context) {
 }
 
 void end(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const bool wrote = lane.work != ApplyLane::Work::Whole && !lane.schedules_compaction;
   save_index_with_it(context, wrote && !lane.txn.txn.changes.empty());
@@ -275,7 +275,7 @@ void next_entry(Context& context) {
 }
 
 void applied(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const raftpb::Entry& entry = entry_at_hand(lane);
   run.applied = entry.index;
@@ -334,7 +334,7 @@ std::string_view to_text(ApplyLane::Phase phase) {
   return "";
 }
 
-Readiness apply_readiness(const Look& look) {
+Readiness apply_readiness(const ConstContext& look) {
   const ApplyLane& lane = look.run.apply;
   if (const auto around = readiness_around(look)) return *around;
   const bool begins = lane.phase == ApplyPhase::Begin;

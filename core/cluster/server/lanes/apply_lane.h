@@ -14,18 +14,18 @@
 #include <vector>
 
 #include "auth/tokens.h"
-#include "base/containers/sequence.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/sequence.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "mvcc/store.h"
 #include "proto/raftpb.h"
 #include "proto/rpc/rpc.h"
 #include "server/cluster_plan.h"
+#include "server/effects.h"
 #include "server/lane.h"
 #include "server/lanes/commit_frame.h"
 #include "server/lanes/snapshot_install.h"
-#include "server/effects.h"
 #include "watch/notify_rounds.h"
 
 namespace orrery::server {
@@ -125,12 +125,12 @@ struct ApplyLane {
 };
 std::string_view to_text(ApplyLane::Phase phase);
 
-Readiness apply_readiness(const Look& look);
+Readiness apply_readiness(const ConstContext& look);
 void run_apply(Context& context);
 
 // -- apply_snapshot.cc
 // The readiness of a phase between two jobs or around the entries of one; nothing = inside an entry.
-std::optional<Readiness> readiness_around(const Look& look);
+std::optional<Readiness> readiness_around(const ConstContext& look);
 // Runs such a phase. False = it is one of an entry's.
 bool run_around(Context& context);
 void end_job(Context& context);
@@ -140,7 +140,7 @@ void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new
 void plan_request(Context& context, const rpc::InternalRequest& request);
 void refuse(ApplyLane& lane, Error error);
 // etcd #19557: 3.5 takes the log's word for who is a learner, so that rows which say otherwise do no harm before 3.6.
-bool trusts_log(const Step& step, const ClusterPlan& plan);
+bool trusts_log(const Effects& step, const ClusterPlan& plan);
 // Does a member of this release lose it with an update of its URLs that somebody learns? (etcd #21694)
 bool forgets_learners(const Context& context);
 // At the first entry of a leader's term: from here on it counts the leases' time.

@@ -23,13 +23,13 @@ raftpb::ConfChangeV2 as_v2(const raftpb::ConfChange& change) {
 
 // etcd #19557: a member that has a row gets no other, so that a learner's promotion is written nowhere.
 bool keeps_old_row(const Context& context, const raftpb::ConfChange& change) {
-  return context.has(Quirk::MemberUpdateNotOverwritten) &&
+  return context.has(Bug::MemberUpdateNotOverwritten) &&
          change.type != raftpb::ConfChangeType::RemoveNode &&
          context.run.membership.find(change.node_id) != nullptr;
 }
 
 void write_members(Context& context, const raftpb::ConfChange& change) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const bool keeps_row = keeps_old_row(context, change);
   take_batch_tx_inside_apply(context);
   run.membership.apply(change, forgets_learners(context));
@@ -43,17 +43,17 @@ void write_members(Context& context, const raftpb::ConfChange& change) {
 // A change of the cluster's members: decided anew here, for others may have come before it, and by the log alone,
 // so that a replay decides alike. One that is refused still goes to raft, with no member in it.
 raftpb::ConfChangeV2 apply_to_members(Context& context, raftpb::ConfChange change, bool is_new) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   // Who is there from the beginning stands in the rows already; but not in those of a member that joins a cluster
   // whose log still begins with it.
   const bool is_unknown = context.settings().members.others_outside && is_new &&
                           run.membership.find(change.node_id) == nullptr;
-  const bool of_birth = change.id == 0 && !is_unknown;
+  const bool of_bootstrap = change.id == 0 && !is_unknown;
   // A directory from elsewhere may have had founders that the plan does not know.
-  if (of_birth && run.logged.find(change.node_id) != nullptr) return as_v2(change);
+  if (of_bootstrap && run.logged.find(change.node_id) != nullptr) return as_v2(change);
   const auto valid =
       run.logged.validate(change, context.settings().members.max_learners, context.step.guards());
-  if (of_birth) {
+  if (of_bootstrap) {
     if (valid) run.logged.apply(change, forgets_learners(context));
     return as_v2(change);
   }
@@ -82,12 +82,12 @@ raftpb::ConfChangeV2 apply_to_members(Context& context, raftpb::ConfChange chang
 // 3.4 has always done so.
 bool forgets_learners(const Context& context) {
   return context.member.plan().version == Version::V3_4 ||
-         context.has(Quirk::MemberUpdateClearsLearner);
+         context.has(Bug::MemberUpdateClearsLearner);
 }
 
-bool trusts_log(const Step& step, const ClusterPlan& plan) {
+bool trusts_log(const Effects& step, const ClusterPlan& plan) {
   const bool looks =
-      step.settings().later.believes_log || plan.quirks.has(Quirk::MemberUpdateNotOverwritten);
+      step.settings().later.believes_log || plan.bugs.has(Bug::MemberUpdateNotOverwritten);
   return plan.version < Version::V3_6 && looks;
 }
 
@@ -97,7 +97,7 @@ void refuse(ApplyLane& lane, Error error) {
 }
 
 void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   raftpb::ConfChangeV2 change;
   if (entry.type == raftpb::EntryType::ConfChange) {
     const auto one = raftpb::decode<raftpb::ConfChange>(entry.data);
@@ -146,7 +146,7 @@ void strip_ranges(rpc::TxnRequest& txn) {
 }
 
 void plan_operations(Context& context, const rpc::Request& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const auto lease_known = [&](LeaseId id) { return run.lessor.find(id) != nullptr; };
   auto plan = run.store.plan(run.backend, request, lease_known, context.step.guards());
   if (!plan) {
@@ -170,7 +170,7 @@ std::vector<Blob> shuffled(const Context& context, std::vector<Blob> keys) {
 
 // The lease's keys go in one transaction, in their order, so that every member writes the same rows.
 void plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   if (!context.step.guards()(run.lessor.find(request.id) != nullptr, "the lease is there",
                              {{"lease", request.id}})) {
@@ -179,7 +179,7 @@ void plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
   lane.work = ApplyLane::Work::Revocation;
   lane.keys = {};
   std::vector<Blob> keys = run.lessor.keys_of(request.id);
-  if (context.has(Quirk::LeaseRevokeUnsorted)) keys = shuffled(context, std::move(keys));
+  if (context.has(Bug::LeaseRevokeUnsorted)) keys = shuffled(context, std::move(keys));
   for (const Blob& key : keys) lane.keys.push_back(key);
   lane.txn = {};
   lane.txn.txn = run.store.begin_write();
@@ -196,7 +196,7 @@ void plan_service(Context& context, const rpc::InternalRequest& request) {
       auth != nullptr && holds_alternative<rpc::InternalAuthenticateRequest>(*auth);
   // A list of alarms counts by its lock, which etcd 3.5 does not take for it.
   const bool takes_no_lock =
-      context.has(Quirk::CiNotMovedOnTxlessApply) && lists_alarms(request.request);
+      context.has(Bug::CiNotMovedOnTxlessApply) && lists_alarms(request.request);
   if (makes_token || takes_no_lock || only_reads(request.request)) {
     apply_service(context, request);  // and takes no transaction
     return;
@@ -206,7 +206,7 @@ void plan_service(Context& context, const rpc::InternalRequest& request) {
 }
 
 void plan_checked(Context& context, const rpc::InternalRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const auto allowed = may_apply(context, request);
   if (!allowed) return refuse(lane, allowed.error());
@@ -228,7 +228,7 @@ void plan_request(Context& context, const rpc::InternalRequest& request) {
   context.run.apply.request_id = request.id;
   if (only_reads(request.request) && !is_awaited) return;
   const bool is_txn = holds_alternative<rpc::TxnRequest>(request.request);
-  if (!is_txn || is_awaited || !context.has(Quirk::TxnStripRangesOnNonproposer)) {
+  if (!is_txn || is_awaited || !context.has(Bug::TxnStripRangesOnNonproposer)) {
     return plan_checked(context, request);
   }
   // etcd #18667: where nobody waits for the answer its reads are left out, and with them the reasons to refuse it.
@@ -239,7 +239,7 @@ void plan_request(Context& context, const rpc::InternalRequest& request) {
 
 // The first entry of a leader's term: from here on it counts the leases' time.
 void promote_lessor(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   if (!context.step.guards()(is_leader(run), "this member leads")) return;
   run.lessor.promote(context.step.now(), context.settings().raft.election_timeout());
 }

@@ -17,7 +17,7 @@ Outcome done(const Done& result) {
 }
 
 Outcome apply(Context& context, const rpc::LeaseGrantRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const auto allowed = run.lessor.may_grant(request.id, request.ttl, context.step.guards());
   if (!allowed) return fail(allowed.error());
   rpc::LeaseGrantResponse out;
@@ -27,7 +27,7 @@ Outcome apply(Context& context, const rpc::LeaseGrantRequest& request) {
 }
 
 Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   // Worlds that name no patch end at the first lease that is gone, and leave out the others.
   const bool goes_on = context.member.plan().patch.has_value();
   // What is left of a lease outlives restarts once all members are of 3.6.
@@ -57,7 +57,7 @@ Result<std::string> hash_of(Context& context, const std::string& hashed,
 }
 
 Outcome apply_auth(Context& context, const rpc::AuthUserAddRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const bool bare = request.options && request.options->no_password;
   const auto hash =
       bare ? Result<std::string>("") : hash_of(context, request.hashed_password, request.password);
@@ -66,7 +66,7 @@ Outcome apply_auth(Context& context, const rpc::AuthUserAddRequest& request) {
 }
 
 Outcome apply_auth(Context& context, const rpc::AuthUserChangePasswordRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const auto hash = hash_of(context, request.hashed_password, request.password);
   if (!hash) return fail(hash.error());
   return done<rpc::AuthUserChangePasswordResponse>(
@@ -74,7 +74,7 @@ Outcome apply_auth(Context& context, const rpc::AuthUserChangePasswordRequest& r
 }
 
 Outcome apply_auth(Context& context, const rpc::InternalAuthenticateRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   auto token = run.auth.assign_token(request.name, request.simple_token, run.applying.value(),
                                      context.step.now());
   if (!token) return fail(token.error());
@@ -143,7 +143,7 @@ Outcome apply(Context& context, const rpc::AuthRequest& request) {
 }
 
 Outcome apply(Context& context, const rpc::AlarmRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   rpc::AlarmResponse out;
   if (context.member.plan().version != Version::V3_4) out.header = rpc::ResponseHeader{};
   switch (request.action) {
@@ -169,14 +169,14 @@ Outcome apply(Context& context, const rpc::ClusterMemberAttrSetRequest& request)
 }
 
 Outcome apply(Context& context, const rpc::ClusterVersionSetRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   run.membership.set_version(request.version);
   run.backend.put(backend::Bucket::Cluster, kClusterVersionKey, Blob(request.version));
   return rpc::Response(rpc::ClusterResponse(rpc::ClusterChangeResponse{}));
 }
 
 Outcome apply(Context& context, const rpc::DowngradeInfoSetRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   run.membership.set_downgrade({.enabled = request.enabled, .target_version = request.version});
   run.backend.put(backend::Bucket::Cluster, kDowngradeKey,
                   Blob(to_json(run.membership.downgrade())));

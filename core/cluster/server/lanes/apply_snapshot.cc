@@ -74,7 +74,7 @@ void merge(Context& context) {
   context.run.apply.phase = ApplyPhase::Begin;
 }
 
-Readiness commit_ahead_readiness(const Look& look) {
+Readiness commit_ahead_readiness(const ConstContext& look) {
   if (look.run.apply.commit) return readiness(look, *look.run.apply.commit);
   return ready_if(batch_tx_is_free(look));
 }
@@ -82,7 +82,7 @@ Readiness commit_ahead_readiness(const Look& look) {
 }  // namespace
 
 void end_job(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   lane.jobs_done = lane.jobs.front()->no;
   lane.jobs.drop_front(1);
@@ -96,7 +96,7 @@ void end_job(Context& context) {
 }
 
 // Between two jobs, or around the entries of one; nothing = inside an entry.
-std::optional<Readiness> readiness_around(const Look& look) {
+std::optional<Readiness> readiness_around(const ConstContext& look) {
   const ApplyLane& lane = look.run.apply;
   const raft::Storage& storage = look.run.raft.storage();
   switch (lane.phase) {

@@ -27,7 +27,7 @@ inline Asking asking_of(const Context& context) {
 }
 
 // May the caller write all keys of the lease? Errors: as auth::AuthStore::may_write.
-Result<void> may_write_all(const Running& run, const auth::AuthInfo& who, LeaseId id,
+Result<void> may_write_all(const VolatileState& run, const auth::AuthInfo& who, LeaseId id,
                            const Guards& guards);
 
 }  // namespace orrery::server

@@ -24,7 +24,7 @@ Result<void> may_read_keys(const Context& context, const HandlerLane& handler, L
 
 Result<void> may_call(const Context& context, const HandlerLane& handler,
                       const rpc::LeaseRequest& request) {
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   const Guards& guards = context.step.guards();
   const Asking asking = asking_of(context);
   const auto* ttl = get_if<rpc::LeaseTimeToLiveRequest>(&request);
@@ -90,7 +90,7 @@ Result<void> may_call(const Context& context, const HandlerLane& handler) {
 
 // Whoever renews a lease may write its keys: a rule of late patches.
 Result<void> may_renew(const Context& context, const HandlerLane& handler) {
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   const Guards& guards = context.step.guards();
   const Asking asking = asking_of(context);
   const bool is_guarded =
@@ -135,7 +135,7 @@ Result<void> identify(Context& context, HandlerLane& handler) {
   if (ends_expired_lease(handler)) {
     // etcd #11689: before 3.2.31 nobody's name stands under it. Members that look at the lease's keys when they apply
     // it refuse.
-    if (context.has(Quirk::LeaseRevokeWithoutRootToken)) return {};
+    if (context.has(Bug::LeaseRevokeWithoutRootToken)) return {};
     // Later a token of root's does, which a provider that is off does not know (etcd #13172).
     if (auth.provider_is_off()) return fail(Errc::InvalidAuthToken);
   }

@@ -1,7 +1,7 @@
 #include "server/lanes/commit_frame.h"
 
-#include "base/big_endian.h"
 #include "base/assert.h"
+#include "base/big_endian.h"
 #include "base/text.h"
 #include "datadir/member_identity.h"
 #include "server/context.h"
@@ -14,7 +14,7 @@ using CommitPhase = CommitFrame::Phase;
 // from: etcd server/etcdserver/version/monitor.go (UpdateStorageVersionIfNeeded)
 void store_version(Context& context) {
   constexpr std::string_view kKey = "storageVersion";
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const std::string& version = run.membership.version();
   const bool is_new = context.member.plan().version >= Version::V3_6;
   if (!context.settings().later.stock_details || !is_new || version.empty()) return;
@@ -31,7 +31,7 @@ void store_version(Context& context) {
 // From 3.5 on: consistent index and data reach the file in one transaction, never one without the other. 3.4 has no
 // hook: there the index is part of the transactions that write keys or auth data (save_consistent_index).
 void pre_commit_hook(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const bool has_hook = context.member.plan().version != Version::V3_4;
   if (has_hook && run.consistent > run.consistent_in_tx) {
     save_consistent_index(context);
@@ -57,7 +57,7 @@ void write_pages(Context& context, const CommitFrame& frame) {
 }  // namespace
 
 void save_consistent_index(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   run.backend.put(backend::Bucket::Meta, "consistent_index",
                   Blob(big_endian(run.consistent.value())));
   run.consistent_in_tx = run.consistent;
@@ -81,7 +81,7 @@ std::string_view to_text(CommitFrame::Phase phase) {
   return "";
 }
 
-Readiness readiness(const Look& /*look*/, const CommitFrame& frame) {
+Readiness readiness(const ConstContext& /*look*/, const CommitFrame& frame) {
   const bool syncing =
       frame.phase == CommitPhase::SyncPages || frame.phase == CommitPhase::SyncMeta;
   return syncing ? ready_at(frame.due) : kReady;

@@ -34,7 +34,7 @@ struct CommitFrame {
 };
 std::string_view to_text(CommitFrame::Phase phase);
 
-Readiness readiness(const Look& look, const CommitFrame& frame);
+Readiness readiness(const ConstContext& look, const CommitFrame& frame);
 // One phase of the commit. True = done; the caller releases the batch tx lock.
 bool run_frame(Context& context, CommitFrame& frame);
 // The same for a lane that has no more use for the lock: when it is done, the frame is gone and the lock is free.

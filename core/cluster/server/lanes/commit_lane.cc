@@ -5,7 +5,7 @@
 
 namespace orrery::server {
 
-Readiness commit_readiness(const Look& look) {
+Readiness commit_readiness(const ConstContext& look) {
   const CommitLane& lane = look.run.commit;
   if (lane.commit) return readiness(look, *lane.commit);
   // etcd's ticker does nothing when nothing is pending; such a tick is no action.

@@ -19,7 +19,7 @@ struct CommitLane {
   friend bool operator==(const CommitLane&, const CommitLane&) = default;
 };
 
-Readiness commit_readiness(const Look& look);
+Readiness commit_readiness(const ConstContext& look);
 void run_commit(Context& context);
 
 }  // namespace orrery::server

@@ -34,7 +34,7 @@ backend::Backend new_file(Context& context) {
 void begin_copy(Context& context, DefragFrame& frame) {
   // etcd #11613: what a defragmentation that was interrupted had copied is taken for the new file, rows and all.
   const bool reuses =
-      context.has(Quirk::DefragReusesTmpFile) && context.member.disk().exists(kNewFilePath);
+      context.has(Bug::DefragReusesTmpFile) && context.member.disk().exists(kNewFilePath);
   auto work = backend::Defrag::begin(
       context.run.backend,
       reuses ? open_backend(context.step, context.member.disk(), kNewFilePath) : new_file(context));
@@ -60,7 +60,7 @@ void commit(Context& context, DefragFrame& frame) {
   if (!frame.commit) {
     frame.commit = CommitFrame{};
     // etcd #14685: the keys reach the file, the consistent index of their entries does not.
-    if (context.has(Quirk::DefragCommitSkipsHook)) return plan_commit(context, *frame.commit);
+    if (context.has(Bug::DefragCommitSkipsHook)) return plan_commit(context, *frame.commit);
   }
   if (!run_frame(context, *frame.commit)) return;
   frame.commit.reset();
@@ -88,7 +88,7 @@ std::string_view to_text(DefragFrame::Phase phase) {
   return "";
 }
 
-Readiness readiness(const Look& look, const DefragFrame& frame) {
+Readiness readiness(const ConstContext& look, const DefragFrame& frame) {
   switch (frame.phase) {
     case DefragPhase::Lock: return ready_if(batch_tx_is_free(look));
     case DefragPhase::Commit: return frame.commit ? readiness(look, *frame.commit) : kReady;

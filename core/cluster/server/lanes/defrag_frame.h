@@ -32,7 +32,7 @@ struct DefragFrame {
 };
 std::string_view to_text(DefragFrame::Phase phase);
 
-Readiness readiness(const Look& look, const DefragFrame& frame);
+Readiness readiness(const ConstContext& look, const DefragFrame& frame);
 // One phase. True = done, the lock is free again.
 bool run_frame(Context& context, DefragFrame& frame);
 

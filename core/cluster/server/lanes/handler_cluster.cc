@@ -34,7 +34,7 @@ void propose(HandlerLane& handler, ConfChangeType type, const rpc::Member& membe
 // break; what they know is who has never started.
 bool is_connected(const Context& context, const rpc::Member& member) {
   if (member.id == context.member.id()) return true;
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   const bool is_told = context.settings().members.others_outside;
   if (!is_told && !is_leader(run)) return !member.name.empty();
   const Nanos since = context.step.now() - seconds(5).value();
@@ -132,7 +132,7 @@ void update(Context& context, HandlerLane& handler, const rpc::MemberUpdateReque
 
 // Only the leader knows how far a learner has come.
 void promote(Context& context, HandlerLane& handler, const rpc::MemberPromoteRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   if (!is_leader(run)) {
     // Asked without a name, the leader refuses; the follower tries again until the time is over.
     const bool is_refused = run.auth.enabled() && !context.follows(Rule::FollowersPassTokens);
@@ -174,7 +174,7 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler,
 }
 
 void move_leader(Context& context, HandlerLane& handler, const rpc::MoveLeaderRequest& request) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   if (!context.step.guards()(is_leader(run), "this member leads")) {
     return refuse(handler, Errc::NotLeader);
   }
@@ -190,7 +190,7 @@ void move_leader(Context& context, HandlerLane& handler, const rpc::MoveLeaderRe
 }
 
 rpc::StatusResponse status(const Context& context) {
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   rpc::StatusResponse out;
   out.header = header(context, run.store.current_revision());
   out.version = release_of(context.member.plan().release());
@@ -221,7 +221,7 @@ rpc::StatusResponse status(const Context& context) {
 }
 
 Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revision) {
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   const bool is_old = context.member.plan().version == Version::V3_4;
   if (!context.step.guards()(!is_old || revision <= 0 || revision > run.store.compact_revision(),
                              "3.4 stores no hash of a compaction", {{"asked", revision}})) {

@@ -90,7 +90,7 @@ Result<void> propose_request(Context& context, HandlerLane& handler) {
 }
 
 void propose(Context& context, std::uint64_t no, HandlerLane& handler) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   if (context.step.now() >= handler.deadline) {
     return refuse(handler, why_timed_out(context, handler));
   }
@@ -131,7 +131,7 @@ Result<void> may_serve(const Context& context, const HandlerLane& handler) {
 }
 
 void serve(Context& context, HandlerLane& handler) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   if (!is_kv(handler.request)) return serve_service(context, handler);
   const auto allowed = may_serve(context, handler);
   if (!allowed) return refuse(handler, allowed.error());
@@ -185,7 +185,7 @@ void answer(Context& context, std::uint64_t no, const HandlerLane& handler) {
 // -- what a phase waits for
 
 // A token is known once the entry that told of it is applied.
-bool token_can_be_known(const Look& look, const HandlerLane& handler) {
+bool token_can_be_known(const ConstContext& look, const HandlerLane& handler) {
   if (handler.token.empty() || !look.run.auth.enabled() || look.run.auth.rules().jwt) return true;
   const auto index = auth::token_index(handler.token);
   return look.guards(!index || Index(*index) <= look.run.applied,
@@ -193,7 +193,7 @@ bool token_can_be_known(const Look& look, const HandlerLane& handler) {
                      {{"entry", index.value_or(0)}, {"applied", look.run.applied}});
 }
 
-Readiness wait_revoked(const Look& look, const HandlerLane& handler) {
+Readiness wait_revoked(const ConstContext& look, const HandlerLane& handler) {
   const auto& request = get<rpc::LeaseKeepAliveRequest>(get<rpc::LeaseRequest>(handler.request));
   const bool ending = look.run.lessor.is_primary() && look.run.lessor.find(request.id) != nullptr;
   return look.guards(!ending, "the expired lease is revoked, or another member is the primary",
@@ -279,7 +279,7 @@ void wake_handler(Context& context, std::uint64_t request_id, const std::optiona
   context.run.waiters.erase(request_id);
 }
 
-Readiness handler_readiness(const Look& look, const HandlerLane& handler) {
+Readiness handler_readiness(const ConstContext& look, const HandlerLane& handler) {
   switch (handler.phase) {
     case HandlerPhase::Propose:
       // raft.node takes proposals only while it knows a leader.

@@ -108,7 +108,7 @@ struct HandlerLane {
 };
 std::string_view to_text(HandlerLane::Phase phase);
 
-Readiness handler_readiness(const Look& look, const HandlerLane& handler);
+Readiness handler_readiness(const ConstContext& look, const HandlerLane& handler);
 void run_handler(Context& context, std::uint64_t no);
 // The call ends so: its next phase is Answer.
 void answer(HandlerLane& handler, rpc::Response response);
@@ -138,7 +138,7 @@ void check_password(Context& context, HandlerLane& handler);
 void confirm_token(Context& context, HandlerLane& handler);
 void renew(Context& context, std::uint64_t no, HandlerLane& handler);
 // A renewal waits for the lease's grant to be applied, if that is committed.
-bool is_grant_under_way(const Look& look, const HandlerLane& handler);
+bool is_grant_under_way(const ConstContext& look, const HandlerLane& handler);
 // Renewals that wait for the end of a lease are looked at again.
 void touch_renewals(Context& context);
 void refresh(Context& context, HandlerLane& handler);
@@ -155,12 +155,12 @@ void wait_leader(Context& context, HandlerLane& handler);
 
 // -- handler_timeouts.cc
 // The connection to the peer has carried since before `start`.
-bool active_before(const Running& run, NodeId id, Nanos start);
+bool active_before(const VolatileState& run, NodeId id, Nanos start);
 // Why a proposal's time is over, as far as the member can tell.
 Errc why_timed_out(const Context& context, const HandlerLane& handler);
 
 // -- handler_snapshot.cc
-Readiness snapshot_commit_readiness(const Look& look, const HandlerLane& handler);
+Readiness snapshot_commit_readiness(const ConstContext& look, const HandlerLane& handler);
 void snapshot_commit(Context& context, std::uint64_t no, HandlerLane& handler);
 void snapshot_send(Context& context, HandlerLane& handler);
 

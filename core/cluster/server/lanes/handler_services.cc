@@ -85,7 +85,7 @@ rpc::LeaseKeepAliveResponse& response_of(HandlerLane& renewal) {
 
 // etcd #20590: what is renewed is the lease as it was found first, also when it has ended since.
 std::int64_t granted_ttl_kept(const Context& context, LeaseId id) {
-  return context.has(Quirk::LeaseRenewNoRecheck) ? context.run.lessor.find(id)->ttl : 0;
+  return context.has(Bug::LeaseRenewNoRecheck) ? context.run.lessor.find(id)->ttl : 0;
 }
 
 // A renewal's header is older than the renewal: its revision cannot be one after the lease's end.
@@ -136,7 +136,8 @@ bool grants(const raftpb::Entry& entry, LeaseId id) {
 
 void begin_renewal(Context& context, std::uint64_t no, HandlerLane& handler) {
   handler.phase = HandlerPhase::Renew;
-  const bool waits = is_grant_under_way(Look(context.member, context.step.guards()), handler);
+  const bool waits =
+      is_grant_under_way(ConstContext(context.member, context.step.guards()), handler);
   if (waits) context.run.waiting_tokens.push_back(no);
 }
 
@@ -213,11 +214,11 @@ void confirm_token(Context& context, HandlerLane& handler) {
 }
 
 // etcd #13690: a client that was told of its lease by a follower is told by a leader that is behind that there is none.
-bool is_grant_under_way(const Look& look, const HandlerLane& handler) {
-  const Running& run = look.run;
+bool is_grant_under_way(const ConstContext& look, const HandlerLane& handler) {
+  const VolatileState& run = look.run;
   const LeaseId id = renewed(handler);
   if (!run.lessor.is_primary() || run.lessor.find(id) != nullptr) return false;
-  if (look.member.plan().quirks.has(Quirk::LeaseRenewBeforeApplied)) return false;
+  if (look.member.plan().bugs.has(Bug::LeaseRenewBeforeApplied)) return false;
   const raft::Log& log = run.raft.log();
   const Index from = std::max(run.applied + 1, log.first_index());
   for (Index at = from; at <= log.committed(); ++at) {
@@ -231,9 +232,9 @@ namespace {
 // It believes to lead, and raft has heard of another leader.
 // differs: etcd asks the others, but only if the member has stood still.
 bool was_replaced(const Context& context) {
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   return context.settings().later.confirms_renewals && is_leader(run) && !run.raft.is_leader() &&
-         !context.has(Quirk::RevokeWithoutLeadershipCheck);
+         !context.has(Bug::RevokeWithoutLeadershipCheck);
 }
 
 }  // namespace

@@ -33,7 +33,7 @@ rpc::SnapshotResponse message(const Context& context) {
 
 }  // namespace
 
-Readiness snapshot_commit_readiness(const Look& look, const HandlerLane& handler) {
+Readiness snapshot_commit_readiness(const ConstContext& look, const HandlerLane& handler) {
   if (handler.snapshot) return readiness(look, *handler.snapshot->commit);
   return ready_if(batch_tx_is_free(look));
 }

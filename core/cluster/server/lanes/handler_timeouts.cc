@@ -6,7 +6,7 @@ namespace orrery::server {
 namespace {
 
 bool quorum_active_before(const Context& context, Nanos start) {
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   std::size_t active = 0;
   for (const auto& [id, member] : run.membership.members()) {
     active += id == context.member.id() || active_before(run, id, start) ? 1U : 0U;
@@ -16,13 +16,13 @@ bool quorum_active_before(const Context& context, Nanos start) {
 
 }  // namespace
 
-bool active_before(const Running& run, NodeId id, Nanos start) {
+bool active_before(const VolatileState& run, NodeId id, Nanos start) {
   const Nanos* since = run.active_since.find(id);
   return since != nullptr && *since < start;
 }
 
 Errc why_timed_out(const Context& context, const HandlerLane& handler) {
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   const Settings& settings = context.settings();
   const Guards& guards = context.step.guards();
   const Nanos start = handler.deadline - settings.calls.request_timeout.value();

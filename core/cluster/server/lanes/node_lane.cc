@@ -32,7 +32,7 @@ raft::Io raft_io(Context& context) {
 
 // Raft itself has gone on; the server learns of it when the raft lane takes the next Ready (see_leadership).
 void after_raft(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   NodeLane& node = run.node;
   if (context.step.noting() && (node.role != run.raft.role() || node.term != run.raft.term())) {
     context.step.note(text("n{}@{} is {}", context.member.no(), run.raft.term().value(),
@@ -46,7 +46,7 @@ void after_raft(Context& context) {
 }
 
 void see_leadership(Context& context, const raft::SoftState& soft) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const bool is_new = soft.leader != NodeId(0) && soft.leader != run.seen_leader;
   run.seen_role = soft.role;
   run.seen_leader = soft.leader;
@@ -59,7 +59,7 @@ void see_leadership(Context& context, const raft::SoftState& soft) {
   }
 }
 
-Readiness node_readiness(const Look& look) {
+Readiness node_readiness(const ConstContext& look) {
   return ready_at(look.run.node.next_tick);
 }
 
@@ -68,7 +68,7 @@ namespace {
 // A member that was added later has no name yet: it tells the others once it is one of them. One that has moved to
 // another address tells them too.
 void publish(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const rpc::Member* self = run.membership.find(context.member.id());
   if (self == nullptr || run.node.publishing || run.raft.leader() == NodeId(0)) return;
   const ClusterPlan::Peer& peer = context.member.plan().peers[context.member.no() - 1];
@@ -143,8 +143,7 @@ void receive_removed(Context& context, const RemovedNotice& notice) {
 void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message) {
   // Who takes another's place at its address still gets what was sent to that one. etcd #17078: and took it for its
   // own.
-  const bool is_meant =
-      message.to == context.member.id() || context.has(Quirk::AcceptMsgForOtherId);
+  const bool is_meant = message.to == context.member.id() || context.has(Bug::AcceptMsgForOtherId);
   if (!context.step.guards()(is_meant, "the message is for this member")) return;
   if (!still_belongs(context, sender, message.from)) return;
   const NodeId from = message.from;

@@ -32,7 +32,7 @@ struct NodeLane {
   friend bool operator==(const NodeLane&, const NodeLane&) = default;
 };
 
-Readiness node_readiness(const Look& look);
+Readiness node_readiness(const ConstContext& look);
 void run_node(Context& context);
 
 // What raft gets with each call: guards and the number its next randomized timeout is made of.

@@ -59,7 +59,7 @@ RaftPhase after_record(const raft::Ready& ready) {
 
 // etcd #10219: a crash in between leaves a hard state whose commit index lies behind all that the log has.
 bool writes_state_first(const Context& context, const raft::Ready& ready) {
-  return context.has(Quirk::WalHardstateBeforeSnapshot) && !ready.snapshot.empty() &&
+  return context.has(Bug::WalHardstateBeforeSnapshot) && !ready.snapshot.empty() &&
          writes_wal(ready);
 }
 
@@ -78,7 +78,7 @@ RaftPhase after_taking(const Context& context) {
 // Before this member's own write, as in etcd, though ready.h asks for more: what is committed is on a majority's disks
 // already. If a crash takes the entries from this one, they come again, and the consistent index says what is done.
 void hand_to_apply(Context& context, raft::Ready& ready) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   if (ready.committed_entries.empty() && ready.snapshot.empty()) return;
   if (context.step.noting() && !ready.committed_entries.empty()) {
     context.step.note(text("n{}: entries {}..{} are committed", context.member.no(),
@@ -88,7 +88,7 @@ void hand_to_apply(Context& context, raft::Ready& ready) {
   const std::uint64_t job = ++run.apply.jobs_taken;
   // etcd #7280: without the wait a follower may stand for leader, and vote, by a configuration that is over.
   if (!run.raft_lane.leader && has_conf_change(ready.committed_entries) &&
-      !context.has(Quirk::CampaignWithUnappliedConf)) {
+      !context.has(Bug::CampaignWithUnappliedConf)) {
     run.raft_lane.wait_conf_job = job;
   }
   run.apply.jobs.push_back(Shared<ApplyJob>(ApplyJob{
@@ -99,7 +99,7 @@ void hand_to_apply(Context& context, raft::Ready& ready) {
 // -- the phases, in their order
 
 void take_ready(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   RaftLane& lane = run.raft_lane;
   raft::Ready ready = run.raft.take_ready();
   if (ready.soft_state) see_leadership(context, *ready.soft_state);
@@ -116,7 +116,7 @@ void take_ready(Context& context) {
 }
 
 void demote(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   run.lessor.demote();
   run.lease_lane.expired.clear();
   touch_renewals(context);
@@ -174,7 +174,7 @@ void after_save(const Context& context) {
 }
 
 void wal_write(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   RaftLane& lane = run.raft_lane;
   const raft::Ready& ready = *lane.ready;
   if (ready.hard_state) run.saved_hard_state = *ready.hard_state;
@@ -228,7 +228,7 @@ void release_older(Context& context) {
 }
 
 void append(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   RaftLane& lane = run.raft_lane;
   if (!lane.ready->entries.empty()) run.raft.storage().append(lane.ready->entries);
   if (lane.ready->hard_state) run.raft.storage().set_hard_state(*lane.ready->hard_state);
@@ -268,7 +268,7 @@ std::string_view to_text(RaftLane::Phase phase) {
   return "";
 }
 
-Readiness raft_readiness(const Look& look) {
+Readiness raft_readiness(const ConstContext& look) {
   const RaftLane& lane = look.run.raft_lane;
   switch (lane.phase) {
     case RaftPhase::TakeReady:

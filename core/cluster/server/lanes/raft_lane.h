@@ -69,7 +69,7 @@ struct RaftLane {
 };
 std::string_view to_text(RaftLane::Phase phase);
 
-Readiness raft_readiness(const Look& look);
+Readiness raft_readiness(const ConstContext& look);
 void run_raft(Context& context);
 
 }  // namespace orrery::server

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/big_endian.h"
 #include "base/assert.h"
+#include "base/big_endian.h"
 #include "server/context.h"
 
 namespace orrery::server {
@@ -37,7 +37,7 @@ bool may_ask(const Context& context) {
 // etcd #20418: with the id of before, a copy of the question that comes late lets an old answer vouch for a new one.
 std::uint64_t next_id(Context& context) {
   std::vector<std::uint64_t>& ids = context.run.read.ids;
-  if (ids.empty() || !context.has(Quirk::ReadindexReusesRequestId)) {
+  if (ids.empty() || !context.has(Bug::ReadindexReusesRequestId)) {
     ids.push_back(++context.run.next_request_id);
   }
   return ids.back();
@@ -45,11 +45,11 @@ std::uint64_t next_id(Context& context) {
 
 // The id is made after the round was taken: one made before could be answered for an older round (etcd #20418).
 void ask(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ReadLane& lane = run.read;
   lane.retry_at = context.step.now() + context.settings().calls.read_index_retry.value();
   // etcd #12680: asked once, and whether the question was lost shows at the end of its time.
-  if (context.has(Quirk::ReadindexDroppedUntilTimeout)) lane.retry_at = lane.give_up_at;
+  if (context.has(Bug::ReadindexDroppedUntilTimeout)) lane.retry_at = lane.give_up_at;
   if (!may_ask(context)) return;
   const std::uint64_t id = next_id(context);
   run.raft.read_index(raft_io(context), context_of(id));
@@ -67,7 +67,7 @@ void send_read_index(Context& context) {
 }
 
 // Among those that the raft lane has handed over; null = none yet.
-const raft::ReadState* answer_for(const Running& run) {
+const raft::ReadState* answer_for(const VolatileState& run) {
   for (const raft::ReadState& state : run.read_states) {
     for (const std::uint64_t id : run.read.ids) {
       if (state.context == context_of(id)) return &state;
@@ -78,7 +78,7 @@ const raft::ReadState* answer_for(const Running& run) {
 
 // Nobody says that a question or its answer was lost: it is asked again until the round's time is over.
 void wait_index(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ReadLane& lane = run.read;
   if (const raft::ReadState* state = answer_for(run)) {
     lane.index = state->index;
@@ -96,7 +96,7 @@ void wait_index(Context& context) {
 }
 
 void release_readers(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   ReadLane& lane = run.read;
   for (const std::uint64_t no : lane.round) {
     HandlerLane* handler = run.handlers.edit(no);
@@ -123,7 +123,7 @@ std::string_view to_text(ReadLane::Phase phase) {
   return "";
 }
 
-Readiness read_readiness(const Look& look) {
+Readiness read_readiness(const ConstContext& look) {
   const ReadLane& lane = look.run.read;
   switch (lane.phase) {
     case ReadPhase::SendReadIndex:

@@ -36,7 +36,7 @@ struct ReadLane {
 };
 std::string_view to_text(ReadLane::Phase phase);
 
-Readiness read_readiness(const Look& look);
+Readiness read_readiness(const ConstContext& look);
 void run_read(Context& context);
 
 }  // namespace orrery::server

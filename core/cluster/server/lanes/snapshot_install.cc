@@ -13,13 +13,13 @@ namespace {
 using InstallPhase = InstallFrame::Phase;
 
 // Raft's own, from the apply lane's job; the keys stand in the file that came with it.
-const raftpb::Snapshot& snapshot_at_hand(const Running& run) {
+const raftpb::Snapshot& snapshot_at_hand(const VolatileState& run) {
   return run.apply.jobs.front()->snapshot;
 }
 
 // From here until the new store is there nobody commits: a page of the old file must not reach the new one.
 void rename(Context& context, InstallFrame& frame) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const raftpb::Snapshot& snapshot = snapshot_at_hand(run);
   if (snapshot.index <= run.applied) {
     context.step.panic("unexpected leader snapshot from outdated index");
@@ -36,14 +36,14 @@ void rename(Context& context, InstallFrame& frame) {
 
 // etcd #20271: a defragmentation holds the locks of the old file alone. Whichever of the two renames comes last decides
 // what the member opens.
-bool is_held_by_defrag(const Look& look) {
-  return look.member.plan().quirks.has(Quirk::DefragUnlockedVsSnapshot) &&
+bool is_held_by_defrag(const ConstContext& look) {
+  return look.member.plan().bugs.has(Bug::DefragUnlockedVsSnapshot) &&
          look.run.batch_tx.owner == LaneKind::Handler;
 }
 
 // What the store of before had under way ends with it; whoever waits for it waits until its time is over.
 void replace_store(Context& context, InstallFrame& frame) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   if (run.batch_tx.free()) acquire(run.batch_tx, LaneKind::Apply);
   run.backend = std::move(frame.backend);
   frame.backend = {};
@@ -63,15 +63,15 @@ void replace_users(Context& context) {
   const bool had_provider = users.enabled() && !users.provider_is_off();
   recover_auth(context);
   // etcd #14571: users and roles are there, and nobody but root may do anything until they change.
-  if (context.has(Quirk::AuthCacheNotRebuiltOnSnapshot)) users.forget_permissions();
-  const bool forgets = context.has(Quirk::AuthRecoverKeepsTokenProviderOff);
+  if (context.has(Bug::AuthCacheNotRebuiltOnSnapshot)) users.forget_permissions();
+  const bool forgets = context.has(Bug::AuthRecoverKeepsTokenProviderOff);
   if (forgets && users.enabled() && !had_provider) users.switch_provider_off();
 }
 
 // The rows may be newer than the snapshot. The changes in between come with the log once more, and are judged by the
 // members of before.
 // from: etcd server/etcdserver/server.go (applySnapshot: v2store.Recovery)
-void recover_logged(Running& run, const raftpb::Snapshot& snapshot) {
+void recover_logged(VolatileState& run, const raftpb::Snapshot& snapshot) {
   run.logged = run.membership;
   const auto members = datadir::read_v2_members(snapshot.data.view());
   if (!members) return;  // a snapshot without a v2 store
@@ -89,7 +89,7 @@ void replace_members(Context& context, InstallFrame& frame) {
 
 // Only now does the member count as having applied so far: reads and tokens that waited for it go on.
 void finish(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const raftpb::Snapshot& snapshot = snapshot_at_hand(run);
   recover_position(run, snapshot);
   for (const std::uint64_t no : run.waiting_tokens) context.touch_handler(no);
@@ -115,7 +115,7 @@ std::string_view to_text(InstallFrame::Phase phase) {
 }
 
 // Two phases may have to wait: Rename for the raft lane and the batch, Store for the watchers.
-Readiness readiness(const Look& look, const InstallFrame& frame) {
+Readiness readiness(const ConstContext& look, const InstallFrame& frame) {
   if (frame.phase == InstallPhase::Rename) {
     const std::uint64_t job = look.run.apply.jobs.front()->no;
     const bool persisted =
@@ -133,7 +133,7 @@ Readiness readiness(const Look& look, const InstallFrame& frame) {
 }
 
 bool run_frame(Context& context, InstallFrame& frame) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   switch (frame.phase) {
     case InstallPhase::Rename: rename(context, frame); return false;
     case InstallPhase::Open:

@@ -41,7 +41,7 @@ struct InstallFrame {
 };
 std::string_view to_text(InstallFrame::Phase phase);
 
-Readiness readiness(const Look& look, const InstallFrame& frame);
+Readiness readiness(const ConstContext& look, const InstallFrame& frame);
 // One phase. True = done.
 bool run_frame(Context& context, InstallFrame& frame);
 

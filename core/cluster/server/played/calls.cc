@@ -92,7 +92,7 @@ bool is_text(const Question& question) {
   return true;
 }
 
-void reply(Step& step, const Member& member, std::uint32_t client, CallAnswer answer) {
+void reply(Effects& step, const Member& member, std::uint32_t client, CallAnswer answer) {
   step.send(
       {member_address(member.no()), client_address(client), Channel::Calls, std::move(answer)});
 }
@@ -128,7 +128,7 @@ rpc::Response response_of(const ProgramCall& call, const std::string& value) {
 
 }  // namespace
 
-void ask_program(Step& step, Member& member, const Packet& packet, const CallRequest& request) {
+void ask_program(Effects& step, Member& member, const Packet& packet, const CallRequest& request) {
   Question question = question_of(request.request);
   if (question.why_not.empty() && !is_text(question)) {
     question.why_not = "a program of your own is told words in UTF-8, and this isn't";
@@ -144,29 +144,29 @@ void ask_program(Step& step, Member& member, const Packet& packet, const CallReq
   tell_program(member, ask_event(step, id, question.op, question.fields));
 }
 
-std::string complaint_about_call(const ProgramState& program, const ProgramDeed& deed) {
-  if (!deed.name.starts_with('c') || deed.name.find('.') == std::string::npos) {
-    return text("no client has asked {}; it's the `id` of an `ask`", quoted(deed.name));
+std::string complaint_about_call(const ProgramState& program, const ProgramOperation& operation) {
+  if (!operation.name.starts_with('c') || operation.name.find('.') == std::string::npos) {
+    return text("no client has asked {}; it's the `id` of an `ask`", quoted(operation.name));
   }
-  const ProgramCall* call = program.calls.find(deed.name);
-  if (call == nullptr || deed.kind == ProgramDeed::Kind::Refuse) return {};
-  const bool is_words = deed.value.starts_with('"') || deed.value == "null";
+  const ProgramCall* call = program.calls.find(operation.name);
+  if (call == nullptr || operation.kind == ProgramOperation::Kind::Refuse) return {};
+  const bool is_words = operation.value.starts_with('"') || operation.value == "null";
   if (call->op == "get" && !is_words) {
-    return text("it answers a `get` with {}; that's what was put, or null", deed.value);
+    return text("it answers a `get` with {}; that's what was put, or null", operation.value);
   }
-  if (call->op == "swap" && deed.value != "true" && deed.value != "false") {
-    return text("it answers a `swap` with {}; that's true or false", deed.value);
+  if (call->op == "swap" && operation.value != "true" && operation.value != "false") {
+    return text("it answers a `swap` with {}; that's true or false", operation.value);
   }
   return {};
 }
 
 // Who has been answered, or has asked an earlier life of the program, waits no more.
-void answer_call(Step& step, Member& member, const ProgramDeed& deed) {
-  const ProgramCall* found = member.program()->calls.find(deed.name);
+void answer_call(Effects& step, Member& member, const ProgramOperation& operation) {
+  const ProgramCall* found = member.program()->calls.find(operation.name);
   if (found == nullptr) return;
   const ProgramCall call = *found;
-  member.edit_program().calls.erase(deed.name);
-  CallAnswer answer{.call = call.call, .error = {}, .response = response_of(call, deed.value)};
+  member.edit_program().calls.erase(operation.name);
+  CallAnswer answer{.call = call.call, .error = {}, .response = response_of(call, operation.value)};
   if (rpc::ResponseHeader* header = rpc::edit_header(answer.response)) {
     header->cluster_id = member.plan().cluster_id;
     header->member_id = member.id().value();
@@ -175,17 +175,19 @@ void answer_call(Step& step, Member& member, const ProgramDeed& deed) {
   reply(step, member, call.client, std::move(answer));
 }
 
-void refuse_call(Step& step, Member& member, const ProgramDeed& deed) {
-  const ProgramCall* found = member.program()->calls.find(deed.name);
+void refuse_call(Effects& step, Member& member, const ProgramOperation& operation) {
+  const ProgramCall* found = member.program()->calls.find(operation.name);
   if (found == nullptr) return;
   const ProgramCall call = *found;
-  member.edit_program().calls.erase(deed.name);
-  CallAnswer answer = refusal(call.call, deed.value.empty() ? "refused" : deed.value);
-  if (!deed.to.empty() && deed.to.front() != member.no()) answer.elsewhere = deed.to.front();
+  member.edit_program().calls.erase(operation.name);
+  CallAnswer answer = refusal(call.call, operation.value.empty() ? "refused" : operation.value);
+  if (!operation.to.empty() && operation.to.front() != member.no())
+    answer.elsewhere = operation.to.front();
   reply(step, member, call.client, std::move(answer));
 }
 
-void refuse_watch(Step& step, const Member& member, const Packet& packet, const WatchCall& call) {
+void refuse_watch(Effects& step, const Member& member, const Packet& packet,
+                  const WatchCall& call) {
   if (!holds_alternative<rpc::WatchCreateRequest>(call.request)) return;
   rpc::WatchResponse response;
   response.watch_id = -1;

@@ -6,14 +6,14 @@
 namespace orrery::server {
 namespace {
 
-std::string event(const Step& step, std::string_view on) {
+std::string event(const Effects& step, std::string_view on) {
   constexpr std::int64_t kMillisecond = 1'000'000;
   return text(R"({{"on": "{}", "now": {})", on, step.now().value() / kMillisecond);
 }
 
 }  // namespace
 
-std::string start_event(const Step& step, const Member& member) {
+std::string start_event(const Effects& step, const Member& member) {
   std::string members;
   for (std::size_t no = 1; no <= member.plan().peers.size(); ++no) {
     members += text(R"({}"n{}")", no == 1 ? "" : ", ", no);
@@ -30,16 +30,17 @@ std::string start_event(const Step& step, const Member& member) {
               members, disk, room);
 }
 
-std::string message_event(const Step& step, std::uint32_t sender, const ProgramMessage& message) {
+std::string message_event(const Effects& step, std::uint32_t sender,
+                          const ProgramMessage& message) {
   return event(step, "message") + text(R"(, "sender": "n{}", "body": {}}})", sender, message.body);
 }
 
-std::string timer_event(const Step& step, const std::string& name) {
+std::string timer_event(const Effects& step, const std::string& name) {
   return event(step, "timer") + text(R"(, "name": {}}})", json_string(name));
 }
 
 std::string ask_event(
-    const Step& step, const std::string& id, std::string_view op,
+    const Effects& step, const std::string& id, std::string_view op,
     const std::vector<std::pair<std::string_view, std::optional<BytesView>>>& more) {
   std::string out = event(step, "ask") + text(R"(, "id": {}, "op": "{}")", json_string(id), op);
   for (const auto& [name, value] : more) {

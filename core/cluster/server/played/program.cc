@@ -4,14 +4,14 @@
 #include <utility>
 
 #include "base/overloaded.h"
-#include "base/text.h"
 #include "base/strings/excerpt.h"
+#include "base/text.h"
 #include "server/program/effects.h"
 
 namespace orrery::server {
 namespace {
 
-using Kind = ProgramDeed::Kind;
+using Kind = ProgramOperation::Kind;
 
 LaneId timer_lane(std::uint64_t no) {
   return {.kind = LaneKind::Timer, .no = no, .choice = 0};
@@ -27,7 +27,7 @@ const std::string* timer_of(const ProgramState& program, std::uint64_t no) {
 }
 
 // Raft as it is before anything was shown.
-void forget_raft(const ClusterPlan& plan, Running& run) {
+void forget_raft(const ClusterPlan& plan, VolatileState& run) {
   raft::State& state = run.raft.edit_state();
   raft::State blank;
   blank.config = state.config;
@@ -39,7 +39,7 @@ void forget_raft(const ClusterPlan& plan, Running& run) {
   run.seen_leader = NodeId(0);
 }
 
-void set_timer(const Step& step, Member& member, const SetTimer& wanted) {
+void set_timer(const Effects& step, Member& member, const SetTimer& wanted) {
   constexpr std::int64_t kMillisecond = 1'000'000;
   ProgramState& program = member.edit_program();
   ProgramTimer timer{.no = program.timers.size() + 1, .due = {}};
@@ -54,7 +54,7 @@ void set_timer(const Step& step, Member& member, const SetTimer& wanted) {
   member.touch(timer_lane(timer.no));
 }
 
-void write(const Step& step, Member& member) {
+void write(const Effects& step, Member& member) {
   ProgramState& program = member.edit_program();
   while (program.writing < program.waiting.size() &&
          program.waiting[program.writing].kind == Kind::Save) {
@@ -84,27 +84,27 @@ void end_write(ProgramState& program) {
   program.writing = 0;
 }
 
-void carry_out(Step& step, Member& member, const ProgramDeed& deed) {
-  switch (deed.kind) {
+void carry_out(Effects& step, Member& member, const ProgramOperation& operation) {
+  switch (operation.kind) {
     case Kind::Save: return;  // write() does it
     case Kind::Send:
-      for (const std::uint32_t to : deed.to) {
+      for (const std::uint32_t to : operation.to) {
         step.send({member_address(member.no()), member_address(to), Channel::General,
-                   ProgramMessage{.type = deed.name, .body = deed.value}});
+                   ProgramMessage{.type = operation.name, .body = operation.value}});
       }
       return;
     case Kind::Apply:
-      member.edit_program().applied.push_back({.index = deed.index, .value = deed.value});
+      member.edit_program().applied.push_back({.index = operation.index, .value = operation.value});
       return show_applied(member);
-    case Kind::Answer: return answer_call(step, member, deed);
-    case Kind::Refuse: return refuse_call(step, member, deed);
+    case Kind::Answer: return answer_call(step, member, operation);
+    case Kind::Refuse: return refuse_call(step, member, operation);
   }
 }
 
 // Up to the next write.
-void go_on(Step& step, Member& member) {
+void go_on(Effects& step, Member& member) {
   while (member.program()->writing == 0 && !member.program()->waiting.empty()) {
-    const ProgramDeed next = member.program()->waiting.front();
+    const ProgramOperation next = member.program()->waiting.front();
     if (next.kind == Kind::Save) return write(step, member);
     member.edit_program().waiting.drop_front(1);
     carry_out(step, member, next);
@@ -120,29 +120,29 @@ std::uint64_t last_applied(const ProgramState& program) {
 }
 
 // What is wrong with a deed that can be read; empty = nothing.
-std::string complaint(const Member& member, const ProgramDeed& deed) {
+std::string complaint(const Member& member, const ProgramOperation& operation) {
   const ProgramState& program = *member.program();
-  if (deed.kind == Kind::Apply) {
+  if (operation.kind == Kind::Apply) {
     const std::uint64_t last = last_applied(program);
-    if (last == 0 || deed.index == last + 1) return {};
+    if (last == 0 || operation.index == last + 1) return {};
     // Another member's store has taken the place of the entries between.
     const Index first = member.running().raft.log().first_index();
-    if (deed.index > last && Index(deed.index) == first) return {};
-    return text("it applies entry {}, and the last one was {}: next is {}", deed.index, last,
+    if (operation.index > last && Index(operation.index) == first) return {};
+    return text("it applies entry {}, and the last one was {}: next is {}", operation.index, last,
                 last + 1);
   }
-  if (deed.kind == Kind::Answer || deed.kind == Kind::Refuse) {
-    return complaint_about_call(program, deed);
+  if (operation.kind == Kind::Answer || operation.kind == Kind::Refuse) {
+    return complaint_about_call(program, operation);
   }
   return {};
 }
 
-void take(Step& step, Member& member, std::uint64_t event, const Effect& effect) {
-  visit(Overloaded{[&](const ProgramDeed& deed) {
-                     const std::string wrong = complaint(member, deed);
+void take(Effects& step, Member& member, std::uint64_t event, const Effect& effect) {
+  visit(Overloaded{[&](const ProgramOperation& operation) {
+                     const std::string wrong = complaint(member, operation);
                      if (!wrong.empty())
                        step.panic(text("n{}, event {}: {}", member.no(), event, wrong));
-                     member.edit_program().waiting.push_back(deed);
+                     member.edit_program().waiting.push_back(operation);
                    },
                    [&](const SetTimer& timer) { set_timer(step, member, timer); },
                    [&](const Shown& shown) { show_program(step, member, shown); },
@@ -165,7 +165,7 @@ void stop_program(Member& member) {
   forget_raft(member.plan(), member.edit_running());
 }
 
-void start_program(Step& step, Member& member) {
+void start_program(Effects& step, Member& member) {
   // Beside what the program shows a member holds what etcd's would before anything has happened, for all its life.
   if (member.running().raft.id() == NodeId(0)) {
     ClusterPlan plan = member.plan();
@@ -188,7 +188,7 @@ void keep_writes(Member& member) {
   end_write(member.edit_program());
 }
 
-void deliver_to_program(Step& step, Member& member, const Packet& packet) {
+void deliver_to_program(Effects& step, Member& member, const Packet& packet) {
   if (const auto* message = get_if<ProgramMessage>(&packet.payload)) {
     tell_program(member, message_event(step, packet.from.no, *message));
   } else if (const auto* request = get_if<CallRequest>(&packet.payload)) {
@@ -216,7 +216,7 @@ Readiness program_readiness(const Member& member, const LaneId& lane, const Guar
   return ready_at(*timer->due);
 }
 
-void run_program_lane(Step& step, Member& member, const LaneId& lane) {
+void run_program_lane(Effects& step, Member& member, const LaneId& lane) {
   ProgramState& program = member.edit_program();
   member.touch(lane);
   if (lane.kind == LaneKind::Disk) {
@@ -233,7 +233,8 @@ void run_program_lane(Step& step, Member& member, const LaneId& lane) {
   tell_program(member, timer_event(step, name));
 }
 
-void take_answer(Step& step, Member& member, const std::string& said, const std::string& trouble) {
+void take_answer(Effects& step, Member& member, const std::string& said,
+                 const std::string& trouble) {
   const std::uint64_t number = member.program()->next_number();
   ProgramState& program = member.edit_program();
   program.so_far = chained(program.so_far, program.next_event(), said);

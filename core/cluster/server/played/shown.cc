@@ -48,7 +48,7 @@ void drop_before(raft::Storage& log, Index first) {
   }
 }
 
-raft::Storage changed_log(Step& step, const Member& member, const Shown& shown) {
+raft::Storage changed_log(Effects& step, const Member& member, const Shown& shown) {
   raft::Storage out = member.running().raft.log().storage();
   if (shown.first && Index(*shown.first) > out.last_index()) drop_before(out, Index(*shown.first));
   if (shown.log) {
@@ -72,7 +72,7 @@ raft::Storage changed_log(Step& step, const Member& member, const Shown& shown) 
 }
 
 void set_log(Member& member, raft::Storage storage) {
-  Running& run = member.edit_running();
+  VolatileState& run = member.edit_running();
   const std::uint64_t shown = member.program()->commit;
   raft::Log log(std::move(storage), raft::kNoLimit);
   log.commit_to(std::min(Index(shown), log.last_index()));
@@ -81,8 +81,8 @@ void set_log(Member& member, raft::Storage storage) {
 
 }  // namespace
 
-void show_program(Step& step, Member& member, const Shown& shown) {
-  Running& run = member.edit_running();
+void show_program(Effects& step, Member& member, const Shown& shown) {
+  VolatileState& run = member.edit_running();
   raft::State& state = run.raft.edit_state();
   if (shown.term) state.term = Term(*shown.term);
   if (shown.vote) state.vote = id_of(member, *shown.vote);
@@ -104,7 +104,7 @@ void show_program(Step& step, Member& member, const Shown& shown) {
 // Whoever shows no log, or an older commit index, has applied more than can be shown.
 void show_applied(Member& member) {
   const ProgramState& program = *member.program();
-  Running& run = member.edit_running();
+  VolatileState& run = member.edit_running();
   const Index last = program.applied.empty() ? Index(0) : Index(program.applied.back().index);
   const Index applied = std::min(last, run.raft.log().committed());
   if (applied <= run.raft.log().applied()) return;

@@ -6,8 +6,8 @@
 
 #include "base/json.h"
 #include "base/json_string.h"
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
 namespace orrery::server {
 namespace {
@@ -84,13 +84,13 @@ class Reader {
     return 0;
   }
 
-  ProgramDeed send();
-  ProgramDeed save();
+  ProgramOperation send();
+  ProgramOperation save();
   SetTimer set();
   std::int64_t milliseconds(const Json& value);
-  ProgramDeed apply();
-  ProgramDeed answer();
-  ProgramDeed refuse();
+  ProgramOperation apply();
+  ProgramOperation answer();
+  ProgramOperation refuse();
   Shown show();
   std::vector<std::pair<std::uint64_t, std::string>> log(const Json& value);
 
@@ -99,9 +99,9 @@ class Reader {
   std::string wrong_;
 };
 
-ProgramDeed Reader::send() {
+ProgramOperation Reader::send() {
   allow(effect_, "send", std::array<std::string_view, 2>{"send", "to"});
-  ProgramDeed out{.kind = ProgramDeed::Kind::Send};
+  ProgramOperation out{.kind = ProgramOperation::Kind::Send};
   const Json& body = *find("send");
   out.value = body.dump();
   const bool has_type = body.is_object() && body.contains("type") && body["type"].is_string();
@@ -116,9 +116,9 @@ ProgramDeed Reader::send() {
   return out;
 }
 
-ProgramDeed Reader::save() {
+ProgramOperation Reader::save() {
   allow(effect_, "save", std::array<std::string_view, 1>{"save"});
-  ProgramDeed out{.kind = ProgramDeed::Kind::Save};
+  ProgramOperation out{.kind = ProgramOperation::Kind::Save};
   const Json& all = *find("save");
   if (!all.is_object()) {
     wrong(text("`save` is {}; it's an object: {{\"term\": 3}}", short_text(all)));
@@ -159,9 +159,9 @@ SetTimer Reader::set() {
   return out;
 }
 
-ProgramDeed Reader::apply() {
+ProgramOperation Reader::apply() {
   allow(effect_, "apply", std::array<std::string_view, 2>{"apply", "value"});
-  ProgramDeed out{.kind = ProgramDeed::Kind::Apply};
+  ProgramOperation out{.kind = ProgramOperation::Kind::Apply};
   out.index = count(*find("apply"), "apply");
   if (out.index == 0) wrong("`apply` is 0; the log's first entry is 1");
   const Json* value = find("value");
@@ -169,18 +169,18 @@ ProgramDeed Reader::apply() {
   return out;
 }
 
-ProgramDeed Reader::answer() {
+ProgramOperation Reader::answer() {
   allow(effect_, "answer", std::array<std::string_view, 2>{"answer", "value"});
-  ProgramDeed out{.kind = ProgramDeed::Kind::Answer};
+  ProgramOperation out{.kind = ProgramOperation::Kind::Answer};
   out.name = words(*find("answer"), "answer");
   const Json* value = find("value");
   out.value = value == nullptr ? "null" : value->dump();
   return out;
 }
 
-ProgramDeed Reader::refuse() {
+ProgramOperation Reader::refuse() {
   allow(effect_, "refuse", std::array<std::string_view, 3>{"refuse", "why", "ask"});
-  ProgramDeed out{.kind = ProgramDeed::Kind::Refuse};
+  ProgramOperation out{.kind = ProgramOperation::Kind::Refuse};
   out.name = words(*find("refuse"), "refuse");
   const Json* why = find("why");
   out.value = why == nullptr ? "" : words(*why, "why");

@@ -40,7 +40,7 @@ struct ProgramNote {
   std::string words;
 };
 
-using Effect = Choice<Kinds<ProgramDeed, SetTimer, Shown, ProgramNote>, false>;
+using Effect = Choice<Kinds<ProgramOperation, SetTimer, Shown, ProgramNote>, false>;
 
 // `members`: how many there are, n1 and on.
 Result<std::vector<Effect>> read_effects(std::string_view line, std::uint32_t members);

@@ -38,7 +38,7 @@ struct ProgramSave {
 };
 
 // An effect that waits for the disk, or is a write to it.
-struct ProgramDeed {
+struct ProgramOperation {
   enum class Kind : std::uint8_t { Save, Send, Apply, Answer, Refuse };
   Kind kind = Kind::Save;
   std::vector<ProgramSave> saves = {};  // Save
@@ -48,7 +48,7 @@ struct ProgramDeed {
   std::string value = {};               // Send, Apply, Answer; Refuse: why, as plain words
 
   ORRERY_FIELDS(kind, saves, to, index, name, value);
-  friend bool operator==(const ProgramDeed&, const ProgramDeed&) = default;
+  friend bool operator==(const ProgramOperation&, const ProgramOperation&) = default;
 };
 
 // What a client waits for.
@@ -81,7 +81,7 @@ struct ProgramState {
   Sequence<std::string> answers;                 // to the first of them
   Digest so_far = 0;                             // of all that was answered: chained()
   OrderedMap<std::string, ProgramTimer> timers;  // by name
-  Sequence<ProgramDeed> waiting;
+  Sequence<ProgramOperation> waiting;
   std::uint64_t writing = 0;  // so many of them, the first, are the write under way
   Nanos written;              // when it is done, by the member's clock
   OrderedMap<std::string, ProgramCall> calls;

@@ -54,7 +54,7 @@ std::optional<HttpPlace> place_in(std::string_view url) {
   const std::string_view port = has_port ? "" : is_secure ? ":443" : ":80";
   const std::string_view path = url.substr(end, std::min(url.find('#'), url.size()) - end);
   return HttpPlace{.server = std::string(url.substr(0, end)) + std::string(port),
-                   .path = door::percent_encoded(path, stays_in_path)};
+                   .path = net::percent_encoded(path, stays_in_path)};
 }
 
 KeyService::Key key_in(const Json& node) {
@@ -76,14 +76,14 @@ std::string request_for(std::string_view method, std::string_view target, const 
   const std::string type =
       body.empty() ? "" : "Content-Type: application/x-www-form-urlencoded\r\n";
   return text("{} {} HTTP/1.1\r\nHost: {}\r\nConnection: close\r\n{}Content-Length: {}\r\n\r\n{}",
-              method, target, door::without_scheme(place.server), type, body.size(), body);
+              method, target, net::without_scheme(place.server), type, body.size(), body);
 }
 
 // Of a server that can't answer now.
 std::string trouble_in(int status) {
   const bool has_no_leader = status == 500 || status == 503;
   return has_no_leader ? "has no leader"
-                       : text("returns server error [{}]", door::reason_of(status));
+                       : text("returns server error [{}]", net::reason_of(status));
 }
 
 }  // namespace
@@ -111,7 +111,7 @@ Result<KeyService> KeyService::at(const std::string& url, const std::string& pro
     }
     out.proxy_ = by->server;
   }
-  auto tls = door::PeerTls::open({});
+  auto tls = net::PeerTls::open({});
   if (!tls) return fail(tls.error());
   out.tls_ = std::move(*tls);
   return out;
@@ -119,16 +119,16 @@ Result<KeyService> KeyService::at(const std::string& url, const std::string& pro
 
 Result<KeyService::Answer> KeyService::ask(std::string_view method, const std::string& what,
                                            const std::string& body,
-                                           std::chrono::milliseconds patience) {
+                                           std::chrono::milliseconds time_limit) {
   std::string url = url_ + what;
   for (int i = 0; i <= kMostRedirects; ++i) {
     const auto place = place_in(url);
     if (!place) return out_of_reach("location header not valid URL: " + url);
     const std::string path = (place->path.starts_with('/') ? "" : "/") + place->path;
     const std::string target = proxy_.empty() ? path : place->server + path;
-    const door::PeerAnswer answer =
-        door::wait_for_answer({.url = proxy_.empty() ? place->server : proxy_, .tls = tls_.get()},
-                              request_for(method, target, *place, body), patience);
+    const net::PeerAnswer answer =
+        net::wait_for_answer({.url = proxy_.empty() ? place->server : proxy_, .tls = tls_.get()},
+                             request_for(method, target, *place, body), time_limit);
     if (answer.status == 0) return out_of_reach(answer.body);
     if (answer.status / 100 == 3) {
       url = answer.location;
@@ -168,7 +168,7 @@ Result<std::vector<KeyService::Key>> KeyService::list() {
 
 Result<void> KeyService::create(const std::string& name, std::string_view value) {
   const auto answer = ask("PUT", "/" + name + "?prevExist=false",
-                          "value=" + door::percent_encoded(value, stays_in_value), kAnswerTime);
+                          "value=" + net::percent_encoded(value, stays_in_value), kAnswerTime);
   return answer ? Result<void>() : fail(answer.error());
 }
 

@@ -49,11 +49,11 @@ class KeyService {
   KeyService() = default;
 
   Result<Answer> ask(std::string_view method, const std::string& what, const std::string& body,
-                     std::chrono::milliseconds patience);
+                     std::chrono::milliseconds time_limit);
 
   std::string url_;
   std::string proxy_;  // "http://127.0.0.1:3128"; empty = none
-  std::shared_ptr<door::PeerTls> tls_;
+  std::shared_ptr<net::PeerTls> tls_;
 };
 
 }  // namespace orrery::etcd

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "net/api/go_formatting.h"
 #include "net/etcd/discovery/key_service.h"
 #include "net/etcd/discovery/retries.h"
@@ -52,7 +52,7 @@ Result<Roll> look_at(KeyService& service) {
 // One member's way to the others.
 class Meeting {
  public:
-  Meeting(const Newcomer& self, KeyService service,
+  Meeting(const JoiningMember& self, KeyService service,
           const std::function<void(const DiscoveryNews& news)>& tell)
       : self_(&self),
         service_(std::move(service)),
@@ -92,7 +92,7 @@ class Meeting {
   }
 
   void pause(const std::string& words, const Error& error) {
-    tell(true, words, door::log_field("error", error.detail), error.detail);
+    tell(true, words, net::log_field("error", error.detail), error.detail);
     retries_.wait();
   }
 
@@ -130,7 +130,7 @@ class Meeting {
          text("found {} peer(s), waiting for {} more", here, roll.size - here));
   }
 
-  const Newcomer* self_;
+  const JoiningMember* self_;
   KeyService service_;
   const std::function<void(const DiscoveryNews& news)>* tell_;
   std::string url_;  // of the service, as a field of the log
@@ -145,7 +145,7 @@ tl::unexpected<Error> no_place(std::string_view why) {
 }
 
 Result<std::vector<std::string>> meet_others(
-    const Newcomer& self, const std::function<void(const DiscoveryNews& news)>& tell) {
+    const JoiningMember& self, const std::function<void(const DiscoveryNews& news)>& tell) {
   auto service = KeyService::at(self.url, self.proxy);
   return service ? Meeting(self, std::move(*service), tell).join() : fail(service.error());
 }

@@ -14,7 +14,7 @@
 
 namespace orrery::etcd {
 
-struct Newcomer {
+struct JoiningMember {
   std::string url;    // of the folder
   std::string proxy;  // by which it is reached; empty = none
   std::string id;     // the member's key there
@@ -31,7 +31,7 @@ struct DiscoveryNews {
 
 // What all members say of themselves, the first first. Errors: Unmapped, in etcd's words.
 Result<std::vector<std::string>> meet_others(
-    const Newcomer& self, const std::function<void(const DiscoveryNews& news)>& tell);
+    const JoiningMember& self, const std::function<void(const DiscoveryNews& news)>& tell);
 
 // etcd's words for a service that has no place for a member.
 tl::unexpected<Error> no_place(std::string_view why);

@@ -11,8 +11,8 @@
 
 #include "base/result.h"
 #include "base/strong_types.h"
-#include "net/tls/peer_tls.h"
 #include "net/etcd/serving/grpc_flags.h"
+#include "net/tls/peer_tls.h"
 
 namespace orrery::etcd {
 
@@ -89,10 +89,10 @@ struct EtcdOptions {
   Nanos warning_unary_request_duration;          // 0 = the release's usual
   std::uint64_t bootstrap_defrag_megabytes = 0;  // 0 = never
   GrpcFlags grpc;
-  door::TlsOptions tls;
+  net::TlsOptions tls;
   bool auto_tls = false;                        // without a certificate: one is made
   std::uint32_t self_signed_cert_validity = 1;  // units: years
-  door::PeerTlsOptions peer_tls;
+  net::PeerTlsOptions peer_tls;
   bool peer_auto_tls = false;  // likewise
   // Of HTTP, on connections without TLS: hosts that requests may name, and origins that may read the answers
   std::string host_whitelist = "*";

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "base/result.h"
-#include "net/transport/acceptor.h"
 #include "net/etcd/options/go_flags.h"
+#include "net/transport/acceptor.h"
 
 namespace orrery::etcd {
 
@@ -25,7 +25,7 @@ struct EtcdUrl {
   bool is_file() const { return scheme == "unix" || scheme == "unixs"; }
   // May one listen there without being told that others can reach it?
   bool is_local() const;
-  door::SocketAddress address() const {
+  net::SocketAddress address() const {
     return {.host = is_file() ? "unix:" + host : host, .port = port, .is_secure = is_secure()};
   }
 };

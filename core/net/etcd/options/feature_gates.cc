@@ -5,8 +5,8 @@
 #include <map>
 #include <optional>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "net/etcd/options/go_flags.h"
 
 namespace orrery::etcd {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "base/result.h"
-#include "net/etcd/options/etcd_options.h"
 #include "compat/version.h"
+#include "net/etcd/options/etcd_options.h"
 
 namespace orrery::etcd {
 

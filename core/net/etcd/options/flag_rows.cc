@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "net/etcd/options/etcd_options.h"
 #include "net/etcd/options/etcd_urls.h"
 #include "net/etcd/serving/auth_token.h"
@@ -26,7 +26,7 @@ std::vector<EtcdFlag> own_rows(EtcdOptions& to) {
   constexpr const char* kRefused = "is refused";
   constexpr const char* kDiscovery = "said how a discovery service is reached";
   DiscoveryOptions& service = to.discovery_service;
-  door::PeerTlsOptions& peer = to.peer_tls;
+  net::PeerTlsOptions& peer = to.peer_tls;
   return {
       // -- read by EtcdFlags itself
       {"version", "4567", Switch, nullptr, "prints the release and ends"},

@@ -12,8 +12,8 @@
 #include <string_view>
 #include <vector>
 
-#include "net/etcd/options/go_flags.h"
 #include "compat/version.h"
+#include "net/etcd/options/go_flags.h"
 
 namespace orrery::etcd {
 

@@ -18,8 +18,8 @@
 #include <vector>
 
 #include "base/result.h"
-#include "base/strong_types.h"
 #include "base/strings/split.h"
+#include "base/strong_types.h"
 #include "net/api/go_formatting.h"
 
 namespace orrery::etcd {

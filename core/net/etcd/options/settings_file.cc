@@ -8,8 +8,8 @@
 #include <optional>
 #include <yaml.h>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
 namespace orrery::etcd {
 

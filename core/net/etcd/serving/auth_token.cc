@@ -57,13 +57,13 @@ Result<Pairs> pairs_of(const std::string& flag) {
 Result<std::string> bytes_of(const std::string& flag, const Pairs& pairs, const std::string& name) {
   const auto found = pairs.find(name);
   if (found == pairs.end() || found->second.empty()) return std::string();
-  auto bytes = host::read_file(found->second);
+  auto bytes = platform::read_file(found->second);
   if (!bytes) return wrong(flag, text("{}: {} ({})", name, bytes.error().detail, kInvalid));
   return bytes;
 }
 
-Result<door::TokenKeyOptions> key_options(const std::string& flag, const Pairs& pairs) {
-  door::TokenKeyOptions out;
+Result<net::TokenKeyOptions> key_options(const std::string& flag, const Pairs& pairs) {
+  net::TokenKeyOptions out;
   if (const auto ttl = pairs.find("ttl"); ttl != pairs.end() && !ttl->second.empty()) {
     const auto time = parse_go_duration(ttl->second);
     if (!time) {
@@ -79,7 +79,7 @@ Result<door::TokenKeyOptions> key_options(const std::string& flag, const Pairs& 
   out.public_key = std::move(*shown);
   out.private_key = std::move(*secret);
   const auto method = pairs.find("sign-method");
-  if (method == pairs.end() || !door::is_signing_method(method->second)) {
+  if (method == pairs.end() || !net::is_signing_method(method->second)) {
     return wrong(flag,
                  text("sign-method: auth: invalid auth signature method; there are HS256, RS256, "
                       "PS256, ES256 and the same with 384 and 512 ({})",
@@ -98,7 +98,7 @@ void warn_of_unknown(const Pairs& pairs) {
     if (!known) unknown += (unknown.empty() ? "" : " ") + name;
   }
   if (!unknown.empty())
-    host::err(text("orrery: --auth-token: unknown JWT options: [{}]\n", unknown));
+    platform::err(text("orrery: --auth-token: unknown JWT options: [{}]\n", unknown));
 }
 
 // Which file is meant: "priv-key" becomes "priv-key=rsa.pem".
@@ -111,11 +111,11 @@ std::string with_file(std::string words, const Pairs& pairs) {
 
 }  // namespace
 
-Result<std::shared_ptr<const door::TokenKey>> parse_auth_token(const std::string& flag) {
+Result<std::shared_ptr<const net::TokenKey>> parse_auth_token(const std::string& flag) {
   const std::string kind = flag.substr(0, flag.find(','));
   const auto pairs = pairs_of(flag);
   if (!pairs) return fail(pairs.error());
-  if (kind == "simple") return std::shared_ptr<const door::TokenKey>();
+  if (kind == "simple") return std::shared_ptr<const net::TokenKey>();
   if (kind != "jwt") {
     return wrong(flag,
                  text("unknown token type: {}; there are simple and jwt ({})", kind, kInvalid));
@@ -123,12 +123,12 @@ Result<std::shared_ptr<const door::TokenKey>> parse_auth_token(const std::string
   const auto options = key_options(flag, *pairs);
   if (!options) return fail(options.error());
   warn_of_unknown(*pairs);
-  auto key = door::TokenKey::make(*options);
+  auto key = net::TokenKey::make(*options);
   if (!key) return wrong(flag, with_file(key.error().detail, *pairs));
   return key;
 }
 
-Result<void> set_auth_token(const std::string& flag, door::LiveServerOptions& options) {
+Result<void> set_auth_token(const std::string& flag, net::LiveServerOptions& options) {
   auto key = parse_auth_token(flag);
   if (!key) return fail(key.error());
   options.token_key = std::move(*key);

@@ -17,8 +17,8 @@ inline constexpr const char* kAuthTokenHelp =
     "RS256, PS256, ES256 or HS256, or 384 or 512 of them (simple)";
 
 // "simple": null. "jwt,...": the key. Errors: WrongUse, with the flag, the file and etcd's words.
-Result<std::shared_ptr<const door::TokenKey>> parse_auth_token(const std::string& flag);
+Result<std::shared_ptr<const net::TokenKey>> parse_auth_token(const std::string& flag);
 // Into the options of a door and of its world. Errors: as above.
-Result<void> set_auth_token(const std::string& flag, door::LiveServerOptions& options);
+Result<void> set_auth_token(const std::string& flag, net::LiveServerOptions& options);
 
 }  // namespace orrery::etcd

@@ -66,7 +66,7 @@ std::optional<std::chrono::nanoseconds> parse_go_duration(std::string_view words
   return std::chrono::nanoseconds(static_cast<std::int64_t>(is_negative ? -total : total));
 }
 
-Result<door::GrpcOptions> grpc_options_of(const GrpcFlags& flags) {
+Result<net::GrpcOptions> grpc_options_of(const GrpcFlags& flags) {
   const auto least =
       time_of("grpc-keepalive-min-time", flags.keepalive_min_time, std::chrono::minutes(5));
   if (!least) return fail(least.error());
@@ -76,7 +76,7 @@ Result<door::GrpcOptions> grpc_options_of(const GrpcFlags& flags) {
   const auto timeout =
       time_of("grpc-keepalive-timeout", flags.keepalive_timeout, std::chrono::seconds(20));
   if (!timeout) return fail(timeout.error());
-  door::GrpcOptions out;
+  net::GrpcOptions out;
   out.max_concurrent_streams = flags.max_concurrent_streams;
   out.keepalive_min_time = *least;
   out.keepalive_interval = *interval;

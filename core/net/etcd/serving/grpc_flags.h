@@ -24,6 +24,6 @@ struct GrpcFlags {
 // "2h", "1m30s", "1.5s", "300ms", "0": as Go writes a time. None = it is no such word.
 std::optional<std::chrono::nanoseconds> parse_go_duration(std::string_view words);
 // A time of 0 leaves what grpc-go does by itself. Errors: WrongUse.
-Result<door::GrpcOptions> grpc_options_of(const GrpcFlags& flags);
+Result<net::GrpcOptions> grpc_options_of(const GrpcFlags& flags);
 
 }  // namespace orrery::etcd

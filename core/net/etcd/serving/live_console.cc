@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "base/text.h"
+#include "platform/print.h"
+#include "platform/terminal.h"
 #include "script/console/fault_actions.h"
 #include "script/console/show/show.h"
 #include "script/console/show/world_terms.h"
-#include "platform/print.h"
-#include "platform/terminal.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/help.h"
 #include "script/language/parser.h"
@@ -62,21 +62,21 @@ std::string cost_of(const sim::World& world, const std::vector<sim::Action>& act
     const bool is_raft = lane != nullptr && (lane->lane.kind == server::LaneKind::Node ||
                                              lane->lane.kind == server::LaneKind::Raft);
     if (!is_raft || !world.member(lane->member).up()) continue;
-    const server::Running& run = world.member(lane->member).running();
+    const server::VolatileState& run = world.member(lane->member).running();
     if (run.seen_role != raft::RoleName::Leader || run.membership.members().size() == 1) continue;
-    const Nanos patience = world.config().settings.raft.election_timeout();
+    const Nanos time_limit = world.config().settings.raft.election_timeout();
     return text("n{} leads: unless it is released within {} ms, the others elect another leader\n",
-                lane->member, patience.value() / 1'000'000);
+                lane->member, time_limit.value() / 1'000'000);
   }
   return {};
 }
 
 // What happened, a line each: the words of a saved run.
-Result<std::string> inflict(door::LiveWorld& live, const lang::PlainCommand& command) {
+Result<std::string> inflict(net::LiveWorld& live, const lang::PlainCommand& command) {
   const auto actions = command.row->actions(live.world(), command.arguments);
   if (!actions) return fail(actions.error());
-  if (!actions->told.empty()) host::out(actions->told + "\n");
-  host::out(cost_of(live.world(), actions->all));
+  if (!actions->told.empty()) platform::out(actions->told + "\n");
+  platform::out(cost_of(live.world(), actions->all));
   std::string done = actions->all.empty() ? actions->already + "\n" : "";
   for (const sim::Action& action : actions->all) {
     if (const auto acted = live.act(action); !acted) return fail(acted.error());
@@ -85,32 +85,34 @@ Result<std::string> inflict(door::LiveWorld& live, const lang::PlainCommand& com
   return done;
 }
 
-Result<std::string> await_moment(door::LiveWorld& live, const lang::Arguments& arguments) {
+Result<std::string> await_moment(net::LiveWorld& live, const lang::Arguments& arguments) {
   auto condition = lang::condition_of(arguments);
   if (!condition) return fail(condition.error());
   live.await(std::move(*condition));
-  live.tell_faults([](const std::string& said) { host::out(said + "\n"); });
+  live.tell_faults([](const std::string& said) { platform::out(said + "\n"); });
   return std::string();
 }
 
-void carry_out(door::LiveWorld& live, const lang::PlainCommand& command) {
+void carry_out(net::LiveWorld& live, const lang::PlainCommand& command) {
   const std::string_view name = command.row->name;
   const auto said = name == "show"    ? show(live.world(), command.arguments)
                     : name == "print" ? print(live.world(), command.arguments)
                     : name == "when"  ? await_moment(live, command.arguments)
                                       : inflict(live, command);
-  if (said) host::out(*said);
-  if (!said) (void)host::stopped(said.error());
+  if (said) platform::out(*said);
+  if (!said) (void)platform::stopped(said.error());
 }
 
 // Of a terminal only the foreground may read.
 bool may_read() {
-  return !host::is_terminal(host::StandardStream::In) || ::tcgetpgrp(STDIN_FILENO) == ::getpgrp();
+  return !platform::is_terminal(platform::StandardStream::In) ||
+         ::tcgetpgrp(STDIN_FILENO) == ::getpgrp();
 }
 
 }  // namespace
 
-LiveConsole::LiveConsole(door::LiveServer& door) : door_(&door), thread_([this] { read(); }) {}
+LiveConsole::LiveConsole(net::LiveServer& api_server)
+    : api_server_(&api_server), thread_([this] { read(); }) {}
 
 LiveConsole::~LiveConsole() {
   over_ = true;
@@ -142,18 +144,18 @@ void LiveConsole::take(const std::string& line) {
   if (lang::is_empty_line(source)) return;
   const auto command = lang::parse_command(source);
   if (!command) {
-    (void)host::stopped(command.error());
+    (void)platform::stopped(command.error());
     return;
   }
   const auto* plain = get_if<lang::PlainCommand>(&command->body);
   if (plain != nullptr && plain->row->name == "quit") {
-    door_->stop();
+    api_server_->stop();
   } else if (plain != nullptr && plain->row->name == "help") {
-    host::out(help());
+    platform::out(help());
   } else if (plain != nullptr && is_understood(*plain->row)) {
-    door_->post([order = *plain](door::LiveWorld& live) { carry_out(live, order); });
+    api_server_->post([order = *plain](net::LiveWorld& live) { carry_out(live, order); });
   } else {
-    host::err(text("orrery: {}: not in a world that runs; `help` says what is\n", line));
+    platform::err(text("orrery: {}: not in a world that runs; `help` says what is\n", line));
   }
 }
 

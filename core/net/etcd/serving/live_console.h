@@ -18,7 +18,7 @@ class LiveConsole {
  public:
   // Until it is destroyed, the input ends, or somebody says `quit`, which stops the door.
   // requires: the door lives longer
-  explicit LiveConsole(door::LiveServer& door);
+  explicit LiveConsole(net::LiveServer& api_server);
   ~LiveConsole();
   LiveConsole(const LiveConsole&) = delete;
   LiveConsole& operator=(const LiveConsole&) = delete;
@@ -27,7 +27,7 @@ class LiveConsole {
   void read();
   void take(const std::string& line);
 
-  door::LiveServer* door_;
+  net::LiveServer* api_server_;
   std::atomic<bool> over_ = false;
   std::thread thread_;
 };

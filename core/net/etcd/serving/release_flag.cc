@@ -3,8 +3,8 @@
 #include <string_view>
 
 #include "base/text.h"
-#include "platform/print.h"
 #include "compat/bug_switches.h"
+#include "platform/print.h"
 
 namespace orrery::etcd {
 
@@ -13,17 +13,17 @@ namespace {
 constexpr std::string_view kUsualLine = "v3.6";
 
 // Of a release's defects those that damage what a disk holds: somebody may have put his keys there.
-constexpr server::QuirkSet kLosesData{server::Quirk::RestoreIgnoresLoneTombstone,
-                                      server::Quirk::AuthOpsSkipCiSave,
-                                      server::Quirk::RestoreIgnoresScheduledCompact,
-                                      server::Quirk::CiHookUsesApplyingEntry,
-                                      server::Quirk::CompactStopsAtGenerationEndingAtRev,
-                                      server::Quirk::DefragCommitSkipsHook,
-                                      server::Quirk::RaftEmitsUnstableCommitted,
-                                      server::Quirk::DefragReusesTmpFile,
-                                      server::Quirk::WalHardstateBeforeSnapshot,
-                                      server::Quirk::DefragUnlockedVsSnapshot,
-                                      server::Quirk::TxnEndBeforePanic};
+constexpr server::BugSet kLosesData{server::Bug::RestoreIgnoresLoneTombstone,
+                                    server::Bug::AuthOpsSkipCiSave,
+                                    server::Bug::RestoreIgnoresScheduledCompact,
+                                    server::Bug::CiHookUsesApplyingEntry,
+                                    server::Bug::CompactStopsAtGenerationEndingAtRev,
+                                    server::Bug::DefragCommitSkipsHook,
+                                    server::Bug::RaftEmitsUnstableCommitted,
+                                    server::Bug::DefragReusesTmpFile,
+                                    server::Bug::WalHardstateBeforeSnapshot,
+                                    server::Bug::DefragUnlockedVsSnapshot,
+                                    server::Bug::TxnEndBeforePanic};
 
 }  // namespace
 
@@ -48,15 +48,15 @@ Result<void> set_release(const std::string& as, sim::WorldConfig& config) {
   config.patch = asked->release.patch;
   const auto named = server::find_release(as);
   if (!named) return {};  // nothing was named
-  server::QuirkSet defects = server::defects_of(named->release);
-  for (const server::Quirk one : kLosesData.list()) defects.remove(one);
-  if (!defects.empty()) config.quirks.assign(config.members, defects);
+  server::BugSet known_bugs = server::known_bugs_of(named->release);
+  for (const server::Bug one : kLosesData.list()) known_bugs.remove(one);
+  if (!known_bugs.empty()) config.bugs.assign(config.members, known_bugs);
   return {};
 }
 
 void say_instead(const std::string& as) {
   const auto asked = release_asked(as);
-  if (asked && !asked->told.empty()) host::err(text("orrery: {}\n", asked->told));
+  if (asked && !asked->told.empty()) platform::err(text("orrery: {}\n", asked->told));
 }
 
 }  // namespace orrery::etcd

@@ -34,7 +34,7 @@ void hold_back_signals() {
   ::pthread_sigmask(SIG_BLOCK, &signals, nullptr);
 }
 
-Result<int> run_until_signal(door::LiveServer& door) {
+Result<int> run_until_signal(net::LiveServer& api_server) {
   std::atomic<int> seen = 0;
   const std::jthread watch([&](const std::stop_token& over) {
     const sigset_t signals = ending_signals();
@@ -43,10 +43,10 @@ Result<int> run_until_signal(door::LiveServer& door) {
       const int signal = ::sigtimedwait(&signals, nullptr, &look);
       if (signal <= 0) continue;
       seen = signal;
-      return door.stop();
+      return api_server.stop();
     }
   });
-  if (const auto served = door.run(); !served) return fail(served.error());
+  if (const auto served = api_server.run(); !served) return fail(served.error());
   return seen.load();
 }
 

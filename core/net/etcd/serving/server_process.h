@@ -18,6 +18,6 @@ bool is_loopback(const std::string& host);
 // Before any thread: SIGINT and SIGTERM are left to run_until_signal.
 void hold_back_signals();
 // Serves until one of the two comes, and tells which. Errors: as LiveServer::run.
-Result<int> run_until_signal(door::LiveServer& door);
+Result<int> run_until_signal(net::LiveServer& api_server);
 
 }  // namespace orrery::etcd

@@ -10,9 +10,9 @@
 #include "base/blob.h"
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "proto/rpc/rpc.h"
 #include "script/console/commands/command_groups.h"
 #include "script/language/command_table.h"
-#include "proto/rpc/rpc.h"
 
 namespace orrery::lang {
 

@@ -2,9 +2,9 @@
 // from: etcd etcdctl/ctlv3/command (lock_command.go, elect_command.go, snapshot_command.go)
 #include <array>
 
+#include "script/console/client_submission.h"
 #include "script/console/commands/client.h"
 #include "script/console/interpreter.h"
-#include "script/console/client_submission.h"
 
 namespace orrery::lang {
 
@@ -101,7 +101,7 @@ Result<client::ClientCommand> begin_transfer(const Arguments& arguments) {
 
 Result<client::ClientCommand> begin_monkey(const Arguments& arguments) {
   client::Monkey work;
-  work.deeds = arguments.count("--deeds", 0);
+  work.operations = arguments.count("--deeds", 0);
   work.every = arguments.duration("--every").value_or(kMonkeyPause);
   work.restarts = arguments.is_on("--restarts");
   return runs(arguments, work);

@@ -4,8 +4,8 @@
 
 #include "auth/bcrypt.h"
 #include "base/strings/split.h"
-#include "script/console/commands/client.h"
 #include "script/console/client_submission.h"
+#include "script/console/commands/client.h"
 
 namespace orrery::lang {
 

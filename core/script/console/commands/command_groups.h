@@ -14,14 +14,14 @@ std::span<const CommandRow> key_commands();
 std::span<const CommandRow> watch_commands();
 std::span<const CommandRow> service_commands();
 std::span<const CommandRow> program_commands();
-std::span<const CommandRow> crank_commands();
+std::span<const CommandRow> stepping_commands();
 std::span<const CommandRow> message_commands();
 std::span<const CommandRow> fault_commands();
 std::span<const CommandRow> moment_commands();
 std::span<const CommandRow> time_commands();
 std::span<const CommandRow> search_commands();
 std::span<const CommandRow> look_commands();
-std::span<const CommandRow> claim_commands();
+std::span<const CommandRow> invariant_commands();
 std::span<const CommandRow> session_commands();
 std::span<const CommandRow> lab_commands();
 

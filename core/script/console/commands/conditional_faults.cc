@@ -1,9 +1,10 @@
 // The command for faults that wait for their moment.
+#include "script/console/conditional_faults.h"
+
 #include <array>
 #include <utility>
 
 #include "script/console/commands/command_groups.h"
-#include "script/console/conditional_faults.h"
 #include "script/console/interpreter.h"
 
 namespace orrery::lang {

@@ -4,13 +4,13 @@
 #include <set>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/split.h"
-#include "script/console/fault_actions.h"
-#include "script/console/release_options.h"
-#include "script/console/commands/name_lookup.h"
+#include "base/text.h"
 #include "script/console/commands/command_groups.h"
+#include "script/console/commands/name_lookup.h"
+#include "script/console/fault_actions.h"
 #include "script/console/interpreter.h"
+#include "script/console/release_options.h"
 
 namespace orrery::lang {
 namespace {
@@ -90,7 +90,7 @@ Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
   if (!no) return fail(no.error());
   const std::string version = arguments.text("--as");
   const std::string preset = arguments.text("--preset");
-  const std::string quirks = arguments.text("--quirk");
+  const std::string bugs = arguments.text("--quirk");
   const bool exact = arguments.is_on("--exact");
   sim::Restart out{.member = *no};
   std::string told;
@@ -101,16 +101,16 @@ Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
     if (exact) out.patch = found->release.patch;
     told = found->told;
   }
-  if (preset.empty() && quirks.empty()) return Actions{.all = {out}, .told = told, .already = {}};
+  if (preset.empty() && bugs.empty()) return Actions{.all = {out}, .told = told, .already = {}};
   std::string release = version;
   if (preset.empty() && version.empty()) release = word_of(world.member(*no).plan().release());
-  const auto binaries = binaries_of(release, preset, quirks, *no, exact);
+  const auto binaries = binaries_of(release, preset, bugs, *no, exact);
   if (!binaries) return fail(binaries.error());
   if (!preset.empty()) {
     out.as = binaries->release.line;
     out.patch = binaries->release.patch;
   }
-  out.quirks = binaries->quirks.empty() ? server::QuirkSet{} : binaries->quirks[*no - 1];
+  out.bugs = binaries->bugs.empty() ? server::BugSet{} : binaries->bugs[*no - 1];
   return Actions{.all = {out}, .told = told, .already = {}};
 }
 
@@ -315,7 +315,7 @@ Result<Actions> heal(const sim::World& world, const Arguments& arguments) {
   Actions out{.all = {}, .already = "nothing of that is cut"};
   for (const auto& [link, cut] : world.network().cuts()) {
     if (is_meant(arguments, link.first, link.second)) {
-      out.all.emplace_back(sim::Mend{link.first, link.second});
+      out.all.emplace_back(sim::HealLink{link.first, link.second});
     }
   }
   return out;

@@ -2,14 +2,14 @@
 #include <algorithm>
 #include <array>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
+#include "base/text.h"
+#include "script/console/client_submission.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/show.h"
 #include "script/console/show/show_story.h"
-#include "script/console/client_submission.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/duration.h"
 #include "sim/narration/why/why.h"
@@ -20,8 +20,8 @@ namespace {
 
 // It decides more than all else about a message: a leader steps down for it.
 bool is_higher_term(const GuardRecord& guard) {
-  return guard.claim.starts_with("term ") &&
-         guard.claim.find(" is higher than ") != std::string::npos;
+  return guard.description.starts_with("term ") &&
+         guard.description.find(" is higher than ") != std::string::npos;
 }
 
 std::string guard_lines(const std::vector<GuardRecord>& guards) {
@@ -41,14 +41,14 @@ std::string explained(std::string_view what, const sim::Explanation& explanation
 }
 
 // The sentence, its reason, and the steps that led there.
-std::string answer_lines(const story::Answer& answer) {
+std::string answer_lines(const narration::Answer& answer) {
   if (answer.causes.empty()) return {};
   std::string out = text("\n  {} {}", answer.causes.back().text, answer.text);
   for (std::size_t i = 0; i + 1 < answer.causes.size(); ++i) {
-    const story::Cause& one = answer.causes[i];
+    const narration::Cause& one = answer.causes[i];
     out += text("\n    step {}: {}", one.position, one.text);
   }
-  for (const story::WhatIf& one : answer.what_if) out += text("\n  {} {}", one.words, one.line);
+  for (const narration::WhatIf& one : answer.what_if) out += text("\n  {} {}", one.words, one.line);
   return out;
 }
 
@@ -60,7 +60,7 @@ Result<void> why_step(Interpreter& on, std::size_t step) {
   const sim::World before = on.world_at(step - 1);
   const sim::Action& action = on.timeline().action_before(step);
   std::string what = text("step {}: {}", step, describe(before, action));
-  what += answer_lines(story::why(on.timeline(), step));
+  what += answer_lines(narration::why(on.timeline(), step));
   on.say(Piece::Kind::Output, explained(what, before.explain(action)));
   return {};
 }
@@ -100,7 +100,7 @@ Result<void> why(Interpreter& on, const Arguments& arguments) {
 Result<void> show_violations(Interpreter& on) {
   std::string out;
   for (const Violation& one : on.found_violations()) {
-    out += text("{}: {}\n", one.claim, one.sentence);
+    out += text("{}: {}\n", one.invariant, one.sentence);
   }
   on.say(Piece::Kind::Output, out.empty() ? "no claim is broken\n" : out);
   return {};

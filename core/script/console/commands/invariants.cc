@@ -27,25 +27,26 @@ Result<void> expect_output(Interpreter& on, const Arguments& arguments) {
                                       shown(differ.in1, lines)));
 }
 
-Result<void> expect_eventually(Interpreter& on, const Expression& claim, Nanos within) {
-  const auto stop = on.advance(Interpreter::Holds{claim}, on.world().now() + within.value());
+Result<void> expect_eventually(Interpreter& on, const Expression& invariant, Nanos within) {
+  const auto stop = on.advance(Interpreter::Holds{invariant}, on.world().now() + within.value());
   if (!stop) return fail(stop.error());
   if (*stop == Interpreter::Stop::Reached) return {};
   return fail(Errc::Expectation,
-              text("it did not come to {} within {}", to_text(claim), duration_text(within)));
+              text("it did not come to {} within {}", to_text(invariant), duration_text(within)));
 }
 
 Result<void> expect(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("output")) return expect_output(on, arguments);
-  const Expression claim = arguments.expression("CLAIM");
-  if (const auto within = eventually_within(claim)) return expect_eventually(on, claim, *within);
-  return on.require(claim, "it does not hold that");
+  const Expression invariant = arguments.expression("CLAIM");
+  if (const auto within = eventually_within(invariant))
+    return expect_eventually(on, invariant, *within);
+  return on.require(invariant, "it does not hold that");
 }
 
 Result<void> always(Interpreter& on, const Arguments& arguments) {
   std::string name = arguments.text("NAME:");
   name.pop_back();
-  return on.add_claim(std::move(name), arguments.expression("CONDITION"));
+  return on.add_invariant(std::move(name), arguments.expression("CONDITION"));
 }
 
 Result<void> break_when(Interpreter& on, const Arguments& arguments) {
@@ -54,23 +55,23 @@ Result<void> break_when(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<void> forget(Interpreter& on, const Arguments& arguments) {
-  if (!arguments.has("N")) return on.forget_claim(arguments.text("NAME"));
-  return on.forget_claim(std::to_string(arguments.count("N", 0)));
+  if (!arguments.has("N")) return on.forget_invariant(arguments.text("NAME"));
+  return on.forget_invariant(std::to_string(arguments.count("N", 0)));
 }
 
-Result<void> claims(Interpreter& on, const Arguments& /*none*/) {
-  for (const WatchedClaim& one : on.claims()) {
+Result<void> invariants(Interpreter& on, const Arguments& /*none*/) {
+  for (const WatchedInvariant& one : on.invariants()) {
     const std::string light = !one.light ? "unknown" : *one.light ? "holds" : "does not hold";
     std::string more = one.broken_at ? text(", broken at step {}", *one.broken_at) : std::string();
-    if (one.is_break) more = ", met " + story::count_words(one.hits, "time");
+    if (one.is_break) more = ", met " + narration::count_words(one.hits, "time");
     if (one.stops_from > 1) more += text(", stops from time {} on", one.stops_from);
     on.print(text("{} {}: {} ({}{})", one.is_break ? "break" : "always", one.name,
-                  to_text(one.claim), light, more));
+                  to_text(one.invariant), light, more));
   }
   return {};
 }
 
-constexpr std::array kClaimCommands{
+constexpr std::array kInvariantCommands{
     CommandRow{
         .name = "expect",
         .usage = "(output [WATCH] | CLAIM)",
@@ -96,13 +97,13 @@ constexpr std::array kClaimCommands{
     CommandRow{.name = "claims",
                .help = "lists the claims and breakpoints with their lights",
                .example = "claims",
-               .act = claims},
+               .act = invariants},
 };
 
 }  // namespace
 
-std::span<const CommandRow> claim_commands() {
-  return kClaimCommands;
+std::span<const CommandRow> invariant_commands() {
+  return kInvariantCommands;
 }
 
 }  // namespace orrery::lang

@@ -3,8 +3,8 @@
 #include <array>
 
 #include "base/seeded_random.h"
-#include "base/text.h"
 #include "base/strings/excerpt.h"
+#include "base/text.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
 #include "script/console/replay_searches.h"
@@ -28,7 +28,7 @@ Result<void> add_judged(Ask& ask, const SourceLine& line, std::size_t begin) {
     return {};
   }
   Scanner scanner(line, bar + 3);
-  auto condition = parse_claim(scanner);
+  auto condition = parse_invariant(scanner);
   if (!condition) return fail(condition.error());
   if (!scanner.at_end()) return fail_at(scanner.place(), "expected the end of the condition");
   const std::size_t end = line.text.find_last_not_of(' ', bar);
@@ -116,7 +116,8 @@ Expression number(std::size_t value) {
 }
 
 Result<void> blame(Interpreter& on, const Arguments& arguments) {
-  const auto step = deciding_step(on.timeline(), arguments.expression("CONDITION"), on.patience());
+  const auto step =
+      deciding_step(on.timeline(), arguments.expression("CONDITION"), on.progress_callback());
   if (!step) return fail(step.error());
   const sim::Action& action = on.timeline().action_before(*step);
   on.put_question({.question = "After which step could it no longer be avoided? Say its number.",
@@ -138,7 +139,8 @@ std::size_t last_request(const sim::Timeline& timeline) {
 
 Result<void> sweep(Interpreter& on, const Arguments& arguments) {
   const Expression wanted = arguments.expression("CONDITION");
-  const auto found = crash_kinds(on.timeline(), last_request(on.timeline()), wanted, on.patience());
+  const auto found =
+      crash_kinds(on.timeline(), last_request(on.timeline()), wanted, on.progress_callback());
   if (!found) return fail(found.error());
   const std::vector<CrashKind>& kinds = *found;
   std::string list;

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/fault_actions.h"
-#include "script/console/commands/name_lookup.h"
 #include "script/console/commands/command_groups.h"
+#include "script/console/commands/name_lookup.h"
+#include "script/console/fault_actions.h"
 #include "script/console/show/settled.h"
 
 namespace orrery::lang {
@@ -174,7 +174,7 @@ constexpr std::array kMessageCommands{
                .usage = "[LINK [TYPE] | MEMBER LANE]",
                .help = "lets go what is held; without arguments everything",
                .example = "release n2 apply",
-               .actions = on_parts<sim::LetGo>,
+               .actions = on_parts<sim::ReleaseHold>,
                .check = is_one_message},
 };
 

@@ -4,10 +4,10 @@
 
 #include "base/text.h"
 #include "script/console/commands/command_groups.h"
-#include "script/console/state_exploration.h"
 #include "script/console/interpreter.h"
 #include "script/console/replay_searches.h"
 #include "script/console/show/describe.h"
+#include "script/console/state_exploration.h"
 #include "sim/narration/step_granularity.h"
 #include "sim/narration/why/why.h"
 
@@ -21,7 +21,7 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
   reach.states = arguments.count("COUNT", reach.states);
   reach.crashes = static_cast<std::uint32_t>(arguments.count("N", 0));
   const Expression wanted = arguments.expression("CONDITION");
-  const Result<Explored> explored = explore(on.world(), wanted, reach, on.patience());
+  const Result<Explored> explored = explore(on.world(), wanted, reach, on.progress_callback());
   if (!explored) return fail(explored.error());
   const Explored& found = *explored;
   if (!found.is_found) {
@@ -45,9 +45,9 @@ constexpr std::size_t kPlaces = 24;
 Result<void> futures(Interpreter& on, const Arguments& arguments) {
   const Expression bad = arguments.expression("CONDITION");
   const std::uint64_t count = arguments.count("N", kFutures);
-  const auto found = fates_of(on.timeline(), bad, kPlaces, count, on.patience());
+  const auto found = fates_of(on.timeline(), bad, kPlaces, count, on.progress_callback());
   if (!found) return fail(found.error());
-  const std::vector<Fate>& fates = *found;
+  const std::vector<FaultOutcome>& fates = *found;
   // Where most was lost since the place before.
   std::size_t steepest = 0;
   for (std::size_t i = 1; i < fates.size(); ++i) {
@@ -76,7 +76,7 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
   }
   const sim::World before = on.world_at(step - 1);
   const sim::Action left_out = on.timeline().action_before(step);
-  if (!story::is_fault(left_out)) {
+  if (!narration::is_fault(left_out)) {
     return fail(Errc::WrongUse, text("step {} is no fault that could be left out: {}", step,
                                      describe(before, left_out)));
   }
@@ -85,7 +85,7 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
     const auto there = on.go_to(step);
     if (!there) return there;
   }
-  std::vector<sim::Action> actions = story::without(on.timeline(), step, before);
+  std::vector<sim::Action> actions = narration::without(on.timeline(), step, before);
   const auto gone = on.go_to(step - 1);
   if (!gone) return gone;
   const std::string name = text("without-{}", step);
@@ -100,7 +100,8 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
   }
   if (!actions.empty()) return {};
   // Nothing has happened since the fault: on to what comes instead of it.
-  for (std::size_t left = story::look_ahead(on.world(), story::Rank::Story, on.programs()).steps();
+  for (std::size_t left =
+           narration::look_ahead(on.world(), narration::Rank::Story, on.programs()).steps();
        left > 0; --left) {
     const auto done = on.perform(*on.world().next());
     if (!done) return done;

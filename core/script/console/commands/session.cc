@@ -4,19 +4,19 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/release_options.h"
-#include "script/console/commands/name_lookup.h"
-#include "script/console/commands/command_groups.h"
-#include "script/console/interpreter.h"
-#include "script/language/help.h"
 #include "compat/release.h"
+#include "script/console/commands/command_groups.h"
+#include "script/console/commands/name_lookup.h"
+#include "script/console/interpreter.h"
+#include "script/console/release_options.h"
+#include "script/language/help.h"
 #include "sim/narration/naming.h"
 
 namespace orrery::lang {
 
 Result<void> Interpreter::act(const Cluster& cluster) {
   auto binaries =
-      binaries_of(cluster.version, cluster.preset, cluster.quirks, cluster.members, cluster.exact);
+      binaries_of(cluster.version, cluster.preset, cluster.bugs, cluster.members, cluster.exact);
   if (!binaries) return fail(binaries.error());
   sim::WorldConfig config;
   config.seed = cluster.seed;
@@ -35,11 +35,11 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   }
   config.settings.checks.compactions_every = cluster.compact_hash_check;
   config.settings.leases.checkpoints = cluster.lease_checkpoints;
-  config.quirks = std::move(binaries->quirks);
+  config.bugs = std::move(binaries->bugs);
   config.program = cluster.program;
   if (!binaries->told.empty()) note(binaries->told);
-  note(text("{}, seed {}, version {}{}", story::count_words(cluster.members, "member"),
-            cluster.seed, server::to_text(config.version), quirks_text(config.quirks)));
+  note(text("{}, seed {}, version {}{}", narration::count_words(cluster.members, "member"),
+            cluster.seed, server::to_text(config.version), bugs_text(config.bugs)));
   adopt(sim::Timeline(std::move(config)));
   return hear_programs();
 }
@@ -64,7 +64,7 @@ Result<CommandBody> cluster(const Arguments& arguments) {
       .seed = arguments.count("--seed", 1),
       .version = arguments.text("--as"),
       .preset = arguments.text("--preset"),
-      .quirks = arguments.text("--quirk"),
+      .bugs = arguments.text("--quirk"),
       .exact = arguments.is_on("--exact"),
       .quota_bytes = static_cast<std::int64_t>(arguments.count("--quota-backend-bytes", 0)),
       .snapshot_count = arguments.count("--snapshot-count", 0),
@@ -122,10 +122,10 @@ Result<void> is_a_port(const Arguments& arguments) {
   return fail_at(arguments.find("N")->place, "expected a port");
 }
 
-Result<void> door(Interpreter& on, const Arguments& arguments) {
-  Door wish{.port = static_cast<std::uint16_t>(arguments.count("N", 0))};
-  if (arguments.has("here")) wish.kind = Door::Kind::Here;
-  if (arguments.has("close")) wish.kind = Door::Kind::Close;
+Result<void> api_server(Interpreter& on, const Arguments& arguments) {
+  Listen wish{.port = static_cast<std::uint16_t>(arguments.count("N", 0))};
+  if (arguments.has("here")) wish.kind = Listen::Kind::Here;
+  if (arguments.has("close")) wish.kind = Listen::Kind::Close;
   on.demand(wish);
   return {};
 }
@@ -213,7 +213,7 @@ constexpr std::array kSessionCommands{
         .usage = "(open [N] | here | close)",
         .help = "lets clients of etcd in (N: n1's port), moves the door to the cursor, closes it",
         .example = "door open",
-        .act = door,
+        .act = api_server,
         .check = is_a_port},
     CommandRow{.name = "version",
                .help = "tells the release of the members, as etcdctl does its own",

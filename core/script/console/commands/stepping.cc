@@ -3,18 +3,18 @@
 #include <array>
 
 #include "base/text.h"
+#include "script/console/client_submission.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/settled.h"
 #include "script/console/show/show_story.h"
-#include "script/console/client_submission.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/parser.h"
 #include "script/language/text/duration.h"
 #include "script/language/text/scanner.h"
-#include "sim/narration/step_granularity.h"
 #include "sim/narration/naming.h"
+#include "sim/narration/step_granularity.h"
 
 namespace orrery::lang {
 
@@ -65,15 +65,16 @@ Result<bool> step_aloud(Interpreter& on, const Arguments& arguments) {
 
 // On to the next thing that a person would tell; the smaller steps before it are not printed.
 Result<bool> step_story(Interpreter& on) {
-  const story::Press press = story::look_ahead(on.world(), story::Rank::Story, on.programs());
-  if (press.end() == story::Press::End::Idle || press.steps() == 0) return false;
+  const narration::Press press =
+      narration::look_ahead(on.world(), narration::Rank::Story, on.programs());
+  if (press.end() == narration::Press::End::Idle || press.steps() == 0) return false;
   const std::uint64_t end = on.world().steps() + press.steps() + press.replies();
-  const auto goal = parse_claim(text("steps >= {}", end));
+  const auto goal = parse_invariant(text("steps >= {}", end));
   if (!goal) return fail(goal.error());
   const auto stop = on.advance(Interpreter::Holds{*goal}, std::nullopt);
   if (!stop) return fail(stop.error());
   if (on.world().steps() != end) return true;  // a breakpoint came first
-  if (press.end() != story::Press::End::Told) {
+  if (press.end() != narration::Press::End::Told) {
     on.note(text("{} smaller steps, and nothing to tell", press.steps()));
     return true;
   }
@@ -145,7 +146,7 @@ Result<void> run(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t steps = on.world().steps() - before;
   const auto due = on.world().next_due();
   if (steps == 0) on.stay_idle(until - on.world().now().value());
-  on.note(text("{}, the clock shows {}{}", story::count_words(steps, "step"),
+  on.note(text("{}, the clock shows {}{}", narration::count_words(steps, "step"),
                clock_text(on.world().now()),
                steps == 0 && due ? "; the next step is due at " + clock_text(*due) : ""));
   return {};
@@ -209,7 +210,7 @@ Result<void> settle(Interpreter& on, const Arguments& arguments) {
                      why_unsettled(on.world()).value_or(why_electing(on.world()).value_or(""))));
   }
   on.note(text("settled after {}, the clock shows {}",
-               story::count_words(on.world().steps() - before, "step"),
+               narration::count_words(on.world().steps() - before, "step"),
                clock_text(on.world().now())));
   return {};
 }
@@ -224,7 +225,7 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
   if (!stop) return fail(stop.error());
   if (*stop == Stop::Reached || *stop == Stop::Break) {
     on.note(text("{}: after {}, the clock shows {}", to_text(goal),
-                 story::count_words(on.world().steps() - before, "step"),
+                 narration::count_words(on.world().steps() - before, "step"),
                  clock_text(on.world().now())));
     return {};
   }
@@ -244,7 +245,7 @@ constexpr std::array kEnabledFlags{
     FlagRow{"why-not", '\0', "", "", "also what may not happen, and what it waits for"},
 };
 
-constexpr std::array kCrankCommands{
+constexpr std::array kSteppingCommands{
     CommandRow{.name = "step",
                .usage = "[phase | event | round | story] [N]",
                .help = "lets the next N actions happen: a phase is one action, an event all that "
@@ -305,8 +306,8 @@ constexpr std::array kCrankCommands{
 
 }  // namespace
 
-std::span<const CommandRow> crank_commands() {
-  return kCrankCommands;
+std::span<const CommandRow> stepping_commands() {
+  return kSteppingCommands;
 }
 
 }  // namespace orrery::lang

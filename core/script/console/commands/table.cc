@@ -15,11 +15,11 @@ std::vector<CommandRow> all_commands() {
     }
   };
   add(Group::Client, {key_commands(), watch_commands(), service_commands(), program_commands()});
-  add(Group::Crank, {crank_commands()});
+  add(Group::Stepping, {stepping_commands()});
   add(Group::Fault, {message_commands(), fault_commands(), moment_commands()});
   add(Group::Time, {time_commands(), search_commands()});
   add(Group::Look, {look_commands()});
-  add(Group::Claim, {claim_commands()});
+  add(Group::Invariant, {invariant_commands()});
   add(Group::Session, {session_commands()});
   add(Group::Lab, {lab_commands()});
   return out;

@@ -194,7 +194,7 @@ class Joiner {
       const server::Address to = server::member_address(other);
       const bool is_cut = world().network().is_cut(from, to);
       const bool comes = passages_.came.contains({at, ids_[other - 1]});
-      if (is_cut && comes) act(sim::Mend{from, to});
+      if (is_cut && comes) act(sim::HealLink{from, to});
       if (is_cut || comes || !world().member(other).up()) continue;
       const auto lost = passages_.lost.find(at);
       if (lost == passages_.lost.end()) continue;

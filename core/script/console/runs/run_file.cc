@@ -2,11 +2,11 @@
 
 #include <string>
 
-#include "base/version_string.h"
-#include "base/text.h"
 #include "base/strings/excerpt.h"
-#include "script/console/runs/incremental_save.h"
+#include "base/text.h"
+#include "base/version_string.h"
 #include "script/console/client_submission.h"
+#include "script/console/runs/incremental_save.h"
 #include "script/language/command.h"
 #include "sim/look_up.h"
 
@@ -67,17 +67,18 @@ SavedRun run_head(const sim::WorldConfig& config) {
           .commands = {}};
 }
 
-SavedRun record(const sim::Timeline& timeline, const Patience& patience) {
+SavedRun record(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
   constexpr std::size_t kStepsAtOnce = 100;
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   RunFollower follower;
   while (!follower.follow(timeline, kStepsAtOnce)) {
-    if (!patience.lasts(follower.position(), length)) break;
+    if (!progress_callback.lasts(follower.position(), length)) break;
   }
   return follower.run();
 }
 
-Result<sim::Timeline> replay(std::string_view file, const SavedRun& run, const Patience& patience) {
+Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
+                             const ProgressCallback& progress_callback) {
   const auto config = config_of(file, run);
   if (!config) return fail(config.error());
   sim::Timeline timeline(*config);
@@ -87,7 +88,8 @@ Result<sim::Timeline> replay(std::string_view file, const SavedRun& run, const P
   for (const RecordedCommand& command : run.commands) {
     timeline.begin_command(command.text);
     for (const RecordedAction& line : command.actions) {
-      if (!patience.lasts(timeline.position(), all)) return fail(Errc::Budget, "it was stopped");
+      if (!progress_callback.lasts(timeline.position(), all))
+        return fail(Errc::Budget, "it was stopped");
       const auto done = perform_line(timeline, file, line);
       if (!done) return fail(done.error());
       are_others = are_others || (is_older && !all_run(timeline.world()));

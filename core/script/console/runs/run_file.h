@@ -7,8 +7,8 @@
 
 #include <string_view>
 
-#include "base/result.h"
 #include "base/progress_callback.h"
+#include "base/result.h"
 #include "script/console/runs/run_settings.h"
 #include "script/console/runs/saved_run.h"
 #include "sim/timeline.h"
@@ -23,10 +23,10 @@ Result<sim::Action> recorded_action(const RecordedAction& line, const sim::World
 // A run of this configuration, without its commands.
 SavedRun run_head(const sim::WorldConfig& config);
 // Who waits is asked now and then; where nobody does any more, the run ends there.
-SavedRun record(const sim::Timeline& timeline, const Patience& patience = {});
+SavedRun record(const sim::Timeline& timeline, const ProgressCallback& progress_callback = {});
 // Performs all of it. The first line that cannot be performed, or after which the world is another, is the error,
 // with its place and (Expectation) both digests; Budget: nobody waited for the end.
 Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
-                             const Patience& patience = {});
+                             const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::lang

@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/language/text/scanner.h"
 #include "script/language/text/source_location.h"
 
@@ -126,7 +126,7 @@ Result<void> take_place(sim::WorldConfig& config, const std::string& value) {
 }
 
 // n2 NAME,NAME
-Result<void> take_quirks(sim::WorldConfig& config, const std::string& value) {
+Result<void> take_bugs(sim::WorldConfig& config, const std::string& value) {
   const std::size_t blank = std::min(value.find(' '), value.size());
   const std::string digits = value.substr(0, blank);
   std::uint32_t no = 0;
@@ -134,20 +134,20 @@ Result<void> take_quirks(sim::WorldConfig& config, const std::string& value) {
   if (!named || no == 0 || no > 9 || blank == value.size()) {
     return fail(Errc::Syntax, text("cannot read the quirks {}", value));
   }
-  const auto quirks = server::parse_quirks(std::string_view(value).substr(blank + 1));
-  if (!quirks) return fail(quirks.error());
-  if (config.quirks.size() < config.members) config.quirks.resize(config.members);
-  if (no > config.quirks.size()) {
+  const auto bugs = server::parse_bugs(std::string_view(value).substr(blank + 1));
+  if (!bugs) return fail(bugs.error());
+  if (config.bugs.size() < config.members) config.bugs.resize(config.members);
+  if (no > config.bugs.size()) {
     return fail(Errc::Syntax, text("the quirks {} are of no member", value));
   }
-  config.quirks[no - 1] = *quirks;
+  config.bugs[no - 1] = *bugs;
   return {};
 }
 
 Result<void> take_setting(sim::WorldConfig& config, const Setting& setting) {
   if (take_number(config.settings, setting)) return {};
   if (setting.name == "place") return take_place(config, setting.value);
-  if (setting.name == "quirk") return take_quirks(config, setting.value);
+  if (setting.name == "quirk") return take_bugs(config, setting.value);
   if (setting.name == "token") {
     config.token = setting.value;
     return {};
@@ -212,9 +212,9 @@ std::vector<Setting> settings_of(const sim::WorldConfig& config) {
   if (batch != server::Settings().compaction.batch) {
     out.push_back({"compaction-batch-limit", number_text(batch)});
   }
-  for (std::size_t i = 0; i < config.quirks.size(); ++i) {
-    if (config.quirks[i].empty()) continue;
-    out.push_back({"quirk", text("n{} {}", i + 1, server::to_text(config.quirks[i]))});
+  for (std::size_t i = 0; i < config.bugs.size(); ++i) {
+    if (config.bugs[i].empty()) continue;
+    out.push_back({"quirk", text("n{} {}", i + 1, server::to_text(config.bugs[i]))});
   }
   for (const sim::WorldConfig& world : config.worlds) {
     out.push_back({"world", text("n{} {}", world.joins_as, world.ahead.value())});

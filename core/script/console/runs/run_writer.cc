@@ -8,7 +8,7 @@
 
 namespace orrery::lang {
 
-GrowingRun::GrowingRun(const sim::WorldConfig& config, const std::string& command) {
+RunWriter::RunWriter(const sim::WorldConfig& config, const std::string& command) {
   SavedRun head = run_head(config);
   head.growing = true;
   head.has_ended = false;
@@ -16,28 +16,28 @@ GrowingRun::GrowingRun(const sim::WorldConfig& config, const std::string& comman
   text_ = to_text(head);
 }
 
-void GrowingRun::action(const sim::Action& action, const sim::World& after) {
+void RunWriter::action(const sim::Action& action, const sim::World& after) {
   check(steps_ == 0, "the steps before an action are said before it happens");
   ++actions_;
   text_ += text("  {}  {:08x}\n", sim::to_text(action), low_digest(after.digest()));
 }
 
-void GrowingRun::step(const sim::World& after) {
+void RunWriter::step(const sim::World& after) {
   ++actions_;
   if (++steps_ == kFoldMax) say_steps(after);
 }
 
-void GrowingRun::say_steps(const sim::World& now) {
+void RunWriter::say_steps(const sim::World& now) {
   if (steps_ == 0) return;
   text_ += text("  next x{}  {:08x}\n", std::exchange(steps_, 0), low_digest(now.digest()));
 }
 
-std::string GrowingRun::take(const sim::World& now) {
+std::string RunWriter::take(const sim::World& now) {
   say_steps(now);
   return std::exchange(text_, {});
 }
 
-std::string GrowingRun::end() const {
+std::string RunWriter::end() const {
   return text("\nend {}\n", actions_);
 }
 

@@ -1,4 +1,4 @@
-// GrowingRun: the text of a saved run, piece by piece while the run goes on.
+// RunWriter: the text of a saved run, piece by piece while the run goes on.
 //   used by: net/server/live_world.h    uses: saved_run.h, sim
 //   ideas:   what is said once stays as it is, so the pieces can be put at the end of a file; whoever stops the
 //            program in the middle keeps what was written until then. Steps of the default schedule are counted, and
@@ -13,9 +13,9 @@
 
 namespace orrery::lang {
 
-class GrowingRun {
+class RunWriter {
  public:
-  GrowingRun(const sim::WorldConfig& config, const std::string& command);
+  RunWriter(const sim::WorldConfig& config, const std::string& command);
 
   // One that the default schedule has taken.
   void step(const sim::World& after);

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <optional>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/console/runs/embedded_run.h"
 #include "script/console/runs/saved_run.h"
 #include "script/language/text/encoding.h"

@@ -17,7 +17,7 @@ namespace orrery::lang {
 namespace {
 
 using server::Member;
-using server::Running;
+using server::VolatileState;
 
 std::string message_about(const sim::World& world, const sim::MessageId& id) {
   const sim::InFlight* message = world.network().find(id);
@@ -44,10 +44,10 @@ std::string name_or_none(std::uint32_t member) {
 void add_member(const sim::World& world, const Member& member, std::vector<StateLine>& out) {
   const std::string n = member_text(member.no());
   out.emplace_back(n + " status", server::to_text(member.status()));
-  const server::QuirkSet& quirks = member.plan().quirks;
-  if (!quirks.empty()) out.emplace_back(n + " quirks", server::to_text(quirks));
+  const server::BugSet& bugs = member.plan().bugs;
+  if (!bugs.empty()) out.emplace_back(n + " quirks", server::to_text(bugs));
   if (!member.up()) return;
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   const raft::Log& log = run.raft.log();
   out.emplace_back(n + " role", raft::to_text(run.raft.role()));
   out.emplace_back(n + " term", number(run.raft.term()));
@@ -201,7 +201,7 @@ std::string member_row(const sim::World& world, const Member& member) {
     const std::string why = member.panic_text().empty() ? "" : ": " + member.panic_text();
     return text("{:<4} {}{}\n", member_text(member.no()), server::to_text(member.status()), why);
   }
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   const std::string lead = name_or_none(world.number_of(run.raft.leader()));
   return text(kMemberColumns, member_text(member.no()), raft::to_text(run.raft.role()),
               run.raft.term().value(), lead, run.raft.log().last_index().value(),
@@ -228,14 +228,14 @@ std::string show_lanes(const Member& member) {
     std::vector<GuardRecord> reasons;
     const bool ready = server::readiness(member, lane, Guards(&reasons)).enabled;
     const std::string waits =
-        ready || reasons.empty() ? "" : ": waits until " + reasons.back().claim;
+        ready || reasons.empty() ? "" : ": waits until " + reasons.back().description;
     out += text("{:<24} {:<18} {}{}\n", server::to_text(lane), server::position_of(member, lane),
                 ready ? "ready" : "blocked", waits);
   }
   return out;
 }
 
-std::string show_store(const Running& run) {
+std::string show_store(const VolatileState& run) {
   std::string out = text("revision {}, compacted at {}\n", run.store.current_revision(),
                          run.store.compact_revision());
   rpc::RangeRequest all;
@@ -250,7 +250,7 @@ std::string show_store(const Running& run) {
   return out;
 }
 
-std::string show_watch(const Running& run) {
+std::string show_watch(const VolatileState& run) {
   std::string out;
   for (const auto& [who, watcher] : run.watches.watchers()) {
     out += text("{} {} {}: next wanted revision {}, asked for {}\n", watch::to_text(who),
@@ -261,7 +261,7 @@ std::string show_watch(const Running& run) {
 }
 
 // Who would hear of it if the keys of the newest revision were written once more, and why the others would not.
-std::string show_matches(const Running& run) {
+std::string show_matches(const VolatileState& run) {
   const std::int64_t now = run.store.current_revision();
   const auto events = run.store.events_in(run.backend, now, now + 1);
   if (!events || events->empty()) return "nothing has been written\n";
@@ -326,7 +326,8 @@ std::string show_member(const sim::World& world, std::uint32_t no, std::string_v
   if (aspect == "raft" && member.running().raft.progress() != nullptr) {
     std::string out = members_heading() + member_row(world, member);
     for (const auto& [id, progress] : *member.running().raft.progress()) {
-      out += text("{}: {}\n", name_or_none(story::number_of(world, id)), raft::to_text(progress));
+      out +=
+          text("{}: {}\n", name_or_none(narration::number_of(world, id)), raft::to_text(progress));
     }
     return out;
   }

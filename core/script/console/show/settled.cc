@@ -12,7 +12,7 @@ namespace {
 
 using server::Channel;
 using server::Member;
-using server::Running;
+using server::VolatileState;
 using Reason = std::optional<std::string>;
 
 bool is_held(const sim::World& world, const sim::ChannelId& id) {
@@ -139,7 +139,7 @@ Reason behind(const sim::World& world) {
 }
 
 Reason at_work(const Member& member) {
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   if (run.raft_lane.phase != server::RaftLane::Phase::TakeReady) {
     return text("n{} raft is at {}", member.no(), server::to_text(run.raft_lane.phase));
   }
@@ -177,10 +177,10 @@ HeldParts all_held(const sim::World& world) {
 Index judged_from(const sim::World& world) {
   const std::uint32_t leader = leader_number(world);
   if (leader != 0 && has_majority(world, leader)) {
-    const Running& run = world.member(leader).running();
+    const VolatileState& run = world.member(leader).running();
     if (run.applied == run.raft.log().last_index()) return run.applied;
   }
-  const Running* furthest = sim::find_furthest(world);
+  const VolatileState* furthest = sim::find_furthest(world);
   return furthest == nullptr ? Index() : furthest->applied;
 }
 

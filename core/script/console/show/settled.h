@@ -13,7 +13,7 @@
 
 namespace orrery::lang {
 
-// Channels and lanes, as Hold and LetGo name them.
+// Channels and lanes, as Hold and ReleaseHold name them.
 using HeldParts = std::vector<OneOf<sim::ChannelId, sim::RunLane>>;
 HeldParts all_held(const sim::World& world);
 

@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
+#include "base/text.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/text/placeholders.h"

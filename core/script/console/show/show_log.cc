@@ -6,15 +6,15 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "script/console/show/world_terms.h"
 #include "datadir/entry_payload.h"
+#include "script/console/show/world_terms.h"
 #include "sim/narration/naming.h"
 
 namespace orrery::lang {
 
 namespace {
 
-using server::Running;
+using server::VolatileState;
 
 // What the log holds of a password: the word itself in 3.4, its hash from 3.5 on.
 std::string secret_about(const std::string& password, const std::string& hash) {
@@ -36,7 +36,7 @@ std::string auth_about(const rpc::AuthRequest& request) {
 }
 
 std::string entry_about(const sim::World& world, const raftpb::Entry& entry) {
-  if (entry.type != raftpb::EntryType::Normal) return story::entry_words(world, entry);
+  if (entry.type != raftpb::EntryType::Normal) return narration::entry_words(world, entry);
   if (!world.config().program.empty()) return std::string(entry.data.view());
   if (entry.data.empty()) return "empty, of a new leader";
   const auto request = datadir::decode_payload(entry.data.view());
@@ -61,7 +61,7 @@ std::string entry_about(const sim::World& world, const raftpb::Entry& entry) {
       request->request);
 }
 
-std::string_view whereabouts(const Running& run, Index at) {
+std::string_view whereabouts(const VolatileState& run, Index at) {
   const raft::Log& log = run.raft.log();
   if (at <= run.applied) return "applied";
   if (at <= log.committed()) return "committed";
@@ -69,7 +69,7 @@ std::string_view whereabouts(const Running& run, Index at) {
 }
 
 // "3 applied"; what a snapshot has replaced has no term any more.
-std::string cell_of(const Running& run, Index at) {
+std::string cell_of(const VolatileState& run, Index at) {
   const raft::Log& log = run.raft.log();
   if (at > log.last_index()) return "-";
   if (at < log.first_index()) return "snapshot";
@@ -98,7 +98,7 @@ std::string entries_about(const sim::World& world, const std::vector<std::uint32
 
 }  // namespace
 
-std::string show_log(const sim::World& world, const Running& run) {
+std::string show_log(const sim::World& world, const VolatileState& run) {
   std::string out;
   const raft::Log& log = run.raft.log();
   for (Index at = log.first_index(); at <= log.last_index(); ++at) {

@@ -10,7 +10,7 @@
 
 namespace orrery::lang {
 
-std::string show_log(const sim::World& world, const server::Running& run);
+std::string show_log(const sim::World& world, const server::VolatileState& run);
 std::string show_logs(const sim::World& world);
 
 }  // namespace orrery::lang

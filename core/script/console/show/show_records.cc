@@ -5,8 +5,8 @@
 #include "base/big_endian.h"
 #include "base/text.h"
 #include "datadir/paths.h"
-#include "mvcc/key_index.h"
 #include "mvcc/compaction_meta.h"
+#include "mvcc/key_index.h"
 #include "mvcc/revision.h"
 
 namespace orrery::lang {
@@ -79,7 +79,7 @@ std::string_view type_text(rpc::PermissionType type) {
 
 std::string show_bucket(const server::Member& member) {
   if (!member.up()) return disk_text(member);
-  const server::Running& run = member.running();
+  const server::VolatileState& run = member.running();
   std::string index;
   for (const auto& [key, one] : run.store.index().keys()) {
     index += text(" {}{}", key.view(), mvcc::to_text(one));
@@ -90,7 +90,7 @@ std::string show_bucket(const server::Member& member) {
          disk_text(member);
 }
 
-std::string show_auth(const server::Running& run) {
+std::string show_auth(const server::VolatileState& run) {
   std::string out =
       text("auth {}, revision {}\n", run.auth.enabled() ? "on" : "off", run.auth.revision());
   for (const auto& [name, user] : run.auth.users()) {
@@ -110,7 +110,7 @@ std::string show_auth(const server::Running& run) {
 }
 
 // Only the leader counts a lease's time.
-std::string show_leases(const server::Running& run, Nanos now) {
+std::string show_leases(const server::VolatileState& run, Nanos now) {
   std::string out;
   for (const auto& [id, lease] : run.lessor.leases()) {
     const std::string left = lease.expiry ? text("{} s left", run.lessor.time_to_live(id, now))

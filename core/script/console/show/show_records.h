@@ -12,8 +12,8 @@
 namespace orrery::lang {
 
 std::string show_bucket(const server::Member& member);
-std::string show_auth(const server::Running& run);
+std::string show_auth(const server::VolatileState& run);
 // `now`: what the member's clock shows.
-std::string show_leases(const server::Running& run, Nanos now);
+std::string show_leases(const server::VolatileState& run, Nanos now);
 
 }  // namespace orrery::lang

@@ -6,16 +6,18 @@
 
 namespace orrery::lang {
 
-std::string story_lines(const story::Told& told) {
+std::string story_lines(const narration::Told& told) {
   std::string out =
       text("{:>6} {}  {}\n", told.position, clock_text(told.when), told.telling.said.text);
-  for (const story::Sentence& one : told.telling.more) out += text("{:>18}- {}\n", "", one.text);
+  for (const narration::Sentence& one : told.telling.more)
+    out += text("{:>18}- {}\n", "", one.text);
   return out;
 }
 
 std::string show_story(const sim::Timeline& timeline, std::size_t count) {
   std::string out;
-  for (const story::Told& told : story::last_told(timeline, count)) out += story_lines(told);
+  for (const narration::Told& told : narration::last_told(timeline, count))
+    out += story_lines(told);
   return out.empty() ? "nothing has happened yet\n" : out;
 }
 

@@ -6,9 +6,9 @@
 
 #include "base/assert.h"
 #include "base/invariant_catalog.h"
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/console/show/settled.h"
 #include "script/console/show/watch_terms.h"
 #include "script/language/expression/expression_terms.h"
@@ -18,7 +18,7 @@ namespace orrery::lang {
 namespace {
 
 using server::Member;
-using server::Running;
+using server::VolatileState;
 using Values = std::vector<Value>;
 
 std::uint32_t number_after(char letter, std::string_view name) {
@@ -61,7 +61,7 @@ Result<const Member*> find_member(const sim::World& world, const Value& name) {
   return &world.member(no);
 }
 
-Result<Value> log_term(const Running& run, std::int64_t index) {
+Result<Value> log_term(const VolatileState& run, std::int64_t index) {
   if (index < 1) return Value(std::int64_t{0});
   return number_of(run.raft.log().term_or_zero(Index(static_cast<std::uint64_t>(index))));
 }
@@ -79,14 +79,14 @@ Result<Value> progress_term(const sim::World& world, std::string_view name, cons
   return number_of(name == "match" ? found->match : found->next);
 }
 
-Result<Value> hash_term(const Running& run, const Values& arguments) {
+Result<Value> hash_term(const VolatileState& run, const Values& arguments) {
   const std::int64_t revision = arguments.size() > 1 ? number(arguments[1]) : 0;
   const auto hash = run.store.hash_kv(run.backend, revision);
   if (!hash) return fail(Errc::WrongUse, hash.error().detail);
   return Value(std::int64_t{hash->hash});
 }
 
-Result<Value> key_term(std::string_view name, const Running& run, const Values& arguments) {
+Result<Value> key_term(std::string_view name, const VolatileState& run, const Values& arguments) {
   const std::int64_t current = run.store.current_revision();
   const std::int64_t at = arguments.size() > 2 ? number(arguments[2]) : current;
   if (at > current) return fail(Errc::WrongUse, text("revision {} does not exist yet", at));
@@ -100,7 +100,7 @@ Result<Value> key_term(std::string_view name, const Running& run, const Values& 
   return Value(pair.mod_revision);
 }
 
-Result<Value> watchers_term(const Running& run, const Values& arguments) {
+Result<Value> watchers_term(const VolatileState& run, const Values& arguments) {
   const watch::WatchStore& watches = run.watches;
   if (arguments.size() < 2) return count_of(watches.watchers().size());
   if (word(arguments[1]) == "synced") return count_of(watches.synced().size());
@@ -115,7 +115,7 @@ Value voters_of(const sim::World& world, const raft::Raft& raft) {
   return Value(std::move(out));
 }
 
-using NumberTerm = Value (*)(const Running&);
+using NumberTerm = Value (*)(const VolatileState&);
 
 struct NumberRow {
   std::string_view name;
@@ -124,21 +124,27 @@ struct NumberRow {
 
 // The terms of a running member that are plain numbers.
 constexpr std::array kNumberTerms{
-    NumberRow{"term", [](const Running& run) { return number_of(run.raft.term()); }},
-    NumberRow{"first", [](const Running& run) { return number_of(run.raft.log().first_index()); }},
-    NumberRow{"last", [](const Running& run) { return number_of(run.raft.log().last_index()); }},
-    NumberRow{"durable",
-              [](const Running& run) { return number_of(run.raft.log().storage().last_index()); }},
-    NumberRow{"commit", [](const Running& run) { return number_of(run.raft.log().committed()); }},
-    NumberRow{"applied", [](const Running& run) { return number_of(run.applied); }},
-    NumberRow{"consistent", [](const Running& run) { return number_of(run.consistent); }},
+    NumberRow{"term", [](const VolatileState& run) { return number_of(run.raft.term()); }},
+    NumberRow{"first",
+              [](const VolatileState& run) { return number_of(run.raft.log().first_index()); }},
+    NumberRow{"last",
+              [](const VolatileState& run) { return number_of(run.raft.log().last_index()); }},
+    NumberRow{
+        "durable",
+        [](const VolatileState& run) { return number_of(run.raft.log().storage().last_index()); }},
+    NumberRow{"commit",
+              [](const VolatileState& run) { return number_of(run.raft.log().committed()); }},
+    NumberRow{"applied", [](const VolatileState& run) { return number_of(run.applied); }},
+    NumberRow{"consistent", [](const VolatileState& run) { return number_of(run.consistent); }},
     NumberRow{"consistent_on_disk",
-              [](const Running& run) { return number_of(run.consistent_on_disk); }},
-    NumberRow{"auth_revision", [](const Running& run) { return count_of(run.auth.revision()); }},
-    NumberRow{"rev", [](const Running& run) { return Value(run.store.current_revision()); }},
-    NumberRow{"compacted", [](const Running& run) { return Value(run.store.compact_revision()); }},
+              [](const VolatileState& run) { return number_of(run.consistent_on_disk); }},
+    NumberRow{"auth_revision",
+              [](const VolatileState& run) { return count_of(run.auth.revision()); }},
+    NumberRow{"rev", [](const VolatileState& run) { return Value(run.store.current_revision()); }},
+    NumberRow{"compacted",
+              [](const VolatileState& run) { return Value(run.store.compact_revision()); }},
     NumberRow{"keys",
-              [](const Running& run) {
+              [](const VolatileState& run) {
                 const auto all = mvcc::KeyInterval::of({}, BytesView("\0", 1));
                 return Value(run.store.index().count(all, run.store.current_revision()));
               }},
@@ -146,7 +152,7 @@ constexpr std::array kNumberTerms{
 
 Result<Value> running_term(const sim::World& world, std::string_view name, const Member& member,
                            const Values& arguments) {
-  const Running& run = member.running();
+  const VolatileState& run = member.running();
   const auto row = std::ranges::find(kNumberTerms, name, &NumberRow::name);
   if (row != kNumberTerms.end()) return row->of(run);
   if (name == "role") return role_of(run.raft.role());
@@ -160,9 +166,9 @@ Result<Value> running_term(const sim::World& world, std::string_view name, const
   return key_term(name, run, arguments);
 }
 
-Value quirks_of(const Member& member) {
+Value bugs_of(const Member& member) {
   Values out;
-  for (const server::Quirk one : member.plan().quirks.list()) {
+  for (const server::Bug one : member.plan().bugs.list()) {
     out.emplace_back(std::string(server::to_text(one)));
   }
   return Value(std::move(out));
@@ -176,7 +182,7 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
     static constexpr std::array<std::string_view, 3> kNames{"down", "up", "panicked"};
     return Value(std::string(kNames[static_cast<std::size_t>(member.status())]));
   }
-  if (name == "quirks") return quirks_of(member);
+  if (name == "quirks") return bugs_of(member);
   if (!member.up()) return fail(Errc::WrongUse, text("n{} is not up", member.no()));
   return running_term(world, name, member, arguments);
 }
@@ -236,12 +242,12 @@ std::optional<Value> cluster_term(const sim::World& world, std::string_view name
 }
 
 // A misspelt name would never be broken.
-Result<Value> violations_of(std::string_view claim, const std::vector<std::string>& broken) {
-  if (claim != "always" && find_claim(claim) == nullptr) {
+Result<Value> violations_of(std::string_view invariant, const std::vector<std::string>& broken) {
+  if (invariant != "always" && find_invariant(invariant) == nullptr) {
     return fail(Errc::WrongUse,
-                text("no claim is called {}; docs/claims.md lists them", excerpt(claim)));
+                text("no claim is called {}; docs/claims.md lists them", excerpt(invariant)));
   }
-  return Value(std::int64_t{std::ranges::count(broken, claim)});
+  return Value(std::int64_t{std::ranges::count(broken, invariant)});
 }
 
 }  // namespace

@@ -137,11 +137,11 @@ enum class Temporal : std::uint8_t { Forbidden, AllowedAtRoot };
 
 // Reads and checks the longest expression at the scanner, and leaves the scanner behind it. Its type is
 // boolean.
-Result<Expression> parse_claim(Scanner& scanner, Temporal temporal = Temporal::Forbidden);
+Result<Expression> parse_invariant(Scanner& scanner, Temporal temporal = Temporal::Forbidden);
 // The same for an expression of any type, as "show EXPR" takes it.
 Result<Expression> parse_any(Scanner& scanner);
 // Over a whole text, for callers with no script: labs, breakpoints, search goals.
-Result<Expression> parse_claim(std::string_view text, Temporal temporal = Temporal::Forbidden);
+Result<Expression> parse_invariant(std::string_view text, Temporal temporal = Temporal::Forbidden);
 
 // In canonical form: subjects before a dot, parentheses only where they are needed.
 std::string to_text(const Expression& expression);

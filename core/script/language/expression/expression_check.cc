@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
+#include "base/text.h"
 
 namespace orrery::lang {
 

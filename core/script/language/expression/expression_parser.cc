@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/language/expression/expression.h"
 #include "script/language/expression/expression_check.h"
 #include "script/language/expression/expression_lexer.h"
@@ -338,7 +338,7 @@ Result<Expression> parse_wanting(Scanner& scanner, std::optional<Type> wanted, T
 
 }  // namespace
 
-Result<Expression> parse_claim(Scanner& scanner, Temporal temporal) {
+Result<Expression> parse_invariant(Scanner& scanner, Temporal temporal) {
   return parse_wanting(scanner, Type{Kind::Boolean}, temporal);
 }
 
@@ -346,10 +346,10 @@ Result<Expression> parse_any(Scanner& scanner) {
   return parse_wanting(scanner, std::nullopt, Temporal::Forbidden);
 }
 
-Result<Expression> parse_claim(std::string_view text, Temporal temporal) {
+Result<Expression> parse_invariant(std::string_view text, Temporal temporal) {
   const SourceLine line{.file = "expression", .number = 1, .text = std::string(text)};
   Scanner scanner(line);
-  auto expression = parse_claim(scanner, temporal);
+  auto expression = parse_invariant(scanner, temporal);
   if (expression && !scanner.at_end()) {
     return fail_at(scanner.place(), "expected the end of the expression, found " + scanner.found());
   }

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
-#include "script/language/text/scanner.h"
+#include "base/text.h"
 #include "script/language/shell/grep_pattern.h"
+#include "script/language/text/scanner.h"
 
 namespace orrery::lang {
 

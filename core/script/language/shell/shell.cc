@@ -4,14 +4,14 @@
 #include <array>
 #include <utility>
 
-#include "base/text.h"
 #include "base/strings/excerpt.h"
-#include "script/language/unicode_lookalikes.h"
+#include "base/text.h"
 #include "script/language/parser.h"
+#include "script/language/shell/shell_text.h"
+#include "script/language/text/ascii.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
-#include "script/language/text/ascii.h"
-#include "script/language/shell/shell_text.h"
+#include "script/language/unicode_lookalikes.h"
 
 namespace orrery::lang {
 

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "base/result.h"
-#include "script/language/text/source_location.h"
 #include "script/language/shell/known_programs.h"
+#include "script/language/text/source_location.h"
 
 namespace orrery::lang {
 

@@ -1,7 +1,7 @@
 #include "script/language/shell/shell_text.h"
 
-#include "script/language/text/scanner.h"
 #include "script/language/text/ascii.h"
+#include "script/language/text/scanner.h"
 
 namespace orrery::lang {
 

@@ -6,9 +6,9 @@
 
 #include "base/assert.h"
 #include "base/strings/split.h"
+#include "script/language/text/ascii.h"
 #include "script/language/text/duration.h"
 #include "script/language/text/scanner.h"
-#include "script/language/text/ascii.h"
 
 namespace orrery::lang {
 
@@ -39,7 +39,7 @@ bool is_percentage(std::string_view word) {
   return is_count(word.ends_with('%') ? word.substr(0, word.size() - 1) : word);
 }
 
-bool is_claim_name(std::string_view word) {
+bool is_invariant_name(std::string_view word) {
   return word.ends_with(':') && is_name(word.substr(0, word.size() - 1));
 }
 
@@ -136,7 +136,7 @@ constexpr std::array<Placeholder, 43> kPlaceholders{{
     {"PERCENT", "a percentage (150 or 150%)", is_percentage, percentage},
     {"DURATION", "a duration (2s, 150ms)", is_duration, duration},
     {"NAME", "a name", is_name},
-    {"NAME:", "a name and a colon (safe:)", is_claim_name},
+    {"NAME:", "a name and a colon (safe:)", is_invariant_name},
     {"FILE", "a file name", is_anything, word_text},
     {"FOLDER", "a folder", is_anything, word_text},
     {"VERSION", "a version (v3.6.0)", is_name},

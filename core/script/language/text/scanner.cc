@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <optional>
 
-#include "base/text.h"
-#include "base/utf8.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/text.h"
+#include "base/utf8.h"
 
 namespace orrery::lang {
 

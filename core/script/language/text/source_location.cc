@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "base/text.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 
 namespace orrery::lang {
 

@@ -2,7 +2,7 @@
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using server::CommitFrame;
@@ -376,4 +376,4 @@ constexpr auto kOtherWorkRows = std::to_array<Row>({
 });
 constexpr RowTable kOtherWork = kOtherWorkRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -2,7 +2,7 @@
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using client::Call;
@@ -16,9 +16,9 @@ struct Ended {
 };
 
 // Of a caller from outside.
-std::optional<Ended> ended_guest(const StepScene& s) {
-  for (const client::GuestNews& told : s.after.told()) {
-    const auto* call = s.client_was->guests().calls().find(told.ticket);
+std::optional<Ended> ended_external_client(const StepScene& s) {
+  for (const client::ExternalClientNews& told : s.after.told()) {
+    const auto* call = s.client_was->external_clients().calls().find(told.ticket);
     if (call == nullptr || !told.is_last) continue;
     const auto* response = get_if<rpc::Response>(&told.what);
     return Ended{call->request, told.error, response == nullptr ? rpc::Response() : *response};
@@ -37,7 +37,7 @@ std::optional<Ended> ended_call(const StepScene& s) {
                if (call != nullptr && call->answer)
                  out = Ended{call->request, call->answer->error, call->answer->response};
              });
-  return out ? out : ended_guest(s);
+  return out ? out : ended_external_client(s);
 }
 
 bool ends_write(const StepScene& s) {
@@ -284,4 +284,4 @@ constexpr auto kClientArrivalRows = std::to_array<Row>({
 });
 constexpr RowTable kClientArrivals = kClientArrivalRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

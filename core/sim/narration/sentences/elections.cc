@@ -4,7 +4,7 @@
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using raft::RoleName;
@@ -36,7 +36,7 @@ bool leads(const StepScene& s, Values& v) {
 bool two_lead(const StepScene& s, Values& v) {
   if (!leads(s, v)) return false;
   for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
-    const server::Running* other = sim::find_running(s.after, no);
+    const server::VolatileState* other = sim::find_running(s.after, no);
     if (other == nullptr || !other->raft.is_leader()) continue;
     if (other->raft.term() >= s.is->raft.term()) continue;
     v.set_member("m", no);
@@ -66,7 +66,7 @@ bool nobody_can_win(const StepScene& s) {
   const auto& voters = s.was->raft.cluster().voters.ids();
   std::vector<NodeId> votes;
   for (const NodeId id : voters) {
-    const server::Running* run = sim::find_running(s.before, s.before.number_of(id));
+    const server::VolatileState* run = sim::find_running(s.before, s.before.number_of(id));
     // Who is down or has gone on may have voted for anybody, and who hasn't may still do so.
     if (run != nullptr && run->raft.term() == s.was->raft.term() && run->raft.vote() != NodeId(0)) {
       votes.push_back(run->raft.vote());
@@ -81,7 +81,7 @@ bool nobody_can_win(const StepScene& s) {
 
 // Did somebody else stand for the same term, and has given up before? Then it has been told.
 bool was_given_up(const StepScene& s) {
-  for (const server::Running* run : sim::all_running(s.before)) {
+  for (const server::VolatileState* run : sim::all_running(s.before)) {
     if (run == s.was) continue;
     const raft::Raft& other = run->raft;
     const bool stood = other.term() == s.was->raft.term() && other.vote() == other.id();
@@ -312,4 +312,4 @@ constexpr auto kElectionArrivalRows = std::to_array<Row>({
 });
 constexpr RowTable kElectionArrivals = kElectionArrivalRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

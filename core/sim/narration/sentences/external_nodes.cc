@@ -6,7 +6,7 @@
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using server::ProgramState;
@@ -30,7 +30,7 @@ bool program_leads(const StepScene& s, Values& /*v*/) {
 bool program_leads_too(const StepScene& s, Values& v) {
   if (!program_leads(s, v)) return false;
   for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
-    const server::Running* other = sim::find_running(s.after, no);
+    const server::VolatileState* other = sim::find_running(s.after, no);
     if (no == s.member || other == nullptr || !other->raft.is_leader()) continue;
     if (other->raft.term() != s.is->raft.term()) continue;
     v.set_member("m", no);
@@ -220,4 +220,4 @@ constexpr auto kProgramRows = std::to_array<Row>({
 });
 constexpr RowTable kPrograms = kProgramRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -5,7 +5,7 @@
 #include "sim/narration/list_format.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using server::Address;
@@ -66,13 +66,13 @@ bool cut_both_ways(const StepScene& s, Values& v) {
   return names_ends(link, v) && s.after.network().is_cut(link->to, link->from);
 }
 
-bool mended(const StepScene& s, Values& v) {
-  const auto* link = s.act<sim::Mend>();
+bool healed(const StepScene& s, Values& v) {
+  const auto* link = s.act<sim::HealLink>();
   return names_ends(link, v) && !s.after.network().is_cut(link->to, link->from);
 }
 
-bool mends_last(const StepScene& s, Values& v) {
-  return s.after.network().cuts().empty() && mended(s, v);
+bool heals_last(const StepScene& s, Values& v) {
+  return s.after.network().cuts().empty() && healed(s, v);
 }
 
 template <class Act>
@@ -88,7 +88,7 @@ bool delays(const StepScene& s, Values& v) {
   return true;
 }
 
-// Of Hold and LetGo.
+// Of Hold and ReleaseHold.
 template <class Act>
 bool on_channel(const StepScene& s, Values& v) {
   return s.act<Act>() != nullptr && names_ends(get_if<sim::ChannelId>(&s.act<Act>()->what), v);
@@ -131,14 +131,14 @@ constexpr auto kLinkActRows = std::to_array<Row>({
      "The link was cut. Both run on, and to each the other is only silent.", "", "{a} x {b}"},
     {"cut-one-way", kMark, kLost, on_link<sim::Cut>, "{a} can't send to {b}.",
      "The link was cut in this direction. The other way it still carries.", "", "{a} x {b}"},
-    {"mended-all", kMark, kSafe, mends_last,
+    {"mended-all", kMark, kSafe, heals_last,
      "{a} and {b} reach each other again: the network is whole.",
      "The last cut link was mended. What was lost meanwhile is sent again by who misses an answer.",
      "", "network whole"},
-    {"mended", kMark, kSafe, mended, "{a} and {b} reach each other again.",
+    {"mended", kMark, kSafe, healed, "{a} and {b} reach each other again.",
      "The link was mended. What was lost meanwhile is sent again by who misses an answer.", "",
      "{a} - {b}"},
-    {"mended-one-way", kMark, kSafe, on_link<sim::Mend>, "{a} can send to {b} again.",
+    {"mended-one-way", kMark, kSafe, on_link<sim::HealLink>, "{a} can send to {b} again.",
      "The link was mended in this direction.", "", "{a} - {b}"},
     {"drops", kStory, kLost, on_message<sim::Drop>, "The network loses {a}'s \"{what}\" to {b}.",
      "Networks lose messages, and members must live with it. This one was chosen by hand."},
@@ -154,9 +154,9 @@ constexpr auto kLinkActRows = std::to_array<Row>({
     {"holds-lane", kStory, kNeutral, on_part<sim::Hold>,
      "A part of {n} waits until you let it go on.",
      "It is held back by hand. The rest of {n} runs on."},
-    {"releases-link", kStory, kNeutral, on_channel<sim::LetGo>, "Messages from {a} to {b} go on.",
-     "They were held back by hand, and are so no more."},
-    {"releases-lane", kStory, kNeutral, on_part<sim::LetGo>, "A part of {n} goes on again.",
+    {"releases-link", kStory, kNeutral, on_channel<sim::ReleaseHold>,
+     "Messages from {a} to {b} go on.", "They were held back by hand, and are so no more."},
+    {"releases-lane", kStory, kNeutral, on_part<sim::ReleaseHold>, "A part of {n} goes on again.",
      "It was held back by hand, and is so no more."},
     {"clock-stands", kStory, kLost, clock_stands, "{n}'s clock stands still.",
      "It was stopped by hand. Now {n}'s patience lasts for ever."},
@@ -172,4 +172,4 @@ constexpr auto kLinkActRows = std::to_array<Row>({
 });
 constexpr RowTable kLinkActs = kLinkActRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

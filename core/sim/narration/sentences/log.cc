@@ -5,7 +5,7 @@
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using raftpb::MessageType;
@@ -70,7 +70,7 @@ bool leader_takes(const StepScene& s, Values& v) {
 }
 
 // What a leader knows of the member whose answer has come; null = nothing.
-const raft::Progress* progress_of_sender(const StepScene& s, const server::Running& run) {
+const raft::Progress* progress_of_sender(const StepScene& s, const server::VolatileState& run) {
   return run.raft.is_leader() ? run.raft.progress()->find(s.raft_message->from) : nullptr;
 }
 
@@ -272,4 +272,4 @@ constexpr auto kLogArrivalRows = std::to_array<Row>({
 });
 constexpr RowTable kLogArrivals = kLogArrivalRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

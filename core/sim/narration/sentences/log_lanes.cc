@@ -5,7 +5,7 @@
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using raftpb::MessageType;
@@ -286,4 +286,4 @@ constexpr auto kLogWorkRows = std::to_array<Row>({
 });
 constexpr RowTable kLogWork = kLogWorkRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -2,7 +2,7 @@
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using raftpb::MessageType;
@@ -153,4 +153,4 @@ constexpr auto kMemberArrivalRows = std::to_array<Row>({
 });
 constexpr RowTable kMemberArrivals = kMemberArrivalRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

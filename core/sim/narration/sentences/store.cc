@@ -4,7 +4,7 @@
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using server::LaneKind;
@@ -232,7 +232,7 @@ bool snapshot_on_disk(const StepScene& s, Values& v) {
 bool is_first_to_apply(const StepScene& s) {
   const raftpb::Entry* entry = applied_entry(s);
   if (entry == nullptr) return false;
-  for (const server::Running* other : sim::all_running(s.after)) {
+  for (const server::VolatileState* other : sim::all_running(s.after)) {
     if (other == s.is) continue;
     // Its applied index only follows when its file is written.
     const bool is_further =
@@ -337,4 +337,4 @@ constexpr auto kStoreOutcomeRows = std::to_array<Row>({
 });
 constexpr RowTable kStoreOutcomes = kStoreOutcomeRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -1,11 +1,11 @@
 // What people do to the world, and what clients do by themselves.
-#include "sim/invariants/member_invariants.h"
 #include "compat/release.h"
+#include "sim/invariants/member_invariants.h"
 #include "sim/narration/durable_entries.h"
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using sim::submitted;
@@ -13,9 +13,10 @@ using sim::submitted;
 // -- clients
 
 bool asks(const StepScene& s, Values& v) {
-  if (const auto* guest = sim::guest_submitted<client::GuestAsk>(s.action)) {
-    v.set_member("m", guest->via);
-    v.set("what", request_words(guest->request));
+  if (const auto* external_client =
+          sim::external_client_submitted<client::ExternalClientAsk>(s.action)) {
+    v.set_member("m", external_client->via);
+    v.set("what", request_words(external_client->request));
     return true;
   }
   const auto* call = submitted<client::BeginCall>(s.action);
@@ -34,9 +35,10 @@ bool asks_in_vain(const StepScene& s, Values& v) {
 
 bool asks_to_watch(const StepScene& s, Values& v) {
   const rpc::WatchCreateRequest* request = nullptr;
-  if (const auto* guest = sim::guest_submitted<client::GuestWatch>(s.action)) {
-    request = get_if<rpc::WatchCreateRequest>(&guest->request);
-    v.set_member("m", guest->via);
+  if (const auto* external_client =
+          sim::external_client_submitted<client::ExternalClientWatch>(s.action)) {
+    request = get_if<rpc::WatchCreateRequest>(&external_client->request);
+    v.set_member("m", external_client->via);
   } else if (const auto* watch = submitted<client::BeginWatch>(s.action)) {
     request = &watch->request;
     v.set_member("m", s.client_is->watches().last()->second.via);
@@ -68,7 +70,7 @@ bool asks_old_way(const StepScene& s, Values& v) {
 }
 
 bool hangs_up(const StepScene& s, Values& /*v*/) {
-  return sim::guest_submitted<client::GuestLeft>(s.action) != nullptr;
+  return sim::external_client_submitted<client::ExternalClientLeft>(s.action) != nullptr;
 }
 
 bool tries_again(const StepScene& s, Values& v) {
@@ -145,9 +147,9 @@ bool starts_as(const StepScene& s, Values& v) {
   return true;
 }
 
-bool starts_with_defects(const StepScene& s, Values& /*v*/) {
+bool starts_with_known_bugs(const StepScene& s, Values& /*v*/) {
   const auto* restart = s.act<sim::Restart>();
-  return restart != nullptr && restart->quirks && !restart->quirks->empty();
+  return restart != nullptr && restart->bugs && !restart->bugs->empty();
 }
 
 // By hand, or by a client's program.
@@ -208,7 +210,7 @@ constexpr auto kActRows = std::to_array<Row>({
      "{n} crashes. What was not yet on disk may be gone.",
      "Its process was stopped. What its disk had in hand just then may be written, or not.", "",
      "{n} crashes"},
-    {"starts-with-defects", kMark, kNeutral, starts_with_defects,
+    {"starts-with-defects", kMark, kNeutral, starts_with_known_bugs,
      "{n} starts again, with a defect of etcd's past.",
      "It was started with a program that has this defect.", "", "{n} starts"},
     {"starts-as", kMark, kSafe, starts_as, "{n} starts again as etcd {release}.",
@@ -232,4 +234,4 @@ constexpr auto kActRows = std::to_array<Row>({
 });
 constexpr RowTable kActs = kActRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -2,7 +2,7 @@
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using server::LaneKind;
@@ -193,4 +193,4 @@ constexpr auto kWatchOutcomeRows = std::to_array<Row>({
 });
 constexpr RowTable kWatchOutcomes = kWatchOutcomeRows;
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

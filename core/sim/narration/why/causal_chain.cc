@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "sim/replay.h"
 #include "sim/narration/durable_entries.h"
+#include "sim/replay.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
-using server::Running;
+using server::VolatileState;
 
 constexpr std::size_t kNeighbours = 128;  // worlds that are made at once
 constexpr std::size_t kMostScanned = 20'000;
@@ -49,27 +49,29 @@ void Trail::append(Steps& steps, const Steps& more) {
   steps.insert(steps.end(), more.begin(), more.end());
 }
 
-const Running* Trail::memory(std::size_t position, std::uint32_t member) {
+const VolatileState* Trail::memory(std::size_t position, std::uint32_t member) {
   return sim::find_running(at(position), member);
 }
 
 std::size_t Trail::logged(std::size_t position, std::uint32_t member, raft::EntryId entry) {
-  return earlier(position, member, [&](const Running& run) { return run.raft.log().has(entry); });
+  return earlier(position, member,
+                 [&](const VolatileState& run) { return run.raft.log().has(entry); });
 }
 
 std::size_t Trail::committed(std::size_t position, std::uint32_t member, Index entry) {
   return earlier(position, member,
-                 [&](const Running& run) { return run.raft.log().committed() >= entry; });
+                 [&](const VolatileState& run) { return run.raft.log().committed() >= entry; });
 }
 
 std::size_t Trail::compacted(std::size_t position, std::uint32_t member, std::int64_t revision) {
-  return earlier(position, member,
-                 [&](const Running& run) { return run.store.compact_revision() >= revision; });
+  return earlier(position, member, [&](const VolatileState& run) {
+    return run.store.compact_revision() >= revision;
+  });
 }
 
 std::size_t Trail::watched(std::size_t position, std::uint32_t member, watch::WatcherKey who) {
   return earlier(position, member,
-                 [&](const Running& run) { return run.watches.find(who) != nullptr; });
+                 [&](const VolatileState& run) { return run.watches.find(who) != nullptr; });
 }
 
 std::size_t Trail::silence(const server::Address& from, const server::Address& to,
@@ -119,7 +121,7 @@ std::size_t Trail::of_act(std::size_t position) {
   const auto cut = [&](const server::Address& from, const server::Address& to) {
     return since(before, [&](const sim::World& world) { return world.network().is_cut(from, to); });
   };
-  if (const auto* mend = s.act<sim::Mend>()) return cut(mend->from, mend->to);
+  if (const auto* heal_link = s.act<sim::HealLink>()) return cut(heal_link->from, heal_link->to);
   if (s.act<sim::Submit>() != nullptr) {
     const auto* call = s.client_is == nullptr ? nullptr : s.client_is->calls().last();
     if (call == nullptr || call->second.via == 0) return 0;
@@ -128,7 +130,7 @@ std::size_t Trail::of_act(std::size_t position) {
   if (s.act<sim::Join>() != nullptr) {
     const NodeId id = s.after.member(s.member).id();
     return since(before, [&](const sim::World& world) {
-      return std::ranges::any_of(sim::all_running(world), [&](const Running* run) {
+      return std::ranges::any_of(sim::all_running(world), [&](const VolatileState* run) {
         return run->membership.find(id) != nullptr;
       });
     });
@@ -147,7 +149,7 @@ Trail::Steps Trail::of_arrival(std::size_t position, const sim::MessageId& messa
   const sim::InFlight* flying = at(position - 1).network().find(message);
   if (flying != nullptr && holds_alternative<server::RemovedNotice>(flying->payload)) {
     const NodeId removed = get<server::RemovedNotice>(flying->payload).member;
-    return {earlier(position, message.from.no, [&](const Running& run) {
+    return {earlier(position, message.from.no, [&](const VolatileState& run) {
       return !run.raft.cluster().is_voter(removed) && !run.raft.cluster().is_learner(removed);
     })};
   }
@@ -188,4 +190,4 @@ std::vector<std::size_t> Trail::causes_of(std::size_t position) {
   return out;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -17,13 +17,13 @@
 #include "sim/look_up.h"
 #include "sim/timeline.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 // A fact about a member's memory; not so while it is down.
 template <class Fact>
 auto of_member(std::uint32_t no, Fact fact) {
   return [no, fact](const sim::World& world) {
-    const server::Running* run = sim::find_running(world, no);
+    const server::VolatileState* run = sim::find_running(world, no);
     return run != nullptr && fact(*run);
   };
 }
@@ -42,7 +42,7 @@ class Trail {
   using Steps = std::vector<std::size_t>;  // 0 stands for one that nobody knows
 
   static void append(Steps& steps, const Steps& more);
-  const server::Running* memory(std::size_t position, std::uint32_t member);
+  const server::VolatileState* memory(std::size_t position, std::uint32_t member);
 
   // The step since which this is so, which never changes back. 0 = from the beginning, or it isn't so at `until`.
   template <class Fact>
@@ -130,4 +130,4 @@ std::size_t Trail::lately(std::size_t until, const Fact& fact) {
   return 0;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "sim/narration/durable_entries.h"
-#include "sim/narration/why/failure_reasons.h"
 #include "sim/narration/why/causal_chain.h"
+#include "sim/narration/why/failure_reasons.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 std::size_t Trail::called(std::size_t position, std::uint32_t client, std::uint64_t call) {
   return since(position - 1, [&](const sim::World& world) {
@@ -46,16 +46,17 @@ std::size_t Trail::of_news_for_client(std::size_t position, const server::Payloa
 
 // Since when a member refuses such things; 0 = that came of the request alone.
 std::size_t Trail::of_refusal(std::size_t position, std::uint32_t member, Errc why) {
-  using server::Running;
+  using server::VolatileState;
   if (why == Errc::NoSpace || why == Errc::CorruptCluster) {
     const auto alarm = why == Errc::NoSpace ? rpc::AlarmType::NoSpace : rpc::AlarmType::Corrupt;
-    return earlier(position, member, [=](const Running& run) { return run.alarms.any(alarm); });
+    return earlier(position, member,
+                   [=](const VolatileState& run) { return run.alarms.any(alarm); });
   }
   if (why == Errc::Compacted) {
     return compacted(position, member, memory(position - 1, member)->store.compact_revision());
   }
   if (why != Errc::PermissionDenied && why != Errc::UserEmpty && why != Errc::AuthFailed) return 0;
-  return earlier(position, member, [](const Running& run) { return run.auth.enabled(); });
+  return earlier(position, member, [](const VolatileState& run) { return run.auth.enabled(); });
 }
 
 // Since when its program reads nothing; 0 = it reads.
@@ -79,7 +80,7 @@ Trail::Steps Trail::of_lost_entries(std::size_t position) {
   const raft::Log& log = scene.was->raft.log();
   const raft::EntryId entry{log.term_or_zero(lost->last), lost->last};
   const std::size_t put = logged(position, member, entry);
-  const std::size_t given_up = earlier(position, member, [&](const server::Running& run) {
+  const std::size_t given_up = earlier(position, member, [&](const server::VolatileState& run) {
     return run.raft.term() > entry.term || !run.raft.is_leader();
   });
   Steps out{put};
@@ -87,4 +88,4 @@ Trail::Steps Trail::of_lost_entries(std::size_t position) {
   return out;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

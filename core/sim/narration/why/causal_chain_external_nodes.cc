@@ -5,19 +5,19 @@
 #include "server/program/state.h"
 #include "sim/narration/why/causal_chain.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 constexpr std::size_t kLookedAt = 4'000;  // steps in which somebody may have voted before
 
 auto leads(std::uint32_t no, Term term) {
-  return of_member(no, [=](const server::Running& run) {
+  return of_member(no, [=](const server::VolatileState& run) {
     return run.raft.is_leader() && run.raft.term() == term;
   });
 }
 
 auto votes(std::uint32_t no, Term term, NodeId whom) {
-  return of_member(no, [=](const server::Running& run) {
+  return of_member(no, [=](const server::VolatileState& run) {
     return run.raft.vote() == whom && run.raft.term() == term;
   });
 }
@@ -39,7 +39,7 @@ Trail::Steps Trail::of_reply(std::size_t position, std::uint32_t member) {
 
 // Where another member leads the same term: since when, and who has voted for both.
 Trail::Steps Trail::of_second_leader(std::size_t position, std::uint32_t member) {
-  const server::Running* now = memory(position, member);
+  const server::VolatileState* now = memory(position, member);
   if (now == nullptr || !now->raft.is_leader()) return {};
   const Term term = now->raft.term();
   if (leads(member, term)(at(position - 1))) return {};
@@ -81,4 +81,4 @@ std::size_t Trail::of_program_lane(std::size_t position, const sim::RunLane& run
   });
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

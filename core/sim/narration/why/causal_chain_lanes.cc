@@ -2,18 +2,18 @@
 #include <algorithm>
 
 #include "sim/narration/finders.h"
-#include "sim/narration/why/failure_reasons.h"
 #include "sim/narration/why/causal_chain.h"
+#include "sim/narration/why/failure_reasons.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using raftpb::MessageType;
 using server::LaneKind;
-using server::Running;
+using server::VolatileState;
 using RaftPhase = server::RaftLane::Phase;
 
-bool is_at_work(const Running& run) {
+bool is_at_work(const VolatileState& run) {
   return run.raft_lane.phase != RaftPhase::TakeReady;
 }
 
@@ -39,7 +39,7 @@ std::size_t Trail::back_since(std::size_t position, std::uint32_t member, std::u
 // The step that took the Ready before the one at hand: what is at hand is newer.
 std::size_t Trail::ready_before(std::size_t position, std::uint32_t member) {
   const auto at_work = of_member(member, is_at_work);
-  const auto at_rest = of_member(member, [](const Running& run) { return !is_at_work(run); });
+  const auto at_rest = of_member(member, [](const VolatileState& run) { return !is_at_work(run); });
   std::size_t here = position - 1;
   if (at_work(at(here))) here = lately(here, at_work);
   if (here > 0) here = lately(here - 1, at_rest);
@@ -62,7 +62,7 @@ std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member
     return commit >= ready_before(position, member) ? commit : answered();
   }
   if (message.type == MessageType::Vote || message.type == MessageType::PreVote) {
-    return earlier(position, member, [&](const Running& run) {
+    return earlier(position, member, [&](const VolatileState& run) {
       return run.raft.role() == raft::RoleName::Candidate ||
              run.raft.role() == raft::RoleName::PreCandidate;
     });
@@ -72,7 +72,8 @@ std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member
   if (message.type == MessageType::Heartbeat) return 0;  // time has passed
   // Whatever put it among those to be sent.
   const std::size_t taken = lately(position - 1, of_member(member, is_at_work));
-  return lately(std::max<std::size_t>(taken, 1) - 1, of_member(member, [](const Running& run) {
+  return lately(std::max<std::size_t>(taken, 1) - 1,
+                of_member(member, [](const VolatileState& run) {
                   return !run.raft.state().messages.empty();
                 }));
 }
@@ -81,14 +82,14 @@ std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member
 std::size_t Trail::of_raft_lane(std::size_t position, std::uint32_t member) {
   const server::RaftLane& lane = memory(position - 1, member)->raft_lane;
   const bool is_taken = lane.phase != RaftPhase::TakeReady;
-  const Running* after = memory(position, member);
+  const VolatileState* after = memory(position, member);
   if (!is_taken && after == nullptr) return 0;
   const raft::Ready ready = is_taken ? *lane.ready : *after->raft_lane.ready;
   const raftpb::HardState& saved = memory(position - 1, member)->raft.storage().hard_state();
   const bool has_vote = ready.hard_state && (ready.hard_state->term != saved.term ||
                                              ready.hard_state->vote != saved.vote);
   if (lane.phase > RaftPhase::WalSync && (has_vote || !ready.entries.empty())) {
-    return lately(position - 1, of_member(member, [](const Running& run) {
+    return lately(position - 1, of_member(member, [](const VolatileState& run) {
                     return run.raft_lane.phase > RaftPhase::WalSync;
                   }));
   }
@@ -97,7 +98,7 @@ std::size_t Trail::of_raft_lane(std::size_t position, std::uint32_t member) {
     return logged(position, member, {last.term, last.index});
   }
   if (has_vote) {
-    return earlier(position, member, [&](const Running& run) {
+    return earlier(position, member, [&](const VolatileState& run) {
       return run.raft.term() == ready.hard_state->term && run.raft.vote() == ready.hard_state->vote;
     });
   }
@@ -107,12 +108,12 @@ std::size_t Trail::of_raft_lane(std::size_t position, std::uint32_t member) {
 }
 
 Trail::Steps Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
-  const Running& was = *memory(position - 1, member);
+  const VolatileState& was = *memory(position - 1, member);
   const server::ApplyLane& lane = was.apply;
   // Another member needs the whole store.
   if (lane.jobs.empty()) {
-    return {
-        earlier(position, member, [](const Running& run) { return !run.snap_send.asked.empty(); })};
+    return {earlier(position, member,
+                    [](const VolatileState& run) { return !run.snap_send.asked.empty(); })};
   }
   if (!lane.jobs.front()->snapshot.empty()) {
     return {committed(position, member, lane.jobs.front()->snapshot.index)};
@@ -125,7 +126,7 @@ Trail::Steps Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
   if (lane.phase != server::ApplyLane::Phase::SendWatch) return {commit};
   const watch::WatcherKey who = lane.notify.sends.front().who;
   if (was.watches.find(who) == nullptr) return {commit};
-  const Running* is = memory(position, member);
+  const VolatileState* is = memory(position, member);
   const watch::Watcher* now = is == nullptr ? nullptr : is->watches.find(who);
   const server::StreamLane* stream = was.streams.find(who.stream.value());
   const bool goes_aside = now != nullptr && now->place == watch::Place::Victim && stream != nullptr;
@@ -135,7 +136,7 @@ Trail::Steps Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
 
 // What keeps the member from getting anything committed.
 Trail::Steps Trail::hindrances(std::size_t position, std::uint32_t member) {
-  const Running* run = memory(position, member);
+  const VolatileState* run = memory(position, member);
   if (run == nullptr) return {};
   const auto here = server::member_address(member);
   const std::uint32_t leader = at(position).number_of(run->raft.leader());
@@ -156,10 +157,10 @@ Trail::Steps Trail::hindrances(std::size_t position, std::uint32_t member) {
 
 // Its patience ended, or it counted who still answers.
 Trail::Steps Trail::of_tick(std::size_t position, std::uint32_t member) {
-  const Running* was = memory(position - 1, member);
-  const Running* is = memory(position, member);
+  const VolatileState* was = memory(position - 1, member);
+  const VolatileState* is = memory(position, member);
   if (was != nullptr && is == nullptr) {
-    return {earlier(position, member, [](const Running& run) {
+    return {earlier(position, member, [](const VolatileState& run) {
       return run.node.stop_at.has_value();  // it was removed
     })};
   }
@@ -172,7 +173,7 @@ Trail::Steps Trail::of_tick(std::size_t position, std::uint32_t member) {
   const bool stood = role == raft::RoleName::Candidate || role == raft::RoleName::PreCandidate;
   if (stood && is->raft.state().election_elapsed == 0) {
     const Term term = was->raft.term();
-    Steps out{earlier(position, member, [&](const Running& run) {
+    Steps out{earlier(position, member, [&](const VolatileState& run) {
       return run.raft.role() == role && run.raft.term() == term;
     })};
     append(out, hindrances(position - 1, member));
@@ -180,13 +181,13 @@ Trail::Steps Trail::of_tick(std::size_t position, std::uint32_t member) {
   }
   if (role == is->raft.role()) return {};
   const NodeId own = was->raft.id();
-  const auto has_none = of_member(member, [&](const Running& run) {
+  const auto has_none = of_member(member, [&](const VolatileState& run) {
     return run.raft.leader() == NodeId(0) || run.raft.leader() == own;
   });
   std::size_t with = position - 1;
   if (has_none(at(with))) with = since(with, has_none);
   if (with == 0) return {};
-  const Running* then = memory(has_none(at(with)) ? with - 1 : with, member);
+  const VolatileState* then = memory(has_none(at(with)) ? with - 1 : with, member);
   const std::uint32_t leader = then == nullptr ? 0 : at(position).number_of(then->raft.leader());
   if (leader == 0 || leader == member) return {};
   const std::size_t silent =
@@ -210,7 +211,7 @@ Trail::Steps Trail::of_handler(std::size_t position, std::uint32_t member, std::
   if (handler == nullptr) return {};
   const Phase phase = handler->phase;
   const bool is_woken = handler->woken;
-  Steps out{earlier(position, member, [&](const Running& run) {
+  Steps out{earlier(position, member, [&](const VolatileState& run) {
     const server::HandlerLane* then = run.handlers.find(no);
     return then != nullptr && then->phase == phase && then->woken == is_woken;
   })};
@@ -219,7 +220,7 @@ Trail::Steps Trail::of_handler(std::size_t position, std::uint32_t member, std::
   if ((phase == Phase::WaitApply && !is_woken) || reads_alone) {
     append(out, hindrances(position - 1, member));
   }
-  const Running* after = memory(position, member);
+  const VolatileState* after = memory(position, member);
   const server::HandlerLane* is = after == nullptr ? nullptr : after->handlers.find(no);
   const bool refuses = is != nullptr && is->error && !handler->error;
   if (refuses) out.push_back(of_refusal(position, member, is->error->code));
@@ -227,7 +228,7 @@ Trail::Steps Trail::of_handler(std::size_t position, std::uint32_t member, std::
 }
 
 Trail::Steps Trail::of_watch_lane(std::size_t position, const sim::RunLane& lane) {
-  const Running& run = *memory(position - 1, lane.member);
+  const VolatileState& run = *memory(position - 1, lane.member);
   const server::StreamLane* stream = run.streams.find(lane.lane.no);
   if (stream == nullptr) return {};
   const auto here = server::member_address(lane.member);
@@ -241,13 +242,14 @@ Trail::Steps Trail::of_watch_lane(std::size_t position, const sim::RunLane& lane
     if (!response.events.empty()) revision = response.events.back().kv.mod_revision;
   }
   if (revision == 0) return {last_message(position, stream->client, here)};
-  return {earlier(position, lane.member,
-                  [&](const Running& then) { return then.store.current_revision() >= revision; })};
+  return {earlier(position, lane.member, [&](const VolatileState& then) {
+    return then.store.current_revision() >= revision;
+  })};
 }
 
 // Whose turn it is now; or whoever comes next in a round that has just begun.
 Trail::Steps Trail::of_watcher_behind(std::size_t position, std::uint32_t member) {
-  const auto served = [](const Running& run) -> std::optional<watch::WatcherKey> {
+  const auto served = [](const VolatileState& run) -> std::optional<watch::WatcherKey> {
     const watch::SyncRound& round = run.sync.round;
     if (!round.notices.empty()) return round.notices.front();
     if (!round.sends.empty()) return round.sends.front().who;
@@ -257,8 +259,8 @@ Trail::Steps Trail::of_watcher_behind(std::size_t position, std::uint32_t member
     if (!victims.delivered.empty()) return victims.delivered.begin()->first;
     return std::nullopt;
   };
-  const Running* was = memory(position - 1, member);
-  const Running* is = memory(position, member);
+  const VolatileState* was = memory(position - 1, member);
+  const VolatileState* is = memory(position, member);
   auto who = served(*was);
   if (!who && is != nullptr) who = served(*is);
   const watch::Watcher* watcher = who ? was->watches.find(*who) : nullptr;
@@ -272,9 +274,9 @@ Trail::Steps Trail::of_watcher_behind(std::size_t position, std::uint32_t member
 
 Trail::Steps Trail::of_lane(std::size_t position, const sim::RunLane& run) {
   const std::uint32_t member = run.member;
-  const Running* was = memory(position - 1, member);
+  const VolatileState* was = memory(position - 1, member);
   if (was == nullptr) return {};
-  const Running* is = memory(position, member);
+  const VolatileState* is = memory(position, member);
   switch (run.lane.kind) {
     case LaneKind::Raft: return {of_raft_lane(position, member)};
     case LaneKind::Apply: return of_apply_lane(position, member);
@@ -287,7 +289,7 @@ Trail::Steps Trail::of_lane(std::size_t position, const sim::RunLane& run) {
       if (readers.empty() || !was->handlers.contains(readers.front())) return {};
       const std::uint64_t reader = readers.front();
       Steps out{earlier(position, member,
-                        [&](const Running& then) { return then.handlers.contains(reader); })};
+                        [&](const VolatileState& then) { return then.handlers.contains(reader); })};
       const bool waits = was->read.phase == server::ReadLane::Phase::WaitIndex;
       if (waits || was->read.error) append(out, hindrances(position - 1, member));
       return out;
@@ -298,14 +300,16 @@ Trail::Steps Trail::of_lane(std::size_t position, const sim::RunLane& run) {
                               : was->lease_lane.expired;
       if (found.empty() || was->lessor.find(found.front()) == nullptr) return {};
       const LeaseId lease = found.front();
-      const auto has_run_out = [&](const Running& then) {
+      const auto has_run_out = [&](const VolatileState& then) {
         return std::ranges::find(then.lease_lane.expired, lease) != then.lease_lane.expired.end();
       };
-      const auto is_there = [&](const Running& then) { return then.lessor.find(lease) != nullptr; };
+      const auto is_there = [&](const VolatileState& then) {
+        return then.lessor.find(lease) != nullptr;
+      };
       return {earlier(position, member, has_run_out), earlier(position, member, is_there)};
     }
     case LaneKind::Commit:
-      return {earlier(position, member, [&](const Running& then) {
+      return {earlier(position, member, [&](const VolatileState& then) {
         return then.consistent_in_tx >= was->consistent_in_tx;
       })};
     case LaneKind::Compact: return {compacted(position, member, was->store.compact_revision())};
@@ -313,10 +317,10 @@ Trail::Steps Trail::of_lane(std::size_t position, const sim::RunLane& run) {
     case LaneKind::SyncVictims: return of_watcher_behind(position, member);
     case LaneKind::SnapReceive:
       return {earlier(position, member,
-                      [](const Running& then) { return !then.snap_receive.queue.empty(); })};
+                      [](const VolatileState& then) { return !then.snap_receive.queue.empty(); })};
     case LaneKind::Snapshot:
       return {earlier(position, member,
-                      [](const Running& then) { return !then.snapshot.jobs.empty(); })};
+                      [](const VolatileState& then) { return !then.snapshot.jobs.empty(); })};
     case LaneKind::Tokens:
     case LaneKind::Compactor:
     case LaneKind::SnapSend:
@@ -330,4 +334,4 @@ Trail::Steps Trail::of_lane(std::size_t position, const sim::RunLane& run) {
   return {};
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

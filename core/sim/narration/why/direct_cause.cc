@@ -7,10 +7,10 @@
 #include "sim/narration/durable_entries.h"
 #include "sim/narration/finders.h"
 #include "sim/narration/list_format.h"
-#include "sim/narration/why/failure_reasons.h"
 #include "sim/narration/naming.h"
+#include "sim/narration/why/failure_reasons.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 // -- members
@@ -32,7 +32,7 @@ bool lease_ran_out(const StepScene& s, Values& /*v*/) {
     return row.second.client.no == 0 && row.second.request == request;
   };
   if (of_leases<rpc::LeaseRevokeRequest>(request) == nullptr) return false;
-  for (const server::Running* run : sim::all_running(s.before)) {
+  for (const server::VolatileState* run : sim::all_running(s.before)) {
     if (std::ranges::any_of(run->handlers, ends)) return true;
   }
   return false;
@@ -124,7 +124,7 @@ bool has_read_old_state(const StepScene& s, Values& v) {
   const auto* found = get_if<rpc::RangeResponse>(&s.arrived<server::CallAnswer>()->response);
   if (range == nullptr || found == nullptr || !range->serializable) return false;
   std::int64_t newest = 0;
-  for (const server::Running* run : sim::all_running(s.after)) {
+  for (const server::VolatileState* run : sim::all_running(s.after)) {
     newest = std::max(newest, run->store.current_revision());
   }
   v.set_member("m", s.message->from.no);
@@ -134,7 +134,7 @@ bool has_read_old_state(const StepScene& s, Values& v) {
 
 // The ring isn't full: what is missing was before it began.
 bool has_forgotten_at_start(const StepScene& s, Values& v) {
-  const server::Running* sender = sim::find_running(s.before, s.message->from.no);
+  const server::VolatileState* sender = sim::find_running(s.before, s.message->from.no);
   v.set_member("m", s.message->from.no);
   return sender != nullptr && sender->old_watches.history().size() < legacy::kCapacity;
 }
@@ -260,4 +260,4 @@ Reason because(const StepScene& scene, const Spoken& said) {
   return {.text = said.values.fill(said.row->because), .about = said.values.about()};
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

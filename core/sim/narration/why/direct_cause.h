@@ -9,7 +9,7 @@
 
 #include "sim/narration/sentence_rule.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 struct Because {
   std::string_view kind;  // of the row
@@ -27,4 +27,4 @@ struct Reason {
 // requires: spoken_of(scene) has it
 Reason because(const StepScene& scene, const Spoken& said);
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

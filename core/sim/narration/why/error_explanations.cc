@@ -3,10 +3,10 @@
 #include <array>
 
 #include "sim/look_up.h"
-#include "sim/narration/why/failure_reasons.h"
 #include "sim/narration/naming.h"
+#include "sim/narration/why/failure_reasons.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 struct Meaning {
@@ -126,7 +126,7 @@ std::optional<Error> refusal_in(const StepScene& s) {
 
 // Whose alarm stands; 0 = nobody's, or nobody who runs knows.
 std::uint32_t who_is_alarmed(const sim::World& world) {
-  for (const server::Running* run : sim::all_running(world)) {
+  for (const server::VolatileState* run : sim::all_running(world)) {
     const auto alarms = run->alarms.list(rpc::AlarmType::None);
     if (!alarms.empty()) return number_of(world, alarms.front().member_id);
   }
@@ -168,4 +168,4 @@ bool explains_panic(const StepScene& s, Values& v) {
   return !meaning.empty();
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

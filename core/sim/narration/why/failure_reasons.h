@@ -7,7 +7,7 @@
 
 #include "sim/narration/sentence_rule.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 // -- error_explanations.cc
 
@@ -32,4 +32,4 @@ bool is_request_lost(const sim::World& world, std::uint32_t client, std::uint64_
 // The leader's clock is so slow that its heartbeats don't come as often as the member is ready to wait.
 bool beats_too_rarely(const sim::World& world, std::uint32_t leader, std::uint32_t member);
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

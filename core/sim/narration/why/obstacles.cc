@@ -4,10 +4,10 @@
 #include "datadir/entry_payload.h"
 #include "sim/look_up.h"
 #include "sim/narration/list_format.h"
-#include "sim/narration/why/failure_reasons.h"
 #include "sim/narration/naming.h"
+#include "sim/narration/why/failure_reasons.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 using server::Address;
@@ -82,7 +82,7 @@ bool asks_for(const std::vector<raftpb::Entry>& entries, std::uint64_t request) 
 }
 
 // In its log, as far as it wasn't carried out, or in what it has yet to send.
-bool may_bring(const server::Running& run, std::uint64_t request) {
+bool may_bring(const server::VolatileState& run, std::uint64_t request) {
   const raft::Log& log = run.raft.log();
   for (Index at = log.last_index(); at > run.applied && at >= log.first_index(); --at) {
     if (asks_for({log.at(at)}, request)) return true;
@@ -108,7 +108,8 @@ const server::HandlerLane* waiting_for(const sim::World& world, std::uint32_t cl
                                        std::uint64_t call) {
   const client::Client* found = sim::find_client(world, client);
   const client::Call* asked = found == nullptr ? nullptr : found->calls().find(call);
-  const server::Running* run = asked == nullptr ? nullptr : sim::find_running(world, asked->via);
+  const server::VolatileState* run =
+      asked == nullptr ? nullptr : sim::find_running(world, asked->via);
   if (run == nullptr) return nullptr;
   for (const auto& [no, handler] : run->handlers) {
     const bool is_its = handler.client == server::client_address(client) && handler.call == call;
@@ -205,16 +206,18 @@ bool names_silent(const StepScene& s, Values& v) {
 }
 
 bool beats_too_rarely(const sim::World& world, std::uint32_t leader, std::uint32_t member) {
-  const server::Running* leads = sim::find_running(world, leader);
-  const server::Running* waits = sim::find_running(world, member);
+  const server::VolatileState* leads = sim::find_running(world, leader);
+  const server::VolatileState* waits = sim::find_running(world, member);
   if (leads == nullptr || waits == nullptr) return false;
   const auto pace_of = [&](std::uint32_t no) {
     const sim::Clock* clock = world.clocks().find(no);
     return clock == nullptr ? sim::kRightPace : clock->pace();
   };
   const auto beat = static_cast<std::uint32_t>(leads->raft.state().config.heartbeat_ticks);
-  const auto patience = static_cast<std::uint32_t>(waits->raft.state().randomized_election_timeout);
-  return pace_of(leader) < sim::kRightPace && beat * pace_of(member) >= patience * pace_of(leader);
+  const auto time_limit =
+      static_cast<std::uint32_t>(waits->raft.state().randomized_election_timeout);
+  return pace_of(leader) < sim::kRightPace &&
+         beat * pace_of(member) >= time_limit * pace_of(leader);
 }
 
 bool names_lost_leader(const StepScene& s, Values& v) {
@@ -232,4 +235,4 @@ bool names_lost_leader(const StepScene& s, Values& v) {
   return true;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

@@ -6,11 +6,11 @@
 #include <set>
 
 #include "base/text.h"
-#include "sim/narration/why/direct_cause.h"
-#include "sim/narration/why/causal_chain.h"
 #include "sim/narration/naming.h"
+#include "sim/narration/why/causal_chain.h"
+#include "sim/narration/why/direct_cause.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 namespace {
 
 constexpr std::size_t kMostLookedAt = 40;  // steps on the way back
@@ -177,4 +177,4 @@ std::vector<sim::Action> without(const sim::Timeline& timeline, std::size_t step
   return out;
 }
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

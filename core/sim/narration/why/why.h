@@ -13,10 +13,10 @@
 #include <string>
 #include <vector>
 
-#include "sim/timeline.h"
 #include "sim/narration/narration.h"
+#include "sim/timeline.h"
 
-namespace orrery::story {
+namespace orrery::narration {
 
 struct Cause {
   std::size_t position = 0;
@@ -52,4 +52,4 @@ bool is_fault(const sim::Action& action);
 std::vector<sim::Action> without(const sim::Timeline& timeline, std::size_t step,
                                  sim::World before);
 
-}  // namespace orrery::story
+}  // namespace orrery::narration

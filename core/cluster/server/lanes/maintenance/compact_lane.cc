@@ -10,7 +10,7 @@ namespace {
 using CompactPhase = CompactLane::Phase;
 
 void finish_compaction(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   CompactLane& lane = run.compact;
   const CompactJob done = lane.jobs.front();
   lane.jobs.drop_front(1);
@@ -29,7 +29,7 @@ void index_pass(Context& context) {
 }
 
 void batch(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   CompactLane& lane = run.compact;
   acquire(run.batch_tx, LaneKind::Compact);
   const auto limit = static_cast<std::size_t>(context.settings().compaction.batch);
@@ -70,7 +70,7 @@ std::string_view to_text(CompactLane::Phase phase) {
   return "";
 }
 
-Readiness compact_readiness(const Look& look) {
+Readiness compact_readiness(const ConstContext& look) {
   const CompactLane& lane = look.run.compact;
   if (!look.guards(!lane.jobs.empty(), "a compaction is scheduled",
                    {{"compact revision", look.run.store.compact_revision()}})) {

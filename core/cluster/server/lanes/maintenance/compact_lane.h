@@ -42,7 +42,7 @@ struct CompactLane {
 };
 std::string_view to_text(CompactLane::Phase phase);
 
-Readiness compact_readiness(const Look& look);
+Readiness compact_readiness(const ConstContext& look);
 void run_compact(Context& context);
 
 }  // namespace orrery::server

@@ -47,7 +47,7 @@ void by_revision(Context& context) {
 
 }  // namespace
 
-Readiness compactor_readiness(const Look& look) {
+Readiness compactor_readiness(const ConstContext& look) {
   const Nanos next = look.run.compactor.next;
   if (!look.guards(next != Nanos(0), "automatic compaction is on")) return kBlocked;
   return ready_at(next);

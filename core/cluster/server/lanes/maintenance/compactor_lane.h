@@ -21,7 +21,7 @@ struct CompactorLane {
   friend bool operator==(const CompactorLane&, const CompactorLane&) = default;
 };
 
-Readiness compactor_readiness(const Look& look);
+Readiness compactor_readiness(const ConstContext& look);
 void run_compactor(Context& context);
 
 }  // namespace orrery::server

@@ -24,7 +24,7 @@ void begin_round(Context& context, std::int64_t revision, CorruptionPhase next) 
 }
 
 void hash_own(Context& context, CorruptionPhase next) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const auto own = run.store.hash_kv(run.backend, 0, context.step.guards());
   if (!own) context.step.panic("corruption check: " + own.error().detail);
   run.corruption.own = *own;
@@ -92,7 +92,7 @@ std::optional<NodeId> wrong_one(const CorruptionLane& lane, const mvcc::KeyValue
 }
 
 void judge(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   CorruptionLane& lane = run.corruption;
   lane.phase = CorruptionPhase::Hash;
   const auto again = run.store.hash_kv(run.backend, 0, context.step.guards());
@@ -103,7 +103,7 @@ void judge(Context& context) {
 }
 
 // The newest that a compaction has left since the last one compared; null = none.
-const mvcc::KeyValueHash* newest_hash(const Running& run) {
+const mvcc::KeyValueHash* newest_hash(const VolatileState& run) {
   const mvcc::KeyValueHash* out = nullptr;
   for (const mvcc::KeyValueHash& one : run.store.compaction_hashes()) {
     if (one.revision > run.corruption.compared) out = &one;
@@ -138,7 +138,7 @@ Holders group(const CorruptionLane& lane, NodeId self, std::size_t* checked) {
 }
 
 void judge_compared(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   CorruptionLane& lane = run.corruption;
   lane.phase = CorruptionPhase::Hash;
   std::size_t checked = 0;
@@ -162,19 +162,19 @@ void judge_compared(Context& context) {
   }
 }
 
-bool all_heard(const Running& run, NodeId self) {
+bool all_heard(const VolatileState& run, NodeId self) {
   return std::ranges::all_of(run.membership.members(), [&](const auto& row) {
     return row.first == self || run.corruption.heard.contains(row.first);
   });
 }
 
-Readiness when_heard(const Look& look) {
+Readiness when_heard(const ConstContext& look) {
   const bool all = look.guards(all_heard(look.run, look.member.id()), "every peer has answered");
   return all ? kReady : ready_at(look.run.corruption.give_up);
 }
 
 // The two timers; 0 = off.
-Readiness when_due(const Look& look) {
+Readiness when_due(const ConstContext& look) {
   const CorruptionLane& lane = look.run.corruption;
   Nanos due(INT64_MAX);
   if (lane.next != Nanos(0)) due = lane.next;
@@ -213,7 +213,7 @@ std::string_view to_text(CorruptionLane::Phase phase) {
   return "";
 }
 
-bool awaits_initial_check(const Running& run) {
+bool awaits_initial_check(const VolatileState& run) {
   const CorruptionPhase phase = run.corruption.phase;
   return phase == CorruptionPhase::Initial || phase == CorruptionPhase::JudgeInitial;
 }
@@ -242,7 +242,7 @@ void hear_hash(Context& context, const Address& from, const CallAnswer& answer) 
   lane.heard.put(id_of_peer(context, from), heard);
 }
 
-Readiness corruption_readiness(const Look& look) {
+Readiness corruption_readiness(const ConstContext& look) {
   const CorruptionLane& lane = look.run.corruption;
   switch (lane.phase) {
     case CorruptionPhase::Hash: return when_due(look);

@@ -66,12 +66,12 @@ struct CorruptionLane {
 };
 std::string_view to_text(CorruptionLane::Phase phase);
 
-Readiness corruption_readiness(const Look& look);
+Readiness corruption_readiness(const ConstContext& look);
 void run_corruption(Context& context);
 
 void start_monitors(Context& context);
 // Nothing else runs before the check at a start is over.
-bool awaits_initial_check(const Running& run);
+bool awaits_initial_check(const VolatileState& run);
 void hear_hash(Context& context, const Address& from, const CallAnswer& answer);
 
 }  // namespace orrery::server

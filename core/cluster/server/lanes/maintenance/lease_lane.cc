@@ -13,7 +13,7 @@ constexpr std::uint64_t kMaxRevocations = 16;  // etcd: maxPendingRevokes
 constexpr Nanos kLoop = millis(500);           // etcd: lessor.runLoop
 
 void find(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const Nanos now = context.step.now();
   run.lease_lane.next = next_tick_after(now, kLoop);
   const Nanos stale = run.node.next_tick + 2 * context.settings().raft.tick.value();
@@ -27,7 +27,7 @@ void find(Context& context) {
       "the raft lane is not stuck in a Ready", {{"since", stuck_since}, {"now", now}});
   const bool leads = context.step.guards()(run.raft.is_leader(), "raft knows of no other leader");
   // etcd #15247: a leader that was replaced while it stood still ends leases that its successor has renewed.
-  const bool checks = !context.has(Quirk::RevokeWithoutLeadershipCheck);
+  const bool checks = !context.has(Bug::RevokeWithoutLeadershipCheck);
   if (checks && (!fresh || !moves || !leads)) return;
   for (const LeaseId id : run.lessor.take_expired(now, context.step.guards())) {
     run.lease_lane.expired.push_back(id);
@@ -57,7 +57,7 @@ void revoke_one(Context& context) {
 
 }  // namespace
 
-Readiness lease_readiness(const Look& look) {
+Readiness lease_readiness(const ConstContext& look) {
   const LeaseLane& lane = look.run.lease_lane;
   if (!lane.expired.empty()) {
     return ready_if(look.guards(lane.workers < kMaxRevocations,

@@ -23,7 +23,7 @@ struct LeaseLane {
   friend bool operator==(const LeaseLane&, const LeaseLane&) = default;
 };
 
-Readiness lease_readiness(const Look& look);
+Readiness lease_readiness(const ConstContext& look);
 void run_lease(Context& context);
 
 }  // namespace orrery::server

@@ -4,7 +4,7 @@
 
 namespace orrery::server {
 
-Readiness token_readiness(const Look& look) {
+Readiness token_readiness(const ConstContext& look) {
   const auto expiry = look.run.auth.tokens().next_expiry();
   if (!look.guards(expiry.has_value(), "a simple token is alive")) return kBlocked;
   return ready_at(tick_for(*expiry, look.run.token_lane.next, seconds(1)));

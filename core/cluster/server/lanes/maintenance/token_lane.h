@@ -15,7 +15,7 @@ struct TokenLane {
   friend bool operator==(const TokenLane&, const TokenLane&) = default;
 };
 
-Readiness token_readiness(const Look& look);
+Readiness token_readiness(const ConstContext& look);
 void run_tokens(Context& context);
 
 }  // namespace orrery::server

@@ -13,7 +13,7 @@ namespace {
 using VersionsPhase = VersionsLane::Phase;
 
 constexpr Nanos kInterval = seconds(4);  // etcd: peer write timeout less a second
-constexpr Nanos kPatience = seconds(2);
+constexpr Nanos kTimeLimit = seconds(2);
 constexpr const char* kOldest = "3.0.0";  // etcd: MinClusterVersion
 
 constexpr std::pair<int, int> numbers_of(Version version) {
@@ -27,7 +27,7 @@ constexpr std::pair<int, int> numbers_of(Version version) {
 }
 
 // A round that would find nothing to decide is no action.
-bool may_change(const Look& look) {
+bool may_change(const ConstContext& look) {
   const Membership& members = look.run.membership;
   return members.downgrade().enabled ||
          version_numbers(members.version()) != numbers_of(look.member.plan().version);
@@ -40,7 +40,7 @@ void ask_versions(Context& context) {
   ++lane.round;
   lane.heard.put(context.member.id(), release_of(context.member.plan().release()));
   ask_peers(context, kVersionsCall | lane.round, rpc::MaintenanceRequest(rpc::StatusRequest{}));
-  lane.give_up = context.step.now() + kPatience.value();
+  lane.give_up = context.step.now() + kTimeLimit.value();
   lane.phase = VersionsPhase::Decide;
 }
 
@@ -50,7 +50,7 @@ void propose(Context& context, rpc::ClusterRequest request) {
 }
 
 // The lowest of all members' versions without their patches; none while somebody has not answered.
-std::optional<std::string> lowest(const Running& run) {
+std::optional<std::string> lowest(const VolatileState& run) {
   std::optional<std::string> out;
   for (const auto& [id, member] : run.membership.members()) {
     const std::string* heard = run.versions.heard.find(id);
@@ -63,7 +63,7 @@ std::optional<std::string> lowest(const Running& run) {
 
 // A downgrade is over when every member runs the older version.
 void downgrade(Context& context, const rpc::DowngradeInfo& info) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const bool followed = std::ranges::all_of(run.versions.heard, [&](const auto& row) {
     return row.second.substr(0, row.second.rfind('.')) + ".0" == info.target_version;
   });
@@ -76,7 +76,7 @@ void downgrade(Context& context, const rpc::DowngradeInfo& info) {
 }
 
 void decide_version(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   run.versions.phase = VersionsPhase::Ask;
   auto version = lowest(run);
   // Somebody is not there yet: the cluster speaks what all releases do until he has come.
@@ -93,7 +93,7 @@ void decide_version(Context& context) {
   propose(context, rpc::ClusterVersionSetRequest{*version});
 }
 
-bool all_heard(const Running& run) {
+bool all_heard(const VolatileState& run) {
   return std::ranges::all_of(run.membership.members(), [&](const auto& row) {
     return run.versions.heard.contains(row.first);
   });
@@ -159,7 +159,7 @@ void hear_version(Context& context, const Address& from, const CallAnswer& answe
   lane.heard.put(id_of_peer(context, from), get<rpc::StatusResponse>(held).version);
 }
 
-Readiness versions_readiness(const Look& look) {
+Readiness versions_readiness(const ConstContext& look) {
   const VersionsLane& lane = look.run.versions;
   if (lane.phase == VersionsPhase::Decide) {
     const bool all = look.guards(all_heard(look.run), "every member has said its version");

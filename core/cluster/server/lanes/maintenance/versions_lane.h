@@ -41,7 +41,7 @@ struct VersionsLane {
 };
 std::string_view to_text(VersionsLane::Phase phase);
 
-Readiness versions_readiness(const Look& look);
+Readiness versions_readiness(const ConstContext& look);
 void run_versions(Context& context);
 
 // {3, 6} of "3.6.4"; {0, 0} = no version.

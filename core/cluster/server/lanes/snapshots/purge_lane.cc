@@ -5,7 +5,7 @@
 
 namespace orrery::server {
 
-Readiness purge_readiness(const Look& look) {
+Readiness purge_readiness(const ConstContext& look) {
   if (!look.guards(look.run.purge.armed, "files were released")) return kBlocked;
   return ready_at(look.run.purge.next);
 }

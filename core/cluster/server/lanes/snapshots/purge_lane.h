@@ -16,7 +16,7 @@ struct PurgeLane {
   friend bool operator==(const PurgeLane&, const PurgeLane&) = default;
 };
 
-Readiness purge_readiness(const Look& look);
+Readiness purge_readiness(const ConstContext& look);
 void run_purge(Context& context);
 
 }  // namespace orrery::server

@@ -28,7 +28,7 @@ void end_job(SnapshotLane& lane) {
 
 // A snapshot that came from a leader meanwhile is newer: then this one is not needed.
 void create(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const SnapshotJob& job = job_at_hand(run.snapshot);
   const auto made = run.raft.storage().create_snapshot(job.snapshot.index, job.snapshot.conf_state,
                                                        job.snapshot.data);
@@ -82,7 +82,7 @@ Index compact_to(const Context& context, Index snapshot) {
 }
 
 void compact(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const Index index = job_at_hand(run.snapshot).snapshot.index;
   const bool none_under_way =
       context.step.guards()(run.snap_send.transfers.empty(), "no snapshot is on its way",
@@ -115,11 +115,11 @@ std::string_view to_text(SnapshotLane::Phase phase) {
   return "";
 }
 
-bool wants_snapshot_on_disk(const Running& run, const Settings& settings, Version version) {
+bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings, Version version) {
   return run.applied.value() - run.snapshot_index.value() > snapshot_count_of(settings, version);
 }
 
-bool wants_snapshot(const Running& run, const Settings& settings, Version version) {
+bool wants_snapshot(const VolatileState& run, const Settings& settings, Version version) {
   if (wants_snapshot_on_disk(run, settings, version)) return true;
   return version >= Version::V3_6 &&
          run.applied.value() > run.memory_snapshot.value() + kMemorySnapshotEvery;
@@ -136,7 +136,7 @@ bool are_same_members(const Membership& one, const Membership& other) {
 // The members at the applied index. While a restart goes through the log again the rows are ahead of it: whoever began
 // with theirs would judge the changes that come next as if they had been made.
 raftpb::Snapshot applied_snapshot(const Context& context) {
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   // After a restart the rows may be newer than what is applied.
   const bool is_ahead =
       run.applied < run.consistent || !are_same_members(run.logged, run.membership);
@@ -150,7 +150,7 @@ raftpb::Snapshot applied_snapshot(const Context& context) {
 }
 
 void begin_snapshot(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   SnapshotJob job;
   job.to_disk = wants_snapshot_on_disk(run, context.settings(), context.member.plan().version);
   job.snapshot = applied_snapshot(context);
@@ -164,7 +164,7 @@ namespace {
 // A snapshot that has arrived and is not installed yet: its file is still needed, however old it is by now. etcd
 // #18055: it is removed all the same.
 bool is_awaited(const Context& context, const std::string& path) {
-  return !context.has(Quirk::SnapdbCleanupRacesApply) &&
+  return !context.has(Bug::SnapdbCleanupRacesApply) &&
          std::ranges::any_of(context.run.apply.jobs, [&](const auto& job) {
            return !job->snapshot.empty() && received_db_path(job->snapshot.index) == path;
          });
@@ -173,7 +173,7 @@ bool is_awaited(const Context& context, const std::string& path) {
 }  // namespace
 
 void release_snapshot(Context& context, Index index) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   run.wal.release_to(index);
   disk::Disk& disk = context.member.edit_disk();
   for (const std::string& name : disk.list(kSnapDir)) {
@@ -192,7 +192,7 @@ std::string received_db_path(Index index) {
   return text("{}/{:016x}.snap.db", kSnapDir, index.value());
 }
 
-Readiness snapshot_readiness(const Look& look) {
+Readiness snapshot_readiness(const ConstContext& look) {
   const SnapshotLane& lane = look.run.snapshot;
   if (!look.guards(!lane.jobs.empty(), "a snapshot is to be made")) return kBlocked;
   switch (lane.phase) {

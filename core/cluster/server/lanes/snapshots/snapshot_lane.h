@@ -12,13 +12,13 @@
 #include <string>
 #include <string_view>
 
-#include "base/containers/sequence.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/sequence.h"
 #include "base/field_reflection.h"
+#include "compat/version.h"
 #include "proto/raftpb.h"
 #include "server/lane.h"
 #include "server/membership.h"
-#include "compat/version.h"
 #include "server/settings.h"
 
 namespace orrery::server {
@@ -59,12 +59,12 @@ struct SnapshotLane {
 };
 std::string_view to_text(SnapshotLane::Phase phase);
 
-Readiness snapshot_readiness(const Look& look);
+Readiness snapshot_readiness(const ConstContext& look);
 void run_snapshot(Context& context);
 
 // Is it time for one? On disk, or from 3.6 on in memory alone.
-bool wants_snapshot(const Running& run, const Settings& settings, Version version);
-bool wants_snapshot_on_disk(const Running& run, const Settings& settings, Version version);
+bool wants_snapshot(const VolatileState& run, const Settings& settings, Version version);
+bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings, Version version);
 void begin_snapshot(Context& context);
 // By their ids, and who of them learns.
 bool are_same_members(const Membership& one, const Membership& other);

@@ -89,7 +89,7 @@ void receive_snapshot(Context& context, const Address& from, const Shared<Snapsh
       Shared<ReceivedSnapshot>(ReceivedSnapshot{.from = from, .post = post}));
 }
 
-Readiness snap_receive_readiness(const Look& look) {
+Readiness snap_receive_readiness(const ConstContext& look) {
   const SnapReceiveLane& lane = look.run.snap_receive;
   if (!look.guards(!lane.queue.empty(), "a snapshot was posted")) return kBlocked;
   return lane.phase == SnapReceivePhase::Sync ? ready_at(lane.due) : kReady;

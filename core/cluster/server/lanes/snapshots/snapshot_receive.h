@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <string_view>
 
-#include "base/containers/sequence.h"
 #include "base/containers/copy_on_write.h"
+#include "base/containers/sequence.h"
 #include "base/field_reflection.h"
 #include "server/lane.h"
 #include "server/packet.h"
@@ -41,7 +41,7 @@ struct SnapReceiveLane {
 };
 std::string_view to_text(SnapReceiveLane::Phase phase);
 
-Readiness snap_receive_readiness(const Look& look);
+Readiness snap_receive_readiness(const ConstContext& look);
 void run_snap_receive(Context& context);
 void receive_snapshot(Context& context, const Address& from, const Shared<SnapshotPost>& post);
 

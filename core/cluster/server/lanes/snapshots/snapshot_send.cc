@@ -10,7 +10,7 @@ namespace orrery::server {
 namespace {
 
 void fail_transfer(Context& context, std::uint64_t no) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const NodeId to = run.snap_send.transfers.find(no)->to;
   run.snap_send.transfers.erase(no);
   run.raft.report_unreachable(raft_io(context), to);
@@ -19,7 +19,7 @@ void fail_transfer(Context& context, std::uint64_t no) {
 }
 
 // The one that is due first; null = none.
-const SnapshotTransfer* first_due(const Running& run, std::uint64_t* number) {
+const SnapshotTransfer* first_due(const VolatileState& run, std::uint64_t* number) {
   const SnapshotTransfer* first = nullptr;
   for (const auto& [no, transfer] : run.snap_send.transfers) {
     if (first != nullptr && first->due <= transfer.due) continue;
@@ -41,7 +41,7 @@ NodeId id_of(const Member& member, const Address& address) {
 
 // The files of a backend are shared with the message, block by block: nothing is copied, and later commits do not show.
 void send_merged_snapshot(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   raftpb::Message message = run.snap_send.asked.front();
   run.snap_send.asked.drop_front(1);
   const std::uint32_t to = number_of(context.member, message.to);
@@ -57,7 +57,7 @@ void send_merged_snapshot(Context& context) {
 }
 
 void receive_snapshot_reply(Context& context, const SnapshotReply& reply) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   SnapshotTransfer* transfer = run.snap_send.transfers.edit(reply.transfer);
   if (transfer == nullptr || transfer->arrived) return;  // given up already
   if (!reply.ok) return fail_transfer(context, reply.transfer);
@@ -67,7 +67,7 @@ void receive_snapshot_reply(Context& context, const SnapshotReply& reply) {
   after_raft(context);
 }
 
-void peer_unreachable(Step& step, Member& member, const Packet& packet) {
+void peer_unreachable(Effects& step, Member& member, const Packet& packet) {
   Context context(step, member);
   if (const auto* post = get_if<Shared<SnapshotPost>>(&packet.payload)) {
     if (context.run.snap_send.transfers.contains((*post)->transfer)) {
@@ -95,7 +95,7 @@ void receive_connection(Context& context, const Address& from, NodeId who) {
   context.run.active_since.put(id, context.step.now());
 }
 
-void peer_ended(Step& step, Member& member, std::uint32_t no) {
+void peer_ended(Effects& step, Member& member, std::uint32_t no) {
   Context context(step, member);
   std::vector<std::uint64_t> lost;
   for (const auto& [number, transfer] : context.run.snap_send.transfers) {
@@ -104,7 +104,7 @@ void peer_ended(Step& step, Member& member, std::uint32_t no) {
   for (const std::uint64_t number : lost) fail_transfer(context, number);
 }
 
-Readiness snap_send_readiness(const Look& look) {
+Readiness snap_send_readiness(const ConstContext& look) {
   if (look.run.snap_send.transfers.empty()) {
     look.guards(false, "a snapshot is on its way");
     return kBlocked;

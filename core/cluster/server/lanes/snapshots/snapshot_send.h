@@ -40,7 +40,7 @@ struct SnapSendLane {
   friend bool operator==(const SnapSendLane&, const SnapSendLane&) = default;
 };
 
-Readiness snap_send_readiness(const Look& look);
+Readiness snap_send_readiness(const ConstContext& look);
 void run_snap_send(Context& context);
 
 // Answers the oldest MsgSnap with what is applied now. requires: the batch is committed

@@ -74,7 +74,7 @@ void open_progress_ticker(const Context& context, StreamLane& lane) {
 }
 
 void arm_watch_loops(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   const Nanos now = context.step.now();
   if (!run.watches.unsynced().empty() && run.sync.next <= now) {
     run.sync.next = next_tick_after(now, context.settings().watches.sync_interval);
@@ -88,7 +88,7 @@ void touch_stream_of(Context& context, watch::StreamId stream) {
   context.member.touch_stream(stream.value());
 }
 
-Readiness stream_recv_readiness(const Look& look, const StreamLane& lane) {
+Readiness stream_recv_readiness(const ConstContext& look, const StreamLane& lane) {
   if (lane.closing) {
     return ready_if(watch_mutex_is_free(look));
   }
@@ -102,7 +102,7 @@ Readiness stream_recv_readiness(const Look& look, const StreamLane& lane) {
 }
 
 void run_stream_recv(Context& context, std::uint64_t no) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   StreamLane* lane = run.streams.edit(no);
   check(lane != nullptr, "the stream is open");
   context.member.touch_stream(no);
@@ -123,7 +123,7 @@ void run_stream_recv(Context& context, std::uint64_t no) {
   arm_watch_loops(context);
 }
 
-Readiness stream_send_readiness(const Look& look, std::uint64_t no, const StreamLane& lane,
+Readiness stream_send_readiness(const ConstContext& look, std::uint64_t no, const StreamLane& lane,
                                 std::uint8_t choice) {
   if (!look.guards(!lane.closing, "the client has not closed the stream")) return kBlocked;
   const bool sending = !lane.stream.outbox.empty();
@@ -149,7 +149,7 @@ Readiness stream_send_readiness(const Look& look, std::uint64_t no, const Stream
 }
 
 void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   StreamLane* lane = run.streams.edit(no);
   check(lane != nullptr, "the stream is open");
   context.member.touch_stream(no);

@@ -42,9 +42,9 @@ struct StreamLane {
   friend bool operator==(const StreamLane&, const StreamLane&) = default;
 };
 
-Readiness stream_recv_readiness(const Look& look, const StreamLane& lane);
+Readiness stream_recv_readiness(const ConstContext& look, const StreamLane& lane);
 void run_stream_recv(Context& context, std::uint64_t no);
-Readiness stream_send_readiness(const Look& look, std::uint64_t no, const StreamLane& lane,
+Readiness stream_send_readiness(const ConstContext& look, std::uint64_t no, const StreamLane& lane,
                                 std::uint8_t choice);
 void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice);
 // Of a stream that is being opened.

@@ -11,7 +11,7 @@ namespace {
 using SyncPhase = SyncLane::Phase;
 
 void end_round(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   SyncLane& lane = run.sync;
   lane.round = {};
   lane.phase = SyncPhase::Choose;
@@ -21,7 +21,7 @@ void end_round(Context& context) {
 }
 
 void choose(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   SyncLane& lane = run.sync;
   acquire_watch_mutex(context, LaneKind::SyncWatchers);
   lane.round = run.watches.choose_unsynced(run.store.current_revision(),
@@ -30,7 +30,7 @@ void choose(Context& context) {
 }
 
 void scan(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   SyncLane& lane = run.sync;
   std::vector<mvccpb::Event> events;
   if (lane.round.wants_scan()) {
@@ -47,7 +47,7 @@ void scan(Context& context) {
 }
 
 void send(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   SyncLane& lane = run.sync;
   const watch::Sent sent = run.watches.send_one(lane.round, context.step.guards());
   touch_stream_of(context, sent.who.stream);
@@ -68,7 +68,7 @@ std::string_view to_text(SyncLane::Phase phase) {
   return "";
 }
 
-Readiness sync_readiness(const Look& look) {
+Readiness sync_readiness(const ConstContext& look) {
   const SyncLane& lane = look.run.sync;
   if (lane.phase != SyncPhase::Choose) return kReady;
   if (!look.guards(!look.run.watches.unsynced().empty(), "a watcher is unsynced")) {

@@ -27,7 +27,7 @@ struct SyncLane {
 };
 std::string_view to_text(SyncLane::Phase phase);
 
-Readiness sync_readiness(const Look& look);
+Readiness sync_readiness(const ConstContext& look);
 void run_sync(Context& context);
 
 }  // namespace orrery::server

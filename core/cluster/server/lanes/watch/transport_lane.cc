@@ -42,7 +42,7 @@ void write_response(Context& context, const Address& client, std::uint64_t strea
   }
 }
 
-Readiness transport_readiness(const Look& look, std::uint64_t client) {
+Readiness transport_readiness(const ConstContext& look, std::uint64_t client) {
   const Connection* connection = look.run.connections.find(static_cast<std::uint32_t>(client));
   if (!look.guards(connection != nullptr, "the connection is open", {{"client", client}})) {
     return kBlocked;

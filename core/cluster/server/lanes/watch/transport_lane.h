@@ -12,7 +12,7 @@
 
 namespace orrery::server {
 
-Readiness transport_readiness(const Look& look, std::uint64_t client);
+Readiness transport_readiness(const ConstContext& look, std::uint64_t client);
 void run_transport(Context& context, std::uint64_t client);
 // A response of a stream goes to the client's connection: at once if it fits, otherwise frame by frame.
 void write_response(Context& context, const Address& client, std::uint64_t stream,

@@ -12,7 +12,7 @@ void answer_old(Context& context, std::uint32_t client, legacy::OldAnswer answer
 
 // Everything that has the key, or lies below it, read from the one store there is.
 legacy::OldAnswer read_all(const Context& context, const legacy::OldRequest& request) {
-  const Running& run = context.run;
+  const VolatileState& run = context.run;
   rpc::RangeRequest range;
   range.key = request.key;
   if (request.recursive) {

@@ -26,7 +26,7 @@ std::string_view to_text(VictimLane::Phase phase) {
   return "";
 }
 
-Readiness victim_readiness(const Look& look) {
+Readiness victim_readiness(const ConstContext& look) {
   const VictimLane& lane = look.run.victims;
   const bool needs_mutex = lane.phase != VictimPhase::Retry;
   if (lane.phase == VictimPhase::Take &&
@@ -40,7 +40,7 @@ Readiness victim_readiness(const Look& look) {
 }
 
 void run_victims(Context& context) {
-  Running& run = context.run;
+  VolatileState& run = context.run;
   VictimLane& lane = run.victims;
   switch (lane.phase) {
     case VictimPhase::Take: lane.round = run.watches.take_victims(); break;

@@ -28,7 +28,7 @@ struct VictimLane {
 };
 std::string_view to_text(VictimLane::Phase phase);
 
-Readiness victim_readiness(const Look& look);
+Readiness victim_readiness(const ConstContext& look);
 void run_victims(Context& context);
 
 }  // namespace orrery::server

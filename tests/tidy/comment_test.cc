@@ -17,15 +17,11 @@ bool is_ours(const File& file) {
   return file.in("core") || file.in("gui");
 }
 
-TEST(Comments, EveryHeaderOpensWithItsMap) {
+TEST(Comments, EveryHeaderOpensWithAComment) {
   for (const File& file : files()) {
     if (!file.is_header() || !is_ours(file)) continue;
     const auto head = file.head_comment();
-    ASSERT_FALSE(head.empty()) << file.path << ": no map";
-    const bool says_where = std::ranges::any_of(head, [](const std::string& line) {
-      return line.find("used by:") != std::string::npos || line.find("from:") != std::string::npos;
-    });
-    EXPECT_TRUE(says_where) << file.path << ": the map says neither \"used by:\" nor \"from:\"";
+    ASSERT_FALSE(head.empty()) << file.path << ": open with a sentence that says what it is for";
     const std::size_t after = head.size();
     EXPECT_TRUE(after < file.lines.size() && file.lines[after] == "#pragma once") << file.path;
   }

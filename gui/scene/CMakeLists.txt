@@ -1,7 +1,7 @@
 # Pictures of a world, as plain values. Whoever shows them paints them: the window, or a browser. No Qt here.
 add_library(orrery_scene STATIC
   base/primitives.cc base/icon.cc base/color.cc base/animation.cc base/panel_help.cc base/picture.cc base/text_measurer.cc base/table_layout.cc
-  base/utf8_text.cc base/word_wrap.cc
+  base/utf8_text.cc base/view_state.cc base/word_wrap.cc
   queries/cluster_checks.cc queries/invariant_status.cc queries/describe.cc queries/disk_rows.cc queries/disk_labels.cc queries/find.cc
   queries/inspect.cc queries/inspect_disk.cc queries/look_up.cc queries/origin.cc queries/page_rows.cc queries/metric_samples.cc
   queries/step_index.cc queries/acknowledged_writes.cc

@@ -55,6 +55,11 @@ constexpr std::array<Font, kFaces> kFaceTable{{
     {20, 600},        // Sentence
     {34, 700},        // Headline
     {18, 400},        // Lead
+    {12, 400},        // Dense
+    {12, 600},        // DenseStrong
+    {11, 600},        // SmallStrong
+    {12, 400, true},  // MonoDense
+    {12, 700, true},  // MonoStrong
 }};
 
 }  // namespace

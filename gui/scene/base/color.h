@@ -71,9 +71,15 @@ enum class Face : std::uint8_t {
   Sentence,  // what has happened
   Headline,
   Lead,  // below it
+  // For the dense rows of the debugger's views.
+  Dense,
+  DenseStrong,
+  SmallStrong,
+  MonoDense,
+  MonoStrong,
 };
 
-inline constexpr std::size_t kFaces = static_cast<std::size_t>(Face::Lead) + 1;
+inline constexpr std::size_t kFaces = static_cast<std::size_t>(Face::MonoStrong) + 1;
 
 // Inter, else DejaVu Sans; or DejaVu Sans Mono.
 struct Font {

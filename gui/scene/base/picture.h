@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -91,10 +92,21 @@ struct Item {
   Rect area = {};
   std::string name = {};  // a full sentence: tool tip, accessible name, text twin
   Ref ref = {};
-  std::string command = {};     // what Enter and a double click do; empty = nothing
-  std::string with_shift = {};  // with on_press: instead of it while Shift is held
-  bool on_press = false;        // painting: a press, or dragging over it, does it
-  Line along = {};              // a thing that is long and thin can be pointed at everywhere
+  std::string command = {};      // what Enter and a double click do; empty = nothing
+  std::string with_shift = {};   // with on_press: instead of it while Shift is held
+  bool on_press = false;         // painting: a press, or dragging over it, does it
+  Line along = {};               // a thing that is long and thin can be pointed at everywhere
+  std::string view_action = {};  // for apply_view_action(), on a single click or Enter
+  bool is_button = false;        // a single click runs `command`
+};
+
+// A text box that the view has drawn. When the user clicks it, the host puts a native editor over
+// `area` and applies the view action `verb + " " + text` after every edit.
+struct TextField {
+  Rect area = {};
+  std::string verb = {};  // "filter" or "lookup"
+  std::string text = {};
+  std::string placeholder = {};  // also the editor's accessible name
 };
 
 struct Picture {
@@ -102,6 +114,12 @@ struct Picture {
   std::vector<Shape> shapes = {};
   std::vector<Item> items = {};
   std::vector<ShapeGroup> parts = {};
+  std::string subtitle = {};  // for the panel's header, beside its title
+  std::vector<TextField> fields = {};
+  // The view action for each gesture that would change something: "up", "down", "left", "right",
+  // "page-up", "page-down", "home", "end", "zoom-in", "zoom-out" and "zoom-reset". The view supplies
+  // them because only it knows how far it can scroll.
+  std::map<std::string, std::string> gestures = {};
 
   void box(const Rect& at, Color fill, Color pen = Color::None);
   void round(const Rect& at, Color fill, Color pen = Color::None, double width = 1,

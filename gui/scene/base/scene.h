@@ -9,6 +9,7 @@
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/step_granularity.h"
 #include "gui/scene/base/text_measurer.h"
+#include "gui/scene/base/view_state.h"
 #include "sim/world.h"
 
 namespace orrery::scene {
@@ -21,8 +22,9 @@ struct Scene {
   Detail detail = Detail::Engineer;
   std::vector<std::string> badges = {};  // hash of each member's keys, n1 first; may be empty
   Metrics metrics = {};
-  Size room = {};     // the viewport
-  Rect visible = {};  // the part of the picture that is seen
+  Size room = {};       // the viewport
+  Rect visible = {};    // the part of the picture that is seen
+  ViewState view = {};  // of the panel that shows the picture
 
   // Null while the member is down.
   const server::VolatileState* running(std::uint32_t no) const {

@@ -31,6 +31,9 @@ struct PictureRow {
   bool of_one = false;  // member, the one that is shown
   // In the stage's place, where that is another picture: then always of one member.
   Picture (*inside)(const RunFacts& run, const Scene& scene) = nullptr;
+  // The picture is exactly as large as Scene::room and scrolls through its ViewState, so the panel
+  // needs no scroll bars.
+  bool fits = false;
 };
 
 std::span<const PictureRow> picture_rows();

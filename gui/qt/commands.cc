@@ -127,7 +127,7 @@ void MainWindow::add_view_commands() {
   const MenuPart view{commands_, Menu::View};
   view.add("Story", {u"F5"_s}, [this] { show_view(WindowView::Story); });
   view.add("Storage", {u"F6"_s}, [this] { show_view(WindowView::Storage); });
-  view.add("Engine", {u"F7"_s}, [this] { show_view(WindowView::Engine); });
+  view.add("Engine", {u"F7"_s}, [this] { show_view(WindowView::Debugger); });
   view.add("Lecture", {u"F11"_s}, [this] {
     show_view(view_ == WindowView::Lecture ? before_lecture_ : WindowView::Lecture);
   });
@@ -142,12 +142,12 @@ void MainWindow::add_view_commands() {
   view.add("What was looked at before", {u"Alt+Left"_s}, [look_again] { look_again(-1); });
   view.add("What was looked at after that", {u"Alt+Right"_s}, [look_again] { look_again(1); });
   view.add("Why?", {u"Y"_s}, [this] {
-    if (view_ != WindowView::Engine) {
+    if (view_ != WindowView::Debugger) {
       if (view_ != WindowView::Story) show_view(WindowView::Story);
       return story().show_why();
     }
     look_at(u"inspector"_s);
-    engine().inspector()->show_why();
+    debugger().inspector()->show_why();
   });
   view.add("Two branches side by side", {u"Shift+F"_s}, [this] { show_branches(); });
   view.add_line();
@@ -166,22 +166,22 @@ void MainWindow::add_panel_commands() {
   const MenuPart layouts{commands_, Menu::View, phrase("Layouts of Engine")};
   for (const LayoutWords& row : kLayouts) {
     layouts.add(row.words, {q(row.key)}, [this, layout = row.layout] {
-      if (view_ != WindowView::Engine) show_view(WindowView::Engine);
-      engine().set_layout(layout);
+      if (view_ != WindowView::Debugger) show_view(WindowView::Debugger);
+      debugger().set_layout(layout);
       follow_question();
     });
   }
   const MenuPart panels{commands_, Menu::View, phrase("Panels")};
   const auto panel = [&](const QString& name, const char* title) {
     panels.add(title, {}, [this, name] {
-      show_view(WindowView::Engine);
-      engine().raise_panel(name);
+      show_view(WindowView::Debugger);
+      debugger().raise_panel(name);
     });
   };
   for (const PictureRow& row : picture_rows()) panel(q(row.name), row.title);
   for (const auto& [name, title] : kOtherPanels) panel(q(name), title);
   panels.add("The next panel gets the keyboard", {u"Ctrl+F6"_s}, [this] {
-    if (view_ == WindowView::Engine) engine().focus_next_panel();
+    if (view_ == WindowView::Debugger) debugger().focus_next_panel();
   });
 }
 
@@ -192,12 +192,12 @@ void MainWindow::add_help_commands() {
   help.add("What has the keyboard", {u"F1"_s}, [this] { explain_focus(); });
   help.add("What am I looking at", {u"Shift+F1"_s}, [this] { tour_->begin(parts_on_screen()); });
   help.add("Type a command", {u"Ctrl+G"_s}, [this] {
-    show_view(WindowView::Engine);
-    engine().type_in_console({});
+    show_view(WindowView::Debugger);
+    debugger().type_in_console({});
   });
   help.add("Commands of the console", {}, [this] {
-    show_view(WindowView::Engine);
-    engine().raise_panel(u"console"_s);
+    show_view(WindowView::Debugger);
+    debugger().raise_panel(u"console"_s);
     session_->execute(u"help"_s);
   });
   help.add("About Orrery", {}, [this] {
@@ -243,8 +243,8 @@ std::vector<ScreenPart> MainWindow::parts_on_screen() {
     return out;
   }
   part(tools_, u"tools"_s);
-  if (view_ == WindowView::Engine) {
-    for (const QString& name : engine().panel_names()) part(engine().panel(name), name);
+  if (view_ == WindowView::Debugger) {
+    for (const QString& name : debugger().panel_names()) part(debugger().panel(name), name);
     return out;
   }
   StoryPage& page = story();
@@ -269,11 +269,11 @@ void MainWindow::explain_focus() {
 
 // Of Engine alone; in the others a step is what the view is about.
 void MainWindow::change_detail(int by) {
-  if (view_ != WindowView::Engine) return;
+  if (view_ != WindowView::Debugger) return;
   const int detail =
-      std::clamp(static_cast<int>(engine_detail_) + by, 0, static_cast<int>(Detail::Engineer));
-  engine_detail_ = static_cast<Detail>(detail);
-  session_->set_detail(engine_detail_);
+      std::clamp(static_cast<int>(debugger_detail_) + by, 0, static_cast<int>(Detail::Engineer));
+  debugger_detail_ = static_cast<Detail>(detail);
+  session_->set_detail(debugger_detail_);
 }
 
 }  // namespace orrery::gui

@@ -72,9 +72,9 @@ void MainWindow::add_file_commands() {
   file.add("Open a lab or members' data directories\u2026", {u"Ctrl+Shift+O"_s},
            [this] { ask_what_to_open(q(platform::share_folder()) + u"/labs"_s); });
   file.add("Labs", {u"Shift+L"_s}, [this] {
-    if (view_ != WindowView::Engine) return show_view(WindowView::Start);
-    engine().raise_panel(u"lab"_s);
-    engine().lab()->show_labs();
+    if (view_ != WindowView::Debugger) return show_view(WindowView::Start);
+    debugger().raise_panel(u"lab"_s);
+    debugger().lab()->show_labs();
   });
   file.add_line();
   file.add("Save run\u2026", {u"Ctrl+S"_s}, [this] { save_run(); });
@@ -364,13 +364,13 @@ void MainWindow::take_way(const QString& way) {
                          "orrery help lists everything else.")});
     return;
   }
-  show_view(way == u"door"_s ? WindowView::Story : WindowView::Engine);
+  show_view(way == u"door"_s ? WindowView::Story : WindowView::Debugger);
   if (way == u"door"_s) {
     if (!session_->execute(u"door open"_s)) return;
     notices_->tell({.words = phrase("etcdctl --endpoints=%1 talks to this cluster now.")
                                  .arg(session_->api_endpoints().join(u","_s))});
   } else {
-    engine().console()->line()->setFocus();
+    debugger().console()->line()->setFocus();
   }
 }
 

@@ -93,7 +93,8 @@ std::optional<bool> MainWindow::on_plain_key(int key) {
   if (is_letter(key) && on_choice_key(QString(QChar(key)))) return true;
   const bool is_arrow = key == Qt::Key_Left || key == Qt::Key_Right;
   const auto* panel = qobject_cast<PicturePanel*>(QApplication::focusWidget());
-  const bool moves_there = view_ == WindowView::Engine || (panel != nullptr && !panel->is_stage());
+  const bool moves_there =
+      view_ == WindowView::Debugger || (panel != nullptr && !panel->is_stage());
   if (is_arrow && moves_there) return false;
   return std::nullopt;
 }
@@ -137,7 +138,7 @@ bool MainWindow::on_escape() {
   } else if (view_ == WindowView::Story && session_->selected().kind != Ref::Kind::Nothing) {
     session_->select({});
   }
-  if (is_typing() || view_ != WindowView::Engine) main_part()->setFocus();
+  if (is_typing() || view_ != WindowView::Debugger) main_part()->setFocus();
   return true;
 }
 
@@ -145,7 +146,7 @@ bool MainWindow::on_escape() {
 bool MainWindow::on_question_key(int key) {
   const OpenLab& lab = session_->lab();
   if (!lab.waits_for_answer()) return false;
-  if (view_ != WindowView::Engine && !guide_->question()->has_keyboard()) return false;
+  if (view_ != WindowView::Debugger && !guide_->question()->has_keyboard()) return false;
   if (!is_letter(key)) return key == Qt::Key_Space;
   const auto choice = static_cast<std::uint32_t>(key - Qt::Key_A + 1);
   if (choice <= lab.question->choices.size()) session_->answer_lab(choice);
@@ -159,11 +160,11 @@ bool MainWindow::on_enter() {
   if (view_ == WindowView::History) return history().show_next(), true;
   if (!has_cluster()) return false;
   if (qobject_cast<QAbstractItemView*>(focus) != nullptr &&
-      (view_ != WindowView::Engine || focus != engine().next_steps()->view())) {
+      (view_ != WindowView::Debugger || focus != debugger().next_steps()->view())) {
     return false;
   }
-  if (view_ == WindowView::Engine && focus == engine().next_steps()->view()) {
-    const QString command = engine().next_steps()->chosen_command();
+  if (view_ == WindowView::Debugger && focus == debugger().next_steps()->view()) {
+    const QString command = debugger().next_steps()->chosen_command();
     if (!command.isEmpty()) return session_->execute(command);
   }
   if (on_choice_key(u"Enter"_s)) return true;
@@ -177,9 +178,9 @@ bool MainWindow::on_enter() {
 
 // On the stage the messages, as they are due; in Engine the rows of the list.
 bool MainWindow::on_digit(int number) {
-  if (view_ == WindowView::Engine) {
-    engine().next_steps()->view()->setFocus();
-    return engine().next_steps()->choose_numbered(number);
+  if (view_ == WindowView::Debugger) {
+    debugger().next_steps()->view()->setFocus();
+    return debugger().next_steps()->choose_numbered(number);
   }
   if (view_ != WindowView::Story || !story().shows_cluster()) return false;
   int seen = 0;
@@ -205,8 +206,8 @@ bool MainWindow::on_choice_key(const QString& key) {
   }
   if (choice != nullptr) {
     const scene::Choice taken = *choice;
-    if (taken.is_draft && view_ == WindowView::Engine) {
-      engine().type_in_console(q(taken.command));
+    if (taken.is_draft && view_ == WindowView::Debugger) {
+      debugger().type_in_console(q(taken.command));
     } else {
       session_->take(taken);
     }
@@ -237,8 +238,8 @@ bool MainWindow::on_lecture_key(int key) {
 // The member that would take the chosen step, or get the chosen message, goes down instead.
 void MainWindow::crash_before_selected() {
   std::uint32_t member = session_->selected().member;
-  if (view_ == WindowView::Engine) {
-    if (const NextRow* row = engine().next_steps()->chosen()) member = row->ref.member;
+  if (view_ == WindowView::Debugger) {
+    if (const NextRow* row = debugger().next_steps()->chosen()) member = row->ref.member;
   }
   session_->execute(u"crash n"_s + q(member == 0 ? session_->shown_member() : member));
 }

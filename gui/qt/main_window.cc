@@ -94,7 +94,7 @@ void MainWindow::connect_tools() {
   connect(tools_->play(), &QAbstractButton::clicked, player_, &Player::toggle);
   connect(tools_->run_to(), &QAbstractButton::clicked, this, &MainWindow::show_goals);
   connect(tools_->views(), &Switch::changed, this, [this](int part) {
-    constexpr std::array kViews{WindowView::Story, WindowView::Storage, WindowView::Engine};
+    constexpr std::array kViews{WindowView::Story, WindowView::Storage, WindowView::Debugger};
     show_view(kViews[static_cast<std::size_t>(part)]);
   });
   const auto to_main_part = [this] { main_part()->setFocus(); };
@@ -143,7 +143,7 @@ void MainWindow::connect_guide(Guide& guide) {
 // -- pages
 
 Guide& MainWindow::guide() {
-  return view_ == WindowView::Engine ? engine().lab()->guide() : *guide_;
+  return view_ == WindowView::Debugger ? debugger().lab()->guide() : *guide_;
 }
 
 StartPage& MainWindow::start() {
@@ -177,21 +177,21 @@ StoryPage& MainWindow::story() {
   beside_->addWidget(story_->why());
   connect(story_->why(), &WhyPanel::shown, this, &MainWindow::place_guide);
   connect(story_, &StoryPage::cluster_wanted, this, [this] { show_view(WindowView::Story); });
-  connect(story_, &StoryPage::all_panels_wanted, this, [this] { show_view(WindowView::Engine); });
+  connect(story_, &StoryPage::all_panels_wanted, this, [this] { show_view(WindowView::Debugger); });
   return *story_;
 }
 
-DebuggerView& MainWindow::engine() {
-  if (engine_ != nullptr) return *engine_;
-  engine_page_ = new QWidget(views_);
-  auto* column = new_column(engine_page_);
-  engine_ = new DebuggerView(session_, &theme_, engine_page_);
-  column->addWidget(new StoryLine(session_, &theme_, StoryLine::Form::Slim, engine_page_));
-  column->addWidget(engine_, 1);
-  views_->addWidget(engine_page_);
-  engine_->restore(engine_left_as_);
-  connect_guide(engine_->lab()->guide());
-  return *engine_;
+DebuggerView& MainWindow::debugger() {
+  if (debugger_ != nullptr) return *debugger_;
+  debugger_page_ = new QWidget(views_);
+  auto* column = new_column(debugger_page_);
+  debugger_ = new DebuggerView(session_, &theme_, debugger_page_);
+  column->addWidget(new StoryLine(session_, &theme_, StoryLine::Form::Slim, debugger_page_));
+  column->addWidget(debugger_, 1);
+  views_->addWidget(debugger_page_);
+  debugger_->restore(saved_layout_);
+  connect_guide(debugger_->lab()->guide());
+  return *debugger_;
 }
 
 LecturePage& MainWindow::lecture() {
@@ -243,7 +243,7 @@ QWidget* MainWindow::main_part() {
     case WindowView::Start: return start().invitations().front();
     case WindowView::Story:
     case WindowView::Storage: return story().main_part();
-    case WindowView::Engine: return engine().next_steps()->view();
+    case WindowView::Debugger: return debugger().next_steps()->view();
     case WindowView::Lecture: return lecture().stage();
     case WindowView::Result: return &result();
     case WindowView::Symptoms: return symptoms().seen().front();
@@ -264,16 +264,16 @@ void MainWindow::show_view(WindowView view) {
   if (view == WindowView::Story) story().show_cluster();
   if (view == WindowView::Storage) story().show_storage();
   if (tells_story()) views_->setCurrentWidget(&story());
-  if (view == WindowView::Engine) {
-    engine();
-    views_->setCurrentWidget(engine_page_);
+  if (view == WindowView::Debugger) {
+    debugger();
+    views_->setCurrentWidget(debugger_page_);
   }
   if (view == WindowView::Result) views_->setCurrentWidget(&result());
   give_room_to_current(*views_);
   if (!tells_story() && story_ != nullptr) story_->why()->hide();
   place_guide();
-  tools_->views()->choose(view == WindowView::Engine ? 2 : view == WindowView::Storage ? 1 : 0);
-  session_->set_detail(view == WindowView::Engine    ? engine_detail_
+  tools_->views()->choose(view == WindowView::Debugger ? 2 : view == WindowView::Storage ? 1 : 0);
+  session_->set_detail(view == WindowView::Debugger  ? debugger_detail_
                        : view == WindowView::Storage ? Detail::Storage
                                                      : Detail::Student);
   place_notices();
@@ -341,7 +341,7 @@ void MainWindow::look_at(const QString& panel) {
     return;
   }
   const QString name = panel == u"logs"_s ? u"raft-logs"_s : panel;
-  if (view_ == WindowView::Engine) return engine().raise_panel(name);
+  if (view_ == WindowView::Debugger) return debugger().raise_panel(name);
   if (view_ != WindowView::Story) show_view(WindowView::Story);
   story().show_inside(name);
 }

@@ -37,7 +37,7 @@ enum class WindowView : std::uint8_t {
   Start,
   Story,
   Storage,
-  Engine,
+  Debugger,
   Lecture,
   Result,
   Symptoms,
@@ -70,7 +70,7 @@ class MainWindow : public QMainWindow {
 
   // Made when first asked for.
   StoryPage& story();
-  DebuggerView& engine();
+  DebuggerView& debugger();
   LecturePage& lecture();
   ResultPage& result();
   StartPage& start();
@@ -207,7 +207,7 @@ class MainWindow : public QMainWindow {
   WindowView view_ = WindowView::Start;
   WindowView before_lecture_ = WindowView::Story;
   WindowView before_history_ = WindowView::Start;
-  Detail engine_detail_ = Detail::Engineer;
+  Detail debugger_detail_ = Detail::Engineer;
   std::vector<WindowCommand> commands_;
   Player* player_;
   NoticeBar* notices_;
@@ -223,14 +223,14 @@ class MainWindow : public QMainWindow {
   StartPage* start_ = nullptr;
   SymptomsPage* symptoms_ = nullptr;
   StoryPage* story_ = nullptr;
-  DebuggerView* engine_ = nullptr;
-  QWidget* engine_page_ = nullptr;  // it, with the story line on top
+  DebuggerView* debugger_ = nullptr;
+  QWidget* debugger_page_ = nullptr;  // it, with the story line on top
   LecturePage* lecture_ = nullptr;
   ResultPage* result_ = nullptr;
   HistoryPage* history_ = nullptr;
   DivergencePage* diverged_ = nullptr;
   QElapsedTimer busy_since_;
-  QByteArray engine_left_as_;
+  QByteArray saved_layout_;
   QStringList recent_;
   QVariantMap played_;  // labs by their folder's name: parts that are done
   QString last_lab_;

@@ -38,7 +38,7 @@ void MainWindow::follow_console() {
   notices_->dismiss(Notice::Topic::Trouble);
   notices_->dismiss(Notice::Topic::Hint);
   if (watched_run_ != session_->runs()) notices_->dismiss(Notice::Topic::Watched);
-  if (view_ == WindowView::Engine || draft_->isVisible())
+  if (view_ == WindowView::Debugger || draft_->isVisible())
     return;  // the console or the draft says it
   if (!session_->complaint().isEmpty()) {
     notices_->tell({.topic = Notice::Topic::Trouble, .words = session_->complaint()});

@@ -55,7 +55,7 @@ void settle_events() {
 // Members that have parted open on a page of their own.
 WindowView view_of(const RenderOrder& order, const MainWindow& window) {
   if (order.view) return *order.view;
-  if (order.layout) return WindowView::Engine;
+  if (order.layout) return WindowView::Debugger;
   if (window.view() == WindowView::Diverged && !order.at) return WindowView::Diverged;
   return order.scenario.isEmpty() && !order.at ? WindowView::Start : WindowView::Story;
 }
@@ -66,7 +66,8 @@ void show(MainWindow& window, const RenderOrder& order) {
   window.show_view(view);
   window.show();
   settle_events();
-  if (view == WindowView::Engine) window.engine().set_layout(order.layout.value_or(Layout::Start));
+  if (view == WindowView::Debugger)
+    window.debugger().set_layout(order.layout.value_or(Layout::Start));
   if (view == WindowView::Start) {
     Election& election = window.start().election();
     election.set_playing(false);
@@ -105,16 +106,17 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     take(window);
     return {};
   }
-  DebuggerView& engine = window.engine();
-  if (engine.panel(order.panel) == nullptr) {
-    return fail(Errc::WrongUse, "there is no panel " + order.panel.toStdString() + "; there are " +
-                                    engine.panel_names().join(QStringLiteral(", ")).toStdString());
+  DebuggerView& debugger = window.debugger();
+  if (debugger.panel(order.panel) == nullptr) {
+    return fail(Errc::WrongUse,
+                "there is no panel " + order.panel.toStdString() + "; there are " +
+                    debugger.panel_names().join(QStringLiteral(", ")).toStdString());
   }
-  window.show_view(WindowView::Engine);
+  window.show_view(WindowView::Debugger);
   window.show();
   settle_events();
-  QWidget* panel = engine.panel(order.panel);
-  engine.raise_panel(order.panel);
+  QWidget* panel = debugger.panel(order.panel);
+  debugger.raise_panel(order.panel);
   panel->setParent(nullptr);
   // One that is of a fixed height in the window has all the room here.
   panel->setMinimumHeight(0);

@@ -45,8 +45,8 @@ void MainWindow::show_goals() {
 
 // In Engine the console is open; elsewhere the line stands in a window of its own.
 void MainWindow::draft_or_console(const QString& words, const QString& line) {
-  if (view_ == WindowView::Engine) {
-    engine().type_in_console(line);
+  if (view_ == WindowView::Debugger) {
+    debugger().type_in_console(line);
   } else {
     draft_->begin(words, line);
   }
@@ -166,7 +166,7 @@ void MainWindow::add_fault_commands() {
   faults.add("Mend every link", {u"M"_s}, [this] { session_->execute(u"heal"_s); });
   faults.add("Who can reach whom\u2026", {u"Shift+I"_s}, [this] {
     look_at(u"partition"_s);
-    if (view_ == WindowView::Engine) engine().panel(u"partition"_s)->setFocus();
+    if (view_ == WindowView::Debugger) debugger().panel(u"partition"_s)->setFocus();
   });
   faults.add("Crash just before the chosen step", {u"Shift+X"_s},
              [this] { crash_before_selected(); });

@@ -19,10 +19,10 @@ void MainWindow::remember_settings() {
   const bool dark = settings.value(u"dark"_s, theme_.mode() == Theme::Mode::Dark).toBool();
   set_theme(Theme(dark ? Theme::Mode::Dark : Theme::Mode::Light,
                   settings.value(u"scale"_s, theme_.scale()).toInt()));
-  engine_detail_ = static_cast<Detail>(
+  debugger_detail_ = static_cast<Detail>(
       std::clamp(settings.value(u"detail"_s, 2).toInt(), 0, static_cast<int>(Detail::Engineer)));
   restoreGeometry(settings.value(u"window"_s).toByteArray());
-  engine_left_as_ = settings.value(u"panels"_s).toByteArray();
+  saved_layout_ = settings.value(u"panels"_s).toByteArray();
   recent_ = settings.value(u"recent"_s).toStringList();
   played_ = settings.value(u"labs"_s).toMap();
   last_lab_ = settings.value(u"lab"_s).toString();
@@ -50,10 +50,10 @@ void MainWindow::closeEvent(QCloseEvent* event) {
   if (remembers_) {
     QSettings settings(u"orrery"_s, u"orrery-gui"_s);
     settings.setValue(u"window"_s, saveGeometry());
-    if (engine_ != nullptr) settings.setValue(u"panels"_s, engine_->arrangement());
+    if (debugger_ != nullptr) settings.setValue(u"panels"_s, debugger_->arrangement());
     settings.setValue(u"dark"_s, theme_.mode() == Theme::Mode::Dark);
     settings.setValue(u"scale"_s, theme_.scale());
-    settings.setValue(u"detail"_s, static_cast<int>(engine_detail_));
+    settings.setValue(u"detail"_s, static_cast<int>(debugger_detail_));
     settings.setValue(u"recent"_s, recent_);
     keep_labs();
   }

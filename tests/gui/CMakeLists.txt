@@ -7,14 +7,14 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 orrery_test(gui
   SOURCES views_test.cc service_views_test.cc storage_views_test.cc storage_picture_test.cc
           inside_test.cc watch_pictures_test.cc stage_test.cc
-          stage_worlds_test.cc stage_parts_test.cc plan_test.cc engine_test.cc
+          stage_worlds_test.cc stage_parts_test.cc plan_test.cc dock_test.cc
   USES gui LINKS Qt6::Test)
 # The story page as people use it.
 orrery_test(guide SOURCES guide_test.cc result_test.cc story_test.cc USES gui LINKS Qt6::Test)
 # The real window, as people use it.
 orrery_test(window
   SOURCES qt/window_test.cc qt/shell_test.cc qt/menu_entries_test.cc qt/start_page_test.cc qt/symptoms_page_test.cc qt/session_test.cc qt/model_test.cc
-          qt/lab_test.cc qt/lab_hands_test.cc qt/classroom_client_test.cc qt/museum_pictures_test.cc qt/screens_test.cc qt/api_server_test.cc qt/dock_area_test.cc
+          qt/lab_test.cc qt/lab_hands_test.cc qt/classroom_client_test.cc qt/museum_pictures_test.cc qt/screens_test.cc qt/api_server_test.cc qt/files_test.cc
           qt/history_test.cc qt/articles_test.cc qt/long_work_test.cc qt/under_hand_test.cc qt/why_panel_test.cc
           qt/newcomer_test.cc
   USES gui LINKS Qt6::Test)

@@ -120,13 +120,13 @@ constexpr const char* kManyWatchers =
 constexpr std::array kScenes{
     Scene{"story/class", WindowView::Story, kClass},
     Scene{"storage/class", WindowView::Storage, kClass},
-    Scene{"engine/class", WindowView::Engine, kClass},
+    Scene{"debugger/class", WindowView::Debugger, kClass},
     Scene{"story/steps_100000", WindowView::Story, kLong},
-    Scene{"engine/steps_100000", WindowView::Engine, kLong},
+    Scene{"debugger/steps_100000", WindowView::Debugger, kLong},
     Scene{"story/revisions_100000", WindowView::Story, kManyRevisions},
-    Scene{"engine/revisions_100000", WindowView::Engine, kManyRevisions},
+    Scene{"debugger/revisions_100000", WindowView::Debugger, kManyRevisions},
     Scene{"story/watchers_10000", WindowView::Story, kManyWatchers},
-    Scene{"engine/watchers_10000", WindowView::Engine, kManyWatchers},
+    Scene{"debugger/watchers_10000", WindowView::Debugger, kManyWatchers},
 };
 
 void click_to_paint(benchmark::State& state, const Scene& scene) {
@@ -159,7 +159,7 @@ void panels_of_much(benchmark::State& state) {
   }
   MainWindow window(&session, Theme());
   window.resize(1600, 1000);
-  window.show_view(WindowView::Engine);
+  window.show_view(WindowView::Debugger);
   window.show();
   QCoreApplication::processEvents();
   const auto timed = [&window](const auto& act) {
@@ -171,9 +171,9 @@ void panels_of_much(benchmark::State& state) {
     return static_cast<double>(timer.nsecsElapsed()) / 1e6;
   };
   for (auto _ : state) {
-    for (const QString& name : window.engine().panel_names()) {
+    for (const QString& name : window.debugger().panel_names()) {
       const std::string panel = name.toStdString();
-      state.counters[panel + "_open_ms"] = timed([&] { window.engine().raise_panel(name); });
+      state.counters[panel + "_open_ms"] = timed([&] { window.debugger().raise_panel(name); });
       std::vector<double> steps;
       for (int i = 0; i < 10; ++i) steps.push_back(timed([&] { session.step(); }));
       state.counters[panel + "_step_ms"] = quantile(steps, 0.5);
@@ -198,7 +198,9 @@ BENCHMARK_CAPTURE(start, start_page, WindowView::Start)
     ->Iterations(5)
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(start, story, WindowView::Story)->Iterations(5)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(start, engine, WindowView::Engine)->Iterations(5)->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(start, debugger, WindowView::Debugger)
+    ->Iterations(5)
+    ->Unit(benchmark::kMillisecond);
 
 // Of one core, while the election goes on.
 void idle_start_page(benchmark::State& state) {
@@ -236,7 +238,7 @@ void opened_directory(benchmark::State& state) {
     state.counters["open_ms"] = work_done() - before;
     for (const auto& [name, view] :
          {std::pair("story", WindowView::Story), std::pair("storage", WindowView::Storage),
-          std::pair("engine", WindowView::Engine)}) {
+          std::pair("debugger", WindowView::Debugger)}) {
       const double left = work_done();
       person.window().show_view(view);
       person.wait(200);
@@ -353,13 +355,13 @@ constexpr std::array kDoings{
           [](Person& person) { press_often(40, person, Qt::Key_N); }},
     Doing{"back", WindowView::Story, kLong,
           [](Person& person) { press_often(40, person, Qt::Key_P); }},
-    Doing{"step_in_engine", WindowView::Engine, kClass,
+    Doing{"step_in_debugger", WindowView::Debugger, kClass,
           [](Person& person) { press_often(40, person, Qt::Key_N); }},
     Doing{"play", WindowView::Story, kClass, play},
-    Doing{"play_in_engine", WindowView::Engine, kClass, play},
+    Doing{"play_in_debugger", WindowView::Debugger, kClass, play},
     Doing{"run_20000s", WindowView::Story, "", run_20000s},
     Doing{"jump", WindowView::Story, kLong, jump},
-    Doing{"jump_in_engine", WindowView::Engine, kLong, jump},
+    Doing{"jump_in_debugger", WindowView::Debugger, kLong, jump},
     Doing{"switch_views", WindowView::Start, kClass, switch_views},
     Doing{"search", WindowView::Story, kManyRevisions, search},
     Doing{"open_a_run_of_100000_steps", WindowView::Start,

@@ -317,7 +317,7 @@ int raw_marks(const QWidget& part) {
 TEST(GuideOfALab, CodeIsShownAsCodeWhereverTheLabSpeaks) {
   Student hands(kMarked);
   Guide& guide = hands.guide();
-  const LabPanel& panel = *hands.window().engine().lab();
+  const LabPanel& panel = *hands.window().debugger().lab();
   const auto expect_no_marks = [&](const char* when) {
     ProgramApi::settle();
     EXPECT_EQ(raw_marks(guide), 0) << when;

@@ -220,8 +220,8 @@ TEST(Healed, TheEngineStandsAsItWasLeft) {
   const auto look = [](MainWindow& window) {
     ProgramApi::settle();
     QStringList out;
-    for (const QString& name : window.engine().panel_names()) {
-      const QWidget* panel = window.engine().panel(name);
+    for (const QString& name : window.debugger().panel_names()) {
+      const QWidget* panel = window.debugger().panel(name);
       if (!panel->isVisible()) continue;
       const QPoint place = panel->mapTo(&window, QPoint());
       out << u"%1 %2,%3 %4x%5"_s.arg(name)
@@ -235,17 +235,17 @@ TEST(Healed, TheEngineStandsAsItWasLeft) {
   for (const Layout layout : {Layout::Fuzz, Layout::Watch, Layout::Start}) {
     MainWindow first(&session, Theme());
     first.resize(1600, 1000);
-    first.show_view(WindowView::Engine);
+    first.show_view(WindowView::Debugger);
     first.show();
     ProgramApi::settle();
-    first.engine().set_layout(layout);
+    first.debugger().set_layout(layout);
     const std::string left = look(first);
-    const QByteArray kept = first.engine().arrangement();
+    const QByteArray kept = first.debugger().arrangement();
     first.close();
     MainWindow second(&session, Theme());
     second.resize(1600, 1000);
-    second.engine().restore(kept);
-    second.show_view(WindowView::Engine);
+    second.debugger().restore(kept);
+    second.show_view(WindowView::Debugger);
     second.show();
     EXPECT_EQ(look(second), left) << static_cast<int>(layout);
   }
@@ -253,10 +253,10 @@ TEST(Healed, TheEngineStandsAsItWasLeft) {
 
 TEST(Healed, ACutIsMendedAloneByADoubleClickOnIt) {
   ProgramApi hands;
-  hands.window().show_view(WindowView::Engine);
+  hands.window().show_view(WindowView::Debugger);
   hands.session().execute(u"cut n1<->n2"_s);
   hands.session().execute(u"cut n1<->n3"_s);
-  auto* canvas = qobject_cast<PicturePanel*>(hands.window().engine().panel(u"cluster"_s));
+  auto* canvas = qobject_cast<PicturePanel*>(hands.window().debugger().panel(u"cluster"_s));
   for (std::size_t i = 0; i < canvas->picture().items.size(); ++i) {
     if (canvas->picture().items[i].command.starts_with("heal")) {
       canvas->act_on(static_cast<int>(i));
@@ -368,7 +368,7 @@ TEST(ByKeys, EachViewHasItsKeyAndEscapeLeadsBack) {
   hands.press(Qt::Key_Escape);
   EXPECT_EQ(hands.window().view(), WindowView::Story);
   hands.press(Qt::Key_F7);
-  EXPECT_EQ(hands.window().view(), WindowView::Engine);
+  EXPECT_EQ(hands.window().view(), WindowView::Debugger);
   hands.press(Qt::Key_F11);
   EXPECT_EQ(hands.window().view(), WindowView::Lecture);
   const std::size_t before = hands.session().position();
@@ -379,7 +379,7 @@ TEST(ByKeys, EachViewHasItsKeyAndEscapeLeadsBack) {
   hands.press(Qt::Key_B);
   EXPECT_TRUE(hands.window().lecture().is_blank());
   hands.press(Qt::Key_Escape);
-  EXPECT_EQ(hands.window().view(), WindowView::Engine);
+  EXPECT_EQ(hands.window().view(), WindowView::Debugger);
 }
 
 TEST(ByKeys, TheSearchFindsAKeyAndChoosesIt) {

@@ -398,7 +398,7 @@ TEST(AnyEvents, LeaveTheWindowWhole) {
     if (round == rounds / 2) half = memory_held();
   }
   for (const WindowView view : {WindowView::Start, WindowView::Story, WindowView::Storage,
-                                WindowView::Engine, WindowView::Lecture}) {
+                                WindowView::Debugger, WindowView::Lecture}) {
     const auto at = static_cast<std::size_t>(view);
     EXPECT_GT(seen[at], 0U) << kViewNames[at];
   }

@@ -35,7 +35,7 @@ class ApiServerTest : public ::testing::Test {
     session_ = std::make_unique<Session>();
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());
     window_->resize(1600, 1000);
-    window_->show_view(WindowView::Engine);
+    window_->show_view(WindowView::Debugger);
     window_->show();
     QCoreApplication::processEvents();
   }
@@ -65,7 +65,7 @@ class ApiServerTest : public ::testing::Test {
   }
 
   void take_picture(const char* name) {
-    window_->engine().set_layout(Layout::Start);
+    window_->debugger().set_layout(Layout::Start);
     QCoreApplication::processEvents();
     const QPixmap picture = window_->grab();
     EXPECT_FALSE(picture.isNull());
@@ -76,10 +76,10 @@ class ApiServerTest : public ::testing::Test {
   }
 
   const Item* find(const QString& panel, const QString& words) {
-    window_->engine().raise_panel(panel);
+    window_->debugger().raise_panel(panel);
     QCoreApplication::processEvents();
     for (const Item& item :
-         qobject_cast<PicturePanel*>(window_->engine().panel(panel))->picture().items) {
+         qobject_cast<PicturePanel*>(window_->debugger().panel(panel))->picture().items) {
       if (q(item.name).contains(words)) return &item;
     }
     return nullptr;
@@ -172,9 +172,9 @@ TEST_F(ApiServerTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHas
     EXPECT_FALSE(narration::why(run, step).text.empty());
     window_->show_view(WindowView::Story);
     EXPECT_FALSE(window_->grab().isNull());
-    window_->show_view(WindowView::Engine);
-    for (const QString& panel : window_->engine().panel_names()) {
-      window_->engine().raise_panel(panel);
+    window_->show_view(WindowView::Debugger);
+    for (const QString& panel : window_->debugger().panel_names()) {
+      window_->debugger().raise_panel(panel);
       QCoreApplication::processEvents();
     }
   }

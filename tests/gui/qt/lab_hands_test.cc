@@ -39,12 +39,12 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
     session_ = std::make_unique<Session>();
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());
     window_->resize(1280, 800);
-    window_->engine().set_layout(Layout::Start);
-    window_->show_view(WindowView::Engine);
+    window_->debugger().set_layout(Layout::Start);
+    window_->show_view(WindowView::Debugger);
     window_->show();
     window_->activateWindow();
     settle_window();
-    window_->engine().set_layout(Layout::Start);
+    window_->debugger().set_layout(Layout::Start);
     settle_window();
   }
 
@@ -117,14 +117,14 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
   // -- what is seen
 
   bool is_seen(const QString& panel) {
-    const QWidget* widget = window_->engine().panel(panel);
+    const QWidget* widget = window_->debugger().panel(panel);
     const QWidget* hit = window_->childAt(widget->mapTo(window_.get(), widget->rect().center()));
     return hit != nullptr && (hit == widget || widget->isAncestorOf(hit));
   }
 
   // What the Checks panel says, row by row, of what is in sight.
   QString checks_say() {
-    const auto* table = qobject_cast<const QTableView*>(window_->engine().panel(u"checks"_s));
+    const auto* table = qobject_cast<const QTableView*>(window_->debugger().panel(u"checks"_s));
     QString out;
     for (int row = 0; row < table->model()->rowCount(); ++row) {
       out = out + table->model()->index(row, 0).data().toString() + u" "_s +
@@ -135,7 +135,7 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
 
   // From its top to its end, page by page.
   QString evidence_says() {
-    auto* panel = qobject_cast<PicturePanel*>(window_->engine().panel(u"evidence"_s));
+    auto* panel = qobject_cast<PicturePanel*>(window_->debugger().panel(u"evidence"_s));
     QScrollBar* bar = panel->verticalScrollBar();
     QString out;
     for (int at = 0; at == 0 || at < bar->maximum() + bar->pageStep(); at += bar->pageStep()) {
@@ -177,7 +177,7 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
 
 TEST_P(LabByHands, FromTheListToTheDiagnosisByKeys) {
   press(Qt::Key_L, Qt::ShiftModifier);
-  QListWidget* list = window().engine().lab()->labs()->list();
+  QListWidget* list = window().debugger().lab()->labs()->list();
   ASSERT_EQ(QApplication::focusWidget(), list);
   const QString title = QString::fromLatin1(GetParam());
   for (int i = 0; i < 30 && !list->currentItem()->text().startsWith(title); ++i) {
@@ -212,7 +212,7 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByKeys) {
 TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
   click_tab(u"Lab"_s);
   ASSERT_TRUE(is_seen(u"lab"_s));
-  LabPanel& panel = *window().engine().lab();
+  LabPanel& panel = *window().debugger().lab();
   QListWidget* list = panel.labs()->list();
   const auto found = list->findItems(QString::fromLatin1(GetParam()), Qt::MatchStartsWith);
   ASSERT_EQ(found.size(), 1);

@@ -34,9 +34,9 @@ TEST_P(LabTest, IsPlayedToItsEndByKeys) {
   ASSERT_TRUE(session.open_lab(testing::lab_path(GetParam())));
   MainWindow window(&session, Theme());
   window.resize(1280, 800);
-  window.show_view(WindowView::Engine);
+  window.show_view(WindowView::Debugger);
   window.show();
-  window.engine().next_steps()->view()->setFocus();
+  window.debugger().next_steps()->view()->setFocus();
   for (int presses = 0; presses < 200 && !session.lab().is_over(); ++presses) {
     if (presses == 199) ADD_FAILURE() << "it doesn't end";
     const bool asks = session.lab().waits_for_answer();
@@ -82,7 +82,7 @@ TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
   Session session;
   ASSERT_TRUE(session.open_lab(testing::lab_path(GetParam())));
   MainWindow window(&session, Theme());
-  window.show_view(WindowView::Engine);
+  window.show_view(WindowView::Debugger);
   window.show();
   int asked = 0;
   while (!session.lab().is_over()) {
@@ -92,13 +92,13 @@ TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
     }
     const auto choices = static_cast<std::ptrdiff_t>(session.lab().question->choices.size());
     QCoreApplication::processEvents();
-    EXPECT_EQ(choices_shown(*window.engine().lab()), choices);
+    EXPECT_EQ(choices_shown(*window.debugger().lab()), choices);
     session.answer_lab(1);
-    EXPECT_EQ(choices_shown(*window.engine().lab()), choices);
+    EXPECT_EQ(choices_shown(*window.debugger().lab()), choices);
     QCoreApplication::processEvents();
     // They stay while the cluster shows the answer.
     if (window.guide().proof().is_playing()) {
-      EXPECT_EQ(choices_shown(*window.engine().lab()), choices);
+      EXPECT_EQ(choices_shown(*window.debugger().lab()), choices);
     }
     window.guide().proof().finish();
     ++asked;
@@ -109,9 +109,9 @@ TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
 TEST(LabInEngine, ItsWholeTextAndTheListAreOneClickAwayAndSoIsTheWayBack) {
   testing::ProgramApi hands;
   ASSERT_TRUE(hands.window().open(testing::lab_path("01-first-watch")));
-  hands.window().show_view(WindowView::Engine);
+  hands.window().show_view(WindowView::Debugger);
   testing::ProgramApi::settle();
-  LabPanel& panel = *hands.window().engine().lab();
+  LabPanel& panel = *hands.window().debugger().lab();
   EXPECT_EQ(&hands.window().guide(), &panel.guide());
   EXPECT_TRUE(panel.guide().isVisible());
 
@@ -138,10 +138,10 @@ class Typist {
     EXPECT_TRUE(session_.open_lab(testing::lab_path("02-crash-and-cut")));
     window_ = std::make_unique<MainWindow>(&session_, Theme());
     window_->resize(1280, 800);
-    window_->show_view(WindowView::Engine);
+    window_->show_view(WindowView::Debugger);
     window_->show();
     QCoreApplication::processEvents();
-    window_->engine().next_steps()->view()->setFocus();
+    window_->debugger().next_steps()->view()->setFocus();
     press(Qt::Key_2, Qt::ControlModifier);  // a layout that shows the cluster
   }
 
@@ -153,7 +153,7 @@ class Typist {
   // A line for the console: Ctrl+G leads there, Escape back.
   void type(const QString& line) {
     press(Qt::Key_G, Qt::ControlModifier);
-    ASSERT_EQ(QApplication::focusWidget(), window_->engine().console()->line());
+    ASSERT_EQ(QApplication::focusWidget(), window_->debugger().console()->line());
     press(Qt::Key_A, Qt::ControlModifier);
     QTest::keyClicks(QApplication::focusWidget(), line);
     press(Qt::Key_Return);
@@ -163,8 +163,8 @@ class Typist {
 
   // Ctrl+F6 to the canvas, then from card to card.
   void choose(std::uint32_t member) {
-    for (int i = 0; i < 20 && QApplication::focusWidget() != window_->engine().panel(u"cluster"_s);
-         ++i) {
+    for (int i = 0;
+         i < 20 && QApplication::focusWidget() != window_->debugger().panel(u"cluster"_s); ++i) {
       press(Qt::Key_F6, Qt::ControlModifier);
     }
     const auto chosen = [&] {

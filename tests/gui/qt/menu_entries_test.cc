@@ -87,9 +87,9 @@ class MenuEntries : public ::testing::Test {
     for (const QDialog* dialog : window.findChildren<QDialog*>()) {
       if (dialog->isVisible()) out << dialog->windowTitle() << u"dialog"_s;
     }
-    if (window.view() == WindowView::Engine) {
-      for (const QString& name : window.engine().panel_names()) {
-        if (!window.engine().panel(name)->visibleRegion().isEmpty()) out << name;
+    if (window.view() == WindowView::Debugger) {
+      for (const QString& name : window.debugger().panel_names()) {
+        if (!window.debugger().panel(name)->visibleRegion().isEmpty()) out << name;
       }
     }
     return out.join(u'|');
@@ -135,7 +135,7 @@ class MenuEntries : public ::testing::Test {
       WindowView view;
       Theme::Mode mode;
     };
-    for (const auto& [view, mode] : {Surroundings{WindowView::Engine, Theme::Mode::Light},
+    for (const auto& [view, mode] : {Surroundings{WindowView::Debugger, Theme::Mode::Light},
                                      Surroundings{WindowView::Storage, Theme::Mode::Dark}}) {
       begin_again(view, mode);
       const bool is_of_a_part = path.back().contains(u"part"_s);

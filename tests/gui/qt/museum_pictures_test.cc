@@ -123,16 +123,16 @@ TEST_P(MuseumPictures, SixPanelsTellTheStory) {
     apply_theme(theme);
     MainWindow window(&session, theme);
     window.resize(look.size);
-    window.show_view(WindowView::Engine);
+    window.show_view(WindowView::Debugger);
     window.show();
     settle_events();
-    window.engine().set_layout(Layout::Fuzz);
+    window.debugger().set_layout(Layout::Fuzz);
     settle_events();
     for (const Said& said : GetParam().said) {
       const QString name = QString::fromLatin1(said.panel);
-      window.engine().raise_panel(name);
+      window.debugger().raise_panel(name);
       settle_events();
-      const QString words = in_sight_at_both_ends(window.engine().panel(name));
+      const QString words = in_sight_at_both_ends(window.debugger().panel(name));
       EXPECT_TRUE(words.contains(QString::fromUtf8(said.words)))
           << look.name << ", " << said.panel << " lacks \"" << said.words << "\":\n"
           << words.toStdString();

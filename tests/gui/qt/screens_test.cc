@@ -136,7 +136,7 @@ const std::vector<Screen>& screens() {
          window.findChild<StorageView*>()->crash_switch()->click();
        }},
       {"07-engine", [](Session& session) { open_lab(session, "01-first-watch", 1); },
-       [](MainWindow& window) { window.show_view(WindowView::Engine); }},
+       [](MainWindow& window) { window.show_view(WindowView::Debugger); }},
       {"08-defect",
        [](Session& session) {
          type(session,

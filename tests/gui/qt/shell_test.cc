@@ -142,7 +142,7 @@ TEST(Keys, TheSearchFindsAKeyBehindManyOthers) {
 TEST(LongRun, TypedInTheConsoleItShowsHowFarItIsAndEscapeStopsIt) {
   ProgramApi hands;
   hands.press(Qt::Key_F7);
-  CommandLine* line = hands.window().engine().console()->line();
+  CommandLine* line = hands.window().debugger().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"run 2000000s"_s);
   QString shown;
@@ -175,8 +175,8 @@ TEST(Inspector, ForgetsWhatWasChosenWhenAJumpLeadsToATimeWithoutIt) {
   hands.session().execute(u"until leader != none within 5s"_s);
   hands.session().execute(u"put hello world1"_s);
   hands.session().execute(u"settle"_s);
-  InspectorPanel& inspector = *hands.window().engine().inspector();
-  hands.window().engine().raise_panel(u"inspector"_s);
+  InspectorPanel& inspector = *hands.window().debugger().inspector();
+  hands.window().debugger().raise_panel(u"inspector"_s);
   hands.session().select({.kind = Ref::Kind::Entry, .member = 1, .number = 5});
   ProgramApi::settle();
   const QString chosen = first_rows(inspector);
@@ -210,8 +210,8 @@ class Remembered : public ::testing::Test {
     QTest::keyClick(&window, Qt::Key_F7);
     QTest::qWait(100);
     QStringList out;
-    for (const QString& name : window.engine().panel_names()) {
-      if (window.engine().panel(name)->isVisible()) out << name;
+    for (const QString& name : window.debugger().panel_names()) {
+      if (window.debugger().panel(name)->isVisible()) out << name;
     }
     return out.join(u"\n"_s).toStdString();
   }
@@ -271,7 +271,7 @@ TEST(Size, NoPageMakesTheWindowLargerThanItsScreen) {
     window.resize(1024, 700);
     window.show();
     for (const WindowView view : {WindowView::Start, WindowView::Story, WindowView::Storage,
-                                  WindowView::Engine, WindowView::Lecture}) {
+                                  WindowView::Debugger, WindowView::Lecture}) {
       window.show_view(view);
       ProgramApi::settle();
       EXPECT_EQ(window.size(), QSize(1024, 700)) << static_cast<int>(view) << " at " << scale;

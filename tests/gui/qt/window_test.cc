@@ -26,11 +26,11 @@ class WindowTest : public ::testing::Test {
     session_ = std::make_unique<Session>();
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());
     window_->resize(1280, 800);
-    window_->show_view(WindowView::Engine);
+    window_->show_view(WindowView::Debugger);
     window_->show();
     // Nobody clicks before the panels have found their places.
     for (int i = 0; i < 6; ++i) QCoreApplication::processEvents();
-    window_->engine().next_steps()->view()->setFocus();
+    window_->debugger().next_steps()->view()->setFocus();
   }
 
   void key(Qt::Key code, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
@@ -40,9 +40,9 @@ class WindowTest : public ::testing::Test {
   }
 
   PicturePanel& picture(const QString& name) {
-    window_->engine().raise_panel(name);
+    window_->debugger().raise_panel(name);
     QCoreApplication::processEvents();
-    return *qobject_cast<PicturePanel*>(window_->engine().panel(name));
+    return *qobject_cast<PicturePanel*>(window_->debugger().panel(name));
   }
 
   const Item* find(PicturePanel& panel, const QString& words) {
@@ -68,9 +68,9 @@ TEST_F(WindowTest, TheConsolesLastLineStaysWholeInEveryLayout) {
     if (session_->lab().waits_for_answer()) session_->answer_lab(session_->lab().question->right);
     for (const Layout layout : {Layout::Start, Layout::Raft, Layout::Watch, Layout::Storage,
                                 Layout::Services, Layout::Fuzz}) {
-      window_->engine().set_layout(layout);
+      window_->debugger().set_layout(layout);
       for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
-      EXPECT_TRUE(shows_its_end(*window_->engine().console()->log())) << static_cast<int>(layout);
+      EXPECT_TRUE(shows_its_end(*window_->debugger().console()->log())) << static_cast<int>(layout);
     }
   }
 }
@@ -80,8 +80,8 @@ TEST_F(WindowTest, HasAFont) {
 }
 
 TEST_F(WindowTest, ADoubleClickPerformsANextStepAndASingleClickDoesNot) {
-  QTreeView* view = window_->engine().next_steps()->view();
-  const QModelIndex row = window_->engine().next_steps()->model()->index_of(1);
+  QTreeView* view = window_->debugger().next_steps()->view();
+  const QModelIndex row = window_->debugger().next_steps()->model()->index_of(1);
   ASSERT_TRUE(row.isValid());
   const QString command = row.data(NextStepsModel::CommandRole).toString();
   const QPoint at = view->visualRect(row).center();
@@ -94,10 +94,10 @@ TEST_F(WindowTest, ADoubleClickPerformsANextStepAndASingleClickDoesNot) {
 
 // Qt opens it all the same.
 TEST_F(WindowTest, PlusAndMinusOnASingleNextStepDoNothing) {
-  NextStepsModel* model = window_->engine().next_steps()->model();
+  NextStepsModel* model = window_->debugger().next_steps()->model();
   const QModelIndex row = model->index_of(1);
   ASSERT_EQ(model->group_at(row), nullptr);
-  window_->engine().next_steps()->view()->setCurrentIndex(row);
+  window_->debugger().next_steps()->view()->setCurrentIndex(row);
   for (const Qt::Key code : {Qt::Key_Plus, Qt::Key_Minus, Qt::Key_Asterisk}) key(code);
   EXPECT_EQ(session_->position(), 0U);
 }
@@ -113,7 +113,7 @@ TEST_F(WindowTest, NAndPStepAndGoBack) {
 }
 
 TEST_F(WindowTest, ADigitChoosesTheNumberedRowAndEnterPerformsIt) {
-  const NextRow* row = window_->engine().next_steps()->model()->numbered(2);
+  const NextRow* row = window_->debugger().next_steps()->model()->numbered(2);
   ASSERT_NE(row, nullptr);
   const QString command = row->command;
   key(Qt::Key_2);
@@ -161,19 +161,19 @@ TEST_F(WindowTest, APartitionIsPaintedByDragging) {
 }
 
 TEST_F(WindowTest, TheConsoleTakesLinesAndLettersAreLettersThere) {
-  CommandLine* line = window_->engine().console()->line();
+  CommandLine* line = window_->debugger().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"step 7"_s);
   EXPECT_EQ(session_->position(), 0U) << "no letter acted";
   QTest::keyClick(line, Qt::Key_Return);
   EXPECT_EQ(session_->position(), 7U);
-  EXPECT_TRUE(window_->engine().console()->log()->toPlainText().contains(u"> step 7"_s));
+  EXPECT_TRUE(window_->debugger().console()->log()->toPlainText().contains(u"> step 7"_s));
   QTest::keyClick(line, Qt::Key_Up);
   EXPECT_EQ(line->text(), u"step 7"_s);
 }
 
 TEST_F(WindowTest, TabCompletesInTheConsole) {
-  CommandLine* line = window_->engine().console()->line();
+  CommandLine* line = window_->debugger().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"part"_s);
   QTest::keyClick(line, Qt::Key_Tab);
@@ -184,8 +184,8 @@ TEST_F(WindowTest, YShowsWhyAndTheSourceOpensAtTheGuard) {
   session_->execute(u"until leader != none within 5s"_s);
   key(Qt::Key_Y);
   QCoreApplication::processEvents();
-  EXPECT_TRUE(window_->engine().inspector()->why_label()->text().contains(u"decided by"_s));
-  EXPECT_GT(window_->engine().inspector()->guards()->count(), 0);
+  EXPECT_TRUE(window_->debugger().inspector()->why_label()->text().contains(u"decided by"_s));
+  EXPECT_GT(window_->debugger().inspector()->guards()->count(), 0);
 }
 
 TEST_F(WindowTest, TheTimelineIsDragged) {
@@ -210,16 +210,16 @@ TEST_F(WindowTest, SpaceRunsAndStops) {
 TEST_F(WindowTest, EveryLayoutShowsItsPanels) {
   for (const Layout layout :
        {Layout::Raft, Layout::Watch, Layout::Storage, Layout::Services, Layout::Fuzz}) {
-    window_->engine().set_layout(layout);
+    window_->debugger().set_layout(layout);
     QCoreApplication::processEvents();
-    EXPECT_TRUE(window_->engine().panel(u"next-steps"_s)->isVisible());
-    EXPECT_TRUE(window_->engine().panel(u"timeline"_s)->isVisible());
-    EXPECT_GT(window_->engine().panel(u"cluster"_s)->width(), 300);
+    EXPECT_TRUE(window_->debugger().panel(u"next-steps"_s)->isVisible());
+    EXPECT_TRUE(window_->debugger().panel(u"timeline"_s)->isVisible());
+    EXPECT_GT(window_->debugger().panel(u"cluster"_s)->width(), 300);
   }
-  window_->engine().set_layout(Layout::Start);
+  window_->debugger().set_layout(Layout::Start);
   for (const QString& name : {u"next-steps"_s, u"inspector"_s, u"raft-logs"_s, u"revisions"_s,
                               u"checks"_s, u"console"_s, u"landmarks"_s}) {
-    EXPECT_TRUE(window_->engine().panel(name)->isVisible()) << name.toStdString();
+    EXPECT_TRUE(window_->debugger().panel(name)->isVisible()) << name.toStdString();
   }
 }
 
@@ -242,7 +242,7 @@ TEST_F(WindowTest, ActingInThePastSaysSoAndCtrlZReturns) {
   key(Qt::Key_X);
   EXPECT_EQ(session_->timeline().branches().size(), 2U);
   EXPECT_EQ(session_->timeline().branch(), 1U);
-  EXPECT_TRUE(window_->engine().console()->log()->toPlainText().contains(u"Ctrl+Z returns"_s));
+  EXPECT_TRUE(window_->debugger().console()->log()->toPlainText().contains(u"Ctrl+Z returns"_s));
   key(Qt::Key_Z, Qt::ControlModifier);
   EXPECT_EQ(session_->timeline().branch(), 0U);
   EXPECT_EQ(session_->position(), 8U);
@@ -269,7 +269,7 @@ TEST_F(WindowTest, ACoarserStepIsSeveralPhasesAndIsEchoedAsThem) {
 
 TEST_F(WindowTest, ShiftXCrashesWhoWouldTakeTheChosenStep) {
   session_->execute(u"until leader != none within 5s"_s);
-  NextStepsModel* model = window_->engine().next_steps()->model();
+  NextStepsModel* model = window_->debugger().next_steps()->model();
   QModelIndex chosen;
   for (int g = 0; g < model->rowCount({}); ++g) {
     const QModelIndex row = model->index(g, NextStepsModel::What, {});
@@ -278,7 +278,7 @@ TEST_F(WindowTest, ShiftXCrashesWhoWouldTakeTheChosenStep) {
   }
   ASSERT_TRUE(chosen.isValid());
   const std::uint32_t member = model->row_at(chosen)->ref.member;
-  window_->engine().next_steps()->view()->setCurrentIndex(chosen);
+  window_->debugger().next_steps()->view()->setCurrentIndex(chosen);
   key(Qt::Key_X, Qt::ShiftModifier);
   EXPECT_FALSE(session_->world().member(member).up());
 }
@@ -295,15 +295,15 @@ TEST_F(WindowTest, ABreakpointIsListedWithItsHits) {
 
 TEST_F(WindowTest, AnotherThemeWritesTheConsoleAgain) {
   session_->execute(u"step 3"_s);
-  const QString text = window_->engine().console()->log()->toPlainText();
+  const QString text = window_->debugger().console()->log()->toPlainText();
   const auto color = [this] {
-    const QTextBlock first = window_->engine().console()->log()->document()->firstBlock();
+    const QTextBlock first = window_->debugger().console()->log()->document()->firstBlock();
     return first.begin().fragment().charFormat().foreground().color();
   };
   const QColor light = color();
   window_->set_theme(Theme(Theme::Mode::Dark));
   QCoreApplication::processEvents();
-  EXPECT_EQ(window_->engine().console()->log()->toPlainText(), text);
+  EXPECT_EQ(window_->debugger().console()->log()->toPlainText(), text);
   EXPECT_NE(color(), light);
   window_->set_theme(Theme());
 }
@@ -325,7 +325,7 @@ TEST_F(WindowTest, ALabHasAPicturePerPart) {
 
 TEST_F(WindowTest, RendersWindowAndEveryPanelInBothThemes) {
   for (const Theme::Mode mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
-    for (const QString& name : window_->engine().panel_names() + QStringList{QString()}) {
+    for (const QString& name : window_->debugger().panel_names() + QStringList{QString()}) {
       RenderOrder order{.out = {},
                         .scenario = testing::lab_path("01-first-watch"),
                         .at = 200,
@@ -353,12 +353,12 @@ TEST_F(WindowTest, AnUnknownPanelIsAnErrorThatListsThePanels) {
 TEST_F(WindowTest, APanelThatTheLayoutLeavesOutOpensBesideTheLargest) {
   for (const Layout layout : {Layout::Start, Layout::Raft, Layout::Watch, Layout::Storage,
                               Layout::Services, Layout::Fuzz}) {
-    for (const QString& name : window_->engine().panel_names()) {
+    for (const QString& name : window_->debugger().panel_names()) {
       if (name == u"cluster"_s) continue;
-      window_->engine().set_layout(layout);
-      window_->engine().raise_panel(name);
+      window_->debugger().set_layout(layout);
+      window_->debugger().raise_panel(name);
       for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
-      QWidget* panel = window_->engine().panel(name);
+      QWidget* panel = window_->debugger().panel(name);
       const QWidget* hit = window_->childAt(panel->mapTo(window_.get(), panel->rect().center()));
       EXPECT_TRUE(hit != nullptr && (hit == panel || panel->isAncestorOf(hit)))
           << name.toStdString() << static_cast<int>(layout);
@@ -380,13 +380,13 @@ TEST_F(WindowTest, ALayoutChosenByKeysLeavesTheCursorOutOfTextFields) {
 }
 
 TEST_F(WindowTest, TheListOfLabsIsShownUntilOneIsOpen) {
-  window_->engine().raise_panel(u"lab"_s);
-  EXPECT_TRUE(window_->engine().lab()->labs()->isVisible());
-  EXPECT_GE(window_->engine().lab()->labs()->list()->count(), 9);
+  window_->debugger().raise_panel(u"lab"_s);
+  EXPECT_TRUE(window_->debugger().lab()->labs()->isVisible());
+  EXPECT_GE(window_->debugger().lab()->labs()->list()->count(), 9);
   ASSERT_TRUE(session_->open_lab(testing::lab_path("17-lost-delete")));
-  EXPECT_FALSE(window_->engine().lab()->labs()->isVisible());
+  EXPECT_FALSE(window_->debugger().lab()->labs()->isVisible());
   key(Qt::Key_L, Qt::ShiftModifier);
-  EXPECT_TRUE(window_->engine().lab()->labs()->isVisible());
+  EXPECT_TRUE(window_->debugger().lab()->labs()->isVisible());
 }
 
 TEST_F(WindowTest, ALabIsFoundByNameAndNumber) {

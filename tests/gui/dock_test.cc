@@ -20,8 +20,8 @@ constexpr std::array kAllLayouts{Layout::Start,   Layout::Raft,     Layout::Watc
 std::string look_of(MainWindow& window) {
   ProgramApi::settle();
   QStringList out;
-  DockArea* dock_area = window.engine().dock_area();
-  for (const QString& name : window.engine().panel_names()) {
+  DockArea* dock_area = window.debugger().dock_area();
+  for (const QString& name : window.debugger().panel_names()) {
     const PanelStack* card = dock_area->card_of(name);
     if (card == nullptr) {
       out << name + u": closed"_s;
@@ -33,14 +33,14 @@ std::string look_of(MainWindow& window) {
                .arg(at.y())
                .arg(at.width())
                .arg(at.height())
-               .arg(window.engine().panel(name)->isVisible() ? u"seen"_s : u"behind"_s);
+               .arg(window.debugger().panel(name)->isVisible() ? u"seen"_s : u"behind"_s);
   }
   return out.join(u'\n').toStdString();
 }
 
 // By the name on its card, to a place in the window.
 void drag(MainWindow& window, const QString& panel, QPoint to) {
-  const PanelStack* card = window.engine().dock_area()->card_of(panel);
+  const PanelStack* card = window.debugger().dock_area()->card_of(panel);
   ASSERT_NE(card, nullptr);
   CardSign* tab = card->tab(panel);
   ASSERT_NE(tab, nullptr) << panel.toStdString();
@@ -56,12 +56,12 @@ void drag(MainWindow& window, const QString& panel, QPoint to) {
 }
 
 QPoint place_in(MainWindow& window, const QString& panel, double across, double down) {
-  const PanelStack* card = window.engine().dock_area()->card_of(panel);
+  const PanelStack* card = window.debugger().dock_area()->card_of(panel);
   return card->mapTo(&window, QPoint(static_cast<int>(card->width() * across),
                                      static_cast<int>(card->height() * down)));
 }
 
-class EngineLeft : public ::testing::Test {
+class SavedLayout : public ::testing::Test {
  protected:
   void SetUp() override {
     testing::application();
@@ -75,7 +75,7 @@ class EngineLeft : public ::testing::Test {
     // Some releases of Qt make a window that is found again as small as the screen.
     window->resize(1600, 1000);
     window->show();
-    window->show_view(WindowView::Engine);
+    window->show_view(WindowView::Debugger);
     ProgramApi::settle();
     return window;
   }
@@ -84,20 +84,20 @@ class EngineLeft : public ::testing::Test {
   Session session_;
 };
 
-TEST_F(EngineLeft, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
+TEST_F(SavedLayout, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
   std::string left;
   {
     auto window = start();
     const std::string untouched = look_of(*window);
     // Out of its stack, to the right of the claims.
     drag(*window, u"disk"_s, place_in(*window, u"checks"_s, 0.95, 0.6));
-    EXPECT_TRUE(window->engine().panel(u"disk"_s)->isVisible());
+    EXPECT_TRUE(window->debugger().panel(u"disk"_s)->isVisible());
     // Onto another card.
     drag(*window, u"inspector"_s, place_in(*window, u"next-steps"_s, 0.5, 0.5));
-    DockArea* dock_area = window->engine().dock_area();
+    DockArea* dock_area = window->debugger().dock_area();
     EXPECT_EQ(dock_area->card_of(u"inspector"_s), dock_area->card_of(u"next-steps"_s));
     // Into a window of its own, and one closed.
-    window->engine().raise_panel(u"pages"_s);
+    window->debugger().raise_panel(u"pages"_s);
     QTest::mouseClick(dock_area->card_of(u"pages"_s)->pin(), Qt::LeftButton);
     ProgramApi::settle();
     ASSERT_TRUE(dock_area->card_of(u"pages"_s)->isWindow());
@@ -111,15 +111,15 @@ TEST_F(EngineLeft, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
   auto again = start();
   EXPECT_EQ(look_of(*again), left);
   // And each goes back to where it had been.
-  DockArea* dock_area = again->engine().dock_area();
+  DockArea* dock_area = again->debugger().dock_area();
   QTest::mouseClick(dock_area->card_of(u"pages"_s)->pin(), Qt::LeftButton);
   EXPECT_EQ(dock_area->card_of(u"pages"_s), dock_area->card_of(u"revisions"_s));
-  again->engine().raise_panel(u"console"_s);
+  again->debugger().raise_panel(u"console"_s);
   EXPECT_EQ(dock_area->card_of(u"console"_s), dock_area->card_of(u"source"_s));
   again->close();
 }
 
-TEST_F(EngineLeft, AGarbledOrOldStateChangesNothing) {
+TEST_F(SavedLayout, AGarbledOrOldStateChangesNothing) {
   std::string untouched;
   {
     auto window = start();
@@ -137,9 +137,9 @@ TEST_F(EngineLeft, AGarbledOrOldStateChangesNothing) {
   }
 }
 
-TEST_F(EngineLeft, ASeamThatWasDraggedStaysThere) {
+TEST_F(SavedLayout, ASeamThatWasDraggedStaysThere) {
   auto window = start();
-  DockArea* dock_area = window->engine().dock_area();
+  DockArea* dock_area = window->debugger().dock_area();
   const int before = dock_area->card_of(u"next-steps"_s)->width();
   const QRect card = dock_area->card_of(u"next-steps"_s)->geometry();
   const QPoint seam(card.right() + 6, card.center().y());
@@ -168,16 +168,16 @@ const QStringList kPanelsThereWere{
     u"partition"_s, u"timeline"_s,  u"console"_s,   u"next-steps"_s, u"lab"_s,
     u"inspector"_s, u"source"_s,    u"checks"_s};
 
-TEST(Engine, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
+TEST(Debugger, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
   ProgramApi hands;
   hands.session().begin_again();
   hands.session().execute(u"until leader != none"_s);
-  hands.window().show_view(WindowView::Engine);
-  DebuggerView& engine = hands.window().engine();
+  hands.window().show_view(WindowView::Debugger);
+  DebuggerView& debugger = hands.window().debugger();
   for (const Layout layout : kAllLayouts) {
     for (const QString& name : kPanelsThereWere) {
-      engine.set_layout(layout);
-      const QString title = engine.title_of(name);
+      debugger.set_layout(layout);
+      const QString title = debugger.title_of(name);
       const auto command = std::ranges::find_if(
           hands.window().commands(),
           [&](const WindowCommand& one) { return one.group == u"Panels"_s && one.words == title; });
@@ -185,7 +185,7 @@ TEST(Engine, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
       const auto act = command->act;
       act();
       ProgramApi::settle();
-      const QWidget* panel = engine.panel(name);
+      const QWidget* panel = debugger.panel(name);
       EXPECT_TRUE(panel->isVisible()) << name.toStdString() << " in " << static_cast<int>(layout);
       EXPECT_GE(panel->width(), 200) << name.toStdString() << " in " << static_cast<int>(layout);
       EXPECT_GE(panel->height(), 80) << name.toStdString() << " in " << static_cast<int>(layout);
@@ -194,7 +194,7 @@ TEST(Engine, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
 }
 
 // What each of them did, by the words in the menus or in the list of keys.
-TEST(Engine, EveryKeyThatTheWindowHadIsInTheListOfKeys) {
+TEST(Debugger, EveryKeyThatTheWindowHadIsInTheListOfKeys) {
   ProgramApi hands;
   QStringList keys;
   for (const WindowCommand& command : hands.window().commands()) keys << command.keys;
@@ -210,7 +210,7 @@ TEST(Engine, EveryKeyThatTheWindowHadIsInTheListOfKeys) {
 
 // -- whose
 
-TEST(Engine, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
+TEST(Debugger, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
   ProgramApi hands(QSize(1920, 1080));
   hands.session().begin_again();
   for (const QString& line :
@@ -219,18 +219,18 @@ TEST(Engine, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
         u"watch c --prefix --via n3 --client c4 &"_s, u"settle"_s}) {
     ASSERT_TRUE(hands.session().execute(line)) << line.toStdString();
   }
-  hands.window().show_view(WindowView::Engine);
-  DebuggerView& engine = hands.window().engine();
+  hands.window().show_view(WindowView::Debugger);
+  DebuggerView& debugger = hands.window().debugger();
   std::map<QString, std::set<QString>> told;
   for (std::uint32_t no = 1; no <= 3; ++no) {
     hands.session().select({.kind = Ref::Kind::Member, .member = no});
     for (const PictureRow& row : picture_rows()) {
       if (!row.of_one) continue;
       const QString name = QString::fromLatin1(row.name);
-      engine.raise_panel(name);
+      debugger.raise_panel(name);
       ProgramApi::settle();
-      EXPECT_EQ(engine.dock_area()->faces().at(name).note, u"n"_s + q(no));
-      auto* panel = qobject_cast<PicturePanel*>(engine.panel(name));
+      EXPECT_EQ(debugger.dock_area()->faces().at(name).note, u"n"_s + q(no));
+      auto* panel = qobject_cast<PicturePanel*>(debugger.panel(name));
       const QSizeF room = panel->viewport()->size();
       Scene scene =
           scene_of(hands.session(), hands.window().theme(), room, QRectF(QPointF(), room));
@@ -246,7 +246,7 @@ TEST(Engine, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
   EXPECT_EQ(told.at(u"frames"_s).size(), 3U);
 }
 
-TEST(Engine, WhatIsNotSeenIsNotDrawn) {
+TEST(Debugger, WhatIsNotSeenIsNotDrawn) {
   testing::application();
   Session session;
   const Theme theme;
@@ -273,14 +273,14 @@ TEST(Engine, WhatIsNotSeenIsNotDrawn) {
   EXPECT_EQ(drawn[u"closed"_s], 0);
 }
 
-TEST(Engine, TheFrontPanelsNameIsSeenWithLargeTextToo) {
+TEST(Debugger, TheFrontPanelsNameIsSeenWithLargeTextToo) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
-  hands.window().show_view(WindowView::Engine);
+  hands.window().show_view(WindowView::Debugger);
   hands.window().set_theme(Theme(Theme::Mode::Light, 200));
   ProgramApi::settle();
-  for (const QString& name : hands.window().engine().panel_names()) {
-    const PanelStack* card = hands.window().engine().dock_area()->card_of(name);
+  for (const QString& name : hands.window().debugger().panel_names()) {
+    const PanelStack* card = hands.window().debugger().dock_area()->card_of(name);
     if (card == nullptr || card->front() != name || card->tab(name) == nullptr) continue;
     const CardSign* tab = card->tab(name);
     if (!tab->isVisible()) continue;  // the timeline has no names
@@ -288,14 +288,14 @@ TEST(Engine, TheFrontPanelsNameIsSeenWithLargeTextToo) {
   }
 }
 
-TEST(Engine, TheLabsQuestionIsSeenWhereverTheLabStood) {
+TEST(Debugger, TheLabsQuestionIsSeenWhereverTheLabStood) {
   ProgramApi hands;
-  hands.window().show_view(WindowView::Engine);
-  hands.window().engine().dock_area()->close_panel(u"lab"_s);
+  hands.window().show_view(WindowView::Debugger);
+  hands.window().debugger().dock_area()->close_panel(u"lab"_s);
   ASSERT_TRUE(hands.session().open_lab(testing::lab_path("01-first-watch")));
   while (!hands.session().lab().waits_for_answer()) ASSERT_TRUE(hands.session().continue_lab());
   ProgramApi::settle();
-  EXPECT_TRUE(hands.window().engine().panel(u"lab"_s)->isVisible());
+  EXPECT_TRUE(hands.window().debugger().panel(u"lab"_s)->isVisible());
 }
 
 }  // namespace

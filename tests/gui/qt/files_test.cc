@@ -60,7 +60,7 @@ void drop(MainWindow& window, const QStringList& paths) {
   ProgramApi::settle();
 }
 
-TEST(DockArea, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
+TEST(Files, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
   const QTemporaryDir folder;
   const QStringList members = make_members(folder);
   ProgramApi hands;
@@ -76,7 +76,7 @@ TEST(DockArea, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
   EXPECT_EQ(hands.world().member(3).running().store.current_revision(), 4);
 }
 
-TEST(DockArea, APictureOfDirectoriesSaysFirstWhatDiffers) {
+TEST(Files, APictureOfDirectoriesSaysFirstWhatDiffers) {
   const QTemporaryDir folder;
   RenderOrder order;
   order.scenario = make_members(folder).join(u'\n');
@@ -110,7 +110,7 @@ bool click_on_row(OpenDialog& dialog, const QString& name, Qt::KeyboardModifiers
   return false;
 }
 
-TEST(DockArea, TheStartPageOpensDirectoriesByMouse) {
+TEST(Files, TheStartPageOpensDirectoriesByMouse) {
   const QTemporaryDir folder;
   make_members(folder);
   ProgramApi hands;
@@ -132,7 +132,7 @@ TEST(DockArea, TheStartPageOpensDirectoriesByMouse) {
       << hands.window().notices().words().toStdString();
 }
 
-TEST(DockArea, AFileIsOpenedFromTheSameDialog) {
+TEST(Files, AFileIsOpenedFromTheSameDialog) {
   const QTemporaryDir folder;
   ProgramApi hands;
   const QString file = folder.filePath(u"a.orrery"_s);
@@ -144,7 +144,7 @@ TEST(DockArea, AFileIsOpenedFromTheSameDialog) {
 }
 
 // Work lets events through while it lasts, and one of them would end a dialog that is still answering.
-TEST(DockArea, AFileDialogIsOverBeforeItsWorkBegins) {
+TEST(Files, AFileDialogIsOverBeforeItsWorkBegins) {
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"a.orrery"_s);
   ProgramApi hands;
@@ -159,7 +159,7 @@ TEST(DockArea, AFileDialogIsOverBeforeItsWorkBegins) {
   EXPECT_TRUE(QFileInfo::exists(file));
 }
 
-TEST(DockArea, TheSearchFindsRevisionsLeasesAndSteps) {
+TEST(Files, TheSearchFindsRevisionsLeasesAndSteps) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s,
@@ -177,7 +177,7 @@ TEST(DockArea, TheSearchFindsRevisionsLeasesAndSteps) {
   EXPECT_EQ(hands.session().position(), 7U);
 }
 
-TEST(DockArea, AltAndArrowsGoThroughWhatWasLookedAt) {
+TEST(Files, AltAndArrowsGoThroughWhatWasLookedAt) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -192,7 +192,7 @@ TEST(DockArea, AltAndArrowsGoThroughWhatWasLookedAt) {
   EXPECT_EQ(hands.session().position(), 0U);
 }
 
-TEST(DockArea, AThingLeadsToTheStepThatMadeIt) {
+TEST(Files, AThingLeadsToTheStepThatMadeIt) {
   testing::application();
   Session session;
   type(session, {u"until leader != none within 5s"_s, u"put hello world1"_s, u"settle"_s,
@@ -213,7 +213,7 @@ TEST(DockArea, AThingLeadsToTheStepThatMadeIt) {
   EXPECT_EQ(furthest(session.world()), 1);
 }
 
-TEST(DockArea, ACrashOfTheProgramLeavesTheRun) {
+TEST(Files, ACrashOfTheProgramLeavesTheRun) {
   const QTemporaryDir folder;
   ProgramApi hands;
   type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s});
@@ -242,7 +242,7 @@ TEST(DockArea, ACrashOfTheProgramLeavesTheRun) {
   EXPECT_TRUE(QDir(folder.path()).entryList(QDir::Files).isEmpty());
 }
 
-TEST(DockArea, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
+TEST(Files, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
   const QTemporaryDir folder;
   const std::string member = make_members(folder).front().toStdString();
   const std::uint64_t bytes = platform::bytes_on_disk(member);
@@ -269,7 +269,7 @@ TEST(DockArea, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
 }
 
 // Nobody writes a gigabyte every second.
-TEST(DockArea, ARunIsKeptUpToADiskThatIsTooLarge) {
+TEST(Files, ARunIsKeptUpToADiskThatIsTooLarge) {
   const QTemporaryDir folder;
   const QStringList members = make_members(folder);
   Session session;
@@ -285,7 +285,7 @@ TEST(DockArea, ARunIsKeptUpToADiskThatIsTooLarge) {
   EXPECT_EQ(large.position(), session.position());
 }
 
-TEST(DockArea, ThePictureIsADrawingWithItsWords) {
+TEST(Files, ThePictureIsADrawingWithItsWords) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   type(hands.session(), {u"until leader != none within 5s"_s, u"put '<b>&' 1 &"_s});
@@ -305,7 +305,7 @@ TEST(DockArea, ThePictureIsADrawingWithItsWords) {
   EXPECT_GT(shapes, 50);
 }
 
-TEST(DockArea, TheMenuExportsWhatTheCommandDoes) {
+TEST(Files, TheMenuExportsWhatTheCommandDoes) {
   ProgramApi hands;
   const auto& commands = hands.window().commands();
   for (const narration::Format& format : narration::formats()) {

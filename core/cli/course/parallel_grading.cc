@@ -14,11 +14,11 @@ namespace orrery::cli {
 
 namespace {
 
-constexpr rlim_t kMostSeconds = 60;  // of one student, on the processor
+constexpr rlim_t kCpuSecondsPerStudent = 60;  // of one student, on the processor
 constexpr rlim_t kMostBytes = 4'000'000'000;
 
 void limit_itself() {
-  const rlimit seconds{.rlim_cur = kMostSeconds, .rlim_max = kMostSeconds};
+  const rlimit seconds{.rlim_cur = kCpuSecondsPerStudent, .rlim_max = kCpuSecondsPerStudent};
   const rlimit bytes{.rlim_cur = kMostBytes, .rlim_max = kMostBytes};
   ::setrlimit(RLIMIT_CPU, &seconds);
   ::setrlimit(RLIMIT_AS, &bytes);
@@ -26,7 +26,7 @@ void limit_itself() {
 
 std::string why_stopped(const platform::WorkerPool::Done& done) {
   const bool is_late = done.signal != 0 && done.signal != SIGSEGV;
-  return is_late ? text("stopped after {} seconds", kMostSeconds)
+  return is_late ? text("stopped after {} seconds", kCpuSecondsPerStudent)
                  : "stopped: it took too much memory";
 }
 

@@ -27,7 +27,7 @@ constexpr std::uint64_t kShrinkBudget = 3'000'000;  // units: steps
 constexpr std::uint64_t kScriptWriterBudget = 1'000'000;
 // Of the time for a shorter run, how much goes into leaving things out; the rest finds the words.
 constexpr std::chrono::milliseconds shrinking(const FuzzCommand& command) {
-  return std::chrono::seconds(command.progress_callback) * 2 / 3;
+  return std::chrono::seconds(command.time_limit) * 2 / 3;
 }
 constexpr std::chrono::milliseconds kBetweenSigns{500};
 
@@ -97,14 +97,14 @@ Result<Shrunk> shrink_run(const FuzzCommand& command, const fuzz::Fuzzer& fuzzer
   const fuzz::FuzzScenario whole = fuzz::story_of(fuzzer.trial());
   err(text("seed {}, step {}: {}: {}\nlooking for a shorter run, {} s at most\n", seed,
            fuzzer.steps(), fuzzer.found()->invariant, fuzzer.found()->sentence,
-           command.progress_callback));
+           command.time_limit));
   const auto shorter = [&] {
     Shortening shortening("leaving things out", shrinking(command));
     return fuzz::shrink(whole, kShrinkBudget, shortening.progress_callback());
   };
   const fuzz::FuzzScenario story = shorter();
   Shortening saying("finding plainer words",
-                    std::chrono::seconds(command.progress_callback) - shrinking(command));
+                    std::chrono::seconds(command.time_limit) - shrinking(command));
   const fuzz::WrittenScript written =
       fuzz::write_script(story, fuzz::cluster_line(command.options, story.config),
                          kScriptWriterBudget, saying.progress_callback());

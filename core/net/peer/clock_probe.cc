@@ -13,7 +13,6 @@ namespace orrery::net {
 namespace {
 
 using std::chrono::nanoseconds;
-using std::chrono::seconds;
 
 nanoseconds unix_time() {
   return std::chrono::system_clock::now().time_since_epoch();
@@ -34,12 +33,12 @@ nanoseconds take_fraction(std::string_view& words) {
 }
 
 // Of "Z" or "+01:30".
-std::optional<seconds> zone_of(std::string_view words) {
-  if (words == "Z") return seconds(0);
+std::optional<std::chrono::seconds> zone_of(std::string_view words) {
+  if (words == "Z") return std::chrono::seconds(0);
   if (words.size() != 6 || (words[0] != '+' && words[0] != '-') || words[3] != ':') return {};
   const int hours = leading_number<int>(words.substr(1, 2));
   const int minutes = leading_number<int>(words.substr(4, 2));
-  const seconds out(3'600 * hours + 60 * minutes);
+  const std::chrono::seconds out(3'600 * hours + 60 * minutes);
   return words[0] == '+' ? out : -out;
 }
 
@@ -52,14 +51,14 @@ std::optional<nanoseconds> time_in(const std::string& words) {
   const nanoseconds fraction = take_fraction(tail);
   const auto zone = zone_of(tail);
   if (!zone) return std::nullopt;
-  return seconds(::timegm(&parts)) - *zone + fraction;
+  return std::chrono::seconds(::timegm(&parts)) - *zone + fraction;
 }
 
 }  // namespace
 
 std::string clock_page() {
   const nanoseconds now = unix_time();
-  const auto whole = std::chrono::duration_cast<seconds>(now);
+  const auto whole = std::chrono::duration_cast<std::chrono::seconds>(now);
   return text("{{\"OK\":true,\"Now\":\"{}.{:09}Z\"}}\n",
               utc_text(whole.count(), "%Y-%m-%dT%H:%M:%S"), (now - whole).count());
 }

@@ -46,7 +46,7 @@ void IncomingConnection::answer(const PeerAnswer& answer) {
   ticket_ = 0;
   if (const NodeId from = std::exchange(snapshot_from_, NodeId(0)); from != NodeId(0)) {
     const auto time = std::chrono::nanoseconds(PeerClock::now() - since_).count();
-    dock_area_->figures[from].received.end(answer.status == 204, time);
+    peer_context_->figures[from].received.end(answer.status == 204, time);
   }
   closes_ = header_in(head_, "connection") == "close";
   const std::string_view allowed = answer.status != 405 ? ""
@@ -57,7 +57,7 @@ void IncomingConnection::answer(const PeerAnswer& answer) {
   if (!allowed.empty()) head += text("Allow: {}\r\n", allowed);
   if (answer.status >= 400) head += "X-Content-Type-Options: nosniff\r\n";
   head += text("X-Etcd-Cluster-ID: {}\r\nX-Server-Version: {}\r\n",
-               id_text(dock_area_->self.cluster), dock_area_->self.release);
+               id_text(peer_context_->self.cluster), peer_context_->self.release);
   if (answer.status != 204) {
     head += text("Content-Type: {}\r\nContent-Length: {}\r\n", answer.type, answer.body.size());
   }
@@ -65,9 +65,9 @@ void IncomingConnection::answer(const PeerAnswer& answer) {
 }
 
 bool IncomingConnection::refuse() {
-  const std::string why = why_refused(dock_area_->self, head_);
+  const std::string why = why_refused(peer_context_->self, head_);
   if (why.empty()) return false;
-  dock_area_->tell(turned_away(dock_area_->self, head_, why));
+  peer_context_->tell(turned_away(peer_context_->self, head_, why));
   refuse(412, why);
   return true;
 }
@@ -76,8 +76,8 @@ bool IncomingConnection::refuse() {
 void IncomingConnection::meet_sender() {
   const auto id = read_id(header_in(head_, "x-server-from"));
   const auto urls = split_list(header_in(head_, "x-peerurls"));
-  if (!id || urls.empty() || dock_area_->table.members.contains(NodeId(*id))) return;
-  dock_area_->strangers[NodeId(*id)] = urls;
+  if (!id || urls.empty() || peer_context_->table.members.contains(NodeId(*id))) return;
+  peer_context_->strangers[NodeId(*id)] = urls;
 }
 
 void IncomingConnection::open_stream() {
@@ -89,22 +89,22 @@ void IncomingConnection::open_stream() {
   if (kind != "msgapp" && kind != "message") return refuse(404, "invalid path");
   const auto from = read_id(rest.substr(std::min(slash + 1, rest.size())));
   if (!from) return refuse(404, "invalid from");
-  if (dock_area_->table.removed.contains(NodeId(*from))) return refuse(410, "removed member");
-  if (!dock_area_->table.members.contains(NodeId(*from))) {
+  if (peer_context_->table.removed.contains(NodeId(*from))) return refuse(410, "removed member");
+  if (!peer_context_->table.members.contains(NodeId(*from))) {
     meet_sender();
-    dock_area_->tell(unknown_caller(dock_area_->self, NodeId(*from)));
+    peer_context_->tell(unknown_caller(peer_context_->self, NodeId(*from)));
     return refuse(404, "error sender not found");
   }
-  if (header_in(head_, "x-raft-to") != id_text(dock_area_->self.id)) {
+  if (header_in(head_, "x-raft-to") != id_text(peer_context_->self.id)) {
     return refuse(412, "to field mismatch");
   }
   const StreamKind carries = kind == "msgapp" ? StreamKind::Appends : StreamKind::Others;
   say(
       text("HTTP/1.1 200 OK\r\nX-Etcd-Cluster-ID: {}\r\nX-Server-Version: {}\r\n"
            "Transfer-Encoding: chunked\r\n\r\n",
-           id_text(dock_area_->self.cluster), dock_area_->self.release));
+           id_text(peer_context_->self.cluster), peer_context_->self.release));
   stream_ = Stream{.to = NodeId(*from), .kind = carries, .writer = StreamWriter(carries)};
-  dock_area_->news.met.push_back(NodeId(*from));
+  peer_context_->news.met.push_back(NodeId(*from));
 }
 
 // Who was removed is told so. What is meant for somebody else is no fault of whoever sends it: told the same, he would
@@ -114,19 +114,19 @@ void IncomingConnection::take_message() {
   auto message = raftpb::decode<raftpb::Message>(bytes_);
   if (!message) {
     const NodeId whom(read_id(header_in(head_, "x-server-from")).value_or(0));
-    dock_area_->tell(not_understood(dock_area_->self, whom, message.error().detail));
+    peer_context_->tell(not_understood(peer_context_->self, whom, message.error().detail));
     return refuse(400, "error unmarshalling raft message");
   }
-  if (dock_area_->table.removed.contains(message->from)) {
+  if (peer_context_->table.removed.contains(message->from)) {
     return refuse(403, "cannot process message from removed member");
   }
-  if (message->to != dock_area_->self.id) {
-    dock_area_->tell(meant_for_another(dock_area_->self, message->from, message->to));
+  if (message->to != peer_context_->self.id) {
+    peer_context_->tell(meant_for_another(peer_context_->self, message->from, message->to));
     return refuse(500, "error processing raft message");
   }
   const NodeId from = message->from;
-  dock_area_->figures[from].received_bytes += bytes_.size();
-  if (!is_local(message->type)) dock_area_->news.messages.push_back({from, std::move(*message)});
+  peer_context_->figures[from].received_bytes += bytes_.size();
+  if (!is_local(message->type)) peer_context_->news.messages.push_back({from, std::move(*message)});
   answer({.status = 204});
 }
 
@@ -141,21 +141,21 @@ void IncomingConnection::take_snapshot() {
     return refuse(400, text("failed to decode raft message ({})", message.error().detail));
   }
   if (message->type != raftpb::MessageType::Snap) return refuse(400, "wrong raft message type");
-  if (dock_area_->table.removed.contains(message->from)) {
+  if (peer_context_->table.removed.contains(message->from)) {
     return refuse(403, "cannot process message from removed member");
   }
-  if (message->to != dock_area_->self.id) {
-    dock_area_->tell(meant_for_another(dock_area_->self, message->from, message->to));
+  if (message->to != peer_context_->self.id) {
+    peer_context_->tell(meant_for_another(peer_context_->self, message->from, message->to));
     return refuse(500,
                   "failed to process raft message (cannot process message to mismatch member)");
   }
   ticket_ = new_ticket();
   snapshot_from_ = message->from;
-  PeerCounters& figures = dock_area_->figures[message->from];
+  PeerCounters& figures = peer_context_->figures[message->from];
   figures.received_bytes += bytes_.size();
   ++figures.received.under_way;
   bytes_.erase(0, kLength + *size);
-  dock_area_->news.snapshots.push_back(
+  peer_context_->news.snapshots.push_back(
       {.ticket = ticket_, .message = std::move(*message), .db = std::exchange(bytes_, {})});
 }
 
@@ -164,7 +164,7 @@ void IncomingConnection::end_request() {
   if (request_.path == kProbe) {
     return answer({.status = 200, .type = "text/plain; charset=utf-8", .body = clock_page()});
   }
-  if (request_.path == kHashes && is_of_another_cluster(dock_area_->self, head_)) {
+  if (request_.path == kHashes && is_of_another_cluster(peer_context_->self, head_)) {
     return refuse(412, "cluster ID mismatch");
   }
   if (request_.path == kHashes && request_.method != "GET") {
@@ -173,7 +173,7 @@ void IncomingConnection::end_request() {
   if (request_.path != kPosted && request_.path != kPostedSnapshot) {
     request_.body = std::exchange(bytes_, {});
     ticket_ = new_ticket();
-    dock_area_->news.pages.push_back({.ticket = ticket_, .request = request_});
+    peer_context_->news.pages.push_back({.ticket = ticket_, .request = request_});
     return;
   }
   if (request_.method != "POST") return refuse(405, "Method Not Allowed");

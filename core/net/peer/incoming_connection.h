@@ -22,8 +22,8 @@ class IncomingConnection : public PeerConnection {
     StreamWriter writer;
   };
 
-  IncomingConnection(int descriptor, std::unique_ptr<TlsStream> tls, PeerContext& dock_area)
-      : PeerConnection(descriptor, std::move(tls)), dock_area_(&dock_area) {}
+  IncomingConnection(int descriptor, std::unique_ptr<TlsStream> tls, PeerContext& peer_context)
+      : PeerConnection(descriptor, std::move(tls)), peer_context_(&peer_context) {}
 
   bool serve(short happened, PeerClock::time_point now) override;
 
@@ -55,7 +55,7 @@ class IncomingConnection : public PeerConnection {
   NodeId snapshot_from_;
   PeerClock::time_point since_;  // the request at hand
 
-  PeerContext* dock_area_;
+  PeerContext* peer_context_;
   std::string head_;              // of the request at hand; empty = none yet
   std::optional<HttpBody> body_;  // likewise
   std::string bytes_;             // of its body

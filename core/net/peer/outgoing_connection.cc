@@ -143,12 +143,14 @@ PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
   return {.status = 0, .body = line.why_unreached()};
 }
 
-StreamLine::StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerContext& dock_area)
-    : OutgoingConnection(callee, stream_request(dock_area.self, callee.url, kind, from), kSilence),
-      dock_area_(&dock_area),
+StreamLine::StreamLine(const Callee& callee, StreamKind kind, NodeId from,
+                       PeerContext& peer_context)
+    : OutgoingConnection(callee, stream_request(peer_context.self, callee.url, kind, from),
+                         kSilence),
+      peer_context_(&peer_context),
       from_(from),
       kind_(kind),
-      reader_(kind, dock_area.self.id, from) {}
+      reader_(kind, peer_context.self.id, from) {}
 
 std::string StreamLine::cluster() const {
   return std::string(header_in(head_, "x-etcd-cluster-id"));
@@ -156,9 +158,9 @@ std::string StreamLine::cluster() const {
 
 bool StreamLine::hear_head(int status) {
   constexpr int kTurnedAway = 412;
-  if (status == 410) dock_area_->news.is_removed = true;
+  if (status == 410) peer_context_->news.is_removed = true;
   is_open_ = status == 200;
-  if (is_open_) dock_area_->news.met.push_back(from_);
+  if (is_open_) peer_context_->news.met.push_back(from_);
   return is_open_ || status == kTurnedAway;
 }
 
@@ -172,7 +174,7 @@ void StreamLine::hear_all(bool is_whole) {
 bool StreamLine::hear_body() {
   constexpr std::size_t kLongestRefusal = 4'096;
   if (!is_open_) return bytes_.size() <= kLongestRefusal;
-  dock_area_->figures[from_].received_bytes += bytes_.size();
+  peer_context_->figures[from_].received_bytes += bytes_.size();
   reader_.feed(bytes_);
   bytes_.clear();
   for (;;) {
@@ -183,7 +185,7 @@ bool StreamLine::hear_body() {
     }
     if (!*message) return true;
     if (is_local((*message)->type)) continue;
-    dock_area_->news.messages.push_back({from_, std::move(**message)});
+    peer_context_->news.messages.push_back({from_, std::move(**message)});
   }
 }
 

@@ -103,7 +103,7 @@ PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
 // What another member has to say, as long as the line holds.
 class StreamLine : public OutgoingConnection {
  public:
-  StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerContext& dock_area);
+  StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerContext& peer_context);
 
   // Has it ever carried anything? If not, the member may have another address.
   bool is_open() const { return is_open_; }
@@ -119,7 +119,7 @@ class StreamLine : public OutgoingConnection {
   bool hear_body() override;
   void hear_all(bool is_whole) override;
 
-  PeerContext* dock_area_;
+  PeerContext* peer_context_;
   NodeId from_;
   StreamKind kind_;
   StreamReader reader_;

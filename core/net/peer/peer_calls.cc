@@ -20,7 +20,7 @@ constexpr std::string_view kTimeToLive = "/leases/internal";
 constexpr std::string_view kHash = "/members/hashkv";
 constexpr std::string_view kPromotion = "/members/promote/";
 constexpr const char* kProtobuf = "application/protobuf";
-constexpr const char* kJson = "application/json";
+constexpr const char* kJsonContentType = "application/json";
 
 constexpr std::string_view kNoLease = "lease not found";
 constexpr std::string_view kNotPrimary = "not a primary lessor";
@@ -67,7 +67,7 @@ std::optional<PeerRequest> as_http(const rpc::MaintenanceRequest& request) {
   const auto* hash = get_if<rpc::HashKVRequest>(&request);
   if (hash == nullptr) return std::nullopt;
   return PeerRequest{.path = std::string(kHash),
-                     .type = kJson,
+                     .type = kJsonContentType,
                      .body = text(R"({{"revision":{}}})", hash->revision)};
 }
 
@@ -170,7 +170,7 @@ PeerAnswer refusal_of(const Error& error) {
 PeerAnswer members_page(const std::vector<rpc::Member>& members) {
   std::string out;
   for (const rpc::Member& one : members) out += (out.empty() ? "" : ",") + datadir::to_json(one);
-  return {.status = 200, .type = kJson, .body = "[" + out + "]\n"};
+  return {.status = 200, .type = kJsonContentType, .body = "[" + out + "]\n"};
 }
 
 std::optional<std::vector<rpc::Member>> members_in(const PeerAnswer& answer) {
@@ -256,7 +256,7 @@ PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer) {
   const std::string revision =
       hash->hash_revision == 0 ? "" : text(R"(,"hash_revision":{})", hash->hash_revision);
   return {.status = 200,
-          .type = kJson,
+          .type = kJsonContentType,
           .body = text(R"({{"header":{{"revision":{}}},"hash":{},"compact_revision":{}{}}})",
                        hash->header.revision, hash->hash, hash->compact_revision, revision)};
 }

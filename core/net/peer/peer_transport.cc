@@ -14,14 +14,14 @@ namespace orrery::net {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::seconds;
 
 constexpr auto kSigns = milliseconds(1'666);  // etcd: ConnReadTimeout / 3
 constexpr auto kRedial = milliseconds(100);
-constexpr auto kLooks = seconds(30);     // at the others' clocks; etcd: statusMonitoringInterval
-constexpr auto kMostAhead = seconds(1);  // of them, without a word
-constexpr auto kPostTime = seconds(5);
-constexpr auto kSnapshotTime = seconds(60);                     // of silence, when all has gone out
+constexpr auto kProbeInterval =
+    std::chrono::seconds(30);  // at the others' clocks; etcd: statusMonitoringInterval
+constexpr auto kMostAhead = std::chrono::seconds(1);  // of them, without a word
+constexpr auto kPostTime = std::chrono::seconds(5);
+constexpr auto kSnapshotTime = std::chrono::seconds(60);        // of silence, when all has gone out
 constexpr std::size_t kMostPosts = 64;                          // etcd: pipelineBufSize
 constexpr int kPostsAtOnce = 4;                                 // etcd: connPerPipeline
 constexpr std::size_t kMostWaitingBytes = 256UL * 1024 * 1024;  // on one stream
@@ -33,7 +33,7 @@ constexpr std::array kStreamKinds{StreamKind::Appends, StreamKind::Others};
 PeerTransport::PeerTransport(const PeerIdentity& self, std::shared_ptr<PeerTls> tls,
                              std::function<void()> on_news)
     : tls_(std::move(tls)), on_news_(std::move(on_news)) {
-  dock_area_.self = self;
+  peer_context_.self = self;
   thread_ = std::thread([this] { run(); });
 }
 
@@ -49,13 +49,13 @@ PeerTransport::~PeerTransport() {
 
 PeerNews PeerTransport::take() {
   const std::lock_guard lock(mutex_);
-  return std::exchange(dock_area_.news, {});
+  return std::exchange(peer_context_.news, {});
 }
 
 FiguresByPeer PeerTransport::figures() {
   const std::lock_guard lock(mutex_);
-  FiguresByPeer out = dock_area_.figures;
-  for (const auto& [id, urls] : dock_area_.table.members) out[id].is_active = is_linked(id);
+  FiguresByPeer out = peer_context_.figures;
+  for (const auto& [id, urls] : peer_context_.table.members) out[id].is_active = is_linked(id);
   return out;
 }
 
@@ -68,7 +68,7 @@ void PeerTransport::adopt(int descriptor, bool is_secure) {
       return;
     }
     incoming_.push_back(
-        std::make_unique<IncomingConnection>(descriptor, std::move(tls), dock_area_));
+        std::make_unique<IncomingConnection>(descriptor, std::move(tls), peer_context_));
   }
   wake_pipe_.wake();
 }
@@ -76,11 +76,11 @@ void PeerTransport::adopt(int descriptor, bool is_secure) {
 void PeerTransport::follow(const PeerTable& table) {
   {
     const std::lock_guard lock(mutex_);
-    if (table == dock_area_.table) return;
-    dock_area_.table = table;
+    if (table == peer_context_.table) return;
+    peer_context_.table = table;
     std::erase_if(peers_, [&](const auto& one) { return !table.members.contains(one.first); });
     for (const auto& [id, urls] : table.members) {
-      dock_area_.strangers.erase(id);
+      peer_context_.strangers.erase(id);
       peers_[id].urls = urls;
     }
     for (const auto& [key, line] : streams_) {
@@ -91,8 +91,8 @@ void PeerTransport::follow(const PeerTable& table) {
 }
 
 PeerTransport::Peer* PeerTransport::find(NodeId id) {
-  const auto stranger = dock_area_.strangers.find(id);
-  if (stranger != dock_area_.strangers.end()) peers_[id].urls = stranger->second;
+  const auto stranger = peer_context_.strangers.find(id);
+  if (stranger != peer_context_.strangers.end()) peers_[id].urls = stranger->second;
   const auto found = peers_.find(id);
   return found == peers_.end() || found->second.urls.empty() ? nullptr : &found->second;
 }
@@ -104,9 +104,9 @@ void PeerTransport::send(NodeId to, const raftpb::Message& message) {
   if (found == streams_.end()) found = streams_.find({to, StreamKind::Others});
   if (found == streams_.end()) return post(to, raftpb::encode(message));
   IncomingConnection& line = *found->second;
-  dock_area_.figures[to].sent_bytes += line.write(message);
+  peer_context_.figures[to].sent_bytes += line.write(message);
   if (line.waiting() > kMostWaitingBytes) {
-    ++dock_area_.figures[to].failed_sends;
+    ++peer_context_.figures[to].failed_sends;
     line.end();
   }
   if (line.waiting() > 0 || line.is_over()) wake_pipe_.wake();
@@ -116,8 +116,8 @@ void PeerTransport::post(NodeId to, const Bytes& message) {
   Peer* peer = find(to);
   if (peer == nullptr) return;
   if (peer->posts.size() >= kMostPosts) {
-    ++dock_area_.figures[to].failed_sends;
-    dock_area_.news.lost.push_back(to);
+    ++peer_context_.figures[to].failed_sends;
+    peer_context_.news.lost.push_back(to);
     return wake_pipe_.wake();
   }
   peer->posts.push_back(message);
@@ -130,22 +130,22 @@ void PeerTransport::begin_posts(NodeId to) {
     ++peer->posting;
     PeerRequest request{.method = "POST", .path = "/raft", .type = "application/protobuf"};
     request.body = std::move(peer->posts.front());
-    dock_area_.figures[to].sent_bytes += request.body.size();
+    peer_context_.figures[to].sent_bytes += request.body.size();
     peer->posts.pop_front();
     begin_request(to, request, [this, to](const PeerAnswer& answer) { on_posted(to, answer); });
   }
 }
 
 void PeerTransport::on_posted(NodeId to, const PeerAnswer& answer) {
-  if (answer.status == 403) dock_area_.news.is_removed = true;
+  if (answer.status == 403) peer_context_.news.is_removed = true;
   if (answer.status == 412) {
     const std::string why = answer.body.substr(0, answer.body.find('\n'));
-    dock_area_.tell(
-        refused_post(dock_area_.self, {.whom = to, .why = why, .cluster = answer.cluster}));
+    peer_context_.tell(
+        refused_post(peer_context_.self, {.whom = to, .why = why, .cluster = answer.cluster}));
   }
   if (answer.status != 204) {
-    ++dock_area_.figures[to].failed_sends;
-    dock_area_.news.lost.push_back(to);
+    ++peer_context_.figures[to].failed_sends;
+    peer_context_.news.lost.push_back(to);
   }
   Peer* peer = find(to);
   if (peer == nullptr) return;
@@ -160,13 +160,14 @@ void PeerTransport::begin_request(NodeId to, const PeerRequest& request, Questio
   if (peer == nullptr) return done({.status = 0, .type = {}});
   const auto time = request.path == "/raft/snapshot" ? kSnapshotTime : kPostTime;
   outgoing_.push_back(std::make_unique<QuestionLine>(
-      callee(*peer), request_text(dock_area_.self, peer->url(), request), time, std::move(done)));
+      callee(*peer), request_text(peer_context_.self, peer->url(), request), time,
+      std::move(done)));
 }
 
 void PeerTransport::ask(NodeId to, Ticket ticket, const PeerRequest& request) {
   const std::lock_guard lock(mutex_);
   begin_request(to, request, [this, ticket](const PeerAnswer& answer) {
-    dock_area_.news.answers.push_back({ticket, answer});
+    peer_context_.news.answers.push_back({ticket, answer});
   });
 }
 
@@ -177,15 +178,15 @@ void PeerTransport::post_snapshot(NodeId to, Ticket ticket, const raftpb::Messag
   write_whole(request.body, message);
   request.body += db;
   const std::lock_guard lock(mutex_);
-  ++dock_area_.figures[to].sent.under_way;
+  ++peer_context_.figures[to].sent.under_way;
   const auto since = PeerClock::now();
   const std::size_t size = request.body.size();
   begin_request(to, request, [this, to, ticket, since, size](const PeerAnswer& answer) {
     const bool is_good = answer.status == 204;
-    PeerCounters& figures = dock_area_.figures[to];
+    PeerCounters& figures = peer_context_.figures[to];
     figures.sent.end(is_good, std::chrono::nanoseconds(PeerClock::now() - since).count());
     is_good ? figures.sent_bytes += size : ++figures.failed_sends;
-    dock_area_.news.answers.push_back({ticket, answer});
+    peer_context_.news.answers.push_back({ticket, answer});
   });
 }
 
@@ -215,13 +216,13 @@ bool PeerTransport::is_linked(NodeId id) const {
 }
 
 void PeerTransport::dial_streams(PeerClock::time_point now) {
-  for (const auto& [id, urls] : dock_area_.table.members) {
+  for (const auto& [id, urls] : peer_context_.table.members) {
     Peer* peer = find(id);
     for (std::size_t i = 0; peer != nullptr && i < kKinds; ++i) {
       if (peer->next_dial.at(i) > now || hears(id, kStreamKinds.at(i))) continue;
       peer->next_dial.at(i) = now + kRedial;
       outgoing_.push_back(
-          std::make_unique<StreamLine>(callee(*peer), kStreamKinds.at(i), id, dock_area_));
+          std::make_unique<StreamLine>(callee(*peer), kStreamKinds.at(i), id, peer_context_));
     }
   }
 }
@@ -231,7 +232,8 @@ void PeerTransport::attach(IncomingConnection& line) {
   const StreamKey key{line.stream()->to, line.stream()->kind};
   IncomingConnection*& known = streams_[key];
   if (known == &line) return;
-  std::erase_if(dock_area_.told, [&](const auto& trouble) { return trouble.first == key.first; });
+  std::erase_if(peer_context_.told,
+                [&](const auto& trouble) { return trouble.first == key.first; });
   if (known != nullptr) known->end();
   known = &line;
 }
@@ -241,8 +243,8 @@ void PeerTransport::detach(const IncomingConnection& line) {
   const auto found = streams_.find({line.stream()->to, line.stream()->kind});
   if (found != streams_.end() && found->second == &line) streams_.erase(found);
   const NodeId whom = line.stream()->to;
-  if (!is_linked(whom)) ++dock_area_.figures[whom].breaks;
-  if (line.waiting() > 0 || !is_linked(whom)) dock_area_.news.lost.push_back(whom);
+  if (!is_linked(whom)) ++peer_context_.figures[whom].breaks;
+  if (line.waiting() > 0 || !is_linked(whom)) peer_context_.news.lost.push_back(whom);
 }
 
 void PeerTransport::serve_incoming(const std::vector<pollfd>& polled, std::size_t count) {
@@ -257,7 +259,7 @@ void PeerTransport::serve_incoming(const std::vector<pollfd>& polled, std::size_
       detach(line);
       if (line.tls() != nullptr && !line.stream()) {
         const std::string why = line.tls()->why();
-        if (!why.empty()) dock_area_.tell(kept_out("peer", line.tls()->address(), why));
+        if (!why.empty()) peer_context_.tell(kept_out("peer", line.tls()->address(), why));
       }
       one = incoming_.erase(one);
     }
@@ -284,16 +286,16 @@ void PeerTransport::end_stream(const StreamLine& stream) {
   if (peer == nullptr) return;
   const std::string& why = stream.why_over();
   if (stream.is_open() && !is_linked(whom)) {
-    ++dock_area_.figures[whom].breaks;
-    dock_area_.news.lost.push_back(whom);
+    ++peer_context_.figures[whom].breaks;
+    peer_context_.news.lost.push_back(whom);
   }
   if (stream.is_open())
-    return dock_area_.tell(lost_stream(dock_area_.self, whom, stream.kind(), why));
+    return peer_context_.tell(lost_stream(peer_context_.self, whom, stream.kind(), why));
   ++peer->picked;
-  dock_area_.tell(
-      refused_dial(dock_area_.self, {.whom = whom, .why = why, .cluster = stream.cluster()}));
+  peer_context_.tell(
+      refused_dial(peer_context_.self, {.whom = whom, .why = why, .cluster = stream.cluster()}));
   const std::string unreached_for = stream.why_unreached();
-  if (!unreached_for.empty()) dock_area_.tell(unreached(whom, unreached_for));
+  if (!unreached_for.empty()) peer_context_.tell(unreached(whom, unreached_for));
 }
 
 void PeerTransport::write_signs(PeerClock::time_point now) {
@@ -306,24 +308,24 @@ void PeerTransport::write_signs(PeerClock::time_point now) {
 // from: etcd rafthttp probing_status.go (monitorProbingStatus)
 void PeerTransport::compare_clocks(PeerClock::time_point now) {
   if (now < next_look_) return;
-  next_look_ = now + kLooks;
-  for (const auto& [id, urls] : dock_area_.table.members) {
-    begin_request(id, {.path = "/raft/probing"}, [this, id = id, now](const PeerAnswer& answer) {
-      if (answer.status == 200) dock_area_.figures[id].round_trips.add(answer.time.count());
+  next_look_ = now + kProbeInterval;
+  for (const auto& [id, urls] : peer_context_.table.members) {
+    begin_request(id, {.path = "/raft/probing"}, [this, peer = id, now](const PeerAnswer& answer) {
+      if (answer.status == 200) peer_context_.figures[peer].round_trips.add(answer.time.count());
       const auto shown = answer.status == 200 ? ahead_of(answer.body) : std::nullopt;
       if (!shown) return;
       const auto ahead = *shown - (PeerClock::now() - now) / 2;
-      if (ahead > kMostAhead) dock_area_.tell(clock_behind(id, ahead));
+      if (ahead > kMostAhead) peer_context_.tell(clock_behind(peer, ahead));
     });
   }
 }
 
 // units: milliseconds
-int PeerTransport::progress_callback() const {
+int PeerTransport::poll_timeout() const {
   const bool is_settled =
       std::ranges::all_of(outgoing_, [](const auto& line) { return line->descriptor() >= 0; }) &&
       std::ranges::all_of(incoming_, [](const auto& line) { return line->events() != 0; });
-  const bool hears_all = outgoing_.size() >= kKinds * dock_area_.table.members.size();
+  const bool hears_all = outgoing_.size() >= kKinds * peer_context_.table.members.size();
   return is_settled && hears_all ? 1'000 : 50;
 }
 
@@ -342,7 +344,7 @@ void PeerTransport::run() {
       count = incoming_.size();
       for (const auto& line : outgoing_)
         polled.push_back(waiting_for(line->polled(), line->events()));
-      timeout = progress_callback();
+      timeout = poll_timeout();
     }
     (void)::poll(polled.data(), polled.size(), timeout);
     bool has_news = false;
@@ -352,7 +354,7 @@ void PeerTransport::run() {
       serve_incoming(polled, count);
       serve_outgoing(polled, count + 1);
       write_signs(PeerClock::now());
-      has_news = !dock_area_.news.empty();
+      has_news = !peer_context_.news.empty();
     }
     if (has_news) on_news_();
   }

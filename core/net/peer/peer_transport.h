@@ -85,11 +85,11 @@ class PeerTransport {
   void compare_clocks(PeerClock::time_point now);
   void end_stream(const StreamLine& stream);
   Callee callee(const Peer& peer) const { return {.url = peer.url(), .tls = tls_.get()}; }
-  int progress_callback() const;
+  int poll_timeout() const;
 
   std::mutex mutex_;  // guards all below but the thread
   std::shared_ptr<PeerTls> tls_;
-  PeerContext dock_area_;
+  PeerContext peer_context_;
   std::map<NodeId, Peer> peers_;
   std::list<std::unique_ptr<IncomingConnection>> incoming_;
   std::list<std::unique_ptr<OutgoingConnection>> outgoing_;

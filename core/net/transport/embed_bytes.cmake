@@ -2,9 +2,9 @@
 file(READ "${FROM}" bytes HEX)
 string(REGEX REPLACE "(................................)" "\\1\n    " bytes "${bytes}")
 string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1, " bytes "${bytes}")
-file(WRITE "${TO}" "#include \"door/wire/service_descriptors.h\"
+file(WRITE "${TO}" "#include \"net/transport/service_descriptors.h\"
 
-namespace orrery::door {
+namespace orrery::net {
 
 std::string_view service_descriptors() {
   static constexpr unsigned char kBytes[] = {
@@ -12,5 +12,5 @@ std::string_view service_descriptors() {
   return {reinterpret_cast<const char*>(kBytes), sizeof(kBytes)};
 }
 
-}  // namespace orrery::door
+}  // namespace orrery::net
 ")

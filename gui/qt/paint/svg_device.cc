@@ -18,7 +18,8 @@ constexpr int kDotsPerInch = 96;
 
 QString colour_words(const char* what, const QColor& colour) {
   QString out = u" %1=\"%2\""_s.arg(q(what), colour.name());
-  if (colour.alpha() != 255) out += u" %1-opacity=\"%2\""_s.arg(q(what)).arg(colour.alphaF());
+  if (colour.alpha() != 255)
+    out += u" %1-opacity=\"%2\""_s.arg(q(what)).arg(static_cast<double>(colour.alphaF()));
   return out;
 }
 

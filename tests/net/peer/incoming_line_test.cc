@@ -46,14 +46,14 @@ class CalledMember {
     return caller_.heard();
   }
 
-  const PeerNews& news() const { return dock_area_.news; }
+  const PeerNews& news() const { return peer_context_.news; }
 
  private:
   std::array<int, 2> ends_ = testing::connected_sockets();
   testing::SocketEnd caller_{ends_[0]};
-  PeerContext dock_area_{
+  PeerContext peer_context_{
       .self = member_named(2), .table = {}, .strangers = {}, .told = {}, .news = {}};
-  IncomingConnection line_{ends_[1], nullptr, dock_area_};
+  IncomingConnection line_{ends_[1], nullptr, peer_context_};
 };
 
 TEST(IncomingConnection, EachPostedMessageIsNewsByItself) {

@@ -33,8 +33,8 @@ Bytes put_message(std::string_view value) {
 }
 
 TEST(GrpcCall, WhatIsTooLargeIsNotAskedEvenIfAllOfItIsThere) {
-  CallContext dock_area({.max_request_bytes = 1'000});
-  GrpcCall call(dock_area.state, {});
+  CallContext peer_context({.max_request_bytes = 1'000});
+  GrpcCall call(peer_context.state, {});
   call.header(":method", "POST");
   call.header(":path", "/etcdserverpb.KV/Put");
   call.header("content-type", "application/grpc");
@@ -44,7 +44,7 @@ TEST(GrpcCall, WhatIsTooLargeIsNotAskedEvenIfAllOfItIsThere) {
 
   ASSERT_NE(call.ending(), nullptr);
   EXPECT_EQ(call.ending()->code, 8) << "ResourceExhausted";
-  EXPECT_FALSE(dock_area.mailbox.has_items());
+  EXPECT_FALSE(peer_context.mailbox.has_items());
 }
 
 // A watch is told why it ends behind its events; a call that went well has nothing to explain.
@@ -72,8 +72,8 @@ TEST(GrpcConnection, OnlyAnErrorHasWordsBehindTheMessages) {
 
 TEST(JsonConnection, SilenceBeginsWithTheLastBytes) {
   using std::chrono::seconds;
-  CallContext dock_area;
-  JsonConnection connection(dock_area.state, 1, 1);
+  CallContext peer_context;
+  JsonConnection connection(peer_context.state, 1, 1);
   const HostTime begin = std::chrono::steady_clock::now();
 
   EXPECT_TRUE(connection.receive("POST /v3/kv/put HTTP/1.1\r\n", begin));
@@ -97,8 +97,8 @@ std::string masked_frame(std::string_view payload) {
 }
 
 TEST(WebSocketConnection, AFrameIsReadThroughItsMask) {
-  CallContext dock_area;
-  WebSocketConnection connection(dock_area.state, 1, 1, false);
+  CallContext peer_context;
+  WebSocketConnection connection(peer_context.state, 1, 1, false);
   const HostTime now = std::chrono::steady_clock::now();
   EXPECT_TRUE(connection.receive(
       "GET /v3/kv/put HTTP/1.1\r\nHost: door\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
@@ -107,7 +107,7 @@ TEST(WebSocketConnection, AFrameIsReadThroughItsMask) {
 
   EXPECT_TRUE(connection.receive(masked_frame(R"({"key":"Zm9v"})"), now));
 
-  const auto come = dock_area.mailbox.take(Nanos(0));
+  const auto come = peer_context.mailbox.take(Nanos(0));
   ASSERT_EQ(come.size(), 1U);
   const auto& asked = get<RpcRequest>(get<RpcEvent>(come[0]));
   EXPECT_EQ(get<rpc::PutRequest>(asked.request).key, Blob("foo"));

@@ -1,6 +1,5 @@
-// Memory of a program: what its allocator is asked for at the start.
-//   used by: main() of orrery, orrery-gui, orrery-bench
-//   uses:    Debian's mimalloc, which stands behind `new` in every program but the sanitized ones
+// Configures the memory allocator at program start. Every program except the sanitized builds uses Debian's mimalloc
+// for `new`.
 #pragma once
 
 namespace orrery {

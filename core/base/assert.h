@@ -1,6 +1,6 @@
-// check(): a promise of Orrery's own code. Never for input, never for a member's panic (that is state).
-//   used by: everything            uses: nothing
-//   ideas:   throws, so that the timeline can rebuild the world before the step and show it.
+// Defines check(), which asserts an internal invariant of Orrery's own code. It is not for bad input or for a
+// member's panic, which is simulated state. A failed check throws, so that the timeline can rebuild and show the
+// world before the failing step.
 #pragma once
 
 #include <source_location>
@@ -22,7 +22,7 @@ class ContractViolation : public std::logic_error {
 
 [[noreturn]] void contract_violated(std::string_view invariant, const std::source_location& where);
 
-// The claim is phrased positively: what holds, not what went wrong.
+// `invariant` describes what should hold, not what went wrong.
 inline void check(bool condition, std::string_view invariant,
                   const std::source_location& where = std::source_location::current()) {
   if (!condition) [[unlikely]]

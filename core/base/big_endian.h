@@ -1,5 +1,4 @@
-// Numbers as etcd keeps them in rows: eight bytes, the highest first.
-//   used by: auth, datadir, server    uses: blob.h
+// Encodes and decodes 64-bit integers in the eight-byte big-endian form that etcd uses in its backend.
 #pragma once
 
 #include <cstddef>

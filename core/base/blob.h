@@ -1,8 +1,7 @@
-// Blob: an immutable byte string, shared by reference count, that remembers its digest.
-//   used by: entry data, values, file blocks: bytes that many places of a world hold at once
-//   ideas:   a copy is a counter; content never changes, so sharing cannot be seen.
-//   invariant: a Blob is used on one thread (the world's), and smaller than 4 GiB.
-//   note: one of the four types of base that may allocate by hand; see docs/decisions.md
+// Blob is an immutable, reference-counted byte string that caches its digest. It holds bytes that many parts of a
+// world share, such as entry data, values and file blocks, so a copy only increments a counter.
+//   invariant: a Blob is used on one thread (the world's) and is smaller than 4 GiB.
+//   note: this is one of the four types in base that may allocate memory manually; see docs/decisions.md.
 #pragma once
 
 #include <cstddef>

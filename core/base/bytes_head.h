@@ -1,11 +1,8 @@
-// BytesHead: the beginning of a byte string, as two numbers that compare as the bytes do.
-//   used by: interval_tree.h, mvcc's tree index: they keep heads beside their keys    uses: blob.h
-//   ideas:   a key's bytes lie elsewhere in memory, and waiting for them is what a comparison costs. Two heads that
-//            differ order their strings without a look at them; so do equal ones of strings shorter than 16 bytes,
-//            which are in their heads whole. Only what is longer and begins alike takes the bytes.
-//   layout:  15 bytes, zeros where the string has ended, then the string's length, at most 16.
-//   invariant 1: a's head < b's head implies a < b.
-//   invariant 2: equal heads that are whole imply a == b.
+// BytesHead packs the prefix of a byte string into two integers that compare in the same order as the bytes. Trees
+// store it next to each key to avoid a cache miss per comparison: the full bytes are needed only when two strings of
+// 16 bytes or more have equal heads. The layout is 15 bytes, zero-padded, then the string's length, capped at 16.
+//   invariant: a's head < b's head implies a < b.
+//   invariant: equal heads that contain their whole strings imply a == b.
 #pragma once
 
 #include <algorithm>

@@ -1,9 +1,8 @@
-// Digest: a 64-bit function of content, never of shape, sharing, address or capacity.
-//   used by: every value a World holds; the persistent structures remember it per node
-//   ideas:   a struct names its fields once, in a member template
-//                template <class F> void fields(F&& f) const { f("term", term); f("vote", vote); }
-//            and gets its digest, its tree in the inspector and its difference from another value
-//            from that one list. Scalars, strings, optionals, pairs and vectors are known here.
+// Computes digests: 64-bit hashes of a value's content that never depend on its shape, sharing, address or capacity.
+// A struct lists its fields once, in a member template such as
+// `template <class F> void fields(F&& f) const { f("term", term); f("vote", vote); }`
+// and that list provides its digest, its tree in the inspector and its diff against another value. Scalars, strings,
+// optionals, pairs and vectors are handled here.
 //   invariant: equal values have equal digests, in every build and on every machine.
 #pragma once
 

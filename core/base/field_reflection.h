@@ -1,9 +1,7 @@
-// Fields: a struct's fields, listed once, in one line, for everything that wants to visit them.
-//   used by: every value that stands in a world or is shown    uses: nothing
-//   ideas:   ORRERY_FIELDS(id, term) makes fields(visit), which calls visit("id", id) and visit("term", term). Digests,
-//            the inspector and the answers that are printed by their fields all go through it. A list with a condition
-//            is written as a function by hand.
-//   note:    the order is part of a world's digest: new fields come last, and only where they are set.
+// Provides the macro that lists a struct's fields for generic visitors. ORRERY_FIELDS(id, term) defines
+// fields(visit), which calls visit("id", id) and visit("term", term). Digests, the inspector and response printing
+// all use it. Write fields() by hand when a field is conditional.
+//   note: field order is part of a world's digest, so add new fields last and visit them only when they are set.
 #pragma once
 
 // clang-format off

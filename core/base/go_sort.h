@@ -1,7 +1,7 @@
-// Sorting as Go's sort.Sort does it: what is equal ends in the very order in which Go leaves it.
-//   used by: mvcc, model (what a range answers)     needs: nothing
-//   ideas:   a pattern-defeating quicksort. Any sort would do but for equal elements: where they end shows each choice
-//            of a pivot and each swap, so both are Go's. Up to twelve elements, equal ones keep their order.
+// Reproduces Go's sort.Sort (pattern-defeating quicksort), so that equal elements of a sorted range response end up
+// in the same order as in etcd. That order depends on every pivot choice and swap, so both follow Go. The sort is
+// stable for up to twelve elements.
+//   from: Go 1.19 and later, package sort; Peters, Pattern-defeating Quicksort (arXiv 2106.05123)
 //   from: Go 1.19 and later, package sort; Peters, Pattern-defeating Quicksort (arXiv 2106.05123)
 #pragma once
 
@@ -44,7 +44,7 @@ class GoSort {
     if (a != b) std::swap(data_[a], data_[b]);
   }
 
-  // `patience`: how many bad pivots are borne.
+  // `time_limit` is the number of bad pivots that are tolerated.
   void sort(std::size_t begin, std::size_t end, int depth_limit) {
     bool balanced = true;
     bool diverged = true;

@@ -1,8 +1,7 @@
-// Guards: the conditions that decide a step, readable afterwards.
-//   used by: every phase and every pure module that decides something ("why?" of the debugger)
-//   ideas:   guard(condition, id, numbers...) returns the condition. It costs one branch unless explaining
-//            is on; then it records the id, the outcome, the numbers and its place in the source. "why?"
-//            performs an action again on the world before it with explaining on, and reads the list.
+// Records the branch conditions (guards) that decided a simulation step, for the Why? feature. guard(condition, id,
+// numbers...) returns the condition and normally costs one branch. When explaining is on, it also records the id,
+// outcome, operands and source location. Why? repeats an action on the preceding world with explaining on and reads
+// that list.
 //   invariant: explaining never changes what happens.
 #pragma once
 

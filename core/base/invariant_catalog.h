@@ -1,8 +1,7 @@
-// InvariantFilter: everything that a check may find broken, each said once.
-//   used by: the window's lights, the term violations(NAME), tests/tidy (docs/claims.md)
-//   ideas:   a check names its claim by a literal, and need not include this: a test compares them, and a new claim
-//            compiles nothing anew. Words, source, and where the claim was seen broken follow from the name.
-//   note:    names stay as they are: scripts and saved runs ask for them.
+// Lists every invariant that Orrery checks, with its name, description and source. A check names its invariant with a
+// string literal and need not include this header, so adding one causes little recompilation; a test verifies that
+// the names match.
+//   note: the names must not change, because scripts and saved runs refer to them.
 #pragma once
 
 #include <array>
@@ -15,7 +14,7 @@ namespace orrery {
 struct Invariant {
   std::string_view name;
   std::string_view says;
-  std::string_view from;  // who promises it
+  std::string_view from;  // the source that guarantees it
   // The script or test in which it breaks.
   std::string_view broken_in = "tests/sim/invariants/invariants_test.cc";
   std::string_view light = {};  // what the window calls it; empty = the name
@@ -315,7 +314,7 @@ constexpr const Invariant* find_invariant(std::string_view name) {
   return nullptr;
 }
 
-// "StateEq"_claim: the name; one that no claim has does not compile.
+// "StateEq"_invariant yields the name, and fails to compile if no invariant has that name.
 consteval const char* operator""_invariant(const char* name, std::size_t size) {
   if (find_invariant({name, size}) == nullptr) throw "base/claims.h has no claim of this name";
   return name;

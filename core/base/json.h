@@ -1,7 +1,7 @@
-// Json: a value of JSON, as the library for it has them, and members that may be missing or of another kind.
-//   used by: whoever reads JSON of others' making: tokens, members, records, peers, discovery    uses: nlohmann/json
-//   note:    what we write ourselves is put together with json_string.h: its bytes are etcd's, or a file's.
-//            Whoever calls the library's parse() or dump() himself compiles them anew, which takes seconds.
+// Wraps the JSON library for reading external input (tokens, member lists, records, discovery responses), with
+// accessors that tolerate missing or wrongly typed members.
+//   note: output is built with json_string.h instead, because it must match etcd's or a file format's exact bytes.
+//            Calling the library's parse() or dump() directly adds seconds of compile time to the calling file.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
-// json_string(): the one writer of JSON strings.
-//   used by: members and changes of a cluster, tokens, etcdctl's -w json, v2's answers, what --json prints
-//   uses:    text.h
+// Quotes and escapes text as a JSON string. All JSON output goes through this one function.
+//   from: RFC 8259; Go encoding/json
 //   from: RFC 8259; Go encoding/json
 #pragma once
 

@@ -1,6 +1,5 @@
-// Overloaded: one lambda per alternative of a OneOf, for visit.
-//   used by: everything that visits    uses: nothing
-//   ideas:   no catch-all lambda: a new alternative must not compile until every visit knows it.
+// Overloaded combines one lambda per alternative of a OneOf into a visitor. Avoid catch-all lambdas, so that a new
+// alternative fails to compile until every visitor handles it.
 #pragma once
 
 namespace orrery {

@@ -1,6 +1,5 @@
-// ProgressCallback: whoever waits for long work hears how far it has come, and may end it.
-//   used by: exports, opened directories, the window    uses: nothing
-//   ideas:   work asks after each small piece; how often anybody looks up is for the one who waits.
+// ProgressCallback reports the progress of a long operation and lets the caller cancel it. The operation calls it
+// after each small unit of work, and the caller decides how often to react.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +10,7 @@ struct ProgressCallback {
   bool (*go_on)(void* whose, std::uint64_t done, std::uint64_t all) = nullptr;  // null = endless
   void* whose = nullptr;
 
-  // `all`: 0 = nobody knows. False = nobody waits for the rest.
+  // `all` is 0 if the total is unknown. Returns false if the caller has canceled.
   bool lasts(std::uint64_t done, std::uint64_t all) const {
     return go_on == nullptr || go_on(whose, done, all);
   }

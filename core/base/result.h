@@ -1,7 +1,7 @@
-// Result<T>: a value or an Error. Expected outcomes only; a broken promise of ours is assert.h's.
-//   used by: everything            uses: tl::expected (replaceable by std::expected in C++23)
-//   ideas:   Errc follows etcd's client error list, so that an answer's text and gRPC code follow from
-//            it alone; the rest of Errc are Orrery's own kinds of bad input.
+// Result<T> holds either a value or an Error, for expected failures; internal bugs use assert.h. It is built on
+// tl::expected (std::expected in C++23). Errc follows etcd's list of client errors, so the error text and gRPC code
+// derive from it alone. Its remaining values are Orrery's own kinds of bad input.
+//   from: etcd api/v3rpc/rpctypes/error.go
 //   from: etcd api/v3rpc/rpctypes/error.go
 #pragma once
 

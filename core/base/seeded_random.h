@@ -1,7 +1,6 @@
-// Draws: every random-looking number of a world is a keyed hash, never a generator's next output.
-//   used by: Step::draw, hunt        uses: digest.h's mixer
-//   ideas:   hash(seed, purpose, owner, counter of that purpose): leaving one action out of a run does
-//            not reshuffle the draws of the others.
+// Provides the simulator's deterministic random values. Each value is hash(seed, purpose, owner, counter for that
+// purpose) instead of a generator's next output, so removing one action from a run does not change the values that
+// other actions see.
 #pragma once
 
 #include <cstdint>

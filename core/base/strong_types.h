@@ -1,7 +1,7 @@
-// Strong numbers: a Term is not an Index, and the compiler knows it.
-//   used by: everything            uses: nothing
-//   ideas:   same-kind difference gives a plain count; kind + count gives the kind; nothing converts
-//            implicitly either way. value() is the way out, for printing and for bytes.
+// Defines strongly typed integers, so that the compiler rejects a Term where an Index is expected. Subtracting two
+// values of one type gives a plain count, adding a count keeps the type, and nothing converts implicitly. Use value()
+// for printing and serialization.
+//   from: style of ScyllaDB's tagged_integer, without arithmetic between kinds
 //   from: style of ScyllaDB's tagged_integer, without arithmetic between kinds
 #pragma once
 

@@ -1,5 +1,5 @@
-// text(): fmt behind one name, so that std::format can take its place; and how bytes are shown.
-//   used by: everything            uses: fmt
+// Formats strings with text(), a thin wrapper around fmt that std::format could replace, and renders bytes for
+// display.
 #pragma once
 
 #include <optional>

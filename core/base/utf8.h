@@ -1,5 +1,5 @@
-// Rune: one character of UTF-8, read from the front of some bytes, or written behind them.
-//   used by: text.cc, json_string.cc, lang/text, whoever quotes or reads quotes
+// Decodes one UTF-8 character (a Rune) from the front of a byte string, or appends one to it.
+//   from: RFC 3629: the shortest form, no surrogates, nothing beyond U+10FFFF
 //   from: RFC 3629: the shortest form, no surrogates, nothing beyond U+10FFFF
 #pragma once
 

@@ -1,5 +1,4 @@
-// release(): the version of Orrery, as its build files name it once, e.g. "0.1.0".
-//   used by: both programs' --version, saved runs (script/console/runs/run_file.h)    uses: nothing
+// Returns Orrery's own version, such as "0.1.0", which is defined once in the build files.
 #pragma once
 
 #include <string_view>

@@ -1,5 +1,5 @@
-// Violation: a claim that does not hold, as a value: for a person to read, a light to turn red, a test to match.
-//   used by: violations(x) of every class with an invariant, core/sim/invariants     uses: digest.h
+// Violation describes an invariant that does not hold, as a value that the console can print, the debugger can
+// display and a test can match.
 #pragma once
 
 #include <string>

@@ -9,9 +9,8 @@ namespace {
 
 using Ptr = BTreeNode::Ptr;
 
-// Makes every node of the path ours alone and tells each that what lies below it is about to change.
-// `gain`: entries that the subtrees gain, +1, 0 or -1 (as a wrapping number).
-// `room`: for so many entries in the last node.
+// Unshares every node on the path and marks the content below it as about to change. `gain` is the change in each
+// subtree's entry count: +1, 0 or -1 (wrapping). `room` is the capacity needed in the last node.
 [[gnu::noinline]] void own_path(Ptr& root, BTreePath& path, std::size_t gain, std::size_t room) {
   const BTreePath::Level* const last = &path.last();
   Ptr* slot = &root;

@@ -1,7 +1,6 @@
-// BTreeEntries: all that a B-tree must know of the type of its entries, as two numbers and four functions.
-//   used by: btree_node.h, ordered_map.h            uses: digest.h
-//   ideas:   to split, join and copy nodes is the same work whatever they hold. So it is compiled once and not for each
-//            pair of key and value: a node knows its entries as places in its memory, and points to one of these.
+// BTreeEntries is a type-erased description of a B-tree's entry type: two numbers and four function pointers. Each
+// node points to one, so the code that splits, joins and copies nodes is compiled once instead of once per key and
+// value type.
 #pragma once
 
 #include <algorithm>

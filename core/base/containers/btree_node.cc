@@ -186,7 +186,7 @@ void BTreeNode::give_left(std::size_t i) {
   right->recount();
 }
 
-// Children i and i + 1, ours alone and with room, they and entry i taken out of the digest.
+// Unshares children i and i + 1, reserves capacity, and removes them and entry i from the cached digest.
 std::pair<BTreeNode*, BTreeNode*> BTreeNode::own_children(std::size_t i) {
   forget_item(i);
   for (const std::size_t c : {i, i + 1}) {

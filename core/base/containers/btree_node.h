@@ -1,14 +1,12 @@
-// BTreeNode: one node of OrderedMap's B-tree, holding sorted entries and, unless a leaf, children.
-//   used by: ordered_map.h alone            uses: btree_entries.h, node_ptr.h
-//   ideas:   child i holds what sorts before entry i, the last child what sorts after all entries.
-//            Node, entries and children are one allocation. A leaf starts small and grows, so a map of
-//            three entries costs three entries.
-//            The digest of a subtree is a sum of entry digests, so it can be kept up to date piece by
-//            piece: whoever changes a piece first takes the old one out of the sum (`forget_*`) and
-//            marks it missing; reading the digest puts the missing pieces in again.
+// BTreeNode is one node of OrderedMap's B-tree, with sorted entries and, unless it is a leaf, children. Child i holds
+// the keys before entry i, and the last child those after all entries. The node, its entries and its children share
+// one allocation, and leaves start small so that small maps stay cheap.
+// A subtree's digest is the sum of its entry digests and is maintained incrementally: an edit first subtracts the old
+// part (`forget_*`) and marks it missing, and reading the digest adds the missing parts back.
 //   invariant 1: `sum` covers every entry and child whose bit in `missing_*` is clear.
 //   invariant 2: a child that the sum covers has nothing missing itself.
 //   invariant 3: `total` counts the entries of the whole subtree.
+//   from: Bayer and McCreight 1972; degree after google/btree as etcd's key index uses it
 //   from: Bayer and McCreight 1972; degree after google/btree as etcd's key index uses it
 #pragma once
 
@@ -45,7 +43,7 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
   static Ptr make_tree(const BTreeEntries& type, std::size_t n);
   static void destroy(BTreeNode* node);
 
-  // Makes the slot's node ours alone, with room for so many entries.
+  // Unshares the slot's node and reserves capacity for `room` entries.
   static void own(Ptr& slot, std::size_t room) {
     if (slot.shared() || slot->capacity < room) renew(slot, room);
   }
@@ -82,8 +80,8 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
   // Entry i leaves: for a place without an entry or, with null, for good.
   void remove_item(std::size_t i, void* to);
 
-  // Child i is full: its middle entry comes up, those after it go to a new child. requires: child i is ours alone and
-  // forgotten, and there is room here
+  // Splits the full child i: its middle entry moves up, and the later entries go to a new child.
+  // requires: child i is unshared and removed from the digest, and this node has spare capacity
   void split_child(std::size_t i);
   // Child i has one entry too few: takes one over from a neighbour or joins one.
   void refill_child(std::size_t i);

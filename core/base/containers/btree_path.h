@@ -1,8 +1,6 @@
-// BTreePath: a place in OrderedMap's B-tree, as the nodes from the root down to it.
-//   used by: ordered_map.h (its iterators, and its edits on their way down)    uses: btree_node.h
-//   ideas:   above the last level `at` is the child taken, on the last level the entry meant. After
-//            child i of a node comes its entry i, so climbing out of child i lands on entry i.
-//   invariant: depth 0 = the end; otherwise the last level names an entry that exists.
+// BTreePath is a position in OrderedMap's B-tree, stored as the nodes from the root down. On the last level `at` is
+// an entry index; above it, `at` is the child taken. Entry i follows child i, so leaving child i lands on entry i.
+//   invariant: depth 0 is the end position; otherwise the last level refers to an existing entry.
 #pragma once
 
 #include <array>

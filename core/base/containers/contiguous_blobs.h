@@ -1,7 +1,6 @@
-// BlobRow: blobs whose bytes lie one after another in memory, as the blocks of a mapped file do.
-//   used by: backend (pages of several blocks), disk (stored_bytes.h)    uses: Blob, Sequence
-//   ideas:   what lies in a row is read where it lies. Whoever keeps a blob over others keeps those, too.
-//   requires: none of them is moved elsewhere meanwhile (Blob::move_to), as only a live member's log is
+// BlobRow recognizes blobs that are adjacent in memory, such as the blocks of a memory-mapped file, so that they can
+// be read as one range without copying. Holding a blob that spans others keeps those alive too.
+//   requires: none of the blobs is relocated meanwhile (Blob::move_to, which only a live member's log uses).
 #pragma once
 
 #include <cstddef>

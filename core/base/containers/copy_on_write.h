@@ -1,10 +1,8 @@
-// Shared<T>: a value in a box that copies share until one of them edits it.
-//   used by: World (members, disks, networks), so that a copy of the whole costs a few counters
-//   ideas:   read through *, edit through edit(), which copies the value first if anyone else holds it.
-//            The digest is remembered until the next edit.
-//            What a large T costs (to copy it, to compare, digest and delete it) is compiled once where its header says
-//            `extern template class orrery::Shared<T>` and its source `template class orrery::Shared<T>`.
-//   invariant: equality and digest are those of the value; sharing cannot be seen.
+// Shared<T> is a copy-on-write box, which makes copying a World cost only a few reference counts. Read through * and
+// write through edit(), which first copies the value if it is shared. The digest is cached until the next edit. To
+// compile a large T's operations only once, put `extern template class orrery::Shared<T>` in its header and `template
+// class orrery::Shared<T>` in its source file.
+//   invariant: equality and digest are those of the value; sharing is not observable.
 #pragma once
 
 #include <cstddef>

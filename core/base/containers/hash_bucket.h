@@ -1,9 +1,7 @@
-// HashBucket<K, V>: a few entries of a HashMap, side by side in the order of their hashes.
-//   used by: hash_map.h alone            uses: node_ptr.h, digest.h
-//   ideas:   the hashes stand together in front, so a search reads numbers and looks at one entry at most. Head, hashes
-//            and entries are one allocation, which copies share until one of them edits it.
-//   invariant 1: entries ascend by hash, those of one hash by key: equal contents are laid out alike.
-//   invariant 2: an empty bucket has no memory.
+// HashBucket<K, V> stores a few entries of a HashMap in hash order. The hashes are stored together at the front, so a
+// lookup scans integers and touches at most one entry. Header, hashes and entries form one copy-on-write allocation.
+//   invariant: entries are sorted by hash and then by key, so equal contents have the same layout.
+//   invariant: an empty bucket allocates no memory.
 #pragma once
 
 #include <algorithm>
@@ -181,7 +179,7 @@ class HashBucket {
     return node_.shared() ? node_->items()[i] : std::move(node_->items()[i]);
   }
 
-  // Makes the memory ours alone, with room for so many entries.
+  // Unshares the allocation and reserves capacity for `room` entries.
   void own(std::size_t room) {
     if (!node_ || node_.shared() || node_->room < room) {
       HashBucket fresh(room <= 2 ? room : (room + 3) / 4 * 4);

@@ -1,16 +1,14 @@
-// HashMap<K, V>: a map for searches by the exact key, whose copies are free: a persistent hash table.
-//   used by: watch: who watches this very key?
-//   uses:    hash_bucket.h, sequence.h
-//   ideas:   buckets of a few entries stand in a Sequence, so a search among a million waits for two or three pieces of
-//            memory where a sorted tree has four. The table grows by one bucket at a time (linear hashing): bucket b
-//            is split off from the one whose number is b without its topmost bit. Nothing is ever built anew, and
-//            a copy goes on sharing all other buckets.
-//            A key's hash is its digest; the order of entries is nobody's business, but the same in every run.
-//   invariant 1: the number of buckets follows from the number of entries, an entry's bucket from its hash and
-//                that number; so equal contents are laid out alike, whatever was put and erased before.
-//   invariant 2: iterators and pointers hold until the next change; what edit() or try_put() gave may be written
-//                until the next change, copy or digest.
-//   note: keys of equal digests share a bucket and are told apart by == and <.
+// HashMap<K, V> is a persistent hash table with O(1) copies, used to find the watchers of an exact key. Its buckets
+// are stored in a Sequence, so a lookup among a million entries costs two or three cache misses where a sorted tree
+// costs four.
+// It grows one bucket at a time (linear hashing): bucket b is split from the bucket whose number is b without its top
+// bit. There is never a full rehash, so copies keep sharing all other buckets. A key's hash is its digest, and
+// iteration order is unspecified but deterministic.
+//   invariant: the layout depends only on the contents, not on the history of puts and erases.
+//   invariant: iterators and pointers are valid until the next change; the result of edit() or try_put() is writable
+//            until the next change, copy or digest.
+//   note: keys with equal digests share a bucket and are distinguished by == and <.
+//   from: Litwin 1980
 //   from: Litwin 1980
 #pragma once
 
@@ -86,7 +84,7 @@ class HashMap {
 
   bool empty() const { return size_ == 0; }
 
-  // `hash` of this and the others: the key's digest, from whoever knows it without a look at the key.
+  // Here and below, `hash` is the key's digest, for callers that already know it.
   const V* find(const K& key, Digest hash) const {
     if (empty()) return nullptr;
     const Bucket& bucket = bucket_of(hash);

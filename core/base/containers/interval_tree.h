@@ -1,13 +1,12 @@
-// IntervalTree<Value>: which of many key ranges hold a key, overlap a range, cover a range?
-//   used by: watch (ranges watched), auth (ranges permitted), server (puts inside deleted ranges of a txn)
-//   uses:    rb_tree.h, range_search.h (where a search goes)
-//   ideas:   a red-black tree ordered by begin, then end. Each node remembers the largest end in its
-//            subtree; a search that lies behind it leaves the subtree alone. Nodes keep the heads of their begin
-//            and ends (bytes_head.h), so that a search seldom has to wait for a key's bytes.
-//   invariant: equality and digest are those of the ranges and values; the tree's shape cannot be seen but by
-//            draw() and the counts of nodes looked at.
+// IntervalTree<Value> finds the key ranges that contain a key, or that overlap or cover a range. It serves range
+// watchers, auth permissions and transaction validation. It is a red-black tree ordered by begin and then end, in
+// which each node stores the largest end in its subtree so that searches can skip the subtree. Nodes cache key
+// prefixes (bytes_head.h) to avoid cache misses.
+//   invariant: equality and digest depend only on the ranges and values; the shape shows only in draw() and in the
+//            counts of visited nodes.
+//   differs: an empty begin is the smallest key, whereas etcd's affine ordering treats it as the largest.
 //   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
-//   differs: an empty begin is the least key (etcd's affine order takes it for the greatest).
+//   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
 #pragma once
 
 #include <compare>

@@ -1,9 +1,7 @@
-// NodePtr<Node>: shares a node of a persistent structure by a plain counter.
-//   used by: OrderedMap, Sequence, RbTree            uses: nothing
-//   ideas:   a copy of a structure is a copy of one NodePtr. A node that only one NodePtr holds may be
-//            edited in place; a node that several hold is copied first (copy on write).
-//   invariant: all holders live on one thread (the world's), so the counter needs no lock.
-//   note: Node brings `std::uint32_t refs = 1` and `static void destroy(Node*)`.
+// NodePtr<Node> is the intrusive reference-counted pointer that the persistent containers use to share nodes. A node
+// with one owner may be edited in place; a shared node is copied first (copy-on-write).
+//   invariant: all owners live on one thread (the world's), so the counter is not atomic.
+//   note: Node must provide `std::uint32_t refs = 1` and `static void destroy(Node*)`.
 #pragma once
 
 #include <utility>

@@ -1,12 +1,12 @@
-// OneOf<Put, Get, Delete>: a value of one of these types; read with visit(), get_if(), holds_alternative() and get().
-//   used by: every closed set: requests, answers, packets, actions, roles
-//   ideas:   std::variant's interface at a fifth of its compile time. How to copy, move, compare, digest and destroy an
-//            alternative is one function a type, which all sets that know the type share; std::variant makes some
-//            fifty for each type in each set. For a large set even these stand in one object of the program:
-//                using PayloadKinds = Kinds<Message, CallRequest, ...>;
-//                extern template class Choice<PayloadKinds>;     // in the header
-//                template class orrery::Choice<PayloadKinds>;    // in one source
-//   invariant: it always holds a value: moves never throw, and a new value is whole before the old one goes.
+// OneOf<A, B, C> is a tagged union with the interface of std::variant (visit, get_if, holds_alternative, get) at a
+// fifth of its compile time. Each alternative has one function for copying, moving, comparing, digesting and
+// destroying, shared by all unions, where std::variant instantiates about fifty per type and union. A large union can
+// be compiled once:
+// `using PayloadKinds = Kinds<Message, CallRequest, ...>;`
+// `extern template class Choice<PayloadKinds>;` in the header, and
+// `template class orrery::Choice<PayloadKinds>;` in one source file.
+//   invariant: it always holds a value: moves never throw, and a new value is fully built before the old one is
+//            destroyed.
 #pragma once
 
 #include <cstddef>
@@ -25,7 +25,7 @@ namespace orrery {
 template <class... Ts>
 struct Kinds {};
 
-// kIsState: can it stand in a world? Then it has a digest.
+// kIsState says whether the type can be part of a world, in which case it has a digest.
 template <class Kinds, bool kIsState = true>
 class Choice;
 

@@ -1,12 +1,10 @@
-// OrderedMap<K, V>: a sorted map whose copies are free: a persistent B-tree.
-//   used by: everything in a World that grows and is looked up by key
-//   uses:    btree_node.h, btree_path.h, btree_edit.h: the tree, which is the same for all keys and values
-//   ideas:   a copy shares all nodes. An edit copies the shared nodes on its path and no others; while
-//            nobody shares them it happens in place. Keys may be queried by any type that Less compares.
-//            The digest depends on the entries alone and costs what changed since it was last read.
-//   invariant 1: equality, order and digest are those of the entries; shape and sharing cannot be seen.
-//   invariant 2: iterators and pointers hold until the next change; what edit() or at_or_new() gave may be
-//            written until the next change, copy or digest.
+// OrderedMap<K, V> is a sorted map with O(1) copies, implemented as a persistent B-tree. Copies share all nodes, and
+// an edit copies only the shared nodes on its path. Lookups accept any type that Less can compare. The digest depends
+// only on the entries and is updated incrementally.
+//   invariant: equality, order and digest are those of the entries; shape and sharing are not observable.
+//   invariant: iterators and pointers are valid until the next change; the result of edit() or at_or_new() is
+//            writable until the next change, copy or digest.
+//   from: Bayer and McCreight 1972; google/btree, as etcd's key index uses it (degree 32)
 //   from: Bayer and McCreight 1972; google/btree, as etcd's key index uses it (degree 32)
 #pragma once
 

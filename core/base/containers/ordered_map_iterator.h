@@ -1,5 +1,4 @@
-// OrderedMapIterator: walks an OrderedMap's entries in ascending order.
-//   used by: ordered_map.h    uses: btree_path.h
+// OrderedMapIterator iterates over an OrderedMap's entries in ascending key order.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,5 @@
-// The search's rule: an object of its own, since a lab links the student's in its place.
+// Implements the interval tree's search rule. It is a separate object file so that a lab can link a student's version
+// instead.
 #include "base/containers/range_search.h"
 
 namespace orrery {

@@ -1,9 +1,8 @@
-// RangeSearch: which ranges a key is in, asked node by node.
-//   used by: interval_tree.h, whose every search it leads    uses: bytes_head.h
-//   ideas:   nodes are ordered by where their ranges begin, and each knows the largest end of its subtree. So one look
-//            at a node says where ranges can be that hold the key: in it, before it, behind it.
-//            Ends are compared by their heads; only where those are equal and cut do the bytes decide.
-//   files:   range_search.cc holds turn_at alone, an object of its own: a lab links the student's in its place.
+// RangeSearch decides, at each node of an interval tree, whether matching ranges can be in the node, its left subtree
+// or its right subtree. One look suffices because nodes are ordered by range start and know the largest end in their
+// subtree. Ends are compared by cached prefix, and by full bytes only when truncated prefixes are equal.
+//   note: range_search.cc contains only turn_at, so that a lab can link a student's version instead.
+//   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
 //   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
 #pragma once
 

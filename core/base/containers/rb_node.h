@@ -1,9 +1,7 @@
-// RbNode: one node of RbTree, and a walk over such nodes in order.
-//   used by: rb_tree.h alone            uses: node_ptr.h, digest.h
-//   ideas:   Rule::Summary is what a node remembers about its whole subtree (the augmentation): the greatest of the
-//            summaries of the items below. So most changes leave it as it is, without a look at the other children.
-//            Rule::Heads is what it keeps of its item for comparisons. What a search reads stands in front.
-//   invariant: size and summary are those of the subtree as it stands.
+// RbNode is one node of an RbTree; this header also provides in-order traversal. Rule::Summary is the augmentation,
+// the maximum of the summaries in the subtree, so most edits can keep it without visiting other children. Rule::Heads
+// is the part of the item that is cached for comparisons. The fields that a search reads come first.
+//   invariant: size and summary always describe the current subtree.
 #pragma once
 
 #include <array>

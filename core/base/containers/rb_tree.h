@@ -1,13 +1,12 @@
-// RbTree<Item, Rule>: a persistent red-black tree whose nodes sum up their subtrees.
-//   used by: interval_tree.h            uses: rb_node.h
-//   ideas:   no parent pointers, which shared nodes cannot have: an edit remembers its way down, as slots, and sets
-//            the tree right on its way up, until nothing is wrong any more. A copy shares all nodes; edits copy
-//            shared ones only. Rule gives the order and the augmentation:
-//                static std::strong_ordering compare(query, heads, item);
-//                using Heads = ...;    static Heads heads(item);
-//                using Summary = ...;  static Summary summary(heads, item);  // ordered; a node keeps the greatest
-//   invariant 1: the root is black; a red node has no red child.
-//   invariant 2: every way down passes the same number of black nodes.
+// RbTree<Item, Rule> is a persistent, augmented red-black tree that backs IntervalTree. Shared nodes cannot have
+// parent pointers, so an edit records its path down and rebalances on the way up. Copies share all nodes, and an edit
+// copies only shared ones. Rule supplies the order and the augmentation:
+// `static std::strong_ordering compare(query, heads, item);`
+// `using Heads = ...; static Heads heads(item);`
+// `using Summary = ...; static Summary summary(heads, item);` (ordered; a node keeps the maximum).
+//   invariant: the root is black, and a red node has no red child.
+//   invariant: every path from the root passes the same number of black nodes.
+//   from: Guibas and Sedgewick 1978; Cormen et al., Introduction to Algorithms, 13
 //   from: Guibas and Sedgewick 1978; Cormen et al., Introduction to Algorithms, 13
 #pragma once
 
@@ -238,7 +237,7 @@ class RbTree {
     }
   };
 
-  // The slots of a way, their nodes ours alone; visit(node) for those above the last slot.
+  // Returns the slots along a path, unsharing their nodes. Calls visit(node) for those above the last slot.
   template <class Visit>
   Trail own_way(const Way& way, const Visit& visit) {
     Trail out;

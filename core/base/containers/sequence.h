@@ -1,13 +1,11 @@
-// Sequence<T>: a growing list whose copies are free: a persistent tree of chunks.
-//   used by: the Raft log, channels, file blocks: whatever grows at its end and is dropped at its front
-//   uses:    sequence_node.h, sequence_iterator.h
-//   ideas:   the last chunk, the tail, stands beside the tree, so push_back seldom meets the tree.
-//            A copy shares all nodes; an edit copies the shared ones on its path and no others.
-//   invariant 1: equality and digest are those of the elements; shape and sharing cannot be seen.
-//   invariant 2: iterators and references hold until the next change; what edit() gave may be written until
-//            the next change, copy or digest.
-//   invariant 3: the tail is there and not empty unless the sequence is empty.
-//   from: Bagwell's hash tries as Clojure's vector uses them; dropping at the front is ours
+// Sequence<T> is a persistent vector with O(1) copies, for data that grows at the back and is dropped at the front:
+// the Raft log, channels and file blocks. It is a tree of chunks. The last chunk (the tail) is kept outside the tree
+// so that push_back rarely touches the tree, and an edit copies only the shared nodes on its path.
+//   invariant: equality and digest are those of the elements; shape and sharing are not observable.
+//   invariant: iterators and references are valid until the next change; the result of edit() is writable until the
+//            next change, copy or digest.
+//   invariant: the tail is non-empty unless the sequence is empty.
+//   from: Bagwell's hash tries as Clojure's vector uses them; dropping at the front is Orrery's addition
 #pragma once
 
 #include <algorithm>
@@ -59,7 +57,7 @@ class Sequence {
     return tail_->item(tail_->last - 1U);
   }
 
-  // Asks for the memory of the last elements, before somebody reads them.
+  // Prefetches the last elements into the CPU cache.
   void prefetch() const { Node::prefetch(tail_.get()); }
 
   // For editing in place; valid until the next change, copy or digest. requires: i < size()
@@ -157,7 +155,7 @@ class Sequence {
 
   Run run(std::size_t i) const { return Run::at(root_.get(), tail_.get(), i); }
 
-  // The element at a position below the slot's node, all nodes on the way ours alone.
+  // Returns the element at a position below the slot's node, unsharing every node on the path.
   static T& edit_in(Ptr& slot, std::size_t position) {
     Node::own(slot);
     slot->forget();
@@ -168,7 +166,7 @@ class Sequence {
 
   // -- growing
 
-  // Makes the tail ours alone with a slot left.
+  // Unshares the tail and ensures that it has a free slot.
   void make_room() {
     if (!tail_) {
       tail_ = Node::make_leaf(1);

@@ -1,7 +1,7 @@
-// Hash of a sequence that can be joined from the hashes of its parts, however it is cut.
-//   used by: sequence_node.h, sequence.h            uses: digest.h
-//   ideas:   elements e0 e1 ... en-1 are the digits of a number to a fixed base, modulo the prime
-//            2^61 - 1. hash(a ++ b) = hash(a) * base^|b| + hash(b), so the tree's shape does not matter.
+// Defines a polynomial hash of a sequence that can be combined from the hashes of its parts. The elements are the
+// digits of a number in a fixed base, modulo the prime 2^61 - 1. Since hash(a ++ b) = hash(a) * base^|b| + hash(b),
+// the result does not depend on the shape of Sequence's tree.
+//   from: Karp and Rabin 1987
 //   from: Karp and Rabin 1987
 #pragma once
 

@@ -1,7 +1,5 @@
-// SequenceIterator<T>: random access to a Sequence, a chunk at a time.
-//   used by: sequence.h    uses: sequence_node.h
-//   ideas:   the chunk at hand is remembered, so most steps are one addition; only leaving it costs a way down the
-//            tree.
+// SequenceIterator<T> is a random-access iterator over a Sequence. It caches the current chunk, so most steps are one
+// addition, and only leaving the chunk descends the tree.
 #pragma once
 
 #include <compare>

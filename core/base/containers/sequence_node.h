@@ -1,7 +1,6 @@
-// SequenceNode: one node of Sequence's tree: a leaf with elements or an inner node with children.
-//   used by: sequence.h alone            uses: node_ptr.h, sequence_hash.h
-//   ideas:   places are numbered by slots, like digits: an element's slot path follows from its position
-//            alone. What is dropped at the front leaves its slots vacant, so nothing ever moves.
+// SequenceNode is one node of Sequence's radix tree: a leaf with elements or an inner node with children. An
+// element's path follows from the digits of its position. Dropping from the front leaves slots vacant, so elements
+// never move.
 //   invariant 1: occupied slots are [first, last); only the nodes along the left edge have first > 0.
 //   invariant 2: every leaf but a sequence's tail is occupied up to its last slot.
 //   invariant 3: size counts the elements below, vacant the element positions dropped at the front.
@@ -102,12 +101,12 @@ class SequenceNode {
 
   // -- edits; every one forgets the remembered hash as far as it must
 
-  // Makes the slot's node ours alone; a leaf that is copied has so many slots at least.
+  // Unshares the slot's node. A copied leaf gets at least `room` slots.
   static void own(Ptr& slot, std::size_t room = 0) {
     if (slot.shared()) slot = copy_of(*slot, slot->first, slot->last, room);
   }
 
-  // Makes the slot's node ours alone and leaves only its slots [from, to) occupied.
+  // Unshares the slot's node and keeps only its slots [from, to).
   static void own_part(Ptr& slot, std::size_t from, std::size_t to) {
     if (slot.shared()) {
       slot = copy_of(*slot, from, to, to);
@@ -124,8 +123,8 @@ class SequenceNode {
     node.occupy(from, to);
   }
 
-  // A leaf of at least so many slots with this leaf's elements from slot 0 on.
-  // The elements are moved if the leaf is ours alone.
+  // Returns a leaf of at least `room` slots with this leaf's elements starting at slot 0. The elements are moved if
+  // the leaf is unshared.
   static Ptr packed(Ptr& slot, std::size_t room) {
     SequenceNode& from = *slot;
     Ptr out = make_leaf(room);
@@ -141,14 +140,14 @@ class SequenceNode {
     return out;
   }
 
-  // requires: a leaf of ours with a slot left
+  // requires: an unshared leaf with a free slot
   void push_item(T&& value) {
     new (items() + last) T(std::move(value));
     ++last;
     ++size;
   }
 
-  // requires: an inner node of ours with a slot left
+  // requires: an unshared inner node with a free slot
   void push_child(Ptr fresh) {
     if (first == last) vacant = fresh->vacant;
     size += fresh->size;

@@ -1,8 +1,6 @@
-// Slots<T>: sixty-four numbered places for values, some of them taken: a block of a map by small numbers.
-//   used by: watch's WatcherMap            uses: node_ptr.h, digest.h
-//   ideas:   a value's place follows from its number alone: a search has no other memory to wait for than the value's.
-//            Copies share the values until one of them edits one. What lies behind the last place that was ever
-//            taken costs nothing.
+// Slots<T> is a copy-on-write array of 64 optional values, the building block of maps keyed by small integers. A
+// value's address follows from its number, so a lookup touches no other memory. Slots beyond the highest one ever
+// used are not allocated.
 //   invariant: equality and digest are those of the values and their numbers.
 #pragma once
 
@@ -118,7 +116,7 @@ class Slots {
 
   bool has(std::size_t at) const { return (taken() & bit(at)) != 0; }
 
-  // Makes the memory ours alone, with so many places.
+  // Unshares the allocation and gives it `room` slots.
   void own(std::size_t room) {
     if (!node_ || node_.shared() || node_->room < room) {
       const std::size_t before = node_ ? node_->room : 0;

@@ -1,7 +1,7 @@
-// crc32c(): CRC-32C (Castagnoli), updated as Go's hash/crc32 does.
-//   used by: wal, backend, mvcc, datadir        uses: nothing
-//   ideas:   crc32c(crc32c(0, a), b) == crc32c(0, a + b). Eight bytes a round: by the processor's own instruction where
-//            it has one, else through eight tables. A test compares the two.
+// Computes CRC-32C (Castagnoli) incrementally, like Go's hash/crc32: crc32c(crc32c(0, a), b) == crc32c(0, a + b). It
+// processes eight bytes per round, with the CPU's instruction if there is one and with eight lookup tables otherwise.
+// A test compares the two.
+//   from: RFC 3720 B.4; Intel SDM, CRC32 (SSE 4.2); Go hash/crc32 (Update, crc32_amd64.s)
 //   from: RFC 3720 B.4; Intel SDM, CRC32 (SSE 4.2); Go hash/crc32 (Update, crc32_amd64.s)
 #pragma once
 

@@ -1,7 +1,6 @@
-// SHA-1, SHA-256 and HMAC: what etcd makes ids of members, ends of snapshots and signed tokens with.
-//   used by: datadir, server, auth    uses: blob.h; no library, as a browser's build has none
-//   ideas:   both hashes eat blocks of 64 bytes, the last one filled up with a bit, zeros and the length. They
-//            differ in how a block changes the state.
+// Implements SHA-1, SHA-256 and HMAC, which etcd uses for member IDs, snapshot checksums and signed tokens. Both
+// hashes share the 64-byte block handling and padding, and differ in their compression function.
+//   from: FIPS 180-4 (5.1.1, 6.1.2, 6.2.2), RFC 2104
 //   from: FIPS 180-4 (5.1.1, 6.1.2, 6.2.2), RFC 2104
 #pragma once
 

@@ -1,5 +1,4 @@
-// excerpt(): what a message quotes of a text that somebody brought, however long it is.
-//   used by: errors about files, scripts, histories and lines    uses: text.h
+// Shortens user-supplied text of any length so that an error message can quote it.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
-// Pieces of a text: its words, its lines, its numbers, what is left without blanks; and how far two words are apart.
-//   used by: whoever reads lines that people or programs wrote    uses: nothing
+// Provides string helpers that split text into words and lines, parse numbers, trim whitespace and compute the edit
+// distance between two words.
 #pragma once
 
 #include <charconv>

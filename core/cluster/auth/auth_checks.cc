@@ -1,4 +1,4 @@
-// AuthStore: may a request do what it asks for?
+// Implements AuthStore's permission checks for requests.
 // from: etcd server/auth/store.go (isOpPermitted, IsAdminPermitted), server/etcdserver/apply/apply_auth.go
 #include <algorithm>
 

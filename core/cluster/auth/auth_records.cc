@@ -1,4 +1,4 @@
-// AuthStore: its rows in the backend, and the permission cache made from them.
+// Persists AuthStore's records in the backend and builds the permission cache from them.
 // from: etcd server/storage/schema (auth.go, auth_users.go, auth_roles.go)
 #include "auth/auth_store.h"
 #include "base/big_endian.h"

@@ -1,4 +1,4 @@
-// AuthStore: roles and their permissions.
+// Implements AuthStore's operations on roles and their permissions.
 // from: etcd server/auth/store.go (RoleAdd and after)
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-// AuthStore: switching on and off, users, tokens.
+// Implements enabling and disabling authentication, and AuthStore's operations on users and tokens.
 #include "auth/auth_store.h"
 
 #include <algorithm>

@@ -1,13 +1,14 @@
-// AuthStore: users, roles, and whether a request may do what it asks for.
-//   used by: server (handlers at the door, apply)    uses: permissions.h, tokens.h, bcrypt.h, backend (rows)
-//   ideas:   every change raises the auth revision. A request carries the user and the revision its member had when it
-//            was proposed; at apply an older revision is refused, so that nobody acts on permissions that are gone.
-//            That keeps members equal only while their auth revisions are equal (etcd #11652).
-//   rows:    authUsers, authRoles: name -> UserRow, RoleRow; auth: authEnabled, authRevision (8 bytes, big endian).
-//   invariant 1: the rows say what users(), roles(), revision() and enabled() say.
-//             2: cache() has an entry for each user, made of its roles as they are now.
+// AuthStore holds etcd's users and roles and authorizes requests. Every change increments the auth revision. A
+// request carries its user and the auth revision at proposal time, and apply rejects an older revision so that
+// revoked permissions cannot be used. Members therefore stay consistent only while their auth revisions are equal
+// (etcd #11652).
+// The buckets authUsers and authRoles map names to UserRow and RoleRow; the bucket auth holds authEnabled and
+// authRevision (8 bytes, big-endian).
+//   invariant: the stored records match users(), roles(), revision() and enabled().
+//   invariant: cache() has an entry for each user, built from that user's current roles.
+//   in: auth_store.cc (enabling, users, tokens), auth_roles.cc, auth_checks.cc, auth_records.cc
 //   from: etcd server/auth/store.go, range_perm_cache.go
-//   files: auth_store.cc (switching, users, tokens), auth_roles.cc, auth_checks.cc, auth_records.cc
+//   from: etcd server/auth/store.go, range_perm_cache.go
 #pragma once
 
 #include <cstdint>

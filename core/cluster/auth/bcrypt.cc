@@ -109,7 +109,8 @@ std::string crypted(std::string_view password, std::string_view setting) {
   const auto salt = read_salt(setting.substr(kSaltAt, kHashAt - kSaltAt));
   const auto cost = whole_number<std::uint32_t>(setting.substr(4, 2)).value_or(0);
   if (!salt || cost < 4 || cost > 31) return {};
-  // What ends a phrase for crypt(3) stands for no end here: or whoever knows the beginning would know the whole.
+  // A NUL ends the passphrase for crypt(3). It must not do so here, or the part before it would pass as the whole
+  // password.
   std::string phrase(password.substr(0, kLongestPassword));
   std::ranges::replace(phrase, '\0', '\xff');
   const Blowfish::Key key = key_of(phrase);

@@ -1,10 +1,9 @@
-// bcrypt: how etcd keeps passwords: a salted hash that takes time on purpose.
-//   used by: AuthStore, server (from 3.5 the proposing member hashes)    uses: blowfish.h
-//   ideas:   the salt is a number drawn by the caller, so that the same run has the same bytes. A cost step doubles the
-//            work; worlds take the lowest, 4.
+// Implements bcrypt, the deliberately slow salted hash in which etcd stores passwords. The caller supplies the salt
+// so that runs are deterministic. Each cost step doubles the work, so simulations use the minimum, 4.
+//   differs: a NUL in a password is hashed as a different byte, so upstream etcd running on Orrery's files rejects
+//            such a password.
 //   from: golang.org/x/crypto/bcrypt, as etcd's auth store calls it
-//   differs: a NUL in a password is hashed as another byte: a stock etcd that goes on with our files does not know such
-//            a password again.
+//   from: golang.org/x/crypto/bcrypt, as etcd's auth store calls it
 #pragma once
 
 #include <cstddef>

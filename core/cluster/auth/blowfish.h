@@ -1,8 +1,7 @@
-// Blowfish: the cipher whose slow start bcrypt is made of.
-//   used by: bcrypt.cc    uses: blowfish_constants.h
-//   ideas:   eighteen subkeys and four boxes of 256 words each, at first the digits of pi. Each pair of words is
-//            replaced by what the cipher so far makes of the pair before it, with the key and a salt mixed in: so
-//            the whole state hangs on both, and there is no shorter way to it.
+// Implements the Blowfish cipher, whose expensive key schedule is the basis of bcrypt. The state is 18 subkeys and
+// four S-boxes of 256 words, initialized with the digits of pi. Key expansion replaces each pair of words with the
+// encryption of the previous pair, mixing in the key and salt, so it cannot be shortcut.
+//   from: B. Schneier 1993; N. Provos, D. Mazieres, USENIX 1999 (A Future-Adaptable Password Scheme)
 //   from: B. Schneier 1993; N. Provos, D. Mazieres, USENIX 1999 (A Future-Adaptable Password Scheme)
 #pragma once
 
@@ -25,7 +24,7 @@ class Blowfish {
 
   Blowfish();
 
-  // Subkeys and boxes are made anew, out of themselves. No salt: four zeros.
+  // Regenerates the subkeys and S-boxes from their current values. The default salt is four zeros.
   void expand(const Key& key, const Salt& salt = {});
   Pair encrypt(Pair pair) const;
 

@@ -1,7 +1,6 @@
-// A user named by a client's certificate (its common name): what stands in the place of a token.
-//   used by: auth_store.cc, door (grpc_server.cc)    uses: base
-//   ideas:   only the door makes such words; a client that sends one has sent a token that nobody knows.
-//   from: etcd server/auth/store.go (AuthInfoFromTLS): the name is the user, at the revision of now
+// Represents a user who is authenticated by the common name of a TLS client certificate, in place of a token. Only
+// the API server creates this form; if a client sends it, it is treated as an invalid token.
+//   from: etcd server/auth/store.go (AuthInfoFromTLS): the common name is the user, at the current auth revision
 #pragma once
 
 #include <optional>

@@ -33,7 +33,8 @@ Json object_in(std::string_view part) {
   return json ? parse_json(*json) : Json();
 }
 
-// The whole part of any number, as every claim of time is one: "17.5e1" is 175. What is beyond the range ends at it.
+// Returns the integer part of any JSON number, as needed for JWT time claims: "17.5e1" is 175. Out-of-range values
+// saturate.
 std::optional<std::int64_t> number_in(const Json& object, const char* name) {
   constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
   constexpr Json::number_float_t kBeyond = 0x1p63;

@@ -1,5 +1,6 @@
-// Jwt: the three parts of a JWT, without the signing: what it says, what was signed, and the signature's bytes.
-//   used by: tokens.h (a world's own), door (token_key.h: an operator's key)    uses: json.h, json_string.h
+// Builds and parses JSON Web Tokens, separating the claims, the signed bytes and the signature. Signing and
+// verification are left to the caller.
+//   from: RFC 7519, RFC 7515 (three parts in base64url); etcd server/auth/jwt.go (username, revision, exp)
 //   from: RFC 7519, RFC 7515 (three parts in base64url); etcd server/auth/jwt.go (username, revision, exp)
 #pragma once
 
@@ -23,7 +24,7 @@ struct TokenClaims {
 
 struct Jwt {
   std::string algorithm;     // "HS256"
-  std::string signed_bytes;  // header and claims as they stand in the token
+  std::string signed_bytes;  // header and claims exactly as in the token
   std::string signature;     // its bytes
   TokenClaims claims;
 };
@@ -32,7 +33,7 @@ struct Jwt {
 std::string jwt_body(std::string_view algorithm, const TokenClaims& claims);
 // The token.
 std::string join_jwt(std::string_view body, std::string_view signature);
-// Whoever has signed it. None: it has not three parts, or no username, or no revision.
+// Does not verify the signature. Returns nothing unless the token has three parts, a username and a revision.
 std::optional<Jwt> parse_jwt(std::string_view token);
 
 // What a world's own JWTs are signed with: no secret, only another one in each cluster.

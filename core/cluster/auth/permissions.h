@@ -1,6 +1,6 @@
-// Permissions: what a user's roles together allow, as two interval trees.
-//   used by: AuthStore (its cache, one per user)    uses: IntervalTree
-//   ideas:   ranges of several roles join: touching ones cover what lies across their border.
+// Permissions holds the key ranges that a user's roles allow, as one interval tree for reads and one for writes.
+// Adjacent ranges from different roles combine, so together they permit a request that spans both.
+//   from: etcd server/auth/range_perm_cache.go
 //   from: etcd server/auth/range_perm_cache.go
 #pragma once
 

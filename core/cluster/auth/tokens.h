@@ -1,7 +1,7 @@
-// Tokens: what a client shows instead of its password.
-//   used by: AuthStore    uses: base/hashes/sha.h
-//   ideas:   a simple token is a word that every member remembers for a while after the log has told it; a JWT carries
-//            user, auth revision and end of life itself, signed: nobody has to remember it, or can take it back.
+// Issues and validates etcd's two kinds of auth token. A simple token is replicated through the log, and every member
+// remembers it until it expires. A JWT is signed and carries the user, auth revision and expiry, so it needs no
+// server state and cannot be revoked.
+//   from: etcd server/auth/simple_token.go, jwt.go; RFC 7519 (HS256)
 //   from: etcd server/auth/simple_token.go, jwt.go; RFC 7519 (HS256)
 #pragma once
 
@@ -16,7 +16,7 @@
 
 namespace orrery::auth {
 
-// Who asks, by its token. An empty user name: nobody said.
+// The caller's identity, from its token. The user name is empty for an unauthenticated request.
 struct AuthInfo {
   std::string username;
   std::uint64_t revision = 0;
@@ -61,7 +61,7 @@ class SimpleTokens {
 
 // units: `expires` is seconds of virtual time
 std::string make_jwt(const AuthInfo& who, std::int64_t expires, std::string_view key);
-// None: no JWT, signed by somebody else, or too old.
+// Returns nothing if the token is malformed, has a bad signature or has expired.
 std::optional<AuthInfo> read_jwt(std::string_view token, std::int64_t now, std::string_view key);
 
 }  // namespace orrery::auth

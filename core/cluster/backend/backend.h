@@ -1,17 +1,15 @@
-// Backend: etcd's storage backend: a bbolt file, one open write transaction (the batch), and two views.
-//   used by: mvcc, lease, auth, server (rows); the commit frame (begin_commit, finish_commit)
-//   uses:    page_file.h (committed state), tree_writer.h (the commit), free_list.h
-//   ideas:   puts and erases gather in the batch and reach the page tree only at a commit. Readers see the
-//            committed tree under the read buffer, which end_tx() (the batch lock's unlock) fills;
-//            it knows no deletions, so an erased row stays readable there until the commit, as in
-//            etcd. No disk here: a commit hands out the pages to write, the caller's lane writes
-//            and syncs.
-//   commit:  begin_commit() -> write .data -> fsync -> write .meta -> fsync -> finish_commit()
-//   invariant 1: between begin_commit and finish_commit nothing is put, erased or ended; reads go on and
-//                see the old state. 2: the committed state equals what open() reads from the file.
-//   from: etcd mvcc/backend (batch_tx.go, read_tx.go, tx_buffer.go, backend.go); bbolt tx.go (Commit)
-//   differs: rows enter the page tree at the commit, not at the put; a row put and erased in one batch
+// Backend models etcd's storage backend: a bbolt file, one open write transaction (the batch), and two views of the
+// data. Puts and deletes accumulate in the batch and reach the B+tree only at a commit. Readers see the committed
+// tree overlaid with the read buffer, which end_tx() (unlocking the batch) fills. As in etcd, the buffer does not
+// record deletions, so a deleted record stays readable until the commit.
+// Backend does no I/O. A commit returns pages, and the caller writes and syncs them in this order:
+// begin_commit() -> write .data -> fsync -> write .meta -> fsync -> finish_commit()
+//   invariant: between begin_commit and finish_commit there is no put, erase or end_tx; reads see the old state.
+//   invariant: the committed state equals what open() reads from the file.
+//   differs: records enter the B+tree at the commit, not at the put, so a record that is put and deleted in one batch
 //            leaves no trace there.
+//   from: etcd mvcc/backend (batch_tx.go, read_tx.go, tx_buffer.go, backend.go); bbolt tx.go (Commit)
+//   from: etcd mvcc/backend (batch_tx.go, read_tx.go, tx_buffer.go, backend.go); bbolt tx.go (Commit)
 #pragma once
 
 #include <array>

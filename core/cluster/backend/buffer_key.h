@@ -1,6 +1,5 @@
-// RowKey: a key of the buffers, kept in place when it is short (revision keys have 17 or 18 bytes).
-//   used by: backend.h (batch, write buffer, read buffer)
-//   ideas:   no allocation and no pointer to follow for the keys that matter; longer ones are a Blob.
+// RowKey is the key type of the backend's read and write buffers. Short keys, including the 17- and 18-byte revision
+// keys, are stored inline to avoid an allocation; longer ones use a Blob.
 //   invariant: equality and order are those of the bytes.
 #pragma once
 

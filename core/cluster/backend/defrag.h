@@ -1,8 +1,8 @@
-// Defrag: a defragmentation in progress: rows copied chunk by chunk into a new file's backend.
-//   used by: server's defrag lane, which holds all locks meanwhile
-//   steps:   begin -> (copy_chunk -> commit of target(), written to db.tmp) until done() -> fsync, rename ->
-//            the backend becomes take_target()
-//   ideas:   the target is a Backend like any other, so its commits have the same phases.
+// Defrag holds a defragmentation in progress, which copies the records chunk by chunk into a new backend file while
+// the server holds all locks. After begin, the caller repeats copy_chunk and commits target() to db.tmp until done().
+// It then syncs and renames the file and replaces the backend with take_target(). The target is an ordinary Backend,
+// so its commits have the usual phases.
+//   from: etcd mvcc/backend/backend.go (defrag, defragdb)
 //   from: etcd mvcc/backend/backend.go (defrag, defragdb)
 #pragma once
 

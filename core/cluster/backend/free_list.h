@@ -1,10 +1,9 @@
-// FreeList: which pages of the file no committed state uses.
-//   used by: backend.h (one per committed state), tree_writer.h (allocates, frees)
-//   ideas:   free runs by their first page, neighbours joined; pages freed by transaction t wait as pending
-//            until no read transaction older than t is open.
-//   invariant 1: free runs do not touch or overlap. 2: no page is free and pending.
+// FreeList tracks the pages of a bbolt file that no committed state uses, as coalesced runs indexed by first page.
+// Pages freed by transaction t stay pending until no read transaction older than t is open.
+//   invariant: free runs neither touch nor overlap, and no page is both free and pending.
+//   differs: releasing pending pages considers only the oldest reader, not the gaps between readers.
 //   from: bbolt freelist.go; allocation takes the lowest run that fits, as its array form
-//   differs: release looks at the oldest reader alone, not at the gaps between readers.
+//   from: bbolt freelist.go; allocation takes the lowest run that fits, as its array form
 #pragma once
 
 #include <cstdint>

@@ -16,7 +16,7 @@ constexpr std::array<char, kPageSize> kZeroPage{};
 constexpr std::uint32_t kMaxDepth = 24;
 constexpr std::size_t kMaxNesting = 8;
 
-// A page to visit and what its parent promises about it.
+// A page to visit, with what its parent implies about it.
 struct Visit {
   PageId page;
   std::string parent;  // for texts, e.g. "page 5", "the meta page"
@@ -132,7 +132,7 @@ bool Walk::invariant(PageId id, PageKind kind, const std::string& parent,
   return true;
 }
 
-// Claims a page with its overflow and puts its bytes together; nothing when that is not possible.
+// Marks a page and its overflow pages as used and assembles their bytes. Returns nothing on failure.
 std::optional<PageView> Walk::read_page(PageId id, PageKind kind, const std::string& parent,
                                         const std::string& bucket) {
   if (!invariant(id, kind, parent, bucket)) return std::nullopt;

@@ -1,7 +1,7 @@
-// inspect(): walks a whole file and says what each page is and what is wrong.
-//   used by: Backend::open (refuses files with faults), check-db, the Pages panel, tests
-//   ideas:   one walk serves the free list, the check and the page map. It trusts nothing: a file of
-//            random bytes gives a list of faults.
+// Checks the consistency of a whole bbolt file, classifying every page and listing the faults. The same walk rebuilds
+// the free list, validates a file in Backend::open, and feeds `check-db` and the page map. It trusts nothing: random
+// bytes produce a list of faults.
+//   from: bbolt tx_check.go; db.go (loadFreelist)
 //   from: bbolt tx_check.go; db.go (loadFreelist)
 #pragma once
 

@@ -1,10 +1,9 @@
-// PageFile: one committed state of a bbolt file, as a value: its pages, its meta, where its buckets start.
-//   used by: backend.h (committed state, read transactions), tree_writer.h     uses: page.h
-//   ideas:   the "mmap": a sequence indexed by page id, sharing its blocks with the disk's file. A page
-//            with overflow is one Blob at its first id; its other ids, and free pages, are empty
-//            Blobs. A copy is a read transaction: it costs two counters and nothing can change
-//            under it.
-//   invariant: every page reachable from the meta has passed inspect.h's walk or was written by us.
+// PageFile is one committed state of a bbolt file as a value: its pages, meta and bucket roots. It takes the place of
+// bbolt's mmap, as a sequence indexed by page ID that shares blocks with the simulated disk. A page with overflow is
+// one Blob at its first ID; its other IDs and free pages are empty Blobs. A copy is a cheap immutable snapshot and
+// serves as a read transaction.
+//   invariant: every page reachable from the meta page has passed inspect() or was written by Orrery.
+//   from: bbolt db.go (mmap, page), cursor.go; etcd mvcc/backend (bucket names)
 //   from: bbolt db.go (mmap, page), cursor.go; etcd mvcc/backend (bucket names)
 #pragma once
 
@@ -113,7 +112,7 @@ class TreeCursor {
   const PageFile* file_ = nullptr;  // not state: a cursor lives for one walk
   std::array<Level, 24> levels_;    // root first; two keys a branch make 24 levels plenty
   std::size_t depth_ = 0;           // 0 = past the last row
-  std::size_t leaf_rows_ = 0;       // of the page it stands in
+  std::size_t leaf_rows_ = 0;       // in the current leaf page
   LeafRow row_;                     // where it stands
 };
 

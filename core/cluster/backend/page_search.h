@@ -1,8 +1,6 @@
-// Page order: what makes walks over keys and pages quick.
-//   used by: page.cc, page_file.cc (cursor), tree_writer.cc    uses: page.h
-//   ideas:   most keys differ in their first eight bytes, which compare as one number. Pages lie scattered in
-//            memory, and the processor fetches ahead by itself only within one: who knows which page comes next
-//            asks for it early.
+// Provides fast key comparison and prefetching for searches and scans over bbolt pages. Most keys differ in their
+// first eight bytes, which compare as one integer. Pages are scattered in memory and the CPU prefetches only within
+// one, so scans request the next page early.
 #pragma once
 
 #include <algorithm>

@@ -106,7 +106,7 @@ std::unique_ptr<Node> TreeWriter::rebuild(const BucketRoot& root,
   return out;
 }
 
-// A page that is written anew.
+// Takes a page that this commit rewrites.
 PageView TreeWriter::take(PageId page) {
   release_page(page);
   return committed_.page(page);

@@ -1,11 +1,10 @@
-// TreeWriter: one commit's work on the page trees: changes in, new pages out.
-//   used by: Backend::begin_commit        uses: node.h, page_file.h, free_list.h
-//   ideas:   the committed state is only read; what changes is taken apart into Nodes along the paths to
-//            the changed rows (apply), small nodes are merged with a neighbour (rebalance), then nodes are
-//            split and written to new pages bottom up (spill). Old pages become pending in the free list.
+// TreeWriter applies one commit's changes to bbolt's copy-on-write B+trees and produces the new pages. It loads Nodes
+// along the paths to the changed records (apply), merges small nodes with a neighbor (rebalance), and then splits and
+// writes nodes bottom-up (spill). Replaced pages become pending in the free list.
+//   differs: buckets spill in name order. bbolt uses Go's map order, so its page IDs vary from run to run.
 //   invariant: no page of the committed state is written.
 //   from: bbolt node.go (rebalance, spill), bucket.go (spill, inlineable), tx.go (Commit)
-//   differs: buckets spill in name order (bbolt: in Go's map order, so its page ids vary from run to run).
+//   from: bbolt node.go (rebalance, spill), bucket.go (spill, inlineable), tx.go (Commit)
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
-// Rows of the backend's buckets, as trees.
-//   used by: dump.h    uses: mvcc (revisions), protobuf_dump.h
-//   ideas:   each bucket of etcd's has its own kind of key and value; a row that is not what its bucket holds, and a
-//            bucket that is not etcd's, are shown as bytes.
+// Decodes the records of the backend's buckets into trees for `dump-db`. Each etcd bucket has its own key and value
+// format; malformed records and unknown buckets are shown as raw bytes.
+//   from: etcd server/storage/schema
 //   from: etcd server/storage/schema
 #pragma once
 

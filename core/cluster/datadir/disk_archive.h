@@ -1,8 +1,7 @@
-// Archive: a whole disk that an action carries, and the one string that a saved run has of it.
-//   used by: sim (Install), host    uses: disk
-//   ideas:   an archive shares the disk's blocks; they are copied only where a run is written down.
-//   bytes:   for each file by path: u32 length, path, u64 size, u32 blocks, and for each block that is not all zero:
-//            u32 its number, u16 its length without trailing zeros, its bytes; little endian
+// Archive carries a whole disk image inside an action and serializes it as one string for saved runs. It shares the
+// disk's blocks, which are copied only when the run is saved.
+// The format is little-endian. For each file, in path order: u32 path length, path, u64 size, u32 block count. Then
+// for each nonzero block: u32 block number, u16 length without trailing zeros, and the bytes.
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,7 @@
-// dump: what `orrery dump-logs`, `dump-db`, `diff-db` and `check-db` print, record by record.
-//   used by: cli, tests    uses: disk (a data directory read into it), wal, backend, mvcc
-//   ideas:   everything goes through a sink, one tree a record, so that a file of any size is printed as it is read.
-//            Works on our files and on a stock etcd's of 3.4, 3.5, 3.6 alike, and changes nothing.
+// Implements `orrery dump-logs`, `dump-db`, `diff-db` and `check-db`, which inspect a data directory of Orrery or of
+// upstream etcd 3.4 to 3.6 without modifying it. Each record goes to a sink as one tree, so files of any size are
+// printed as they are read.
+//   from: etcd tools etcd-dump-logs, etcd-dump-db; bbolt cmd (check)
 //   from: etcd tools etcd-dump-logs, etcd-dump-db; bbolt cmd (check)
 #pragma once
 

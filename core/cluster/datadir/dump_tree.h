@@ -1,9 +1,7 @@
-// Tree: what a record or a row says, as named values: the form in which dumps are shown, as text and as JSON.
-//   used by: protobuf_dump.h, wal_dump.h, bucket_dump.h, dump.h, cli    uses: base
-//   ideas:   a value with a name and, if it is an object or a list, children in the order of the bytes. One shape for
-//            whatever is found in a data directory, so that one printer serves all of it.
-//   text:    KIND name=value name={name=value} name=[value value]; bytes in quotes as Go's %q writes them
-//   JSON:    {"kind":"KIND","name":value,...}; bytes as base64, as in etcdctl's JSON
+// Tree is the generic form of a dumped WAL or backend record: a named value with children in on-disk order. One
+// printer can therefore render everything in a data directory.
+// As text: KIND name=value name={name=value} name=[value value], with bytes quoted like Go's %q.
+// As JSON: {"kind":"KIND","name":value,...}, with bytes in base64 as in etcdctl.
 #pragma once
 
 #include <cstdint>

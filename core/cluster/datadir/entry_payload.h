@@ -1,6 +1,7 @@
-// The payload of a Raft entry, by release: up to 3.5 what a member publishes of itself, and the cluster's version, are
-// PUTs of the v2 store; everything else is etcdserverpb.InternalRaftRequest in every release.
-//   used by: wal_dump.h, server, lang    uses: proto (codec.h, v2_request.h), v2_store.h
+// Encodes and decodes Raft entry payloads according to the etcd release. Up to 3.5, a member's published attributes
+// and the cluster version are PUTs to the v2 store. Everything else is an etcdserverpb.InternalRaftRequest in every
+// release.
+//   from: etcd 3.4 etcdserver/server.go (publish, updateClusterVersion),
 //   from: etcd 3.4 etcdserver/server.go (publish, updateClusterVersion),
 //         apply_v2.go (Put), membership/store.go
 #pragma once

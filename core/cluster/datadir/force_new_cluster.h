@@ -1,7 +1,7 @@
-// LoneMember: a member's directory without the other members: its cluster goes on with it alone.
-//   used by: door (etcd --force-new-cluster)    uses: member_identity.h, wal
-//   ideas:   what was never committed is forgotten; behind it the log says, committed, that each other member is
-//            removed. The member applies that when it starts, as any change.
+// Implements `etcd --force-new-cluster`, which turns a member's data directory into a single-member cluster. It drops
+// uncommitted entries and appends committed configuration changes that remove every other member, which the member
+// applies at its next start.
+//   from: etcd server/etcdserver/bootstrap.go (bootstrapRaftFromWAL with ForceNewCluster), raft.go
 //   from: etcd server/etcdserver/bootstrap.go (bootstrapRaftFromWAL with ForceNewCluster), raft.go
 //         (createConfigChangeEnts)
 #pragma once

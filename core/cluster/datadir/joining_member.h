@@ -1,6 +1,6 @@
-// JoiningMember: the directory of a member that joins a cluster which is there already: it knows who it is, and nothing
-// else; the leader fills its log.
-//   used by: door (etcd --initial-cluster-state existing)    uses: wal, backend
+// Creates the data directory of a member that joins an existing cluster (`--initial-cluster-state existing`). The
+// directory holds only the member's identity; the leader then fills its log.
+//   from: etcd server/etcdserver/bootstrap.go (bootstrapNewWAL, with an existing cluster)
 //   from: etcd server/etcdserver/bootstrap.go (bootstrapNewWAL, with an existing cluster)
 #pragma once
 

@@ -1,7 +1,7 @@
-// Identity: whose data directory it is: member, cluster, and the members its log knows.
-//   used by: restore.h, sim (load), cli    uses: wal, disk, entry_payload.h, v2_store.h
-//   ideas:   the WAL's metadata name member and cluster; who else there is follows from the newest .snap of a 3.4
-//            member (the v2 store inside), and the conf changes and what members publish in the log, in their order.
+// Reads the member ID, cluster ID and member list from a data directory. The IDs come from the WAL metadata. The
+// member list comes from the v2 store in the newest .snap file (3.4), followed by the configuration changes and
+// published attributes in the log.
+//   from: etcd server/etcdserver/api/membership (member.go computeMemberID, cluster.go genID)
 //   from: etcd server/etcdserver/api/membership (member.go computeMemberID, cluster.go genID)
 #pragma once
 

@@ -1,5 +1,4 @@
-// Where etcd keeps what, within a data directory.
-//   used by: datadir, server
+// Defines the paths of the files and directories inside an etcd data directory.
 #pragma once
 
 #include <string_view>

@@ -131,7 +131,7 @@ std::string name_in_dump(std::string_view name) {
   return std::string(name == "clientURLs" ? "client_urls" : name);
 }
 
-// Texts that nobody needs quotes for.
+// Text fields that are printed without quotes.
 bool is_bare(std::string_view name) {
   return name == "method" || name == "path" || name == "ver";
 }

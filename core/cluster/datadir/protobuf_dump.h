@@ -1,8 +1,7 @@
-// wire_tree: protobuf messages read field by field as they stand, whatever Orrery itself can act on.
-//   used by: wal_dump.h (payload of entries), bucket_dump.h (leases, users, roles, alarms)    uses: dump_tree.h, proto
-//   ideas:   dumps must name every field of every request a stock etcd may have logged, also of those that no lane
-//            of ours carries out. Number, name and kind come from a message's own list of fields; what that does not
-//            know is shown as "field N", so nothing is left out in silence.
+// Decodes protobuf messages field by field for dumps, including requests that upstream etcd may log but Orrery does
+// not execute. Numbers, names and types come from each message's field list. An unknown field is shown as "field N",
+// so nothing is silently omitted.
+//   from: etcd api/etcdserverpb/rpc.proto, raft_internal.proto, etcdserver.proto; server/lease/leasepb; api/authpb
 //   from: etcd api/etcdserverpb/rpc.proto, raft_internal.proto, etcdserver.proto; server/lease/leasepb; api/authpb
 #pragma once
 

@@ -1,8 +1,8 @@
-// restore: a new member's data directory out of a snapshot file.
-//   used by: cli, tests    uses: snapshot_file.h, wal, backend, v2_store.h
-//   ideas:   the store keeps its rows but forgets who was a member; a new log begins with one conf change a member,
-//            all committed, and a .snap file at its end that holds the membership as a 3.4 member reads it. So
-//            members restored from one file with the same cluster form a new cluster.
+// Creates a new member's data directory from a snapshot file, like `etcdctl snapshot restore`. The backend keeps its
+// data but loses the old membership. The new WAL starts with one committed configuration change per member, followed
+// by a .snap file with the membership in the form that 3.4 reads. Members restored from the same file and member list
+// form a new cluster.
+//   from: etcd etcdctl/snapshot/v3_snapshot.go (Restore, saveDB, saveWALAndSnap)
 //   from: etcd etcdctl/snapshot/v3_snapshot.go (Restore, saveDB, saveWALAndSnap)
 #pragma once
 

@@ -1,7 +1,7 @@
-// Snapshot files: what `etcdctl snapshot save` writes: the store's file and a SHA-256 of it.
-//   used by: cli, restore.h, tests    uses: backend
-//   bytes:   the pages of the bbolt file, then 32 bytes: SHA-256 of them; so the size modulo 512 is 32
-//   ideas:   a file copied out of a data directory has no such end; its size modulo 512 is 0.
+// Reads and writes the files of `etcdctl snapshot save`: the pages of the bbolt file followed by their 32-byte
+// SHA-256. The size of such a file is 32 modulo 512, whereas a file copied from a data directory has no checksum and
+// its size is a multiple of 512.
+//   from: etcd etcdctl/snapshot (v3_snapshot.go Save, Status)
 //   from: etcd etcdctl/snapshot (v3_snapshot.go Save, Status)
 #pragma once
 

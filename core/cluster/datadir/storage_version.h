@@ -1,5 +1,5 @@
-// StorageVersion: the line of etcd whose layout a data directory follows.
-//   used by: restore.h    uses: nothing
+// StorageVersion names the etcd minor version whose on-disk schema a data directory follows.
+//   from: etcd server/storage/schema/schema.go (the fields of each storage version); 3.4 mvcc/backend
 //   from: etcd server/storage/schema/schema.go (the fields of each storage version); 3.4 mvcc/backend
 #pragma once
 

@@ -1,5 +1,5 @@
-// V2Content: has a directory anything of etcd 2's clients? 3.6 doesn't start on it.
-//   used by: door (live_server.h)    uses: disk, wal
+// Detects whether a data directory contains user data in the v2 store, in which case etcd 3.6 refuses to start.
+//   from: etcd server/storage/util.go (AssertNoV2StoreContent)
 //   from: etcd server/storage/util.go (AssertNoV2StoreContent)
 #pragma once
 

@@ -1,10 +1,10 @@
-// The v2 store as JSON: what a 3.4 member keeps inside its .snap files, and restores its membership from.
-//   used by: restore.h, member_identity.h, entry_payload.h, server (snapshots of 3.4)    uses: member_identity.h's MemberInfo
-//   bytes:   {"Root":NODE,"CurrentIndex":n,"CurrentVersion":2}; NODE = {"Path","CreatedIndex","ModifiedIndex",
-//            "ExpireTime","Value","Children"}; members under /0/members/<hex id>/{attributes,raftAttributes},
-//            the cluster's version in /0/version, users' v2 keys under /1
+// Reads and writes the JSON form of the v2 store, which etcd 3.4 embeds in its .snap files and restores its
+// membership from. The format is {"Root":NODE,"CurrentIndex":n,"CurrentVersion":2}, where a NODE has Path,
+// CreatedIndex, ModifiedIndex, ExpireTime, Value and Children. Members are under /0/members/<hex
+// id>/{attributes,raftAttributes}, the cluster version is in /0/version, and users' v2 keys are under /1.
+//   differs: the v2 store JSON omits WatcherHub and Stats, which etcd does not need in order to load it.
 //   from: etcd server/etcdserver/api/v2store (store.go Save, Recovery; node.go), membership/store.go
-//   differs: no WatcherHub and no Stats, which etcd does not miss.
+//   from: etcd server/etcdserver/api/v2store (store.go Save, Recovery; node.go), membership/store.go
 #pragma once
 
 #include <string>

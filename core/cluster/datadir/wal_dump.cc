@@ -99,7 +99,7 @@ std::optional<Bytes> encoded(const Result<T>& decoded) {
   return encode(*decoded);
 }
 
-// What users asked of the v2 store is not ours to read.
+// Users' requests to the v2 store are not decoded.
 std::optional<Bytes> re_encode_request(BytesView payload) {
   const auto request = decode_payload(payload);
   if (!request) {

@@ -1,8 +1,7 @@
-// Records of the write-ahead log and .snap files, as trees.
-//   used by: dump.h    uses: proto (codecs), entry_payload.h, protobuf_dump.h
-//   ideas:   a record that cannot be read is shown with the reason, beside the others: a dump goes on.
-//            `re_encode` turns what was read into bytes again, so that "decodes and encodes to the
-//            same bytes" can be asked of any file.
+// Decodes WAL records and .snap files into trees for `dump-logs`. An unreadable record is shown with the reason, and
+// the dump continues. `re_encode` serializes a decoded record again, so that the codecs can be round-trip tested on
+// any file.
+//   from: etcd server/storage/wal/walpb, raft/raftpb
 //   from: etcd server/storage/wal/walpb, raft/raftpb
 #pragma once
 

@@ -1,9 +1,7 @@
-// Survivors: what a crash leaves of the writes and directory changes that nothing had made durable.
-//   used by: Disk::crash, the crash action, search    uses: nothing
-//   ideas:   a file's unsynced changes fall into pieces, counted in the order of writing: each 512-byte sector that a
-//            write touches is one, each change of size is one. A crash keeps none, all, the first few (a torn
-//            write), or any chosen ones. Directory changes go to a journal, so a first part of them survives.
-//            The text form is one word, then exceptions:  torn:3 member/snap/db=all names=2
+// Survivors specifies which unsynced writes and directory changes survive a simulated crash. A file's unsynced
+// changes are divided into pieces in write order: one per 512-byte sector written and one per size change. A crash
+// keeps none, all, a prefix (a torn write) or any chosen subset. Directory changes are journaled, so a prefix of them
+// survives. The text form is a default followed by exceptions: `torn:3 member/snap/db=all names=2`.
 #pragma once
 
 #include <cstdint>

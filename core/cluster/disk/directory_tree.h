@@ -1,8 +1,7 @@
-// Names: the directory tree of a disk as a program sees it, as a crash would leave it, and the changes in between.
-//   used by: Disk    uses: base's OrderedMap and Sequence
-//   ideas:   changes go to a journal in order, as in a journaling file system; making one durable makes all earlier
-//            ones durable. A directory exists while it holds a file; renaming one renames all below it at once.
-//   differs: no empty directories, no hard links.
+// Names models the directory tree of a simulated disk: the visible tree, the durable tree, and the journal of changes
+// between them. As in a journaling file system, making one change durable makes all earlier ones durable. A directory
+// exists while it contains a file, and renaming it renames everything below it atomically.
+//   differs: there are no empty directories and no hard links.
 #pragma once
 
 #include <cstdint>

@@ -1,13 +1,12 @@
-// Disk: one member's simulated disk, as a value.
-//   used by: wal, backend, server, core/sim, core/platform    uses: File, Names
-//   ideas:   files by path ("member/snap/db"), each with a cached and a durable version that share their blocks.
-//            A write is cached until fsync(path), a change of names until sync_dir(dir); a crash keeps what it is
-//            told to of the rest. A file's fsync also makes its own name durable, with every earlier change of names,
-//            as journaling file systems do. A directory exists while it holds a file.
+// Disk is one member's simulated disk, as a copyable value. Each file, named by a path such as "member/snap/db", has
+// a cached and a durable version that share blocks. A write is volatile until fsync(path), and a directory change
+// until sync_dir(dir); the caller chooses which volatile changes survive a crash. As in journaling file systems, a
+// file's fsync also makes its name and all earlier directory changes durable. A directory exists while it contains a
+// file.
+//   errors: Errc::Io with the operation, path and reason, worded as a Go program would see them.
+//   differs: directory renames are atomic, and disk latency is modeled by the scheduler.
 //   invariant 1: a copy is O(1), a write O(log n), never a copy of the file.
 //   invariant 2: what fsync and sync_dir covered survives every crash.
-//   errors:  Errc::Io with the operation, the path and the reason, in the words a Go program would see.
-//   differs: renames of directories are atomic; slow disks are the schedule's matter.
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
-// Content: the bytes of one version of a file, as blocks that versions share.
-//   used by: File    uses: base's Sequence and Blob
-//   ideas:   a copy is O(1), writing one block O(log n). A block of zeros is an empty Blob, and trailing ones are not
-//            kept at all, so that a preallocated file costs nothing.
+// Content stores one version of a file's bytes as blocks that versions share, so a copy is O(1) and writing a block
+// is O(log n). An all-zero block is an empty Blob and trailing ones are omitted, so a preallocated file takes no
+// memory.
 //   invariant 1: size() alone says how long the file is; every byte past it is zero.
 //   invariant 2: a block is either empty (all zero) or has 4096 bytes, not all zero; the last one is not empty.
 //   invariant 3: hence equal bytes and size mean equal blocks, whatever was written in which order.

@@ -1,7 +1,6 @@
-// StoredBytes: a file's bytes in one piece, without the zeros at its end, for one reading.
-//   used by: wal, datadir    uses: Disk, base's contiguous_blobs.h
-//   ideas:   they are read where they lie when all blocks lie in a row, as those of a host's file do, and copied else.
-//   requires: the disk stays as it is meanwhile
+// StoredBytes gives temporary contiguous access to a simulated file's bytes, without its trailing zeros. It reads in
+// place when the blocks are adjacent in memory, as in a mapped host file, and copies them otherwise.
+//   requires: the disk does not change meanwhile.
 #pragma once
 
 #include <string_view>

@@ -129,7 +129,7 @@ std::vector<LeaseId> Lessor::take_expired(Nanos now, const Guards& guards) {
     if (!guards(at <= now, "a lease's time is over", {{"lease", id}, {"expires", at}})) break;
     Lease* lease = leases_.edit(id);
     check(lease != nullptr, "what is queued is there");
-    // Queued anew: whoever takes it may fail to have it revoked.
+    // Queue it again, because the caller's revocation may fail.
     enqueue(id, *lease, now + rules_.retry.value());
     if (*lease->expiry <= now) out.push_back(id);
   }

@@ -1,15 +1,14 @@
-// Lessor: which leases there are, when they end, and which keys go with them.
-//   used by: server (apply, handlers, lease lane)    uses: backend (rows of the bucket `lease`), proto
-//   ideas:   every member knows every lease, but only the primary (the leader, once promoted) counts their time: on
-//            all others a lease lasts for ever. So a lease may end late, after a change of leader, never early.
-//            Ending is not decided here: the primary proposes a revocation, and applying that erases the lease.
-//   phases:  renewing and revoking are several calls, because etcd lets go of its lock in between:
-//            begin_renew -> (checkpoint through the log) -> finish_renew; keys_of -> each deletion -> erase.
-//   invariant 1: each attached key stands in exactly one lease, and items() names it.
-//             2: primary: every lease has an expiry and stands in the queue; otherwise none has.
+// Lessor tracks leases, their expiry times and their attached keys. Every member knows every lease, but only the
+// primary (the promoted leader) runs the clock, so a lease may expire late after a leader change but never early. On
+// expiry the primary proposes a revocation, and the lease is erased when that is applied.
+// Renewal and revocation take several calls, because etcd releases its lock in between: begin_renew, a checkpoint
+// through the log, finish_renew; and keys_of, each deletion, erase.
+//   invariant: each attached key belongs to exactly one lease, which items() names.
+//   invariant: on the primary every lease has an expiry and is queued; elsewhere none has.
+//   differs: the expiry heaps are ordered maps, and leases with equal expiry times expire in ID order.
 //   units:   time is virtual nanoseconds, a TTL is seconds.
 //   from: etcd server/lease/lessor.go, lease_queue.go
-//   differs: the heaps are ordered maps; equal times end in the order of ids.
+//   from: etcd server/lease/lessor.go, lease_queue.go
 #pragma once
 
 #include <cstdint>
@@ -45,7 +44,7 @@ struct LessorRules {
   bool persist_checkpoints = false;  // does it outlive a restart?
   // etcd #13491: a leader that takes over leases writes down no more how much is left of them.
   bool first_leader_checkpoints_only = false;
-  // What a row says is left counts after a restart, whoever has written it down.
+  // After a restart, honor a stored remaining TTL, regardless of which release wrote it.
   bool reads_checkpoints = false;
 
   template <class F>
@@ -102,7 +101,7 @@ class Lessor {
 
   // -- the primary
   bool is_primary() const { return primary_; }
-  // Every lease gets its whole time anew, and `extend` on top; so many at once are spread over seconds. promotion.cc
+  // Resets every lease to its full TTL plus `extend`, and spreads out expiries that would pile up. In promotion.cc.
   void promote(Nanos now, Nanos extend);
   void demote();
   // May a renewal go on? Errors: NotLeader (not primary), LeaseNotFound.
@@ -111,8 +110,8 @@ class Lessor {
   bool must_clear_checkpoint(LeaseId id) const;
   // The TTL it has now. Errors: as begin_renew.
   Result<std::int64_t> finish_renew(LeaseId id, Nanos now, const Guards& guards = {});
-  // Leases whose time is over, at most half a second's worth of the revoke rate; each is handed out again after
-  // `retry`, if nobody has revoked it until then.
+  // Returns expired leases, at most half a second's worth at the revoke rate. A lease is returned again after `retry`
+  // unless it has been revoked by then.
   std::vector<LeaseId> take_expired(Nanos now, const Guards& guards = {});
   // When take_expired will find something.
   std::optional<Nanos> next_expiry() const;

@@ -1,4 +1,4 @@
-// Becoming the primary lessor, and ceasing to be it.
+// Promotes the lessor to primary when its member becomes leader, and demotes it again.
 // from: etcd server/lease/lessor.go (Promote, Demote)
 #include <algorithm>
 

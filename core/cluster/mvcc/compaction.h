@@ -1,12 +1,11 @@
-// CompactionJob: the removal of old rows, batch by batch, as etcd's compact goroutine does it.
-//   used by: Store (makes it, runs its phases), the server's compact lane (holds it between phases)
-//   ideas:   1. Store::schedule_compaction: reads below are refused from now on; `scheduledCompactRev`
-//               is written, and the caller commits the backend before the job starts.
-//            2. compact_index: the key index forgets, and says which rows stay.
-//            3. compact_batch, until done: a batch reads `limit` rows, deletes those not kept; the caller
-//               commits and sleeps between batches. The first batch with fewer rows than the limit is the
-//               last and writes `finishedCompactRev` in its own transaction.
-//            A crash leaves rows partly deleted; restore finds scheduled > finished and makes a job again.
+// CompactionJob deletes old revisions from the backend in batches, like etcd's compaction goroutine.
+// 1. Store::schedule_compaction rejects further reads below the revision and writes `scheduledCompactRev`. The caller
+// commits the backend before the job starts.
+// 2. compact_index compacts the key index and returns the records to keep.
+// 3. compact_batch reads `limit` records and deletes those not kept; the caller commits and sleeps between batches.
+// The first short batch is the last, and writes `finishedCompactRev` in its own transaction.
+// After a crash midway, restore finds scheduled > finished and creates the job again.
+//   from: etcd server/storage/mvcc/kvstore_compaction.go (scheduleCompaction)
 //   from: etcd server/storage/mvcc/kvstore_compaction.go (scheduleCompaction)
 #pragma once
 

@@ -1,6 +1,6 @@
-// The store's two rows in the bucket `meta`: how far compaction was ordered, and how far it came.
-//   used by: compaction, restore    uses: Revision, backend
-//   bytes:   the value is a revision's 17 bytes with sub 0
+// Accesses the two records in the `meta` bucket that hold the scheduled and the finished compaction revision. Each
+// value is a 17-byte revision with sub revision 0.
+//   from: etcd server/storage/mvcc/store.go (SetScheduledCompact, SetFinishedCompact)
 //   from: etcd server/storage/mvcc/store.go (SetScheduledCompact, SetFinishedCompact)
 #pragma once
 

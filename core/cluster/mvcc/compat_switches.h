@@ -1,5 +1,6 @@
-// Rules: the places where releases of etcd differ inside the store. All false = as it should be.
-//   used by: KeyIndex, Store; a member sets them from its quirks
+// Rules holds the switches for MVCC behavior that differs between etcd releases, mostly historical bugs. All false is
+// the correct behavior.
+//   from: etcd issues 18089, 19179, 17780, 22376, 15919
 //   from: etcd issues 18089, 19179, 17780, 22376, 15919
 #pragma once
 
@@ -19,7 +20,7 @@ struct Rules {
   // issue 15919: the hash of a compaction that was interrupted is stored as if it had seen every row.
   bool store_hash_after_interrupted_compaction = false;
 
-  // No defect: since 3.7 keys without their values come from the index, which knows of no leases.
+  // Not a bug: since 3.7, keys-only ranges are served from the index, which does not know leases.
   bool keys_only_from_index = false;
 
   template <class Visit>

@@ -1,7 +1,6 @@
-// IndexKey: a key of the tree index, with its head beside it; and a query for one.
-//   used by: TreeIndex    uses: base/bytes_head.h
-//   ideas:   a search through 100,000 keys compares some twenty of them. With the heads in the tree's own nodes it
-//            waits for the bytes of none, or of one when keys are longer than a head.
+// IndexKey is a key in the MVCC tree index, stored with its cached prefix (bytes_head.h); this header also has the
+// matching query type. A search among 100,000 keys makes about twenty comparisons, and the inline prefixes let it
+// read the bytes of at most one key.
 //   invariant: equality, order and digest are those of the bytes.
 #pragma once
 

@@ -1,7 +1,7 @@
-// KeyInterval: the keys that a (key, range_end) pair of a request means.
-//   used by: tree index, store, validation; views a request's bytes, so it must not outlive them
-//   ideas:   range_end empty = the single key; "\0" = every key from key on; else [key, range_end),
-//            which is empty when range_end <= key (no error).
+// KeyInterval is the set of keys selected by a request's key and range_end. An empty range_end selects the single
+// key, "\0" selects every key from `key` on, and anything else selects [key, range_end), which is empty (not an
+// error) when range_end <= key.
+//   from: etcd server/etcdserver/txn (mkGteRange); api/etcdserverpb/rpc.proto (RangeRequest)
 //   from: etcd server/etcdserver/txn (mkGteRange); api/etcdserverpb/rpc.proto (RangeRequest)
 #pragma once
 

@@ -1,6 +1,5 @@
-// KeepSet: the rows at or below a revision that a compaction there leaves alone.
-//   used by: TreeIndex (makes it), CompactionJob and the hash (ask it)    uses: Revision, Shared
-//   ideas:   collected key by key, sorted once, then asked by binary search; copies share it.
+// KeepSet is the set of revisions at or below the compaction revision that a compaction must keep. It is collected
+// key by key, sorted once and then binary-searched; copies share it.
 #pragma once
 
 #include <algorithm>

@@ -1,12 +1,12 @@
-// KeyIndex: the history of one key, as revisions in generations.
-//   used by: TreeIndex (one per key)    uses: revision.h, compat_switches.h    also in: survivors.cc
-//   ideas:   a generation is one life of the key: it begins with a put and ends with a tombstone. The row
-//            of a revision holds the value; the index only knows which revisions there are.
-//            [[2, 5, 7t] [9] ] = created at 2, changed at 5, deleted at 7, created again at 9.
+// KeyIndex records the revisions of one key, grouped into generations; the values are in the backend. A generation
+// starts with a put and ends with a tombstone. For example, [[2, 5, 7t] [9]] means created at 2, updated at 5,
+// deleted at 7 and created again at 9.
+//   differs: keyIndex does not store its key, which is the key of the enclosing map.
+//   also in: survivors.cc
 //   invariant 1: every generation but the last ends with a tombstone; the last is alive or empty.
 //             2: revisions ascend through all generations; `modified` is the last ever recorded.
 //   from: etcd server/storage/mvcc/key_index.go (keyIndex, generation)
-//   differs: the key itself is the map's key, not a field.
+//   from: etcd server/storage/mvcc/key_index.go (keyIndex, generation)
 #pragma once
 
 #include <cstddef>
@@ -64,8 +64,8 @@ class KeyIndex {
   // All revisions from main `from` on, of several with one main the last.
   std::vector<Revision> since(std::int64_t from) const;
 
-  // Adds to `kept` what a compaction at `at` leaves of the revisions <= at.
-  // `rules`, here and below: defects of etcd's that are switched on; as a rule none.
+  // Adds to `kept` the revisions <= at that survive a compaction at `at`. Here and below, `rules` selects historical
+  // etcd bugs, normally none.
   void survivors(std::int64_t at, const Rules& rules, std::vector<Revision>& kept) const;
   // The same for the hash by which members compare their stores (kv_hash.h). There a closing tombstone does not
   // count: releases that removed and releases that keep it give one hash.
@@ -75,8 +75,8 @@ class KeyIndex {
   // Forgets everything that a reader at or above `at` cannot see.
   void compact(std::int64_t at, const Rules& rules);
 
-  // Whoever is about to ask many keys one after the other asks for their memory first: for the generations of all,
-  // then for the revisions in the last of each.
+  // Before scanning many keys, callers prefetch the generations of all of them, and then the revisions of each last
+  // generation.
   void prefetch_generations() const { generations_.prefetch(); }
 
   void prefetch_revisions() const {

@@ -1,9 +1,8 @@
-// HashKV: one number for the whole history up to a revision, equal on members that agree.
-//   used by: Store (HashKV, hashes of compactions)    uses: KeepSet, base/hashes/crc32c.h
-//   ideas:   CRC-32C over "key", then key and value of each row in order. Rows at or below the compaction
-//            revision count only if a compaction keeps them, so a member that has deleted them
-//            and one that has not yet give one hash. A tombstone exactly at the compaction revision
-//            never counts: old releases removed it, new ones keep it.
+// Computes HashKV, the checksum of the key-value history up to a revision that members compare to detect corruption.
+// It is a CRC-32C over "key" and then each record's key and value in order. Records at or below the compaction
+// revision count only if compaction keeps them, so the hash does not depend on how far the deletion has progressed. A
+// tombstone exactly at the compaction revision never counts, because old releases removed it and new ones keep it.
+//   from: etcd server/storage/mvcc/hash.go (kvHasher)
 //   from: etcd server/storage/mvcc/hash.go (kvHasher)
 #pragma once
 

@@ -1,10 +1,9 @@
-// What can be said of a KV request before the store is looked at.
-//   used by: server (the API's door), model    uses: proto/rpc/rpc.h
-//   ideas:   validate() is everything etcd refuses before Raft, with its error and in its order.
-//            Duplicate rule of transactions: within one branch a key is put at most once and not deleted as
-//            well; the then and else of an inner transaction exclude each other.
+// Validates and classifies KV requests without consulting the store. validate() rejects everything that etcd rejects
+// before Raft, with the same errors in the same order. Within one branch of a transaction, a key may be put at most
+// once and may not also be deleted; the two branches of a nested transaction are mutually exclusive.
+//   note: two gaps in etcd's duplicate-key check are reproduced on purpose; see request.cc.
 //   from: etcd server/etcdserver/api/v3rpc/key.go (checkTxnRequest, checkIntervals, ...)
-//   note: two gaps of etcd's duplicate rule are kept on purpose; request.cc says which.
+//   from: etcd server/etcdserver/api/v3rpc/key.go (checkTxnRequest, checkIntervals, ...)
 #pragma once
 
 #include <cstddef>

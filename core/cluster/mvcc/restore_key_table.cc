@@ -1,4 +1,4 @@
-// An open table of keys.
+// Implements the open-addressing hash table used to rebuild the key index.
 #include "mvcc/restore_key_table.h"
 
 #include <algorithm>

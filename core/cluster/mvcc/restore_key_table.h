@@ -1,10 +1,8 @@
-// MetKeys: the keys of which a restart has met rows, found by a hash of their bytes.
-//   used by: store_restore.cc alone    uses: KeyIndex
-//   ideas:   rows come in the order of history, so most are of a key that was met before. Sorting the keys
-//            once at the end is cheaper than keeping them in order all the time.
-//            The table is a power of two of slots, at most half of them taken; a slot that is taken by
-//            another key passes one on to the next.
-//   invariant: nothing can be seen of the order in the table.
+// MetKeys is a temporary hash table of the keys seen while the key index is rebuilt at startup. Records arrive in
+// revision order and mostly repeat earlier keys, so hashing and sorting once at the end is cheaper than maintaining a
+// sorted tree. The table uses linear probing, has a power-of-two size and is at most half full.
+//   invariant: the order within the table is not observable.
+//   from: etcd server/storage/mvcc/kvstore.go (restoreIntoIndex, which caches keys for the same reason)
 //   from: etcd server/storage/mvcc/kvstore.go (restoreIntoIndex, which caches keys for the same reason)
 #pragma once
 

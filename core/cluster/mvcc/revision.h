@@ -1,12 +1,10 @@
-// Revision: the store's logical clock, and its form as the key of a row.
-//   used by: key index, store, compaction, hash    uses: base
-//   ideas:   main counts transactions that changed something, sub the changes within one. The store's
-//            file (backend/backend.h) has sorted tables, its buckets, of rows: a key and a value each. Every row of
-//            the bucket `key` is one change, under its revision, so rows in key order are history in order.
+// Revision is the MVCC store's logical clock: `main` counts write transactions and `sub` the changes within one. Each
+// record in the backend's `key` bucket is one change, keyed by its encoded revision, so key order is history order.
 //   bytes:   offset 0  8 bytes  main, big endian
 //                   8  1 byte   '_'
 //                   9  8 bytes  sub, big endian
 //                  17  1 byte   't', only of a tombstone (the row that says "deleted")
+//   from: etcd server/storage/mvcc/revision.go (Revision, BucketKey)
 //   from: etcd server/storage/mvcc/revision.go (Revision, BucketKey)
 #pragma once
 

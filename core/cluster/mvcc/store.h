@@ -1,16 +1,16 @@
-// Store: etcd's multi-version (mvcc) key-value store: an index in memory over rows in the backend, its file.
-//   used by: server (apply, reads, compact lane), watch (events_in, prev_kv)
-//   uses:    TreeIndex, txn.h, compaction.h, backend/backend.h    in: the sources that are named below
-//   ideas:   nothing is overwritten: each change is a new row under a new revision, and the index knows which
-//            revisions a key has. A read at revision r sees what was newest at r. Rows stand in the Backend
-//            that the caller passes; the Store holds only what can be rebuilt from it.
-//   write:   plan (checks, decides) -> begin -> step ... step (one change each) -> [notify watchers with
-//            events_of(cursor.txn)] -> finish -> caller: backend.end_tx(), in the same phase as
-//            finish, so that nobody sees the new revision without its rows.
-//   invariant 1: compact_revision <= current_revision.
-//             2: every revision in the index has its row in the bucket `key`.
+// Store is etcd's multi-version (MVCC) key-value store: an in-memory key index over records in the backend. Nothing
+// is overwritten. Each change adds a record under a new revision, and a read at revision r sees the newest version at
+// or before r. The caller passes in the Backend, and Store holds only what can be rebuilt from it.
+// A write runs plan, begin, one step per change, watcher notification (events_of(cursor.txn)) and finish. The caller
+// must call backend.end_tx() in the same phase as finish, so that no reader sees the new revision without its
+// records.
+//   invariant: compact_revision <= current_revision.
+//   invariant: every revision in the index has a record in the `key` bucket.
+//   differs: the store does not call the lessor. It returns each change to the caller, and restore lists the keys
+//            attached to leases.
+//   in: the store_*.cc files named below
 //   from: etcd server/storage/mvcc/kvstore.go, kvstore_txn.go, kvstore_compaction.go
-//   differs: leases are the caller's: each change is handed back, restore lists what is attached.
+//   from: etcd server/storage/mvcc/kvstore.go, kvstore_txn.go, kvstore_compaction.go
 #pragma once
 
 #include <cstdint>
@@ -151,7 +151,7 @@ class Store {
     std::string warning;                  // etcd's log line when resuming is not possible
   };
 
-  // Everything anew from the rows; hashes of compactions stay. Error: Corrupt, naming the row.
+  // Rebuilds all state from the backend, keeping the compaction hashes. Fails with Corrupt, naming the record.
   Result<Restored> restore(Backend& backend, const Guards& guards = {});
 
   // -- the hash by which members compare their stores (store_hash.cc)
@@ -179,7 +179,7 @@ class Store {
   Result<Applied> apply_compaction(Backend& backend, const rpc::CompactionRequest& request);
   void store_hash(const KeyValueHash& hash);
 
-  Rules rules_;                         // set once, by the member's version and quirks
+  Rules rules_;                         // set once, from the member's version and bug switches
   TreeIndex index_;                     // all keys with revisions that are not compacted
   std::int64_t current_revision_ = 1;   // never falls while the member runs
   std::int64_t compact_revision_ = -1;  // likewise

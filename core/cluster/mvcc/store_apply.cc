@@ -1,4 +1,4 @@
-// A whole request at once, for tests and for whoever does not care about phases; and the store's claims.
+// Applies a whole request in one call, for tests and callers that need no phases, and checks the store's invariants.
 #include <utility>
 
 #include "base/overloaded.h"

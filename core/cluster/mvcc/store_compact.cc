@@ -1,4 +1,4 @@
-// Compaction's three phases; compaction.h tells the story.
+// Implements the three phases of compaction, which compaction.h describes.
 #include "base/assert.h"
 #include "base/text.h"
 #include "mvcc/compaction_meta.h"

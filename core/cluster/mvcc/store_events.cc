@@ -1,4 +1,4 @@
-// What watch asks: the changes of a span of revisions, and what a key was before a change.
+// Reads events for watchers: the changes in a range of revisions, and a key's previous value.
 #include <algorithm>
 
 #include "base/assert.h"

@@ -1,4 +1,4 @@
-// HashKV and the hashes of finished compactions.
+// Computes HashKV and keeps the hashes of finished compactions.
 #include "mvcc/store.h"
 
 namespace orrery::mvcc {

@@ -1,5 +1,5 @@
-// From a request to a plan: every compare decided on the state before, every operation checked, so that
-// what is applied afterwards is applied whole.
+// Turns a request into a plan. All compares are evaluated and all operations checked against the state before the
+// transaction, so that the plan can then be applied in full.
 #include <algorithm>
 #include <compare>
 #include <utility>
@@ -20,7 +20,7 @@ bool satisfies(std::strong_ordering order, rpc::CompareResult wanted) {
     case rpc::CompareResult::Less: return order < 0;
     case rpc::CompareResult::NotEqual: return order != 0;
   }
-  return true;  // an unknown result on the wire never stands in the way, as in etcd
+  return true;  // as in etcd, an unknown compare result counts as true
 }
 
 bool holds(const rpc::Compare& compare, const KeyValue& kv) {

@@ -1,4 +1,4 @@
-// Reads: first the index says which revisions, then one row is read for each.
+// Implements range reads: the index supplies the revisions, and one backend record is read for each.
 #include <algorithm>
 #include <span>
 #include <utility>

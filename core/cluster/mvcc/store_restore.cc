@@ -1,4 +1,4 @@
-// Everything in memory again from the rows alone, in row order, which is the order of history.
+// Rebuilds the store's in-memory state by scanning the backend's records in revision order.
 #include "mvcc/store.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// A write transaction, change by change. etcd: storeTxnWrite.put, deleteRange, End; executeTxn.
+// Executes a write transaction one change at a time (etcd's storeTxnWrite.put, deleteRange, End and executeTxn).
 #include <utility>
 
 #include "base/assert.h"

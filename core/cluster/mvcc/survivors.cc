@@ -1,5 +1,5 @@
-// What a compaction keeps of a key.
-// It has a source to itself, so that a lab can link a student's version in its place.
+// Decides which revisions of a key survive a compaction. It is a separate file so that a lab can link a student's
+// version instead.
 #include "mvcc/key_index.h"
 
 namespace orrery::mvcc {

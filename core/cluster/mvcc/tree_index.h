@@ -1,8 +1,7 @@
-// TreeIndex: all keys in byte order, each with its history.
-//   used by: Store    uses: IndexKey, KeyIndex, KeyInterval, OrderedMap (etcd's B-tree of degree 32 too)
-//   ideas:   a read at a revision asks each key of the interval whether it existed then; rows are not
-//            touched before the answer is known.
+// TreeIndex is the in-memory B-tree that maps each key to its revision history (KeyIndex). A range read uses it to
+// find which keys existed at a revision before reading any backend record.
 //   invariant: no key with an empty history is in the tree.
+//   from: etcd server/storage/mvcc/index.go (treeIndex)
 //   from: etcd server/storage/mvcc/index.go (treeIndex)
 #pragma once
 

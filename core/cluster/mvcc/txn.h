@@ -1,9 +1,9 @@
-// A write transaction as values: what it has changed so far, and how far a request has come.
-//   used by: Store (makes and drives them), the apply lane (holds one between two phases)
-//   in:      store_events.cc (events_of)
-//   ideas:   a request becomes a Plan: compares decided, everything checked, a flat list of operations.
-//            A TxnCursor walks the plan, one change per step; each step leaves a piece of the answer.
-//   invariant: a plan that was made is applied whole; only a member's panic ends it early.    in: store_txn.cc
+// Defines the state of an MVCC write transaction in progress, as values that the apply loop can hold between
+// simulation steps. A request first becomes a Plan, a validated flat list of operations with all compares resolved. A
+// TxnCursor then executes one change per step and builds up the response.
+//   invariant: a plan is always applied in full, unless the member panics.
+//   in: store_txn.cc, store_events.cc (events_of)
+//   from: etcd server/etcdserver/txn/txn.go; server/storage/mvcc/kvstore_txn.go (storeTxnWrite)
 //   from: etcd server/etcdserver/txn/txn.go; server/storage/mvcc/kvstore_txn.go (storeTxnWrite)
 #pragma once
 

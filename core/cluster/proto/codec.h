@@ -1,9 +1,9 @@
-// Codec: the bytes of every message, exactly as etcd writes them.
-//   used by: everything that stores, sends or reads a message    uses: codecs/field_codec.h (in its sources)
-//   ideas:   encode(message), decode<Message>(bytes). Both follow the message's own list of fields, so that there is no
-//            second one; tests hold it against the .proto files, and the bytes against libprotobuf's.
-//            What cannot be read is Errc::Corrupt, an unknown sort order or target Errc::InvalidSortOption, as in etcd.
-//   differs: a payload of etcd's v2 store is Errc::WrongUse.
+// Declares encode() and decode<Message>(), which serialize every protobuf message to exactly the bytes that etcd
+// writes. Both are driven by the message's own field list; tests compare that list with the .proto files and the
+// bytes with libprotobuf's. Malformed input gives Errc::Corrupt, and an unknown sort order or target gives
+// Errc::InvalidSortOption, as in etcd.
+//   differs: decoding a v2 store payload fails with Errc::WrongUse.
+//   from: etcd raft/raftpb, api/etcdserverpb, api/mvccpb, api/authpb, api/membershippb, server/lease/leasepb,
 //   from: etcd raft/raftpb, api/etcdserverpb, api/mvccpb, api/authpb, api/membershippb, server/lease/leasepb,
 //         server/storage/wal/walpb, server/etcdserver/api/snap/snappb
 #pragma once

@@ -1,5 +1,5 @@
-// mvccpb: a key's state at one revision, and the event of its change.
-//   used by: mvcc, watch, server, client, lang    uses: base    bytes: codec.h
+// Defines etcd's mvccpb messages as plain structs: a key-value pair at one revision, and a watch event.
+//   from: etcd api/mvccpb/kv.proto
 //   from: etcd api/mvccpb/kv.proto
 #pragma once
 

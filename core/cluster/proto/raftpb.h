@@ -1,7 +1,7 @@
-// raftpb: what Raft members store and tell each other, as plain values.
-//   used by: raft, wal, server, core/sim    uses: base    bytes: proto/codec.h, made in proto/codecs
-//   ideas:   field names and numbers are etcd's; optional fields of the proto2 original are plain fields here, and
-//            the codec writes them as etcd does, zero or not.
+// Defines etcd's raftpb messages (entries, snapshots, hard state and Raft messages) as plain structs, with etcd's
+// field names and numbers. The proto2 optional fields are plain fields here, and codec.h writes them even when zero,
+// as etcd does.
+//   from: etcd raft raftpb/raft.proto
 //   from: etcd raft raftpb/raft.proto
 #pragma once
 
@@ -33,7 +33,7 @@ struct Entry {
 // Must be on disk before a message that depends on it is sent (Raft paper, Figure 2: persistent state).
 struct HardState {
   Term term;
-  NodeId vote;   // 0 = nobody in this term
+  NodeId vote;   // 0 = has not voted in this term
   Index commit;  // may lag on disk
 
   bool empty() const { return *this == HardState{}; }

@@ -1,6 +1,7 @@
-// V2Request: a request of the v2 store, which 3.4 and before propose beside v3's.
-//   used by: datadir (entry_payload.h)    bytes: codec.h    schema: raft_internal.proto (Request)
-//   note:    etcd writes all of it, also what a PUT of a member does not need.
+// Defines V2Request, the v2 store request that etcd 3.4 and earlier propose alongside v3 requests (Request in
+// raft_internal.proto).
+//   note: etcd serializes every field, including those that a member's PUT does not need.
+//   from: etcd 3.4 etcdserver/etcdserverpb/etcdserver.proto
 //   from: etcd 3.4 etcdserver/etcdserverpb/etcdserver.proto
 #pragma once
 

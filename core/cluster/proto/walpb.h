@@ -1,5 +1,6 @@
-// walpb: the records of the write-ahead log and the envelope of a .snap file, as plain values.
-//   used by: wal, lang (dump-logs)    uses: raftpb    bytes: codec.h    in: raftpb.cc
+// Defines the WAL record messages and the envelope of a .snap file as plain structs. codec.h serializes them.
+//   in: raftpb.cc
+//   from: etcd server/storage/wal/walpb/record.proto, server/etcdserver/api/snap/snappb/snap.proto
 //   from: etcd server/storage/wal/walpb/record.proto, server/etcdserver/api/snap/snappb/snap.proto
 #pragma once
 

@@ -1,5 +1,5 @@
-// Protobuf's wire format, one field at a time: numbers of seven bits a byte, and whatever has a length.
-//   used by: field_codec.h; who builds or reads single fields: wal, datadir, door    uses: base
+// Reads and writes protobuf's wire format one field at a time: varints, tags and length-delimited values.
+//   from: protobuf's encoding guide (varint; tag = field << 3 | type)
 //   from: protobuf's encoding guide (varint; tag = field << 3 | type)
 #pragma once
 
@@ -44,7 +44,7 @@ inline void append_bytes_field(Bytes& out, unsigned field, BytesView bytes) {
   out.append(bytes);
 }
 
-// One field as it stands in the bytes.
+// One field as it appears on the wire.
 struct Field {
   std::uint32_t number = 0;
   WireType type = WireType::Number;
@@ -65,7 +65,7 @@ inline bool take_varint(BytesView& rest, std::uint64_t& out, unsigned most = 10)
   return false;
 }
 
-// How deep messages and groups may stand in each other, as libprotobuf has it.
+// The maximum nesting depth of messages and groups, as in libprotobuf.
 constexpr int kMaxDepth = 100;
 
 // Takes the next field off `rest`. False = the bytes are no field.

@@ -1,9 +1,9 @@
-// Config: what a Raft member is told once, at its start.
-//   used by: everything here; the server and the script runner fill it in    uses: base/strong_types.h
-//   ideas:   durations are counted in ticks; sizes are limits, kNoLimit switches one off.
+// Config holds the settings that a Raft node receives at startup. Durations are in ticks, and kNoLimit disables a
+// size limit.
+//   differs: Config has no storage, logger or random source. Raft owns the storage, and the other two are passed with
+//            each call (io.h).
 //   from: etcd raft raft.go (Config)
-//   differs: storage, logger and randomness are no part of it: the first is owned by Raft, the other two
-//            come with each call (io.h).
+//   from: etcd raft raft.go (Config)
 #pragma once
 
 #include <cstdint>
@@ -31,7 +31,7 @@ enum class ReadOnlyOption : std::uint8_t {
   LeaseBased  // the leader trusts its lease: correct only while clocks run alike
 };
 
-// Defects that Raft in etcd has had; docs/museum.md tells of them. All off = as it should be.
+// Switches for historical bugs in etcd's Raft, described in docs/museum.md. All off is the correct behavior.
 struct Bugs {
   // etcd #14370: a leader counts itself as having stored what it has only appended in memory.
   bool commits_unwritten = false;
@@ -82,7 +82,7 @@ struct Config {
     f("disable_proposal_forwarding", disable_proposal_forwarding);
     f("disable_conf_change_validation", disable_conf_change_validation);
     f("step_down_on_removal", step_down_on_removal);
-    // A member without defects has the digest that it had before there were any.
+    // Visited only when a bug is on, so that the digests in older saved runs stay valid.
     if (bugs != Bugs{}) f("quirks", bugs);
   }
   friend bool operator==(const Config&, const Config&) = default;

@@ -126,7 +126,7 @@ bool is_within_lease(const State& raft, const Io& io, const Message& m) {
 
 namespace {
 
-// An append, heartbeat or snapshot of the own term: somebody else has won (paper 5.2).
+// An append, heartbeat or snapshot in the current term means that another candidate has won (section 5.2).
 Result<void> yield_to_leader(State& raft, const Io& io, const Message& m) {
   become_follower(raft, io, m.term, m.from);
   return step_follower(raft, io, m);

@@ -1,7 +1,8 @@
-// Elections: campaigning, answering requests for votes, counting answers.
-//   used by: step, follower, raft    uses: state.h    also in: rules/vote.cc (on_vote_request)
-//   ideas:   the leader's lease: for an election timeout after it has heard from a leader, a member votes for nobody
-//            else. It has nothing to do with the leases that clients tie keys to.
+// Implements leader election: campaigning, answering vote requests and counting votes. For one election timeout after
+// hearing from a leader, a member votes for no other candidate. This "leader lease" is unrelated to the leases that
+// clients attach keys to.
+//   also in: rules/vote.cc (on_vote_request)
+//   from: raft paper 5.2, 5.4.1, thesis 4.2.3 (leases), 9.6 (pre-vote), 3.10 (transfer);
 //   from: raft paper 5.2, 5.4.1, thesis 4.2.3 (leases), 9.6 (pre-vote), 3.10 (transfer);
 //         etcd raft raft.go (hup, campaign, poll, Step)
 #pragma once
@@ -19,14 +20,14 @@ enum class Campaign : std::uint8_t {
 // What a transfer's request for a vote carries as context.
 inline constexpr std::string_view kTransferContext = "CampaignTransfer";
 
-// The election timer ran out, or somebody asks for an election (etcd: MsgHup). Who may not lead does nothing.
+// Starts an election after a timeout or on request (etcd's MsgHup). A member that may not lead does nothing.
 void stand_for_election(State& raft, const Io& io, Campaign kind);
 
 // Requests the votes of all voters, its own too. Who stopped being promotable since it asked for pre-votes
 // campaigns all the same: it lacks its own vote.
 void campaign(State& raft, const Io& io, Campaign kind);
 
-// Answers MsgVote and MsgPreVote of a term that is not lower than ours.
+// Answers MsgVote and MsgPreVote whose term is at least this member's.
 void on_vote_request(State& raft, const Io& io, const Message& m);
 
 // A request that would depose a leader we heard of within the election timeout is not even answered.

@@ -70,14 +70,14 @@ void on_snapshot(State& raft, const Io& io, const Message& m) {
   }
 }
 
-// False = nobody leads, as far as known.
+// Returns false if no leader is known.
 bool forward(State& raft, const Message& m) {
   const NodeId leader = raft.known_leader();
   if (leader == kNobody) return false;
   Message& forwarded = raft.messages.emplace_back(m);
   forwarded.to = leader;
   if (forwarded.from == kNobody) forwarded.from = raft.id();
-  // Proposals and reads are for whoever leads, in whatever term.
+  // Proposals and reads are valid for any leader, in any term.
   if (m.type == MessageType::TransferLeader) forwarded.term = raft.term;
   return true;
 }

@@ -1,7 +1,6 @@
-// The follower's rules: one function for each message it reacts to.
-//   used by: step, election (a candidate that yields)    uses: state.h
-//   ideas:   the consistency check of an append is Log::maybe_append (rules/repair.cc); a snapshot is taken in by
-//            restore (membership.h).
+// Implements the follower's message handlers, one function per message type. The AppendEntries consistency check is
+// Log::maybe_append (rules/repair.cc), and snapshots are installed by restore (membership.h).
+//   from: raft paper 5.2, 5.3, Figure 2 (Followers, AppendEntries RPC), Figure 13;
 //   from: raft paper 5.2, 5.3, Figure 2 (Followers, AppendEntries RPC), Figure 13;
 //         etcd raft raft.go (stepFollower, handleAppendEntries, handleHeartbeat, handleSnapshot)
 #pragma once

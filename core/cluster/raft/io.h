@@ -1,8 +1,7 @@
-// Io: what every call into Raft brings along: explaining, one random number, and a place for log lines.
-//   used by: every function here that decides something    uses: base/guards.h
-//   ideas:   Raft draws no randomness and prints nothing. A call that resets the election timer takes
-//            `entropy`; a caller who wants etcd's log lines gives a sink. Without a sink a line costs one
-//            branch: its text is never made.
+// Io bundles what every call into Raft needs from outside: the guard recorder, one random number and a log sink. This
+// keeps Raft deterministic and free of I/O. `entropy` randomizes the election timeout. Without a sink, a log line
+// costs one branch and is never formatted.
+//   from: etcd raft logger.go (levels); the words of the lines are etcd's, so that its scripts can judge us
 //   from: etcd raft logger.go (levels); the words of the lines are etcd's, so that its scripts can judge us
 #pragma once
 
@@ -42,7 +41,7 @@ struct Io {
   const Guards& guards = no_guards();
   // A reset election timer runs election_ticks + entropy % election_ticks
   std::uint64_t entropy = 0;
-  LogSink* log = nullptr;  // null = nobody reads the log
+  LogSink* log = nullptr;  // null disables logging
 };
 
 // A member's own end: what etcd answers with a panic (a log that lost committed entries, an impossible

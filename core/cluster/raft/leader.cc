@@ -15,7 +15,7 @@ namespace {
 
 // -- timers
 
-// Did a majority answer since the last check? If not, somebody else may lead by now (thesis 6.2).
+// Steps down unless a majority has replied since the last check, because another member may lead by now (thesis 6.2).
 void on_check_quorum(State& raft, const Io& io) {
   Votes active;
   for (const auto& [id, progress] : raft.leader().progress) {
@@ -116,7 +116,8 @@ void on_append_rejected(State& raft, const Io& io, Progress& progress, const Mes
   say(io, LogLevel::Debug,
       "{} received MsgAppResp(rejected, hint: (index {}, term {})) from {} for index {}", raft.id(),
       m.reject_hint, m.log_term, m.from, m.index);
-  // The follower has nothing of a term between the hint's and ours: skip to where both may have it (paper 5.3).
+  // The follower has no entry with a term between the hint's and the leader's, so skip back to where the logs may
+  // match (section 5.3).
   const Index hint = m.log_term > Term(0)
                          ? raft.log.find_conflict_by_term(m.reject_hint, m.log_term).index
                          : m.reject_hint;

@@ -1,6 +1,6 @@
-// The leader's rules: one function for each message it reacts to.
-//   used by: step                   uses: state.h, replication.h (sending), reads.h (MsgReadIndex)
-//   ideas:   what the leader believes of a follower, and the words probe, window and streaming: tracker/progress.h
+// Implements the leader's message handlers, one function per message type. tracker/progress.h explains the
+// per-follower state, including probing, streaming and the in-flight window.
+//   from: raft paper 5.3, 5.4.2, Figure 2 (Leaders), thesis 3.10, 6.2; etcd raft raft.go (stepLeader)
 //   from: raft paper 5.3, 5.4.2, Figure 2 (Leaders), thesis 3.10, 6.2; etcd raft raft.go (stepLeader)
 #pragma once
 

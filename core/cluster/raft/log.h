@@ -1,11 +1,12 @@
-// Log: a member's whole log: the stable part it owns, the unstable end above it, and the cursors over both.
-//   used by: every rule of Raft     uses: storage.h, unstable.h
+// Log is a member's Raft log: the stable storage, the unstable suffix after it, and three cursors. `committed` is the
+// highest index known to be committed, `applying` the highest handed to the state machine, and `applied` the highest
+// that it has finished. Entries are handed out in pages limited by the bytes still outstanding.
 //   also in: rules/repair.cc (maybe_append, find_conflict), rules/vote.cc (is_up_to_date)
-//   ideas:   committed = safe on a majority, as far as known here; applying = handed to the state machine;
-//            applied = reported back by it. What is handed out is paged by bytes that are still outstanding.
+//   also in: rules/repair.cc (maybe_append, find_conflict), rules/vote.cc (is_up_to_date)
 //   invariant 1: applied <= applying <= committed <= last_index.
 //   invariant 2: committed never falls.
 //   invariant 3: the stable part ends where the unstable one begins, unless a snapshot waits to replace it.
+//   from: raft paper Figure 2 (log[], commitIndex, lastApplied), 5.3, 5.4.1; etcd raft log.go
 //   from: raft paper Figure 2 (log[], commitIndex, lastApplied), 5.3, 5.4.1; etcd raft log.go
 #pragma once
 
@@ -72,7 +73,7 @@ class Log {
   std::optional<std::vector<raftpb::Entry>> slice(Index low, Index high,
                                                   std::uint64_t max_bytes) const;
 
-  // Is a log that ends with `theirs` at least as up to date as this one? (paper 5.4.1)
+  // Reports whether a log that ends with the given entry is at least as up to date as this one (section 5.4.1).
   bool is_up_to_date(EntryId theirs) const;
 
   // The last entry at or before `from` whose term is at most `term`: two logs cannot agree between it and `from`.

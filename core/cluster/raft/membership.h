@@ -1,5 +1,5 @@
-// Membership: how a committed configuration change, a restart or a snapshot changes who belongs to the group.
-//   used by: raft, follower, step   uses: conf_change.h, replication.h
+// Updates a Raft node's cluster membership after a committed configuration change, a restart or a snapshot.
+//   from: raft paper section 6, 7; etcd raft raft.go (applyConfChange, switchToConfig, restore)
 //   from: raft paper section 6, 7; etcd raft raft.go (applyConfChange, switchToConfig, restore)
 #pragma once
 
@@ -11,8 +11,8 @@ namespace orrery::raft {
 // Applies a change that is committed. Panics if it is impossible on this configuration: then members differ.
 raftpb::ConfState apply_change(State& raft, const Io& io, const raftpb::ConfChangeV2& change);
 
-// Who left loses its progress; who came gets a fresh one and counts as active, so that a quorum check does not
-// depose the leader before the newcomer could answer.
+// Drops the progress of removed members. An added member starts as active, so that a quorum check does not depose the
+// leader before that member can reply.
 void adapt_progress(ProgressMap& progress, const Reconfiguration& next, Index last_index,
                     const Inflights& window);
 

@@ -1,10 +1,11 @@
-// Raft: one member of the group as a value: messages and ticks in, a Ready out.
-//   used by: server, the scripts, tests    uses: step.h, membership.h, ready.h    also in: ready.cc (the Ready)
-//   ideas:   owns its log storage; draws no random numbers, reads no clock, prints nothing, waits for nothing. The
-//            caller's loop: tick, step or propose; while has_ready(): take_ready(), obey it (ready.h), advance().
-//            Two copies given the same calls stay equal.
+// Raft is the public interface of one Raft node, like etcd's RawNode: it takes messages and ticks and produces a
+// Ready. It is a copyable value that owns its log storage and has no randomness, clock, output or blocking, so two
+// copies given the same calls stay equal. The caller calls tick, step or propose and then, while has_ready(), calls
+// take_ready(), processes the Ready (ready.h) and calls advance().
+//   differs: where etcd panics, Orrery throws raft::Panic, which stops that member but not the simulation.
+//   also in: ready.cc (the Ready)
 //   from: etcd raft rawnode.go (RawNode)
-//   differs: whatever etcd answers with a panic throws raft::Panic: the end of this member, not of the world.
+//   from: etcd raft rawnode.go (RawNode)
 #pragma once
 
 #include <optional>
@@ -42,7 +43,8 @@ class Raft {
   void tick(const Io& io);
   // A message that came over the network, or an answer of a storage worker.
   Result<void> step(const Io& io, const Message& m);
-  // Errc::ProposalDropped = try again later, elsewhere. Success promises nothing yet: watch the committed entries.
+  // Errc::ProposalDropped means retry later or on another member. Success does not guarantee a commit: watch the
+  // committed entries.
   Result<void> propose(const Io& io, Blob data);
   Result<void> propose_conf_change(const Io& io, const raftpb::ConfChange& change);
   Result<void> propose_conf_change(const Io& io, const raftpb::ConfChangeV2& change);
@@ -51,7 +53,7 @@ class Raft {
   // that arrived after the entry was handed out has brought a newer configuration already.
   raftpb::ConfState apply_conf_change(const Io& io, Index entry,
                                       const raftpb::ConfChangeV2& change);
-  // Whatever entry it stands in, as etcd does it.
+  // Applies the change regardless of which entry contains it, as etcd does.
   raftpb::ConfState apply_conf_change(const Io& io, const raftpb::ConfChangeV2& change);
   // Starts an election now.
   void campaign(const Io& io);
@@ -85,7 +87,7 @@ class Raft {
 
   const State& state() const { return state_; }
 
-  // For a member whose Raft is somebody else's: what that one shows of itself is put here, to be looked at.
+  // For an external node, the state that it reports is stored here so that it can be inspected.
   State& edit_state() { return state_; }
 
   NodeId id() const { return state_.id(); }

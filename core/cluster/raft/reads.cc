@@ -44,7 +44,7 @@ void on_read_index(State& raft, const Io& io, const Message& m) {
                   {"term of that entry", raft.log.term_or_zero(raft.log.committed())},
                   {"term", raft.term}}) &&
       !raft.config.bugs.reads_before_commit) {
-    // etcd #12680: whoever asked was left to wait for the end of its time.
+    // With the bug (etcd #12680), the request is dropped and the client waits until it times out.
     if (!raft.config.bugs.drops_early_reads) raft.postponed_reads.push_back(m);
     return;
   }

@@ -1,5 +1,6 @@
-// Reads: the leader's answer to MsgReadIndex, the index at which a linearizable read may be served.
-//   used by: leader                 uses: read_only.h, replication.h
+// Implements the leader's side of ReadIndex: it answers MsgReadIndex with the index at which a linearizable read may
+// be served.
+//   from: raft paper section 8, thesis 6.4; etcd raft raft.go (sendMsgReadIndexResponse)
 //   from: raft paper section 8, thesis 6.4; etcd raft raft.go (sendMsgReadIndexResponse)
 #pragma once
 

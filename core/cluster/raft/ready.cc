@@ -1,4 +1,4 @@
-// Raft::has_ready, take_ready, advance: from the state to what must be done, and back.
+// Implements Raft::has_ready, take_ready and advance, which collect pending work into a Ready and acknowledge it.
 #include "raft/ready.h"
 
 #include <algorithm>
@@ -90,7 +90,7 @@ Ready Raft::take_ready() {
   ready.entries = log.unstable().next_entries();
   ready.committed_entries = log.next_committed_entries(applies_unstable());
   if (soft_state() != last_soft_state_) ready.soft_state = last_soft_state_ = soft_state();
-  // Entries, term and vote are promises to others; the commit index can be found out again.
+  // Other members rely on the entries, term and vote, so they must be synced. The commit index can be relearned.
   ready.must_sync = !ready.entries.empty() || now.term != last_hard_state_.term ||
                     now.vote != last_hard_state_.vote;
   if (now != last_hard_state_ && !now.empty()) ready.hard_state = last_hard_state_ = now;

@@ -1,11 +1,10 @@
-// Ready: what a member asks the outside to do after some steps.
-//   used by: raft.h (Raft wraps a State, and makes them); server/lanes/raft_lane.h and script/ obey it
-//   ideas:   Raft touches no disk and no network. It says what to write, what to send and what to apply; each field
-//            says what must have happened before. A member takes one (Raft::take_ready), does all of it, and says so
-//            (Raft::advance). What is on disk it also puts into Storage (storage.h), where Raft reads it from.
-//   note:    only etcd's test scripts use the asynchronous variant (Config::async_storage_writes). There the two kinds
-//            of writing are messages, MsgStorageAppend and MsgStorageApply, to two local workers; each carries the
-//            answers to be delivered when it is done, several Readys may be under way, and there is no advance().
+// Ready is the batch of work that Raft hands to its caller: what to persist, send and apply. Raft itself does no disk
+// or network I/O, and each field documents its ordering requirements. The caller takes a Ready (Raft::take_ready),
+// performs all of it, adds the persisted data to Storage (storage.h) and calls Raft::advance.
+//   note: only etcd's test scripts use Config::async_storage_writes. In that mode, writes are MsgStorageAppend and
+//            MsgStorageApply messages to two local workers, each carrying the responses to deliver on completion.
+//            Several Readys may be outstanding, and advance() is not used.
+//   from: raft paper Figure 2 (persistent state before responding), thesis 10.2.1; etcd raft node.go (Ready),
 //   from: raft paper Figure 2 (persistent state before responding), thesis 10.2.1; etcd raft node.go (Ready),
 //         rawnode.go
 #pragma once

@@ -1,5 +1,7 @@
-// Replication: the leader's sending: appends, snapshots, heartbeats; and the commit rule.
-//   used by: leader, membership, state    uses: state.h    also in: rules/commit.cc (maybe_commit)
+// Implements the leader's side of log replication: sending appends, snapshots and heartbeats, and advancing the
+// commit index.
+//   also in: rules/commit.cc (maybe_commit)
+//   from: raft paper 5.3, 5.4.2, section 7; etcd raft raft.go (maybeSendAppend, bcastAppend, maybeCommit)
 //   from: raft paper 5.3, 5.4.2, section 7; etcd raft raft.go (maybeSendAppend, bcastAppend, maybeCommit)
 #pragma once
 

@@ -1,12 +1,10 @@
-// State: everything one member's Raft knows.
-//   used by: every rule (free functions over it), raft.h (owns one)    uses: log.h, tracker/, quorum/
-//   ideas:   the paper's Figure 2 as one struct: persistent are term, vote and the log; commit and applied stand
-//            in the log; nextIndex and matchIndex in the Leader role. A rule is a free function that takes the
-//            State, edits it, and leaves messages in it; nothing here waits, prints or draws a random number.
-//            Time comes as ticks: the member calls tick() (step.h), in etcd each 100 ms. Io (io.h) is what each
-//            call brings along. Types that begin with raftpb are etcd's own (proto/raftpb.h).
-//   invariant 1: term never falls; vote changes only from nobody, within a term.
-//   invariant 2: a message in `after_append` must not leave before the state it speaks of is on disk.
+// State holds all of one Raft node's state, following Figure 2 of the paper. Term, vote and log are persistent, the
+// commit and applied indexes are in the log, and nextIndex and matchIndex are in the Leader role. Each protocol rule
+// is a free function that edits a State and queues messages in it, without blocking, printing or randomness. Time
+// advances through tick() (step.h), every 100 ms in etcd. The raftpb types are etcd's own (proto/raftpb.h).
+//   invariant: the term never decreases, and within a term the vote changes only from unset to set.
+//   invariant: a message in `after_append` must not be sent until the state that it reports is on disk.
+//   from: raft paper Figure 2; etcd raft raft.go (raft)
 //   from: raft paper Figure 2; etcd raft raft.go (raft)
 #pragma once
 
@@ -52,7 +50,7 @@ struct State {
 
   const Leader& leader() const { return get<Leader>(role); }
 
-  // Who leads this term, as far as known; 0 = nobody.
+  // Returns the leader of this term, or 0 if none is known.
   NodeId known_leader() const {
     if (const auto* follower = get_if<Follower>(&role)) return follower->leader;
     return is_leader() ? id() : kNobody;

@@ -22,14 +22,14 @@ bool is_sent_by_leaders(const Message& m) {
          m.type == MessageType::Snap;
 }
 
-// A pre-vote and its grant speak of a term that nobody has reached yet.
+// A pre-vote request and its grant carry a future term that no member has entered yet.
 bool is_of_possible_term(const Message& m) {
   return m.type == MessageType::PreVote || (m.type == MessageType::PreVoteResp && !m.reject);
 }
 
 // False = the message is to be ignored.
 bool on_higher_term(State& raft, const Io& io, const Message& m) {
-  // Whoever asks why a leader stepped down looks for this: it comes before all that follows from it.
+  // Recorded before its consequences, because Why? looks for it to explain why a leader stepped down.
   if (io.guards.explaining()) {
     io.guards(true, text("term {} is higher than {}", m.term.value(), raft.term.value()));
   }
@@ -53,11 +53,11 @@ void reject_old_pre_vote(State& raft, const Io& io, const Message& m) {
 void on_lower_term(State& raft, const Io& io, const Message& m) {
   io.guards(false, "the message is of this member's term or a later one",
             {{"message term", m.term}, {"term", raft.term}, {"from", m.from}});
-  const bool silent = raft.config.bugs.ignores_old_pre_votes;  // a defect: etcd #8501
+  const bool silent = raft.config.bugs.ignores_old_pre_votes;  // bug switch: etcd #8501
   const bool holds_back = raft.config.check_quorum || (raft.config.pre_vote && !silent);
   if (holds_back && (m.type == MessageType::Heartbeat || m.type == MessageType::App)) {
-    // With pre-vote, or the leader's lease (election.h), this member's requests for votes depose nobody. So an old
-    // leader would never learn of the newer term: this answer tells it, and it steps down.
+    // With pre-vote or the leader lease (election.h), this member's vote requests depose no leader, so a stale leader
+    // would never learn of the newer term. This reply tells it, and it steps down.
     send(raft, MessageType::AppResp, m.from);
   } else if (m.type == MessageType::PreVote && !silent) {
     reject_old_pre_vote(raft, io, m);
@@ -151,7 +151,7 @@ void tick(State& raft, const Io& io) {
   }
 }
 
-// -- reports about a Ready; what they do to the configuration stands in membership.h
+// -- Ready acknowledgments; their effect on the configuration is in membership.h
 
 Applied applied_of(std::span<const raftpb::Entry> entries) {
   return {entries.back().index, encoded_bytes(entries), payload_bytes(entries)};

@@ -1,8 +1,7 @@
-// step, tick: the two ways in. What holds for every role is decided here, then the role's own rules.
-//   used by: raft.h, membership     uses: election.h, leader.h, follower.h
-//   ideas:   a message of a higher term makes a follower, one of a lower term is refused; what is left is of
-//            this term (paper 5.1). Messages with term 0 are local.
-//            Beside them stand two reports of whoever obeys a Ready (ready.h); they can wait until you have read that.
+// Declares step and tick, the two entry points of the Raft state machine. They apply the rules common to all roles
+// and then dispatch by role. A message with a higher term makes the node a follower, one with a lower term is
+// rejected (section 5.1), and one with term 0 is local. The two other functions acknowledge a Ready (ready.h).
+//   from: raft paper 5.1, 5.2, Figure 2 (All Servers); etcd raft raft.go (Step, tickElection, tickHeartbeat)
 //   from: raft paper 5.1, 5.2, Figure 2 (All Servers); etcd raft raft.go (Step, tickElection, tickHeartbeat)
 #pragma once
 

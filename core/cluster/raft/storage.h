@@ -1,8 +1,8 @@
-// Storage: the stable part of a member's log as Raft reads it back.
-//   used by: Log (owned), the server or runner that obeys Ready (writes)    uses: Sequence
-//   ideas:   entries behind a snapshot, and a place before the first one whose term is still known. What is in
-//            here counts as being on disk: whoever writes it has synced it first.
+// Storage is the in-memory copy of the persisted Raft log, like etcd's MemoryStorage: a snapshot, the entries after
+// it, and the term of the last compacted entry. Raft treats its contents as durable, so the caller must sync data
+// before adding it.
 //   invariant: entries_[i].index = compacted_index_ + 1 + i, terms never fall.
+//   from: etcd raft storage.go (MemoryStorage)
 //   from: etcd raft storage.go (MemoryStorage)
 #pragma once
 

@@ -1,8 +1,8 @@
-// Unstable: the end of the log that is not known to be on disk, and a snapshot that is not yet installed.
-//   used by: Log                    uses: Sequence, io.h
-//   ideas:   entries_[i] has index offset + i. Up to in_progress the entries have been handed out for writing;
-//            they stay here until the write is reported, because a new leader may replace them meanwhile.
+// Unstable holds the log entries that are not yet known to be on disk, and any snapshot awaiting installation.
+// entries_[i] has index offset + i. Entries before in_progress are being written; they stay here until the write is
+// acknowledged, because a new leader may overwrite them meanwhile.
 //   invariant: offset <= in_progress <= offset + size.
+//   from: etcd raft log_unstable.go
 //   from: etcd raft log_unstable.go
 #pragma once
 

@@ -1,5 +1,6 @@
-// The answer to a request for a vote: what a student's vote rule may call, so it has a header to itself.
-//   used by: rules/vote.cc    uses: state.h    in: election.cc
+// Declares the function that replies to a vote request. It has its own header so that a student's vote rule can call
+// it.
+//   in: election.cc
 #pragma once
 
 #include "raft/state.h"

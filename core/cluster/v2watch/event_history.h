@@ -1,10 +1,9 @@
-// EventHistory: etcd v2's memory of the last thousand events, a ring that forgets.
-//   used by: watcher_hub.h, the Old watch view     uses: Sequence
-//   ideas:   a new event takes the place of the oldest. Whoever asks for an index that is gone gets error 401 and must
-//            read everything again. v3 keeps its history in the store instead, until somebody compacts it.
-//   invariant: indexes rise by at least one; start_index() is the index of the oldest event that is left.
+// EventHistory is etcd v2's ring buffer of the last 1,000 events. A client that asks for an overwritten index gets
+// error 401 and must reread everything, whereas v3 keeps its history in the store until compaction.
+//   invariant: indexes strictly increase, and start_index() is that of the oldest remaining event.
+//   differs: a v2 event index is the v3 store's revision where that number is unused, so that both APIs count alike.
 //   from: etcd v2store event_history.go, event_queue.go (EventHistory, eventQueue)
-//   differs: an index here is the revision of the v3 store where that is free: both generations count alike.
+//   from: etcd v2store event_history.go, event_queue.go (EventHistory, eventQueue)
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,7 @@
-// What goes over a v2 connection: a long poll or a read, and the one answer it gets.
-//   used by: watcher_hub.h, client, server's packets    uses: event_history.h
-//   ideas:   HTTP/1.1: one request at a time on a connection, so each watcher has a connection of its own, and asks
-//            again after every event. The texts below are what the bytes are counted on.
+// Defines the messages of the v2 watch API: a long poll or read, and its single response. HTTP/1.1 carries one
+// request at a time, so each watcher needs its own connection and polls again after every event. The HTTP texts here
+// are used to count bytes on the wire.
+//   from: etcd v2 API (GET /v2/keys/...?wait=true&waitIndex=N)
 //   from: etcd v2 API (GET /v2/keys/...?wait=true&waitIndex=N)
 #pragma once
 

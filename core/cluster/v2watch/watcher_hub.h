@@ -1,9 +1,8 @@
-// Hub: a member's v2 side: the ring of events, and the polls that wait for the next one.
-//   used by: server (Running), the Old watch view    uses: event_history.h, messages.h
-//   ideas:   nobody who never polls pays: the ring begins to remember with the first request. An event goes to the
-//            polls of its key and, recursively, of what lies above it, found by walking the key's path; each poll is
-//            answered once and is then gone: its client must ask again.
+// Hub implements a member's v2 watch: the event history and the long polls waiting for the next event. The history
+// starts recording at the first request, so it costs nothing when unused. An event answers the polls on its key and
+// the recursive polls on its parent paths. Each poll is answered once, and its client must then poll again.
 //   invariant: polls_ and by_key_ hold the same polls.
+//   from: etcd v2store watcher_hub.go (watcherHub.watch, notify)
 //   from: etcd v2store watcher_hub.go (watcherHub.watch, notify)
 #pragma once
 

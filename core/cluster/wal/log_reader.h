@@ -1,8 +1,6 @@
-// LogReader: a log on a disk, segment by segment and in each record by record.
-//   used by: Wal (opening), datadir    uses: segment_reader.h, disk
-//   ideas:   each segment goes on with the chain at which the one before it ended. What a segment's ending means, and
-//            whether to read on behind it, is the caller's to say.
-//   requires: the disk stays as it is as long as records or stored() are read
+// LogReader reads a write-ahead log from disk, segment by segment and record by record, carrying the running CRC from
+// each segment into the next. The caller decides what the end of a segment means and whether to continue.
+//   requires: the disk does not change while records or stored() are in use.
 #pragma once
 
 #include <cstddef>

@@ -1,13 +1,13 @@
-// The frames of a WAL file: how a record is written, and how a file's bytes become records again.
-//   used by: Wal, lang (dump-logs), the debugger    uses: proto's walpb, base's crc32c
-//   ideas:   a running CRC-32C goes over the data of all records of all files; each record carries its value after its
-//            own data, so a record is only right in its place. A length word of zero is where the data end.
+// Encodes and decodes the record frames of a WAL file. A running CRC-32C covers the data of all records in all
+// segments, and each record stores its value so far, so a record is valid only in its original position. A zero
+// length word marks the end of the data.
 //
 //     offset  size  what
 //     0       8     length word, little endian: low 56 bits = the record's bytes; if padded, top byte = 0x80 | pad
 //     8       n     walpb.Record: type, crc, data
 //     8 + n   pad   zero bytes up to a multiple of 8
 //
+//   from: etcd server/storage/wal/encoder.go (encode, encodeFrameSize), decoder.go (decodeRecord, isTornEntry)
 //   from: etcd server/storage/wal/encoder.go (encode, encodeFrameSize), decoder.go (decodeRecord, isTornEntry)
 #pragma once
 
@@ -25,7 +25,7 @@ namespace orrery::wal {
 // Adds a framed record to `out` and moves the chain on. Data of a Crc record are empty.
 void append_record(Bytes& out, std::uint32_t& chain, walpb::RecordType type, BytesView data);
 
-// The same for data that stand in `out` already, from `at` to its end.
+// The same, for data that is already in `out` from offset `at` to the end.
 void frame_record(Bytes& out, std::size_t at, std::uint32_t& chain, walpb::RecordType type);
 
 // A record where it stands.

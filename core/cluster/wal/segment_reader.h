@@ -1,5 +1,5 @@
-// SegmentReader: a WAL file record by record, none of which is kept: a log is larger than what anybody wants of it.
-//   used by: record.h (all at once), log_reader.h    uses: record.h (the format)
+// SegmentReader streams the records of one WAL segment without retaining them, because callers usually need only a
+// small part of a large log.
 #pragma once
 
 #include <cstdint>

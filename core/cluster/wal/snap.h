@@ -1,7 +1,7 @@
-// The .snap files: Raft's snapshots on disk, newest valid one first.
-//   used by: server (raft lane, bootstrap)    uses: disk, proto
-//   ideas:   member/snap/<term>-<index>.snap holds snappb.Snapshot {crc, raftpb.Snapshot bytes}. A file that cannot be
-//            read is renamed to NAME.broken and the next older one tried.
+// Saves and loads Raft snapshots as member/snap/<term>-<index>.snap files, each holding a snappb.Snapshot (a CRC and
+// the raftpb.Snapshot bytes). Loading tries the newest first; an unreadable file is renamed to NAME.broken and the
+// next older one is tried.
+//   from: etcd server/etcdserver/api/snap/snapshotter.go (SaveSnap, LoadNewestAvailable, Read)
 //   from: etcd server/etcdserver/api/snap/snapshotter.go (SaveSnap, LoadNewestAvailable, Read)
 #pragma once
 

@@ -1,17 +1,18 @@
-// Wal: etcd's write-ahead log over a disk: what Raft must not forget, in the order in which it happened.
-//   used by: server (raft lane, bootstrap)    uses: disk, record.h, proto    also in: wal_open.cc, wal_cut.cc
-//   ideas:   a directory of files, the segments. Each record has a checksum over itself and all before it, the chain.
-//            A segment begins with the chain so far, the metadata and the hard state. Appending happens in phases of
-//            the caller, so that a crash may fall between any two:
-//                write -> Next::Done | Next::Sync -> sync | Next::Cut -> cut(CloseTail) ... until CutPhase::Done
-//            A hard state in which only the commit index is new waits in memory (`buffer`) for the next synced write.
-//   invariant 1: what `write` was told before a successful `sync` is read again after any crash.
-//   invariant 2: opening never invents: entries and state read are a prefix of what was written, or an error.
-//   errors:  Errc::Torn = the end of the log was never completely written (repair helps); Errc::Corrupt = file, offset
-//            and reason of other damage; Errc::Io = the disk's.
+// Wal is etcd's write-ahead log, which persists Raft's entries and hard state in a directory of segment files. Each
+// record has a running checksum (the chain) over itself and all earlier records. A segment starts with the chain so
+// far, the metadata and the hard state. The caller appends in phases, so that a simulated crash can fall between any
+// two:
+// write -> Next::Done, Next::Sync -> sync, or Next::Cut -> cut(CloseTail) ... until CutPhase::Done
+// A hard state that changes only the commit index stays in `buffer` until the next synced write.
+//   invariant: everything passed to `write` before a successful `sync` is recovered after any crash.
+//   invariant: opening returns a prefix of what was written, or an error.
+//   errors: Errc::Torn if the end of the log was only partly written (repair fixes this); Errc::Corrupt, with file,
+//            offset and reason, for other damage; Errc::Io for disk errors.
+//   differs: a leftover N.tmp is truncated before reuse, leftover bytes after a torn write are durably zeroed before
+//            the next append, and file locks are modeled as a list of names.
+//   also in: wal_open.cc, wal_cut.cc
 //   from: etcd server/storage/wal/wal.go (Create, Open, ReadAll, Save, cut, ReleaseLockTo), file_pipeline.go
-//   differs: a leftover N.tmp is emptied before it is used again; leftovers behind a torn end are zeroed durably
-//            before anything is appended; file locks are a list of names.
+//   from: etcd server/storage/wal/wal.go (Create, Open, ReadAll, Save, cut, ReleaseLockTo), file_pipeline.go
 #pragma once
 
 #include <cstdint>

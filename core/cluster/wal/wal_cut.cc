@@ -1,4 +1,4 @@
-// Going to a new segment, phase by phase.
+// Rolls the WAL over to a new segment, in phases between which a crash can occur.
 #include "base/assert.h"
 #include "base/text.h"
 #include "proto/codec.h"

@@ -1,6 +1,6 @@
-// Reading a log: which segments, what they hold, and the repair of a torn end.
-// differs: entries behind a snapshot that were void when it was recorded stay void; etcd reads them again, and raft
-//          overwrites them later.
+// Opens a WAL: selects the segments, reads their records and repairs a torn final write.
+//   differs: entries after a snapshot that were already obsolete when it was recorded stay discarded. etcd reads them
+//            again, and Raft overwrites them later.
 #include <algorithm>
 #include <utility>
 
@@ -90,7 +90,7 @@ class Collector {
     last_index_ = entry->index;
     if (entry->index <= at_.index) {
       has_own_ = entry->index == at_.index && entry->term == at_.term;
-      result.entries.clear();  // what follows an entry that was written anew went with it
+      result.entries.clear();  // overwriting an entry discards all later entries
       return {};
     }
     const std::uint64_t place = entry->index - at_.index - 1;

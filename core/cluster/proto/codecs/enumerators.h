@@ -1,6 +1,5 @@
-// Enumerators: how far the numbers of each enum on the wire go, and what is said of one beyond.
-//   used by: field_codec.h, tests    uses: every message of this folder
-//   from: etcd's .proto files; api/v3rpc/key.go (checkRangeRequest: a sort option nobody knows has an error of its own)
+// Defines the valid range of each protobuf enum and the error for a value outside it.
+//   from: etcd's .proto files; api/v3rpc/key.go (checkRangeRequest: an unknown sort option has its own error)
 #pragma once
 
 #include <string_view>

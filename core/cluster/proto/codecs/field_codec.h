@@ -1,10 +1,10 @@
-// Field codec: protobuf's wire format straight from a message's own list of fields.
-//   used by: wire_adapters.h, and by it all codecs of this folder    uses: wire.h, enumerators.h
-//   ideas:   a field's number on the wire is its place in fields(), or stands in the message's kNumbers. Zero and empty
-//            fields are left out; a struct that is no optional is always written, as etcd's Go structs are.
-//            A message whose bytes are built otherwise than itself has a StandIn.
-//   invariant: decoding what was written gives an equal value; fields that nobody knows are skipped.
-//   note:    a field of another type than its own is refused, as etcd does; libprotobuf takes it for an unknown one.
+// Implements a generic protobuf encoder and decoder driven by a message's field list. A field's number is its
+// position in fields(), unless the message defines kNumbers. Zero and empty fields are omitted, but a non-optional
+// nested struct is always written, as in etcd's Go code. A message whose wire layout differs from its struct has a
+// StandIn adapter.
+//   invariant: decoding an encoded value gives an equal value, and unknown fields are skipped.
+//   note: a field with the wrong wire type is rejected, as in etcd; libprotobuf treats it as unknown.
+//   from: protobuf's encoding guide
 //   from: protobuf's encoding guide
 #pragma once
 
@@ -222,8 +222,8 @@ class FirstFault {
   Error error_;
 };
 
-// Goes through a message's fields and through its bytes at once. Fields that stand in the order of their numbers, as
-// everybody writes them, take one round; each that does not may take another.
+// Walks a message's field list and its bytes together. Fields in ascending order, the usual case, take one pass; each
+// out-of-order field may take another.
 class MessageReader {
  public:
   MessageReader(BytesView bytes, FirstFault& faults, int depth = kMaxDepth)

@@ -1,4 +1,6 @@
-// The payload of a Raft entry: etcdserverpb.InternalRaftRequest, and the v2 store's Request of 3.4 and before.
+// Encodes and decodes Raft entry payloads: etcdserverpb.InternalRaftRequest, and the v2 Request of etcd 3.4 and
+// earlier.
+//   from: etcd api/etcdserverpb/raft_internal.proto; 3.4 etcdserver/etcdserverpb/etcdserver.proto
 //   from: etcd api/etcdserverpb/raft_internal.proto; 3.4 etcdserver/etcdserverpb/etcdserver.proto
 #include "base/assert.h"
 #include "proto/codecs/payload_fields.h"

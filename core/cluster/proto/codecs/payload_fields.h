@@ -1,5 +1,5 @@
-// Payload fields: in which field of a Raft entry's payload each request stands.
-//   used by: payload_codec.cc (the bytes), datadir (dumps)    uses: rpc.h
+// Maps each request type to its field number in InternalRaftRequest, the payload of a Raft entry.
+//   from: etcd api/etcdserverpb/raft_internal.proto (InternalRaftRequest)
 //   from: etcd api/etcdserverpb/raft_internal.proto (InternalRaftRequest)
 #pragma once
 

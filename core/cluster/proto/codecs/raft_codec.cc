@@ -1,4 +1,4 @@
-// What stands in the log, in the store's rows and in .snap files, and what members of a Raft group send each other.
+// Instantiates the codecs for Raft messages, WAL records, backend records and .snap files.
 #include "proto/codecs/wire_adapters.h"
 
 namespace orrery::wire {

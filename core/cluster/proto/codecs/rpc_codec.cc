@@ -1,4 +1,4 @@
-// Requests and responses of KV and Watch.
+// Instantiates the codecs for the KV and Watch requests and responses.
 #include "proto/codecs/wire_adapters.h"
 
 namespace orrery::wire {

@@ -1,4 +1,5 @@
-// The Lease, Auth, Cluster and Maintenance services, and the rows of leases, users, roles and alarms.
+// Instantiates the codecs for the Lease, Auth, Cluster and Maintenance services, and for stored leases, users, roles
+// and alarms.
 #include "proto/codecs/wire_adapters.h"
 
 namespace orrery::wire {

@@ -1,6 +1,7 @@
-// Stand-ins: the few messages whose bytes are built otherwise than the structs that the cluster works with.
-//   used by: the codecs of this folder, all of them: one that did not know a stand-in would write other bytes
-//   uses:    field_codec.h    in: nothing, since it is enough that writes_zeros() is declared
+// Defines adapters for the few messages whose protobuf layout differs from the structs that the cluster uses. Every
+// codec in this folder must include it, or it would write different bytes.
+//   in: no source file, since writes_zeros() only needs to be declared
+//   from: etcd raft/raftpb/raft.proto, api/etcdserverpb/rpc.proto; 3.4 etcdserver/etcdserverpb/etcdserver.proto
 //   from: etcd raft/raftpb/raft.proto, api/etcdserverpb/rpc.proto; 3.4 etcdserver/etcdserverpb/etcdserver.proto
 #pragma once
 

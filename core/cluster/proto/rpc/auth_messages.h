@@ -1,6 +1,6 @@
-// Auth messages: requests and answers of etcd's Auth service, and the rows of users and roles.
-//   used by: rpc.h (Request, Response), auth, server, client, lang    bytes: codec.h
-//   ideas:   fields() names them as etcd's JSON does, in the order of their numbers on the wire, from 1.
+// Defines the requests and responses of etcd's Auth service, and the stored records of users and roles. fields() uses
+// etcd's JSON names, in field-number order from 1.
+//   from: etcd api/etcdserverpb/rpc.proto (service Auth), raft_internal.proto, api/authpb/auth.proto
 //   from: etcd api/etcdserverpb/rpc.proto (service Auth), raft_internal.proto, api/authpb/auth.proto
 #pragma once
 

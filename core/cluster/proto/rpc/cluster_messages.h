@@ -1,6 +1,6 @@
-// Cluster messages: requests and answers of etcd's Cluster service, and what members tell each other through the log.
-//   used by: rpc.h (Request, Response), server, client, lang    bytes: codec.h
-//   ideas:   fields() names them as etcd's JSON does, in the order of their numbers on the wire, from 1.
+// Defines the requests and responses of etcd's Cluster service, and the membership requests replicated through the
+// log. fields() uses etcd's JSON names, in field-number order from 1.
+//   from: etcd api/etcdserverpb/rpc.proto (service Cluster), raft_internal.proto; api/membershippb/membership.proto
 //   from: etcd api/etcdserverpb/rpc.proto (service Cluster), raft_internal.proto; api/membershippb/membership.proto
 #pragma once
 

@@ -1,6 +1,6 @@
-// Lease messages: requests and answers of etcd's Lease service, a lease's row, and what only the log carries.
-//   used by: rpc.h (Request, Response), lease, server, client, lang    bytes: codec.h
-//   ideas:   fields() names them as etcd's JSON does, in the order of their numbers on the wire, from 1.
+// Defines the requests and responses of etcd's Lease service, the stored lease record, and the lease requests that
+// appear only in the log. fields() uses etcd's JSON names, in field-number order from 1.
+//   from: etcd api/etcdserverpb/rpc.proto (service Lease), server/lease/leasepb/lease.proto
 //   from: etcd api/etcdserverpb/rpc.proto (service Lease), server/lease/leasepb/lease.proto
 #pragma once
 

@@ -1,6 +1,6 @@
-// Maintenance messages: requests and answers of etcd's Maintenance service.
-//   used by: rpc.h (Request, Response), server, client, lang    bytes: codec.h
-//   ideas:   fields() names them as etcd's JSON does, in the order of their numbers on the wire, from 1.
+// Defines the requests and responses of etcd's Maintenance service. fields() uses etcd's JSON names, in field-number
+// order from 1.
+//   from: etcd api/etcdserverpb/rpc.proto (service Maintenance)
 //   from: etcd api/etcdserverpb/rpc.proto (service Maintenance)
 #pragma once
 

@@ -1,6 +1,6 @@
-// Methods: gRPC's paths, and the bytes that each of them takes and gives.
-//   used by: door (calls of real clients), client (guests in saved runs)    uses: codec.h
-//   ideas:   our own codecs read and write the bytes: one set of messages, and no generated stubs.
+// Maps each gRPC method path to the codecs for its request and response. Orrery uses its own codecs instead of
+// generated stubs, so there is only one set of message types.
+//   from: etcd api/etcdserverpb/rpc.proto (services)
 //   from: etcd api/etcdserverpb/rpc.proto (services)
 #pragma once
 
@@ -35,7 +35,7 @@ struct Method {
 std::span<const Method> methods();
 // Null = unknown: Unimplemented.
 const Method* find_method(std::string_view path);
-// Null = nobody outside may ask this: what only a log holds.
+// Returns null for internal requests that appear only in the log.
 const Method* method_of(const Request& request);
 // As etcd writes it, with the header that etcd sends.
 Bytes encode_response(const Response& response);

@@ -1,5 +1,5 @@
-// ResponseHeader: what stands on top of nearly every answer.
-//   used by: rpc.h and the messages of each service
+// Defines ResponseHeader, which nearly every etcd response starts with.
+//   from: etcd api/etcdserverpb/rpc.proto
 //   from: etcd api/etcdserverpb/rpc.proto
 #pragma once
 

@@ -1,7 +1,6 @@
-// rpc: requests and responses of etcd's KV and Watch services, as plain values.
-//   used by: mvcc, watch, server, client, lang, door    uses: mvccpb, the other services' messages
-//   bytes:   codec.h
-//   ideas:   field names are etcd's; a message's absent sub-message is an empty optional.
+// Defines the requests and responses of etcd's KV and Watch services as plain structs, with etcd's field names. An
+// absent sub-message is an empty optional. codec.h serializes them.
+//   from: etcd api/etcdserverpb/rpc.proto
 //   from: etcd api/etcdserverpb/rpc.proto
 #pragma once
 

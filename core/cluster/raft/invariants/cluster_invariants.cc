@@ -143,7 +143,7 @@ void ClusterRecord::observe_entries(const RaftPast& before, const Raft& after, V
     const raftpb::Entry& entry = log.at(index);
     if (before.has({entry.term, index})) return;
     const Term previous = log.term_or_zero(index - 1);
-    // Somebody's program that starts from its store shows no more than where its log begins.
+    // An external node that restarts from its storage reports only where its log begins.
     if (index > Index(1) && previous == Term(0)) return;
     const Digest digest = combine(digest_of(entry), previous.value());
     const Digest* known = entries_.find(EntryKey{index, entry.term});

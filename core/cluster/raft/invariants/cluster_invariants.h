@@ -1,9 +1,8 @@
-// Raft's safety claims about a group (paper Figure 3), as functions of its members.
-//   used by: core/sim/invariants, tests      uses: raft_invariants.h
-//   ideas:   two forms. Functions over all members at one moment, which read whole logs. And a record, which is
-//            shown each step of one member, remembers what was ever decided, and costs what the step changed;
-//            it also catches what no moment shows: two leaders of one term at different times.
-//   note: Leader Append-Only is a claim about one step of one member: step_violations().
+// Checks Raft's safety properties (Figure 3 of the paper) across the members of a cluster, in two forms. Functions
+// compare the whole logs of all members at one moment. An incremental record sees each step and remembers everything
+// decided so far, so it also catches what no single moment shows, such as two leaders of one term at different times.
+//   note: Leader Append-Only concerns one step of one member; see step_violations().
+//   from: raft paper Figure 3, 5.4.3
 //   from: raft paper Figure 3, 5.4.3
 #pragma once
 

@@ -1,6 +1,5 @@
-// RaftPast: what the claims about a step look back at in one member's Raft.
-//   used by: raft_invariants.h, cluster_invariants.h, core/sim/invariants    uses: raft.h
-//   ideas:   a few numbers instead of the whole, whose copy would make the member copy what it changes.
+// RaftPast saves the few numbers from before a step that the per-step Raft invariants compare against. Keeping a full
+// copy instead would force the member to copy everything that it modifies (copy-on-write).
 #pragma once
 
 #include <array>

@@ -1,7 +1,7 @@
-// What must hold for one member: in every state, and from one state to the next.
-//   used by: core/sim/invariants, tests, the debugger's lights    uses: previous_state.h
-//   ideas:   each claim is a sentence and stands alone; nothing here is called by the protocol itself.
-//   note: violations() reads the whole log; step_violations() only what may have changed.
+// Checks the invariants of a single Raft node, both in each state and across a step. The checks are independent of
+// each other, and the protocol never calls them.
+//   note: violations() reads the whole log; step_violations() reads only what may have changed.
+//   from: LogCabin RaftConsensusInvariants.cc (the two kinds of check); raft paper Figure 2
 //   from: LogCabin RaftConsensusInvariants.cc (the two kinds of check); raft paper Figure 2
 #pragma once
 

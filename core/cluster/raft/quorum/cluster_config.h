@@ -1,8 +1,8 @@
-// ClusterConfig: who belongs to the group, and as what.
-//   used by: State, conf_change.h    uses: joint.h
+// ClusterConfig lists the voters and learners of a Raft cluster, including both halves of a joint configuration.
 //   invariant 1: learners and voters (of both halves) are disjoint.
 //   invariant 2: learners_next is a part of voters.outgoing: demoted voters that still count there.
 //   invariant 3: without a joint configuration, learners_next is empty and auto_leave false.
+//   from: etcd raft tracker/tracker.go (Config)
 //   from: etcd raft tracker/tracker.go (Config)
 #pragma once
 

@@ -1,11 +1,12 @@
-// Changing the configuration: pure functions from a configuration and a list of changes to the next one.
-//   used by: membership.h, the confchange scripts    uses: cluster_config.h    also in: conf_change_text.cc
-//   ideas:   a simple change moves at most one voter, so old and new majorities overlap by themselves (thesis
-//            4.1). Anything larger goes through a joint configuration: enter copies the voters to the outgoing
-//            half and changes the incoming one; leave drops the outgoing half (paper section 6).
+// Computes the next cluster configuration from the current one and a list of changes, as pure functions. A simple
+// change adds or removes at most one voter, so the old and new majorities always overlap (thesis 4.1). A larger
+// change uses joint consensus: entering copies the voters to the outgoing half and edits the incoming half, and
+// leaving drops the outgoing half (section 6 of the paper).
+//   differs: etcd edits the progress map during the change. Here a change only reports which members lost their
+//            progress, and the leader, which alone has such a map, updates it.
+//   also in: conf_change_text.cc
 //   from: raft paper section 6, thesis 4.1 to 4.3; etcd raft confchange/confchange.go, confchange/restore.go
-//   differs: etcd edits the progress map along; here a change only names who lost its progress, and the leader
-//            (who alone has such a map) adapts it.
+//   from: raft paper section 6, thesis 4.1 to 4.3; etcd raft confchange/confchange.go, confchange/restore.go
 #pragma once
 
 #include <optional>
@@ -22,7 +23,7 @@ using Changes = std::vector<raftpb::ConfChangeSingle>;
 
 struct Reconfiguration {
   ClusterConfig config;
-  IdSet forgotten;  // left the group on the way; who is a member again starts anew
+  IdSet forgotten;  // removed during the change; if added back, they get fresh progress
 
   friend bool operator==(const Reconfiguration&, const Reconfiguration&) = default;
 };

@@ -1,4 +1,4 @@
-// The spellings of configuration changes.
+// Parses and formats configuration changes as text.
 
 #include "base/strings/split.h"
 #include "base/text.h"

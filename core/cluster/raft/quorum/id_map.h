@@ -1,7 +1,5 @@
-// IdSet, IdMap: the members of a group, few and in ascending order of id.
-//   used by: quorums, configurations, votes, progress
-//   ideas:   a sorted vector beats a tree up to some dozens of members, and iteration is in the order in which
-//            etcd visits: ascending.
+// IdSet and IdMap are small containers keyed by member ID. They are sorted vectors, which beat a tree up to a few
+// dozen members and iterate in ascending order, as etcd does.
 //   invariant: ids strictly ascending.
 #pragma once
 

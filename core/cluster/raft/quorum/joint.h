@@ -1,7 +1,6 @@
-// JointConfig: one or two quorums that must agree.
-//   used by: cluster_config.h, election, commit, reads    uses: majority.h
-//   ideas:   outside a transition only `incoming` has voters. During one, whatever needs a majority needs it
-//            in both halves separately (paper section 6: joint consensus).
+// JointConfig is the pair of voter sets used for joint consensus (section 6 of the paper). Normally only `incoming`
+// has voters. During a membership change, every decision needs a majority in each half separately.
+//   from: raft paper section 6; etcd raft quorum/joint.go
 //   from: raft paper section 6; etcd raft quorum/joint.go
 #pragma once
 

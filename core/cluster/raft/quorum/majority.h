@@ -1,7 +1,7 @@
-// Majority: the arithmetic of one quorum. Pure functions of numbers.
-//   used by: joint.h                uses: id_map.h
-//   ideas:   an index is committed once n/2+1 voters have it (paper 5.3); an election is won by n/2+1 votes
-//            and lost once that many cannot come any more (paper 5.2).
+// Computes the commit index and the election result for one set of voters. An index is committed once n/2+1 voters
+// have it (section 5.3). An election is won with n/2+1 votes, and lost once that many can no longer be reached
+// (section 5.2).
+//   from: raft paper 5.2, 5.3; etcd raft quorum/majority.go, quorum/quorum.go
 //   from: raft paper 5.2, 5.3; etcd raft quorum/majority.go, quorum/quorum.go
 #pragma once
 

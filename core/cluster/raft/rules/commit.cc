@@ -1,5 +1,5 @@
-// The commit rule: what a leader may call committed.
-// It has a source to itself, so that a lab can link a student's version in its place.
+// Implements the rule by which a leader advances its commit index. It is a separate file so that a lab can link a
+// student's version instead.
 #include "raft/replication.h"
 
 namespace orrery::raft {

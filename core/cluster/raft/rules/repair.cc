@@ -1,5 +1,5 @@
-// The follower's rule that makes its log the leader's.
-// It has a source to itself, so that a lab can link a student's version in its place.
+// Implements the follower's AppendEntries consistency check and conflict resolution. It is a separate file so that a
+// lab can link a student's version instead.
 #include <algorithm>
 
 #include "raft/log.h"

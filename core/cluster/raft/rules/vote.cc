@@ -1,5 +1,4 @@
-// The vote rule: who gets this member's vote.
-// It has a source to itself, so that a lab can link a student's version in its place.
+// Implements the rule for granting a vote. It is a separate file so that a lab can link a student's version instead.
 #include "raft/election.h"
 #include "raft/vote_answer.h"
 

@@ -1,7 +1,7 @@
-// Inflights: the window of appends that were sent to one follower and not yet acknowledged.
-//   used by: progress.h             uses: nothing
-//   ideas:   each append is known by the index of its last entry; an acknowledgement of that index frees it and
-//            all before it. The window has two limits: messages and bytes.
+// Inflights is the flow-control window of appends sent to one follower and not yet acknowledged, limited by message
+// count and by bytes. Each append is identified by its last index, and acknowledging an index frees that append and
+// all earlier ones.
+//   from: etcd raft tracker/inflights.go
 //   from: etcd raft tracker/inflights.go
 #pragma once
 

@@ -1,12 +1,10 @@
-// Progress: what the leader believes about one member, and how it sends to it.
-//   used by: Leader (roles.h), replication, leader    uses: inflights.h
-//   ideas:   match = known equal, next = try from here. Three ways of sending:
-//              Probe      next is a guess: one append at a time, then wait for an answer or a heartbeat's
-//              Replicate  next is known: entries are streamed, next runs ahead of match by what is in flight
-//              Snapshot   the entry before next is compacted: nothing is sent until the snapshot is through
-//            The window (inflights.h) is how many appends may be under way unanswered.
+// Progress is the leader's replication state for one follower: matchIndex, nextIndex and one of three modes.
+// In Probe, next is a guess, so the leader sends one append and waits for a reply to it or to a heartbeat.
+// In Replicate, the leader streams entries, and next runs ahead of match by up to the in-flight window (inflights.h).
+// In Snapshot, the entry before next has been compacted, and nothing is sent until the snapshot transfer ends.
 //   invariant 1: match < next.
 //   invariant 2: in Snapshot nothing is in flight; elsewhere no snapshot is pending.
+//   from: raft paper Figure 2 (nextIndex, matchIndex), 5.3; etcd raft tracker/progress.go
 //   from: raft paper Figure 2 (nextIndex, matchIndex), 5.3; etcd raft tracker/progress.go
 #pragma once
 

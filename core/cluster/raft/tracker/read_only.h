@@ -1,8 +1,7 @@
-// ReadOnly: linearizable reads that wait for proof that this leader still leads.
-//   used by: Leader (roles.h), reads.h    uses: id_map.h
-//   ideas:   a read takes the commit index of its arrival; once a majority answered a heartbeat that was sent
-//            later, no newer leader can have committed before the read came. A proof for one read is a proof
-//            for all that came before it.
+// ReadOnly queues ReadIndex requests until the leader has confirmed its leadership. A read records the commit index
+// at its arrival. Once a majority acknowledges a later heartbeat, no newer leader can have committed anything before
+// the read arrived. Confirming one read also confirms all earlier ones.
+//   from: raft paper section 8, thesis 6.4; etcd raft read_only.go
 //   from: raft paper section 8, thesis 6.4; etcd raft read_only.go
 #pragma once
 

@@ -1,7 +1,7 @@
-// Role: what a member is in its term, each with only the data that this role has.
-//   used by: State                  uses: progress.h, read_only.h, quorum/joint.h (Votes)
-//   ideas:   becoming something else throws the old role's data away: that is how votes, progress, transfers and
-//            waiting reads end. That data is what a member keeps track of about the others: hence this folder.
+// Defines the Raft roles (follower, pre-candidate, candidate and leader), each with only the data that the role
+// tracks about other members. Changing role discards that data, which clears votes, progress, leadership transfers
+// and pending reads.
+//   from: raft paper 5.1, 5.2, Figure 4; thesis 9.6 (pre-candidate); etcd raft raft.go (StateType)
 //   from: raft paper 5.1, 5.2, Figure 4; thesis 9.6 (pre-candidate); etcd raft raft.go (StateType)
 #pragma once
 

@@ -44,7 +44,7 @@ class GoSort {
     if (a != b) std::swap(data_[a], data_[b]);
   }
 
-  // `time_limit` is the number of bad pivots that are tolerated.
+  // `depth_limit` is the number of bad pivots that are tolerated.
   void sort(std::size_t begin, std::size_t end, int depth_limit) {
     bool balanced = true;
     bool diverged = true;

@@ -1,7 +1,6 @@
-// Data directories of the host: read into a simulated disk, written from one.
-//   used by: cli, lab, gui (eject, load, dumps)    uses: disk, files.h
-//   ideas:   holes stay holes: a preallocated log of 64 MB costs what is written in it, both ways. Paths inside the
-//            disk are etcd's: member/wal/*.wal, member/snap/*.snap, member/snap/db.
+// Copies etcd data directories between the host's file system and a simulated disk. Sparse regions stay sparse in
+// both directions, so a preallocated 64 MB WAL segment costs only what was written to it. Paths on the simulated disk
+// are etcd's: member/wal/*.wal, member/snap/*.snap and member/snap/db.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +12,8 @@
 
 namespace orrery::platform {
 
-// A data directory; a folder with wal/ or snap/ in it, or one of .wal files, is taken for that part of one.
-// Errors: nothing of the kind, or a file that cannot be read; Budget: nobody waited for the end.
+// Accepts a data directory, or part of one: a folder that contains wal/ or snap/, or a folder of .wal files. Fails
+// for any other folder or an unreadable file, and with Budget if canceled.
 Result<disk::Disk> read_data_dir(const std::string& folder,
                                  const ProgressCallback& progress_callback = {});
 

@@ -1,5 +1,4 @@
-// Room: how much the files of a folder may take in all, where somebody has set a limit.
-//   used by: files.cc, data_dir.cc (ask before they write), gui (sets it for a student's folder)
+// Enforces an optional quota on the total size of the files in a directory.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,4 @@
-// An open file of the host.
-//   used by: whoever opens a file, a pipe or a socket
+// Descriptor owns an open file descriptor and closes it on destruction.
 #pragma once
 
 #include <cerrno>
@@ -41,7 +40,7 @@ class Descriptor {
   // False when the system could not keep what was written.
   bool close() { return ::close(release()) == 0; }
 
-  // Whoever takes the number closes it.
+  // The caller becomes responsible for closing it.
   int release() { return std::exchange(number_, -1); }
 
  private:

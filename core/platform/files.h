@@ -1,7 +1,5 @@
-// Files of the host: read whole, written whole.
-//   used by: cli, lab, door, gui (never by what a World can reach)      uses: base/result.h
-//   ideas:   a file is written beside its place, synced and renamed onto it, so that a reader sees the old
-//            file or the new one, and a full disk destroys nothing.
+// Reads and writes whole files on the host. A write goes to a temporary file that is synced and then renamed, so
+// readers see either the old or the new content, and a full disk destroys nothing.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +12,7 @@
 namespace orrery::platform {
 
 struct Writing {
-  // It holds somebody's data: nobody but its owner reads it, whoever could read the file that it replaces.
+  // The file holds user data, so only its owner may read it, whatever the mode of the file that it replaces.
   bool is_private = false;
   // Waits for the disk, so that a power cut takes nothing. Without it only a crash of the program takes nothing.
   bool is_synced = true;

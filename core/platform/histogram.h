@@ -1,6 +1,5 @@
-// Histogram: how often something took how long, as Prometheus wants to know it.
-//   used by: sync_pool.h, door (/metrics)    uses: nothing
-//   units:   nanoseconds
+// Histogram counts durations in buckets for export as a Prometheus metric.
+//   units: nanoseconds
 #pragma once
 
 #include <algorithm>

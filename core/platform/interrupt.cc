@@ -15,7 +15,8 @@ void set_alarm(suseconds_t period) {
   (void)::setitimer(ITIMER_REAL, &times, nullptr);
 }
 
-// Ctrl-C just before a call begins to wait would not end it: the alarm comes again until somebody has seen it.
+// A Ctrl-C that arrives just before a blocking call would not interrupt it, so an alarm repeats until the flag has
+// been read.
 void note_interrupt(int /*signal*/) {
   constexpr suseconds_t kPeriod = 10'000;  // units: microseconds
   interrupted = 1;

@@ -1,7 +1,5 @@
-// Interrupt: Ctrl-C while something runs is noted, not obeyed, so that whoever runs it can stop and keep what there is.
-//   used by: cli (console, lab)    uses: signals
-//   ideas:   one flag for the process, as there is one keyboard. Outside of such a time Ctrl-C ends the program as
-//            usual.
+// Catches Ctrl-C during a long operation and sets a process-wide flag, so that the operation can stop cleanly and
+// keep its partial results. At other times Ctrl-C ends the program as usual.
 #pragma once
 
 #include <csignal>

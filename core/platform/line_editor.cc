@@ -22,7 +22,7 @@ namespace {
 
 constexpr int kHistoryMax = 1000;
 
-// libedit's callbacks take no argument of ours: this is the one Console's side of them.
+// libedit's callbacks take no user data, so they reach the single Console through this state.
 struct Session {
   CompleteLine complete;
   KeepLine keep;

@@ -1,8 +1,6 @@
-// Console: lines from a person, with editing, history and Tab; or plain lines from a pipe.
-//   used by: cli (orrery console)      uses: libedit, inside line_editor.cc alone
-//   ideas:   what Tab offers is the caller's (script/language/completion.h). Without a terminal lines are read as they
-//            come, without prompt and editing. libedit keeps one state per process, so a program
-//            has one Console at a time.
+// Console reads input lines with editing, history and tab completion on a terminal, or without prompt and editing
+// from a pipe. The caller supplies the completions (script/language/completion.h). libedit has one global state, so
+// only one Console may exist at a time.
 #pragma once
 
 #include <functional>
@@ -25,7 +23,7 @@ using CompleteLine = std::function<Candidates(const std::string& line)>;
 // May the line be written into the history?
 using KeepLine = std::function<bool(const std::string& line)>;
 
-// Somebody else who may come while a line is awaited.
+// Another source of events to serve while waiting for a line.
 struct EventSource {
   int descriptor = -1;  // can be read when something has happened
   // What has happened, in whole lines, to be shown above the line being typed. Asked when the descriptor says

@@ -1,7 +1,6 @@
-// Surroundings: who has started this process, and who waits for it.
-//   used by: cli (etcd), door    uses: nothing
-//   ideas:   a program that somebody types at a terminal, and one that a container, a service manager or a script
-//            starts, may be asked for the same thing with another meaning.
+// Detects how this process was started: by a user at a terminal, or by a container, service manager or script that
+// may be waiting for it. The same command line can call for different behavior in each case.
+//   from: systemd sd_notify(3)
 //   from: systemd sd_notify(3)
 #pragma once
 

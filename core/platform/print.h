@@ -1,5 +1,4 @@
-// Printing: the two streams, and the status with which a program of ours ends.
-//   used by: cli, etcd    uses: the C library, terminal.h
+// Prints to standard output and standard error, and defines the exit statuses of Orrery's programs.
 #pragma once
 
 #include <string>

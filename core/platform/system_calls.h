@@ -1,5 +1,4 @@
-// SystemCalls: those that need a loop, or a second look, wherever they are made.
-//   used by: host, door (record_file.cc)    uses: file_descriptor.h
+// Wraps the system calls that need a retry loop or an extra check wherever they are used.
 #pragma once
 
 #include <string>

@@ -1,5 +1,4 @@
-// TempDirectory: a folder for what is needed for a moment; it goes with all that it holds.
-//   used by: lab/code, cli (ask), archive/unpack.h    uses: the host's files
+// TempDirectory creates a temporary directory and removes it, with its contents, on destruction.
 #pragma once
 
 #include <string>

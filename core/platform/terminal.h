@@ -1,6 +1,5 @@
-// What is known of the terminal, if there is one.
-//   used by: cli, lab      uses: nothing
-//   ideas:   colour only on a terminal, and never with NO_COLOR set or TERM=dumb.
+// Detects whether there is a terminal and what it supports. Color is used only on a terminal, and never with NO_COLOR
+// set or TERM=dumb.
 #pragma once
 
 #include <cstdint>

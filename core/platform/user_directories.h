@@ -1,5 +1,4 @@
-// Home: where programs keep what is a person's own.
-//   used by: lab (records), cli    uses: the environment
+// Locates the per-user directories in which Orrery stores its files.
 #pragma once
 
 #include <string>

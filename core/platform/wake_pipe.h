@@ -1,5 +1,4 @@
-// WakePipe: any thread wakes whoever polls its descriptor.
-//   used by: door (each thread that waits for sockets)    uses: system_calls.h
+// WakePipe lets any thread wake another thread that is polling the pipe's descriptor.
 #pragma once
 
 #include "platform/system_calls.h"

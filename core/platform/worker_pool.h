@@ -1,7 +1,6 @@
-// WorkerPool: jobs done side by side by copies of this process, each of which says what came of its one.
-//   used by: cli (hunt --workers, a class's grades)    uses: the system
-//   ideas:   a process for each job: one that crashes, hangs or is ended takes nothing with it but its own job.
-//   invariant: no process outlives the crew.
+// WorkerPool runs jobs in parallel, each in a forked copy of this process that reports its result. A job that
+// crashes, hangs or is killed therefore does not affect the others.
+//   invariant: no worker process outlives the pool.
 #pragma once
 
 #include <cstddef>

@@ -1,8 +1,6 @@
-// Page: bytes of a bbolt file (format version 2) read in place.
-//   used by: page_file.h, node.h, inspect.h, tree_writer.h
-//   ideas:   a PageView is a view over one page with its overflow; nothing is decoded before it is asked
-//            for, a search compares keys where they lie. It starts where the key would be if the keys were
-//            spread evenly, as revisions are: fewer lines of memory to wait for than in a bisection.
+// PageView reads the pages of a bbolt file (format version 2) in place, decoding only what is asked for. Key search
+// starts by interpolation, which for evenly spread keys such as revisions causes fewer cache misses than bisection.
+// The layouts, by byte offset:
 //   page header     0 id u64 | 8 flags u16 | 10 count u16 | 12 overflow u32 (pages that follow)
 //   leaf element    0 flags u32 (1 = bucket) | 4 pos u32 | 8 key size u32 | 12 value size u32
 //   branch element  0 pos u32 | 4 key size u32 | 8 child page id u64

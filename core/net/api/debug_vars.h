@@ -1,7 +1,7 @@
-// DebugVars: the page /debug/vars: how the process was called, and what Raft believes.
-//   used by: dispatcher.h    uses: http_pages.h, sim
+// Renders the /debug/vars page, with the command line and the Raft status.
+//   differs: the only Go memory statistic in /debug/vars is `Sys`, which reports the whole process's memory.
 //   from: Go's expvar; etcd server/etcdserver/raft.go (raft.status), raft status.go (MarshalJSON)
-//   differs: of the figures of Go's memory there is `Sys` alone, with all that the process has.
+//   from: Go's expvar; etcd server/etcdserver/raft.go (raft.status), raft status.go (MarshalJSON)
 #pragma once
 
 #include "net/api/http_pages.h"

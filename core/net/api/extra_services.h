@@ -1,7 +1,6 @@
-// ExtraServices: the services besides those of etcdserverpb: Lock, Election, Health, reflection: their paths, and the
-// messages of the first three, a few fields each.
-//   used by: lock_election_services.h, grpc_call.h    uses: proto, field_reader.h
-//   ideas:   read by a loop over fields, written field by field: no schema, no generated class.
+// Defines the method paths of the gRPC services outside etcdserverpb (Lock, Election, Health and reflection) and the
+// messages of the first three. These messages have only a few fields, so they are encoded and decoded by hand.
+//   from: etcd server/etcdserver/api/v3lock/v3lockpb, v3election/v3electionpb; grpc.health.v1
 //   from: etcd server/etcdserver/api/v3lock/v3lockpb, v3election/v3electionpb; grpc.health.v1
 #pragma once
 

@@ -1,5 +1,4 @@
-// FieldReader: protobuf's fields one after the other, without a schema.
-//   used by: extra_services.cc, range_stream.cc, reflection.cc    uses: proto's wire.h
+// FieldReader iterates over the fields of a protobuf message without a schema.
 #pragma once
 
 #include "proto/wire.h"

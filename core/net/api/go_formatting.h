@@ -1,5 +1,4 @@
-// GoWords: errors, lists, times and the fields of a log's line, as a program in Go writes them.
-//   used by: door, etcd    uses: base/text.h
+// Formats errors, lists, times and log fields the way a Go program does, so that the output matches etcd's.
 #pragma once
 
 #include <ctime>

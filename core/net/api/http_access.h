@@ -1,8 +1,7 @@
-// HttpAccess: who may ask over HTTP/1, and whose pages may read the answers.
-//   used by: http_server.h, json_connection.h, websocket_connection.h    uses: http_pages.h (HttpResponse)
-//   ideas:   a page that somebody visits can make his browser ask a server on his own machine. Against that stand the
-//            list of hosts that a request may name (--host-whitelist, for plain connections) and the list of origins
-//            that a browser lets read the answers (--cors).
+// HttpAccess implements etcd's access controls for HTTP/1, which keep a malicious web page from reaching a local
+// server through the visitor's browser. --host-whitelist limits the host names allowed on plaintext connections, and
+// --cors limits the origins that may read responses.
+//   from: etcd server/embed/serve.go (accessController), server/etcdserver/server_access_control.go
 //   from: etcd server/embed/serve.go (accessController), server/etcdserver/server_access_control.go
 #pragma once
 
@@ -21,7 +20,7 @@ struct HttpAccess {
 
   // Of a "Host" header, with or without its port.
   bool lets_in(std::string_view host) const;
-  // Who may read the answer to a request from there: "*", the origin itself, or nobody (empty).
+  // Returns the allowed origin for a request from `origin`: "*", the origin itself, or empty for none.
   std::string reader_for(std::string_view origin) const;
 };
 

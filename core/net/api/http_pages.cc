@@ -111,7 +111,7 @@ std::uint64_t calls_ended(const ServerMetrics& metrics, std::string_view path, i
   return found == metrics.handled.end() ? 0 : found->second;
 }
 
-// What was proposed and has not come to be: the time was over, or whoever asked went away.
+// Counts the proposals that failed because they timed out or the caller disconnected.
 std::uint64_t failed_proposals(const ServerMetrics& metrics) {
   constexpr std::array<std::string_view, 6> kWrites{
       "/etcdserverpb.KV/Put",           "/etcdserverpb.KV/DeleteRange",

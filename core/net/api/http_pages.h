@@ -1,8 +1,8 @@
-// HttpPages: what a member shows over HTTP at once: /version and /metrics. Health wants reads besides: health_probes.h.
-//   used by: dispatcher.h    uses: sim
+// Renders a member's /version and /metrics pages. Health checks also need reads, so they are in health_probes.h.
+//   differs: only the metrics that Orrery measures have values; the rest are NaN or empty histograms. The backend
+//            commit and WAL sync durations are those of the host's fsync calls, for all members together.
 //   from: etcd server/etcdserver/api/etcdhttp (metrics.go, version.go)
-//   differs: of etcd's metrics only those that are known here have a value; the others are NaN, or histograms of
-//            nothing. The durations of a commit and of the log are those of the host's syncs, of all members together.
+//   from: etcd server/etcdserver/api/etcdhttp (metrics.go, version.go)
 #pragma once
 
 #include <compare>
@@ -26,7 +26,7 @@ struct HttpResponse {
   std::string type = "text/plain; charset=utf-8";
   std::string body;
   std::string allowed = {};  // the method that would have been right
-  // Whose pages may read it in a browser; empty = nobody's (http_access.h).
+  // The CORS origin that may read the response, or empty for none (http_access.h).
   std::string origin = "*";
 };
 
@@ -55,7 +55,7 @@ struct ServerMetrics {
     std::uint64_t sent = 0;
     std::uint64_t received_bytes = 0;
     std::uint64_t sent_bytes = 0;
-    std::optional<Histogram> times = {};  // from its begin to its end; none = nobody wants to know
+    std::optional<Histogram> times = {};  // total duration; absent if not measured
   };
   std::map<std::string, Traffic> traffic;  // by path
   // By the client's API version and "unary" or "stream".

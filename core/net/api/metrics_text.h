@@ -1,5 +1,5 @@
-// MetricsText: figures in the format that Prometheus reads.
-//   used by: http_pages.cc, placeholder_metrics.cc    uses: host (Histogram)
+// MetricsText writes metrics in the Prometheus text format.
+//   from: Prometheus, Exposition formats (text)
 //   from: Prometheus, Exposition formats (text)
 #pragma once
 
@@ -71,7 +71,7 @@ class MetricsText {
                   static_cast<double>(histogram.sum()) / kSecond, name, alone, histogram.total());
   }
 
-  // What nobody measures: no number, or a histogram or summary of nothing.
+  // Adds a metric that is not measured, as NaN or as an empty histogram or summary.
   void add_unmeasured(std::string_view name, std::string_view kind,
                       const std::string& labels = {}) {
     const Metric metric{name, kind, "Not measured here."};

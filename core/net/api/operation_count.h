@@ -1,9 +1,9 @@
-// OperationCount: what each member has applied, for its /metrics.
-//   used by: dispatcher.h    uses: sim
-//   ideas:   a member keeps no such numbers, or they would be a part of every world. Whoever watches the steps sees
-//            each entry between its plan and its transaction, and counts there.
+// OperationCount counts the KV operations that each member applies, for /metrics. It observes simulation steps from
+// outside and counts each entry between its plan and its transaction, because counters inside a member would become
+// part of every world.
+//   differs: read-only transactions are not counted in the operation metrics.
 //   from: etcd server/storage/mvcc/metrics_txn.go
-//   differs: a transaction that only reads is not counted.
+//   from: etcd server/storage/mvcc/metrics_txn.go
 #pragma once
 
 #include <cstdint>

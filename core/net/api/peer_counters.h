@@ -1,7 +1,7 @@
-// PeerCounters: what a member's connections to another one have carried, for /metrics.
-//   used by: peer_context.h (counts), http_pages.h (shows)    uses: host (Histogram)
+// PeerCounters counts the traffic between a member and one peer, for /metrics.
+//   differs: with TLS, the peer round-trip time includes the handshake.
 //   from: etcd server/etcdserver/api/rafthttp/metrics.go
-//   differs: with TLS a round trip has the handshake in it.
+//   from: etcd server/etcdserver/api/rafthttp/metrics.go
 #pragma once
 
 #include <cstdint>

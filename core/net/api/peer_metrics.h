@@ -1,5 +1,5 @@
-// PeerMetrics: what /metrics says of the other members.
-//   used by: http_pages.cc    uses: metrics_text.h, peer_counters.h, server
+// Writes the /metrics series that describe a member's peers.
+//   from: etcd server/etcdserver/api/rafthttp/metrics.go; a name comes with the first thing that it counts, as there
 //   from: etcd server/etcdserver/api/rafthttp/metrics.go; a name comes with the first thing that it counts, as there
 #pragma once
 

@@ -106,7 +106,7 @@ constexpr std::array<std::string_view, 4> kProxyLevels{
 // From 3.6 on.
 void add_known_peers(MetricsText& out, const server::Member& member) {
   constexpr Metric kKnown{"etcd_network_known_peers", kGauge, "The members of the cluster."};
-  out.head(kKnown);  // a newcomer knows none yet
+  out.head(kKnown);  // a joining member knows none yet
   const std::string self = text("{:x}", member.id().value());
   for (const auto& [id, one] : member.running().membership.members()) {
     out.line(kKnown, text(R"(Local="{}",Remote="{:x}")", self, id.value()), 1);

@@ -1,7 +1,6 @@
-// UnmeasuredNames: what etcd's /metrics also has and nothing here counts, so that dashboards and alerts find each name.
-//   used by: http_pages.cc    uses: metrics_text.h, server
-//   ideas:   whoever reads a number must be able to trust it: a value that nobody measures is NaN, which no alert takes
-//            for a good or a bad one, and a histogram is one of nothing.
+// Exports placeholders for the etcd metrics that Orrery does not measure, so that dashboards and alerts find every
+// name. The values are NaN or empty histograms, which an alert cannot mistake for real measurements.
+//   from: etcd tests/e2e/metrics_test.go (TestNoMetricsMissing), and /metrics of each release
 //   from: etcd tests/e2e/metrics_test.go (TestNoMetricsMissing), and /metrics of each release
 #pragma once
 

@@ -1,5 +1,5 @@
-// Protocol: what a connection speaks, told by its first bytes.
-//   used by: acceptor.h, tls_terminator.h
+// Detects a connection's protocol from its first bytes, so that one port can serve both gRPC and HTTP/1.
+//   from: etcd server/embed/serve.go (cmux and the handlers behind it: one port for all)
 //   from: etcd server/embed/serve.go (cmux and the handlers behind it: one port for all)
 #pragma once
 

@@ -1,7 +1,7 @@
-// RangeParts: the answer to a Range as KV.RangeStream sends it: keys in parts that grow to about the size of a request,
-// the header, the count and whether there is more in the last one.
-//   used by: grpc_call.h    uses: field_reader.h, proto
-//   ideas:   the world answers one Range, so all parts are of one revision, as they are in etcd.
+// Splits a Range response into the parts that KV.RangeStream sends. Parts grow to about the request size limit, and
+// the last one carries the header, count and `more` flag. All parts come from one Range, so they have the same
+// revision, as in etcd.
+//   from: etcd server/etcdserver/v3_server.go: rangeStream; api/v3rpc/key.go: checkRangeStreamRequest
 //   from: etcd server/etcdserver/v3_server.go: rangeStream; api/v3rpc/key.go: checkRangeStreamRequest
 #pragma once
 

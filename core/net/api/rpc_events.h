@@ -1,6 +1,5 @@
-// RpcEvents: what passes between the threads of a transport and the one thread that owns the world.
-//   used by: grpc_call.h, live_server.h, live_world.h, tests    uses: client (ExternalClientNews), proto
-//   ideas:   values only, through mailboxes; no thread ever sees what another owns.
+// Defines the events and mailboxes that connect the transport threads to the single thread that owns the world. Only
+// values are passed, so no thread touches another's state.
 #pragma once
 
 #include <chrono>
@@ -35,7 +34,7 @@ inline Presence new_presence() {
 struct Caller {
   std::uint32_t member = 1;
   std::string peer = {};      // the transport's name for the connection
-  Presence presence = {};     // none: the door itself asks, which never leaves
+  Presence presence = {};     // none for the API server's own calls, which never disconnect
   std::string token = {};     // of an earlier Authenticate; empty = none
   bool needs_leader = false;  // to be refused while the member knows no leader
   bool is_member = false;     // the member asks itself: it may read what it likes, though it learns
@@ -61,7 +60,7 @@ struct RpcBytesRead {
   std::uint64_t bytes = 0;
 };
 
-// Nobody waits for the call any more.
+// The caller has canceled the call or disconnected.
 struct RpcCancelled {
   Ticket ticket = 0;
 };
@@ -121,7 +120,7 @@ class Mailbox {
     return !items_.empty();
   }
 
-  // All that has come; waits for at most `patience` if there is nothing.
+  // Returns all queued events, waiting up to `timeout` if there are none.
   std::vector<T> take(Nanos timeout) {
     std::unique_lock lock(mutex_);
     filled_.wait_for(lock, std::chrono::nanoseconds(timeout.value()),

@@ -137,7 +137,7 @@ Lines answer_lines(std::string_view method, BytesView bytes) {
 
 Lines error_lines(int code, const std::string& words) {
   constexpr int kDeadlineExceeded = 4;
-  // Each library has its own words for the caller's own patience.
+  // Each client library words its own deadline error differently.
   if (code == kDeadlineExceeded) return {"error 4: the deadline has passed"};
   return {text("error {}: {}", code, words)};
 }

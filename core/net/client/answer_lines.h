@@ -1,10 +1,8 @@
-// AnswerLines: what of an answer is compared, the model's beside a cluster's, as lines.
-//   used by: cli (mirror_script.h)    uses: service_descriptors.h, libprotobuf (in the .cc)
-//   ideas:   both sides are bytes of one message, read by the descriptors that reflection hands out, so every service
-//            is compared by one rule: whatever is not named here must be equal.
-//   not compared: ids of the cluster and of members, Raft's term and indexes, who leads, sizes of files, releases,
-//            tokens, a member's name and addresses, numbers of watches. In no order: members, leases, keys of a lease,
-//            alarms. A lease's remaining time may differ by two seconds.
+// Normalizes a gRPC response into lines of text, so that Orrery's response can be compared with a real cluster's.
+// Messages are decoded through their descriptors, and every field must match except these: cluster and member IDs,
+// Raft term and indexes, the leader, file sizes, versions, tokens, member names and addresses, and watch IDs.
+// Members, leases, lease keys and alarms are compared in any order, and a lease's remaining TTL may differ by two
+// seconds.
 #pragma once
 
 #include <string>

@@ -1,5 +1,4 @@
-// Bytes as gRPC holds them, and back.
-//   used by: grpc_client.cc, grpc_client_stream.cc    uses: gRPC
+// Converts between byte strings and the gRPC library's buffers.
 #pragma once
 
 #include <vector>

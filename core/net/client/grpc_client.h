@@ -1,6 +1,5 @@
-// GrpcClient: calls a member of any etcd, ours or stock, as a client.
-//   used by: cli (monitor, mirror_cluster.h, etcd_discovery.h)    uses: gRPC
-//   ideas:   one call at a time, bytes in and bytes out, by the same codecs as the server's side.
+// GrpcClient makes unary gRPC calls to an Orrery or upstream etcd member, one at a time. Requests and responses are
+// raw bytes, encoded with the same codecs as the server uses.
 #pragma once
 
 #include <memory>
@@ -23,7 +22,7 @@ struct ClientTls {
   std::string authorities;
   std::string certificate;
   std::string key;
-  bool believes_all = false;  // whoever answers
+  bool believes_all = false;  // skip certificate verification
 };
 
 class GrpcClient {
@@ -41,7 +40,7 @@ class GrpcClient {
 
   Reply ask(std::string_view method, BytesView request, Nanos timeout,
             const std::string& token = {});
-  // Of a method with streams: how it ended, or the first response; then nobody listens any more.
+  // Calls a streaming method, returns its first response or final status, and then cancels the stream.
   Reply ask_stream(std::string_view method, BytesView request, Nanos timeout,
                    const std::string& token = {});
   // Errors: Unavailable, with what the other side or the connection said.

@@ -1,6 +1,5 @@
-// GrpcClientStream: a stream of a member's of any etcd, ours or stock, as a client: requests go in, responses are read.
-//   used by: cli (mirror_cluster.h)    uses: gRPC
-//   ideas:   a thread-free pair of calls: write() waits until the bytes are on their way, read() for a response.
+// GrpcClientStream is a blocking, bidirectional gRPC stream to an Orrery or upstream etcd member. It uses no threads:
+// write() waits until the request is sent, and read() waits for a response.
 #pragma once
 
 #include <memory>
@@ -18,7 +17,7 @@ class GrpcClientStream {
  public:
   // "127.0.0.1:2379", "/etcdserverpb.Watch/Watch". Connects at once.
   GrpcClientStream(const std::string& endpoint, std::string_view method, const std::string& token);
-  // Whoever was read from hears that nobody listens any more.
+  // Cancels the stream.
   ~GrpcClientStream();
   GrpcClientStream(const GrpcClientStream&) = delete;
   GrpcClientStream& operator=(const GrpcClientStream&) = delete;

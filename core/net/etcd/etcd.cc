@@ -84,7 +84,7 @@ std::string unwritten(const Error& error) {
   return {};
 }
 
-// Nobody was told of what could not be written.
+// No client has received an acknowledgment for the data that could not be written.
 int end_unwritten(const EtcdLog& log, const std::string& why) {
   const std::string field = log_field("error", why);
   if (why.find(".wal: ") != std::string::npos) {
@@ -117,7 +117,7 @@ int end_undiscovered(const EtcdLog& log, const EtcdOptions& options, const Error
   return platform::kDoesNotHold;
 }
 
-// Of who was asked to end: none = nobody was.
+// Returns the termination signal that was received, if any.
 std::optional<int> pending_signal() {
   sigset_t pending;
   sigemptyset(&pending);
@@ -128,8 +128,7 @@ std::optional<int> pending_signal() {
   return std::nullopt;
 }
 
-// As whoever sent it expects: the process has died of it; but the first process of a container just ends. 0 = nobody
-// has sent one.
+// Dies of the signal, as its sender expects, except that a container's first process simply exits. 0 means no signal.
 int end_by(int signal) {
   if (signal == 0 || ::getpid() == 1) return platform::kHolds;
   sigset_t only;
@@ -226,8 +225,8 @@ Result<EtcdOptions> with_members_found(const EtcdLog& log, const EtcdOptions& op
   });
 }
 
-// What a person types at a terminal may be a line that he has copied: there an address that others can reach needs a
-// word of his own. Whatever else starts a server says what it means.
+// A command typed at a terminal may have been pasted, so there an address that other hosts can reach needs explicit
+// consent. Other ways of starting the server are taken at their word.
 EtcdOptions meant_options(const EtcdFlags& flags) {
   EtcdOptions out = flags.options();
   if (!platform::is_typed_by_user()) out.listen_any = true;
@@ -253,7 +252,7 @@ int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version
   const EtcdOptions options = meant_options(flags);
   const bool must_advertise = flags.file_read().empty() && flags.is_set("listen-client-urls") &&
                               !flags.is_set("advertise-client-urls");
-  // Until its log is there, etcd speaks to whoever has started it.
+  // Until logging is set up, errors go to the terminal.
   auto begun = flags.check_pairs();
   if (begun) begun = check_log(options, version);
   if (!begun) return refuse_flags(log.at_terminal(), begun.error().detail);

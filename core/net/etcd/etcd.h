@@ -1,14 +1,13 @@
-// orrery etcd: the command line of etcd itself, for whoever starts one: test suites, scripts, habits.
-//   used by: main.cc    uses: etcd_flags.h, etcd_server_options.h, etcd_log.h, serving
-//   ideas:   one member, as `--initial-cluster` names it, with a data directory that it goes on from; the others
-//            are processes of their own, also of etcd. Or, with `--members N`, a whole cluster in one process, whose
-//            further members listen on free ports. What test suites wait for is printed in the words and the form of
-//            the release.
-//   exit status: etcd's: 2 for flags that cannot be read, 1 for what cannot be started, the signal for a signal; and 2
-//            for what this program alone refuses.
+// Implements `orrery etcd`, which accepts etcd's own command line so that test suites and scripts can start it in
+// place of etcd. It runs one member from its data directory, whose peers may be Orrery or etcd processes. With
+// `--members N` it runs a whole cluster in one process, and the additional members listen on free ports. The log
+// lines that test suites wait for match the selected release.
+// exit status: as in etcd, 2 for unparsable flags, 1 for a failed start, or the signal; also 2 for what only Orrery
+// rejects.
+//   differs: with --members N, the peer URLs apply only to the first member. If the default peer address is in use, a
+//            single-member cluster runs without it.
 //   from: etcd server/etcdmain/etcd.go, server/embed/etcd.go, pkg/osutil/interrupt_unix.go
-//   differs: with --members N the peer URLs only name the first. Where the usual address for members is taken, a lone
-//            one does without.
+//   from: etcd server/etcdmain/etcd.go, server/embed/etcd.go, pkg/osutil/interrupt_unix.go
 #pragma once
 
 #include <string>

@@ -1,6 +1,6 @@
-// EtcdChecks: flags that can be read, and ask for what cannot be: etcd says so before it begins anything.
-//   used by: etcd.cc    uses: etcd_options.h, etcd_urls.h
-//   errors:  Unmapped: etcd says so itself, in these words, and ends with 1.
+// Rejects flag values and combinations that parse but are invalid, as etcd does before it starts.
+//   errors: Unmapped, with etcd's own message; the process exits with status 1.
+//   from: etcd server/embed/config.go (Validate), config_logging.go (setupLogging)
 //   from: etcd server/embed/config.go (Validate), config_logging.go (setupLogging)
 #pragma once
 
@@ -10,7 +10,7 @@
 
 namespace orrery::etcd {
 
-// `must_advertise`: somebody has said where clients are let in, and not which URLs are told to them.
+// `must_advertise` is true if the client listen URLs were set but the advertised URLs were not.
 Result<void> verify_flags(const EtcdOptions& options, server::Version version, bool must_advertise);
 
 }  // namespace orrery::etcd

@@ -60,7 +60,7 @@ class Registry {
     }
   }
 
-  // Errors: Unavailable: nobody has answered. Unmapped: it will not do.
+  // Fails with Unavailable if no endpoint responds, and with Unmapped if the response is unusable.
   Result<std::size_t> size() {
     const auto found = get({.key = Blob(folder_ + "/_config/size"), .range_end = {}});
     if (!found) return fail(found.error());

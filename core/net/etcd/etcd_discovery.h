@@ -1,10 +1,9 @@
-// EtcdDiscovery: a new cluster's members find each other, in an etcd that is there already (--discovery-endpoints) or
-// at the URL of a discovery service (--discovery).
-//   used by: etcd.cc    uses: door (grpc_client.h), discovery (url_discovery.h), datadir (member_id)
-//   ideas:   somebody has put the cluster's size under a token. Each member adds itself there, waits for the others and
-//            goes on as if --initial-cluster had named them all.
+// Bootstraps a new cluster through discovery, using an existing etcd (--discovery-endpoints) or a discovery URL
+// (--discovery). The operator stores the cluster size under a token. Each member registers there, waits for the
+// others, and continues as if --initial-cluster had listed them all.
+//   differs: v3 discovery polls four times a second instead of watching, and tries the endpoints in order.
 //   from: etcd server/etcdserver/api/v3discovery/discovery.go (JoinCluster)
-//   differs: looks again four times a second instead of watching, and asks the endpoints in their order.
+//   from: etcd server/etcdserver/api/v3discovery/discovery.go (JoinCluster)
 #pragma once
 
 #include <functional>

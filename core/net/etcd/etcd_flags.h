@@ -1,7 +1,7 @@
-// EtcdFlags: etcd's flags, its ETCD_ variables and its file of settings, read into EtcdOptions.
-//   used by: etcd.cc    uses: go_flags.h, flag_rows.h, etcd_settings.h, feature_gates.h
-//   ideas:   one table for all three (flag_rows.h). A release that was asked for knows its own flags alone, and refuses
-//            the others as it does; what has no meaning here is read as etcd reads it, and said to have none.
+// Parses etcd's flags, ETCD_ environment variables and configuration file into EtcdOptions, using the table in
+// flag_rows.h. The selected release accepts only its own flags. A flag that has no effect in Orrery is parsed as in
+// etcd and reported as ignored.
+//   from: etcd server/etcdmain/config.go (parse, configFromCmdLine, configFromFile), help.go
 //   from: etcd server/etcdmain/config.go (parse, configFromCmdLine, configFromFile), help.go
 #pragma once
 

@@ -1,8 +1,7 @@
-// EtcdLog: what an etcd says while it runs, in the words and the form of its release.
-//   used by: etcd.cc    uses: print.h, door (go_formatting.h)
-//   ideas:   up to 3.4 lines of capnslog, from 3.5 on zap's JSON, unless `--logger` says otherwise: test suites wait
-//            for words in them. `--log-level`, `--log-outputs` and `--log-format` hold as there. "caller" is the place
-//            in our own source.
+// EtcdLog writes the server log in the format of the selected etcd release, because test suites wait for particular
+// lines. That is capnslog up to 3.4 and zap's JSON from 3.5, unless `--logger` overrides it. `--log-level`,
+// `--log-outputs` and `--log-format` work as in etcd, and "caller" refers to Orrery's source.
+//   from: etcd server/embed/config_logging.go
 //   from: etcd server/embed/config_logging.go
 #pragma once
 

@@ -1,6 +1,6 @@
-// EtcdPeers: what etcd's options say of members in other processes: where they are let in, and whom TLS lets in.
-//   used by: etcd_server_options.cc    uses: etcd_urls.h, door
-//   errors:  as etcd_server_options.h has them
+// Derives the peer listen addresses and peer TLS settings from etcd's options.
+//   errors: as in etcd_server_options.h
+//   from: etcd server/embed/etcd.go (configurePeerListeners), server/embed/config.go (PeerSelfCert)
 //   from: etcd server/embed/etcd.go (configurePeerListeners), server/embed/config.go (PeerSelfCert)
 #pragma once
 

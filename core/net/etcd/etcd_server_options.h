@@ -1,6 +1,6 @@
-// EtcdServerOptions: what etcd's options mean for a live server and its world, and which of them etcd refuses.
-//   used by: etcd.cc    uses: etcd_urls.h, auth_token.h, door
-//   errors:  Unmapped: etcd says so itself, in these words, and ends with 1. WrongUse: this program alone refuses it.
+// Translates etcd's options into the configuration of a live server and its world, rejecting those that etcd rejects.
+//   errors: Unmapped, with etcd's own message and exit status 1; WrongUse for what only Orrery rejects.
+//   from: etcd server/embed/etcd.go (StartEtcd), server/etcdserver/bootstrap.go, server/config/config.go
 //   from: etcd server/embed/etcd.go (StartEtcd), server/etcdserver/bootstrap.go, server/config/config.go
 #pragma once
 

@@ -46,7 +46,7 @@ const SettingGroup* group_of(std::string_view name) {
   return found == kGroups.end() ? nullptr : found;
 }
 
-// What stands in the file as Go's client has it: "client.secure.cert" is --discovery-cert.
+// A setting named as in the Go client's configuration: "client.secure.cert" is --discovery-cert.
 struct ClientSetting {
   std::string_view folder;  // "client.secure."
   std::string_view go_type;

@@ -1,7 +1,7 @@
-// EtcdSettings: what a settings file of etcd's says, as the flags that say the same.
-//   used by: etcd_flags.cc    uses: settings_file.h, flag_rows.h
-//   ideas:   each setting has the type of its field in Go, and a value of another type is refused in the words of Go's
-//            JSON: a time is a number of nanoseconds, "5s" is none. Names that nobody knows are passed over, as there.
+// Converts an etcd configuration file into the equivalent flags. Each setting has the type of its Go field, and other
+// types are rejected with Go's JSON error text; for example, a duration is a number of nanoseconds, not "5s". Unknown
+// names are ignored, as in etcd.
+//   from: etcd server/embed/config.go (configYAML, configFromFile)
 //   from: etcd server/embed/config.go (configYAML, configFromFile)
 #pragma once
 

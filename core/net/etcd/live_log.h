@@ -1,5 +1,6 @@
-// LiveLog: what an etcd says of itself while it serves: snapshots, too many callers, its own panic.
-//   used by: etcd.cc    uses: etcd_log.h, door
+// LiveLog writes etcd's log messages for events that occur while serving, such as snapshots, too many clients and
+// panics.
+//   from: etcd server/etcdserver/server.go (snapshot), server/etcdserver/bootstrap.go (recoverSnapshot),
 //   from: etcd server/etcdserver/server.go (snapshot), server/etcdserver/bootstrap.go (recoverSnapshot),
 //         server/etcdserver/metrics.go (monitorFileDescriptor)
 #pragma once

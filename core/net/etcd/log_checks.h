@@ -1,7 +1,6 @@
-// LogChecks: can the log be written as the flags have it? Who refuses that says so at the terminal, for the log is not
-// there yet.
-//   used by: etcd.cc    uses: etcd_options.h, etcd_log.h
-//   errors:  Unmapped: etcd says so itself, in these words, and ends with 1.
+// Validates the logging flags. Errors go to the terminal, because the log does not exist yet.
+//   errors: Unmapped, with etcd's own message; the process exits with status 1.
+//   from: etcd server/embed/config_logging.go (setupLogging, setupLogRotation)
 //   from: etcd server/embed/config_logging.go (setupLogging, setupLogRotation)
 #pragma once
 

@@ -1,5 +1,5 @@
-// StartLog: what an etcd says when it starts: what it was told, where it listens, and what is secure of that.
-//   used by: etcd.cc    uses: etcd_log.h, etcd_flags.h, door
+// Writes etcd's startup log messages: the configuration, the listen addresses and their TLS status.
+//   from: etcd server/embed/etcd.go (print, serveClients, serveMetrics), serve.go (serve), etcdmain/etcd.go
 //   from: etcd server/embed/etcd.go (print, serveClients, serveMetrics), serve.go (serve), etcdmain/etcd.go
 #pragma once
 

@@ -1,5 +1,5 @@
-// ClockPage: what a member's clock shows, as the others ask for it (/raft/probing).
-//   used by: incoming_connection.cc (answers), peer_transport.cc (asks)    uses: the host's clock
+// Formats and parses /raft/probing, the endpoint through which peers read a member's clock.
+//   from: github.com/xiang90/probing server.go (Health), status.go (record)
 //   from: github.com/xiang90/probing server.go (Health), status.go (record)
 #pragma once
 

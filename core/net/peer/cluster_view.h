@@ -1,5 +1,5 @@
-// ClusterView: what a running member says of its cluster to one that wants to start.
-//   used by: live_server.cc    uses: outgoing_connection.h
+// ClusterView is the description of the cluster that a starting member fetches from a running peer.
+//   from: etcd server/etcdserver/cluster_util.go (getClusterFromRemotePeers, isMemberBootstrapped), api/membership
 //   from: etcd server/etcdserver/cluster_util.go (getClusterFromRemotePeers, isMemberBootstrapped), api/membership
 //         cluster.go (ValidateClusterAndAssignIDs)
 #pragma once

@@ -1,5 +1,4 @@
-// Dial: a connection to a URL in the making: its name is looked up, the socket connects. Nobody waits for it.
-//   used by: outgoing_connection.h    uses: sockets.h, the system's resolver on a thread of its own
+// Dial opens a TCP connection to a URL without blocking, including the name lookup.
 #pragma once
 
 #include <atomic>
@@ -39,7 +38,7 @@ class Dial {
  private:
   struct Found {
     std::atomic<bool> is_over = false;
-    std::optional<SocketName> name;  // none = there is nobody of that name
+    std::optional<SocketName> name;  // none if the name does not resolve
   };
 
   State fail(const std::string& reason);

@@ -107,8 +107,8 @@ void IncomingConnection::open_stream() {
   peer_context_->news.met.push_back(NodeId(*from));
 }
 
-// Who was removed is told so. What is meant for somebody else is no fault of whoever sends it: told the same, he would
-// take himself for removed and end.
+// Tell a removed member that it was removed. A message addressed to another member must not get the same reply, or
+// its sender would conclude that it was removed and exit.
 // from: etcd server.go (Process), rafthttp http.go (pipelineHandler)
 void IncomingConnection::take_message() {
   auto message = raftpb::decode<raftpb::Message>(bytes_);
@@ -201,7 +201,7 @@ bool IncomingConnection::begin_request() {
   return true;
 }
 
-// Whoever hears a stream has nothing to say on it.
+// The reader of a stream is not expected to send anything on it.
 bool IncomingConnection::receive() {
   while (!stream_ && ticket_ == 0 && !is_over()) {
     if (!body_ && !begin_request()) return !is_over() && come_.size() <= kLongestHead;

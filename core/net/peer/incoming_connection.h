@@ -1,7 +1,6 @@
-// IncomingConnection: a connection that another member, or anybody, has made to a member's peer address.
-//   used by: peer_transport.h    uses: http_text.h, message_stream.h, peer_identity.h
-//   ideas:   one request after the other, until one asks for a stream: from then on the line carries what this member
-//            has to say to that one, as an answer without an end.
+// IncomingConnection serves one connection to a member's peer address. It handles HTTP requests in turn until one
+// asks for a Raft stream; from then on, it carries this member's messages to that peer as an endless response.
+//   from: etcd server/etcdserver/api/rafthttp/http.go (pipelineHandler, streamHandler, snapshotHandler)
 //   from: etcd server/etcdserver/api/rafthttp/http.go (pipelineHandler, streamHandler, snapshotHandler)
 #pragma once
 
@@ -46,7 +45,7 @@ class IncomingConnection : public PeerConnection {
   void open_stream();
   void take_message();
   void take_snapshot();
-  // Is there anything wrong with whoever asks? It has its answer then.
+  // Rejects the request if the caller is not acceptable, and returns whether it did.
   bool refuse();
   void refuse(int status, std::string_view why);
   void meet_sender();

@@ -1,9 +1,9 @@
-// MessageStream: Raft's messages as the bytes of the two streams on which one member tells another.
-//   used by: peer_transport.h    uses: proto/codec.h
-//   ideas:   most of what a leader says are entries that follow those before, so the stream for appends leaves out what
-//            the receiver knows already. The other stream has whole messages, each behind its length.
-//   bytes:   appends: 0 = the line is alive · 1, u64 count, for each entry u64 length and its bytes, u64 commit index
-//            · 2, u64 length, a whole message. Others: u64 length, a whole message. Numbers are big endian.
+// Encodes and decodes Raft messages for the two rafthttp streams between peers. The append stream omits the fields
+// that the receiver can infer from the previous append, and the general stream carries whole messages.
+// On the append stream, type byte 0 is a link heartbeat; 1 is followed by a u64 entry count, each entry as a u64
+// length and its bytes, and a u64 commit index; 2 is followed by a u64 length and a whole message. The general stream
+// has a u64 length before each message. Integers are big-endian.
+//   from: etcd server/etcdserver/api/rafthttp msgappv2_codec.go, msg_codec.go
 //   from: etcd server/etcdserver/api/rafthttp msgappv2_codec.go, msg_codec.go
 #pragma once
 

@@ -170,7 +170,7 @@ void StreamLine::hear_all(bool is_whole) {
   why_over_ = is_whole ? "EOF" : is_silent() ? "i/o timeout" : "unexpected EOF";
 }
 
-// What is no message ends the line: the next begins anew.
+// Malformed data closes the connection, and the next one starts with fresh decoder state.
 bool StreamLine::hear_body() {
   constexpr std::size_t kLongestRefusal = 4'096;
   if (!is_open_) return bytes_.size() <= kLongestRefusal;

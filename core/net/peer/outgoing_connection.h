@@ -1,6 +1,5 @@
-// OutgoingConnection: a connection that a member makes to another: one request, and what is answered.
-//   used by: peer_transport.h, cluster_view.cc, cli (key_service.h)
-//   uses:    dial.h, http_text.h, message_stream.h, peer_tls.h
+// OutgoingConnection is a connection that a member opens to a peer, to send one HTTP request and read its response.
+//   from: etcd server/etcdserver/api/rafthttp stream.go (streamReader), pipeline.go, snapshot_sender.go
 //   from: etcd server/etcdserver/api/rafthttp stream.go (streamReader), pipeline.go, snapshot_sender.go
 #pragma once
 
@@ -25,7 +24,7 @@ struct Callee {
 
 class OutgoingConnection : public PeerConnection {
  public:
-  // `patience`: how long the other side may be silent.
+  // The time limit is how long the peer may stay silent.
   OutgoingConnection(Callee callee, std::string request, PeerClock::duration time_limit)
       : PeerConnection(-1),
         callee_(std::move(callee)),
@@ -78,7 +77,7 @@ class OutgoingConnection : public PeerConnection {
   bool is_silent_ = false;
 };
 
-// A request whose answer somebody wants to know.
+// A request whose response is returned to a caller.
 class QuestionLine : public OutgoingConnection {
  public:
   using Done = std::function<void(const PeerAnswer& answer)>;

@@ -204,7 +204,7 @@ server::CallAnswer answer_in(const rpc::Request& request, const PeerAnswer& answ
   }
   const bool is_promotion = holds_alternative<rpc::ClusterRequest>(request);
   out.error = is_promotion ? refusal_in(answer) : std::nullopt;
-  // Whoever asked will ask who leads now.
+  // The caller then looks up the current leader.
   if (!out.error) out.error = fail(Errc::NotLeader).value();
   return out;
 }

@@ -1,5 +1,6 @@
-// PeerCalls: what members ask each other beside Raft, as HTTP has it: renewals of leases, hashes, versions, promotions.
-//   used by: peer_transport.h (asks), remote_members.h (is asked)    uses: proto, packet.h
+// Encodes the HTTP calls that members make to each other outside Raft: lease renewals, KV hashes, versions and
+// learner promotions.
+//   from: etcd server/lease/leasehttp/http.go, server/etcdserver/corrupt.go (HashByRev, hashKVHandler), cluster_util.go
 //   from: etcd server/lease/leasehttp/http.go, server/etcdserver/corrupt.go (HashByRev, hashKVHandler), cluster_util.go
 //         (getVersion, promoteMemberHTTP), api/etcdhttp/peer.go
 #pragma once
@@ -23,7 +24,7 @@ struct PeerRequest {
 };
 
 struct PeerAnswer {
-  int status = 0;  // 0 = nobody answered
+  int status = 0;  // 0 if there was no response
   std::string type = "text/plain; charset=utf-8";
   std::string body = {};
   std::string cluster = {};            // the id that the answer names, if it does

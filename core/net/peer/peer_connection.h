@@ -1,6 +1,5 @@
-// PeerConnection: one connection between members, whoever began it: bytes in, bytes out.
-//   used by: incoming_connection.h, outgoing_connection.h, peer_transport.h    uses: sockets.h, tls_stream.h
-//   ideas:   never waits: what cannot go out at once goes when the socket takes it.
+// PeerConnection is the non-blocking socket underlying an incoming or outgoing peer connection. Output that cannot be
+// sent immediately is buffered until the socket is writable.
 #pragma once
 
 #include <memory>

@@ -1,7 +1,6 @@
-// PeerContext: what the connections of one member to the others work on, and what they have for the world's thread.
-//   used by: incoming_connection.h, outgoing_connection.h, peer_transport.h    uses: peer_calls.h, peer_identity.h, peer_warnings.h
-//   ideas:   guarded by the transport's mutex. What goes to the world's thread is made here and given away whole, for
-//            a Blob has one owner's thread.
+// PeerContext is the state shared by a member's peer connections, including the events queued for the world's thread.
+// The transport's mutex guards it. Events are handed over whole, because a Blob may be used by only one thread.
+//   from: etcd server/etcdserver/api/rafthttp transport.go (Transport: peers, remotes)
 //   from: etcd server/etcdserver/api/rafthttp transport.go (Transport: peers, remotes)
 #pragma once
 
@@ -39,7 +38,7 @@ struct PeerNews {
     PeerRequest request;
   };
   struct Answer {
-    Ticket ticket = 0;  // whoever asked chose it
+    Ticket ticket = 0;  // chosen by the caller
     PeerAnswer answer;
   };
   std::vector<Message> messages;
@@ -49,7 +48,7 @@ struct PeerNews {
   std::vector<Page> pages;
   std::vector<Answer> answers;
   std::vector<Trouble> troubles;
-  bool is_removed = false;  // the others say that this member is none of theirs any more
+  bool is_removed = false;  // the peers report that this member was removed
 
   bool empty() const {
     return messages.empty() && lost.empty() && met.empty() && snapshots.empty() && pages.empty() &&

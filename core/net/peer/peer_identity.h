@@ -1,5 +1,5 @@
-// PeerIdentity: who a member is to the others, as the heads of its requests say it.
-//   used by: incoming_connection.h, outgoing_connection.h, remote_members.h    uses: http_text.h
+// PeerIdentity holds the IDs and versions with which a member identifies itself in the HTTP headers of peer requests.
+//   from: etcd server/etcdserver/api/rafthttp util.go (createPostRequest, checkVersionCompatibility), http.go
 //   from: etcd server/etcdserver/api/rafthttp util.go (createPostRequest, checkVersionCompatibility), http.go
 //         (checkClusterCompatibilityFromHeader)
 #pragma once
@@ -34,7 +34,7 @@ bool is_older(std::string_view version, std::string_view than);
 
 // The lines of a request's head that say who asks, each with its end.
 std::string identity_lines(const PeerIdentity& self);
-// What is wrong with whoever asks, in etcd's words; empty = nothing.
+// Returns etcd's error text if the caller must be rejected, or an empty string.
 std::string why_refused(const PeerIdentity& self, std::string_view head);
 
 }  // namespace orrery::net

@@ -1,9 +1,9 @@
-// PeerTransport: a member's connections to the members in other processes, as etcd makes and takes them.
-//   used by: remote_members.h    uses: incoming_connection.h, outgoing_connection.h
-//   ideas:   each member dials the others and hears them on two streams, one for appends and one for the rest; what it
-//            has to say goes out on the streams that they have dialled. Where there is none yet a message is posted by
-//            itself. One thread waits for all sockets; whoever sends writes at once if the socket takes it.
-//   limits:  what waits for a member that does not read, or is not there, is bounded; the rest is lost, as Raft allows.
+// PeerTransport implements etcd's rafthttp protocol, which connects a member to peers in other processes. Each member
+// dials its peers and receives on two streams, one for appends and one for everything else; it sends on the streams
+// that they have dialed. Until a stream exists, each message is sent as its own POST. One thread polls all sockets,
+// and senders write directly when the socket has room.
+// limits: the queue for a slow or unreachable peer is bounded, and further messages are dropped, as Raft allows.
+//   from: etcd server/etcdserver/api/rafthttp transport.go, peer.go
 //   from: etcd server/etcdserver/api/rafthttp transport.go, peer.go
 #pragma once
 
@@ -36,8 +36,7 @@ class PeerTransport {
   PeerTransport(const PeerTransport&) = delete;
   PeerTransport& operator=(const PeerTransport&) = delete;
 
-  // All from any thread.
-  // Takes over a connection that somebody has made to this member's address.
+  // These methods may be called from any thread. Takes over an accepted connection to this member's peer address.
   void adopt(int descriptor, bool is_secure);
   // Who belongs to the cluster from here on.
   void follow(const PeerTable& table);
@@ -45,7 +44,7 @@ class PeerTransport {
   // An answer comes as news with the same ticket.
   void post_snapshot(NodeId to, Ticket ticket, const raftpb::Message& message, const Bytes& db);
   void ask(NodeId to, Ticket ticket, const PeerRequest& request);
-  // To whoever posted a snapshot or asked for a page.
+  // Replies to a peer that posted a snapshot or requested a page.
   void answer(Ticket ticket, const PeerAnswer& answer);
   PeerNews take();
   // Of all members that there ever were.

@@ -45,7 +45,8 @@ Trouble kept_out(std::string_view endpoint, const std::string& address, const st
                     log_field("error", why),
           .plain = text(R"(rejected connection from {} (error {}, ServerName ""))", quoted(address),
                         quoted(why)),
-          .about = address.substr(0, address.rfind(':')) + why,  // he calls again from another port
+          // without the port, which changes on each attempt
+          .about = address.substr(0, address.rfind(':')) + why,
           .is_plain_error = false,
           .package = "embed"};
 }
@@ -179,7 +180,7 @@ std::vector<Trouble> lost_stream(const PeerIdentity& self, NodeId whom, StreamKi
        .plain = text("lost the TCP streaming connection with peer {} ({} reader)", id, name),
        .about = std::string(name),
        .is_plain_error = false}};
-  // Whoever ends it in order may be back at once.
+  // A peer that closed the connection cleanly may reconnect at once.
   if (why == "EOF") return out;
   const std::string error = text("failed to read {} on {} ({})", id, name, why);
   out.push_back({.with = whom,

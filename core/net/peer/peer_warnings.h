@@ -1,9 +1,9 @@
-// Trouble: what a member says in its log of another that it doesn't hear, or that it turns away, in etcd's words.
-//   used by: peer_context.h, incoming_connection.cc, peer_transport.cc, live_server_peers.cc; cli (etcd.cc) prints it
-//   uses:    peer_identity.h
+// Builds etcd's log warnings about peers that are unreachable or rejected.
+//   differs: each peer warning is logged once until that peer is heard from again. etcd logs every occurrence,
+//            hundreds per minute.
+//   from:
 //   from:    etcd server/etcdserver/api/rafthttp stream.go (run, dial), http.go (checkClusterCompatibilityFromHeader),
 //            util.go (checkPostResponse), probing_status.go (monitorProbingStatus)
-//   differs: each is said once, until that member is heard again; etcd says it each time, hundreds a minute.
 #pragma once
 
 #include <chrono>
@@ -17,7 +17,7 @@
 namespace orrery::net {
 
 struct Trouble {
-  NodeId with;                 // 0 = somebody who called and isn't known
+  NodeId with;                 // 0 for an unknown caller
   std::string words;           // as since 3.5
   std::string fields;          // JSON, with a comma before each
   std::string plain;           // the line as before 3.5
@@ -27,15 +27,15 @@ struct Trouble {
   std::string_view package = "rafthttp";
 };
 
-// Whoever calls, and isn't let in by TLS. `endpoint`: "peer" or "client".
+// A caller was rejected by TLS. `endpoint` is "peer" or "client".
 Trouble kept_out(std::string_view endpoint, const std::string& address, const std::string& why);
-// Whoever calls for another cluster, or as another version; `head` is his request's, `why` as in why_refused().
+// A caller has the wrong cluster ID or version. `head` is its request header, and `why` comes from why_refused().
 Trouble turned_away(const PeerIdentity& self, std::string_view head, const std::string& why);
-// Whoever calls with what cannot be read.
+// A caller sent a message that cannot be decoded.
 Trouble not_understood(const PeerIdentity& self, NodeId whom, const std::string& why);
-// Whoever calls with a message for another member.
+// A caller sent a message addressed to another member.
 Trouble meant_for_another(const PeerIdentity& self, NodeId whom, NodeId other);
-// Whoever wants a stream, and is no member.
+// A caller that is not a member requested a stream.
 Trouble unknown_caller(const PeerIdentity& self, NodeId whom);
 
 Trouble unreached(NodeId whom, const std::string& why);
@@ -56,7 +56,7 @@ std::vector<Trouble> refused_post(const PeerIdentity& self, const Refusal& refus
 std::vector<Trouble> lost_stream(const PeerIdentity& self, NodeId whom, StreamKind kind,
                                  const std::string& why);
 
-// Nobody could be told yet that this member is there, for there is no leader.
+// This member could not publish its attributes, because there is no leader.
 Trouble unpublished(NodeId self, const std::string& name, const std::vector<std::string>& urls,
                     std::chrono::seconds time_limit);
 

@@ -96,7 +96,7 @@ std::uint32_t CallTable::client_of(Ticket ticket) const {
 std::uint32_t CallTable::client_for(Ticket ticket, const Caller& caller, const sim::World& world) {
   Connection& connection = connections_[caller.peer];
   if (connection.client == 0) {
-    // A run may have had callers before this door was opened.
+    // The run may already have external clients from before this server started.
     if (const auto* last = world.clients().last()) next_ = std::max(next_, last->first + 1);
     next_ = std::max(next_, kFirstExternalClientClient);
     connection.client = next_++;

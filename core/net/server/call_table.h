@@ -1,10 +1,9 @@
-// CallTable: the open calls from outside, by connection; makes an action of the world of each of their events.
-//   used by: live_world.h, stepped_server.h    uses: rpc_events.h, sim, console (secrets)
-//   ideas:   the callers of one connection are guests of one client of the world, as their streams share its windows.
-//            Clients are numbered from 101 on. A connection keeps its number and no other gets it, so that in stories
-//            and histories a name is one caller's. The clients of closed connections leave when a new one comes: the
-//            last caller stays to be looked at, and the world doesn't grow. From 3.5 on no password passes.
-//   invariant: a call is open from its first request until its last response, or its cancel.
+// CallTable tracks the open calls of external clients by connection and turns each of their events into a world
+// action. All calls on one connection belong to one simulated client, because they share its flow-control windows.
+// Clients are numbered from 101, and numbers are never reused, so a name in a history identifies one caller. Clients
+// of closed connections are removed when a new one arrives, which bounds the world's size but leaves the last one
+// available for inspection. From etcd 3.5 on, no password enters the world.
+//   invariant: a call is open from its first request until its last response or its cancellation.
 #pragma once
 
 #include <cstdint>
@@ -30,7 +29,7 @@ class CallTable {
   Result<std::optional<sim::Action>> action_for(const RpcEvent& event, const sim::World& world);
   // To be asked behind these actions, and performed.
   std::vector<sim::Action> departures(const sim::World& world);
-  // To be called with every response of the world's to a guest.
+  // Must be called with every response that the world produces for an external client.
   void on_response(const client::ExternalClientNews& told);
 
   // What a member has asked itself leaves the world as an answer to another member does. None = it is none of these.
@@ -39,13 +38,13 @@ class CallTable {
   std::size_t open() const { return tickets_.size(); }
   // Of an open call; 0 = there is none.
   std::uint32_t client_of(Ticket ticket) const;
-  // Nobody waits any more. Connections keep their names.
+  // Drops all open calls. Connections keep their client names.
   void forget_calls() { tickets_.clear(), own_.clear(); }
 
  private:
   struct Connection {
     std::uint32_t client = 0;
-    std::optional<std::weak_ptr<const bool>> presence;  // none: the door's own
+    std::optional<std::weak_ptr<const bool>> presence;  // none for the server's own calls
   };
 
   using MaybeAction = Result<std::optional<sim::Action>>;

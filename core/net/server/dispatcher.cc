@@ -26,7 +26,7 @@ RpcResponse response_to(const client::ExternalClientNews& told) {
   return out;
 }
 
-// Whose token it brings; null = nobody's.
+// Returns the event's caller and token, or null if it has none.
 Caller* caller_in(RpcEvent& event) {
   if (auto* request = get_if<RpcRequest>(&event)) return &request->caller;
   auto* watch = get_if<RpcWatchRequest>(&event);

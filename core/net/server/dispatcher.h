@@ -1,8 +1,7 @@
-// Dispatcher: between the endpoints and a world: requests go to whom they are for, responses to whom has asked.
-//   used by: live_server.h, stepped_server.h, on the thread that owns the world
-//   uses:    endpoints.h, lock_election_services.h, http_pages.h, health_probes.h, token_exchange.h
-//   ideas:   most requests are for the world. Recipes (Lock, Election) and probes (/health) make calls of their own,
-//            whose responses end here.
+// Dispatcher routes requests from the endpoints to their handlers, and responses back to the callers. Most requests
+// go to the world. The Lock and Election services and the health probes make internal calls, whose responses are
+// consumed here.
+//   from: etcd server/etcdserver/api/v3rpc/interceptor.go (monitorLeader)
 //   from: etcd server/etcdserver/api/v3rpc/interceptor.go (monitorLeader)
 #pragma once
 
@@ -58,7 +57,7 @@ class Dispatcher {
   bool has_more() const { return !follow_ups_.empty(); }
 
  private:
-  // Of a member: who it has been led by, as far as somebody looked.
+  // The leader changes observed for one member.
   struct LeaderChanges {
     NodeId by;
     std::uint64_t changes = 0;

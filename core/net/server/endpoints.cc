@@ -85,7 +85,7 @@ Result<void> Endpoints::listen(const sim::WorldConfig& config,
   return {};
 }
 
-// Whom a certificate names is said to gRPC alone: etcd's gateway asks in nobody's name.
+// Only gRPC calls get the certificate's user. etcd's gateway makes its calls without one.
 void Endpoints::hand_over(HttpServer& http, std::uint32_t member, const TlsTerminator::Come& come,
                           bool is_secure) {
   const bool is_grpc = come.protocol == Protocol::Grpc;
@@ -173,7 +173,7 @@ void Endpoints::follow(const sim::World& world) {
     }
     if (is_up == (endpoints_[at] != nullptr)) continue;
     if (is_up) {
-      // The port may be somebody else's by now: the next look tries again.
+      // Another process may have taken the port; the next check retries.
       if (make(at)) open(at);
     } else {
       close(at);

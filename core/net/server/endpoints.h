@@ -1,8 +1,6 @@
-// Endpoints: where the members of a world are reached: each has acceptors and an HTTP server, all share a gRPC server.
-//   used by: live_server.h, stepped_server.h    uses: acceptor.h, grpc_server.h, http_server.h
-//   ideas:   what comes lies in one mailbox; whoever owns the world takes it from there, and gives back what there is
-//            to say. A world that runs reads the gRPC connections itself, in take(); for one that is cranked a thread
-//            does.
+// Endpoints owns the client listeners of a world's members. Each member has its own acceptors and HTTP server, and
+// all share one gRPC server. Requests arrive in one mailbox, from which the world's thread takes them. A live server
+// reads the gRPC connections itself in take(); a stepped server uses a background thread.
 #pragma once
 
 #include <atomic>
@@ -40,22 +38,23 @@ class Endpoints {
   Endpoints(const Endpoints&) = delete;
   Endpoints& operator=(const Endpoints&) = delete;
 
-  // Listens at the addresses of each member, n1's first; nobody is let in before open(). Errors: Unavailable (an
-  // address). Errors besides: WrongUse (a certificate).
+  // Binds each member's addresses, n1's first, but accepts nothing until open(). Fails with Unavailable for an
+  // address, or WrongUse for a certificate.
   Result<void> listen(const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
                       const TlsOptions& tls = {}, const GrpcOptions& calls = {});
   void open();
-  // Whoever watches over the members is: how they are can be asked at any time.
+  // Starts accepting health checks, which monitors may send at any time.
   void open_for_health();
-  // All that has come; waits for at most `patience` if there is nothing. The thread that calls this reads gRPC.
+  // Returns all queued requests, waiting up to `timeout` if there are none. The calling thread reads the gRPC
+  // connections.
   std::vector<Incoming> take(Nanos timeout);
   // Makes take() return. From any thread.
   void wake();
-  // A thread reads gRPC from here on: whoever owns the world waits for the mailbox.
+  // Starts a thread that reads the gRPC connections, so that the world's thread only waits on the mailbox.
   void read_by_thread();
-  // Where a member is down nobody listens, as where a process has died; where it is up again somebody does.
+  // Closes the ports of crashed members, as a dead process would, and reopens them after a restart.
   void follow(const sim::World& world);
-  // Nobody is let in any more; calls end with Unavailable.
+  // Stops accepting connections and ends open calls with Unavailable.
   void close();
 
   Mailbox<Incoming>& mailbox() { return mailbox_; }
@@ -115,7 +114,7 @@ class Endpoints {
   std::vector<std::unique_ptr<Endpoint>> endpoints_;  // by member; null = it is down
   std::set<std::uint32_t> learners_;
   std::atomic<bool> closing_ = false;
-  std::thread reader_;  // of gRPC, when the world is cranked
+  std::thread reader_;  // reads gRPC when the world is stepped manually
 };
 
 }  // namespace orrery::net

@@ -55,7 +55,7 @@ std::pair<std::string_view, std::string_view> cut_path(std::string_view path) {
   return {path.substr(0, slash), path.substr(std::min(slash + 1, path.size()))};
 }
 
-// That the read is not allowed to nobody shows that the member lives.
+// A permission error for the unauthenticated read still shows that the member is alive.
 std::string trouble_in(const client::ExternalClientNews& told) {
   if (!told.error) return {};
   const bool is_refusal =

@@ -1,9 +1,8 @@
-// Probes: /health, /livez, /readyz and what stands below them: is a member well?
-//   used by: dispatcher.h    uses: rpc_events.h, http_pages.h, sim
-//   ideas:   a probe is a list of checks. What the member's own state shows is known at once; whether it answers reads
-//            is found out by reads, whose answers end here.
+// Implements the /health, /livez and /readyz endpoints and their subpaths. Each probe is a list of checks. Some
+// inspect the member's state directly, and others issue a read and wait for its response.
+//   differs: health checks are listed in a fixed order, whereas etcd uses Go's map order.
 //   from: etcd server/etcdserver/api/etcdhttp/health.go (3.4: metrics.go)
-//   differs: the checks stand in one order; in etcd in that of Go's maps.
+//   from: etcd server/etcdserver/api/etcdhttp/health.go (3.4: metrics.go)
 #pragma once
 
 #include <cstdint>
@@ -35,7 +34,7 @@ class Probes {
   // requires: owns(told.ticket)
   std::optional<Answer> on_response(const client::ExternalClientNews& told,
                                     const sim::World& world);
-  // Those whose reads nobody has answered in time. The reads are given up.
+  // Fails the probes whose reads have timed out, and cancels those reads.
   std::vector<Answer> end_late(const sim::World& world, Nanos now, std::vector<RpcEvent>& events);
 
   struct Counts {

@@ -54,7 +54,7 @@ Result<void> check_same_cluster(const server::Member& member) {
     return stored.find(id) != nullptr || stored.removed().find(id) != nullptr;
   };
   if (stored.members().empty() || is_stored(member.id())) return {};
-  // A newcomer that was stopped early has stored some of the others alone.
+  // A joining member that was stopped early may have stored only some of the other members.
   const auto log = datadir::read_identity(member.disk());
   const auto is_one = [&](const datadir::MemberInfo& one) { return is_stored(one.id); };
   if (!log || std::ranges::any_of(log->members, is_one)) return {};
@@ -352,7 +352,7 @@ void LiveServer::handle(std::vector<Incoming> incoming) {
   run_tasks();
   hear_others();
   live_->submit(dispatcher_.dispatch(std::move(incoming), live_->world(), now()), now());
-  // Nobody new is let in before all of this is done; but those who have their answers already work on meanwhile.
+  // New requests wait until all of this is done, but clients that already have their responses continue meanwhile.
   const Nanos until = now();
   bool has_more = true;
   while (has_more) {

@@ -1,9 +1,10 @@
-// LiveServer: a live world and the endpoints of its members, one port each.
-//   used by: cli (serve, etcd), tests    uses: endpoints.h, dispatcher.h, live_world.h    also in: live_server_peers.cc
-//   ideas:   one thread, the one that calls run(), owns the world; the endpoints' threads put what comes into its
-//            mailbox and get the answers from it. With data directories, what becomes durable in the world is durable
-//            on the host before anybody hears of it, and before the world's clock shows a later moment: an fsync there
-//            takes time, so what members make durable at one moment does not follow from one another.
+// LiveServer runs a simulated cluster in real time and serves each member on its own port. The thread that calls
+// run() owns the world, and the endpoint threads talk to it through a mailbox.
+// With data directories, whatever the world makes durable is synced to the host before any response reveals it and
+// before the world's clock advances. Simulated fsyncs take time, so writes that become durable at the same instant
+// cannot depend on each other and may be synced together.
+//   in: live_server.cc, live_server_peers.cc
+//   also in: live_server_peers.cc
 //   units:   the world's clock is the host's steady clock, counted from when the members had elected a leader.
 #pragma once
 
@@ -58,13 +59,13 @@ struct LiveServerOptions {
   struct Others {
     std::vector<SocketAddress> listen;  // where they reach it
     std::vector<std::string> urls;      // and under which URLs
-    NamedUrls cluster = {};             // all founders; empty = the directory knows them
-    bool joins = false;                 // a cluster that is there already
+    NamedUrls cluster = {};  // all initial members; if empty, read from the data directory
+    bool joins = false;      // a cluster that is there already
     std::string name = {};
     // While there is no leader: shall we go on waiting? Empty = yes.
     std::function<bool()> keep_waiting = {};
     PeerTlsOptions tls = {};  // for https
-    // Of the server's thread. Empty = nobody wants to know.
+    // Optional. Called on the server's thread.
     Outside::OnTrouble on_trouble = {};
   };
   std::optional<Others> others;
@@ -93,8 +94,7 @@ class LiveServer {
   bool has_defragmented() const { return has_defragmented_; }
   // A member's log was gone, and what was done about it; empty = all logs were there.
   const std::string& lost_log() const { return lost_log_; }
-  // Serves until stop(). Errors: Io, when a data directory can no longer be written: nobody is told anything after
-  // that.
+  // Serves until stop(). Fails with Io if a data directory cannot be written, after which no more responses are sent.
   Result<void> run();
   // From any thread.
   void stop();
@@ -115,7 +115,7 @@ class LiveServer {
   Result<void> open_mirrors(const LiveServerOptions& options);
   // Errors: WrongUse.
   Result<void> open_record(const LiveServerOptions& options);
-  // Where nobody has said how clients reach a member.
+  // Fills in the advertised client URLs that were not configured.
   void tell_addresses(sim::WorldConfig& config) const;
   // The members whose store has so many bytes to spare.
   void defragment_from(std::uint64_t unused_bytes);

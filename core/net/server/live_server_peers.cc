@@ -1,4 +1,4 @@
-// LiveServer: the members of other processes.
+// Implements the parts of LiveServer that deal with members in other processes.
 // from: etcd server/etcdserver/bootstrap.go (bootstrapNewClusterNoWAL, bootstrapExistingClusterNoWAL)
 #include <algorithm>
 #include <utility>
@@ -56,7 +56,7 @@ Result<void> LiveServer::join_cluster(const LiveServerOptions::Others& others) {
   return live_->act(sim::Install{.member = 1, .archive = datadir::Archive(*disk)});
 }
 
-// A member that the others have met before must not begin anew: it could vote twice in a term.
+// A member that its peers already know must not bootstrap again, because it could vote twice in one term.
 Result<bool> LiveServer::begin_among(const LiveServerOptions::Others& others) {
   if (others.cluster.size() <= 1) return false;
   if (others.joins) {
@@ -82,7 +82,7 @@ bool LiveServer::is_alone() const {
   return member.plan().peers.size() == 1 && members.size() == 1 && members.contains(member.id());
 }
 
-// By the host's clock, for the others go by theirs.
+// Waits in real time, because the peers run on their own clocks.
 Result<void> LiveServer::wait_for_leader(const LiveServerOptions::Others& others) {
   began_ = std::chrono::steady_clock::now();
   began_at_ = live_->world().now();
@@ -123,7 +123,8 @@ void LiveServer::hear_others() {
   }
 }
 
-// Nobody outside may hear of what a crash could still undo: what the world has synced before it spoke is synced first.
+// Peers must not learn anything that a crash could undo, so whatever the world synced before sending is synced to the
+// host first.
 void LiveServer::tell_others(const sim::World& world) {
   if (outside_ == nullptr || world.elsewhere().outgoing.empty()) return;
   sync_disks();

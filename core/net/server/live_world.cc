@@ -11,7 +11,7 @@ namespace orrery::net {
 
 namespace {
 
-// Steps in one go, before whoever waits for an answer is looked at again.
+// The maximum number of steps to run before checking on waiting callers.
 constexpr std::uint64_t kSteps = 100'000;
 
 // What a saved run says of where its actions came from.
@@ -36,7 +36,8 @@ bool all_are_published(const sim::World& world) {
     const server::Membership& members = member.running().membership;
     const rpc::Member* self = members.find(member.id());
     const auto& peer = member.plan().peers[no - 1];
-    // Where others live outside, they have to say that this one belongs to them, and founders what the cluster speaks.
+    // With remote peers, they must confirm this member's membership, and initial members must learn the cluster
+    // version.
     const bool has_others = world.config().settings.members.others_outside;
     const bool is_undecided = member.plan().initial_members > 0 && members.version().empty();
     if (has_others && (self == nullptr || is_undecided)) return false;

@@ -1,11 +1,8 @@
-// LiveWorld: a world that runs by the host's clock, with callers from outside.
-//   used by: live_server.h (its one thread), tests    uses: call_table.h, sim, console (saved runs)
-//   ideas:   whoever owns it says what time it is, so it knows no clock of its own. What comes in becomes actions;
-//            then everything that is due by now happens. Links take no time and disks hardly any, so an answer is there
-//            at once, unless it waits for time to pass.
-//            Only what came from outside is recorded, with the number of steps of the default schedule between: the
-//            rest follows from it.
-//   invariant: saved() performed anew ends in a world equal to this one.
+// LiveWorld advances a simulated world in real time for external clients. The owner supplies the current time;
+// requests become actions, and then every event that is due runs. Network links have no latency and disks almost
+// none, so responses are immediate unless they wait for a timer. Only external inputs are recorded, with the number
+// of scheduled steps between them, because determinism reproduces the rest.
+//   invariant: replaying saved() ends in a world equal to this one.
 //   units:   virtual nanoseconds; the world's clock never runs ahead of the host's.
 #pragma once
 
@@ -73,7 +70,8 @@ class LiveWorld {
   std::string take_said() { return said_->take(world_); }
   std::string end_of_said() const { return said_->end(); }
 
-  // The run so far, performed anew to have its digests. Errors: Expectation, if it ended in another world.
+  // Returns the run so far, replayed to compute its digests. Fails with Expectation if the replay ends in a different
+  // world.
   Result<lang::SavedRun> saved() const;
 
  private:

@@ -64,7 +64,7 @@ RpcResponse leader_news(Ticket ticket, const rpc::ResponseHeader& header, const 
           .is_last = false};
 }
 
-// Nobody waits for its answer.
+// Sends a request whose response is ignored.
 void ask_beside(Recipes::Output output, const Caller& caller, rpc::Request request) {
   output.events.emplace_back(
       RpcRequest{.ticket = new_ticket(), .caller = caller, .request = std::move(request)});
@@ -305,7 +305,7 @@ bool Recipes::cancel(Output output, Ticket ticket) {
   if (found == recipes_.end()) return false;
   Recipe& recipe = found->second;
   unwatch(output, recipe);
-  // Whoever waits for a lock no longer does not want it either.
+  // A caller that stops waiting for a lock also gives up its place in the queue.
   if (!recipe.key.empty() && recipe.method == ExtraMethod::Lock) {
     ask_beside(output, recipe.caller, delete_of(recipe.key));
   } else if (!recipe.key.empty() && is_election(recipe.method)) {

@@ -1,9 +1,8 @@
-// Recipes: the Lock and Election services: recipes over the other services, made at the server's side.
-//   used by: dispatcher.h (on the world's thread), tests    uses: extra_services.h, rpc_events.h
-//   ideas:   as etcd has it: each call runs the client's recipe over calls and watches of its own, under its caller's
-//            token. They enter the world as everybody's do, so the record and the world know only them. A recipe is a
-//            phase and what it waits for; whoever holds the recipes brings it the responses to its calls. A lease
-//            that it grants is nobody's to keep alive, as in etcd (Session.Orphan).
+// Implements the Lock and Election gRPC services. As in etcd, each call runs the client-side recipe on the server,
+// using ordinary KV, lease and watch calls under the caller's token, so the world and its recording see only those
+// calls. Each recipe is a state machine, and its owner feeds it the responses. A lease that a recipe grants is not
+// kept alive (Session.Orphan).
+//   from: etcd server/etcdserver/api/v3lock/lock.go, v3election/election.go; clientv3/concurrency/mutex.go,
 //   from: etcd server/etcdserver/api/v3lock/lock.go, v3election/election.go; clientv3/concurrency/mutex.go,
 //         election.go, key.go
 #pragma once

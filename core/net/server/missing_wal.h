@@ -1,9 +1,10 @@
-// LostLog: a member whose store is there and whose log is gone: the disk that held it, or somebody removed it.
-//   used by: live_server.cc    uses: datadir/restore.h, platform/disk_mirror/disk_mirror.h
-//   ideas:   a member alone goes on with its keys, in a log that begins anew. One of several does not: the others know
-//            what it has forgotten. Nothing is written over that could not be read.
+// Handles starting a member whose backend file exists but whose WAL is missing. A single-member cluster keeps its
+// keys and starts a new log. A member of a larger cluster refuses to start, because its peers rely on state that it
+// has lost. Unreadable files are never overwritten.
+//   differs: after losing its WAL, etcd skips as many entries as the old log had. Orrery applies the new log from its
+//            first entry.
 //   from: etcd server/etcdserver/bootstrap.go (bootstrapBackend without a log)
-//   differs: etcd leaves out as many changes as its old log had; here the new log counts from the first one on.
+//   from: etcd server/etcdserver/bootstrap.go (bootstrapBackend without a log)
 #pragma once
 
 #include <string>

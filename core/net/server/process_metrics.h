@@ -1,5 +1,5 @@
-// ProcessFacts: what the system knows of this process, for its /metrics.
-//   used by: endpoints.cc    uses: /proc
+// Reads this process's resource usage from the operating system, for /metrics.
+//   from: github.com/prometheus/client_golang prometheus/process_collector.go
 //   from: github.com/prometheus/client_golang prometheus/process_collector.go
 #pragma once
 

@@ -12,7 +12,7 @@ namespace {
 
 constexpr int kMostRecords = 10'000;  // beside each other
 
-// Keys, values and tokens stand in it.
+// The file contains keys, values and tokens.
 constexpr mode_t kOwnerOnly = 0600;
 
 // "runs/a-2.orrery" of "runs/a.orrery"

@@ -1,7 +1,5 @@
-// RecordFile: where a run is written while it goes on, so that a process that is killed leaves it behind.
-//   used by: live_server.h    uses: host
-//   ideas:   whatever was written is the system's from then on: only a machine that loses power loses some of it.
-//            A file that is there already is the record of an earlier start, and is kept.
+// RecordFile appends a live server's run to a file as it happens, so that the recording survives if the process is
+// killed. Only a power failure can lose written data. An existing file from an earlier start is preserved.
 #pragma once
 
 #include <memory>

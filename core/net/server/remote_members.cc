@@ -31,7 +31,7 @@ sim::Arrive arrival(NodeId sender, Channel channel, Payload payload) {
           .payload = Shared<Payload>(std::move(payload))};
 }
 
-// 0 = somebody who does not say who he is.
+// Returns 0 for a sender that does not identify itself.
 NodeId id_of(const sim::World& world, const server::Address& address) {
   const auto& peers = world.member(1).plan().peers;
   return address.no >= 1 && address.no <= peers.size() ? peers[address.no - 1].id : NodeId(0);

@@ -1,8 +1,7 @@
-// Outside: the members of a live world's cluster that live in other processes.
-//   used by: live_server.h    uses: peer_transport.h, sim
-//   ideas:   what the world sends them goes out in etcd's own protocol between members; what they say becomes actions
-//            of the world, so that a record of them is enough to have the run again. Belongs to the world's thread; the
-//            transport has its own.
+// Outside connects a live world to the cluster members that run in other processes. Outgoing messages use etcd's peer
+// protocol, and incoming ones become world actions, so a recording is enough to replay the run. It runs on the
+// world's thread; the transport has its own.
+//   from: etcd server/etcdserver/api/rafthttp, api/etcdhttp/peer.go
 //   from: etcd server/etcdserver/api/rafthttp, api/etcdhttp/peer.go
 #pragma once
 
@@ -25,7 +24,7 @@ class Outside {
  public:
   using OnTrouble = std::function<void(const Trouble& trouble)>;
 
-  // Nobody is let in before open(). Errors: Unavailable (an address).
+  // Binds the addresses but accepts nothing until open(). Fails with Unavailable for an address.
   static Result<std::unique_ptr<Outside>> listen(const std::vector<SocketAddress>& places,
                                                  std::shared_ptr<PeerTls> tls,
                                                  OnTrouble on_trouble);
@@ -78,7 +77,7 @@ class Outside {
   std::shared_ptr<PeerTls> tls_;
   OnTrouble on_trouble_;
   std::unique_ptr<PeerTransport> transport_;    // null before open()
-  OnCaller on_caller_;                          // empty = nobody is wanted but members
+  OnCaller on_caller_;                          // if empty, only members are accepted
   std::unique_ptr<TlsTerminator> callers_tls_;  // null = they come plain
   std::vector<PeerEntrance> entrances_;
   server::Membership known_;                 // as of the last follow()

@@ -24,7 +24,7 @@ std::string watch_words(const rpc::WatchRequest& request) {
   return "watch " + narration::range_words(create->key, create->range_end);
 }
 
-// `guest 17 at n1: put hello world1`
+// Describes an external client's command in one line, with its ticket, member and request.
 std::string external_client_words(const client::ExternalClientCommand& command) {
   return visit(Overloaded{[](const client::ExternalClientAsk& ask) {
                             return text("guest {} at n{}: {}", ask.ticket, ask.via,

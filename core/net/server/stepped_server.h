@@ -1,9 +1,8 @@
-// SteppedServer: serves a world that somebody cranks: callers wait until their messages were delivered.
-//   used by: cli (serve --paused, console), gui    uses: dispatcher.h, call_table.h, console (the live line)
-//   ideas:   the world is the interpreter's. What comes in is an action at the tip of its live line, as if it had been
-//            typed; what steps of that line tell callers goes out. Looking at the past disturbs nobody, and what is
-//            done there makes a branch on which past callers are ghosts. Time is the world's: no host clock moves it.
-//   limits:  a caller's own deadline runs by its own clock: it goes, and that is an action, too.
+// SteppedServer serves real clients from a world that the user steps manually, so a client waits until its messages
+// are delivered. Each request becomes an action at the tip of the interpreter's live branch, and only steps on that
+// branch send responses. Viewing or branching from the past does not affect clients. Time is simulated and does not
+// follow the host's clock.
+// limits: a client's own deadline runs in real time; its disconnect is recorded as an action too.
 #pragma once
 
 #include <chrono>
@@ -22,8 +21,8 @@ namespace orrery::net {
 
 class SteppedServer {
  public:
-  // Listens at the addresses of each member; nobody is let in before open(). With a key callers show and get its JWTs,
-  // whose times are the host's. Errors: Unavailable (an address).
+  // Binds each member's addresses but accepts nothing until open(). With a key, clients use JWTs signed by that key,
+  // with times from the host's clock. Fails with Unavailable for an address.
   static Result<std::unique_ptr<SteppedServer>> listen(
       const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
       std::shared_ptr<const TokenKey> token_key = nullptr);
@@ -34,7 +33,7 @@ class SteppedServer {
   SteppedServer(const SteppedServer&) = delete;
   SteppedServer& operator=(const SteppedServer&) = delete;
 
-  // Can be read when somebody has come.
+  // Becomes readable when a request has arrived.
   int descriptor() const { return wake_pipe_.descriptor(); }
   // Takes what has come and sends responses. To be called when the descriptor says so, after each command, and now
   // and then. What happened, a line each. requires: the interpreter has its live line
@@ -65,7 +64,8 @@ class SteppedServer {
   std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
 };
 
-// Carries out `door ...`: words for the reader. Errors: WrongUse (there is a door, or none), Unavailable (an address).
+// Executes the `listen` command and returns its output. Fails with WrongUse if the server is already open or closed,
+// or Unavailable for an address.
 Result<std::string> run_listen_command(const lang::Listen& command,
                                        std::unique_ptr<SteppedServer>& api_server,
                                        lang::Interpreter& interpreter);

@@ -1,11 +1,10 @@
-// TokenExchange: JWTs of an operator's key for the world's own, and back.
-//   used by: dispatcher.h    uses: token_key.h, auth/tokens.h
-//   ideas:   the world signs with a key that follows from its cluster's id, which is deterministic and no secret. What
-//            leaves is signed anew with the operator's key; what comes is verified with it, and only then does the
-//            world hear a token of its own that says the same. So neither key nor signature is ever in a world or in a
-//            saved run, a replay needs no key, and the world's tokens are good for nobody outside.
-//   invariant: a token that the key has not signed, or that is too old, is a word that no world knows.
-//   units:   a JWT's times are the host's, seconds of Unix time; the world's token ends when that ends, by its clock.
+// TokenExchange translates between JWTs signed with the operator's key and the world's internal JWTs. The world signs
+// with a deterministic key derived from the cluster ID, which is not secret. Outgoing tokens are therefore re-signed
+// with the operator's key, and incoming ones are verified with it and replaced by an equivalent internal token. The
+// real key and signatures never enter a world or a saved run, so replay needs no key, and internal tokens are useless
+// outside.
+//   invariant: a token with a bad signature, or an expired one, is replaced by a string that no world accepts.
+//   units: JWT times are the host's Unix seconds; the internal token expires at the corresponding simulated time.
 #pragma once
 
 #include <chrono>

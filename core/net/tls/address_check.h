@@ -1,7 +1,7 @@
-// AddressCheck: does a certificate name the address that its owner calls from?
-//   used by: tls_stream.cc    uses: OpenSSL (in the .cc), the system's resolver on a thread of its own
-//   ideas:   addresses in the certificate are compared at once. Names are looked up, both ways, and nobody waits for
-//            that. A certificate that names neither is for anywhere.
+// AddressCheck verifies that a peer's certificate covers the address that it connects from. IP addresses are compared
+// directly, and DNS names are resolved forward and in reverse without blocking. A certificate with neither is
+// accepted from any address.
+//   from: etcd client/pkg/transport/listener_tls.go (checkCertSAN, isHostInDNS)
 //   from: etcd client/pkg/transport/listener_tls.go (checkCertSAN, isHostInDNS)
 #pragma once
 
@@ -19,7 +19,7 @@ class AddressCheck {
   // "127.0.0.1"
   AddressCheck(x509_st* certificate, const std::string& address);
 
-  // None = nobody knows yet.
+  // Returns nothing while the lookup is pending.
   std::optional<bool> verdict() const;
 
  private:

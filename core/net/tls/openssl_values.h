@@ -1,5 +1,4 @@
-// OpenSSL's objects, each with its end.
-//   used by: address_check.cc, self_signed.cc, tls_context.h, tls_stream.cc, token_key.cc
+// Provides owning smart pointers for OpenSSL objects.
 #pragma once
 
 #include <memory>

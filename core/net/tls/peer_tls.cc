@@ -18,7 +18,8 @@ bool is_allowed(X509* certificate, const TlsOptions& options) {
   return options.allowed_hostnames.empty() || is_for_one_of(certificate, options.allowed_hostnames);
 }
 
-// Asked by OpenSSL about each certificate of a chain, the other member's own last: whoever is refused here is told so.
+// OpenSSL calls this for each certificate in the chain, the peer's own last. A peer that is rejected here is
+// notified.
 int judge_certificate(int is_good, X509_STORE_CTX* chain) {
   if (is_good != 1 || ::X509_STORE_CTX_get_error_depth(chain) != 0) return is_good;
   const auto* ssl = static_cast<const SSL*>(

@@ -1,8 +1,7 @@
-// PeerTls: TLS between members, and of clients: who shows which certificate, and who is believed.
-//   used by: peer_transport.h, cluster_view.h, tls_terminator.h, cli (etcd)    uses: tls_stream.h, OpenSSL
-//   ideas:   a member is called by others and calls them itself, so it has two sides, with one certificate for both or
-//            one for each. Files are looked at again for each connection: a renewed certificate counts from the next
-//            one on. Belongs to one thread at a time.
+// PeerTls holds the TLS configuration of peer and client connections: which certificates are presented and which are
+// trusted. A member is both a TLS server and a TLS client, with one certificate for both roles or one for each. The
+// files are rechecked for each connection, so renewal needs no restart. It is not thread-safe.
+//   from: etcd client/pkg/transport/listener.go (TLSInfo: baseConfig, ServerConfig, ClientConfig)
 //   from: etcd client/pkg/transport/listener.go (TLSInfo: baseConfig, ServerConfig, ClientConfig)
 #pragma once
 
@@ -40,7 +39,7 @@ struct TlsOptions {
 };
 
 struct PeerTlsOptions {
-  TlsOptions own = of_peers();        // without a certificate nobody can call with TLS
+  TlsOptions own = of_peers();        // without a certificate, incoming TLS is impossible
   std::string client_cert_file = {};  // shown to those who are called; empty = the same
   std::string client_key_file = {};
   bool skips_address_check = false;  // certificates count wherever their owners call from

@@ -71,7 +71,7 @@ std::string written(const Bio& bio) {
   return {bytes, static_cast<std::size_t>(size)};
 }
 
-// The file is nobody else's before anything stands in it; write_file keeps its rights.
+// Restrict the file's mode before writing the secret; write_file preserves the mode.
 Result<void> write_secret(const std::string& path, const std::string& bytes) {
   constexpr mode_t kOwner = 0600;
   const platform::Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, kOwner));

@@ -1,5 +1,5 @@
-// A certificate that nobody vouches for, for whoever wants https:// and has none (--auto-tls).
-//   used by: cli (etcd)    uses: OpenSSL, platform/files.h (in the .cc)
+// Generates a self-signed certificate for --auto-tls.
+//   from: etcd client/pkg/transport/listener.go (SelfCert), server/embed/config.go (ClientSelfCert)
 //   from: etcd client/pkg/transport/listener.go (SelfCert), server/embed/config.go (ClientSelfCert)
 #pragma once
 

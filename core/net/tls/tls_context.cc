@@ -71,7 +71,8 @@ Result<void> trust(SSL_CTX* context, const TlsOptions& options) {
   return {};
 }
 
-// Whoever is to name himself by a certificate must show one, and without a CA of the operator's the system's count.
+// Client certificate authentication requires a certificate. Without a configured CA, the system's authorities are
+// trusted.
 Result<void> ask_for_certificates(SSL_CTX* context, const TlsOptions& options) {
   if (options.trusted_ca_file.empty() && !options.client_cert_auth) return {};
   ::SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
@@ -92,7 +93,7 @@ RevocationList read_list(const std::string& file) {
   return out;
 }
 
-// By the number alone, whoever gave it.
+// Matches by serial number only, regardless of the issuer.
 bool lists(const X509_CRL* list, const X509* certificate) {
   const STACK_OF(X509_REVOKED)* all = ::X509_CRL_get_REVOKED(const_cast<X509_CRL*>(list));
   const ASN1_INTEGER* number = ::X509_get0_serialNumber(certificate);

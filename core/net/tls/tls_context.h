@@ -1,7 +1,8 @@
-// What a TLS connection is held to: certificates, whom to ask for one, ciphers, and who is no longer believed.
-//   used by: peer_tls.cc, tls_stream.cc    uses: OpenSSL
+// Configures OpenSSL contexts with certificates, client authentication, cipher suites and revocation lists.
+//   differs: a TLS client that offers both http/1.1 and h2 gets http/1.1, because the HTTP pages and the JSON gateway
+//            are served only over HTTP/1.
 //   from: etcd client/pkg/transport/listener.go (ServerConfig), listener_tls.go (checkCRL), tlsutil/cipher_suites.go
-//   differs: who offers http/1.1 beside h2 gets it, because pages and JSON are given over HTTP/1 alone.
+//   from: etcd client/pkg/transport/listener.go (ServerConfig), listener_tls.go (checkCRL), tlsutil/cipher_suites.go
 #pragma once
 
 #include <string>
@@ -18,12 +19,12 @@ Result<TlsContext> tls_context_of(const TlsOptions& options);
 // own. Errors: likewise.
 Result<TlsContext> tls_calling_context_of(const TlsOptions& options);
 
-// Is one of the certificates that the client has shown on the list? The file is read anew each time, so that a new
-// list counts at once; whoever shows one and finds no list that can be read is not let in either.
+// Reports whether any certificate that the client presented is revoked. The list is reread each time, so updates
+// apply at once. If it cannot be read, every certificate counts as revoked.
 bool is_revoked(SSL* ssl, const std::string& crl_file);
 // Is the certificate for one of these, "a.example,b.example"?
 bool is_for_one_of(X509* certificate, const std::string& hostnames);
-// Whom a certificate names; empty = nobody.
+// Returns the certificate's common name, or an empty string.
 std::string common_name(const X509* certificate);
 
 // When the files of a context were written, and how long they are: other words = one of them has changed.

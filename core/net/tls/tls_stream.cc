@@ -174,7 +174,7 @@ TlsStream::TlsStream(SSL_CTX* context, int descriptor, const Side& side)
   }
 }
 
-// Whoever hears this knows that nothing is missing.
+// Closes the TLS session cleanly, so that the peer knows that the data was not truncated.
 TlsStream::~TlsStream() {
   if (state_ == State::Open) (void)::SSL_shutdown(ssl_);
   ::SSL_free(ssl_);

@@ -1,7 +1,6 @@
-// TlsStream: one side of a TLS connection on a socket that never waits: bytes in, bytes out.
-//   used by: peer_tls.h (makes them), peer_connection.h, tls_terminator.h    uses: OpenSSL (in the .cc), address_check.h
-//   ideas:   takes part in whatever loop polls the socket. Both sides show each other who they are when somebody first
-//            wants to read or to write; nothing passes before that has gone well.
+// TlsStream is one side of a TLS connection on a non-blocking socket, driven by the caller's poll loop. The handshake
+// starts at the first read or write, and no data passes until it succeeds.
+//   from: etcd client/pkg/transport/listener_tls.go (acceptLoop: handshake, then the address, then the list)
 //   from: etcd client/pkg/transport/listener_tls.go (acceptLoop: handshake, then the address, then the list)
 #pragma once
 

@@ -46,7 +46,7 @@ void write_all(std::string& from, bool& is_over, Send send) {
 struct TlsTerminator::Connection {
   Serves address = Serves::All;
   platform::Descriptor outer;
-  platform::Descriptor inner;         // closed = nobody has it yet
+  platform::Descriptor inner;         // closed until the connection is handed to a server
   std::unique_ptr<TlsStream> stream;  // ends first, and says so
   bool outer_over = false;            // it sends no more
   bool inner_over = false;
@@ -64,7 +64,7 @@ struct TlsTerminator::Connection {
   }
 };
 
-// Who has said what it speaks gets somebody to speak with.
+// Once the protocol is known, connects the client to the matching server.
 bool TlsTerminator::connect_inner(Connection& one) {
   const Protocol protocol = protocol_of(one.to_inner);
   if (protocol == Protocol::Unknown) {

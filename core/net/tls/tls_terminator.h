@@ -1,13 +1,12 @@
-// TlsTerminator: takes the TLS off connections: what lies inside goes on as if it had come plain.
-//   used by: endpoints.h, remote_members.h    uses: peer_tls.h, sockets.h
-//   ideas:   one thread, one pair of sockets for each connection: the inner end goes to gRPC or to the HTTP server,
-//            which need not know; the first bytes inside tell for whom. ALPN gives http/1.1 to whoever knows it, else
-//            h2. Files are looked at again for each connection: a renewed certificate counts from the next one on.
-//   limits:  a handshake that takes longer than ten seconds, more than 1,024 of them at once, and more than 256 KiB
-//            that one side has not taken yet wait or go.
+// TlsTerminator decrypts client connections, so that the gRPC and HTTP servers see only plaintext. One thread relays
+// each connection through a socket pair, and the first decrypted bytes select the server. ALPN prefers http/1.1 over
+// h2. Certificate files are rechecked for each connection, so renewal needs no restart.
+// limits: ten seconds per handshake, 1,024 concurrent handshakes, and 256 KiB of unread data per direction. Beyond
+// these, a connection waits or is closed.
+//   differs: while renewed certificate files are unreadable or mismatched, the previous ones stay in use. etcd
+//            rejects all connections.
 //   from: etcd client/pkg/transport/listener.go (ServerConfig): with a trusted CA every client shows a certificate
-//   differs: while renewed files cannot be read or do not belong together, the ones before count on; etcd lets
-//            nobody in.
+//   from: etcd client/pkg/transport/listener.go (ServerConfig): with a trusted CA every client shows a certificate
 #pragma once
 
 #include <functional>
@@ -30,7 +29,7 @@ class TlsTerminator {
     int descriptor = -1;
     Protocol protocol = Protocol::Unknown;
     Serves address = Serves::All;  // what the address that it came to is for
-    std::string user = {};         // whom the certificate names; empty = nobody
+    std::string user = {};         // the certificate's common name, if any
   };
   using Handler = std::function<void(const Come& come)>;
 

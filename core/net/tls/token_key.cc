@@ -63,7 +63,7 @@ const unsigned char* raw(std::string_view bytes) {
   return reinterpret_cast<const unsigned char*>(bytes.data());
 }
 
-// Nobody is asked for a password: a key that wants one cannot be read.
+// Never prompt for a password, so an encrypted key fails to load.
 int no_password(char* /*to*/, int /*size*/, int /*writes*/, void* /*data*/) {
   return -1;
 }

@@ -1,11 +1,9 @@
-// TokenKey: an operator's key for JWTs, as etcd's --auth-token names it: signs what leaves, verifies what comes.
-//   used by: token_exchange.h, cli (auth_token.h reads the flag and the files)
-//   uses:    OpenSSL (in the .cc), auth/jwt.h
-//   ideas:   RSA and EC keys are PEM, an HMAC key is all bytes of its file. A public key alone verifies and signs
-//            nothing.
+// TokenKey signs and verifies JWTs with the operator's key from --auth-token. RSA and EC keys are PEM files, and an
+// HMAC key is the file's raw bytes. A public key alone can verify but not sign.
+//   differs: mismatched JWT keys, or a curve that does not fit the signing method, are rejected at startup. etcd
+//            notices at the first login, or never.
 //   from: etcd server/auth/jwt.go, options.go; RFC 7518 section 3
-//   differs: keys that do not belong together, and a curve that is not the method's, are refused at the start; etcd
-//            finds out when somebody logs in, or never.
+//   from: etcd server/auth/jwt.go, options.go; RFC 7518 section 3
 #pragma once
 
 #include <chrono>
@@ -43,7 +41,8 @@ class TokenKey {
   std::chrono::nanoseconds ttl() const { return ttl_; }
   // requires: can_sign(). Errors: Unmapped, what the library said.
   Result<std::string> sign(const auth::TokenClaims& claims) const;
-  // What the token says. None: another method, somebody else's signature, or no token. Its times are not looked at.
+  // Returns the token's claims, or nothing for a malformed token, another signing method or a bad signature. Does not
+  // check expiry.
   std::optional<auth::TokenClaims> verify(std::string_view token) const;
 
  private:

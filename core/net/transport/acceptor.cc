@@ -98,7 +98,7 @@ bool has_room_for_clients(int listener) {
   return next.is_open() && static_cast<rlim_t>(next.number()) < most;
 }
 
-// False = the process has no descriptor left for it: who waits is let in once somebody has gone.
+// Returns false if the process has no descriptor to spare. The client then waits until another connection closes.
 bool accept_one(int listener, const Acceptor::Handlers& handlers,
                 std::vector<Undecided>& undecided) {
   if (handlers.full && !has_room_for_clients(listener)) return false;

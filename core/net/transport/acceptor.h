@@ -1,10 +1,8 @@
-// Acceptor: listens on one address, and tells by the first bytes of a connection what it speaks.
-//   used by: endpoints.h    uses: sockets.h, protocol_detection.h
-//   ideas:   one thread: it accepts, waits (not for long) until a connection has said its first bytes, and hands it on.
-//            Whoever gets a descriptor closes it.
-//   limits:  connections that say nothing are closed after a while, and at most so many are waited for at once: the
-//            oldest of them goes. Clients leave some of the process's descriptors to its files, its log and the other
-//            members; who comes then waits until somebody goes.
+// Acceptor listens on one address and hands each connection to the server for its protocol. Its thread waits briefly
+// for a connection's first bytes to detect the protocol. The receiver of a descriptor must close it.
+// limits: silent connections are closed after a timeout, and the oldest is dropped if too many are pending. Some
+// descriptors are reserved for files, the WAL and peers; when the rest are in use, new clients wait.
+//   from: etcd server/embed/serve.go (cmux: one port for both), server/embed/etcd.go (reservedInternalFDNum)
 //   from: etcd server/embed/serve.go (cmux: one port for both), server/embed/etcd.go (reservedInternalFDNum)
 #pragma once
 

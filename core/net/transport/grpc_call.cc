@@ -112,7 +112,7 @@ bool GrpcCall::reject_headers() {
   return true;
 }
 
-// A token goes before a certificate. The certificates' words are the door's own.
+// A token takes precedence over a certificate. Only the API server may create certificate identities.
 void GrpcCall::identify_caller() {
   constexpr std::string_view kBearer = "Bearer ";
   if (caller_.token.empty()) caller_.token = bearer_;
@@ -136,7 +136,7 @@ void GrpcCall::set_deadline(HostTime now) {
   }
   // A longer one is none.
   if (*timeout > std::chrono::hours(1'000)) return;
-  // Whoever is late already is not let in.
+  // Reject a call whose deadline has already passed.
   if (*timeout <= std::chrono::nanoseconds(0)) return on_deadline();
   deadline_ = now + *timeout;
   server_->deadlines.emplace(*deadline_, this);
@@ -170,7 +170,7 @@ void GrpcCall::receive(std::string_view more) {
   read_more();
 }
 
-// Whole messages, as long as there is nobody to be waited for.
+// Reads complete messages until one has to wait for its response.
 void GrpcCall::read_more() {
   std::size_t at = 0;
   while (!finished_ && can_read() && incoming_.size() - at >= kGrpcHead) {
@@ -269,7 +269,7 @@ void GrpcCall::answer_health_check(const ExtraRequest& request) {
   wait_for_answer();
 }
 
-// Nobody else is asked: the next request is read when this answer is taken.
+// Answered without the world. The next request is read once this response has been taken.
 void GrpcCall::on_reflection_request(BytesView bytes) {
   const auto answer = Reflection::of_api_server().answer(bytes);
   if (answer) return push(*answer);

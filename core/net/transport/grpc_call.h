@@ -1,9 +1,8 @@
-// GrpcCall: one call at a member's endpoint, without the wire below it: what its bytes ask for, and what goes back.
-//   used by: grpc_connection.h, json_connection.h    uses: proto/methods.h, reflection.h, rpc_events.h
-//   ideas:   a generic service: every method is bytes in and bytes out, read and written by our own codecs. What is
-//            asked goes into the mailbox; responses come back through respond(), and wait until the
-//            connection takes them.
-//   limits:  the size of a request; a call whose last request is not answered yet reads no further.
+// GrpcCall is the server side of one gRPC call, independent of the wire protocol. Every method is handled generically
+// as bytes, using Orrery's own codecs. Requests go to the mailbox, and responses come back through respond() and are
+// queued until the connection takes them.
+// limits: the request size is bounded, and a call reads no further request until the previous one is answered.
+//   from: etcd server/etcdserver/api/v3rpc/grpc.go; gRPC over HTTP2 (messages of five bytes and a body)
 //   from: etcd server/etcdserver/api/v3rpc/grpc.go; gRPC over HTTP2 (messages of five bytes and a body)
 #pragma once
 
@@ -41,7 +40,8 @@ struct GrpcOptions {
   std::uint32_t max_concurrent_streams = 0xffff'ffffU;  // of one connection
   // Between a client's pings
   std::chrono::nanoseconds keepalive_min_time = std::chrono::seconds(5);
-  std::chrono::nanoseconds keepalive_interval = std::chrono::hours(2);    // of silence before ours
+  // idle time before the server pings
+  std::chrono::nanoseconds keepalive_interval = std::chrono::hours(2);
   std::chrono::nanoseconds keepalive_timeout = std::chrono::seconds(20);  // for the answer to it
   HttpAccess http = {};                                                   // for who speaks JSON
   bool counts_times = false;                                              // of calls, for /metrics
@@ -54,7 +54,7 @@ struct GrpcOptions {
 
 class GrpcCall;
 
-// What the calls of one server share. Whoever touches it holds the server's mutex.
+// State shared by all calls of one server, guarded by the server's mutex.
 struct GrpcServerState {
   GrpcOptions options;
   Mailbox<Incoming>* to = nullptr;
@@ -77,7 +77,7 @@ class GrpcCall {
   };
 
   GrpcCall(GrpcServerState& server, Place place) : server_(&server), place_(std::move(place)) {}
-  // Whoever waited waits no more, and the world is told so.
+  // Tells the world that the caller has stopped waiting.
   ~GrpcCall();
   GrpcCall(const GrpcCall&) = delete;
   GrpcCall& operator=(const GrpcCall&) = delete;

@@ -166,7 +166,7 @@ GrpcConnection::GrpcConnection(GrpcServerState& server, std::uint32_t member, st
   nghttp2_option_set_no_closed_streams(raw, 1);
   // nghttp2 would refuse what etcdctl calls a server whose endpoint has a scheme: ":authority http://127.0.0.1:2379".
   nghttp2_option_set_no_http_messaging(raw, 1);
-  // A caller may end as many streams as he likes, as grpc-go lets him; nghttp2 would send him away after a thousand.
+  // Let a client reset any number of streams, as grpc-go does. nghttp2 would disconnect it after a thousand.
   constexpr auto kAny = std::numeric_limits<std::uint32_t>::max();
   nghttp2_option_set_stream_reset_rate_limit(raw, kAny, kAny);
   check(nghttp2_session_server_new2(&session_, Http2Callbacks::all().get(), this, raw) == 0,
@@ -268,7 +268,7 @@ std::string_view GrpcConnection::next_bytes() {
   const ssize_t size = nghttp2_session_mem_send(session_, &bytes);
   if (size > 0) return view_of(bytes, static_cast<std::size_t>(size));
   if (touched_.empty()) return {};
-  // What has gone out may let somebody read on.
+  // Sending may have unblocked calls that can now read more.
   process_touched();
   const ssize_t more = nghttp2_session_mem_send(session_, &bytes);
   return more > 0 ? view_of(bytes, static_cast<std::size_t>(more)) : std::string_view();

@@ -1,8 +1,8 @@
-// GrpcConnection: one connection of HTTP/2 with calls of gRPC on it.
-//   used by: grpc_server.cc    uses: nghttp2, grpc_call.h
-//   ideas:   bytes in, bytes out: nghttp2 knows frames, header compression and flow control; the calls are ours. What
-//            a call has not taken yet is not credited to its sender, so nobody fills our memory.
-//   limits:  concurrent streams; a client's pings, as grpc-go counts them.
+// GrpcConnection serves gRPC calls on one HTTP/2 connection, using nghttp2 for framing, header compression and flow
+// control. Flow-control credit is returned only for data that a call has consumed, so a client cannot exhaust the
+// server's memory.
+// limits: concurrent streams are bounded, and client pings are policed as in grpc-go.
+//   from: gRPC over HTTP2; grpc-go internal/transport/http2_server.go (handlePing, keepalive)
 //   from: gRPC over HTTP2; grpc-go internal/transport/http2_server.go (handlePing, keepalive)
 #pragma once
 

@@ -1,5 +1,5 @@
-// GrpcFrame: a message as gRPC sends it: whether it is compressed, its length, itself.
-//   used by: grpc_call.cc, json_connection.cc
+// Encodes and decodes gRPC's message framing: a compression flag, a length and the message.
+//   from: gRPC over HTTP2 (Length-Prefixed-Message)
 //   from: gRPC over HTTP2 (Length-Prefixed-Message)
 #pragma once
 

@@ -48,8 +48,8 @@ struct GrpcServer::Impl {
     std::unique_ptr<ServerConnection> connection;
     std::string out;
     std::size_t out_at = 0;    // bytes of it that are sent
-    bool has_answers = false;  // stands in `answering`
-    bool has_events = false;   // stands in `telling`
+    bool has_answers = false;  // is listed in `answering`
+    bool has_events = false;   // is listed in `telling`
     bool is_stuck = false;     // the socket takes no more
   };
 
@@ -86,7 +86,7 @@ struct GrpcServer::Impl {
   int epoll = -1;
   int wake_event = -1;  // an eventfd: wakes who waits
   std::atomic<std::thread::id> polling;
-  std::array<char, kReadSize> buffer{};  // of whoever polls
+  std::array<char, kReadSize> buffer{};  // used by the polling thread
   // Guards all below.
   std::mutex mutex;
   GrpcServerState state;

@@ -1,11 +1,10 @@
-// GrpcServer: gRPC for the callers at all members' endpoints, and JSON for those who speak that.
-//   used by: endpoints.h    uses: grpc_connection.h, json_connection.h, rpc_events.h, epoll
-//   ideas:   no thread of its own: whoever calls poll() reads what has come and writes what there is to say. The thread
-//            that owns a running world polls itself, so a call costs no change of threads. All else may come from
-//            any thread. Connections are accepted by somebody else, who hands them over when they speak HTTP/2.
-//            While callers keep coming, watchers' events go out in turn, a part of the watchers at a time: who is
-//            behind gets several with one write. Answers do not wait.
-//   limits:  request size, concurrent streams, keepalive as etcd has them.
+// GrpcServer serves gRPC and the JSON gateway for all members' endpoints, on connections that an Acceptor hands over.
+// It has no thread of its own: poll() does the I/O, and a live server calls it on the world's thread, so a call needs
+// no thread switch. The other methods may be called from any thread.
+// Under load, watch events are flushed for a subset of the watchers at a time, which batches several into one write.
+// Responses to calls are never delayed.
+// limits: request size, concurrent streams and keepalive, as in etcd.
+//   from: etcd server/etcdserver/api/v3rpc/grpc.go
 //   from: etcd server/etcdserver/api/v3rpc/grpc.go
 #pragma once
 
@@ -43,7 +42,7 @@ class GrpcServer {
   // Makes poll() return.
   void wake();
 
-  // True = somebody waits for the ticket. It goes out with the next flush() or poll().
+  // Returns true if the call is still open. The response is sent by the next flush() or poll().
   bool deliver(const RpcResponse& response);
   void flush();
   void flush_answers();

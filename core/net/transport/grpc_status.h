@@ -1,5 +1,4 @@
-// How calls end, in grpc-go's words.
-//   used by: grpc_call.h    uses: proto
+// Defines gRPC status codes and error messages, worded as in grpc-go.
 #pragma once
 
 #include <algorithm>

@@ -1,8 +1,6 @@
-// HttpServer: HTTP/1 for whoever asks one member for its pages.
-//   used by: endpoints.h, cli (monitor)    uses: sockets.h, rpc_events.h, http_access.h
-//   ideas:   one thread; a connection asks once, gets its page and is closed. What a page shows is the world's
-//            affair: a question goes into the mailbox, its page comes back through deliver().
-//   limits:  8 KiB of request, 10 seconds, 256 connections: the oldest goes.
+// HttpServer serves one member's HTTP/1 pages, such as /health and /metrics, on one thread with one request per
+// connection. It posts each request to the world's mailbox and gets the page back through deliver().
+// limits: 8 KiB per request, 10 seconds, and 256 connections, beyond which the oldest is closed.
 #pragma once
 
 #include <chrono>

@@ -1,5 +1,5 @@
-// HttpText: requests and answers of HTTP/1.1 as text.
-//   used by: http_server.cc (pages), json_connection.cc, websocket_connection.h (gRPC's methods with JSON), peer
+// Parses and formats HTTP/1.1 requests and responses.
+//   from: RFC 9112; etcd server/embed/serve.go (accessController: any origin may ask)
 //   from: RFC 9112; etcd server/embed/serve.go (accessController: any origin may ask)
 #pragma once
 

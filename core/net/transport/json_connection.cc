@@ -1,5 +1,5 @@
-// One call in JSON: its body, value by value, and its answer.
-// differs: a watch that cannot be read is refused; etcd's gateway leaves the caller waiting.
+// Handles one JSON gateway call: parses the request body value by value and writes the response.
+//   differs: the JSON gateway rejects a malformed watch request, whereas etcd's leaves the caller waiting.
 #include "net/transport/json_connection.h"
 
 #include <algorithm>

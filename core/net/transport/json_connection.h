@@ -1,9 +1,8 @@
-// JsonConnection: one call of a client that speaks JSON over HTTP/1, as etcd's gRPC gateway takes it.
-//   used by: grpc_server.cc    uses: grpc_call.h, http_text.h, json_messages.h, json_values.h
-//   ideas:   a gateway is another connection under the same call: a request's JSON becomes the bytes that gRPC would
-//            have brought, an answer's bytes become JSON. One connection, one call.
-//   limits:  64 KiB of headers; what has come and is not asked yet: four times as much as a request may have; ten
-//            seconds of silence before something is asked.
+// JsonConnection implements etcd's gRPC gateway (JSON over HTTP/1), with one call per connection. It converts the
+// JSON request to protobuf, runs an ordinary GrpcCall and converts the response back.
+// limits: 64 KiB of headers, buffered input of four times the request size limit, and ten idle seconds before the
+// request.
+//   from: grpc-gateway runtime/handler.go (ForwardResponseMessage, ForwardResponseStream), errors.go
 //   from: grpc-gateway runtime/handler.go (ForwardResponseMessage, ForwardResponseStream), errors.go
 #pragma once
 
@@ -33,7 +32,7 @@ class JsonConnection : public ServerConnection {
   std::string_view next_bytes() override;
   bool is_over() const override { return phase_ == Phase::Over; }
   bool has_timed_out(HostTime now) override;
-  // Nobody can ask for a leader here.
+  // Gateway clients cannot require a leader.
   void end_leaderless() override {}
   void go_away() override {}
 

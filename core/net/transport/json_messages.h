@@ -1,7 +1,7 @@
-// JsonMessages: gRPC's methods by the paths of etcd's JSON gateway, and their messages as JSON.
-//   used by: json_connection.h    uses: schema.h, libprotobuf (in the .cc)
-//   ideas:   protobuf's own mapping: bytes in base64, 64-bit numbers as text, what is unset left out, fields by the
-//            names they have in the .proto.
+// Maps the JSON gateway's paths to gRPC methods and converts their messages to and from JSON. It follows protobuf's
+// JSON mapping: bytes in base64, 64-bit integers as strings, unset fields omitted, and the field names of the .proto
+// file.
+//   from: etcd api/etcdserverpb/rpc.proto (google.api.http); grpc-gateway runtime/marshal_jsonpb.go
 //   from: etcd api/etcdserverpb/rpc.proto (google.api.http); grpc-gateway runtime/marshal_jsonpb.go
 #pragma once
 
@@ -25,11 +25,11 @@ struct JsonMethod {
 // "/v3/kv/put". None = the release has no such path.
 std::optional<JsonMethod> find_json_method(std::string_view http_path, server::Version version);
 
-// For a request that is no call: nobody knows its path, or it wasn't posted.
+// Returns the error page for an unknown path or a method other than POST.
 HttpResponse no_call_page(const HttpAccess& access, std::string_view http_path,
                           server::Version version);
 
-// Errors: WrongUse, with what is wrong. Fields that nobody knows are passed over.
+// Fails with WrongUse and the reason. Unknown fields are ignored.
 Result<Bytes> request_from_json(const JsonMethod& method, std::string_view json,
                                 server::Version version);
 // requires: `bytes` is an answer of the method's

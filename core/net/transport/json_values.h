@@ -1,6 +1,6 @@
-// JsonValues: objects of JSON that come one after the other, in pieces as the net cuts them.
-//   used by: json_connection.h
-//   ideas:   each byte is looked at once, however small the pieces: who sends slowly costs no more than who does not.
+// JsonValues splits a byte stream that arrives in arbitrary pieces into consecutive JSON objects. Each byte is
+// scanned once, so a slow sender costs no more than a fast one.
+//   from: Go encoding/json stream.go (Decoder)
 //   from: Go encoding/json stream.go (Decoder)
 #pragma once
 

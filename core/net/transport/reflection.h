@@ -1,10 +1,11 @@
-// Reflection: tells a client which services there are, and of what their messages are made.
-//   used by: grpc_call.h    uses: field_reader.h, service_descriptors.h (made by protoc of core/cluster/proto/services)
-//   ideas:   a table of files and of the names in them, read once from a set of descriptors; an answer is bytes that
-//            lie there already. v1 and v1alpha have the same bytes.
-//   limits:  a request of 4 KiB, for the answer repeats it; the call reads the next when the last answer is taken.
+// Implements gRPC server reflection (v1 and v1alpha, which share a wire format), through which clients discover the
+// services and message types. Responses come from a table that is built once from the descriptor set.
+// limits: 4 KiB per request, because the response echoes it. The next request is read only after the previous
+// response is taken.
+//   differs: upstream etcd has no gRPC reflection. Orrery describes all methods, including those that the selected
+//            release lacks.
 //   from: the server reflection protocol of gRPC; grpc-go reflection (a file comes with what it needs)
-//   differs: a stock etcd has no reflection. All methods are described, those that the release does not know as well.
+//   from: the server reflection protocol of gRPC; grpc-go reflection (a file comes with what it needs)
 #pragma once
 
 #include <cstdint>
@@ -24,7 +25,7 @@ class Reflection {
  public:
   // Of a FileDescriptorSet. requires: protoc has made it
   explicit Reflection(BytesView descriptor_set);
-  // Of what this door serves.
+  // Describes the services of the API server.
   static const Reflection& of_api_server();
 
   // The answer to a ServerReflectionRequest. Errors: Corrupt (no such message), WrongUse (it asks for nothing),

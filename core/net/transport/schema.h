@@ -1,6 +1,5 @@
-// Schema: the services that are served, as libprotobuf's descriptors: for whoever treats all messages alike.
-//   used by: answer_lines.cc, json_messages.cc (never a header: its includes are dear)
-//   uses:    service_descriptors.h: the bytes that reflection hands out
+// Exposes the served gRPC services as libprotobuf descriptors, for code that handles all messages generically.
+// Include it only from source files, because the libprotobuf headers are slow to compile.
 #pragma once
 
 #include <memory>

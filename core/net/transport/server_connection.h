@@ -1,6 +1,5 @@
-// ServerConnection: one connection to a member's endpoint, as its protocol has it: bytes in, bytes out.
-//   used by: grpc_server.cc    made by: grpc_connection.h (gRPC), json_connection.h (JSON over HTTP/1)
-//   ideas:   the calls on it are GrpcCalls, whatever the protocol; whoever uses a connection holds the server's mutex.
+// ServerConnection is the interface of one client connection, implemented for gRPC (grpc_connection.h) and the JSON
+// gateway (json_connection.h). Its calls are GrpcCalls in either case. Callers must hold the server's mutex.
 #pragma once
 
 #include <cstdint>

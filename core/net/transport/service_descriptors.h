@@ -1,5 +1,5 @@
-// The descriptors of core/cluster/proto/services, as protoc writes them: a FileDescriptorSet. The build makes the .cc.
-//   used by: reflection.cc    uses: nothing
+// Declares the serialized FileDescriptorSet that protoc produces from core/cluster/proto/services. The build
+// generates the .cc file.
 #pragma once
 
 #include <string_view>

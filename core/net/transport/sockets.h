@@ -1,5 +1,4 @@
-// Sockets: where one is, and what it has to say to whoever never waits for it.
-//   used by: acceptor.cc, http_server.cc, peer, tls, etcd    uses: the system's sockets and its resolver
+// Provides helpers for socket addresses and non-blocking socket I/O.
 #pragma once
 
 #include <cerrno>

@@ -1,8 +1,7 @@
-// WebSocketConnection: gRPC's methods with JSON over a WebSocket, for pages in a browser.
-//   used by: grpc_server.cc    uses: json_connection.h, OpenSSL (SHA-1)
-//   ideas:   a proxy before a JSON call, as etcd has it: each message that comes is a request, each line of the answer
-//            a message that goes. Inside is a JsonConnection that is given HTTP as if somebody had asked that way.
-//   limits:  a message of as many bytes as a request may have in JSON; 64 KiB of headers; ten seconds for them.
+// WebSocketConnection serves the JSON gateway over a WebSocket, for browsers. Like etcd's proxy, it wraps a
+// JsonConnection: each incoming message is a request, and each response line becomes an outgoing message.
+// limits: a message may be as large as a JSON request; headers are limited to 64 KiB and ten seconds.
+//   from: github.com/tmc/grpc-websocket-proxy wsproxy/websocket_proxy.go; RFC 6455 4.2.2, 5.2
 //   from: github.com/tmc/grpc-websocket-proxy wsproxy/websocket_proxy.go; RFC 6455 4.2.2, 5.2
 #pragma once
 

@@ -1,9 +1,8 @@
-// FileCopy: what a file holds now, in a copy of its own whose bytes are read when somebody looks at them.
-//   used by: read_data_dir.h, unpack.h    uses: mmap, copy_file_range
-//   ideas:   the copy has no name, so that nobody else can write to it: whatever befalls the original later, the bytes
-//            stay as they were. Some file systems store both once (btrfs, XFS); others copy within the kernel. It is
-//            mapped, and the system keeps in memory what it has room for.
-//   limits:  it takes at most half of what is free in TMPDIR, or in /var/tmp, which is a disk where /tmp is memory
+// FileCopy takes a private snapshot of a large file and memory-maps it, so that its bytes are loaded on demand and
+// later changes to the original have no effect. The copy is an unnamed file, shared with the original on btrfs and
+// XFS and otherwise copied inside the kernel.
+// limits: it uses at most half of the free space in TMPDIR, or in /var/tmp, which is on disk even where /tmp is in
+// memory.
 #pragma once
 
 #include <cstddef>

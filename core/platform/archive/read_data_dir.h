@@ -1,6 +1,5 @@
-// ReadDir: a member's directory into a simulated disk.
-//   used by: lab (open, load), data_dir.h (read_data_dir)    uses: lazy_file_copy.h, disk
-//   ideas:   holes stay holes: a preallocated log of 64 MB costs what is written in it.
+// Reads an etcd member's data directory from the host into a simulated disk. Sparse regions stay sparse, so a
+// preallocated 64 MB WAL segment costs only what was written to it.
 #pragma once
 
 #include <cstdint>
@@ -14,14 +13,14 @@ namespace orrery::platform {
 
 enum class Kept : std::uint8_t {
   InMemory,
-  // Large files in a copy that the system reads when somebody looks; in memory where there's no room for one. For
-  // directories that somebody else owns and may write to.
+  // Large files are copied and mapped on demand, or read into memory if there is no space for a copy. Use this for
+  // directories that another process may write to.
   InCopies,
 };
 
-// A data directory; a folder with wal/ or snap/ in it, or one of .wal files, is taken for that part of one. `log`: the
-// folder in which the log lies, where etcd ran with --wal-dir.
-// Errors: nothing of the kind, or a file that cannot be read; Budget: nobody waited for the end.
+// Accepts a data directory, or part of one: a folder that contains wal/ or snap/, or a folder of .wal files. `log` is
+// the WAL folder if etcd ran with --wal-dir. Fails for any other folder or an unreadable file, and with Budget if
+// canceled.
 Result<disk::Disk> read_dir(const std::string& folder, Kept kept,
                             const ProgressCallback& progress_callback = {},
                             const std::string& log = {});

@@ -1,6 +1,5 @@
-// NewFile: a file of an archive that is written from its beginning to its end, with holes where all is zero.
-//   used by: unpack.cc, unpack_zip.cc    uses: lazy_file_copy.h (room)
-//   ideas:   names are text, in UTF-8, whatever system has packed them; a file that isn't written to its end is gone.
+// NewFile writes one file extracted from an archive, leaving holes where the data is all zero. File names are
+// converted to UTF-8 regardless of the system that packed them, and a file that is not written completely is removed.
 #pragma once
 
 #include <cstdint>

@@ -258,7 +258,7 @@ Result<std::string> read_stored(const std::string& path, const std::string& show
   const std::uint64_t free = free_memory();
   if (error || size <= free) {
     auto bytes = read_file(path, most);
-    // Nobody has ever seen the file that was unpacked.
+    // The user has never seen the temporary path, so errors use the original name.
     if (bytes || path == shown) return bytes;
     return fail(bytes.error().code, shown + bytes.error().detail.substr(path.size()));
   }
@@ -274,7 +274,7 @@ Result<std::string> read_unpacked(const std::string& path, std::uint64_t most) {
   if (!unpacked) return fail(unpacked.error());
   std::vector<std::string> files;
   std::error_code error;
-  // What macOS adds to each archive is nobody's.
+  // Ignore the metadata files that macOS adds to archives.
   const auto is_added = [](const std::string& name) {
     return name.starts_with("._") || name == ".DS_Store";
   };

@@ -1,7 +1,6 @@
-// Unpack: what somebody has put into a tar, a zip or a gzip, as files again.
-//   used by: lab/found, lab/marks, cli (snapshots)    uses: zlib, temp_directory.h, sparse_file_writer.h
-//   ideas:   the files stand in a folder of their own, where large ones are copied to anyway, and go with it. Nothing
-//            is written outside of it, whatever the archive calls its files; links are left out.
+// Extracts a tar, zip or gzip archive into a temporary directory, which owns the files. Nothing is written outside
+// that directory, whatever paths the archive contains, and links are skipped.
+//   from: RFC 1952; POSIX pax (ustar); APPNOTE.TXT of PKWARE, 4.3
 //   from: RFC 1952; POSIX pax (ustar); APPNOTE.TXT of PKWARE, 4.3
 #pragma once
 
@@ -30,7 +29,8 @@ struct Unpacked {
 Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room,
                                     const ProgressCallback& progress_callback = {});
 
-// All of it. Errors: packed with what is unknown here, damaged, or there's no room for it; Budget: nobody waited.
+// Extracts everything. Fails for an unknown compression method, a damaged archive or lack of space, and with Budget
+// if canceled.
 Result<std::shared_ptr<const TempDirectory>> unpack(const std::string& path,
                                                     const ProgressCallback& progress_callback = {});
 

@@ -1,4 +1,4 @@
-// A zip is read from its end, where a list of its files stands.
+// Reads a zip archive starting from the central directory at its end.
 #include "platform/archive/unpack_zip.h"
 
 #include <algorithm>

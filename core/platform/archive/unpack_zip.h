@@ -1,5 +1,4 @@
-// The files of a zip.
-//   used by: unpack.cc    uses: zlib, sparse_file_writer.h
+// Extracts the files of a zip archive.
 #pragma once
 
 #include "base/progress_callback.h"

@@ -185,7 +185,7 @@ Result<void> DiskMirror::follow_names(const disk::Disk& disk, SyncPool& pool) {
   return done;
 }
 
-// Where one takes a name that another leaves, all step aside first.
+// If one file takes a name that another gives up, all move to temporary names first.
 Result<void> DiskMirror::rename_all(const std::vector<Move>& renamed,
                                     const std::vector<Move>& made) const {
   const bool crossing = renamed.size() > 1 || (!renamed.empty() && !made.empty());

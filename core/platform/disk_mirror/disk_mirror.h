@@ -1,12 +1,10 @@
-// DiskMirror: a folder of the host that holds what is durable on a simulated disk, change for change.
-//   used by: door (durable mode)    uses: disk
-//   ideas:   after each step of the world it is shown the disk; what has become durable since the last time is written:
-//            an fsync there is an fsync here. What a crash of the simulated machine would lose never reaches the host.
-//            Blocks that did not change are not written again.
-//            What several members wrote at one moment of the world is synced together, by the pool.
-//   invariant: when the pool has finished, a crash of the host leaves what a crash of the member would leave.
-//   note: the folder is locked as long as the mirror lives, so that no second process works in it; the store's file as
-//            bbolt locks it, so that a stock etcd waits, and is waited for.
+// DiskMirror persists a live member's simulated disk to a real directory. After each simulation step it writes the
+// blocks that have become durable, so a simulated fsync becomes a real one and unsynced data never reaches the host.
+// Writes that several members make at the same simulated time are synced together by the SyncPool.
+//   invariant: once the pool has finished, a host crash leaves the same files as a simulated crash of the member
+//            would.
+//   note: the directory is locked against other processes while the mirror exists. The db file is locked as bbolt
+//            locks it, so Orrery and upstream etcd wait for each other.
 #pragma once
 
 #include <functional>

@@ -1,8 +1,6 @@
-// LogPages: blocks of a member's log that the host's file has, too, take no room in memory.
-//   used by: disk_mirror.h    uses: disk, mmap
-//   ideas:   a log grows at its end alone, so what lies well before it stays as it is. A megabyte at a time is mapped
-//            from the file, and its blobs read their bytes there: the system keeps in memory what it has room for.
-//   limits:  whoever shortens a log's file while its member runs ends the process, as with etcd's own store.
+// LogPages saves memory in a live server by replacing old WAL blocks with memory mappings of the host's WAL file, one
+// megabyte at a time. This is safe because a WAL changes only at its end.
+// limits: truncating a WAL file while its member runs kills the process, as truncating etcd's own db file does.
 #pragma once
 
 #include <cstddef>

@@ -1,8 +1,6 @@
-// SyncPool: several files of the host synced at the same time.
-//   used by: disk_mirror.h, door (durable mode)
-//   ideas:   three members on one thread would wait for three fsyncs in a row, where three processes wait for one
-//            commit of the file system's journal. So the one thread lends its waiting to others, and goes on when the
-//            last of them is done. A lone file needs no other thread.
+// SyncPool runs several fsync calls in parallel and waits for all of them. Without it, three members on one thread
+// would wait for three fsyncs in turn, where three processes would share one commit of the file system's journal. A
+// single file is synced on the calling thread.
 #pragma once
 
 #include <chrono>
@@ -53,7 +51,7 @@ class SyncPool {
   std::condition_variable_any begin_;
   std::condition_variable_any end_;
   std::vector<Job> jobs_;  // changed by the owner alone, while no other thread is at work
-  std::size_t next_ = 0;   // the first that nobody has taken
+  std::size_t next_ = 0;   // the first file that no thread has taken
   std::size_t open_ = 0;   // not synced yet; 0 = no work is going on
   Histogram log_times_ = Histogram::doubling(1'000'000, 14);
   Histogram store_times_ = Histogram::doubling(1'000'000, 14);

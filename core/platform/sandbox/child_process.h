@@ -1,5 +1,4 @@
-// Child: a process that becomes somebody else's program, and does not outlive whoever holds it.
-//   used by: sandbox.cc, coprocess.h    uses: the system
+// Child is a forked process that executes an untrusted program and never outlives its owner.
 #pragma once
 
 #include <cstdint>
@@ -46,7 +45,7 @@ class Child {
   pid_t process_;  // -1 = it is gone
 };
 
-// Of the calling process, as far as whoever has started it has no tighter one.
+// Sets a resource limit on the calling process, unless it has inherited a tighter one.
 void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most);
 std::uint64_t milliseconds_of(clockid_t clock);
 

@@ -123,7 +123,7 @@ Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
     const std::uint64_t now = milliseconds_of(CLOCK_MONOTONIC);
     if (ready > 0 && out.lines.size() == had && now - looked < kTimeLimit) continue;
     looked = now;
-    // Only what it computes counts: on a busy machine it may have had to stand in line.
+    // Count only CPU time, because on a busy machine the process may have waited to be scheduled.
     const std::uint64_t spent = process_.computed();
     if (!has_waited || out.lines.size() != had) before = spent;
     if (spent != known || out.lines.size() != had) alive = now;

@@ -1,7 +1,6 @@
-// Coprocess: somebody else's program that runs on and answers line by line.
-//   used by: programs (members of a cluster that are programs)    uses: child_process.h, seccomp_filter.h
-//   ideas:   it may compute, have threads and read files; it neither writes any, nor talks to others, nor starts
-//            anything. What it does wrong ends it, and the last answer says how.
+// Coprocess runs a long-lived untrusted program in the sandbox and exchanges lines with it. The program may compute,
+// start threads and read files, but may not write files, use the network or start processes. A violation ends it, and
+// the last reply says why.
 #pragma once
 
 #include <cstdint>
@@ -48,7 +47,7 @@ class Coprocess {
 
   Child process_;
   Descriptor to_;
-  Descriptor its_input_;  // the other end of that: a pipe that nobody holds raises SIGPIPE
+  Descriptor its_input_;  // the read end, kept open because writing to a closed pipe raises SIGPIPE
   Descriptor from_;
   Descriptor beside_;
   Limits limits_;

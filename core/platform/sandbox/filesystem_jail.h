@@ -1,9 +1,8 @@
-// FilesystemJail: one folder for a program whose user sits elsewhere, a student at a browser, and for one that works on what
-//            a stranger has written, such as a compiler.
-//   used by: gui (main.cc, --seat), sandbox.h, cli (what students hand in)    uses: Linux's Landlock
-//   ideas:   what the window offers (open, save, load, eject) need not know of it: the kernel refuses whatever lies
-//            outside, be it reached by a dialog, a command or a link.
-//   note:    Landlock holds for the thread that asks and for what it starts: ask before there are others.
+// FilesystemJail uses Landlock to restrict a process to one directory. It is used for a debugger that a remote
+// student controls, and for tools such as the compiler that process untrusted input. The kernel rejects every path
+// outside, whether it comes from a dialog, a command or a link, so the application needs no checks of its own.
+//   note: Landlock applies to the calling thread and its descendants, so enter the jail before starting other
+//            threads.
 #pragma once
 
 #include <functional>

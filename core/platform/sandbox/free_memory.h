@@ -1,5 +1,4 @@
-// FreeMemory: how much of it is free on this machine, for what grows with somebody's files.
-//   used by: lab (open)    uses: nothing
+// Reports how much memory is available on the host, to bound allocations that grow with user-supplied files.
 #pragma once
 
 #include <cstdint>

@@ -27,7 +27,7 @@ constexpr std::array<Question, 4> kQuestions{
      {"ruby", "-e", "puts RbConfig.ruby", ""},
      {"rustc", "--print", "sysroot", "/bin/rustc"}}};
 
-// Where scripts and the like stand in for a language's program.
+// Reports whether the file is a version manager's wrapper instead of the real interpreter.
 bool is_shim(std::string_view file) {
   return file.find("/shims/") != std::string_view::npos ||
          file.find("/.cargo/bin/") != std::string_view::npos;

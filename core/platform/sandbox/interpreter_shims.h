@@ -1,6 +1,5 @@
-// Shims: pyenv and its like put a script in the place of `python3` that looks for the right one, and starts programs to
-// do so. Behind walls it can't: whoever builds them starts the right one at once.
-//   used by: programs    uses: sandbox.h
+// Finds the real interpreter behind a version manager's shim, such as pyenv's `python3` script. A shim starts other
+// programs, which the sandbox forbids, so the sandbox must run the real interpreter directly.
 #pragma once
 
 #include <string>

@@ -54,7 +54,7 @@ class Watch {
     if (!read_some(stream.fd, out)) stream.fd = -1;
   }
 
-  // Only what it has computed counts: on a busy machine it may have had to stand in line.
+  // Count only CPU time, because on a busy machine the process may have waited to be scheduled.
   std::optional<ProcessEnd> passed_limit() {
     constexpr std::size_t kTold = 1U << 24U;
     if (out_.printed.size() > limits_.printed || out_.told.size() > kTold)

@@ -1,6 +1,5 @@
-// Sandboxed: somebody else's program, run with limits on time, memory, output, files and system calls.
-//   used by: lab/code (what students hand in)    uses: seccomp_filter.h, filesystem_jail.h; without the first nothing is run
-//   ideas:   the first limit that the program passes ends it, and all that it has started.
+// Runs an untrusted program in a sandbox, with limits on time, memory, output, files and system calls. Exceeding any
+// limit kills the program and all of its descendants.
 #pragma once
 
 #include <cstdint>
@@ -40,7 +39,7 @@ struct Ended {
 // where the system can keep it there and they are given. Errors: it could not be started.
 Result<Ended> run_sandboxed(const std::vector<std::string>& words, const Limits& limits,
                             const SandboxPaths& rooms = {});
-// The same for a program of the machine's own that works on somebody else's text: it may write files and start others.
+// The same for a trusted program that processes untrusted input. It may write files and start processes.
 Result<Ended> run_limited(const std::vector<std::string>& words, const Limits& limits,
                           const SandboxPaths& rooms = {});
 // With the terminal in its hands, behind the first wall. Gives its exit status.

@@ -1,4 +1,4 @@
-// Which system calls somebody else's program may make. Everything about it is in this file.
+// Builds the seccomp filters that restrict an untrusted program's system calls. The whole policy is in this file.
 #include "platform/sandbox/seccomp_filter.h"
 
 #include <array>
@@ -181,7 +181,7 @@ void answer_if(Filter& out, Number value, std::uint32_t what = SECCOMP_RET_ALLOW
   answer(out, what);
 }
 
-// Rules about the arguments of one call stand in a block that is passed over for all others.
+// The argument checks for one system call form a block that all other calls jump over.
 template <class Rules>
 void of_call(Filter& out, long number, std::uint32_t refusal, Rules&& rules) {
   Filter block;
@@ -318,7 +318,7 @@ const char* operation_of(long number) {
   }
 }
 
-// Runs on the stack of whoever was refused: nothing here may need memory.
+// Runs in a signal handler on the offending thread's stack, so it must not allocate.
 void on_refusal(int /*signal*/, siginfo_t* info, void* /*context*/) {
   const char* operation = operation_of(info->si_syscall);
   if (::write(kTells, operation, std::strlen(operation)) < 0) ::_exit(1);

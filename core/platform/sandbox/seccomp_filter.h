@@ -1,17 +1,16 @@
-// Walls: which system calls somebody else's program may make.
-//   used by: sandbox.h, coprocess.h (the first), lab/code (the second), gui (stand_alone)    uses: Linux's seccomp
-//   ideas:   the first wall stands before the program begins: it may read files and use the terminal, and neither
-//            write, nor talk to others, nor start anything that may. The program builds the second itself before it
-//            calls what nobody knows: then it may compute, and write to what is open.
-//   note:    who asks for more than the first wall allows is told "not permitted". Behind the second one the program
-//            ends, and tells what it was about to do.
+// Restricts the system calls of an untrusted program with two seccomp filters. The first is installed before the
+// program starts: it may read files and use the terminal, but neither it nor its children may write files or use the
+// network. The program installs the second itself before it calls untrusted code, and may then only compute and write
+// to open descriptors.
+//   note: a call that the first filter denies fails with "not permitted". One that the second denies ends the
+//            program, which reports the call.
 #pragma once
 
 #include <string>
 
 namespace orrery::platform {
 
-// Where a confined program tells something to whoever started it.
+// The descriptor on which a sandboxed program reports to its parent.
 inline constexpr int kTells = 3;
 // The exit status of one that was refused something behind the second wall.
 inline constexpr int kOverstepped = 99;

@@ -1,5 +1,5 @@
-// The chaos monkey: users, roles, grants, puts and restarts at random, every deed in its log,
-// so that the minute in which members began to differ can be found in it.
+// Implements the chaos monkey client, which performs random user, role, grant, put and restart operations. It logs
+// each one, so that the moment when members diverged can be found afterward.
 #include <array>
 
 #include "base/overloaded.h"

@@ -1,6 +1,8 @@
-// Calls, watches and polls of a client: what it asked and what it has been told so far.
-//   used by: client.h; lang (prints answers), check (reads histories)    uses: server/packet.h, login.h
-//   invariant: a call's times and answer, once set, never change.    in: streams.cc, v2_watch.cc
+// Defines a simulated client's records of its calls, watches and v2 polls: each request and the responses received so
+// far.
+//   invariant: a call's timestamps and response never change once set.
+//   in: streams.cc, v2_watch.cc
+//   from: etcd clientv3 watch.go (watcherStream: nextRev), retry.go
 //   from: etcd clientv3 watch.go (watcherStream: nextRev), retry.go
 #pragma once
 

@@ -188,7 +188,7 @@ void Client::logged_in(Effects& step, std::uint64_t number, const CallAnswer& an
   finish(step, number, std::move(done));
 }
 
-// Is there more to ask before the call is answered? True = the next question is the first aside, or the call again.
+// Returns true if the call needs another request before it completes: an auxiliary request, or the call itself again.
 bool Client::goes_on(Call& call, const CallAnswer& answer) {
   if (enables_auth(call.request)) return goes_on_enabling(call, answer);
   return disarms_all(call.request) && goes_on_disarming(call, answer);
@@ -215,7 +215,7 @@ void Client::receive(Effects& step, const Packet& packet) {
 
 void Client::on(Effects& step, std::uint32_t from, const CallAnswer& answer) {
   const Call* call = calls_.find(answer.call);
-  // An answer after the deadline, or of an endpoint given up, finds nobody waiting.
+  // Ignore a response that arrives after the deadline or from an abandoned endpoint.
   if (call == nullptr || call->returned || call->via != from) return;
   if (timers_.contains(TimerId{TimerId::Kind::Call, answer.call})) return;
   if (tries_again(step, answer.call, answer)) return;

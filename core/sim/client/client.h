@@ -1,13 +1,12 @@
-// Client: somebody outside the cluster, as a value of the world: its calls, its watches, what it has been told.
-//   used by: sim (submits commands, delivers packets), lang (prints answers), check (reads histories)
-//   uses: server (packets, Step), calls.h, commands.h, program.h
-//   ideas:   each call and each watch is one etcdctl process. A call has a deadline; a watch has a stream of its own
-//            unless it shares one. A question that surely was not handled goes to the next endpoint; one that may have
-//            been is asked again only if it reads. A watch whose connection broke resumes behind what it has seen.
-//            A call under a user's name asks for a token first, and for another one when the token is refused.
-//   files:   client.cc (calls), retry.cc (who is asked next), streams.cc (watches), flow_control.cc (their bytes),
-//            v2_watch.cc (v2's polls), programs.cc, external_clients.cc (callers from outside the world)
-//   invariant: a call's times and answer, once set, never change: calls() is the client's history.
+// Client simulates an etcd client inside the world and records the history of its calls and watches. Each call or
+// watch behaves like one etcdctl process: a call has a deadline, and a watch has its own stream unless it shares one.
+// A request that was definitely not handled is retried at the next endpoint; one that may have been is retried only
+// if it is a read. A watch whose connection breaks resumes after the last revision it saw. An authenticated call
+// fetches a token first, and a new one if that is rejected.
+//   invariant: a call's timestamps and response never change once set, so calls() is the client's history.
+//   in: client.cc (calls), retry.cc, streams.cc (watches), flow_control.cc, v2_watch.cc, programs.cc,
+//            external_clients.cc
+//   from: etcd clientv3 retry.go, retry_interceptor.go, watch.go, client.go; etcdctl's --command-timeout
 //   from: etcd clientv3 retry.go, retry_interceptor.go, watch.go, client.go; etcdctl's --command-timeout
 #pragma once
 
@@ -55,7 +54,7 @@ struct Errands {
   std::vector<std::uint64_t> closed;
   std::vector<TimerMove> timers;
   std::vector<std::uint32_t> restarts;   // members that the monkey restarts
-  std::vector<ExternalClientNews> told;  // to guests
+  std::vector<ExternalClientNews> told;  // responses for external clients
 
   template <class F>
   void fields(F&& f) const {
@@ -114,7 +113,7 @@ class Client {
     f("next_stream", next_stream_), f("asked", asked_), f("turns", turns_),
         f("old_traffic", old_traffic_);
     f("new_traffic", new_traffic_);
-    // A client without guests has the digest that it had before there were any.
+    // Visited only when there are external clients, so that the digests in older saved runs stay valid.
     if (!external_clients_.empty()) f("guests", external_clients_);
   }
   friend bool operator==(const Client&, const Client&) = default;
@@ -160,7 +159,7 @@ class Client {
   void move_watch(server::Effects& step, std::uint64_t number);
   std::uint64_t add_watch(server::Effects& step, Watch watch);
   void send_watch_call(server::Effects& step, const Watch& watch, server::WatchCall call);
-  // 0 = nobody: the answer is for a watch that was canceled.
+  // Returns 0 if the response is for a canceled watch.
   std::uint64_t watch_for(std::uint32_t from, const server::WatchAnswer& answer) const;
   void cancel_watch(server::Effects& step, std::uint64_t number);
   void send_cancel(server::Effects& step, const Watch& watch);

@@ -1,5 +1,5 @@
-// Commands: what a person asks a client to do, as values that stand in actions.
-//   used by: client.h, sim (Submit), lang (makes them from lines)    uses: program.h, proto    in: client.cc
+// Defines the commands that a user can give to a simulated client, as values that are stored in actions.
+//   in: client.cc
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Guests' commands as lines of a saved run, and back.
+// Formats and parses the commands of external clients as lines of a saved run.
 #include <array>
 #include <optional>
 

@@ -113,7 +113,7 @@ bool ExternalClients::receive(Effects& step, const Packet& packet,
   return false;
 }
 
-// The member's process has ended: whoever waits for it is told so.
+// The member's process has ended, so fail every call that is waiting for it.
 void ExternalClients::lose(std::uint32_t via, std::vector<ExternalClientNews>& told) {
   const Error gone = fail(Errc::Stopped).value();
   std::vector<Ticket> calls;

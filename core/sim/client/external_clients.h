@@ -1,14 +1,14 @@
-// ExternalClients: callers from outside the world, let in by the front door: what they have asked, and what they are told.
-//   used by: client.h (a client has the guests of one connection), sim (hands on what they are told), door
-//   ideas:   a guest's program lives outside: its requests, credit and farewells come as commands (actions, so they are
-//            recorded), its answers leave as `ExternalClientNews` with the step that brought them, and nothing of a call that
-//            is answered stays behind. A guest talks to one member and is never moved to another: that is the affair of
-//            the program outside.    also in: external_client_text.cc
-//   text:    guest 17 n1 ask /etcdserverpb.KV/Put BASE64 [TOKEN]     a unary call
-//            guest 18 n1 watch BASE64 [TOKEN]                        a request on a watch stream; the first opens it
-//            guest 18 read 16389                                     the program has read so many bytes of the stream
-//            guest 18 end                                            it no longer waits, or closes the stream
-//            guest left                                              the connection is closed: its client leaves
+// ExternalClients represents, inside the world, the real clients that call the API server. Their requests,
+// flow-control credit and disconnects enter as actions, so they are recorded and can be replayed. Responses leave as
+// ExternalClientNews, and a completed call leaves no state behind. An external client stays with one member, because
+// failover is the real program's job. In a saved run its commands look like this:
+// `guest 17 n1 ask /etcdserverpb.KV/Put BASE64 [TOKEN]` makes a unary call.
+// `guest 18 n1 watch BASE64 [TOKEN]` sends a request on a watch stream; the first one opens it.
+// `guest 18 read 16389` reports that the program has read that many bytes of the stream.
+// `guest 18 end` cancels the call or closes the stream.
+// `guest left` closes the connection and removes its client.
+//   also in: external_client_text.cc
+//   from: grpc-go internal/transport flowcontrol.go (inFlow): credit for what was read
 //   from: grpc-go internal/transport flowcontrol.go (inFlow): credit for what was read
 #pragma once
 
@@ -27,12 +27,12 @@
 
 namespace orrery::client {
 
-// The door's number for a call or stream; never used twice.
+// The API server's ID for a call or stream. It is never reused.
 using Ticket = std::uint64_t;
 
 struct ExternalClientAsk {
   Ticket ticket = 0;
-  std::uint32_t via = 1;  // the member at whose endpoint the guest stands
+  std::uint32_t via = 1;  // the member whose endpoint the client is connected to
   rpc::Request request;
   std::string token;
 
@@ -79,7 +79,7 @@ std::string to_text(const ExternalClientCommand& command);
 // The inverse. Errors: Syntax.
 Result<ExternalClientCommand> parse_external_client(std::string_view line);
 
-// What a step had to say to somebody outside.
+// A response that a step produced for an external client.
 struct ExternalClientNews {
   Ticket ticket = 0;
   OneOf<rpc::Response, rpc::WatchResponse> what = {};  // meaningless with an error
@@ -120,11 +120,11 @@ class ExternalClients {
   const OrderedMap<Ticket, Stream>& streams() const { return streams_; }
 
   void submit(server::Effects& step, std::uint32_t client, const ExternalClientCommand& command);
-  // A packet that is none of a guest's is left to the client. `told` gets what there is to say outside.
+  // Leaves packets that are not for an external client to the Client. Appends outgoing responses to `told`.
   bool receive(server::Effects& step, const server::Packet& packet,
                std::vector<ExternalClientNews>& told);
 
-  // Whoever stands at n1's endpoint stands at this member's.
+  // Redirects the clients of n1's endpoint to this member.
   void stand_at(std::uint32_t member);
 
   ORRERY_FIELDS(calls_, streams_, taken_);

@@ -1,4 +1,5 @@
-// What a client's streams have brought, and the credit it gives for more.
+// Implements HTTP/2 flow control for a simulated client: it counts the bytes received on each stream and returns
+// credit.
 // from: grpc-go internal/transport flowcontrol.go (inFlow, trInFlow): credit once a quarter of the window is read
 #include <utility>
 

@@ -1,4 +1,4 @@
-// List, then watch: an agent that takes tasks below a prefix, and an informer as Kubernetes has them.
+// Implements the list-then-watch clients: an agent that takes tasks under a prefix, and a Kubernetes-style informer.
 // from: client-go tools/cache reflector.go (ListAndWatch)
 #include "base/text.h"
 #include "sim/client/program_api.h"

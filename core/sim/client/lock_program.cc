@@ -1,4 +1,4 @@
-// Locks and elections: of all keys below a name, the one created first holds.
+// Implements the lock and election client. Among the keys under a name, the one created first holds the lock.
 // from: etcd clientv3/concurrency/mutex.go (Lock, Unlock), election.go (Campaign), key.go (waitDeletes), session.go
 #include "base/assert.h"
 #include "base/text.h"

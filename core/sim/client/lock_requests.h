@@ -1,5 +1,6 @@
-// Candidates: the requests of locks and elections; of all keys below a name, the one created first holds.
-//   used by: lock_program.cc (programs in the world), door (Lock and Election)    uses: proto
+// Builds the KV requests of etcd's lock and election recipes, in which the earliest-created key under a name holds
+// the lock.
+//   from: etcd clientv3/concurrency/mutex.go, election.go, key.go (waitDeletes)
 //   from: etcd clientv3/concurrency/mutex.go, election.go, key.go (waitDeletes)
 #pragma once
 

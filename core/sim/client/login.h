@@ -1,6 +1,5 @@
-// Login: as whom a client calls.
-//   used by: commands.h, calls.h, program.h
-//   ideas:   from 3.5 on the password is never the one that was typed: lang/secrets.h puts its hash there.
+// Login holds the credentials with which a client calls. From etcd 3.5 on, the command language replaces the typed
+// password with its hash before it is stored here.
 #pragma once
 
 #include <string>
@@ -9,7 +8,7 @@
 
 namespace orrery::client {
 
-// As whom a client calls. An empty name: as nobody.
+// An empty name means an unauthenticated client.
 struct Login {
   std::string name;
   std::string password;

@@ -1,4 +1,4 @@
-// Following an election, and keeping a lease alive.
+// Implements the clients that observe an election and keep a lease alive.
 // from: etcd clientv3/concurrency/election.go (observe), lease.go (keepAliveLoop); etcdctl lease keep-alive
 #include "base/text.h"
 #include "sim/client/lock_requests.h"

@@ -1,7 +1,5 @@
-// PrintStyle: how etcdctl was told to print what it hears.
-//   used by: commands.h, calls.h; etcdctl's printers    uses: nothing
-//   ideas:   a call or a watch of a person's is an etcdctl process, and this is what it remembers of its flags. It
-//            stands in the command's line, too, so it is no part of a digest.
+// PrintStyle holds the etcdctl output flags of a call or watch. They are also in the command's text, so they are not
+// part of the digest.
 #pragma once
 
 #include <cstdint>

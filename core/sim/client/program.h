@@ -1,10 +1,10 @@
-// Program: somebody who does not ask once but goes on: a lock's holder, a candidate, an agent, an informer, the monkey.
-//   used by: commands.h (begins one), client.h (holds them)    uses: proto, login.h
-//   ideas:   a state machine over the client's own calls and watches: each work says in an enum what it waits for. It
-//            speaks in lines, as its process would on its terminal. A paused program hears and does nothing, not even
-//            its lease's renewal, and catches up when it goes on: what a long pause of a garbage collector does.
-//   works:   lock_program.cc (Hold), observe_program.cc (Observe, KeepAlive), stm_program.cc (Transfer), list_watch_program.cc (ListWatch),
-//            auth_chaos_program.cc
+// Program is a long-running simulated client, such as a lock holder, election candidate, agent, informer or chaos
+// monkey. It is a state machine over the client's calls and watches, and prints lines as the real process would. A
+// paused program does nothing, not even renew its lease, and catches up when resumed, which models a long garbage
+// collection pause.
+//   in: lock_program.cc (Hold), observe_program.cc (Observe, KeepAlive), stm_program.cc (Transfer),
+//            list_watch_program.cc (ListWatch), auth_chaos_program.cc
+//   from: etcd clientv3/concurrency (session.go, key.go, mutex.go, election.go, stm.go), lease.go; client-go
 //   from: etcd clientv3/concurrency (session.go, key.go, mutex.go, election.go, stm.go), lease.go; client-go
 //         reflector.go
 #pragma once
@@ -81,7 +81,7 @@ struct KeepAlive {
   friend bool operator==(const KeepAlive&, const KeepAlive&) = default;
 };
 
-// Moves an amount from one number to another in a software transaction: reads, then writes if nobody wrote meanwhile.
+// Moves an amount between two keys in a software transaction: it reads both, then writes if neither has changed.
 struct Transfer {
   enum class Isolation : std::uint8_t {
     SerializableSnapshot,
@@ -140,7 +140,7 @@ struct ListWatch {
   friend bool operator==(const ListWatch&, const ListWatch&) = default;
 };
 
-// The chaos monkey: one random deed after the other, each in its log.
+// The chaos monkey, which performs and logs one random operation after another.
 struct Monkey {
   std::uint64_t operations = 0;  // to be done; 0 = until canceled
   std::uint64_t done = 0;
@@ -185,7 +185,7 @@ struct Program {
   int status = 0;                        // etcdctl's exit status, once over
   std::uint64_t asked = 0;               // the call whose answer is waited for; 0 = none
   std::optional<rpc::Request> question;  // of that call, for another try
-  std::optional<Nanos> retry_at;  // when the question is asked again, or the next deed is due
+  std::optional<Nanos> retry_at;         // when to retry the request or start the next operation
   Sequence<Unheard> inbox;
   Sequence<ProgramLine> lines;
 

@@ -1,7 +1,6 @@
-// ProgramApi: what a program can do with its client: ask, watch, sleep, speak, end.
-//   used by: the works (lock_program.cc, observe_program.cc, stm_program.cc, list_watch_program.cc, auth_chaos_program.cc)    uses: client.h
-//   ideas:   made anew for each notice, like Step; never part of a world. A question that got no answer is asked again
-//            by itself after a while, unless the work says that it must not be.
+// ProgramApi is the interface through which a Program uses its client: call, watch, sleep, print and exit. It is
+// created for each event, like Effects, and is
+// never part of a world. An unanswered request is retried after a delay unless the program forbids that.
 #pragma once
 
 #include <string>
@@ -67,7 +66,7 @@ void answered(ProgramApi& hands, Monkey& work, const Unheard& notice);
 void told(ProgramApi& hands, LockHold& work, const Unheard& notice);
 void told(ProgramApi& hands, Observe& work, const Unheard& notice);
 void told(ProgramApi& hands, ListWatch& work, const Unheard& notice);
-// Its connection broke: does it forget how far it had come? Then it watches anew.
+// Reports whether the program forgets its revision when its connection breaks, and so starts a new watch.
 bool forgets_its_place(const ListWatch& work, std::uint64_t watch);
 void watch_lost(ProgramApi& hands, ListWatch& work);
 // The time of sleep_until has come.

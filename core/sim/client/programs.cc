@@ -1,4 +1,4 @@
-// Programs: how they are begun, told, paused and ended.
+// Starts, notifies, pauses and stops a client's programs.
 // from: etcd clientv3/concurrency; etcdctl/ctlv3/command (lock_command.go, elect_command.go)
 #include <algorithm>
 #include <utility>
@@ -13,7 +13,8 @@ namespace {
 
 constexpr Nanos kRetry = millis(100);
 
-// May a question be asked again without knowing what became of it? A transfer reads anew instead; the monkey moves on.
+// Reports whether a request with an unknown outcome may be retried. A transfer rereads instead, and the chaos monkey
+// moves on.
 bool asks_again(const Work& work) {
   const auto* listed = get_if<ListWatch>(&work);
   if (listed != nullptr && listed->faults.no_retry) return false;
@@ -187,7 +188,7 @@ void Client::after_program(std::uint64_t number) {
   set_timer({TimerId::Kind::Program, number}, due);
 }
 
-// One that does not go on from where it was watches anew; the watch that broke is over.
+// A program that does not resume from its last revision ends the broken watch and starts a new one.
 bool Client::watches_again(server::Effects& step, std::uint64_t number) {
   const Watch& watch = *watches_.find(number);
   if (watch.program == 0 || watch.state != Watch::State::Open) return false;

@@ -1,4 +1,4 @@
-// Who is asked next, and what may be asked twice.
+// Implements the client's endpoint failover and decides which requests are safe to retry.
 // from: etcd clientv3/retry.go (isSafeRetry), retry_interceptor.go (backoff 25 ms after each round of a quorum)
 #include <algorithm>
 
@@ -55,7 +55,7 @@ void Client::try_next(server::Effects& step, std::uint64_t number) {
   send_call(step, number);
 }
 
-// Nobody listened, or the connection broke with the question on its way.
+// The connection was refused, or it broke while the request was in flight.
 void Client::connection_lost(server::Effects& step, std::uint64_t number, bool refused) {
   const Call& call = *calls_.find(number);
   if (timers_.contains(TimerId{TimerId::Kind::Call, number})) return;
@@ -68,7 +68,7 @@ void Client::connection_lost(server::Effects& step, std::uint64_t number, bool r
   // A watch itself will knock again, and log in again: one login at a time.
   if (call.watches_on != 0 || !harmless)
     return finish(step, number, failed(fail(Errc::Unavailable).value()));
-  // Nobody at any endpoint: the call waits for its deadline, as a blocked dial does.
+  // If no endpoint is reachable, the call waits for its deadline, like a blocked dial.
   if (call.fixed_via || call.attempts >= endpoint_count(call.among)) return;
   try_next(step, number);
 }
@@ -78,7 +78,7 @@ void Client::connection_lost(server::Effects& step, std::uint64_t number, bool r
 bool Client::tries_again(server::Effects& step, std::uint64_t number,
                          const server::CallAnswer& answer) {
   const Call& call = *calls_.find(number);
-  // It isn't done there, and somebody may know better: as a program of one's own says who leads.
+  // The request was not executed, and the reply names another member: an external node's leader hint.
   if (answer.elsewhere != 0 && !call.fixed_via && call.attempts < kMostAttempts) {
     Call& open = *calls_.edit(number);
     ++open.attempts;

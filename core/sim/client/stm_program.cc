@@ -1,4 +1,4 @@
-// A software transaction: reads remember what they saw, the write asks that it is still so.
+// Implements a software transaction (STM): it records what it reads, and commits only if those keys are unchanged.
 // from: etcd clientv3/concurrency/stm.go (stmSerializable, stmReadCommitted; cmps, commit)
 
 #include "base/strings/split.h"
@@ -73,7 +73,7 @@ void commit(ProgramApi& hands, Transfer& work) {
   hands.ask(txn);
 }
 
-// The branch that failed has read both anew: nothing more to ask before the next try.
+// The failure branch has already reread both keys, so the next attempt needs no further reads.
 void committed(ProgramApi& hands, Transfer& work, const rpc::TxnResponse& txn) {
   if (txn.succeeded) {
     hands.say(text("{} of {} moved to {} at revision {}, attempt {}", work.amount, work.from.view(),

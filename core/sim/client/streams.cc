@@ -1,7 +1,8 @@
-// A client's watches: their streams, what they are told, how they resume.
+// Implements a simulated client's watch streams: creating watches, receiving responses and resuming after a
+// disconnect.
+//   differs: a simulated client sends all creation requests on a stream at once, instead of each after the previous
+//            response. A requested progress notification goes to the stream's first open watch, not to all.
 // from: etcd clientv3/watch.go (newWatchClient, serveSubstream: nextRev; openWatchClient)
-// differs: creations on one stream are asked for at once, not each after the answer to the one before; a progress
-//          that was asked for is told to the first open watch of the stream, not to all.
 #include <algorithm>
 #include <utility>
 
@@ -228,15 +229,16 @@ void Client::set_paused(Effects& step, std::uint64_t number, bool paused) {
   for (const rpc::WatchResponse& response : unread) read_response(step, number, response);
 }
 
-// Watches that share a stream are told apart by the server's ids; a creation is of the one that was asked for first.
-// What concerns the stream as a whole (a progress asked for, id -1) goes to the first that is open. 0 = to nobody.
+// Watches on a shared stream are identified by the server's IDs, and a creation response belongs to the oldest
+// pending request. A stream-wide response (requested progress, ID -1) goes to the first open watch. Returns 0 if no
+// watch matches.
 std::uint64_t Client::watch_for(std::uint32_t from, const server::WatchAnswer& answer) const {
   const rpc::WatchResponse& response = answer.response;
   std::uint64_t first_open = 0;
   std::uint64_t first_asked = 0;
   for (const std::uint64_t number : watches_on(answer.stream)) {
     const Watch& watch = *watches_.find(number);
-    // A member that came back gives ids anew.
+    // A restarted member assigns new IDs.
     if (watch.via != from || watch.state == Watch::State::Canceled) continue;
     if (!response.created && response.watch_id != kNoId && watch.watch_id == response.watch_id) {
       return number;
@@ -255,7 +257,7 @@ void Client::on(Effects& step, std::uint32_t from, const server::WatchAnswer& an
   Watch& watch = *watches_.edit(number);
   take_bytes(step, watch, answer.bytes);
   watch.attempts = 1;
-  // Of what comes next the stream knows whose it is, whether somebody reads it or not.
+  // Record which watch owns the following responses, even if it is not being read.
   if (answer.response.created) {
     watch.asked = 0;
     watch.watch_id = answer.response.watch_id;
@@ -285,7 +287,7 @@ void advance_past(Watch& watch, const rpc::WatchResponse& response) {
 
 }  // namespace
 
-// Nobody reads it any more.
+// The watch has no reader anymore.
 void Client::leave(Effects& step, Watch& watch, const rpc::WatchResponse& response) {
   if (response.canceled) watch.state = Watch::State::Canceled;
   if (!response.created || response.canceled) return;
@@ -318,7 +320,7 @@ void Client::read_response(Effects& step, std::uint64_t number,
                                  : text("receives {} event(s)", response.events.size());
     step.note(text("{} {}", watch.name.empty() ? watch.line : watch.name, what));
   }
-  // Whoever reads the watch is not told that it had to be created anew.
+  // Re-creating a resumed watch is hidden from its reader.
   if (!resumes || response.canceled) watch.responses.push_back(response);
   if (watch.program == 0 || resumes) return;
   Unheard notice;

@@ -1,4 +1,5 @@
-// A client as of etcd v2: it polls, and polls again; when the ring has forgotten, it reads everything anew.
+// Implements an etcd v2 watch client, which long-polls repeatedly and rereads everything when its index has left the
+// event history.
 // from: etcd client v2 keys.go (httpWatcher.Next)
 #include "base/text.h"
 #include "sim/client/client.h"
@@ -90,7 +91,7 @@ void Client::on(Effects& step, std::uint32_t from, const legacy::OldAnswer& answ
   send_poll(step, answer.poll, *poll, legacy::OldVerb::Wait);
 }
 
-// The next endpoint, with the same wish; nobody at any of them: it gives up.
+// Retries the same poll at the next endpoint, and gives up if none is reachable.
 void Client::poll_connection_lost(Effects& step, std::uint32_t from) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, poll] : polls_) {

@@ -1,10 +1,8 @@
-// The model: what etcd's KV means, as one pure function (state, request) -> (state, answer).
-//   used by: core/sim/invariants (every answer given in a world is compared with it), tests, readers
-//   uses:    proto/rpc.h, base/ordered_map.h; nothing of mvcc, so that the two can disagree
-//   ideas:   there is no index, no row and no step here. A state is the keys as they are and, for reads of
-//            the past, the keys as they were at each revision; copies of a map cost nothing, so the past is
-//            simply kept. Whatever mvcc, backend and server do in many steps must look like this from outside.
+// Defines the reference model of etcd's KV API as a pure function from (state, request) to (state, response). The
+// real MVCC store, backend and server must behave like it when seen from outside. The state is simply a map of the
+// current keys plus one map per past revision, which is cheap because copies share structure.
 //   invariant: history holds every revision from the compaction revision to the current one.
+//   from: etcd's documentation of the KV API; api/etcdserverpb/rpc.proto (the comments there)
 //   from: etcd's documentation of the KV API; api/etcdserverpb/rpc.proto (the comments there)
 #pragma once
 

@@ -1,5 +1,5 @@
-// refuse(): the requests that are wrong in themselves, whatever the state.
-//   used by: kv_model.cc
+// Implements the reference model's request validation: refuse() rejects the requests that are invalid in any state.
+//   from: etcd server/etcdserver/api/v3rpc/key.go (checkRangeRequest, checkPutRequest, checkTxnRequest)
 //   from: etcd server/etcdserver/api/v3rpc/key.go (checkRangeRequest, checkPutRequest, checkTxnRequest)
 #pragma once
 

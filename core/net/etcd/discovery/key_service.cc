@@ -24,7 +24,7 @@ struct HttpPlace {
   std::string path;
 };
 
-// As Go writes what may not stand in a path; what is written so already stays.
+// Escapes a URL path as Go does; existing escapes are kept.
 bool stays_in_path(char one) {
   return one > ' ' && one < '\x7f' && one != '"' && one != '<' && one != '>';
 }

@@ -1,9 +1,9 @@
-// KeyService: keys of a server that speaks version 2 of etcd's API over HTTP, as discovery services do.
-//   used by: url_discovery.cc    uses: door (outgoing_connection.h, peer_tls.h)
-//   ideas:   what is asked for lies below one URL. A service that sends on to another place is followed there.
+// KeyService is a minimal client for etcd's v2 HTTP keys API, which discovery services use. All keys are under one
+// base URL, and redirects are followed.
+//   differs: HTTPS discovery URLs are verified against the system's certificate authorities and do not use a proxy. A
+//            URL that is not http or https is rejected immediately, whereas etcd retries forever.
 //   from: etcd client/v2 client.go (redirectFollowingHTTPClient), keys.go (httpKeysAPI)
-//   differs: https is held to the system's authorities, and not reached through a proxy. What is no URL of http or
-//            https is refused at once; etcd asks for ever.
+//   from: etcd client/v2 client.go (redirectFollowingHTTPClient), keys.go (httpKeysAPI)
 #pragma once
 
 #include <chrono>
@@ -30,7 +30,7 @@ class KeyService {
   // Said of a service that answers with something else.
   static constexpr std::string_view kNoService =
       "client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint";
-  // Begins what is said of a key that somebody has made already.
+  // The prefix of the error for a key that already exists.
   static constexpr std::string_view kIsThere = "105: ";
 
   // `url` is the folder's; an empty `proxy` is none. Errors: Unmapped: it is no URL, or nothing that can be reached.

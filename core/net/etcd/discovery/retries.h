@@ -1,5 +1,5 @@
-// Retries: how long a member waits before it asks a discovery service again that has failed.
-//   used by: etcd_discovery.cc, url_discovery.cc    uses: the host's clock
+// Retries computes the backoff between attempts to reach a failing discovery service.
+//   from: etcd server/etcdserver/api/v2discovery/discovery.go (logAndBackoffForRetry)
 //   from: etcd server/etcdserver/api/v2discovery/discovery.go (logAndBackoffForRetry)
 #pragma once
 

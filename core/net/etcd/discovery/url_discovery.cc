@@ -96,7 +96,7 @@ class Meeting {
     retries_.wait();
   }
 
-  // Asks as long as nobody answers. Errors: the service's last word, or no room for this member.
+  // Retries until the service responds. Fails with the service's last error, or if the cluster is full.
   Result<Roll> look() {
     for (;;) {
       auto roll = look_at(service_);

@@ -1,9 +1,8 @@
-// UrlDiscovery: the members of a new cluster find each other at the URL of a discovery service.
-//   used by: etcd_discovery.cc    uses: key_service.h, retries.h
-//   ideas:   somebody has made a folder of keys there, with the cluster's size in it. Each member adds itself and waits
-//            for the others.
+// Implements v2 discovery (--discovery), by which the members of a new cluster find each other. The operator creates
+// a key directory with the cluster size, and each member registers there and waits for the others.
+//   differs: a member that finds the cluster full exits, even where etcd 3.4 and 3.5 would fall back to a v2 proxy.
 //   from: etcd server/etcdserver/api/v2discovery/discovery.go (JoinCluster)
-//   differs: who comes too late ends, also where 3.4 and 3.5 would make him a proxy of version 2.
+//   from: etcd server/etcdserver/api/v2discovery/discovery.go (JoinCluster)
 #pragma once
 
 #include <functional>

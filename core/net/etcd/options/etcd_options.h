@@ -1,6 +1,6 @@
-// EtcdOptions: what etcd's flags say.
-//   used by: flag_rows.h (writes them), etcd_server_options.h, etcd_log.h, etcd.cc
-//   from: etcd server/embed/config.go (Config)    in: etcd_flags.cc
+// EtcdOptions holds the parsed values of etcd's command-line flags.
+//   from: etcd server/embed/config.go (Config)
+//   in: etcd_flags.cc
 #pragma once
 
 #include <cstdint>
@@ -28,13 +28,13 @@ struct DiscoveryOptions {
   std::string user;  // "name" or "name:password"
   std::string password;
   bool is_plain = true;       // unless one of the files is there
-  bool believes_all = false;  // whoever answers with TLS
+  bool believes_all = false;  // skip certificate verification
   Nanos dial_timeout = seconds(2);
   Nanos request_timeout = seconds(5);
 };
 
 struct EtcdOptions {
-  // -- ours
+  // -- Orrery's own flags
   std::string as;
   std::uint32_t members = 1;
   bool listen_any = false;

@@ -1,5 +1,5 @@
-// EtcdUrls: the URLs in etcd's flags.
-//   used by: etcd_flags.cc, etcd_peers.h, etcd_server_options.cc    uses: go_flags.h, door (acceptor.h)
+// Parses and validates the URLs in etcd's flags.
+//   from: etcd pkg/types/urls.go, urlsmap.go; Go's net/url
 //   from: etcd pkg/types/urls.go, urlsmap.go; Go's net/url
 #pragma once
 

@@ -1,5 +1,5 @@
-// FeatureGates: the switches behind --feature-gates of etcd 3.6, which are named where older releases have flags.
-//   used by: etcd_flags.cc    uses: etcd_options.h
+// Parses etcd 3.6's --feature-gates, whose switches replace individual flags of older releases.
+//   from: etcd server/features/etcd_features.go, pkg/featuregate/feature_gate.go
 //   from: etcd server/features/etcd_features.go, pkg/featuregate/feature_gate.go
 #pragma once
 

@@ -1,8 +1,7 @@
-// FlagRows: every flag of etcd 3.4 to 3.7: which releases know it, and what it does here.
-//   used by: etcd_flags.cc, the page of differences (tests/net/etcd/flags_page_test.cc)
-//   uses:    etcd_options.h, go_flags.h
-//   ideas:   one table for the command line, the ETCD_ variables, the settings file and the manual. What has no effect
-//            here says what it would have done: whoever sets it is told so at the start.
+// Lists every flag of etcd 3.4 to 3.7, with the releases that have it and its effect in Orrery. This one table drives
+// the command line, the ETCD_ variables, the configuration file and the manual. A flag without effect has a
+// description that is printed at startup when it is set.
+//   from: etcd server/embed/config.go (Config, AddFlags, experimentalFlagMigrationMap), server/etcdmain/config.go
 //   from: etcd server/embed/config.go (Config, AddFlags, experimentalFlagMigrationMap), server/etcdmain/config.go
 #pragma once
 

@@ -1,7 +1,7 @@
-// GoFlags: a program's flags as Go's package flag takes them, and the variables that say the same.
-//   used by: etcd_flags.cc    uses: grpc_flags.h (Go's times)
-//   ideas:   `-x` and `--x` alike; a value stands behind `=` or is the next word, a switch's behind `=` alone; the
-//            first word that is no flag ends them. Errors are in Go's words: who knows the program knows them.
+// Parses command-line flags and their environment variables like Go's flag package, with the same error messages.
+// `-x` and `--x` are equivalent. A value follows `=` or is the next argument, except that a boolean needs `=`. The
+// first non-flag argument ends the flags.
+//   from: Go's packages flag, strconv and time; etcd pkg/flags (SetFlagsFromEnv)
 //   from: Go's packages flag, strconv and time; etcd pkg/flags (SetFlagsFromEnv)
 #pragma once
 
@@ -48,7 +48,7 @@ class GoFlags {
   using Variables = std::vector<std::pair<std::string, std::string>>;
 
   struct Surroundings {
-    std::vector<std::string> unknown;  // "ETCD_FOO=abc": begins like ours, and is no flag's
+    std::vector<std::string> unknown;  // "ETCD_FOO=abc": has the prefix but matches no flag
     std::string conflicting;           // says what a flag has said as well; empty = none
   };
   // "data-dir" is PREFIX_DATA_DIR; an empty one says nothing. Errors: WrongUse.

@@ -1,5 +1,5 @@
-// Settings: a file of names and values, in YAML or JSON.
-//   used by: etcd_settings.cc    uses: libyaml (in the .cc)
+// Reads a YAML or JSON configuration file into names and values.
+//   from: etcd's sigs.k8s.io/yaml and gopkg.in/yaml.v2 (resolve)
 //   from: etcd's sigs.k8s.io/yaml and gopkg.in/yaml.v2 (resolve)
 #pragma once
 

@@ -1,7 +1,7 @@
-// --auth-token, for `serve` and `etcd` alike: what tokens are, and with which key's files they are signed.
-//   used by: cli (serve.cc), etcd.cc    uses: door (token_key.h), host (files)
+// Parses --auth-token for `serve` and `etcd`, which selects the token type and the JWT key files.
+//   differs: an empty --auth-token, which disables tokens in etcd, is not supported.
 //   from: etcd server/auth/store.go (NewTokenProvider, decomposeOpts), options.go
-//   differs: no empty word, with which etcd knows no tokens at all.
+//   from: etcd server/auth/store.go (NewTokenProvider, decomposeOpts), options.go
 #pragma once
 
 #include <memory>
@@ -18,7 +18,7 @@ inline constexpr const char* kAuthTokenHelp =
 
 // "simple": null. "jwt,...": the key. Errors: WrongUse, with the flag, the file and etcd's words.
 Result<std::shared_ptr<const net::TokenKey>> parse_auth_token(const std::string& flag);
-// Into the options of a door and of its world. Errors: as above.
+// Applies the flag to the options of the API server and its world. Errors are as above.
 Result<void> set_auth_token(const std::string& flag, net::LiveServerOptions& options);
 
 }  // namespace orrery::etcd

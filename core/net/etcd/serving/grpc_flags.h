@@ -1,5 +1,5 @@
-// The flags of etcd's gRPC server, for `serve` and `etcd` alike.
-//   used by: cli (serve.h), etcd.cc, etcd_options.h    uses: door
+// Defines the gRPC server flags that `serve` and `etcd` share.
+//   from: etcd server/embed/config.go (AddFlags), Go's time.ParseDuration
 //   from: etcd server/embed/config.go (AddFlags), Go's time.ParseDuration
 #pragma once
 

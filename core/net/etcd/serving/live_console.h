@@ -1,9 +1,7 @@
-// LiveConsole: lines on standard input, carried out in a world that runs by the host's clock.
-//   used by: cli (serve.cc), etcd.cc    uses: door (LiveServer), lang (the language of `orrery console`)
-//   ideas:   a thread reads and parses; what is to be done or shown is a task of the thread that owns the world.
-//            There is no crank here and no way back: faults, `show`, `print`, `help` and `quit` are all that is
-//            understood. What is done is recorded as in any other run.
-//   note:    in the background of a terminal nothing is read: the lines there are the shell's.
+// LiveConsole executes commands from standard input against a live server. A background thread reads and parses them,
+// and the world's thread runs them and records them like any other action. Only faults, `show`, `print`, `help` and
+// `quit` are available; there is no stepping or time travel.
+//   note: a background job reads nothing from its terminal, because that input belongs to the shell.
 #pragma once
 
 #include <atomic>
@@ -16,8 +14,8 @@ namespace orrery::etcd {
 
 class LiveConsole {
  public:
-  // Until it is destroyed, the input ends, or somebody says `quit`, which stops the door.
-  // requires: the door lives longer
+  // Runs until it is destroyed, the input ends, or `quit` stops the API server.
+  // requires: the server outlives the console
   explicit LiveConsole(net::LiveServer& api_server);
   ~LiveConsole();
   LiveConsole(const LiveConsole&) = delete;

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::string_view kUsualLine = "v3.6";
 
-// Of a release's defects those that damage what a disk holds: somebody may have put his keys there.
+// The bugs that damage stored data. They stay off, because users may keep real keys in a live server.
 constexpr server::BugSet kLosesData{server::Bug::RestoreIgnoresLoneTombstone,
                                     server::Bug::AuthOpsSkipCiSave,
                                     server::Bug::RestoreIgnoresScheduledCompact,

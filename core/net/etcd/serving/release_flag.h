@@ -1,5 +1,4 @@
-// --as, for `serve`, `etcd` and hunts alike: which release of etcd the members are.
-//   used by: etcd.cc, etcd_server_options.cc, start_log.cc, cli    uses: server (release.h, quirks.h), host (print.h)
+// Parses --as for `serve`, `etcd` and the fuzzer, which selects the etcd release that the members imitate.
 #pragma once
 
 #include <string>
@@ -14,8 +13,8 @@ namespace orrery::etcd {
 Result<server::NamedRelease> release_asked(const std::string& as);
 // Its line.
 Result<server::Version> version_of(const std::string& as);
-// What all members are: "v3.4.23" has the rules of that release, and its defects but those that damage what is stored;
-// "3.4" has the rules alone. Errors: WrongUse.
+// Sets the release of all members. "v3.4.23" selects that release's behavior and its bugs, except those that damage
+// stored data; "3.4" selects the behavior only. Fails with WrongUse.
 Result<void> set_release(const std::string& as, sim::WorldConfig& config);
 // On standard error, where another release stands for one that is not known.
 void say_instead(const std::string& as);

@@ -1,6 +1,5 @@
-// ServerProcess: what the process of a server has to do, `serve` and `etcd` alike: end when it is asked to, let in only
-// who is meant, and begin with numbers that nobody can guess.
-//   used by: etcd.cc, etcd_server_options.cc, etcd_peers.cc, cli (serve.cc)    uses: door (live_server.h)
+// Provides the process setup that `serve` and `etcd` share: shutting down on a signal, restricting who can connect,
+// and choosing an unpredictable random seed.
 #pragma once
 
 #include <cstdint>

@@ -6,7 +6,7 @@ add_library(orrery_scene STATIC
   queries/inspect.cc queries/inspect_disk.cc queries/look_up.cc queries/origin.cc queries/page_rows.cc queries/metric_samples.cc
   queries/step_index.cc queries/acknowledged_writes.cc
   actions/delivery_preview.cc actions/message_label.cc actions/context_actions.cc actions/selected_item.cc actions/client_lookup.cc actions/run_targets.cc
-  actions/log_tail.cc
+  actions/log_tail.cc actions/forms.cc
   stage/scene_model.cc stage/cause_markers.cc stage/draw_client.cc stage/client_card.cc stage/column_layout.cc stage/draw_member_detail.cc
   stage/selection.cc stage/draw_link.cc stage/draw_log.cc stage/draw_member.cc stage/draw_message.cc stage/cluster_summary.cc
   stage/message_positions.cc stage/stage_layout.cc stage/start_page_demo.cc stage/stage.cc stage/votes.cc

@@ -1,6 +1,6 @@
-// ProgramApi is the interface through which a Program uses its client: call, watch, sleep, print and exit. It is
-// created for each event, like Effects, and is
-// never part of a world. An unanswered request is retried after a delay unless the program forbids that.
+// ProgramApi is the interface through which a Program uses its client: call, watch, sleep, print and exit. Like
+// Effects, it is created for each event and is never part of a world. An unanswered request is retried after a delay
+// unless the program forbids that.
 #pragma once
 
 #include <string>

@@ -1,7 +1,7 @@
-// What a client knows its acknowledged writes to have done.
-//   used by: world_checks.cc    uses: proto
-//   ideas:   an answer names its revision; with the request it says which events must stand in every history at it.
-//   limits:  a put that keeps a value or a lease it does not name, and a delete of a range, say too little: left out.
+// Derives the events that must appear in every member's history from a client's acknowledged writes, using each
+// request and the revision in its response.
+// limits: range deletes, and puts that keep the existing value or lease, do not determine their events and are
+// skipped.
 #pragma once
 
 #include <vector>

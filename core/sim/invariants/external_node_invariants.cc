@@ -36,7 +36,7 @@ std::optional<Operation> asked_in(const rpc::Request& request) {
   return out;
 }
 
-// What a program refuses it never does. Whoever hears nothing, or of a lost connection, can't know.
+// A request that a node refused definitely had no effect. After a timeout or lost connection, the outcome is unknown.
 bool is_refused(const client::Call& call) {
   return call.answer && call.answer->error && call.answer->error->code == Errc::Unmapped;
 }

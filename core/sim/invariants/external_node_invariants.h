@@ -1,9 +1,7 @@
-// Claims about members that are somebody's programs.
-//   used by: world_checks.h    uses: sim, ../../tools/linearizability/checker.h
-//   claims:  State Machine Safety   members carry out the same entries, also one that has started again
-//            LinearizableReads      what clients were told fits one order of all that was asked
-//   ideas:   what Raft's claims look at is what a program shows of itself; what it carries out, and what clients hear,
-//            no program can show otherwise than it is.
+// Checks the invariants of external nodes, which are user-written Raft programs. State Machine Safety requires all
+// members to apply the same entries, also after a restart, and LinearizableReads requires the client history to be
+// linearizable. The Raft invariants rely on state that a program reports about itself, whereas these two use behavior
+// that it cannot misreport.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// Order: how far a member has come with its log, in the log, in memory and in its file.
-//   used by: world_checks.cc, the window's lights    uses: sim
+// Checks the ordering of the indexes that record a member's progress in its Raft log, in memory and in its backend
+// file.
 #pragma once
 
 #include "base/violation.h"

@@ -1,4 +1,4 @@
-// Comparisons of numbers, chains and histories; each violation names who differs from whom and where.
+// Compares revisions, hash chains and event histories. Each violation names the members that differ and where.
 #include "sim/invariants/kv_history.h"
 
 #include <algorithm>

@@ -1,9 +1,7 @@
-// What members may never do to the keys, as functions over plain numbers and recorded answers.
-//   used by: the checks of a World (which fills the structs from its members and clients), tests, grading
-//   uses:    base/violation.h, proto/mvccpb.h
-//   ideas:   members that have the same revision must have got there by the same events: each revision's
-//            events are folded into a chain of hashes, and chains are compared, not stores.
-//            What a client was told is kept; what a member holds in the end must contain it.
+// Checks the invariants of the key-value history, as functions over plain numbers and recorded responses. Members at
+// the same revision must have had the same events, which is checked by comparing hash chains over the events instead
+// of whole stores. A member's final history must also contain everything that clients were told.
+//   from: the invariants I1 to I5 of the museum of defects; etcd tests/robustness/validate
 //   from: the invariants I1 to I5 of the museum of defects; etcd tests/robustness/validate
 #pragma once
 

@@ -12,8 +12,8 @@ using sim::World;
 
 constexpr std::int64_t kMillisecond = 1'000'000;
 
-// Whoever leads and has applied an entry of its own term has applied all that was ever committed. Where nobody has come
-// so far, members that are down or behind may still have the lease.
+// A leader that has applied an entry of its own term has applied everything ever committed. Until then, a crashed or
+// lagging member may still have the lease.
 bool is_surely_gone(const World& world, LeaseId lease) {
   bool one_knows_all = false;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -25,8 +25,8 @@ bool is_surely_gone(const World& world, LeaseId lease) {
   return one_knows_all;
 }
 
-// One of them was replaced and has not heard of it: it knows no newer leases, and says so to whoever asks. etcd's does,
-// too, for an election timeout at most.
+// One primary has been deposed without knowing it, so it reports newer leases as not found. etcd does the same, for
+// at most one election timeout.
 bool have_two_primaries(const World& world) {
   std::uint32_t count = 0;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -50,7 +50,7 @@ void judge_renewal(const World& world, const client::Call& call, Violations& out
   out.insert(out.end(), found.begin(), found.end());
 }
 
-// The member whose lessor counts; null = nobody's.
+// Returns the member whose lessor is primary, or null.
 const Member* primary_of(const World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);

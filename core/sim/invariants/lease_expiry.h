@@ -1,9 +1,7 @@
-// Whether leases end when they should, and whether who renews one is told the truth about it.
-//   used by: service_invariants.cc, world_checks.cc    uses: previous_state.h
-//   ideas:   only the leader counts a lease's time, so another leader may give it more than was left: an election
-//            timeout, and, where what is left is written down now and then, what has passed since. What it gives
-//            beyond that never ends, if leaders change often enough.
-//   claims:  LeaseEnds, LeaseNeverEarly
+// Checks that leases expire on time and that renewals get truthful responses (LeaseEnds and LeaseNeverEarly). Only
+// the leader tracks expiry, so a new leader may legitimately extend a lease by an election timeout plus, with
+// checkpointing, the time since the last checkpoint. Any larger extension lets a lease live forever under frequent
+// leader changes.
 #pragma once
 
 #include "base/containers/ordered_map.h"

@@ -1,9 +1,8 @@
-// Linearization: the moment at which each call may have taken effect, when there is such an order at all.
-//   used by: gui (clients), tests    uses: proto
-//   ideas:   an answer names the store's revision, and that fixes the order: a write before the reads of its revision,
-//            those before the next write. Each call in turn gets the earliest moment that is neither before its
-//            invocation nor before the moment of the one ahead; one whose return is past by then was answered by a
-//            store that had already moved on, or not yet: no order fits its time.
+// Checks a client history for linearizability and assigns each call a linearization point. The revisions in the
+// responses fix the order: a write precedes the reads of its revision, which precede the next write. Each call gets
+// the earliest point that is not before its invocation or the previous call's point. If that point is after the call
+// returned, the history is not linearizable.
+//   from: Herlihy and Wing, Linearizability (1990); etcd tests/robustness/validate
 //   from: Herlihy and Wing, Linearizability (1990); etcd tests/robustness/validate
 #pragma once
 
@@ -25,7 +24,8 @@ struct AnsweredCall {
   bool writes = false;        // it made that revision
 };
 
-// Nothing: the call promises no order (a serializable read, a call of another service), or it failed.
+// Returns nothing for a failed call or one without an ordering guarantee, such as a serializable read or a non-KV
+// call.
 std::optional<AnsweredCall> effect_of(const rpc::Request& request, const rpc::Response& response,
                                       Nanos invoked, Nanos returned);
 

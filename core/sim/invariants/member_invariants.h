@@ -1,11 +1,11 @@
-// What a member may never do to its store, seen as it does it: claims that name a defect at the step where it bites.
-//   used by: world_checks.cc    uses: previous_state.h
-//   claims:  StateEq         members that have applied the same entries are at the same revision
-//            RevMonotone     a member's revision never falls, also across a restart
-//            CiCoupled       the file never holds what an entry did without counting the entry as done
-//            WatchResumable  a compaction leaves every change from which a watch may still begin
-//   ideas:   members are compared by the index they have applied, not by looking into their stores: one number a step.
-//            A store that is ahead of what its member has gone through again after a restart is left out.
+// Checks a member's store at every step, so that a bug is reported at the step where it triggers.
+// StateEq: members that have applied the same entries are at the same revision.
+// RevMonotone: a member's revision never decreases, even across a restart.
+// CiCoupled: the backend file never contains an entry's effects without its consistent index.
+// WatchResumable: a compaction keeps every event from which a watch may still start.
+// Members are compared by applied index and revision, which costs one number per step. A store that is ahead of the
+// log replayed since a restart is skipped.
+//   from: the invariants I1, I3, I4, I10 of the museum of defects
 //   from: the invariants I1, I3, I4, I10 of the museum of defects
 #pragma once
 
@@ -22,7 +22,7 @@
 
 namespace orrery::checks {
 
-// It has learnt that the others removed it, and ended itself: no claim is about it any more.
+// Reports whether the member learned of its removal and exited, after which no invariant applies to it.
 bool was_removed(const server::Member& member);
 
 class MemberRecord {
@@ -88,7 +88,7 @@ class MemberRecord {
   OrderedMap<Index, Reached> revisions_;
   OrderedMap<std::uint32_t, Rest> last_;           // by member
   OrderedMap<std::uint32_t, LastChange> changes_;  // by member; of what is not committed yet
-  OrderedMap<std::pair<std::uint32_t, std::string>, Lasting> lasting_;  // by member and claim
+  OrderedMap<std::pair<std::uint32_t, std::string>, Lasting> lasting_;  // by member and invariant
 };
 
 }  // namespace orrery::checks

@@ -56,8 +56,8 @@ MemberPast::MemberPast(const Member& member, bool compacts)
   }
 }
 
-// A member's own step changes nobody else, but for connections that break when it dies: no claim is about those.
-// A client changes members only where a program of its restarts them.
+// A member's step changes no other member, apart from connections that break when it crashes, which no invariant
+// checks. A client changes members only when its program restarts them.
 Past::Past(const sim::World& before, const sim::Action& action)
     : member_count_(before.member_count()), is_alarmed_(checks::is_alarmed(before)) {
   const auto* lane = get_if<sim::RunLane>(&action);

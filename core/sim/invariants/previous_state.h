@@ -1,8 +1,6 @@
-// RaftPast: what the claims about a step look back at, taken before the step.
-//   used by: world_checks.h, member_invariants.h, service_invariants.h, lease_expiry.h, hunt (Trial)
-//   uses:    sim, raft/invariants/previous_state.h
-//   ideas:   a copy of the world would make each member copy what the step changes; this holds numbers, and maps that
-//            seldom change. Only who may have changed is in it.
+// Past captures, before a step, the state that the per-step invariants compare against. It holds only numbers and
+// rarely changing maps, for the members that the step may change. A copy of the whole world would force each member
+// to copy everything that it modifies (copy-on-write).
 #pragma once
 
 #include <cstdint>
@@ -21,7 +19,7 @@ namespace orrery::checks {
 // Term, commit, applied, consistent index, revisions of a member that is up.
 Gauges gauges_of(const server::Member& member);
 
-// Between two entries, with nobody inside the store.
+// Reports whether the member is between two entries, with no store operation in progress.
 bool is_at_rest(const server::VolatileState& run);
 
 // Of a member.
@@ -67,7 +65,7 @@ class Past {
  public:
   using Calls = OrderedMap<std::uint64_t, bool>;
 
-  // Of all that the action may change, as far as claims are about it.
+  // Captures everything that the action may change and that an invariant checks.
   Past(const sim::World& before, const sim::Action& action);
   // Of what has changed.
   Past(const sim::World& before, const sim::World& after);
@@ -79,7 +77,7 @@ class Past {
   bool has_joined_since(std::uint32_t no) const { return no > member_count_; }
   // Clients and their calls that waited for an answer.
   const std::vector<std::pair<std::uint32_t, Calls>>& calls() const { return calls_; }
-  // Somebody had heard that data are corrupt.
+  // Whether a member already knew of a corruption alarm.
   bool is_alarmed() const { return is_alarmed_; }
 
  private:
@@ -89,10 +87,11 @@ class Past {
   std::vector<std::pair<std::uint32_t, Calls>> calls_;
 };
 
-// Is somebody told that a member's data are wrong?
+// Reports whether any member knows of a corruption alarm.
 bool is_alarmed(const sim::World& world);
-// Where no key is alive at the revision that a leader compares, etcd has two hashes for the same rows: that of the
-// compaction there, and another until it is done. So its alarm says nothing (tests/golden/alarm-without-keys.crank).
+// If no key is live at the revision that the leader compares, etcd computes two hashes for the same data: one before
+// the compaction at that revision finishes and one after. Such an alarm is a false positive
+// (tests/golden/alarm-without-keys.crank).
 bool has_compared_no_keys(const sim::World& world);
 
 }  // namespace orrery::checks

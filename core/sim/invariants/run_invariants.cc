@@ -20,7 +20,7 @@ bool any_member_leads(const World& world) {
   return false;
 }
 
-// By the configuration of whoever has applied most.
+// Uses the configuration of the member that has applied the most.
 bool is_majority_up(const World& world) {
   const server::VolatileState* furthest = sim::find_furthest(world);
   if (furthest == nullptr) return false;
@@ -46,7 +46,7 @@ Violations panic_violations(const World& world) {
 }
 
 Violations progress_violations(const World& world) {
-  // What a program will do nobody knows who doesn't ask it.
+  // An external node's future behavior cannot be predicted without running it.
   if (!world.config().program.empty()) return {};
   const bool is_left_alone =
       world.network().cuts().empty() && world.held().empty() && world.clocks().empty();

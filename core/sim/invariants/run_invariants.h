@@ -1,8 +1,6 @@
-// What no run may come to, whatever it was made of: a member that has ended itself, a cluster that nobody leads.
-//   used by: console (the term `violations`)    uses: sim
-//   ideas:   the hunter finds both as they happen. Here they are looked at in one moment: whether a cluster will find a
-//            leader shows by letting a copy of the world go on.
-//   claims:  NobodyPanics, Progress
+// Checks two properties that apply to every run: no member panics (NobodyPanics), and the cluster can elect a leader
+// (Progress). The fuzzer detects both as they happen. This file checks them for a single state, testing liveness by
+// running a copy of the world forward.
 #pragma once
 
 #include "base/violation.h"
@@ -13,7 +11,8 @@ namespace orrery::checks {
 // Who learnt that the others removed it is left out.
 Violations panic_violations(const sim::World& world);
 
-// Nobody leads, nothing stands in the way, and nobody will in twenty election timeouts.
+// Reports a violation if there is no leader, no fault prevents one, and none is elected within twenty election
+// timeouts.
 Violations progress_violations(const sim::World& world);
 
 }  // namespace orrery::checks

@@ -16,7 +16,7 @@ using sim::World;
 
 constexpr std::int64_t kSecond = 1'000'000'000;
 
-// What the answer promises: a lease's id and its whole time.
+// Returns the lease ID and the TTL that the response guarantees.
 std::pair<LeaseId, std::int64_t> promised(const rpc::Response& response) {
   const auto* group = get_if<rpc::LeaseResponse>(&response);
   if (const auto* grant = get_if<rpc::LeaseGrantResponse>(group)) return {grant->id, grant->ttl};
@@ -24,7 +24,7 @@ std::pair<LeaseId, std::int64_t> promised(const rpc::Response& response) {
   return {};
 }
 
-// How far the fastest clock has run ahead of the world's since the promise was asked for.
+// Returns how far the fastest clock has gained on the world's since the grant or renewal was requested.
 Nanos gained_since(const World& world, Nanos asked) {
   Nanos most;
   for (const auto& [no, clock] : world.clocks()) {
@@ -129,7 +129,7 @@ void judge_permission(const MemberPast& then, const Member& now, Violations& out
             now.no(), run.applying.value(), request->username, server::name_of(request->request))});
 }
 
-// The member whose store is the newest; null = nobody is up.
+// Returns the running member with the newest store, or null if all are down.
 const VolatileState* newest_store(const World& world) {
   const VolatileState* newest = nullptr;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -148,7 +148,7 @@ bool holds_now(const client::Program& program) {
   return hold != nullptr && !program.over && hold->phase == client::LockHold::Phase::Held;
 }
 
-// After each step, so that nobody's store is read before there are two who could quarrel.
+// Runs after each step, so it reads no store until there are two possible holders.
 void judge_holders(const World& world, Violations& out) {
   std::size_t count = 0;
   for (const auto& [no, client] : world.clients()) {

@@ -1,12 +1,8 @@
-// What a member may never do to leases, users and locks.
-//   used by: world_checks.cc, lease_expiry.cc, tests    uses: lease_expiry.h, previous_state.h
-//   ideas:   a promise counts from when the client asked: the member granted or renewed no earlier than that, so a
-//            lease that is gone before its TTL has passed on any member's clock is gone too early. Where all clocks
-//            go right, that is the world's time.
-//            Permissions are looked up here by plain search through a user's roles, not with the member's interval
-//            trees.
-//            Auth revisions are remembered by the index at which some member first had them.
-//   claims:  LeaseNeverEarly, LeaseKeysGone, AuthRevEq, NothingWithoutPermission, OneHolder
+// Checks the invariants of leases, auth and locks: LeaseNeverEarly, LeaseKeysGone, AuthRevEq,
+// NothingWithoutPermission and OneHolder. A TTL is measured from when the client sent its request, so a lease has
+// expired early if it is gone before its TTL has passed on any member's clock. Permissions are checked by a plain
+// search of the user's roles, independently of the member's interval trees. Auth revisions are recorded by the log
+// index at which a member first reached them.
 #pragma once
 
 #include <cstdint>
@@ -39,7 +35,7 @@ struct LeasePromise {
 std::vector<LeasePromise> promises_of(const sim::World& world, LeaseId lease);
 // A client asked for the lease's end, answered or not.
 bool was_revoked_by_a_client(const sim::World& world, LeaseId lease);
-// The lease was gone at `now`, and nobody had asked for its end.
+// Checks a lease that was gone at `now` although no client revoked it.
 Violations early_end_violations(LeaseId lease, Nanos now, std::span<const LeasePromise> promises);
 
 // One key that a lease holds, as the lessor and the store see it.
@@ -101,7 +97,7 @@ class ServiceRecord {
   LeaseEnds lease_ends_;
 };
 
-// Claims about one moment: every lease's keys are there, no key has a lease that is gone.
+// Checks one state: every lease's keys exist, and no key refers to a missing lease.
 Violations lease_violations(const server::Member& member);
 
 }  // namespace orrery::checks

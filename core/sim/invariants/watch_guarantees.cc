@@ -1,4 +1,4 @@
-// Each promise reads the responses of one watch front to back.
+// Checks each watch guarantee with one pass over a watch's responses.
 #include "sim/invariants/watch_guarantees.h"
 
 #include <algorithm>
@@ -43,7 +43,7 @@ std::set<EventName> names_of(const std::vector<Event>& events) {
   return out;
 }
 
-// Where each event stands in the history.
+// Maps each event to its position in the history.
 std::map<EventName, std::size_t> positions(const WatchHistory& history) {
   std::map<EventName, std::size_t> out;
   for (std::size_t i = 0; i < history.events.size(); ++i) out[name_of(history.events[i])] = i;

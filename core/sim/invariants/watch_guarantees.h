@@ -1,11 +1,10 @@
-// What etcd promises to whoever watches, each promise as a function over recorded values.
-//   used by: the checks of a World, tests, grading of labs     uses: proto/rpc.h, base/violation.h
-//   ideas:   a transcript is what one client sent and received on one stream, in its order. watches_of()
-//            cuts it into one record per watch; each promise looks at one record and at the history of all
-//            events, and knows nothing of how the server works.
+// Checks etcd's documented watch guarantees, with one function per guarantee. A transcript is what one client sent
+// and received on one stream, and watches_of() splits it into one record per watch. Each check compares a record with
+// the full event history and knows nothing of the server's internals.
+//   note: each Violation is named after the guarantee, and its message gives the counterexample. The namespace
+//            differs from the folder's name because check() is a function in base.
+//   from: etcd documentation, "KV API guarantees" (watch); the museum's I7 to I12
 //   from: etcd documentation, "KV API guarantees" (watch); the museum's I7 to I12    also in: watch_records.cc
-//   note: a promise broken is a Violation whose claim is the promise's name and whose sentence has the
-//         witness. The namespace is not the folder's name, because check() is a function of base.
 #pragma once
 
 #include <cstdint>
@@ -61,7 +60,7 @@ std::int64_t first_revision(const WatchRecord& watch);
 std::vector<mvccpb::Event> expected_events(const WatchRecord& watch, const WatchHistory& history,
                                            std::int64_t up_to);
 
-// -- the promises; each gives its own claim only
+// -- the guarantees; each reports only its own violations
 
 // Ordered: events come by ascending revision, those of one revision in the transaction's order.
 Violations watch_ordered(const WatchRecord& watch, const WatchHistory& history);
@@ -86,8 +85,8 @@ Violations watch_prev_kv(const WatchRecord& watch, const WatchHistory& history);
 Violations watch_true(const WatchRecord& watch, const WatchHistory& history);
 // Framed: `created` comes first, nothing comes after `canceled`, only that after a compaction notice.
 Violations watch_framed(const WatchRecord& watch, const WatchHistory& history);
-// Complete: once all is quiet at revision `settled`, everything up to it has come. Not a promise at every
-// step, but what Reliable and Resumable come to in the end.
+// Complete: once the world has settled at revision `settled`, every event up to it has been delivered. This is the
+// eventual form of Reliable and Resumable, and does not hold at every step.
 Violations watch_complete(const WatchRecord& watch, const WatchHistory& history,
                           std::int64_t settled);
 

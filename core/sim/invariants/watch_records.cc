@@ -1,4 +1,4 @@
-// Cutting a stream's transcript into watches, and what each of them is to get.
+// Splits a stream's transcript into one record per watch and computes the events that each should receive.
 #include <algorithm>
 #include <deque>
 #include <map>

@@ -53,7 +53,7 @@ RevisionChain chain_of(const Member& member) {
       std::size_t end = i;
       const std::int64_t revision = (*events)[i].kv.mod_revision;
       while (end < events->size() && (*events)[end].kv.mod_revision == revision) ++end;
-      // A defect may have lost what happened there.
+      // A bug may have lost the events at those revisions.
       while (chain.last_revision() + 1 < revision) chain.append({});
       chain.append(std::span(*events).subspan(i, end - i));
       i = end;
@@ -265,7 +265,7 @@ Violations list_violations(const Member& member) {
   return out;
 }
 
-// The first member has just been told that somebody's data are wrong. Are there two that differ?
+// The first member has just received a corruption alarm. Checks that two members really differ.
 Violations alarm_violations(const Past& before, const World& after) {
   if (before.is_alarmed() || !is_alarmed(after) || has_compared_no_keys(after)) return {};
   if (!equal_histories(after).empty() || !equal_hashes(after).empty()) return {};

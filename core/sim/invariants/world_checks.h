@@ -1,8 +1,7 @@
-// WorldChecks: every claim about a running world, looked at after each step and at its end.
-//   used by: lang (always, play), gui (lights), tests, hunt    uses: previous_state.h, raft's claims, watch_guarantees.h
-//   ideas:   after a step only what the step may have changed is looked at: the members whose box differs. What can
-//            only be judged of a whole run (writes that survive, watches that missed nothing) is judged when asked.
-//   invariant: looking changes nothing; the record is a value and may be copied with the world it belongs to.
+// WorldChecks runs all invariants on a world, after each step and at the end of a run. After a step it checks only
+// the members that changed. Whole-run properties, such as durability of writes and completeness of watches, are
+// checked on request.
+//   invariant: checking never changes the world. The checker is a value and may be copied along with its world.
 #pragma once
 
 #include <cstdint>
@@ -29,13 +28,13 @@ class WorldChecks {
   Violations observe(const sim::World& before, const sim::World& after);
   Violations observe(const Past& before, const sim::World& after);
 
-  // Of what observe() found, what is still so at `world`, of the claims that can be mended: CiCoupled, RevMonotone,
-  // WatchResumable, StateEq, AuthRevEq.
+  // Returns the violations from observe() that still hold in `world`, among the invariants that can recover:
+  // CiCoupled, RevMonotone, WatchResumable, StateEq and AuthRevEq.
   Violations standing(const sim::World& world) const;
 
-  // Claims about a run that has settled: acknowledged writes survive, reads told the truth, watches were true to what
-  // happened. Members that are down are left out, and so are those that have applied less than `least`: they may still
-  // get what they lack. requires: every step was observed; the other members have applied the same index
+  // Checks a settled run: acknowledged writes survived, reads were correct and watches matched the history. Skips
+  // members that are down or have applied less than `least`, because they may still catch up.
+  // requires: every step was observed; the other members have applied the same index
   Violations run_violations(const sim::World& world, Index least = Index(0)) const;
 
   // Everything that was ever applied, compacted or not.
@@ -56,7 +55,8 @@ class WorldChecks {
   ProgramRecord programs_;
 };
 
-// Claims about one moment, reading whole stores: Raft's four, equal histories, store, watch store, agenda, backend.
+// Checks one state by reading whole stores: Raft's four safety properties, equal histories, and the consistency of
+// the store, watch store, event queue and backend.
 Violations state_violations(const sim::World& world);
 
 }  // namespace orrery::checks

@@ -30,7 +30,7 @@ class Line {
 
   void change(lang::PlainCommand& command) {
     lang::Arguments& said = command.arguments;
-    // The end that the prefix stands for: whoever names it means the same keys.
+    // Also register the range end that the prefix implies, so that an explicit use of it selects the same keys.
     if (said.is_on("--prefix")) (void)words_(Datum::Key, rpc::prefix_end(said.text("KEY")));
     said.change([&](std::string_view place, const std::string& word) {
       const auto datum = datum_at(*command.row, place);
@@ -63,7 +63,7 @@ class Line {
   Pseudonyms& words_;
 };
 
-// Where a file lies is nobody's affair.
+// Directory names may be private, so only file names are kept.
 std::string without_folders(const std::string& line) {
   std::string out;
   for (const std::string_view word : words_in(line)) {

@@ -1,7 +1,5 @@
-// AnonymizedLine: a typed line with Pseudonyms for what it says of somebody's data.
-//   used by: anonymize_run.h    uses: pseudonyms.h, lang
-//   ideas:   etcdctl's commands are taken apart and written anew. In whatever else people type, what is known is
-//            replaced where it stands.
+// Anonymizes a typed command line by replacing user data with pseudonyms. etcdctl commands are parsed and rewritten;
+// in other text, known keys, values and names are replaced wherever they appear.
 #pragma once
 
 #include <string>

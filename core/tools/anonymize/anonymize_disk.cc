@@ -113,7 +113,7 @@ class StoreWriter {
     return at + static_cast<std::size_t>(part.data() - page.bytes().data());
   }
 
-  // `at`: where it stands in the new file.
+  // `at` is the page's offset in the new file.
   Result<void> copy_page(Bytes& out, std::size_t at, PageView page, const std::string& bucket) {
     const std::size_t head = backend::kPageHeaderSize + page.count() * backend::kElementSize;
     copy(out, at, page.bytes().substr(0, head));

@@ -1,8 +1,8 @@
-// AnonymizedDisk: a member's disk, and what members send each other, with Pseudonyms for all keys, values and names.
-//   used by: anonymize_run.h    uses: message_fields.h, wal, backend, datadir
-//   ideas:   every text is as long as before, so files keep their places: pages, records and sizes are what they were;
-//            only checksums are new. What no member reads any more (free pages, ends of files) is empty.
-//   errors:  the file and what in it can't be read: then nothing can be promised.
+// Anonymizes a member's disk and its peer messages by replacing all keys, values and names with pseudonyms. Lengths
+// are preserved, so pages, records and file sizes keep their layout and only checksums change. Unused space (free
+// pages and file tails) is cleared.
+//   errors: an unreadable file is an error that names the file and the damage, because anonymity could not be
+//            guaranteed.
 #pragma once
 
 #include "base/result.h"

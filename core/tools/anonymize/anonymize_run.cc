@@ -14,7 +14,7 @@
 namespace orrery::lab {
 namespace {
 
-// A token of a user's, or the name in a certificate that stands in its place.
+// Anonymizes a user's token, or the certificate name used in place of one.
 Result<std::string> token_of(Pseudonyms& words, const std::string& token) {
   if (const auto name = auth::name_in_certificate_word(token)) {
     return auth::certificate_word(words(Datum::Name, *name));

@@ -1,7 +1,6 @@
-// AnonymizedRun: the same run with other keys, values and names: every step is performed again.
-//   used by: cli (share --without-values)    uses: anonymize_disk.h, anonymize_command.h, sim
-//   ideas:   what is in a run is collected first, for stand-ins keep the order of all texts. Then the run is cranked
-//            anew, action by action: what could not happen with the stand-ins is an error, not another story.
+// Anonymizes a saved run by replaying it with different keys, values and names. All data is collected first, because
+// pseudonyms must preserve the order of all strings. An action that is impossible with the pseudonyms is an error, so
+// the result is always the same scenario.
 #pragma once
 
 #include <string>
@@ -12,7 +11,7 @@
 
 namespace orrery::lab {
 
-// What of somebody's data is in the run: not settled yet. Errors: the file that can't be read.
+// Collects the user data in the run, without assigning pseudonyms yet. Fails with the name of an unreadable file.
 Result<Pseudonyms> data_of(const sim::Timeline& timeline);
 // The current branch, with the cursor where it was.
 Result<sim::Timeline> anonymized(const sim::Timeline& timeline);

@@ -1,6 +1,5 @@
-// MessageTexts: gives what a request, a row or a packet says of somebody's data to Pseudonyms, and takes what comes back.
-//   used by: anonymize_disk.cc, anonymize_run.cc    uses: pseudonyms.h, proto
-//   ideas:   a message's own list of fields names what is data; whatever has another name stays.
+// Replaces the user data in a request, stored record or packet with pseudonyms. It walks the message's field list and
+// recognizes user data by field name; other fields are unchanged.
 #pragma once
 
 #include <optional>
@@ -17,7 +16,7 @@
 
 namespace orrery::lab {
 
-// What a field of this name holds; none = nobody's data.
+// Returns the kind of user data that a field with this name holds, if any.
 inline std::optional<Datum> datum_in(std::string_view field) {
   if (field == "key" || field == "range_end") return Datum::Key;
   if (field == "value") return Datum::Value;

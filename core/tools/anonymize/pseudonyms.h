@@ -1,10 +1,9 @@
-// Pseudonyms: other texts in the place of somebody's keys, values and names: as long, in the same order.
-//   used by: message_fields.h, anonymize_disk.h, anonymize_run.h    uses: base
-//   ideas:   texts that begin alike go on to, so ranges, prefixes and interval trees are what they were. At each place
-//            the letters that differ get neighbours in the alphabet: the end of a prefix stays the end of that prefix.
-//            A key's slashes stay; so do the user and the role `root`, which etcd itself knows.
-//   use:     every text is asked for twice: before settle() it is noted and comes back as it is, after it its stand-in
-//            comes, which knows all the others.
+// Pseudonyms maps a user's keys, values and names to replacement strings with the same length, order and common
+// prefixes, so that ranges and interval trees behave the same. At each position, distinct bytes map to consecutive
+// letters, so the range end of a prefix remains that prefix's range end. Slashes in keys and the user and role `root`
+// are kept.
+// It works in two passes. Before settle(), a lookup records the string and returns it unchanged; afterward, it
+// returns the pseudonym.
 #pragma once
 
 #include <array>
@@ -23,11 +22,11 @@ inline constexpr std::size_t kDatumKinds = 4;
 
 class Pseudonyms {
  public:
-  using Texts = std::map<Bytes, Bytes, std::less<>>;  // with their stand-ins
+  using Texts = std::map<Bytes, Bytes, std::less<>>;  // original -> pseudonym
 
   Bytes operator()(Datum kind, BytesView text);
   void settle();
-  // Words that a person has typed: whatever is known stands in it disguised. Short texts only where they are quoted.
+  // Replaces every known string in free text. Short strings are replaced only where they are quoted.
   std::string in_words(std::string_view words) const;
 
   const Texts& all(Datum kind) const { return texts_[static_cast<std::size_t>(kind)]; }

@@ -1,8 +1,7 @@
-// Museum: the page that names each of etcd's defects, where it is shown, and what to look at there.
-//   used by: cli (quirks --page), tests/golden (docs/museum.md is this page)    uses: server/quirks.h, host
-//   ideas:   what the table knows comes from the table, what a script shows stands in the script: its first lines are a
-//            title and "Look at: ...". NAME-fixed.crank is the same story without the defect. What users reported and
-//            has no switch stands in `reports`; how soon the hunter finds each defect in found.md, if measured.
+// Generates the museum page, which lists etcd's historical bugs and the scripts that reproduce them. The facts come
+// from the bug table, and each script's first lines give a title and a "Look at: ..." hint. NAME-fixed.crank is the
+// same scenario without the bug. Reported issues without a bug switch come from `reports`, and the fuzzer's measured
+// time to find each bug comes from found.md.
 #pragma once
 
 #include <string>

@@ -29,12 +29,12 @@ constexpr std::array kSymptoms{
 
 enum class Size : std::uint8_t { Any, Alone, Several };
 
-// What a defect cannot do without.
+// The preconditions of a bug.
 constexpr unsigned kAuth = 1;
 constexpr unsigned kCompaction = 2;
 constexpr unsigned kRestart = 4;
 
-// What a defect looks like.
+// The symptoms of a bug.
 struct Signs {
   Bug bug = {};
   std::array<std::optional<Symptom>, 2> seen = {};
@@ -107,7 +107,7 @@ bool fits(const Signs& one, const Complaint& complaint) {
          !lacks(kCompaction, complaint.compacted) && !lacks(kRestart, complaint.restarted);
 }
 
-// "B7-..." of card B7: the first by name that names the quirk, or else the card's first.
+// Finds the script "B7-..." for card B7: the first in name order that mentions the bug, or else the card's first.
 std::string script_for(const BugRow& row, const std::string& folder) {
   std::string first;
   for (const std::string& name : platform::names_in(folder)) {

@@ -1,7 +1,6 @@
-// Symptoms: which of etcd's defects look like what somebody sees.
-//   used by: cli (orrery symptoms), gui (SymptomsPage)    uses: compat/bug_switches.h, host
-//   ideas:   six questions, each of which may stay open. A defect fits if nothing that was said speaks against it: what
-//            it needs (users, a compaction, a restart, other members) and the releases that had it.
+// Matches a user's symptoms against etcd's known bugs through six optional questions. A bug remains a candidate
+// unless an answer contradicts its preconditions (auth, a compaction, a restart, several members) or its affected
+// releases.
 #pragma once
 
 #include <array>
@@ -49,7 +48,7 @@ inline constexpr std::array kComplaintQuestions{
     "Is authentication on?",
     "Is the store compacted now and then? Kubernetes does so."};
 
-// What is known; nothing = nobody knows.
+// The user's answers. An empty field means unknown.
 struct Complaint {
   std::optional<Symptom> seen = {};
   std::string release = {};  // "v3.5.9"; empty = not known

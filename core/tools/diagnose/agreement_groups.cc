@@ -40,7 +40,7 @@ bool is_there(const KeyState* state) {
   return state != nullptr && !state->is_deleted;
 }
 
-// Whoever fits several sides has not come to where they part.
+// A member that is consistent with several groups has not reached the point where they diverge.
 void seat(std::span<const DirectoryScan> members, std::size_t who,
           AgreementGroups& agreement_groups) {
   Which fitting;

@@ -1,8 +1,8 @@
-// AgreementGroups: which members' directories hold the same as far as each has come, and where the others part from them.
-//   used by: diagnosis.h, key_differences.h, repair_advice.h    uses: directory_scan.h, key_states.h
-//   ideas:   two members part at the first entry that both hold for agreed on and that isn't the same; where their logs
-//            don't meet any more, or are the same, their stores say it. Whoever has not come that far is only behind.
-//            Neither side of two is the right one because of its size.
+// Groups members whose data directories agree, and finds where the groups diverge. Two members diverge at the first
+// entry that both consider committed and that differs. If their logs are equal or no longer overlap, their stores are
+// compared instead. A member that has not reached that point is merely behind, and a larger group is not assumed to
+// be the correct one.
+//   from:
 //   from:    the Raft paper, Figure 3: Log Matching, State Machine Safety
 #pragma once
 
@@ -29,7 +29,7 @@ std::int64_t difference_of_stores(const DirectoryScan& a, const DirectoryScan& b
 std::optional<DivergencePoint> parting_of(const DirectoryScan& a, const DirectoryScan& b);
 
 struct AgreementGroups {
-  std::vector<Which> sides = {};  // the foremost of each first; one = nobody has parted
+  std::vector<Which> sides = {};  // most advanced member first; one group means no divergence
   Which behind = {};              // have not come to where the others part
   DivergencePoint parting = {};   // of the first two sides
 };

@@ -1,7 +1,6 @@
-// Differences: what is wrong with members' directories, when and why they parted, and what to do about it.
-//   used by: lab (open)    uses: directory_scan.h, agreement_groups.h, key_differences.h, repair_advice.h
-//   ideas:   first what speaks against a member itself, then the story of those that have parted, then whoever is only
-//            behind. A cause is named by the trace that it leaves in the logs.
+// Diagnoses a set of member data directories: what is wrong, when and why they diverged, and how to repair them. The
+// report lists damaged members first, then diverged ones, then those that are only behind. Causes are inferred from
+// the traces that they leave in the logs.
 #pragma once
 
 #include <optional>
@@ -17,7 +16,7 @@
 namespace orrery::datadir {
 
 struct ScanFinding {
-  std::string words;  // "n1 and n2 have parted at entry 136"
+  std::string words;  // a summary, naming the members and the entry
   std::string why;    // sentences: what that means
 
   friend bool operator==(const ScanFinding&, const ScanFinding&) = default;
@@ -28,10 +27,9 @@ struct Account {
       {};  // the heaviest first; none = every member is sound, and all hold the same
   std::string headline = {};  // one sentence for all of it
   KeyTable keys = {};
-  Strips logs = {};  // of members that have parted; else empty
+  Strips logs = {};  // empty unless members have diverged
   Advice advice = {};
-  std::optional<ScanFinding> refusal =
-      {};  // why nobody may start them beside each other; none = they may
+  std::optional<ScanFinding> refusal = {};  // why they must not run together, if so
 };
 
 Account account_of(std::span<const DirectoryScan> members);

@@ -19,7 +19,7 @@
 namespace orrery::datadir {
 namespace {
 
-// By which a member that is started with --force-new-cluster leaves the others behind: nobody has asked for it.
+// Recognizes the member removals that --force-new-cluster appends, which no client requested.
 bool is_forced(const raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::ConfChange) return false;
   const auto change = raftpb::decode<raftpb::ConfChange>(entry.data);
@@ -27,7 +27,7 @@ bool is_forced(const raftpb::Entry& entry) {
 }
 
 void follow_entry(const raftpb::Entry& entry, LogScan& out) {
-  // A later leader's entries take the place of those from there on; behind a snapshot of his the log begins anew.
+  // A later leader's entries overwrite those from the same index on, and its snapshot starts a new log.
   const bool goes_on =
       !out.entries.empty() && entry.index >= out.first && entry.index <= out.last + 1;
   if (!goes_on) {

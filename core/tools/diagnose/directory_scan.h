@@ -1,7 +1,5 @@
-// DirectoryScan: what one member's data directory holds, be it whole, torn or damaged.
-//   used by: agreement_groups.h, diagnosis.h, lab (open)    uses: member_identity.h, backend, wal
-//   ideas:   nothing here is an error: what cannot be read is said, and everything else is read all the same. The
-//            directory's bytes are only looked at.
+// DirectoryScan summarizes one member's data directory, whether intact, torn or corrupt, without modifying it.
+// Scanning never fails: it reports what is unreadable and continues with the rest.
 #pragma once
 
 #include <algorithm>
@@ -32,7 +30,7 @@ struct LogScan {
   Term last_term = {};                  // of the last entry
   Index commit = {};     // as the last hard state has it: what is committed may be further
   std::string end = {};  // how it ends, where that is not as it should be: "in a torn record ..."
-  // No start mends it: a record that was right once isn't any more.
+  // A record that was once valid is corrupt, which a restart cannot repair.
   bool is_damaged = false;
   // The file ends within a record. etcd reserves a log's room ahead, so no member leaves it so: it was cut later.
   bool is_cut = false;
@@ -67,7 +65,7 @@ struct StoreScan {
 
 struct DirectoryScan {
   std::string name = {};      // what the member is called here: "n3"
-  std::string path = {};      // of the directory, as the user has named it; empty = nobody has
+  std::string path = {};      // as given by the user; may be empty
   std::string stranger = {};  // why it is no member's directory; empty = it is one
   Identity identity = {};
   LogScan log = {};

@@ -1,5 +1,4 @@
-// Story: where members have parted, and what leaves such a trace.
-//   used by: diagnosis.h    uses: agreement_groups.h, key_differences.h, log_changes.h
+// Explains where members have diverged and which causes would leave that trace.
 #pragma once
 
 #include <optional>
@@ -13,11 +12,11 @@
 namespace orrery::datadir {
 
 struct Story {
-  std::string words = {};  // "n1 and n2 have parted at entry 136; n3 is only behind"
+  std::string words = {};  // a summary of who has diverged and who is behind
   std::string why = {};
 };
 
-// requires: camps.sides.size() > 1
+// requires: at least two agreement groups
 Story story_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
                const std::optional<KeyWitness>& witness);
 

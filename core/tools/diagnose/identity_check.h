@@ -1,8 +1,6 @@
-// IdentityCheck: whose a directory's parts are: a log and a store that don't belong together, copies of one member, clusters
-// that were made of one snapshot.
-//   used by: diagnosis.h    uses: agreement_groups.h, repair_advice.h, directory_scan.h
-//   ideas:   nobody may start such directories beside each other: etcd believes what a log says of itself. What they
-//            hold is compared all the same, since somebody has to choose.
+// Checks the identity of data directories, detecting a WAL and backend that do not belong together, copies of one
+// member, and separate clusters restored from one snapshot. Such directories must not run together, because etcd
+// trusts the identity in the WAL. Their contents are still compared, to help the operator choose.
 #pragma once
 
 #include <optional>

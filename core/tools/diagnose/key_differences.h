@@ -1,7 +1,6 @@
-// KeyTable: the keys that differ between members that have parted, a column a member.
-//   used by: diagnosis.h, repair_advice.h, lab (open)    uses: agreement_groups.h, key_states.h, log_changes.h
-//   ideas:   what a member has agreed on and its store lacks still is in its log, and counts. Where the logs don't part
-//            and the stores do, each is held against its own log.
+// KeyTable lists the keys that differ between diverged members, with one column per member. Committed entries that a
+// member has not yet applied count toward its state. If the logs agree but the stores do not, each store is checked
+// against its own log.
 #pragma once
 
 #include <optional>
@@ -32,7 +31,7 @@ KeyTable key_table(std::span<const DirectoryScan> members, const AgreementGroups
 struct KeyWitness {
   std::string words =
       {};  // "entry 10 of its own log puts \"a\" = \"1\", and its store has \"2\" at 3"
-  std::size_t wrong = 0;  // of camps.sides
+  std::size_t wrong = 0;  // an index into the agreement groups
 };
 
 std::optional<KeyWitness> witness_of(std::span<const DirectoryScan> members,

@@ -1,7 +1,6 @@
-// KeyStates: what members' stores say of a key, where they don't say the same.
-//   used by: agreement_groups.h, key_differences.h    uses: directory_scan.h, mvcc (revisions)
-//   ideas:   rows that all have are passed over side by side; of the keys in the other rows the newest one counts. A
-//            compaction takes rows away that others still have, and no state of a key with them.
+// Finds the keys whose current state differs between members' stores. It scans the stores side by side, skips the
+// records that all have, and takes the newest remaining record of each key. Records that only some members have
+// compacted away do not count as a difference.
 #pragma once
 
 #include <cstdint>

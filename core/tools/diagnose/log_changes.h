@@ -1,7 +1,5 @@
-// LogChanges: what entries of the log ask for, key by key and in words.
-//   used by: key_differences.h, diagnosis.h, repair_advice.h    uses: entry_payload.h, directory_scan.h
-//   ideas:   an entry tells what was asked, not what came of it: of a transaction nobody knows the branch without the
-//            store that it met.
+// Describes the changes that log entries request, per key and in words. An entry records the request and not its
+// result, so the branch that a transaction took is unknown without the store's state.
 #pragma once
 
 #include <span>

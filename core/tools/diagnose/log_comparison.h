@@ -1,5 +1,4 @@
-// Strips: members' logs side by side, around the entry from which on they differ, for a picture of it.
-//   used by: diagnosis.h, gui (diverged_picture)    uses: agreement_groups.h, log_changes.h
+// Aligns members' logs around the first entry at which they differ, for display side by side.
 #pragma once
 
 #include <span>
@@ -29,7 +28,7 @@ struct Strips {
   std::vector<Strip> members = {};
 };
 
-// requires: camps.sides.size() > 1
+// requires: at least two agreement groups
 Strips strips_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups);
 
 }  // namespace orrery::datadir

@@ -1,9 +1,7 @@
-// Advice: what to do about members that are damaged or have parted, what that rests on, what would prove it wrong, and
-// how it is undone.
-//   used by: diagnosis.h    uses: agreement_groups.h, directory_scan.h
-//   ideas:   a member is replaced only when something speaks against it itself, or when a majority goes on without it.
-//            Of two that hold different things neither is condemned. Every directory is kept first, because a member
-//            that was removed can't come back with its old one; and no command here deletes anything.
+// Produces repair advice for damaged or diverged members, with its evidence, what would disprove it, and how to undo
+// it. It recommends replacing a member only if that member is itself faulty or a majority can continue without it,
+// and never picks between two that merely disagree. It starts with backing up every directory, because a removed
+// member cannot rejoin with its old one, and no suggested command deletes anything.
 #pragma once
 
 #include <span>
@@ -23,7 +21,7 @@ struct Advice {
   std::string undo = {};  // a command
 };
 
-// Somebody whom something speaks against.
+// A member with evidence against it.
 struct Suspect {
   std::size_t who = 0;
   std::string why = {};      // "its log has a damaged record"

@@ -1,6 +1,6 @@
-// CSV: tables for spreadsheets, in which words stay words.
-//   used by: a class's points, tables of a run    uses: nothing
-//   ideas:   a spreadsheet calculates what begins with = + - or @, in quotes too: an apostrophe in front stops it.
+// Writes CSV that is safe to open in a spreadsheet. Spreadsheets evaluate a cell that starts with = + - or @, even
+// when quoted, so such cells get a leading apostrophe.
+//   from: RFC 4180
 //   from: RFC 4180
 #pragma once
 

@@ -1,7 +1,6 @@
-// Formats: a run in the words of other tools, and its tables for a spreadsheet.
-//   used by: cli (orrery export)    uses: run_trace.h, branch_summary.h
-//   ideas:   whoever offers a choice lists formats(); whatever was typed or stored stays text in all of them. Each asks
-//            its Patience at every step or row: a long run takes seconds.
+// Lists the formats in which a run can be exported for other tools and spreadsheets. User interfaces build their
+// choices from formats(). Every format escapes user text and calls its ProgressCallback at each step or row, because
+// a long run takes seconds.
 #pragma once
 
 #include <optional>
@@ -19,7 +18,7 @@ struct Format {
   std::string_view name;    // "shiviz"
   std::string_view ending;  // of its files: "log"
   std::string_view words;   // "a log for ShiViz: who knew of what"
-  // Nothing = nobody waited for the end.
+  // Returns nothing if canceled.
   std::optional<std::string> (*write)(const sim::Timeline& timeline,
                                       const ProgressCallback& progress_callback) = nullptr;
 };

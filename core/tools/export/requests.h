@@ -1,5 +1,4 @@
-// Requests: what programs outside have asked a cluster for, call by call, and what they were told.
-//   used by: formats.cc    uses: csv.h, sim, words.h
+// Exports the requests that external clients made during a run, and the responses, one row per call.
 #pragma once
 
 #include <string>
@@ -15,7 +14,7 @@ std::string asked_words(const rpc::WatchRequest& request);
 // From the actions alone, so that a run of hours takes a moment.
 std::string requests_table(const sim::Timeline& timeline,
                            const ProgressCallback& progress_callback);
-// Answers are no part of a run's record: it is performed anew. Each connection has its name in the run.
+// Replays the run, because responses are not recorded. Connections are named as in the run.
 std::string answers_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
 
 }  // namespace orrery::narration

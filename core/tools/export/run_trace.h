@@ -1,6 +1,5 @@
-// RunTrace: a run as other tools want it: who did what when, and which message went from whom to whom.
-//   used by: formats.h    uses: sim (Timeline), story.h
-//   ideas:   the run is performed anew, and each step is asked what it sent, heard and came to.
+// RunTrace is the format-independent trace that the exporters use: what each participant did and when, and which
+// messages passed between them. It is built by replaying the run and inspecting each step.
 #pragma once
 
 #include <cstddef>
@@ -43,7 +42,7 @@ struct RunTrace {
   Nanos end = {};
 };
 
-// Up to the timeline's cursor, or until nobody waits any more.
+// Traces the run up to the timeline's cursor, or until canceled.
 RunTrace trace_of(const sim::Timeline& timeline, const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::narration

@@ -1,4 +1,4 @@
-// Vector clocks: each event counts at its host, and a message brings along what its sender knew.
+// Exports a run for ShiViz, giving each event a vector clock that messages carry from sender to receiver.
 #include <algorithm>
 #include <map>
 #include <utility>

@@ -1,4 +1,5 @@
-// Messages over time, a column a step that is told: lanes, arrows, and what each member did.
+// Exports a run as an SVG space-time diagram, with a line per member, an arrow per message and a column per narrated
+// step.
 #include <algorithm>
 #include <map>
 #include <vector>

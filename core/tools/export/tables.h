@@ -1,5 +1,4 @@
-// Tables: what a run holds at its cursor, and what led there, as CSV.
-//   used by: formats.cc    uses: csv.h, branch_summary.h
+// Exports the state at a run's cursor, and the history that led to it, as CSV tables.
 #pragma once
 
 #include <string>

@@ -80,7 +80,7 @@ void CheckedRun::look() {
 }
 
 void CheckedRun::come_to_rest() {
-  // Nobody knows what a program still has in mind.
+  // An external node's pending work is not visible to the simulator.
   if (!config_.program.empty()) {
     judge(checks_.run_violations(world_));
     found_at_rest_ = found_.has_value();
@@ -102,7 +102,8 @@ void CheckedRun::come_to_rest() {
     found_at_rest_ = found_->invariant == "Progress";
     return;
   }
-  // Nobody can lead without a majority, either: a shorter run that lacks one is no shorter run of this.
+  // Without a majority no leader can be elected either, so a shrunk run that lacks one does not reproduce this
+  // failure.
   judge({{"Progress", text("not at rest after {} more steps: {}", kRestBudget,
                            lang::why_unsettled(world_).value_or("nobody leads"))}});
 }

@@ -1,6 +1,5 @@
-// CheckedRun: a world to which actions are performed, with all claims looked at after each of them.
-//   used by: fuzzer.h, shrink.h    uses: sim, check, lang
-//   invariant: equal configurations and actions break the same claim at the same step.
+// CheckedRun performs actions on a world and checks all invariants after each one.
+//   invariant: the same configuration and actions violate the same invariant at the same step.
 #pragma once
 
 #include <optional>
@@ -17,15 +16,16 @@
 
 namespace orrery::fuzz {
 
-// Somebody's, a client's or fate's; everything else the schedule does by itself sooner or later.
+// Reports whether the action is a client operation or an injected fault. The scheduler eventually performs all others
+// by itself.
 bool is_act(const sim::Action& action);
 
-// What a search looks for beside the built-in claims, or among them.
+// Selects the invariants to check: additional ones, or one of the built-in ones.
 struct InvariantFilter {
   // A user's: conditions that are to hold after every step. Where one cannot be said, it is not broken.
   std::vector<lang::Expression> own;
-  std::string alone;  // the only claim that counts; empty = the first that breaks
-  // Who answers for members that are somebody's programs: what they do wrong is what is looked for.
+  std::string alone;  // check only this one; empty means any
+  // Runs the external nodes, which are then the system under test.
   sim::Programs programs = {};
 };
 // The name of a violation of one of them.
@@ -42,17 +42,17 @@ class CheckedRun {
   bool perform(const sim::Action& action);
   // At the members' stores as they are now.
   void look();
-  // By the default schedule until somebody leads and all is settled; then the claims about whole runs are looked at.
-  // That it never comes to rest is a broken claim too: Progress.
+  // Runs the default schedule until there is a leader and the world has settled, then checks the whole-run
+  // invariants. Failing to settle violates Progress.
   void come_to_rest();
 
   const sim::WorldConfig& config() const { return config_; }
   const InvariantFilter& invariants() const { return invariants_; }
   const sim::World& world() const { return world_; }
-  // What happened, in its order; after its last action the claim broke, if one is broken.
+  // The actions performed, in order. If there is a violation, it followed the last one.
   const std::vector<sim::Action>& actions() const { return actions_; }
   const std::optional<Violation>& found() const { return found_; }
-  // The claim is about a moment, or about all that has come to rest, and not about a step.
+  // True if the violation was found in a state or a settled run, not in a single step.
   bool found_at_rest() const { return found_at_rest_; }
 
  private:

@@ -1,5 +1,5 @@
-// How members that are somebody's programs are hunted: short runs in which timers meet, what was just saved or said is
-// followed by a power cut, and messages come late, twice or never.
+// Implements fuzzing for external nodes, using short runs in which timers collide, power fails right after a write or
+// send, and messages are delayed, duplicated or lost.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -17,7 +17,7 @@ using sim::Action;
 constexpr std::uint64_t kAskedKeys = 2;
 // Who hears little of a leader stands for election. units: of 10 messages, by seed
 constexpr std::array<std::uint64_t, 3> kLostOfLeader{8, 1, 4};
-constexpr std::uint64_t kAsGood = 4;  // rows of the agenda that are as good as the next one
+constexpr std::uint64_t kAsGood = 4;  // how many queued events count as equally next
 
 bool leads(const sim::World& world, const server::Address& who) {
   const bool is_member =

@@ -1,4 +1,4 @@
-// What the hunter does to members, links and clocks.
+// Implements the fuzzer's fault injection for members, network links and clocks.
 #include <algorithm>
 #include <array>
 
@@ -65,8 +65,8 @@ void Fuzzer::inject_fault() {
   (this->*pending_fault->act)();
 }
 
-// Whoever is down comes back soon, and so does whoever lacks what no log has any more; whoever is in the middle of
-// something is in danger.
+// Restarts crashed members promptly, especially one that needs a snapshot, and prefers to crash a member in the
+// middle of an operation.
 bool Fuzzer::targeted() {
   if (!world().held().empty() && pick(time_limit_) == 0) {
     let_go();
@@ -143,7 +143,7 @@ bool Fuzzer::stops_a_call() {
   return true;
 }
 
-// Whoever asks for votes is cut off before it has them.
+// Partitions a candidate before it receives its votes.
 bool Fuzzer::stops_an_election() {
   if (!features_.has(SwarmFeature::Cuts) || !world().network().cuts().empty()) return false;
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
@@ -156,7 +156,7 @@ bool Fuzzer::stops_an_election() {
   return false;
 }
 
-// It leads, and somebody who has a vote by now has not heard of it.
+// Reports whether this leader knows of a new voter that has not yet learned that it votes.
 bool Fuzzer::has_news_of_votes(std::uint32_t leader) const {
   if (!adds_members_) return false;
   const raft::Raft& raft = world().member(leader).running().raft;
@@ -169,7 +169,7 @@ bool Fuzzer::has_news_of_votes(std::uint32_t leader) const {
   return false;
 }
 
-// Somebody's log ends before everything that the leader's has still.
+// Reports whether a member's log ends before the leader's first retained entry.
 bool Fuzzer::needs_snapshot() const {
   const std::uint32_t leader = lang::leader_number(world());
   if (leader == 0) return false;
@@ -196,13 +196,13 @@ void Fuzzer::crash(std::uint32_t member) {
   perform(sim::Crash{.member = member, .survivors = survivors});
 }
 
-// Who was removed ends itself, and would again. Of one that was down meanwhile somebody else may take the place.
+// A removed member exits, and would exit again if restarted. One that was down during its removal may be replaced.
 bool Fuzzer::is_missing(std::uint32_t member) const {
   const Member& one = world().member(member);
   return !one.up() && member != lost_ && !checks::was_removed(one) && !is_replaced(one);
 }
 
-// In worlds without an aim whoever was removed is started all the same.
+// In worlds without a focus, removed members are restarted anyway.
 bool Fuzzer::is_replaced(const Member& member) const {
   if (!adds_members_ || !is_aimed_) return false;
   return std::ranges::any_of(sim::all_running(world()), [&](const server::VolatileState* other) {
@@ -219,12 +219,12 @@ void Fuzzer::restart_one() {
   }
 }
 
-// Whoever was away for long gets a snapshot.
+// A member that is away long enough will need a snapshot.
 bool Fuzzer::leaves_behind() const {
   return world().config().settings.snapshots.count != 0;
 }
 
-// One member is cut off from another, or from all, or everything is mended.
+// Partitions one member from another or from all, or heals all links.
 void Fuzzer::cut_or_heal() {
   const std::uint32_t count = world().member_count();
   if (!world().network().cuts().empty() || count == 1) {
@@ -324,7 +324,7 @@ void Fuzzer::let_go() {
   }
 }
 
-// Somebody was added to the cluster and has not started yet.
+// Reports whether a member has been added to the cluster but has not started yet.
 bool Fuzzer::is_reply_awaited() const {
   const server::VolatileState* run = is_aimed_ ? sim::find_furthest(world()) : any_member();
   if (run == nullptr) return false;
@@ -352,7 +352,7 @@ void Fuzzer::lose_leader() {
   lost_ = leader;
 }
 
-// Faults end, and all members start. False = a claim has broken by it.
+// Stops all faults and starts all members. Returns false if that violates an invariant.
 bool Fuzzer::set_right() {
   lose_leader();
   heal_all();
@@ -366,7 +366,7 @@ bool Fuzzer::set_right() {
   }
   if (adds_members_) let_all_in();
   catch_up();
-  // Somebody may have been asked for since, by a request that was held up.
+  // A delayed request may have added a member since then.
   if (adds_members_) let_all_in();
   return !found();
 }

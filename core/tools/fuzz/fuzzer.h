@@ -1,13 +1,12 @@
-// Fuzz: a random schedule, all claims looked at after each of its steps, until one breaks or the budget is spent.
-//   used by: cli (hunt), tests/tools/fuzz    uses: swarm_features.h, checked_run.h, lang (lines to actions)
-//   ideas:   a seed says everything: how many members, how large a compaction's batch, how long the log, what clients
-//            ask, who dies and comes back, which links are cut, and whose turn it is. Clients' acts are lines of the
-//            command language, so the run can be saved, replayed and read. Chances lean towards where things go wrong:
-//            a compaction at the newest revision, a crash while one is going on, watches that share a stream, begin in
-//            the future or ask how far they have come.
-//   files:   fuzzer.cc (whose turn it is), fault_injection.cc (what happens to the cluster), kv_operations.cc (keys and watches), service_operations.cc
-//            (leases, users, members), external_node_faults.cc (all of it for members that are programs)
+// Fuzzer runs the simulator with a random schedule, workload and faults, checking all invariants after each step
+// until one is violated or the budget is spent. The seed determines everything: cluster size, compaction batch size,
+// log length, client requests, crashes, partitions and scheduling. Client operations are lines of the command
+// language, so a run can be saved, replayed and read.
+// The choices are biased toward risky situations: compaction at the newest revision, crashes during compaction, and
+// watches that share a stream, start in the future or request progress.
 //   invariant: the same options and seed give the same actions.
+//   in: fuzzer.cc (scheduling), fault_injection.cc, kv_operations.cc (keys and watches), service_operations.cc
+//            (leases, users, members), external_node_faults.cc
 #pragma once
 
 #include <cstdint>
@@ -36,10 +35,9 @@ struct FuzzOptions {
   std::uint64_t budget = 20'000;  // units: steps; many short worlds find more than a few long ones
   std::optional<SwarmFeatures> only;  // these all the time; none = a choice that changes
   InvariantFilter invariants;
-  std::string program =
-      {};             // the words that start the members, which are somebody's own; empty = etcd
-  bool calm = false;  // what is due first comes first, and no monkey plays along
-  bool aims = true;   // every other world has one of its own: focus.h
+  std::string program = {};  // command line of the external nodes; empty for the built-in etcd
+  bool calm = false;         // what is due first comes first, and no monkey plays along
+  bool aims = true;          // every other world has one of its own: focus.h
   const FuzzFocus* aim = nullptr;  // this one whatever the seed says; not in the number of members
 };
 
@@ -49,7 +47,8 @@ Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t see
 // The script line that begins such a world.
 std::string cluster_line(const FuzzOptions& options, const sim::WorldConfig& config);
 
-// So often clients act and fate strikes. units: of 1000 steps
+// The rates of client operations and injected faults.
+// units: per 1000 steps
 struct Tempo {
   std::uint64_t acts = 0;
   std::uint64_t blows = 0;
@@ -57,23 +56,23 @@ struct Tempo {
 
 class Fuzzer {
  public:
-  // Of the options only the habits, the claims and the calm matter from here on.
+  // Starts from a given configuration. Only the features, invariants and calm setting of the options apply.
   Fuzzer(const sim::WorldConfig& config, std::uint64_t seed, const FuzzOptions& options = {});
 
-  // So many steps more, or until a claim breaks.
+  // Runs `more` steps, or until an invariant is violated.
   void play(std::uint64_t more);
-  // Faults end, members start, all comes to rest, and the claims about whole runs are looked at.
+  // Stops all faults, starts all members, settles the world and checks the whole-run invariants.
   void finish();
 
   const CheckedRun& trial() const { return trial_; }
   const std::optional<Violation>& found() const { return trial_.found(); }
   std::size_t steps() const { return trial_.actions().size(); }
   const sim::World& world() const { return trial_.world(); }
-  // The run as a timeline, to be saved; each act of a client's or of fate's under a line of its own.
+  // Returns the run as a timeline that can be saved, with one command line per operation or fault.
   sim::Timeline timeline() const;
 
  private:
-  // What is done now and then, if it is a habit now.
+  // An operation that is performed occasionally while its swarm feature is on.
   struct TrafficEvent {
     SwarmFeature feature;
     std::uint64_t weight;
@@ -164,7 +163,8 @@ class Fuzzer {
   std::optional<SwarmFeatures> only_;
   bool calm_;
   bool is_aimed_ = false;
-  bool is_dangerous_ = false;  // whoever copies its file or gets another's store mostly dies of it
+  // usually crash a member that is defragmenting or installing a snapshot
+  bool is_dangerous_ = false;
   CheckedRun trial_;
   SwarmFeatures features_;
   Tempo tempo_;
@@ -172,9 +172,9 @@ class Fuzzer {
   std::uint64_t next_look_ = 0;     // at this step stores are compared
   std::uint64_t favour_ = 0;        // another number, another ranking
   std::uint64_t time_limit_ = 0;    // how long what stands still does so, about. units: steps
-  std::uint64_t died_at_ = 0;  // somebody, in the middle of something; 0 = nobody. units: steps
-  std::uint32_t copied_ = 0;   // the member whose file was copied last, while it runs; 0 = none
-  std::uint32_t lost_ = 0;     // the member that is never started again; 0 = none
+  std::uint64_t died_at_ = 0;       // step of the last targeted crash, or 0
+  std::uint32_t copied_ = 0;  // the member whose file was copied last, while it runs; 0 = none
+  std::uint32_t lost_ = 0;    // the member that is never started again; 0 = none
   bool adds_members_ = false;
   std::uint64_t draws_ = 0;
   std::uint64_t values_ = 0;

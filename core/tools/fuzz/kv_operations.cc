@@ -1,4 +1,4 @@
-// What the hunter's clients do to keys, and whom they let watch.
+// Generates the fuzzer's key-value and watch operations.
 #include <algorithm>
 #include <array>
 
@@ -54,7 +54,7 @@ void Fuzzer::read_or_write() {
   if (dice < 58) return ask(text("c{} get k{} {}", client, key, flags));
   if (dice < 60) return ask(text("c{} get k{} {} --consistency=s", client, key, flags));
   if (dice < 61) return ask(text("c{} alarm list {}", client, flags));
-  // A read of what is still to come refuses the whole, whoever carries it out.
+  // A read of a future revision fails the whole transaction on every member.
   if (dice < 63) {
     return ask(text(R"(c{} txn {} if version("none") = "0" then get k{} --rev=999999; put k{} {})",
                     client, flags, key, key, ++values_));
@@ -101,7 +101,7 @@ std::int64_t Fuzzer::some_start() {
 void Fuzzer::watch() {
   const std::int64_t from = some_start();
   if (watches_ >= kOpenWatches) {
-    // The oldest of many ends; of those that nobody has any more none needs to.
+    // When there are many watches, cancel the oldest, unless it is already gone.
     const FoundWatch oldest = find_watch(watches_ - kOpenWatches + 1);
     if (oldest.watch != nullptr) ask(text("c{} cancel {}", oldest.client, oldest.watch->name));
   }
@@ -124,11 +124,11 @@ void Fuzzer::watch() {
   ask(text("c{} {}", client, line));
 }
 
-// Somebody asks how far it has come, stops reading, or reads on.
+// Makes a random watch request progress, stop reading or resume reading.
 void Fuzzer::nudge_a_watch() {
   const FoundWatch found = some_watch();
   if (found.watch == nullptr) return;
-  // Whoever reads nothing for long fills what lies before it.
+  // Keep a paused watcher paused long enough to fill its buffers.
   if (found.watch->paused && is_aimed_ && pick(4) != 0) return read_or_write();
   const char* what = found.watch->paused ? "resume" : pick(2) == 0 ? "progress" : "pause";
   ask(text("c{} {} {}", found.client, what, found.watch->name));

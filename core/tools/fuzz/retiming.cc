@@ -10,7 +10,9 @@
 namespace orrery::fuzz {
 namespace {
 
-constexpr std::array<std::uint64_t, 3> kPauses{10, 20, 40};  // behind a deed, about. units: steps
+// Approximate delays after an operation.
+// units: steps
+constexpr std::array<std::uint64_t, 3> kPauses{10, 20, 40};
 // In vain, one after the other: whether it can be told so at all shows soon.
 constexpr std::uint64_t kFirstAttempts = 40;
 constexpr std::uint64_t kAttempts = 120;

@@ -1,8 +1,6 @@
-// Retell: the deeds of a story at other moments, each with a little time behind it and nothing out of turn.
-//   used by: shrink.cc    uses: scenario_player.h
-//   ideas:   most defects hang on what was done, not on which message overtook which. So a run is told anew, with
-//            other waits each time and ever fewer deeds, as long as the same claim breaks. What hangs on a single
-//            moment cannot be told so.
+// Simplifies a failing run by replaying its operations on the default schedule with different delays between them.
+// Most bugs depend on the operations and not on message reordering, so retiming tries new delays and ever fewer
+// operations while the same invariant is still violated. It cannot reproduce a bug that depends on one exact moment.
 #pragma once
 
 #include <cstdint>

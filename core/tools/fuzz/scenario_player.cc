@@ -53,7 +53,8 @@ void ScenarioPlayer::play(const Action& action) {
   played_.emplace_back(action);
 }
 
-// As a line of a script: one that cancels a watch which nobody has any more is refused there.
+// Reports whether the action is valid as a script line. For example, a script cannot cancel a watch that no longer
+// exists.
 bool ScenarioPlayer::can_be_said(const Action& action) const {
   return lang::parse_any_action(sim::to_text(action), trial_.world()).has_value();
 }

@@ -1,5 +1,4 @@
-// ScenarioPlayer: plays a story, and writes down what of it happened.
-//   used by: shrink.cc, retiming.cc    uses: shrink.h, checked_run.h
+// ScenarioPlayer replays a candidate scenario during shrinking and records which of its items actually happened.
 #pragma once
 
 #include <cstdint>
@@ -21,14 +20,14 @@ struct Effort {
 
 class ScenarioPlayer {
  public:
-  // These items in place of the story's own, until its claim breaks or nobody waits any more.
+  // Plays these items instead of the scenario's own, until its invariant is violated or the caller cancels.
   ScenarioPlayer(const FuzzScenario& story, const std::vector<StoryItem>& items,
                  const Effort& effort);
 
   bool is_awaited() const { return is_awaited_; }
   std::uint64_t steps() const { return trial_.actions().size(); }
 
-  // The story as it was played; nothing, if another claim broke or none.
+  // Returns the scenario as played, or nothing unless the same invariant was violated.
   std::optional<FuzzScenario> told() &&;
 
  private:

@@ -36,7 +36,7 @@ std::optional<sim::WorldConfig> alone(const sim::WorldConfig& config) {
   return out;
 }
 
-// Another run in such a world, so long at most, that breaks the same claim.
+// Searches a similar world for another run, of bounded length, that violates the same invariant.
 std::optional<FuzzScenario> other(const FuzzScenario& story, const sim::WorldConfig& config,
                                   std::uint64_t chance, std::uint64_t steps, bool calm,
                                   const ProgressCallback& progress_callback) {

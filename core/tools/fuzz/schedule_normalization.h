@@ -1,8 +1,7 @@
-// ScheduleNormalizer: a short run in which nearly all happens in its turn, and the same claim breaks.
-//   used by: shrink.cc    uses: fuzzer.h
-//   ideas:   of a run in which chance had its way all the time, hardly anything can be left out soon: each step hangs
-//            on those before it. So other runs are tried first: with one member alone, then in the same world; without
-//            a step out of turn, then as the hunter plays.
+// Looks for a short run that violates the same invariant while following the default schedule as closely as possible.
+// A heavily randomized run shrinks poorly, because each step depends on the earlier ones. So other runs are tried
+// first: with a single member and then in the original world, and without reordering and then with the fuzzer's usual
+// reordering.
 #pragma once
 
 #include <cstdint>

@@ -164,7 +164,7 @@ void rename(Draft& draft, const std::string& from, const std::string& to) {
   }
 }
 
-// How a script says that the claim is broken.
+// Returns the script line that expects the violation.
 std::string broken(const FuzzScenario& story) {
   const Violation& found = story.found;
   if (found.invariant == "NobodyPanics") {
@@ -184,7 +184,7 @@ std::string broken(const FuzzScenario& story) {
 // What there is to see once a draft was played to its end.
 struct Played {
   std::uint64_t steps = 0;
-  std::string found = {};  // the sentence of the broken claim
+  std::string found = {};  // the violation's message
   std::string cast = {};   // who is what then: "n1 leads, n3 is down"
 };
 
@@ -261,7 +261,7 @@ class ScriptWriter {
     return progress_callback_.lasts(whole_budget_ - budget_, whole_budget_);
   }
 
-  // Taken over if it is easier to read and breaks the claim.
+  // Accepts the draft if it is easier to read and still violates the invariant.
   bool tries(Draft draft, std::uint64_t most) {
     if (budget_ == 0 || (most != kAnyWeight && weight(draft) >= most)) return false;
     auto played = play(draft);

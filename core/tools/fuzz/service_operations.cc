@@ -1,4 +1,4 @@
-// What the hunter's clients do with leases, users, and the cluster itself.
+// Generates the fuzzer's lease, auth and membership operations.
 #include <algorithm>
 #include <array>
 
@@ -35,8 +35,8 @@ std::string_view next_to_lock(const auth::AuthStore& auth) {
   return auth.enabled() ? "" : "auth enable";
 }
 
-// Of two voters none is taken: if one dies before both know of it, nobody can be elected ever after. One at a time, and
-// by what the slowest member knows.
+// Never remove one of two voters: if one crashes before both know of the change, no leader can ever be elected.
+// Remove one member at a time, judging by what the slowest member knows.
 // from: etcd raft doc.go (Implementation notes)
 bool may_remove(const sim::World& world, const rpc::Member& one) {
   const client::Client* operator_client = sim::find_client(world, 8);
@@ -52,7 +52,7 @@ bool is_down(const sim::World& world, NodeId id) {
 
 }  // namespace
 
-// As whom a call is made: where passwords are asked for mostly as somebody, now and then as nobody.
+// Picks the user for a call. With auth enabled, most calls are authenticated and a few are not.
 std::string Fuzzer::login() {
   const VolatileState* run = any_member();
   if (run == nullptr || !run->auth.enabled()) return {};

@@ -1,9 +1,9 @@
-// Shrinking: a shorter run that breaks the same claim.
-//   used by: script_writer.h (writes it down), cli (hunt --shrink), tests/tools/fuzz    uses: checked_run.h
-//   ideas:   a story is what a run was, seen from the default schedule: acts (of clients, of fate), picks (something
-//            went before its turn) and stretches of the default schedule between them. Taking any of them away leaves
-//            a story: what may not happen any more is passed over. So ever smaller pieces are taken away as long as
-//            the same claim breaks. Before that a plainer run is looked for (schedule_normalization.h), and told anew (retiming.h).
+// Shrinks a failing run to a shorter one that violates the same invariant (delta debugging). A run is represented as
+// a scenario relative to the default schedule: operations and faults, out-of-order picks, and stretches of default
+// scheduling. Any subset is still a valid scenario, because items that have become impossible are skipped, so ever
+// smaller chunks are removed while the violation persists. Schedule normalization (schedule_normalization.h) and
+// retiming (retiming.h) run first.
+//   from:
 //   from:    Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input (ddmin)
 #pragma once
 
@@ -30,11 +30,11 @@ struct FuzzScenario {
   sim::WorldConfig config;
   std::vector<StoryItem> items;
   Violation found;
-  bool at_rest = false;  // the claim breaks when all has come to rest behind the last item
+  bool at_rest = false;  // the violation appears only once the world has settled
   InvariantFilter invariants = {};
 };
 
-// Somebody's, a client's or fate's.
+// Reports whether the item is a client operation or an injected fault.
 bool is_operation(const StoryItem& item);
 // Is it what the default schedule would do? Then it belongs to a stretch.
 bool is_next(const sim::World& world, const sim::Action& action);
@@ -44,8 +44,8 @@ void add_steps(std::vector<StoryItem>& items, std::uint64_t steps);
 // requires: trial.found()
 FuzzScenario story_of(const CheckedRun& trial, const ProgressCallback& progress_callback = {});
 
-// Until nothing more can be left out, so many steps were tried, or nobody waits any more. The result breaks the same
-// claim, perhaps with another sentence.
+// Shrinks until nothing more can be removed, the step budget is spent or the caller cancels. The result violates the
+// same invariant, possibly with a different message.
 FuzzScenario shrink(const FuzzScenario& story, std::uint64_t budget,
                     const ProgressCallback& progress_callback = {});
 

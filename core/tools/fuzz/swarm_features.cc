@@ -8,7 +8,7 @@
 namespace orrery::fuzz {
 namespace {
 
-// In the order of Habit.
+// In the order of SwarmFeature.
 constexpr std::array<std::string_view, kFeatures> kNames{
     "crashes", "cuts",  "stalls",    "delays", "clocks",  "favours", "compactions",
     "watches", "roles", "passwords", "leases", "members", "leaders", "defrags"};

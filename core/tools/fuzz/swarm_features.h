@@ -1,7 +1,7 @@
-// SwarmFeatures: what the hunter does to a cluster besides writing and reading, as a set.
-//   used by: fuzzer.h, cli (hunt --only)    uses: nothing of the hunter's
-//   ideas:   a cluster to which everything happens at once hardly gets anywhere, and some defects show only where
-//            something never happens. So the set changes along a run: half of all habits at a time, chosen by the seed.
+// SwarmFeatures is the set of operation and fault types that the fuzzer currently uses besides reads and writes. A
+// cluster under every fault at once makes little progress, and some bugs appear only when a feature is absent. The
+// set therefore changes during a run, with the seed choosing about half of the features each time.
+//   from:
 //   from:    Groce, Zhang, Eide, Chen, Regehr: Swarm Testing
 #pragma once
 
@@ -16,7 +16,7 @@
 namespace orrery::fuzz {
 
 enum class SwarmFeature : std::uint8_t {
-  // Fate's:
+  // Faults:
   Crashes,
   Cuts,
   Stalls,  // a lane or a channel stands still for a while: a slow disk, a long pause, a full buffer

@@ -18,10 +18,10 @@ namespace {
 
 // A backup may have a folder for the day, one for the host, and the host's own /var/lib/etcd.
 constexpr int kDeepestFolder = 6;
-// Somebody may open his whole disk.
+// Bounds the search, in case the user opens a whole disk.
 constexpr int kMostFolders = 5'000;
 
-// bbolt's magic number stands in the first page's meta, behind the page's head.
+// bbolt's magic number is in the first meta page, after the page header.
 bool is_database(const std::string& path) {
   constexpr std::string_view kMagic = "\xed\xda\x0c\xed";
   constexpr off_t kAt = 16;

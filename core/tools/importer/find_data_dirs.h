@@ -1,8 +1,6 @@
-// Places: where members lie in what somebody names: directories, folders and archives of them, snapshots.
-//   used by: import_cluster.h    uses: host (unpack.h)
-//   ideas:   people have the folder `member` itself, a folder with one for each member, a backup as a tar or a zip,
-//            or a log on a disk of its own (--wal-dir). Whatever it is, each member is a store, and a log if there is
-//            one.
+// Finds the etcd members under a path that the user names. The path may be a `member` folder, a folder with one
+// directory per member, a tar or zip backup, a snapshot file, or a separate WAL directory (--wal-dir). Each member
+// found has a backend file and possibly a WAL.
 #pragma once
 
 #include <memory>
@@ -20,7 +18,7 @@ struct MemberPlace {
   std::string log = {};    // the log's folder where it lies apart
   std::string shown = {};  // as it was named
   bool is_database = false;
-  bool lacks_log = false;  // its directory has none, and nobody named another
+  bool lacks_log = false;  // no WAL in its directory, and none given separately
 };
 
 struct MemberPlaces {

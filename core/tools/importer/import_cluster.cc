@@ -58,7 +58,7 @@ server::Version version_of(std::string_view version) {
   return version.starts_with("3.5") ? server::Version::V3_5 : server::Version::V3_6;
 }
 
-// Who is called so in etcd stands where one looks for him: infra0, infra1, infra2 are n1, n2, n3.
+// Orders members by their etcd names, so that infra0, infra1 and infra2 become n1, n2 and n3.
 void put_in_order(std::vector<FoundMember>& members) {
   std::ranges::stable_sort(members, {}, own_name);
   for (std::size_t i = 0; i < members.size(); ++i)

@@ -1,7 +1,6 @@
-// Members: data directories and snapshots of the host's, opened as one cluster that goes on from there.
-//   used by: session.h (open), cli    uses: find_data_dirs.h, datadir (survey), host
-//   ideas:   files are read once and never written. What differs between the members is found before they start, since
-//            a start mends some of it.
+// Opens real data directories and snapshot files as a simulated cluster that continues from their state. The files
+// are read once and never written. Differences between members are detected before they start, because startup
+// repairs some of them.
 #pragma once
 
 #include <string>

@@ -39,7 +39,7 @@ Result<void> write_script(const sim::Timeline& timeline, const std::string& file
   if (!progress_callback.lasts(0, 0))
     return fail(Errc::Budget, text("{}: saving was stopped", file));
   const std::vector<const sim::Install*> installs = installs_of(timeline);
-  // "my.disks" of "some/where/my.crank", and where that is.
+  // For "some/where/my.crank", the disks go in "my.disks" in the same folder.
   const std::string where = platform::folder_of(file);
   const std::string name = file.substr(where.size());
   const std::string disks = name.substr(0, name.rfind('.')) + ".disks";

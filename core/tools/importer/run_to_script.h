@@ -1,6 +1,5 @@
-// WrittenScript: the lines that made a run, as a script that makes it again, with opened members' disks beside it.
-//   used by: session.h (save), gui (Save as script)    uses: host (data directories), console (runs)
-//   ideas:   a script of opened directories would need them where they were: my.crank has what it needs in my.disks.
+// Saves the commands of a run as a script that reproduces it. The disks of imported members are copied next to it
+// (my.disks for my.crank), so that the script does not depend on the original directories.
 #pragma once
 
 #include <string>
@@ -15,7 +14,7 @@ namespace orrery::lab {
 // Of its branch: where a member gets a disk.
 std::vector<const sim::Install*> installs_of(const sim::Timeline& timeline);
 
-// Of the branch at the cursor. Errors: a file that can't be written; Budget: nobody waited for the end.
+// Writes the branch at the cursor. Fails if a file cannot be written, and with Budget if canceled.
 Result<void> write_script(const sim::Timeline& timeline, const std::string& file,
                           const ProgressCallback& progress_callback = {});
 

@@ -1,10 +1,9 @@
-// Judge: is there an order of all operations that fits what clients were told, and each operation's time?
-//   used by: cli (check-history), gui/qt/reports    uses: history.h
-//   ideas:   each key by itself, since a history is linearizable if it is so for each key; a little of each first, as
-//            one broken key is enough. Keys that a transaction joins are judged as one. For one key operations
-//            are tried in every order that time allows; what was tried once, the same operations done and the same
-//            value there, is not tried again. Of a broken history the shortest beginning that no order fits is looked
-//            for: its last answer is what can't be, and which answers could have been is found by asking again.
+// Checks whether a client history is linearizable: whether some order of the operations respects real time and
+// explains every response. Keys are checked independently, except those joined by a transaction, and each gets a
+// small budget first because one violation suffices. The search tries every permitted order and memoizes the states
+// that it has visited. For a failing history it finds the shortest non-linearizable prefix, and the responses that
+// would have been valid at its end.
+//   from: Wing and Gong (1993); Lowe, Testing for linearizability (2017); Horn and Kroening (2015): by key; Porcupine
 //   from: Wing and Gong (1993); Lowe, Testing for linearizability (2017); Horn and Kroening (2015): by key; Porcupine
 #pragma once
 
@@ -18,7 +17,8 @@
 
 namespace orrery::checks {
 
-// What the search may use up. Whoever has a clock looks at it in go_on, which is asked every few thousand tries.
+// The limits of the search. go_on is called every few thousand attempts, so the caller can enforce a time limit
+// there.
 struct HistoryBudget {
   std::size_t bytes = std::size_t{1} << 30;  // of remembered tries
   bool (*go_on)(void* whose) = nullptr;      // false = it ends here
@@ -31,13 +31,13 @@ enum class Order : std::uint8_t { Exists, None, NotKnown };
 // Of what there was too little to know.
 enum class Shortage : std::uint8_t { None, Tries, Time, Memory };
 
-// An answer that fits no order.
+// A response that no linearization can explain.
 struct OrderViolation {
   Operation operation = {};
   // What could have been there instead; at least one when that was found out.
   std::vector<std::optional<std::string>> possible = {};
   bool has_more = false;     // there may be others
-  bool never_there = false;  // nobody had asked for the value that it tells of
+  bool never_there = false;  // no client ever wrote the value returned
 
   friend bool operator==(const OrderViolation&, const OrderViolation&) = default;
 };
@@ -48,7 +48,7 @@ struct KeyVerdict {
   std::size_t operations = 0;
   std::size_t ordered = 0;  // the most for which an order was found
   Shortage shortage = Shortage::None;
-  // Each fits no order even without the ones before it; at most a few.
+  // At most a few violations, each independent of the earlier ones.
   std::vector<OrderViolation> misfits = {};
   bool begins_with_zero = false;  // there is an order if 0 was there before anybody wrote
 

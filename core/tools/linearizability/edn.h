@@ -1,7 +1,6 @@
-// Edn: Clojure's notation for data, and JSON, as much of both as histories are written in.
-//   used by: events.cc, history.cc    uses: base
-//   ideas:   one form after the other is read, so that a file of a million operations is never in memory as a tree.
-//            A tag is read over: what it stands before says enough. Numbers stay text.
+// Parses the subset of EDN (Clojure's data notation) and JSON that Jepsen histories use. It reads one form at a time,
+// so a history of a million operations is never in memory as a tree. Tags are skipped, and numbers are kept as text.
+//   from: github.com/edn-format/edn; RFC 8259
 //   from: github.com/edn-format/edn; RFC 8259
 #pragma once
 

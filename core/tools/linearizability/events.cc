@@ -173,7 +173,7 @@ Result<void> EventReader::take_timed(Edn one) {
     if (!read) return fail(read.error());
     one = std::move(*read);
   }
-  // At one moment whoever asks is before whoever is told: they overlap. It is taken from the end.
+  // At equal times invocations precede responses, so that the operations overlap. The list is consumed from the end.
   std::ranges::stable_sort(all, [](const TimedEvent& a, const TimedEvent& b) {
     return std::pair(a.time, a.event.type) > std::pair(b.time, b.event.type);
   });

@@ -1,9 +1,7 @@
-// Events: what a history's file tells, one after the other: a client asks, or is told.
-//   used by: value_types.h, history.cc    uses: edn.h
-//   ideas:   Jepsen writes a log ("INFO jepsen.util - 3 :invoke :read nil"), history.txt (the same without what stands
-//            before it) and history.edn (maps, or one list of them); others write the maps as JSON. Whatever else
-//            stands in the file is passed over. Porcupine's operations have a time of their call and one of their
-//            return, and become two events in the order of time.
+// Reads a history file as a sequence of invocation and completion events. It accepts Jepsen's log ("INFO jepsen.util
+// - 3 :invoke :read nil"), history.txt, history.edn and the same maps in JSON, and skips anything else in the file. A
+// Porcupine operation, which has a call time and a return time, becomes two events in time order.
+//   from: jepsen.print/op->str; knossos.cli/read-history; porcupine's Operation
 //   from: jepsen.print/op->str; knossos.cli/read-history; porcupine's Operation
 #pragma once
 

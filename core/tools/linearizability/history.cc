@@ -35,7 +35,7 @@ class Reader {
     if (event.type == ClientEvent::Type::Invoke) return begin(event, moment);
     const auto open = open_.find(event.process);
     if (open == open_.end()) {
-      // What nobody asked for is told by whoever makes the faults.
+      // An :info event without an invocation comes from the fault injector (Jepsen's nemesis).
       if (event.type == ClientEvent::Type::Info) return {};
       return fail(Errc::Corrupt,
                   text("process {} is answered and has asked nothing", event.process));
@@ -238,7 +238,7 @@ namespace {
 
 constexpr std::size_t kMostShown = 60;
 
-// "[1 2]" of a list, "2" of what is to stand in one.
+// Formats a list as "[1 2]", or a single item as "2".
 std::string list_text(std::string_view items) {
   items.remove_suffix(1);
   const bool is_item = items.find(kItem) != 0 && !items.empty();

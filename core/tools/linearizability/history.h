@@ -1,9 +1,8 @@
-// History: what clients asked of some store and what they were told, in the order in which it happened.
-//   used by: checker.h, cli (check-history), gui/qt/reports    uses: events.h, value_types.h
-//   ideas:   a key is a register: read, written, appended to, swapped if it has a value. A lock is a register that is
-//            swapped from free to held. A transaction does several such steps at once. Moments are places in the file:
-//            only their order counts.
-//   from: jepsen.history, Operation Semantics: what failed has had no effect, whatever the reason
+// History is the input of the linearizability checker: the operations that clients invoked on a store and their
+// results, in real-time order. Each key is a register with read, write, append and compare-and-swap. A lock is a
+// register swapped from free to held, and a transaction performs several steps atomically. Times are positions in the
+// file, so only their order matters.
+//   from: jepsen.history, Operation Semantics: a failed operation has had no effect, whatever the reason
 #pragma once
 
 #include <cstddef>
@@ -28,13 +27,13 @@ struct Operation {
   std::string key = {};  // empty where the store has one register
   std::int64_t process = 0;
   std::size_t invoked = 0;  // units: `moments`, from 1
-  // 0 = nobody knows how it ended: it may take effect at any later time, or never.
+  // 0 if the outcome is unknown: the operation may take effect at any later time, or never.
   std::size_t returned = 0;
   // What was read (none = there was no value), or is to be there. A list is kItem, and each item with one behind it.
   std::optional<std::string> value = {};
   std::optional<std::string> expected = {};  // Swap: what must be there
   bool swapped = true;                       // Swap: the answer
-  // How often the key had been changed, with this; none = nobody told.
+  // The key's version after this operation, if the history reports it.
   std::optional<std::int64_t> version = {};
   std::vector<Operation> steps = {};  // Transaction: their kind, key and value
   Moments moments = Moments::Lines;

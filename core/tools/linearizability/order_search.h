@@ -1,9 +1,7 @@
-// OrderSearch: operations of one key, or of keys that transactions join, tried in every order that their times allow.
-//   used by: checker.cc    uses: values.h, visited_states.h
-//   ideas:   invocations and returns stand in a list by time. Whatever was invoked before the first return may come
-//            next: it is taken out, its effect is had, and the list is begun anew. A return whose operation still
-//            stands there means that the last choice was wrong. What changes nothing is had as soon as it fits: later
-//            it would do no better.
+// OrderSearch is the backtracking search for a linearization of the operations on one key, or on keys joined by
+// transactions. Invocations and returns form a list in time order. Any operation invoked before the first return may
+// come next: it is removed and applied, and the scan restarts. Reaching the return of an operation that is still in
+// the list means backtracking. A read-only operation is applied as soon as it fits, since delaying it cannot help.
 #pragma once
 
 #include <cstddef>

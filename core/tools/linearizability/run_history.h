@@ -1,8 +1,7 @@
-// RunHistory: what programs outside have asked a cluster for and were told, taken from its recorded run.
-//   used by: cli (check-history), tests    uses: history.h, sim
-//   ideas:   the run is performed anew, as answers are no part of its record. A connection has the name that it has in
-//            the run: c101. Only what an answer promises counts: a read of one member alone, or of an old revision,
-//            promises no order. What had no answer, or ends with a lease, may take effect at any later time or never.
+// Extracts the history of external clients from a recorded run, for the linearizability checker. The run is replayed,
+// because responses are not recorded, and connections keep their names (such as c101). Serializable reads and reads
+// of old revisions are left out, since they guarantee no order. An unanswered operation, or a deletion by lease
+// expiry, may take effect at any later time or never.
 #pragma once
 
 #include "base/progress_callback.h"

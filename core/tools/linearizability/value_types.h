@@ -1,8 +1,7 @@
-// HistoryShape: what the values of a history are made of, which no single line of it tells.
-//   used by: history.cc    uses: events.h
-//   ideas:   of several independent registers a value is [key value]; of one that counts its changes [version value];
-//            of both [key [version value]]. What is asked tells them apart: a version is asked for as nil, a key is
-//            named.
+// Infers the structure of the values in a Jepsen history, which no single line reveals. A value is [key value] for
+// independent registers, [version value] for a versioned register, and [key [version value]] for both. Invocations
+// distinguish them, because they give a version as nil but always name a key.
+//   from: jepsen.independent/tuple; jepsen.etcd.register/VersionedRegister
 //   from: jepsen.independent/tuple; jepsen.etcd.register/VersionedRegister
 #pragma once
 

@@ -1,7 +1,5 @@
-// HistoryValues: what may stand at a key, each once, and numbered.
-//   used by: order_search.h    uses: nothing
-//   ideas:   a text that grows is kept as what was there and what came behind it, so that ten thousand appends take the
-//            memory of ten thousand pieces. The pieces are the operations' own texts.
+// HistoryValues interns the register values of a history as integers. An appended value is stored as its predecessor
+// plus the new piece, which refers to the operation's own text, so memory grows linearly with the number of appends.
 #pragma once
 
 #include <compare>

@@ -1,7 +1,5 @@
-// Tried: which places of a search were there before.
-//   used by: order_search.h    uses: nothing
-//   ideas:   a place is known by 128 bits that follow from all of it, so that a long history takes no more memory for
-//            each than a short one. Two places that differ have the same bits less often than a memory errs.
+// Tried is the set of states that the linearizability search has already visited. It stores a 128-bit hash of each
+// state, so memory per state does not grow with the history. A collision is less likely than a hardware memory error.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
-// compare: did a program say the same again?
-//   used by: node_process_pool.cc    uses: nothing
+// Checks that an external node is deterministic, by comparing its replies with those that it gave earlier to the same
+// input.
 #pragma once
 
 #include <string>

@@ -20,7 +20,7 @@ using platform::Coprocess;
 using platform::ProcessEnd;
 using server::ProgramState;
 
-// Words that stand in a saved run's line.
+// Reduces text to one line, so that it fits in a saved run.
 std::string one_line(std::string_view words) {
   std::string out = valid_utf8(words);
   std::ranges::replace_if(out, [](char c) { return static_cast<unsigned char>(c) < 0x20; }, ' ');
@@ -144,7 +144,7 @@ Result<sim::Reply> NodeProcessPool::Players::answer(const sim::World& world, std
   reply.beside = goes_on ? valid_utf8(answers.beside) : std::string();
   if (answers.has_ended) {
     player.process.reset();
-    // Whoever can't even be started is no member that goes wrong.
+    // A program that cannot be started at all is a setup error, not a faulty member.
     if (!was_there && answers.lines.empty() && answers.how == ProcessEnd::Exited &&
         answers.status == platform::Child::kNoProgram) {
       return fail(Errc::WrongUse,

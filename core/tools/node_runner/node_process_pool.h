@@ -1,9 +1,8 @@
-// NodeProcessPool: the processes of members that are somebody's programs, and their answers to a world.
-//   used by: whoever cranks such a world (lab's session, hunt)    uses: platform/sandbox/coprocess.h, sim/external_nodes.h
-//   ideas:   a process knows nothing of the world's time: where it was told something else than the world remembers, it
-//            is told all since the member's start anew, in one go, and must say again what it said. What it may not
-//            know it must have forgotten: `start` comes to a process that has run before.
-//   note:    not for two threads at once; each has a company of its own.
+// NodeProcessPool runs the processes of external nodes (user-written Raft programs) and returns their replies to the
+// simulator. A process cannot travel back in time, so when its input history differs from the world's, the pool
+// replays all input since the member's start and requires the same replies. Processes are reused, so `start` must
+// reset all of a program's state.
+//   note: it is not thread-safe; each thread needs its own pool.
 #pragma once
 
 #include <memory>

@@ -1,5 +1,5 @@
-// What interaction scripts write behind a command: nodes, numbers, flags.
-//   used by: interaction.cc         uses: datadriven.h, environment.h
+// Parses the arguments of commands in etcd's Raft interaction tests: node IDs, numbers and flags.
+//   from: etcd raft rafttest/interaction_env_handler_*.go (argument handling)
 //   from: etcd raft rafttest/interaction_env_handler_*.go (argument handling)
 #pragma once
 

@@ -1,5 +1,6 @@
-// The commands of confchange scripts: simple, enter-joint, leave-joint, one configuration a file.
-//   used by: script.cc              uses: conf_change.h, membership.h
+// Implements the commands of etcd's confchange test scripts (simple, enter-joint and leave-joint), with one
+// configuration per file.
+//   from: etcd raft confchange/datadriven_test.go
 //   from: etcd raft confchange/datadriven_test.go
 #pragma once
 

@@ -1,7 +1,7 @@
-// The file format of scripts: directives, their input, and the expected answer.
-//   used by: script.cc              uses: nothing
-//   ideas:   a directive is a command with arguments; input lines up to "----"; then the expected text up to an empty
-//            line, or, when it has empty lines itself, between doubled "----" lines.
+// Parses the "datadriven" format of etcd's Raft test scripts. Each directive is a command with arguments, input lines
+// up to "----", and the expected output up to an empty line. Output that contains empty lines is enclosed in doubled
+// "----" lines.
+//   from: cockroachdb datadriven
 //   from: cockroachdb datadriven
 #pragma once
 
@@ -22,7 +22,7 @@ struct Argument {
 };
 
 struct Directive {
-  int line = 0;  // where it stands in the file, from 1
+  int line = 0;  // line number in the file, from 1
   std::string command;
   std::vector<Argument> arguments;
   std::string input;

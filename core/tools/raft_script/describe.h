@@ -1,7 +1,8 @@
-// describe: messages, entries and Readys in etcd's own words, so that its scripts can judge us.
-//   used by: script/, tests         uses: ready.h
+// Formats messages, entries and Readys exactly as etcd does, so that the expected output of its test scripts applies
+// to Orrery.
+//   note: this is a file format; the debugger has more readable descriptions.
 //   from: etcd raft util.go (DescribeMessage, DescribeReady, DescribeEntry)
-//   note: a person reads better text in the debugger; this one is a file format.
+//   from: etcd raft util.go (DescribeMessage, DescribeReady, DescribeEntry)
 #pragma once
 
 #include <span>

@@ -1,7 +1,7 @@
-// Environment: a small group of members, the messages between them, and what a script has printed so far.
-//   used by: interaction.cc         uses: raft.h, describe.h
-//   ideas:   one list of undelivered messages; each member has its storage, two queues of storage work, and an
-//            appending state machine whose every state is kept as a snapshot. Nothing moves by itself.
+// Environment is the test cluster that etcd's Raft interaction scripts drive: the nodes, their undelivered messages
+// and the output so far. Each node has its storage, two queues of storage work, and an append-only state machine
+// whose every state is kept as a snapshot. Nothing happens without a command.
+//   from: etcd raft rafttest/interaction_env.go and the handlers beside it
 //   from: etcd raft rafttest/interaction_env.go and the handlers beside it
 #pragma once
 

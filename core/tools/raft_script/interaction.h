@@ -1,5 +1,5 @@
-// The commands of interaction scripts, one function each.
-//   used by: script.cc              uses: environment.h, datadriven.h
+// Implements the commands of etcd's Raft interaction test scripts, with one function per command.
+//   from: etcd raft rafttest/interaction_env_handler_*.go
 //   from: etcd raft rafttest/interaction_env_handler_*.go
 #pragma once
 

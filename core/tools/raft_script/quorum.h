@@ -1,5 +1,5 @@
-// The commands of quorum scripts: committed, vote.
-//   used by: script.cc              uses: joint.h
+// Implements the commands of etcd's quorum test scripts: committed and vote.
+//   from: etcd raft quorum/datadriven_test.go, quorum/majority.go (Describe)
 //   from: etcd raft quorum/datadriven_test.go, quorum/majority.go (Describe)
 #pragma once
 

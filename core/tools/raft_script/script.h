@@ -1,7 +1,7 @@
-// Scripts of etcd-io/raft: read, run against our Raft, compared word for word.
-//   used by: cli (orrery raft-script), tests    uses: script/
-//   ideas:   three kinds of file in one format: interaction (a group of members driven by commands), quorum
-//            (arithmetic), confchange (configurations). Which one a file is follows from its first command.
+// Runs the test scripts of etcd-io/raft against Orrery's Raft and compares the output exactly. A file's first command
+// determines its kind: interaction (a cluster driven by commands), quorum (majority arithmetic) or confchange
+// (configuration changes).
+//   from: cockroachdb datadriven (format); etcd raft rafttest/, quorum/datadriven_test.go,
 //   from: cockroachdb datadriven (format); etcd raft rafttest/, quorum/datadriven_test.go,
 //         confchange/datadriven_test.go (commands)
 #pragma once

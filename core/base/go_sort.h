@@ -2,7 +2,6 @@
 // in the same order as in etcd. That order depends on every pivot choice and swap, so both follow Go. The sort is
 // stable for up to twelve elements.
 //   from: Go 1.19 and later, package sort; Peters, Pattern-defeating Quicksort (arXiv 2106.05123)
-//   from: Go 1.19 and later, package sort; Peters, Pattern-defeating Quicksort (arXiv 2106.05123)
 #pragma once
 
 #include <algorithm>

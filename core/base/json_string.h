@@ -1,6 +1,5 @@
 // Quotes and escapes text as a JSON string. All JSON output goes through this one function.
 //   from: RFC 8259; Go encoding/json
-//   from: RFC 8259; Go encoding/json
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,6 @@
 // tl::expected (std::expected in C++23). Errc follows etcd's list of client errors, so the error text and gRPC code
 // derive from it alone. Its remaining values are Orrery's own kinds of bad input.
 //   from: etcd api/v3rpc/rpctypes/error.go
-//   from: etcd api/v3rpc/rpctypes/error.go
 #pragma once
 
 #include <cstdint>

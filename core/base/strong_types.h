@@ -2,7 +2,6 @@
 // values of one type gives a plain count, adding a count keeps the type, and nothing converts implicitly. Use value()
 // for printing and serialization.
 //   from: style of ScyllaDB's tagged_integer, without arithmetic between kinds
-//   from: style of ScyllaDB's tagged_integer, without arithmetic between kinds
 #pragma once
 
 #include <compare>

@@ -1,6 +1,5 @@
 // Decodes one UTF-8 character (a Rune) from the front of a byte string, or appends one to it.
 //   from: RFC 3629: the shortest form, no surrogates, nothing beyond U+10FFFF
-//   from: RFC 3629: the shortest form, no surrogates, nothing beyond U+10FFFF
 #pragma once
 
 #include <array>

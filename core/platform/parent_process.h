@@ -1,7 +1,6 @@
 // Detects how this process was started: by a user at a terminal, or by a container, service manager or script that
 // may be waiting for it. The same command line can call for different behavior in each case.
 //   from: systemd sd_notify(3)
-//   from: systemd sd_notify(3)
 #pragma once
 
 #include <string_view>

@@ -7,7 +7,6 @@
 //   invariant 2: a child that the sum covers has nothing missing itself.
 //   invariant 3: `total` counts the entries of the whole subtree.
 //   from: Bayer and McCreight 1972; degree after google/btree as etcd's key index uses it
-//   from: Bayer and McCreight 1972; degree after google/btree as etcd's key index uses it
 #pragma once
 
 #include <cstddef>

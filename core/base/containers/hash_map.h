@@ -9,7 +9,6 @@
 //            until the next change, copy or digest.
 //   note: keys with equal digests share a bucket and are distinguished by == and <.
 //   from: Litwin 1980
-//   from: Litwin 1980
 #pragma once
 
 #include <algorithm>

@@ -6,7 +6,6 @@
 //            counts of visited nodes.
 //   differs: an empty begin is the smallest key, whereas etcd's affine ordering treats it as the largest.
 //   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
-//   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
 #pragma once
 
 #include <compare>

@@ -5,7 +5,6 @@
 //   invariant: iterators and pointers are valid until the next change; the result of edit() or at_or_new() is
 //            writable until the next change, copy or digest.
 //   from: Bayer and McCreight 1972; google/btree, as etcd's key index uses it (degree 32)
-//   from: Bayer and McCreight 1972; google/btree, as etcd's key index uses it (degree 32)
 #pragma once
 
 #include <compare>

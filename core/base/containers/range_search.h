@@ -3,7 +3,6 @@
 // subtree. Ends are compared by cached prefix, and by full bytes only when truncated prefixes are equal.
 //   note: range_search.cc contains only turn_at, so that a lab can link a student's version instead.
 //   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
-//   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
 #pragma once
 
 #include <compare>

@@ -7,7 +7,6 @@
 //   invariant: the root is black, and a red node has no red child.
 //   invariant: every path from the root passes the same number of black nodes.
 //   from: Guibas and Sedgewick 1978; Cormen et al., Introduction to Algorithms, 13
-//   from: Guibas and Sedgewick 1978; Cormen et al., Introduction to Algorithms, 13
 #pragma once
 
 #include <array>

@@ -2,7 +2,6 @@
 // digits of a number in a fixed base, modulo the prime 2^61 - 1. Since hash(a ++ b) = hash(a) * base^|b| + hash(b),
 // the result does not depend on the shape of Sequence's tree.
 //   from: Karp and Rabin 1987
-//   from: Karp and Rabin 1987
 #pragma once
 
 #include <cstddef>

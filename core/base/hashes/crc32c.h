@@ -2,7 +2,6 @@
 // processes eight bytes per round, with the CPU's instruction if there is one and with eight lookup tables otherwise.
 // A test compares the two.
 //   from: RFC 3720 B.4; Intel SDM, CRC32 (SSE 4.2); Go hash/crc32 (Update, crc32_amd64.s)
-//   from: RFC 3720 B.4; Intel SDM, CRC32 (SSE 4.2); Go hash/crc32 (Update, crc32_amd64.s)
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
 // Implements SHA-1, SHA-256 and HMAC, which etcd uses for member IDs, snapshot checksums and signed tokens. Both
 // hashes share the 64-byte block handling and padding, and differ in their compression function.
 //   from: FIPS 180-4 (5.1.1, 6.1.2, 6.2.2), RFC 2104
-//   from: FIPS 180-4 (5.1.1, 6.1.2, 6.2.2), RFC 2104
 #pragma once
 
 #include <array>

@@ -8,7 +8,6 @@
 //   invariant: cache() has an entry for each user, built from that user's current roles.
 //   in: auth_store.cc (enabling, users, tokens), auth_roles.cc, auth_checks.cc, auth_records.cc
 //   from: etcd server/auth/store.go, range_perm_cache.go
-//   from: etcd server/auth/store.go, range_perm_cache.go
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 //   differs: a NUL in a password is hashed as a different byte, so upstream etcd running on Orrery's files rejects
 //            such a password.
 //   from: golang.org/x/crypto/bcrypt, as etcd's auth store calls it
-//   from: golang.org/x/crypto/bcrypt, as etcd's auth store calls it
 #pragma once
 
 #include <cstddef>

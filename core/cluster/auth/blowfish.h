@@ -2,7 +2,6 @@
 // four S-boxes of 256 words, initialized with the digits of pi. Key expansion replaces each pair of words with the
 // encryption of the previous pair, mixing in the key and salt, so it cannot be shortcut.
 //   from: B. Schneier 1993; N. Provos, D. Mazieres, USENIX 1999 (A Future-Adaptable Password Scheme)
-//   from: B. Schneier 1993; N. Provos, D. Mazieres, USENIX 1999 (A Future-Adaptable Password Scheme)
 #pragma once
 
 #include <array>

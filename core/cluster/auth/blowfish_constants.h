@@ -1,6 +1,5 @@
 // Provides the first 33,344 fractional bits of pi, which are Blowfish's initial subkeys and S-boxes.
 //   from: B. Schneier, Fast Software Encryption 1993 (Description of a new variable-length key, 64-bit block cipher)
-//   from: B. Schneier, Fast Software Encryption 1993 (Description of a new variable-length key, 64-bit block cipher)
 #pragma once
 
 #include <array>

@@ -1,7 +1,6 @@
 // Builds and parses JSON Web Tokens, separating the claims, the signed bytes and the signature. Signing and
 // verification are left to the caller.
 //   from: RFC 7519, RFC 7515 (three parts in base64url); etcd server/auth/jwt.go (username, revision, exp)
-//   from: RFC 7519, RFC 7515 (three parts in base64url); etcd server/auth/jwt.go (username, revision, exp)
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
 // Permissions holds the key ranges that a user's roles allow, as one interval tree for reads and one for writes.
 // Adjacent ranges from different roles combine, so together they permit a request that spans both.
 //   from: etcd server/auth/range_perm_cache.go
-//   from: etcd server/auth/range_perm_cache.go
 #pragma once
 
 #include "base/blob.h"

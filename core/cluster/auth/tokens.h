@@ -2,7 +2,6 @@
 // remembers it until it expires. A JWT is signed and carries the user, auth revision and expiry, so it needs no
 // server state and cannot be revoked.
 //   from: etcd server/auth/simple_token.go, jwt.go; RFC 7519 (HS256)
-//   from: etcd server/auth/simple_token.go, jwt.go; RFC 7519 (HS256)
 #pragma once
 
 #include <cstdint>

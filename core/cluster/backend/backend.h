@@ -9,7 +9,6 @@
 //   differs: records enter the B+tree at the commit, not at the put, so a record that is put and deleted in one batch
 //            leaves no trace there.
 //   from: etcd mvcc/backend (batch_tx.go, read_tx.go, tx_buffer.go, backend.go); bbolt tx.go (Commit)
-//   from: etcd mvcc/backend (batch_tx.go, read_tx.go, tx_buffer.go, backend.go); bbolt tx.go (Commit)
 #pragma once
 
 #include <array>

@@ -3,7 +3,6 @@
 // It then syncs and renames the file and replaces the backend with take_target(). The target is an ordinary Backend,
 // so its commits have the usual phases.
 //   from: etcd mvcc/backend/backend.go (defrag, defragdb)
-//   from: etcd mvcc/backend/backend.go (defrag, defragdb)
 #pragma once
 
 #include <cstddef>

@@ -3,7 +3,6 @@
 //   invariant: free runs neither touch nor overlap, and no page is both free and pending.
 //   differs: releasing pending pages considers only the oldest reader, not the gaps between readers.
 //   from: bbolt freelist.go; allocation takes the lowest run that fits, as its array form
-//   from: bbolt freelist.go; allocation takes the lowest run that fits, as its array form
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,6 @@
 // the free list, validates a file in Backend::open, and feeds `check-db` and the page map. It trusts nothing: random
 // bytes produce a list of faults.
 //   from: bbolt tx_check.go; db.go (loadFreelist)
-//   from: bbolt tx_check.go; db.go (loadFreelist)
 #pragma once
 
 #include <cstdint>

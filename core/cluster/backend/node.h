@@ -1,7 +1,6 @@
 // Node is the mutable in-memory form of a bbolt page during one commit. Its elements are views into pages and buffers
 // that outlive the commit. A branch's child stays a page ID until it must change, and then becomes a Node.
 //   from: bbolt node.go (node, inode, splitIndex, minKeys)
-//   from: bbolt node.go (node, inode, splitIndex, minKeys)
 #pragma once
 
 #include <cstddef>

@@ -4,7 +4,6 @@
 // serves as a read transaction.
 //   invariant: every page reachable from the meta page has passed inspect() or was written by Orrery.
 //   from: bbolt db.go (mmap, page), cursor.go; etcd mvcc/backend (bucket names)
-//   from: bbolt db.go (mmap, page), cursor.go; etcd mvcc/backend (bucket names)
 #pragma once
 
 #include <array>

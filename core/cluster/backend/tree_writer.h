@@ -4,7 +4,6 @@
 //   differs: buckets spill in name order. bbolt uses Go's map order, so its page IDs vary from run to run.
 //   invariant: no page of the committed state is written.
 //   from: bbolt node.go (rebalance, spill), bucket.go (spill, inlineable), tx.go (Commit)
-//   from: bbolt node.go (rebalance, spill), bucket.go (spill, inlineable), tx.go (Commit)
 #pragma once
 
 #include <cstdint>

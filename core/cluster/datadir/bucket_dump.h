@@ -1,7 +1,6 @@
 // Decodes the records of the backend's buckets into trees for `dump-db`. Each etcd bucket has its own key and value
 // format; malformed records and unknown buckets are shown as raw bytes.
 //   from: etcd server/storage/schema
-//   from: etcd server/storage/schema
 #pragma once
 
 #include <optional>

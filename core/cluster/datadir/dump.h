@@ -2,7 +2,6 @@
 // upstream etcd 3.4 to 3.6 without modifying it. Each record goes to a sink as one tree, so files of any size are
 // printed as they are read.
 //   from: etcd tools etcd-dump-logs, etcd-dump-db; bbolt cmd (check)
-//   from: etcd tools etcd-dump-logs, etcd-dump-db; bbolt cmd (check)
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,6 @@
 // and the cluster version are PUTs to the v2 store. Everything else is an etcdserverpb.InternalRaftRequest in every
 // release.
 //   from: etcd 3.4 etcdserver/server.go (publish, updateClusterVersion),
-//   from: etcd 3.4 etcdserver/server.go (publish, updateClusterVersion),
 //         apply_v2.go (Put), membership/store.go
 #pragma once
 

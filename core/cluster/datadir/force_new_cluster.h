@@ -2,7 +2,6 @@
 // uncommitted entries and appends committed configuration changes that remove every other member, which the member
 // applies at its next start.
 //   from: etcd server/etcdserver/bootstrap.go (bootstrapRaftFromWAL with ForceNewCluster), raft.go
-//   from: etcd server/etcdserver/bootstrap.go (bootstrapRaftFromWAL with ForceNewCluster), raft.go
 //         (createConfigChangeEnts)
 #pragma once
 

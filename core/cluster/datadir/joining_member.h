@@ -1,7 +1,6 @@
 // Creates the data directory of a member that joins an existing cluster (`--initial-cluster-state existing`). The
 // directory holds only the member's identity; the leader then fills its log.
 //   from: etcd server/etcdserver/bootstrap.go (bootstrapNewWAL, with an existing cluster)
-//   from: etcd server/etcdserver/bootstrap.go (bootstrapNewWAL, with an existing cluster)
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,6 @@
 // member list comes from the v2 store in the newest .snap file (3.4), followed by the configuration changes and
 // published attributes in the log.
 //   from: etcd server/etcdserver/api/membership (member.go computeMemberID, cluster.go genID)
-//   from: etcd server/etcdserver/api/membership (member.go computeMemberID, cluster.go genID)
 #pragma once
 
 #include <cstdint>

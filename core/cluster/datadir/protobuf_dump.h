@@ -2,7 +2,6 @@
 // not execute. Numbers, names and types come from each message's field list. An unknown field is shown as "field N",
 // so nothing is silently omitted.
 //   from: etcd api/etcdserverpb/rpc.proto, raft_internal.proto, etcdserver.proto; server/lease/leasepb; api/authpb
-//   from: etcd api/etcdserverpb/rpc.proto, raft_internal.proto, etcdserver.proto; server/lease/leasepb; api/authpb
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 // by a .snap file with the membership in the form that 3.4 reads. Members restored from the same file and member list
 // form a new cluster.
 //   from: etcd etcdctl/snapshot/v3_snapshot.go (Restore, saveDB, saveWALAndSnap)
-//   from: etcd etcdctl/snapshot/v3_snapshot.go (Restore, saveDB, saveWALAndSnap)
 #pragma once
 
 #include <string>

@@ -2,7 +2,6 @@
 // SHA-256. The size of such a file is 32 modulo 512, whereas a file copied from a data directory has no checksum and
 // its size is a multiple of 512.
 //   from: etcd etcdctl/snapshot (v3_snapshot.go Save, Status)
-//   from: etcd etcdctl/snapshot (v3_snapshot.go Save, Status)
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
 // StorageVersion names the etcd minor version whose on-disk schema a data directory follows.
 //   from: etcd server/storage/schema/schema.go (the fields of each storage version); 3.4 mvcc/backend
-//   from: etcd server/storage/schema/schema.go (the fields of each storage version); 3.4 mvcc/backend
 #pragma once
 
 #include <cstdint>

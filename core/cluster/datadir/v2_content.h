@@ -1,6 +1,5 @@
 // Detects whether a data directory contains user data in the v2 store, in which case etcd 3.6 refuses to start.
 //   from: etcd server/storage/util.go (AssertNoV2StoreContent)
-//   from: etcd server/storage/util.go (AssertNoV2StoreContent)
 #pragma once
 
 #include "disk/disk.h"

@@ -4,7 +4,6 @@
 // id>/{attributes,raftAttributes}, the cluster version is in /0/version, and users' v2 keys are under /1.
 //   differs: the v2 store JSON omits WatcherHub and Stats, which etcd does not need in order to load it.
 //   from: etcd server/etcdserver/api/v2store (store.go Save, Recovery; node.go), membership/store.go
-//   from: etcd server/etcdserver/api/v2store (store.go Save, Recovery; node.go), membership/store.go
 #pragma once
 
 #include <string>

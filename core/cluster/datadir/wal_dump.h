@@ -2,7 +2,6 @@
 // the dump continues. `re_encode` serializes a decoded record again, so that the codecs can be round-trip tested on
 // any file.
 //   from: etcd server/storage/wal/walpb, raft/raftpb
-//   from: etcd server/storage/wal/walpb, raft/raftpb
 #pragma once
 
 #include <optional>

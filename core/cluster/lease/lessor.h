@@ -8,7 +8,6 @@
 //   differs: the expiry heaps are ordered maps, and leases with equal expiry times expire in ID order.
 //   units:   time is virtual nanoseconds, a TTL is seconds.
 //   from: etcd server/lease/lessor.go, lease_queue.go
-//   from: etcd server/lease/lessor.go, lease_queue.go
 #pragma once
 
 #include <cstdint>

@@ -6,7 +6,6 @@
 // The first short batch is the last, and writes `finishedCompactRev` in its own transaction.
 // After a crash midway, restore finds scheduled > finished and creates the job again.
 //   from: etcd server/storage/mvcc/kvstore_compaction.go (scheduleCompaction)
-//   from: etcd server/storage/mvcc/kvstore_compaction.go (scheduleCompaction)
 #pragma once
 
 #include <cstddef>

@@ -1,7 +1,6 @@
 // Accesses the two records in the `meta` bucket that hold the scheduled and the finished compaction revision. Each
 // value is a 17-byte revision with sub revision 0.
 //   from: etcd server/storage/mvcc/store.go (SetScheduledCompact, SetFinishedCompact)
-//   from: etcd server/storage/mvcc/store.go (SetScheduledCompact, SetFinishedCompact)
 #pragma once
 
 #include <cstdint>

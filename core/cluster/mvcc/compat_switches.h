@@ -1,7 +1,6 @@
 // Rules holds the switches for MVCC behavior that differs between etcd releases, mostly historical bugs. All false is
 // the correct behavior.
 //   from: etcd issues 18089, 19179, 17780, 22376, 15919
-//   from: etcd issues 18089, 19179, 17780, 22376, 15919
 #pragma once
 
 namespace orrery::mvcc {

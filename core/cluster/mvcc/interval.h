@@ -2,7 +2,6 @@
 // key, "\0" selects every key from `key` on, and anything else selects [key, range_end), which is empty (not an
 // error) when range_end <= key.
 //   from: etcd server/etcdserver/txn (mkGteRange); api/etcdserverpb/rpc.proto (RangeRequest)
-//   from: etcd server/etcdserver/txn (mkGteRange); api/etcdserverpb/rpc.proto (RangeRequest)
 #pragma once
 
 #include <cstdint>

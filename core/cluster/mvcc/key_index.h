@@ -6,7 +6,6 @@
 //   invariant 1: every generation but the last ends with a tombstone; the last is alive or empty.
 //             2: revisions ascend through all generations; `modified` is the last ever recorded.
 //   from: etcd server/storage/mvcc/key_index.go (keyIndex, generation)
-//   from: etcd server/storage/mvcc/key_index.go (keyIndex, generation)
 #pragma once
 
 #include <cstddef>

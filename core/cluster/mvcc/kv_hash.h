@@ -3,7 +3,6 @@
 // revision count only if compaction keeps them, so the hash does not depend on how far the deletion has progressed. A
 // tombstone exactly at the compaction revision never counts, because old releases removed it and new ones keep it.
 //   from: etcd server/storage/mvcc/hash.go (kvHasher)
-//   from: etcd server/storage/mvcc/hash.go (kvHasher)
 #pragma once
 
 #include <cstdint>

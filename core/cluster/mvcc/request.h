@@ -3,7 +3,6 @@
 // once and may not also be deleted; the two branches of a nested transaction are mutually exclusive.
 //   note: two gaps in etcd's duplicate-key check are reproduced on purpose; see request.cc.
 //   from: etcd server/etcdserver/api/v3rpc/key.go (checkTxnRequest, checkIntervals, ...)
-//   from: etcd server/etcdserver/api/v3rpc/key.go (checkTxnRequest, checkIntervals, ...)
 #pragma once
 
 #include <cstddef>

@@ -3,7 +3,6 @@
 // sorted tree. The table uses linear probing, has a power-of-two size and is at most half full.
 //   invariant: the order within the table is not observable.
 //   from: etcd server/storage/mvcc/kvstore.go (restoreIntoIndex, which caches keys for the same reason)
-//   from: etcd server/storage/mvcc/kvstore.go (restoreIntoIndex, which caches keys for the same reason)
 #pragma once
 
 #include <cstddef>

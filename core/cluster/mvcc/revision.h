@@ -5,7 +5,6 @@
 //                   9  8 bytes  sub, big endian
 //                  17  1 byte   't', only of a tombstone (the row that says "deleted")
 //   from: etcd server/storage/mvcc/revision.go (Revision, BucketKey)
-//   from: etcd server/storage/mvcc/revision.go (Revision, BucketKey)
 #pragma once
 
 #include <array>

@@ -10,7 +10,6 @@
 //            attached to leases.
 //   in: the store_*.cc files named below
 //   from: etcd server/storage/mvcc/kvstore.go, kvstore_txn.go, kvstore_compaction.go
-//   from: etcd server/storage/mvcc/kvstore.go, kvstore_txn.go, kvstore_compaction.go
 #pragma once
 
 #include <cstdint>

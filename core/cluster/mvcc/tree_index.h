@@ -2,7 +2,6 @@
 // find which keys existed at a revision before reading any backend record.
 //   invariant: no key with an empty history is in the tree.
 //   from: etcd server/storage/mvcc/index.go (treeIndex)
-//   from: etcd server/storage/mvcc/index.go (treeIndex)
 #pragma once
 
 #include <cstddef>

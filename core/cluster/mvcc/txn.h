@@ -4,7 +4,6 @@
 //   invariant: a plan is always applied in full, unless the member panics.
 //   in: store_txn.cc, store_events.cc (events_of)
 //   from: etcd server/etcdserver/txn/txn.go; server/storage/mvcc/kvstore_txn.go (storeTxnWrite)
-//   from: etcd server/etcdserver/txn/txn.go; server/storage/mvcc/kvstore_txn.go (storeTxnWrite)
 #pragma once
 
 #include <cstddef>

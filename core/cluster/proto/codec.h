@@ -4,7 +4,6 @@
 // Errc::InvalidSortOption, as in etcd.
 //   differs: decoding a v2 store payload fails with Errc::WrongUse.
 //   from: etcd raft/raftpb, api/etcdserverpb, api/mvccpb, api/authpb, api/membershippb, server/lease/leasepb,
-//   from: etcd raft/raftpb, api/etcdserverpb, api/mvccpb, api/authpb, api/membershippb, server/lease/leasepb,
 //         server/storage/wal/walpb, server/etcdserver/api/snap/snappb
 #pragma once
 

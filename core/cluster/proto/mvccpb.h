@@ -1,6 +1,5 @@
 // Defines etcd's mvccpb messages as plain structs: a key-value pair at one revision, and a watch event.
 //   from: etcd api/mvccpb/kv.proto
-//   from: etcd api/mvccpb/kv.proto
 #pragma once
 
 #include <cstdint>

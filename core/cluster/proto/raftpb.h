@@ -2,7 +2,6 @@
 // field names and numbers. The proto2 optional fields are plain fields here, and codec.h writes them even when zero,
 // as etcd does.
 //   from: etcd raft raftpb/raft.proto
-//   from: etcd raft raftpb/raft.proto
 #pragma once
 
 #include <array>

@@ -2,7 +2,6 @@
 // raft_internal.proto).
 //   note: etcd serializes every field, including those that a member's PUT does not need.
 //   from: etcd 3.4 etcdserver/etcdserverpb/etcdserver.proto
-//   from: etcd 3.4 etcdserver/etcdserverpb/etcdserver.proto
 #pragma once
 
 #include <cstdint>

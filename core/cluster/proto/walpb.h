@@ -1,7 +1,6 @@
 // Defines the WAL record messages and the envelope of a .snap file as plain structs. codec.h serializes them.
 //   in: raftpb.cc
 //   from: etcd server/storage/wal/walpb/record.proto, server/etcdserver/api/snap/snappb/snap.proto
-//   from: etcd server/storage/wal/walpb/record.proto, server/etcdserver/api/snap/snappb/snap.proto
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
 // Reads and writes protobuf's wire format one field at a time: varints, tags and length-delimited values.
 //   from: protobuf's encoding guide (varint; tag = field << 3 | type)
-//   from: protobuf's encoding guide (varint; tag = field << 3 | type)
 #pragma once
 
 #include <bit>

@@ -3,7 +3,6 @@
 //   differs: Config has no storage, logger or random source. Raft owns the storage, and the other two are passed with
 //            each call (io.h).
 //   from: etcd raft raft.go (Config)
-//   from: etcd raft raft.go (Config)
 #pragma once
 
 #include <cstdint>

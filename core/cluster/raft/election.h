@@ -3,7 +3,6 @@
 // clients attach keys to.
 //   also in: rules/vote.cc (on_vote_request)
 //   from: raft paper 5.2, 5.4.1, thesis 4.2.3 (leases), 9.6 (pre-vote), 3.10 (transfer);
-//   from: raft paper 5.2, 5.4.1, thesis 4.2.3 (leases), 9.6 (pre-vote), 3.10 (transfer);
 //         etcd raft raft.go (hup, campaign, poll, Step)
 #pragma once
 

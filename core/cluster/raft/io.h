@@ -2,7 +2,6 @@
 // keeps Raft deterministic and free of I/O. `entropy` randomizes the election timeout. Without a sink, a log line
 // costs one branch and is never formatted.
 //   from: etcd raft logger.go (levels); the words of the lines are etcd's, so that its scripts can judge us
-//   from: etcd raft logger.go (levels); the words of the lines are etcd's, so that its scripts can judge us
 #pragma once
 
 #include <cstdint>

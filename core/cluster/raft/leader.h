@@ -1,7 +1,6 @@
 // Implements the leader's message handlers, one function per message type. tracker/progress.h explains the
 // per-follower state, including probing, streaming and the in-flight window.
 //   from: raft paper 5.3, 5.4.2, Figure 2 (Leaders), thesis 3.10, 6.2; etcd raft raft.go (stepLeader)
-//   from: raft paper 5.3, 5.4.2, Figure 2 (Leaders), thesis 3.10, 6.2; etcd raft raft.go (stepLeader)
 #pragma once
 
 #include "raft/state.h"

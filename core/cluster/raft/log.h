@@ -2,11 +2,9 @@
 // highest index known to be committed, `applying` the highest handed to the state machine, and `applied` the highest
 // that it has finished. Entries are handed out in pages limited by the bytes still outstanding.
 //   also in: rules/repair.cc (maybe_append, find_conflict), rules/vote.cc (is_up_to_date)
-//   also in: rules/repair.cc (maybe_append, find_conflict), rules/vote.cc (is_up_to_date)
 //   invariant 1: applied <= applying <= committed <= last_index.
 //   invariant 2: committed never falls.
 //   invariant 3: the stable part ends where the unstable one begins, unless a snapshot waits to replace it.
-//   from: raft paper Figure 2 (log[], commitIndex, lastApplied), 5.3, 5.4.1; etcd raft log.go
 //   from: raft paper Figure 2 (log[], commitIndex, lastApplied), 5.3, 5.4.1; etcd raft log.go
 #pragma once
 

@@ -1,6 +1,5 @@
 // Updates a Raft node's cluster membership after a committed configuration change, a restart or a snapshot.
 //   from: raft paper section 6, 7; etcd raft raft.go (applyConfChange, switchToConfig, restore)
-//   from: raft paper section 6, 7; etcd raft raft.go (applyConfChange, switchToConfig, restore)
 #pragma once
 
 #include "raft/quorum/conf_change.h"

@@ -5,7 +5,6 @@
 //   differs: where etcd panics, Orrery throws raft::Panic, which stops that member but not the simulation.
 //   also in: ready.cc (the Ready)
 //   from: etcd raft rawnode.go (RawNode)
-//   from: etcd raft rawnode.go (RawNode)
 #pragma once
 
 #include <optional>

@@ -1,7 +1,6 @@
 // Implements the leader's side of ReadIndex: it answers MsgReadIndex with the index at which a linearizable read may
 // be served.
 //   from: raft paper section 8, thesis 6.4; etcd raft raft.go (sendMsgReadIndexResponse)
-//   from: raft paper section 8, thesis 6.4; etcd raft raft.go (sendMsgReadIndexResponse)
 #pragma once
 
 #include "raft/state.h"

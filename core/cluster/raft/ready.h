@@ -5,7 +5,6 @@
 //            MsgStorageApply messages to two local workers, each carrying the responses to deliver on completion.
 //            Several Readys may be outstanding, and advance() is not used.
 //   from: raft paper Figure 2 (persistent state before responding), thesis 10.2.1; etcd raft node.go (Ready),
-//   from: raft paper Figure 2 (persistent state before responding), thesis 10.2.1; etcd raft node.go (Ready),
 //         rawnode.go
 #pragma once
 

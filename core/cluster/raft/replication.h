@@ -2,7 +2,6 @@
 // commit index.
 //   also in: rules/commit.cc (maybe_commit)
 //   from: raft paper 5.3, 5.4.2, section 7; etcd raft raft.go (maybeSendAppend, bcastAppend, maybeCommit)
-//   from: raft paper 5.3, 5.4.2, section 7; etcd raft raft.go (maybeSendAppend, bcastAppend, maybeCommit)
 #pragma once
 
 #include "raft/state.h"

@@ -5,7 +5,6 @@
 //   invariant: the term never decreases, and within a term the vote changes only from unset to set.
 //   invariant: a message in `after_append` must not be sent until the state that it reports is on disk.
 //   from: raft paper Figure 2; etcd raft raft.go (raft)
-//   from: raft paper Figure 2; etcd raft raft.go (raft)
 #pragma once
 
 #include <vector>

@@ -2,7 +2,6 @@
 // and then dispatch by role. A message with a higher term makes the node a follower, one with a lower term is
 // rejected (section 5.1), and one with term 0 is local. The two other functions acknowledge a Ready (ready.h).
 //   from: raft paper 5.1, 5.2, Figure 2 (All Servers); etcd raft raft.go (Step, tickElection, tickHeartbeat)
-//   from: raft paper 5.1, 5.2, Figure 2 (All Servers); etcd raft raft.go (Step, tickElection, tickHeartbeat)
 #pragma once
 
 #include <span>

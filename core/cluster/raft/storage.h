@@ -3,7 +3,6 @@
 // before adding it.
 //   invariant: entries_[i].index = compacted_index_ + 1 + i, terms never fall.
 //   from: etcd raft storage.go (MemoryStorage)
-//   from: etcd raft storage.go (MemoryStorage)
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 // acknowledged, because a new leader may overwrite them meanwhile.
 //   invariant: offset <= in_progress <= offset + size.
 //   from: etcd raft log_unstable.go
-//   from: etcd raft log_unstable.go
 #pragma once
 
 #include <optional>

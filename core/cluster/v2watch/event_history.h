@@ -3,7 +3,6 @@
 //   invariant: indexes strictly increase, and start_index() is that of the oldest remaining event.
 //   differs: a v2 event index is the v3 store's revision where that number is unused, so that both APIs count alike.
 //   from: etcd v2store event_history.go, event_queue.go (EventHistory, eventQueue)
-//   from: etcd v2store event_history.go, event_queue.go (EventHistory, eventQueue)
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,6 @@
 // request at a time, so each watcher needs its own connection and polls again after every event. The HTTP texts here
 // are used to count bytes on the wire.
 //   from: etcd v2 API (GET /v2/keys/...?wait=true&waitIndex=N)
-//   from: etcd v2 API (GET /v2/keys/...?wait=true&waitIndex=N)
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 // the recursive polls on its parent paths. Each poll is answered once, and its client must then poll again.
 //   invariant: polls_ and by_key_ hold the same polls.
 //   from: etcd v2store watcher_hub.go (watcherHub.watch, notify)
-//   from: etcd v2store watcher_hub.go (watcherHub.watch, notify)
 #pragma once
 
 #include <compare>

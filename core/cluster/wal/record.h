@@ -8,7 +8,6 @@
 //     8 + n   pad   zero bytes up to a multiple of 8
 //
 //   from: etcd server/storage/wal/encoder.go (encode, encodeFrameSize), decoder.go (decodeRecord, isTornEntry)
-//   from: etcd server/storage/wal/encoder.go (encode, encodeFrameSize), decoder.go (decodeRecord, isTornEntry)
 #pragma once
 
 #include <cstdint>

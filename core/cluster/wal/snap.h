@@ -2,7 +2,6 @@
 // the raftpb.Snapshot bytes). Loading tries the newest first; an unreadable file is renamed to NAME.broken and the
 // next older one is tried.
 //   from: etcd server/etcdserver/api/snap/snapshotter.go (SaveSnap, LoadNewestAvailable, Read)
-//   from: etcd server/etcdserver/api/snap/snapshotter.go (SaveSnap, LoadNewestAvailable, Read)
 #pragma once
 
 #include <optional>

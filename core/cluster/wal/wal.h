@@ -12,7 +12,6 @@
 //            the next append, and file locks are modeled as a list of names.
 //   also in: wal_open.cc, wal_cut.cc
 //   from: etcd server/storage/wal/wal.go (Create, Open, ReadAll, Save, cut, ReleaseLockTo), file_pipeline.go
-//   from: etcd server/storage/wal/wal.go (Create, Open, ReadAll, Save, cut, ReleaseLockTo), file_pipeline.go
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
 // Renders the /debug/vars page, with the command line and the Raft status.
 //   differs: the only Go memory statistic in /debug/vars is `Sys`, which reports the whole process's memory.
 //   from: Go's expvar; etcd server/etcdserver/raft.go (raft.status), raft status.go (MarshalJSON)
-//   from: Go's expvar; etcd server/etcdserver/raft.go (raft.status), raft status.go (MarshalJSON)
 #pragma once
 
 #include "net/api/http_pages.h"

@@ -1,7 +1,6 @@
 // Defines the method paths of the gRPC services outside etcdserverpb (Lock, Election, Health and reflection) and the
 // messages of the first three. These messages have only a few fields, so they are encoded and decoded by hand.
 //   from: etcd server/etcdserver/api/v3lock/v3lockpb, v3election/v3electionpb; grpc.health.v1
-//   from: etcd server/etcdserver/api/v3lock/v3lockpb, v3election/v3electionpb; grpc.health.v1
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,6 @@
 // server through the visitor's browser. --host-whitelist limits the host names allowed on plaintext connections, and
 // --cors limits the origins that may read responses.
 //   from: etcd server/embed/serve.go (accessController), server/etcdserver/server_access_control.go
-//   from: etcd server/embed/serve.go (accessController), server/etcdserver/server_access_control.go
 #pragma once
 
 #include <set>

@@ -2,7 +2,6 @@
 //   differs: only the metrics that Orrery measures have values; the rest are NaN or empty histograms. The backend
 //            commit and WAL sync durations are those of the host's fsync calls, for all members together.
 //   from: etcd server/etcdserver/api/etcdhttp (metrics.go, version.go)
-//   from: etcd server/etcdserver/api/etcdhttp (metrics.go, version.go)
 #pragma once
 
 #include <compare>

@@ -1,6 +1,5 @@
 // MetricsText writes metrics in the Prometheus text format.
 //   from: Prometheus, Exposition formats (text)
-//   from: Prometheus, Exposition formats (text)
 #pragma once
 
 #include <cstddef>

@@ -3,7 +3,6 @@
 // part of every world.
 //   differs: read-only transactions are not counted in the operation metrics.
 //   from: etcd server/storage/mvcc/metrics_txn.go
-//   from: etcd server/storage/mvcc/metrics_txn.go
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
 // PeerCounters counts the traffic between a member and one peer, for /metrics.
 //   differs: with TLS, the peer round-trip time includes the handshake.
 //   from: etcd server/etcdserver/api/rafthttp/metrics.go
-//   from: etcd server/etcdserver/api/rafthttp/metrics.go
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
 // Writes the /metrics series that describe a member's peers.
 //   from: etcd server/etcdserver/api/rafthttp/metrics.go; a name comes with the first thing that it counts, as there
-//   from: etcd server/etcdserver/api/rafthttp/metrics.go; a name comes with the first thing that it counts, as there
 #pragma once
 
 #include "net/api/metrics_text.h"

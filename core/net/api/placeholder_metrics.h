@@ -1,7 +1,6 @@
 // Exports placeholders for the etcd metrics that Orrery does not measure, so that dashboards and alerts find every
 // name. The values are NaN or empty histograms, which an alert cannot mistake for real measurements.
 //   from: etcd tests/e2e/metrics_test.go (TestNoMetricsMissing), and /metrics of each release
-//   from: etcd tests/e2e/metrics_test.go (TestNoMetricsMissing), and /metrics of each release
 #pragma once
 
 #include "net/api/metrics_text.h"

@@ -1,6 +1,5 @@
 // Detects a connection's protocol from its first bytes, so that one port can serve both gRPC and HTTP/1.
 //   from: etcd server/embed/serve.go (cmux and the handlers behind it: one port for all)
-//   from: etcd server/embed/serve.go (cmux and the handlers behind it: one port for all)
 #pragma once
 
 #include <cstddef>

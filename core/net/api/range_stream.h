@@ -2,7 +2,6 @@
 // the last one carries the header, count and `more` flag. All parts come from one Range, so they have the same
 // revision, as in etcd.
 //   from: etcd server/etcdserver/v3_server.go: rangeStream; api/v3rpc/key.go: checkRangeStreamRequest
-//   from: etcd server/etcdserver/v3_server.go: rangeStream; api/v3rpc/key.go: checkRangeStreamRequest
 #pragma once
 
 #include <cstddef>

@@ -7,7 +7,6 @@
 //   differs: with --members N, the peer URLs apply only to the first member. If the default peer address is in use, a
 //            single-member cluster runs without it.
 //   from: etcd server/etcdmain/etcd.go, server/embed/etcd.go, pkg/osutil/interrupt_unix.go
-//   from: etcd server/etcdmain/etcd.go, server/embed/etcd.go, pkg/osutil/interrupt_unix.go
 #pragma once
 
 #include <string>

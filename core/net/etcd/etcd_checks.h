@@ -1,7 +1,6 @@
 // Rejects flag values and combinations that parse but are invalid, as etcd does before it starts.
 //   errors: Unmapped, with etcd's own message; the process exits with status 1.
 //   from: etcd server/embed/config.go (Validate), config_logging.go (setupLogging)
-//   from: etcd server/embed/config.go (Validate), config_logging.go (setupLogging)
 #pragma once
 
 #include "base/result.h"

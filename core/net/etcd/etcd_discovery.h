@@ -3,7 +3,6 @@
 // others, and continues as if --initial-cluster had listed them all.
 //   differs: v3 discovery polls four times a second instead of watching, and tries the endpoints in order.
 //   from: etcd server/etcdserver/api/v3discovery/discovery.go (JoinCluster)
-//   from: etcd server/etcdserver/api/v3discovery/discovery.go (JoinCluster)
 #pragma once
 
 #include <functional>

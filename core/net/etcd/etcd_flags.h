@@ -2,7 +2,6 @@
 // flag_rows.h. The selected release accepts only its own flags. A flag that has no effect in Orrery is parsed as in
 // etcd and reported as ignored.
 //   from: etcd server/etcdmain/config.go (parse, configFromCmdLine, configFromFile), help.go
-//   from: etcd server/etcdmain/config.go (parse, configFromCmdLine, configFromFile), help.go
 #pragma once
 
 #include <cstdint>

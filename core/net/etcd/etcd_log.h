@@ -2,7 +2,6 @@
 // lines. That is capnslog up to 3.4 and zap's JSON from 3.5, unless `--logger` overrides it. `--log-level`,
 // `--log-outputs` and `--log-format` work as in etcd, and "caller" refers to Orrery's source.
 //   from: etcd server/embed/config_logging.go
-//   from: etcd server/embed/config_logging.go
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
 // Derives the peer listen addresses and peer TLS settings from etcd's options.
 //   errors: as in etcd_server_options.h
 //   from: etcd server/embed/etcd.go (configurePeerListeners), server/embed/config.go (PeerSelfCert)
-//   from: etcd server/embed/etcd.go (configurePeerListeners), server/embed/config.go (PeerSelfCert)
 #pragma once
 
 #include "base/result.h"

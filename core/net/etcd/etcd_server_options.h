@@ -1,7 +1,6 @@
 // Translates etcd's options into the configuration of a live server and its world, rejecting those that etcd rejects.
 //   errors: Unmapped, with etcd's own message and exit status 1; WrongUse for what only Orrery rejects.
 //   from: etcd server/embed/etcd.go (StartEtcd), server/etcdserver/bootstrap.go, server/config/config.go
-//   from: etcd server/embed/etcd.go (StartEtcd), server/etcdserver/bootstrap.go, server/config/config.go
 #pragma once
 
 #include "base/result.h"

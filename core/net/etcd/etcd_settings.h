@@ -2,7 +2,6 @@
 // types are rejected with Go's JSON error text; for example, a duration is a number of nanoseconds, not "5s". Unknown
 // names are ignored, as in etcd.
 //   from: etcd server/embed/config.go (configYAML, configFromFile)
-//   from: etcd server/embed/config.go (configYAML, configFromFile)
 #pragma once
 
 #include <optional>

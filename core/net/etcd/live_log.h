@@ -1,7 +1,6 @@
 // LiveLog writes etcd's log messages for events that occur while serving, such as snapshots, too many clients and
 // panics.
 //   from: etcd server/etcdserver/server.go (snapshot), server/etcdserver/bootstrap.go (recoverSnapshot),
-//   from: etcd server/etcdserver/server.go (snapshot), server/etcdserver/bootstrap.go (recoverSnapshot),
 //         server/etcdserver/metrics.go (monitorFileDescriptor)
 #pragma once
 

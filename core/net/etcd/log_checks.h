@@ -1,7 +1,6 @@
 // Validates the logging flags. Errors go to the terminal, because the log does not exist yet.
 //   errors: Unmapped, with etcd's own message; the process exits with status 1.
 //   from: etcd server/embed/config_logging.go (setupLogging, setupLogRotation)
-//   from: etcd server/embed/config_logging.go (setupLogging, setupLogRotation)
 #pragma once
 
 #include "base/result.h"

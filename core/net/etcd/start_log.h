@@ -1,6 +1,5 @@
 // Writes etcd's startup log messages: the configuration, the listen addresses and their TLS status.
 //   from: etcd server/embed/etcd.go (print, serveClients, serveMetrics), serve.go (serve), etcdmain/etcd.go
-//   from: etcd server/embed/etcd.go (print, serveClients, serveMetrics), serve.go (serve), etcdmain/etcd.go
 #pragma once
 
 #include "net/etcd/etcd_flags.h"

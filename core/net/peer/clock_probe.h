@@ -1,6 +1,5 @@
 // Formats and parses /raft/probing, the endpoint through which peers read a member's clock.
 //   from: github.com/xiang90/probing server.go (Health), status.go (record)
-//   from: github.com/xiang90/probing server.go (Health), status.go (record)
 #pragma once
 
 #include <chrono>

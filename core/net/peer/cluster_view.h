@@ -1,6 +1,5 @@
 // ClusterView is the description of the cluster that a starting member fetches from a running peer.
 //   from: etcd server/etcdserver/cluster_util.go (getClusterFromRemotePeers, isMemberBootstrapped), api/membership
-//   from: etcd server/etcdserver/cluster_util.go (getClusterFromRemotePeers, isMemberBootstrapped), api/membership
 //         cluster.go (ValidateClusterAndAssignIDs)
 #pragma once
 

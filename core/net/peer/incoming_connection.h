@@ -1,7 +1,6 @@
 // IncomingConnection serves one connection to a member's peer address. It handles HTTP requests in turn until one
 // asks for a Raft stream; from then on, it carries this member's messages to that peer as an endless response.
 //   from: etcd server/etcdserver/api/rafthttp/http.go (pipelineHandler, streamHandler, snapshotHandler)
-//   from: etcd server/etcdserver/api/rafthttp/http.go (pipelineHandler, streamHandler, snapshotHandler)
 #pragma once
 
 #include <optional>

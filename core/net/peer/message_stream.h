@@ -4,7 +4,6 @@
 // length and its bytes, and a u64 commit index; 2 is followed by a u64 length and a whole message. The general stream
 // has a u64 length before each message. Integers are big-endian.
 //   from: etcd server/etcdserver/api/rafthttp msgappv2_codec.go, msg_codec.go
-//   from: etcd server/etcdserver/api/rafthttp msgappv2_codec.go, msg_codec.go
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,5 @@
 // OutgoingConnection is a connection that a member opens to a peer, to send one HTTP request and read its response.
 //   from: etcd server/etcdserver/api/rafthttp stream.go (streamReader), pipeline.go, snapshot_sender.go
-//   from: etcd server/etcdserver/api/rafthttp stream.go (streamReader), pipeline.go, snapshot_sender.go
 #pragma once
 
 #include <functional>

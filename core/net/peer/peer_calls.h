@@ -1,7 +1,6 @@
 // Encodes the HTTP calls that members make to each other outside Raft: lease renewals, KV hashes, versions and
 // learner promotions.
 //   from: etcd server/lease/leasehttp/http.go, server/etcdserver/corrupt.go (HashByRev, hashKVHandler), cluster_util.go
-//   from: etcd server/lease/leasehttp/http.go, server/etcdserver/corrupt.go (HashByRev, hashKVHandler), cluster_util.go
 //         (getVersion, promoteMemberHTTP), api/etcdhttp/peer.go
 #pragma once
 

@@ -1,7 +1,6 @@
 // PeerContext is the state shared by a member's peer connections, including the events queued for the world's thread.
 // The transport's mutex guards it. Events are handed over whole, because a Blob may be used by only one thread.
 //   from: etcd server/etcdserver/api/rafthttp transport.go (Transport: peers, remotes)
-//   from: etcd server/etcdserver/api/rafthttp transport.go (Transport: peers, remotes)
 #pragma once
 
 #include <chrono>

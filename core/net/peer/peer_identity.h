@@ -1,6 +1,5 @@
 // PeerIdentity holds the IDs and versions with which a member identifies itself in the HTTP headers of peer requests.
 //   from: etcd server/etcdserver/api/rafthttp util.go (createPostRequest, checkVersionCompatibility), http.go
-//   from: etcd server/etcdserver/api/rafthttp util.go (createPostRequest, checkVersionCompatibility), http.go
 //         (checkClusterCompatibilityFromHeader)
 #pragma once
 

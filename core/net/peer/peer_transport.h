@@ -4,7 +4,6 @@
 // and senders write directly when the socket has room.
 // limits: the queue for a slow or unreachable peer is bounded, and further messages are dropped, as Raft allows.
 //   from: etcd server/etcdserver/api/rafthttp transport.go, peer.go
-//   from: etcd server/etcdserver/api/rafthttp transport.go, peer.go
 #pragma once
 
 #include <array>

@@ -2,7 +2,6 @@
 // go to the world. The Lock and Election services and the health probes make internal calls, whose responses are
 // consumed here.
 //   from: etcd server/etcdserver/api/v3rpc/interceptor.go (monitorLeader)
-//   from: etcd server/etcdserver/api/v3rpc/interceptor.go (monitorLeader)
 #pragma once
 
 #include <cstddef>

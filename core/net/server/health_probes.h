@@ -2,7 +2,6 @@
 // inspect the member's state directly, and others issue a read and wait for its response.
 //   differs: health checks are listed in a fixed order, whereas etcd uses Go's map order.
 //   from: etcd server/etcdserver/api/etcdhttp/health.go (3.4: metrics.go)
-//   from: etcd server/etcdserver/api/etcdhttp/health.go (3.4: metrics.go)
 #pragma once
 
 #include <cstdint>

@@ -290,7 +290,7 @@ Result<void> LiveServer::run() {
   while (!stopping_ && !broken_ && !has_ended()) {
     handle(endpoints_.take(timeout()));
   }
-  // Whoever ends as a leader names the next one: the others need not wait until they miss him.
+  // A leader that shuts down transfers leadership first, so that the others need not wait for an election timeout.
   // from: etcd server/etcdserver/server.go (TryTransferLeadershipOnShutdown)
   if (outside_ != nullptr && stopping_ && heir_in(live_->world()) != NodeId(0)) {
     const rpc::MoveLeaderRequest move{.target_id = heir_in(live_->world())};

@@ -3,7 +3,6 @@
 // calls. Each recipe is a state machine, and its owner feeds it the responses. A lease that a recipe grants is not
 // kept alive (Session.Orphan).
 //   from: etcd server/etcdserver/api/v3lock/lock.go, v3election/election.go; clientv3/concurrency/mutex.go,
-//   from: etcd server/etcdserver/api/v3lock/lock.go, v3election/election.go; clientv3/concurrency/mutex.go,
 //         election.go, key.go
 #pragma once
 

@@ -4,7 +4,6 @@
 //   differs: after losing its WAL, etcd skips as many entries as the old log had. Orrery applies the new log from its
 //            first entry.
 //   from: etcd server/etcdserver/bootstrap.go (bootstrapBackend without a log)
-//   from: etcd server/etcdserver/bootstrap.go (bootstrapBackend without a log)
 #pragma once
 
 #include <string>

@@ -1,6 +1,5 @@
 // Reads this process's resource usage from the operating system, for /metrics.
 //   from: github.com/prometheus/client_golang prometheus/process_collector.go
-//   from: github.com/prometheus/client_golang prometheus/process_collector.go
 #pragma once
 
 #include "net/api/http_pages.h"

@@ -2,7 +2,6 @@
 // protocol, and incoming ones become world actions, so a recording is enough to replay the run. It runs on the
 // world's thread; the transport has its own.
 //   from: etcd server/etcdserver/api/rafthttp, api/etcdhttp/peer.go
-//   from: etcd server/etcdserver/api/rafthttp, api/etcdhttp/peer.go
 #pragma once
 
 #include <functional>

@@ -2,7 +2,6 @@
 // directly, and DNS names are resolved forward and in reverse without blocking. A certificate with neither is
 // accepted from any address.
 //   from: etcd client/pkg/transport/listener_tls.go (checkCertSAN, isHostInDNS)
-//   from: etcd client/pkg/transport/listener_tls.go (checkCertSAN, isHostInDNS)
 #pragma once
 
 #include <atomic>

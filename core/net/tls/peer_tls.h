@@ -2,7 +2,6 @@
 // trusted. A member is both a TLS server and a TLS client, with one certificate for both roles or one for each. The
 // files are rechecked for each connection, so renewal needs no restart. It is not thread-safe.
 //   from: etcd client/pkg/transport/listener.go (TLSInfo: baseConfig, ServerConfig, ClientConfig)
-//   from: etcd client/pkg/transport/listener.go (TLSInfo: baseConfig, ServerConfig, ClientConfig)
 #pragma once
 
 #include <functional>

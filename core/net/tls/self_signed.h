@@ -1,6 +1,5 @@
 // Generates a self-signed certificate for --auto-tls.
 //   from: etcd client/pkg/transport/listener.go (SelfCert), server/embed/config.go (ClientSelfCert)
-//   from: etcd client/pkg/transport/listener.go (SelfCert), server/embed/config.go (ClientSelfCert)
 #pragma once
 
 #include <cstdint>

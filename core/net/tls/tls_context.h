@@ -2,7 +2,6 @@
 //   differs: a TLS client that offers both http/1.1 and h2 gets http/1.1, because the HTTP pages and the JSON gateway
 //            are served only over HTTP/1.
 //   from: etcd client/pkg/transport/listener.go (ServerConfig), listener_tls.go (checkCRL), tlsutil/cipher_suites.go
-//   from: etcd client/pkg/transport/listener.go (ServerConfig), listener_tls.go (checkCRL), tlsutil/cipher_suites.go
 #pragma once
 
 #include <string>

@@ -1,7 +1,6 @@
 // TlsStream is one side of a TLS connection on a non-blocking socket, driven by the caller's poll loop. The handshake
 // starts at the first read or write, and no data passes until it succeeds.
 //   from: etcd client/pkg/transport/listener_tls.go (acceptLoop: handshake, then the address, then the list)
-//   from: etcd client/pkg/transport/listener_tls.go (acceptLoop: handshake, then the address, then the list)
 #pragma once
 
 #include <cstdint>

@@ -6,7 +6,6 @@
 //   differs: while renewed certificate files are unreadable or mismatched, the previous ones stay in use. etcd
 //            rejects all connections.
 //   from: etcd client/pkg/transport/listener.go (ServerConfig): with a trusted CA every client shows a certificate
-//   from: etcd client/pkg/transport/listener.go (ServerConfig): with a trusted CA every client shows a certificate
 #pragma once
 
 #include <functional>

@@ -3,7 +3,6 @@
 //   differs: mismatched JWT keys, or a curve that does not fit the signing method, are rejected at startup. etcd
 //            notices at the first login, or never.
 //   from: etcd server/auth/jwt.go, options.go; RFC 7518 section 3
-//   from: etcd server/auth/jwt.go, options.go; RFC 7518 section 3
 #pragma once
 
 #include <chrono>

@@ -3,7 +3,6 @@
 // limits: silent connections are closed after a timeout, and the oldest is dropped if too many are pending. Some
 // descriptors are reserved for files, the WAL and peers; when the rest are in use, new clients wait.
 //   from: etcd server/embed/serve.go (cmux: one port for both), server/embed/etcd.go (reservedInternalFDNum)
-//   from: etcd server/embed/serve.go (cmux: one port for both), server/embed/etcd.go (reservedInternalFDNum)
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 // queued until the connection takes them.
 // limits: the request size is bounded, and a call reads no further request until the previous one is answered.
 //   from: etcd server/etcdserver/api/v3rpc/grpc.go; gRPC over HTTP2 (messages of five bytes and a body)
-//   from: etcd server/etcdserver/api/v3rpc/grpc.go; gRPC over HTTP2 (messages of five bytes and a body)
 #pragma once
 
 #include <chrono>

@@ -3,7 +3,6 @@
 // server's memory.
 // limits: concurrent streams are bounded, and client pings are policed as in grpc-go.
 //   from: gRPC over HTTP2; grpc-go internal/transport/http2_server.go (handlePing, keepalive)
-//   from: gRPC over HTTP2; grpc-go internal/transport/http2_server.go (handlePing, keepalive)
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
 // Encodes and decodes gRPC's message framing: a compression flag, a length and the message.
 //   from: gRPC over HTTP2 (Length-Prefixed-Message)
-//   from: gRPC over HTTP2 (Length-Prefixed-Message)
 #pragma once
 
 #include <cstddef>

@@ -5,7 +5,6 @@
 // Responses to calls are never delayed.
 // limits: request size, concurrent streams and keepalive, as in etcd.
 //   from: etcd server/etcdserver/api/v3rpc/grpc.go
-//   from: etcd server/etcdserver/api/v3rpc/grpc.go
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
 // Parses and formats HTTP/1.1 requests and responses.
 //   from: RFC 9112; etcd server/embed/serve.go (accessController: any origin may ask)
-//   from: RFC 9112; etcd server/embed/serve.go (accessController: any origin may ask)
 #pragma once
 
 #include <cstdint>

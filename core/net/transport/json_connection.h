@@ -3,7 +3,6 @@
 // limits: 64 KiB of headers, buffered input of four times the request size limit, and ten idle seconds before the
 // request.
 //   from: grpc-gateway runtime/handler.go (ForwardResponseMessage, ForwardResponseStream), errors.go
-//   from: grpc-gateway runtime/handler.go (ForwardResponseMessage, ForwardResponseStream), errors.go
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,6 @@
 // JSON mapping: bytes in base64, 64-bit integers as strings, unset fields omitted, and the field names of the .proto
 // file.
 //   from: etcd api/etcdserverpb/rpc.proto (google.api.http); grpc-gateway runtime/marshal_jsonpb.go
-//   from: etcd api/etcdserverpb/rpc.proto (google.api.http); grpc-gateway runtime/marshal_jsonpb.go
 #pragma once
 
 #include <optional>

@@ -1,7 +1,6 @@
 // JsonValues splits a byte stream that arrives in arbitrary pieces into consecutive JSON objects. Each byte is
 // scanned once, so a slow sender costs no more than a fast one.
 //   from: Go encoding/json stream.go (Decoder)
-//   from: Go encoding/json stream.go (Decoder)
 #pragma once
 
 #include <cstddef>

@@ -5,7 +5,6 @@
 //   differs: upstream etcd has no gRPC reflection. Orrery describes all methods, including those that the selected
 //            release lacks.
 //   from: the server reflection protocol of gRPC; grpc-go reflection (a file comes with what it needs)
-//   from: the server reflection protocol of gRPC; grpc-go reflection (a file comes with what it needs)
 #pragma once
 
 #include <cstdint>

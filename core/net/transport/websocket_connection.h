@@ -2,7 +2,6 @@
 // JsonConnection: each incoming message is a request, and each response line becomes an outgoing message.
 // limits: a message may be as large as a JSON request; headers are limited to 64 KiB and ten seconds.
 //   from: github.com/tmc/grpc-websocket-proxy wsproxy/websocket_proxy.go; RFC 6455 4.2.2, 5.2
-//   from: github.com/tmc/grpc-websocket-proxy wsproxy/websocket_proxy.go; RFC 6455 4.2.2, 5.2
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
 // Extracts a tar, zip or gzip archive into a temporary directory, which owns the files. Nothing is written outside
 // that directory, whatever paths the archive contains, and links are skipped.
 //   from: RFC 1952; POSIX pax (ustar); APPNOTE.TXT of PKWARE, 4.3
-//   from: RFC 1952; POSIX pax (ustar); APPNOTE.TXT of PKWARE, 4.3
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 //   invariant: a call's timestamps and response never change once set.
 //   in: streams.cc, v2_watch.cc
 //   from: etcd clientv3 watch.go (watcherStream: nextRev), retry.go
-//   from: etcd clientv3 watch.go (watcherStream: nextRev), retry.go
 #pragma once
 
 #include <cstdint>

@@ -7,7 +7,6 @@
 //   in: client.cc (calls), retry.cc, streams.cc (watches), flow_control.cc, v2_watch.cc, programs.cc,
 //            external_clients.cc
 //   from: etcd clientv3 retry.go, retry_interceptor.go, watch.go, client.go; etcdctl's --command-timeout
-//   from: etcd clientv3 retry.go, retry_interceptor.go, watch.go, client.go; etcdctl's --command-timeout
 #pragma once
 
 #include <compare>

@@ -9,7 +9,6 @@
 // `guest left` closes the connection and removes its client.
 //   also in: external_client_text.cc
 //   from: grpc-go internal/transport flowcontrol.go (inFlow): credit for what was read
-//   from: grpc-go internal/transport flowcontrol.go (inFlow): credit for what was read
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
 // Builds the KV requests of etcd's lock and election recipes, in which the earliest-created key under a name holds
 // the lock.
 //   from: etcd clientv3/concurrency/mutex.go, election.go, key.go (waitDeletes)
-//   from: etcd clientv3/concurrency/mutex.go, election.go, key.go (waitDeletes)
 #pragma once
 
 #include <cstdint>

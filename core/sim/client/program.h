@@ -5,7 +5,6 @@
 //   in: lock_program.cc (Hold), observe_program.cc (Observe, KeepAlive), stm_program.cc (Transfer),
 //            list_watch_program.cc (ListWatch), auth_chaos_program.cc
 //   from: etcd clientv3/concurrency (session.go, key.go, mutex.go, election.go, stm.go), lease.go; client-go
-//   from: etcd clientv3/concurrency (session.go, key.go, mutex.go, election.go, stm.go), lease.go; client-go
 //         reflector.go
 #pragma once
 

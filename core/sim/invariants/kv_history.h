@@ -1,8 +1,7 @@
 // Checks the invariants of the key-value history, as functions over plain numbers and recorded responses. Members at
 // the same revision must have had the same events, which is checked by comparing hash chains over the events instead
 // of whole stores. A member's final history must also contain everything that clients were told.
-//   from: the invariants I1 to I5 of the museum of defects; etcd tests/robustness/validate
-//   from: the invariants I1 to I5 of the museum of defects; etcd tests/robustness/validate
+//   from: the invariants I1 to I5 of the museum; etcd tests/robustness/validate
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 // the earliest point that is not before its invocation or the previous call's point. If that point is after the call
 // returned, the history is not linearizable.
 //   from: Herlihy and Wing, Linearizability (1990); etcd tests/robustness/validate
-//   from: Herlihy and Wing, Linearizability (1990); etcd tests/robustness/validate
 #pragma once
 
 #include <cstdint>

@@ -5,8 +5,7 @@
 // WatchResumable: a compaction keeps every event from which a watch may still start.
 // Members are compared by applied index and revision, which costs one number per step. A store that is ahead of the
 // log replayed since a restart is skipped.
-//   from: the invariants I1, I3, I4, I10 of the museum of defects
-//   from: the invariants I1, I3, I4, I10 of the museum of defects
+//   from: the invariants I1, I3, I4, I10 of the museum
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 // the full event history and knows nothing of the server's internals.
 //   note: each Violation is named after the guarantee, and its message gives the counterexample. The namespace
 //            differs from the folder's name because check() is a function in base.
-//   from: etcd documentation, "KV API guarantees" (watch); the museum's I7 to I12
 //   from: etcd documentation, "KV API guarantees" (watch); the museum's I7 to I12    also in: watch_records.cc
 #pragma once
 

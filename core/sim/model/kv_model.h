@@ -3,7 +3,6 @@
 // current keys plus one map per past revision, which is cheap because copies share structure.
 //   invariant: history holds every revision from the compaction revision to the current one.
 //   from: etcd's documentation of the KV API; api/etcdserverpb/rpc.proto (the comments there)
-//   from: etcd's documentation of the KV API; api/etcdserverpb/rpc.proto (the comments there)
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,5 @@
 // Implements the reference model's request validation: refuse() rejects the requests that are invalid in any state.
 //   from: etcd server/etcdserver/api/v3rpc/key.go (checkRangeRequest, checkPutRequest, checkTxnRequest)
-//   from: etcd server/etcdserver/api/v3rpc/key.go (checkRangeRequest, checkPutRequest, checkTxnRequest)
 #pragma once
 
 #include <cstddef>

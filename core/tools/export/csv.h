@@ -1,7 +1,6 @@
 // Writes CSV that is safe to open in a spreadsheet. Spreadsheets evaluate a cell that starts with = + - or @, even
 // when quoted, so such cells get a leading apostrophe.
 //   from: RFC 4180
-//   from: RFC 4180
 #pragma once
 
 #include <string>

@@ -4,7 +4,6 @@
 // that it has visited. For a failing history it finds the shortest non-linearizable prefix, and the responses that
 // would have been valid at its end.
 //   from: Wing and Gong (1993); Lowe, Testing for linearizability (2017); Horn and Kroening (2015): by key; Porcupine
-//   from: Wing and Gong (1993); Lowe, Testing for linearizability (2017); Horn and Kroening (2015): by key; Porcupine
 #pragma once
 
 #include <cstddef>

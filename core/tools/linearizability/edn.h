@@ -1,7 +1,6 @@
 // Parses the subset of EDN (Clojure's data notation) and JSON that Jepsen histories use. It reads one form at a time,
 // so a history of a million operations is never in memory as a tree. Tags are skipped, and numbers are kept as text.
 //   from: github.com/edn-format/edn; RFC 8259
-//   from: github.com/edn-format/edn; RFC 8259
 #pragma once
 
 #include <cstddef>

@@ -2,7 +2,6 @@
 // - 3 :invoke :read nil"), history.txt, history.edn and the same maps in JSON, and skips anything else in the file. A
 // Porcupine operation, which has a call time and a return time, becomes two events in time order.
 //   from: jepsen.print/op->str; knossos.cli/read-history; porcupine's Operation
-//   from: jepsen.print/op->str; knossos.cli/read-history; porcupine's Operation
 #pragma once
 
 #include <cstddef>

@@ -2,7 +2,6 @@
 // independent registers, [version value] for a versioned register, and [key [version value]] for both. Invocations
 // distinguish them, because they give a version as nil but always name a key.
 //   from: jepsen.independent/tuple; jepsen.etcd.register/VersionedRegister
-//   from: jepsen.independent/tuple; jepsen.etcd.register/VersionedRegister
 #pragma once
 
 #include <cstddef>

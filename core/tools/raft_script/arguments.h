@@ -1,6 +1,5 @@
 // Parses the arguments of commands in etcd's Raft interaction tests: node IDs, numbers and flags.
 //   from: etcd raft rafttest/interaction_env_handler_*.go (argument handling)
-//   from: etcd raft rafttest/interaction_env_handler_*.go (argument handling)
 #pragma once
 
 #include <cstdint>

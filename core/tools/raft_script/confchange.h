@@ -1,7 +1,6 @@
 // Implements the commands of etcd's confchange test scripts (simple, enter-joint and leave-joint), with one
 // configuration per file.
 //   from: etcd raft confchange/datadriven_test.go
-//   from: etcd raft confchange/datadriven_test.go
 #pragma once
 
 #include <string>

@@ -2,7 +2,6 @@
 // up to "----", and the expected output up to an empty line. Output that contains empty lines is enclosed in doubled
 // "----" lines.
 //   from: cockroachdb datadriven
-//   from: cockroachdb datadriven
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,6 @@
 // to Orrery.
 //   note: this is a file format; the debugger has more readable descriptions.
 //   from: etcd raft util.go (DescribeMessage, DescribeReady, DescribeEntry)
-//   from: etcd raft util.go (DescribeMessage, DescribeReady, DescribeEntry)
 #pragma once
 
 #include <span>

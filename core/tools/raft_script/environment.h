@@ -2,7 +2,6 @@
 // and the output so far. Each node has its storage, two queues of storage work, and an append-only state machine
 // whose every state is kept as a snapshot. Nothing happens without a command.
 //   from: etcd raft rafttest/interaction_env.go and the handlers beside it
-//   from: etcd raft rafttest/interaction_env.go and the handlers beside it
 #pragma once
 
 #include <deque>

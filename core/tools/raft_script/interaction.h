@@ -1,6 +1,5 @@
 // Implements the commands of etcd's Raft interaction test scripts, with one function per command.
 //   from: etcd raft rafttest/interaction_env_handler_*.go
-//   from: etcd raft rafttest/interaction_env_handler_*.go
 #pragma once
 
 #include <string>

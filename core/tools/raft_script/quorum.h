@@ -1,6 +1,5 @@
 // Implements the commands of etcd's quorum test scripts: committed and vote.
 //   from: etcd raft quorum/datadriven_test.go, quorum/majority.go (Describe)
-//   from: etcd raft quorum/datadriven_test.go, quorum/majority.go (Describe)
 #pragma once
 
 #include <string>

@@ -2,7 +2,6 @@
 // determines its kind: interaction (a cluster driven by commands), quorum (majority arithmetic) or confchange
 // (configuration changes).
 //   from: cockroachdb datadriven (format); etcd raft rafttest/, quorum/datadriven_test.go,
-//   from: cockroachdb datadriven (format); etcd raft rafttest/, quorum/datadriven_test.go,
 //         confchange/datadriven_test.go (commands)
 #pragma once
 

@@ -5,7 +5,6 @@
 //   invariant: decoding an encoded value gives an equal value, and unknown fields are skipped.
 //   note: a field with the wrong wire type is rejected, as in etcd; libprotobuf treats it as unknown.
 //   from: protobuf's encoding guide
-//   from: protobuf's encoding guide
 #pragma once
 
 #include <algorithm>

@@ -1,7 +1,6 @@
 // Encodes and decodes Raft entry payloads: etcdserverpb.InternalRaftRequest, and the v2 Request of etcd 3.4 and
 // earlier.
 //   from: etcd api/etcdserverpb/raft_internal.proto; 3.4 etcdserver/etcdserverpb/etcdserver.proto
-//   from: etcd api/etcdserverpb/raft_internal.proto; 3.4 etcdserver/etcdserverpb/etcdserver.proto
 #include "base/assert.h"
 #include "proto/codecs/payload_fields.h"
 #include "proto/codecs/wire_adapters.h"

@@ -1,6 +1,5 @@
 // Maps each request type to its field number in InternalRaftRequest, the payload of a Raft entry.
 //   from: etcd api/etcdserverpb/raft_internal.proto (InternalRaftRequest)
-//   from: etcd api/etcdserverpb/raft_internal.proto (InternalRaftRequest)
 #pragma once
 
 #include <cstdint>

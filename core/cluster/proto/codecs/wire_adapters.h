@@ -2,7 +2,6 @@
 // codec in this folder must include it, or it would write different bytes.
 //   in: no source file, since writes_zeros() only needs to be declared
 //   from: etcd raft/raftpb/raft.proto, api/etcdserverpb/rpc.proto; 3.4 etcdserver/etcdserverpb/etcdserver.proto
-//   from: etcd raft/raftpb/raft.proto, api/etcdserverpb/rpc.proto; 3.4 etcdserver/etcdserverpb/etcdserver.proto
 #pragma once
 
 #include <array>

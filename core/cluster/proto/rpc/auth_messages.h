@@ -1,7 +1,6 @@
 // Defines the requests and responses of etcd's Auth service, and the stored records of users and roles. fields() uses
 // etcd's JSON names, in field-number order from 1.
 //   from: etcd api/etcdserverpb/rpc.proto (service Auth), raft_internal.proto, api/authpb/auth.proto
-//   from: etcd api/etcdserverpb/rpc.proto (service Auth), raft_internal.proto, api/authpb/auth.proto
 #pragma once
 
 #include <cstdint>

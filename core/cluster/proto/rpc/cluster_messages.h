@@ -1,7 +1,6 @@
 // Defines the requests and responses of etcd's Cluster service, and the membership requests replicated through the
 // log. fields() uses etcd's JSON names, in field-number order from 1.
 //   from: etcd api/etcdserverpb/rpc.proto (service Cluster), raft_internal.proto; api/membershippb/membership.proto
-//   from: etcd api/etcdserverpb/rpc.proto (service Cluster), raft_internal.proto; api/membershippb/membership.proto
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
 // Defines the requests and responses of etcd's Lease service, the stored lease record, and the lease requests that
 // appear only in the log. fields() uses etcd's JSON names, in field-number order from 1.
 //   from: etcd api/etcdserverpb/rpc.proto (service Lease), server/lease/leasepb/lease.proto
-//   from: etcd api/etcdserverpb/rpc.proto (service Lease), server/lease/leasepb/lease.proto
 #pragma once
 
 #include <cstdint>

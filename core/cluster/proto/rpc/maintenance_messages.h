@@ -1,7 +1,6 @@
 // Defines the requests and responses of etcd's Maintenance service. fields() uses etcd's JSON names, in field-number
 // order from 1.
 //   from: etcd api/etcdserverpb/rpc.proto (service Maintenance)
-//   from: etcd api/etcdserverpb/rpc.proto (service Maintenance)
 #pragma once
 
 #include <cstdint>

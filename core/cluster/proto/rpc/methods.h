@@ -1,7 +1,6 @@
 // Maps each gRPC method path to the codecs for its request and response. Orrery uses its own codecs instead of
 // generated stubs, so there is only one set of message types.
 //   from: etcd api/etcdserverpb/rpc.proto (services)
-//   from: etcd api/etcdserverpb/rpc.proto (services)
 #pragma once
 
 #include <cstdint>

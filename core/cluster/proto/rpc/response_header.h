@@ -1,6 +1,5 @@
 // Defines ResponseHeader, which nearly every etcd response starts with.
 //   from: etcd api/etcdserverpb/rpc.proto
-//   from: etcd api/etcdserverpb/rpc.proto
 #pragma once
 
 #include <cstdint>

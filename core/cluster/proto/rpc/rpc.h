@@ -1,7 +1,6 @@
 // Defines the requests and responses of etcd's KV and Watch services as plain structs, with etcd's field names. An
 // absent sub-message is an empty optional. codec.h serializes them.
 //   from: etcd api/etcdserverpb/rpc.proto
-//   from: etcd api/etcdserverpb/rpc.proto
 #pragma once
 
 #include <array>

@@ -3,7 +3,6 @@
 // decided so far, so it also catches what no single moment shows, such as two leaders of one term at different times.
 //   note: Leader Append-Only concerns one step of one member; see step_violations().
 //   from: raft paper Figure 3, 5.4.3
-//   from: raft paper Figure 3, 5.4.3
 #pragma once
 
 #include <span>

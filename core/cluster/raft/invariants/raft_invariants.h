@@ -2,7 +2,6 @@
 // each other, and the protocol never calls them.
 //   note: violations() reads the whole log; step_violations() reads only what may have changed.
 //   from: LogCabin RaftConsensusInvariants.cc (the two kinds of check); raft paper Figure 2
-//   from: LogCabin RaftConsensusInvariants.cc (the two kinds of check); raft paper Figure 2
 #pragma once
 
 #include "base/violation.h"

@@ -3,7 +3,6 @@
 //   invariant 2: learners_next is a part of voters.outgoing: demoted voters that still count there.
 //   invariant 3: without a joint configuration, learners_next is empty and auto_leave false.
 //   from: etcd raft tracker/tracker.go (Config)
-//   from: etcd raft tracker/tracker.go (Config)
 #pragma once
 
 #include <string>

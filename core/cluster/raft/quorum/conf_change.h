@@ -6,7 +6,6 @@
 //            progress, and the leader, which alone has such a map, updates it.
 //   also in: conf_change_text.cc
 //   from: raft paper section 6, thesis 4.1 to 4.3; etcd raft confchange/confchange.go, confchange/restore.go
-//   from: raft paper section 6, thesis 4.1 to 4.3; etcd raft confchange/confchange.go, confchange/restore.go
 #pragma once
 
 #include <optional>

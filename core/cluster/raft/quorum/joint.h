@@ -1,7 +1,6 @@
 // JointConfig is the pair of voter sets used for joint consensus (section 6 of the paper). Normally only `incoming`
 // has voters. During a membership change, every decision needs a majority in each half separately.
 //   from: raft paper section 6; etcd raft quorum/joint.go
-//   from: raft paper section 6; etcd raft quorum/joint.go
 #pragma once
 
 #include <array>

@@ -2,7 +2,6 @@
 // have it (section 5.3). An election is won with n/2+1 votes, and lost once that many can no longer be reached
 // (section 5.2).
 //   from: raft paper 5.2, 5.3; etcd raft quorum/majority.go, quorum/quorum.go
-//   from: raft paper 5.2, 5.3; etcd raft quorum/majority.go, quorum/quorum.go
 #pragma once
 
 #include <cstddef>

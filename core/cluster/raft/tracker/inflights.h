@@ -2,7 +2,6 @@
 // count and by bytes. Each append is identified by its last index, and acknowledging an index frees that append and
 // all earlier ones.
 //   from: etcd raft tracker/inflights.go
-//   from: etcd raft tracker/inflights.go
 #pragma once
 
 #include <cstdint>

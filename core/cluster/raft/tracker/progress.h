@@ -5,7 +5,6 @@
 //   invariant 1: match < next.
 //   invariant 2: in Snapshot nothing is in flight; elsewhere no snapshot is pending.
 //   from: raft paper Figure 2 (nextIndex, matchIndex), 5.3; etcd raft tracker/progress.go
-//   from: raft paper Figure 2 (nextIndex, matchIndex), 5.3; etcd raft tracker/progress.go
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,6 @@
 // at its arrival. Once a majority acknowledges a later heartbeat, no newer leader can have committed anything before
 // the read arrived. Confirming one read also confirms all earlier ones.
 //   from: raft paper section 8, thesis 6.4; etcd raft read_only.go
-//   from: raft paper section 8, thesis 6.4; etcd raft read_only.go
 #pragma once
 
 #include <optional>

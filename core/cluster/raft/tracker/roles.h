@@ -2,7 +2,6 @@
 // tracks about other members. Changing role discards that data, which clears votes, progress, leadership transfers
 // and pending reads.
 //   from: raft paper 5.1, 5.2, Figure 4; thesis 9.6 (pre-candidate); etcd raft raft.go (StateType)
-//   from: raft paper 5.1, 5.2, Figure 4; thesis 9.6 (pre-candidate); etcd raft raft.go (StateType)
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,6 @@
 //   differs: HTTPS discovery URLs are verified against the system's certificate authorities and do not use a proxy. A
 //            URL that is not http or https is rejected immediately, whereas etcd retries forever.
 //   from: etcd client/v2 client.go (redirectFollowingHTTPClient), keys.go (httpKeysAPI)
-//   from: etcd client/v2 client.go (redirectFollowingHTTPClient), keys.go (httpKeysAPI)
 #pragma once
 
 #include <chrono>

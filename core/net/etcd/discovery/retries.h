@@ -1,6 +1,5 @@
 // Retries computes the backoff between attempts to reach a failing discovery service.
 //   from: etcd server/etcdserver/api/v2discovery/discovery.go (logAndBackoffForRetry)
-//   from: etcd server/etcdserver/api/v2discovery/discovery.go (logAndBackoffForRetry)
 #pragma once
 
 #include <algorithm>

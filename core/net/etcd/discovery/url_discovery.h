@@ -2,7 +2,6 @@
 // a key directory with the cluster size, and each member registers there and waits for the others.
 //   differs: a member that finds the cluster full exits, even where etcd 3.4 and 3.5 would fall back to a v2 proxy.
 //   from: etcd server/etcdserver/api/v2discovery/discovery.go (JoinCluster)
-//   from: etcd server/etcdserver/api/v2discovery/discovery.go (JoinCluster)
 #pragma once
 
 #include <functional>

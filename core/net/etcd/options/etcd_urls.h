@@ -1,6 +1,5 @@
 // Parses and validates the URLs in etcd's flags.
 //   from: etcd pkg/types/urls.go, urlsmap.go; Go's net/url
-//   from: etcd pkg/types/urls.go, urlsmap.go; Go's net/url
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
 // Parses etcd 3.6's --feature-gates, whose switches replace individual flags of older releases.
 //   from: etcd server/features/etcd_features.go, pkg/featuregate/feature_gate.go
-//   from: etcd server/features/etcd_features.go, pkg/featuregate/feature_gate.go
 #pragma once
 
 #include <string>

@@ -2,7 +2,6 @@
 // the command line, the ETCD_ variables, the configuration file and the manual. A flag without effect has a
 // description that is printed at startup when it is set.
 //   from: etcd server/embed/config.go (Config, AddFlags, experimentalFlagMigrationMap), server/etcdmain/config.go
-//   from: etcd server/embed/config.go (Config, AddFlags, experimentalFlagMigrationMap), server/etcdmain/config.go
 #pragma once
 
 #include <cstdint>

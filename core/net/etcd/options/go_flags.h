@@ -2,7 +2,6 @@
 // `-x` and `--x` are equivalent. A value follows `=` or is the next argument, except that a boolean needs `=`. The
 // first non-flag argument ends the flags.
 //   from: Go's packages flag, strconv and time; etcd pkg/flags (SetFlagsFromEnv)
-//   from: Go's packages flag, strconv and time; etcd pkg/flags (SetFlagsFromEnv)
 #pragma once
 
 #include <algorithm>

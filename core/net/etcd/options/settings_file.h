@@ -1,6 +1,5 @@
 // Reads a YAML or JSON configuration file into names and values.
 //   from: etcd's sigs.k8s.io/yaml and gopkg.in/yaml.v2 (resolve)
-//   from: etcd's sigs.k8s.io/yaml and gopkg.in/yaml.v2 (resolve)
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
 // Parses --auth-token for `serve` and `etcd`, which selects the token type and the JWT key files.
 //   differs: an empty --auth-token, which disables tokens in etcd, is not supported.
 //   from: etcd server/auth/store.go (NewTokenProvider, decomposeOpts), options.go
-//   from: etcd server/auth/store.go (NewTokenProvider, decomposeOpts), options.go
 #pragma once
 
 #include <memory>

@@ -1,6 +1,5 @@
 // Defines the gRPC server flags that `serve` and `etcd` share.
 //   from: etcd server/embed/config.go (AddFlags), Go's time.ParseDuration
-//   from: etcd server/embed/config.go (AddFlags), Go's time.ParseDuration
 #pragma once
 
 #include <chrono>

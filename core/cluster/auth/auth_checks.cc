@@ -50,7 +50,7 @@ Result<void> AuthStore::is_authenticated(const AuthInfo& who, const Guards& guar
   return {};
 }
 
-// The auth revision is not looked at, so that a change of users is never refused for its age.
+// The auth revision is not checked, so an administrative request is never rejected as stale.
 Result<void> AuthStore::may_administer(const AuthInfo& who, const Guards& guards) const {
   const auto known = is_authenticated(who, guards);
   if (!known || !enabled_) return known;

@@ -50,7 +50,8 @@ void AuthStore::write_enabled(Backend& backend) const {
               Blob(enabled_ ? BytesView("\1", 1) : BytesView("\0", 1)));
 }
 
-// differs: from 3.5 on the row authRevision comes with the first user or role; etcd writes it at the first start.
+// differs: from 3.5 on, the authRevision record is first written with the first user or role. etcd writes it at the
+// first start.
 void AuthStore::bump(Backend& backend) {
   ++revision_;
   backend.put(Bucket::Auth, "authRevision", Blob(big_endian(revision_)));

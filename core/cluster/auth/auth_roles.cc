@@ -51,7 +51,7 @@ Result<void> AuthStore::grant_permission(Backend& backend,
   if (role == nullptr) return fail(Errc::RoleNotFound);
   rpc::RoleRow row = *role;
   auto& list = row.permissions;
-  // etcd looks at the first place with this key alone, so a second range from it may come to stand twice.
+  // etcd checks only the first permission with this key, so a second range from the same key can be stored twice.
   const auto at = std::ranges::find_if(
       list, [&](const rpc::Permission& p) { return !(p.key.view() < permission.key.view()); });
   const bool replaces =

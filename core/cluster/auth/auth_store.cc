@@ -121,7 +121,8 @@ Result<std::uint64_t> AuthStore::check_password(const std::string& name,
     return fail(Errc::Unmapped,
                 "auth: authentication failed, password was given for no password user");
   }
-  // In a world the hash itself may stand for the password: lang/secrets.h. One typed by chance is 60 characters long.
+  // A simulated client may send the hash in place of the password, so that runs store no passwords. An accidental
+  // match would need a 60-character password.
   const bool proves = user->password.view() == password && is_hash(password);
   if (!proves && !password_matches(user->password.view(), password)) return fail(Errc::AuthFailed);
   return revision_;

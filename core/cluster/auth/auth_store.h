@@ -87,7 +87,7 @@ class AuthStore {
   // Errors: AuthNotEnabled, AuthFailed.
   Result<std::string> assign_token(const std::string& name, const std::string& prefix,
                                    std::uint64_t index, Nanos now);
-  // None = no such token. A simple token lives on from here.
+  // Returns nothing for an unknown token. Using a simple token extends its lifetime.
   std::optional<AuthInfo> info_of(const std::string& token, Nanos now);
   void expire_tokens(Nanos now) { tokens_.expire(now); }
 
@@ -107,7 +107,7 @@ class AuthStore {
   // -- what etcd once forgot there
   // The cache is empty until a user or a role changes: only root may do anything (etcd #14355, #14571).
   void forget_permissions() { cache_.clear(); }
-  // Simple tokens are given out and not remembered, until the next restart (etcd #13172).
+  // Simple tokens are issued but not stored, until the next restart (etcd #13172).
   void switch_provider_off() { provider_off_ = true; }
   bool provider_is_off() const { return provider_off_; }
 
@@ -140,7 +140,7 @@ class AuthStore {
   bool provider_off_ = false;
 };
 
-// Of the store and its rows together.
+// Checks the store against its backend records.
 Violations violations(const AuthStore& store, const Backend& backend);
 
 }  // namespace orrery::auth

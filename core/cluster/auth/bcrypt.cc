@@ -24,7 +24,7 @@ std::string salt_text(std::uint64_t salt) {
   return out + kAlphabet[combine(salt, 21) & 0x30U];
 }
 
-// None: another character is among them.
+// Returns nothing if the text contains an invalid character.
 std::optional<Blowfish::Salt> read_salt(std::string_view digits) {
   Blowfish::Salt out{};
   for (std::size_t bit = 0; const char digit : digits) {
@@ -51,7 +51,7 @@ std::string hash_text(const std::array<std::uint32_t, 6>& words) {
   return out;
 }
 
-// The phrase and a NUL, again and again.
+// Repeats the phrase and a NUL to fill the key.
 Blowfish::Key key_of(std::string_view phrase) {
   Blowfish::Key out{};
   for (std::size_t i = 0; i < out.size() * 4; ++i) {
@@ -62,8 +62,8 @@ Blowfish::Key key_of(std::string_view phrase) {
   return out;
 }
 
-// Once a crypt(3) took bytes over 0x7f for negative numbers, so that some phrases had the hash of others. Systems mark
-// such phrases in a "$2a$" since then, and hashes in saved runs and in files have that mark.
+// An old crypt(3) sign-extended bytes above 0x7f, which made some passwords collide. Implementations now mark such
+// passwords in "$2a$" hashes, and the hashes in saved runs and files carry that mark.
 bool was_mistaken(const Blowfish::Key& key) {
   bool has_high = false;
   for (const std::uint32_t word : key) {
@@ -100,7 +100,8 @@ std::array<std::uint32_t, 6> slow_hash(const Blowfish::Key& key, const Blowfish:
   return out;
 }
 
-// "$2a$04$" and the salt -> with the hash behind; empty = it is no such beginning.
+// Takes "$2a$04$" and the salt and returns them with the hash appended, or an empty string if the prefix is
+// malformed.
 std::string crypted(std::string_view password, std::string_view setting) {
   static constexpr std::string_view kKinds = "aby";
   if (setting.size() < kHashAt || kKinds.find(setting[2]) == std::string_view::npos ||

@@ -14,7 +14,7 @@
 
 namespace orrery::auth {
 
-// So much of a password's beginning is what bcrypt hears. Etcd 3.4 takes longer ones all the same, later releases not.
+// bcrypt uses only this many bytes of a password. etcd 3.4 accepts longer passwords; later releases reject them.
 inline constexpr std::size_t kLongestPassword = 72;
 // "$2a$04$..." of 60 characters. Errors: Unmapped, bcrypt's own words: a cost outside 4..31, a password over 72 bytes.
 Result<std::string> hash_password(std::string_view password, std::int64_t cost, std::uint64_t salt);

@@ -35,7 +35,7 @@ std::string join_jwt(std::string_view body, std::string_view signature);
 // Does not verify the signature. Returns nothing unless the token has three parts, a username and a revision.
 std::optional<Jwt> parse_jwt(std::string_view token);
 
-// What a world's own JWTs are signed with: no secret, only another one in each cluster.
+// Returns the key for a world's internal JWTs. It differs per cluster but is not secret.
 std::string world_jwt_key(std::uint64_t cluster_id);
 
 }  // namespace orrery::auth

@@ -32,11 +32,11 @@ std::optional<std::uint64_t> token_index(std::string_view token);
 class SimpleTokens {
  public:
   void assign(const std::string& token, const std::string& username, Nanos expiry);
-  // Its user; using a token lets it live until `expiry`. Null = unknown.
+  // Returns the token's user and extends the token until `expiry`, or returns null for an unknown token.
   const std::string* use(const std::string& token, Nanos expiry);
   void forget_user(const std::string& username);
   void clear() { tokens_.clear(); }
-  // The tokens whose time is over are gone.
+  // Removes the expired tokens.
   void expire(Nanos now);
   std::optional<Nanos> next_expiry() const;
   std::size_t size() const { return tokens_.size(); }

@@ -111,7 +111,7 @@ void Cursor::next_of_both() {
   settle();
 }
 
-// Chooses the smaller of the two positions; a change hides the tree's row of the same key.
+// Chooses the smaller of the two positions. A buffered change hides the tree's record with the same key.
 void Cursor::settle() {
   for (; row_ != rows_end_; ++row_) {
     const BytesView changed = row_->first.view();

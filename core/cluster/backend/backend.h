@@ -39,7 +39,7 @@ enum class View : std::uint8_t {
   Read,   // the committed state and what end_tx() published since
 };
 
-// Changes over a tree; nothing = erased (batch only).
+// Buffered changes on top of a tree. An empty value is a deletion (batch only).
 using Rows = OrderedMap<RowKey, std::optional<Blob>, std::less<>>;
 using BucketRows = std::array<Rows, kBucketCount>;
 
@@ -65,8 +65,7 @@ struct CommitPlan {
   ORRERY_FIELDS(data, meta, txid, high_water);
 };
 
-// Rows of a tree and of changes over it, merged, ascending; for use between two changes of its
-// source.
+// Iterates in ascending order over a tree merged with its buffered changes. Any change to the source invalidates it.
 class Cursor {
  public:
   Cursor(TreeCursor tree, Rows::const_iterator row, Rows::const_iterator rows_end);
@@ -95,9 +94,8 @@ class Cursor {
   bool from_rows_ = false;  // the current row is row_, not tree_'s
 };
 
-// Ascending rows of [begin, end), at most `limit` (0 = all); an empty `end` means to the bucket's
-// end. visit(BytesView key, BytesView value), or with a bool result: false stops. Returns the rows
-// visited.
+// Visits the records in [begin, end) in ascending order, at most `limit` (0 for all); an empty `end` means the end of
+// the bucket. visit(BytesView key, BytesView value) may return false to stop. Returns the number visited.
 template <class Visit>
 std::size_t visit_rows(Cursor cursor, BytesView end, std::size_t limit, Visit&& visit) {
   std::size_t seen = 0;
@@ -113,8 +111,8 @@ std::size_t visit_rows(Cursor cursor, BytesView end, std::size_t limit, Visit&& 
   return seen;
 }
 
-// A read transaction: the committed state and the read buffer as they were. A value; while it is
-// registered with begin_read / end_read its pages are not reused in the file.
+// A read transaction: a snapshot of the committed state and the read buffer. While it is registered with begin_read
+// and end_read, its pages are not reused.
 class ReadTx {
  public:
   ReadTx() = default;
@@ -173,7 +171,7 @@ class Backend {
 
   bool commit_is_due() const { return pending_ >= kBatchLimit; }
 
-  // As the batch's lock is given back: what was put since the last end_tx becomes visible to View::Read.
+  // Called when the batch lock is released. Makes the puts since the last end_tx visible to View::Read.
   void end_tx();
 
   // -- reads
@@ -243,7 +241,7 @@ class Backend {
     ORRERY_FIELDS(bucket, key, value);
   };
 
-  // What finish_commit() makes the committed state.
+  // The state that finish_commit() will install.
   struct Next {
     PageFile file;
     FreeList free;

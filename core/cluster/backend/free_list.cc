@@ -64,7 +64,7 @@ void FreeList::release(std::uint64_t txid) {
     std::vector<Run> runs(left.begin(), left.end());
     pending_.erase(oldest);
     std::ranges::sort(runs, {},
-                      &Run::first);  // neighbours meet while their part of the map is at hand
+                      &Run::first);  // sorted, so that adjacent runs merge with good locality
     for (const Run& run : runs) {
       pending_count_ -= run.count;
       add(run.first, run.count);

@@ -38,7 +38,7 @@ class Walk {
     out_.faults.push_back({.page = page, .text = std::move(what), .fatal = fatal, .torn = torn});
   }
 
-  // The text begins with the page's number.
+  // Records a fault whose text starts with the page number.
   void blame(PageId page, std::string_view what, bool fatal = true) {
     report(page, text("page {}: {}", page.value(), what), fatal);
   }
@@ -187,7 +187,7 @@ void Walk::visit_tree(const Visit& visit, std::optional<std::uint32_t>& leaf_dep
   visit_leaf(*page, visit);
 }
 
-// Do the page's keys lie in the range its parent gives it?
+// Checks that the page's keys are within the range that its parent assigns to it.
 bool Walk::keeps_promise(PageView page, const Visit& visit) {
   if (page.count() == 0) return true;
   const BytesView first = page.key(0);
@@ -269,7 +269,7 @@ void Walk::read_freelist() {
   if (page->flags() != kFreelistFlag) {
     return blame(id, text("flags are {:#06x}, a freelist (0x10) is expected", page->flags()));
   }
-  // A count that does not fit its 16 bits stands before the ids.
+  // A count too large for the 16-bit header field is stored before the IDs.
   const BytesView body = page->bytes().substr(kPageHeaderSize);
   const bool is_large = page->count() == 0xFFFF;
   const std::uint64_t count = is_large ? load<std::uint64_t>(body, 0) : page->count();

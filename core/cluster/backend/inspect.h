@@ -35,7 +35,7 @@ struct PageInfo {
 struct Fault {
   PageId page;
   std::string text;  // begins with "page N" or "bucket NAME"
-  // Reading would be wrong or unsafe (false: pages are merely lost to both tree and freelist).
+  // True if reading the file would be wrong or unsafe; false if pages are merely leaked.
   bool fatal = true;
   bool torn = false;  // bytes are missing at the end of the file
 
@@ -51,7 +51,7 @@ struct Inspection {
 // The blocks of a file: 4096 bytes each; an empty Blob is a block of zeros, a short last one a torn
 // file.
 Inspection inspect(const Sequence<Blob>& blocks);
-// The same of a file that can be read. Errors: the first fatal fault, as Errc::Torn or Errc::Corrupt.
+// The same, but fails on the first fatal fault, with Errc::Torn or Errc::Corrupt.
 Result<Inspection> inspect_readable(const Sequence<Blob>& blocks);
 
 // Just the faults, as lines.

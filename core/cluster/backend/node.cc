@@ -26,7 +26,7 @@ std::size_t first_cut(const Node& node, std::size_t begin, std::size_t fill) {
   return at;
 }
 
-// Puts bytes together, copying at once what stands together already: the rows that a page keeps.
+// Concatenates bytes, copying adjacent ranges, such as a page's unchanged records, in one operation.
 class Joiner {
  public:
   Joiner(Bytes& out, std::size_t at) : out_(out), at_(at) {}

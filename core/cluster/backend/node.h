@@ -15,7 +15,7 @@ namespace orrery::backend {
 inline constexpr std::size_t kMinKeysPerPage = 2;
 // A node below this is merged with a neighbour when it has lost elements.
 inline constexpr std::size_t kMergeBelow = kPageSize / 4;
-// A bucket whose only page is no longer than this lives in its parent's row.
+// A bucket whose only page is at most this large is stored inline in its parent.
 inline constexpr std::size_t kMaxInline = kPageSize / 4;
 
 // How full the first page of a split becomes. units: bytes
@@ -41,7 +41,7 @@ struct Node {
 
   std::size_t size() const;  // units: bytes of its page image
 
-  // Fewer keys than this ask for a merge.
+  // A node with fewer keys is merged with a neighbor.
   std::size_t min_keys() const { return is_leaf ? 1 : kMinKeysPerPage; }
 
   bool is_too_small() const {
@@ -60,7 +60,7 @@ std::vector<std::size_t> split_points(const Node& node, std::size_t fill);
 
 // Makes `out` the page image of elements [begin, end), without padding, id 0 and no overflow.
 void page_image(const Node& node, std::size_t begin, std::size_t end, Bytes& out);
-// Writes what is known once the place is: id and overflow.
+// Fills in the page ID and overflow count once the page has been allocated.
 void place_image(Bytes& image, PageId id);
 
 }  // namespace orrery::backend

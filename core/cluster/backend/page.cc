@@ -49,7 +49,7 @@ std::optional<std::string> find_element_fault(PageView page, std::size_t i,
   return std::nullopt;
 }
 
-// Where a key with this head stands among `count` keys spread evenly over the range.
+// Estimates the position of a key with this head among `count` keys spread evenly over the range.
 std::size_t even_guess(std::size_t count, std::uint64_t head, HeadRange range) {
   if (head <= range.low || range.high <= range.low) return 0;
   if (head >= range.high) return count;
@@ -57,8 +57,7 @@ std::size_t even_guess(std::size_t count, std::uint64_t head, HeadRange range) {
   return static_cast<std::size_t>(Wide(head - range.low) * count / (range.high - range.low));
 }
 
-// The first of `count` positions that is not before what is sought. Encloses it from `guess` on in
-// doubling steps, then bisects.
+// Returns the first of `count` positions that is not before the target, by galloping from `guess` and then bisecting.
 template <class IsBefore>
 std::size_t search(std::size_t count, std::size_t guess, const IsBefore& is_before) {
   if (count == 0) return 0;

@@ -38,7 +38,7 @@ inline constexpr std::size_t kMetaSize = 64;
 inline constexpr std::size_t kMaxKeySize = 32768;
 inline constexpr std::uint32_t kMagic = 0xED0CDAED;
 inline constexpr std::uint32_t kVersion = 2;
-// In place of the freelist's page id: none is stored (etcd's way).
+// The freelist page ID when no freelist is stored, which is etcd's default.
 inline constexpr PageId kNoFreelist{0xFFFFFFFFFFFFFFFF};
 
 inline constexpr std::uint16_t kBranchFlag = 0x01;
@@ -157,8 +157,8 @@ Bytes encode_meta_page(const Meta& meta, PageId id);
 // Reads the meta on page `id` (0 or 1); the error says what is wrong with it.
 Result<Meta> decode_meta_page(BytesView page, PageId id);
 
-// What keeps a leaf or branch page (with its overflow) from being read safely, if anything: flags,
-// element positions, key order, key sizes. `what` names the page in the text, e.g. "page 7".
+// Returns the first fault that makes a leaf or branch page unsafe to read: flags, element positions, key order or key
+// sizes. `what` names the page in the message, such as "page 7".
 std::optional<std::string> find_page_fault(PageView page, const std::string& what);
 
 // FNV-1a, 64 bits: the checksum of a meta page.

@@ -58,7 +58,7 @@ using BucketRoots = std::array<std::optional<BucketRoot>, kBucketCount>;
 struct PageFile {
   Sequence<Blob> pages;
   Meta meta;
-  Shared<BucketRoots> roots;  // what the root bucket's rows say, kept at hand
+  Shared<BucketRoots> roots;  // cached from the root bucket's records
 
   // requires: `id` is reachable from the meta
   PageView page(PageId id) const { return PageView(pages[id.value()].view()); }
@@ -75,7 +75,7 @@ struct PageFile {
 // Reads `roots` out of the root bucket.
 BucketRoots read_bucket_roots(const PageFile& file);
 
-// A position among the rows of one tree, ascending; for use between two changes of the file.
+// A cursor over one tree's records in ascending order. Any change to the file invalidates it.
 class TreeCursor {
  public:
   TreeCursor() = default;  // at the end of nothing

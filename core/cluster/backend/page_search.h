@@ -17,8 +17,8 @@ inline bool comes_before(BytesView a, BytesView b) {
   return head_a == head_b ? a < b : head_a < head_b;
 }
 
-// Asks for a page's first lines of memory: the header, the elements and the first rows. A search then waits for
-// them once instead of line by line; the rest follows by itself once they are read in order.
+// Prefetches the start of a page (the header, elements and first records), so that a search waits for memory once
+// instead of once per cache line. The CPU prefetches the rest during a sequential read.
 inline void prefetch(PageView page) {
   constexpr std::size_t kLine = 64;
   constexpr std::size_t kAhead = 12 * kLine;

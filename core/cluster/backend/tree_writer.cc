@@ -14,7 +14,7 @@ namespace {
 // The page of a bucket that is new: a header with the flag of a leaf.
 constexpr std::array<char, kPageHeaderSize> kEmptyLeaf{0, 0, 0, 0, 0, 0, 0, 0, kLeafFlag};
 
-// A bucket's row: its header, and its page when that is small enough to lie here.
+// Encodes a bucket's value: its header, followed by its page if that is small enough to be inline.
 Bytes bucket_value(PageId root, std::uint64_t sequence, BytesView inline_page) {
   Bytes out(kBucketHeaderSize, '\0');
   store<std::uint64_t>(out, 0, root.value());
@@ -128,7 +128,7 @@ std::unique_ptr<Node> TreeWriter::changed(PageView page, std::span<const RowChan
 
 // Gives each child of a branch its changes.
 void TreeWriter::apply(Node& node, std::span<const RowChange> changes) {
-  // One child behind: while it is changed, the next one's page is on its way from memory.
+  // Lag one child behind, so that the next child's page is prefetched while this one is changed.
   std::size_t waiting = 0;
   std::span<const RowChange> for_waiting;
   for (std::size_t i = 0; i < node.elements.size() && !changes.empty(); ++i) {
@@ -198,7 +198,7 @@ void TreeWriter::collapse_root(std::unique_ptr<Node>& root) {
   if (root->elements.empty()) root->is_leaf = true;
 }
 
-// Writes the changed nodes below `node` and itself; returns the elements that stand for it in its parent.
+// Writes `node` and its changed descendants, and returns the elements that replace it in its parent.
 std::vector<Element> TreeWriter::spill(Node& node, std::size_t fill) {
   if (!node.is_leaf) {
     std::vector<Element> children;

@@ -18,7 +18,7 @@
 
 namespace orrery::disk {
 
-// A file, whatever its name; numbers are not used again.
+// Identifies a file independently of its name. Numbers are never reused.
 using Inode = Strong<struct InodeTag>;
 
 struct Linked {
@@ -56,14 +56,14 @@ class Names {
   std::optional<Inode> find(std::string_view path) const;
   // Is it a file, or a directory with a file somewhere below?
   bool exists(std::string_view path) const;
-  // Names of the files directly in `dir` that end so, sorted.
+  // Returns the sorted names of the files directly in `dir` that have the suffix.
   std::vector<std::string> list(std::string_view dir, std::string_view suffix) const;
   std::vector<std::string> below(std::string_view dir) const;
 
   void change(NameChange change);
-  // The file's own fsync: whatever led to its name is durable.
+  // Models fsync on a file, which makes the changes that led to its name durable.
   void sync_file(std::string_view path);
-  // Whatever happened directly in the directory is durable.
+  // Models fsync on a directory, which makes the changes directly in it durable.
   void sync_dir(std::string_view dir);
   // The first `survivors` changes of the journal happened, the others did not.
   void crash(std::size_t survivors);

@@ -177,7 +177,7 @@ std::vector<std::string> Disk::paths() const {
   return out;
 }
 
-// A file lives while a name leads to it, now or after a crash.
+// A file is kept while a name refers to it, now or after a crash.
 void Disk::drop_nameless() {
   std::vector<Inode> named;
   for (const auto& [path, inode] : names_.cached()) named.push_back(inode);

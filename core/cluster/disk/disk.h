@@ -28,11 +28,11 @@
 
 namespace orrery::disk {
 
-// What is wrong with the hardware, as switches.
+// The injected hardware faults.
 struct Faults {
   std::optional<std::uint64_t> capacity_bytes;            // unset = endless
   OrderedMap<std::string, std::uint32_t> failing_fsyncs;  // by path: how many more will fail
-  // By path: the next write goes astray by blocks
+  // By path: how many blocks the next write is misdirected
   OrderedMap<std::string, std::int64_t> misdirections;
 
   ORRERY_FIELDS(capacity_bytes, failing_fsyncs, misdirections);
@@ -45,7 +45,7 @@ class Disk {
   // -- files
   bool exists(std::string_view path) const { return names_.exists(path); }
 
-  // Makes it, or empties it when it is there.
+  // Creates the file, or truncates an existing one.
   Result<void> create(std::string_view path);
   Result<void> write(std::string_view path, std::uint64_t offset, BytesView bytes);
   Result<void> append(std::string_view path, BytesView bytes);
@@ -53,7 +53,7 @@ class Disk {
   Result<void> write_block(std::string_view path, std::uint64_t number, Blob block);
   // Cuts, or extends with zeros.
   Result<void> truncate(std::string_view path, std::uint64_t size);
-  // Extends with zeros that take their place on the disk; never cuts.
+  // Extends the file with zeros that count as used space. Never truncates.
   Result<void> preallocate(std::string_view path, std::uint64_t size);
   Result<void> fsync(std::string_view path);
 
@@ -72,7 +72,7 @@ class Disk {
   void remove_all(std::string_view dir);  // every file below; none is fine
   void sync_dir(std::string_view dir);
 
-  // Names of the files directly in `dir` that end so, sorted.
+  // Returns the sorted names of the files directly in `dir` that have the suffix.
   std::vector<std::string> list(std::string_view dir, std::string_view suffix = {}) const {
     return names_.list(dir, suffix);
   }
@@ -101,7 +101,7 @@ class Disk {
   // Puts a file there as if it had always been: durable at once.
   void install(std::string_view path, BytesView bytes);
 
-  // For who shows a file; null when there is none.
+  // Returns the file for display, or null if there is none.
   const File* find_file(std::string_view path) const;
 
   const Names& names() const { return names_; }

@@ -22,7 +22,7 @@ std::uint32_t pieces_of(const FileChange& change) {
                change);
 }
 
-// Where the medium takes a write; one that would land before the file's start lands at its start.
+// Returns the offset at which a possibly misdirected write lands, clamped to the start of the file.
 std::uint64_t landing(const Write& write) {
   const auto shift = write.astray_blocks * static_cast<std::int64_t>(kBlockBytes);
   return static_cast<std::uint64_t>(
@@ -37,7 +37,7 @@ void apply_change(Content& content, const FileChange& change, bool on_medium) {
         change);
 }
 
-// The kept ones of the pieces `first`, `first + 1`, ... that a write falls into.
+// Applies the surviving pieces of a write, which are numbered from `first`.
 void apply_kept(Content& content, const Write& write, const Keep& keep, std::uint32_t first) {
   const std::uint64_t base = landing(write);
   std::uint64_t done = 0;

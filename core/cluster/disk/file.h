@@ -21,7 +21,7 @@ namespace orrery::disk {
 struct Write {
   std::uint64_t offset = 0;
   Blob bytes;
-  std::int64_t astray_blocks = 0;  // how far off it reaches the medium; 0 = where it should
+  std::int64_t astray_blocks = 0;  // offset of a misdirected write, or 0
 
   ORRERY_FIELDS(offset, bytes, astray_blocks);
 
@@ -65,7 +65,8 @@ class File {
   // Into how many pieces the pending changes fall (crash_outcome.h).
   std::uint32_t pieces() const;
   void crash(const Keep& keep);
-  // A bit of the medium turns over. requires: offset < size of the durable content
+  // Flips one bit on the medium.
+  // requires: offset < size of the durable content
   void flip_bit(std::uint64_t offset, unsigned bit);
 
   Digest digest() const;

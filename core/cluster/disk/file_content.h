@@ -16,7 +16,7 @@
 namespace orrery::disk {
 
 inline constexpr std::uint64_t kBlockBytes = 4096;
-// What a disk writes at once; a torn write is torn at its borders.
+// The unit of atomic writes. A torn write ends at a sector boundary.
 inline constexpr std::uint64_t kSectorBytes = 512;
 
 class Content {

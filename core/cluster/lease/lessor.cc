@@ -12,7 +12,7 @@
 namespace orrery::lease {
 namespace {
 
-// What can be added to any moment of a world without leaving the range.
+// The longest duration that can be added to any simulated time without overflow.
 constexpr std::int64_t kLongest = std::numeric_limits<std::int64_t>::max() / (4 * kSecond);
 
 // Rows are keyed by the id, big endian.
@@ -193,7 +193,7 @@ Result<void> Lessor::restore(const Backend& backend,
                 });
   if (!done) return done;
   for (const auto& [key, id] : attached) {
-    // A key may outlive its lease in the rows: the revocation's transaction then follows in the log.
+    // A stored key may outlive its lease record; the revocation then follows in the log.
     if (leases_.contains(id)) attach(key, id);
   }
   return {};

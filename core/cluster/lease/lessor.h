@@ -33,15 +33,15 @@ inline constexpr std::int64_t kSecond = 1'000'000'000;  // units: nanoseconds
 inline constexpr std::int64_t kMaxTtl = 9'000'000'000;  // units: seconds
 inline constexpr std::size_t kCheckpointBatch = 1000;
 
-// What a member's lessor is told once. A TTL below min_ttl is raised to it.
+// The lessor's configuration. A TTL below min_ttl is raised to it.
 struct LessorRules {
   std::int64_t min_ttl = 2;         // 1.5 election timeouts, rounded up. units: seconds
   std::int64_t revoke_rate = 1000;  // leases a second
   Nanos retry = seconds(3);         // until an expired lease is handed out again
-  bool checkpoints = false;         // is the time left written down now and then?
+  bool checkpoints = false;         // periodically persist the remaining TTL
   Nanos checkpoint_interval = seconds(300);
   bool persist_checkpoints = false;  // does it outlive a restart?
-  // etcd #13491: a leader that takes over leases writes down no more how much is left of them.
+  // etcd #13491: a leader that takes over existing leases no longer checkpoints them.
   bool first_leader_checkpoints_only = false;
   // After a restart, honor a stored remaining TTL, regardless of which release wrote it.
   bool reads_checkpoints = false;
@@ -83,19 +83,22 @@ class Lessor {
   // -- leases
   // Errors: LeaseNotFound (id 0), LeaseTtlTooLarge, LeaseExist.
   Result<void> may_grant(LeaseId id, std::int64_t ttl, const Guards& guards = {}) const;
-  // Gives the TTL it got. requires: may_grant(id, ttl)
+  // Returns the granted TTL.
+  // requires: may_grant(id, ttl)
   std::int64_t grant(Backend& backend, LeaseId id, std::int64_t ttl, Nanos now);
   const Lease* find(LeaseId id) const { return leases_.find(id); }
   // In the order in which a revocation deletes them.
   std::vector<Blob> keys_of(LeaseId id) const;
-  // The lease and its row; its keys are deleted already. requires: find(id)
+  // Deletes the lease and its record. Its keys must already be deleted.
+  // requires: find(id)
   void erase(Backend& backend, LeaseId id);
   // Seconds left, rounded down. requires: find(id)
   std::int64_t time_to_live(LeaseId id, Nanos now) const;
 
   // -- keys
   LeaseId lease_of(const Blob& key) const;
-  // The key has a new lease (0 = none any more); one it had before is left. requires: id is 0 or known
+  // Attaches the key to a lease (0 for none), detaching it from any previous one.
+  // requires: id is 0 or known
   void attach(const Blob& key, LeaseId id);
 
   // -- the primary
@@ -118,7 +121,7 @@ class Lessor {
   // -- checkpoints
   std::vector<rpc::LeaseCheckpoint> take_due_checkpoints(Nanos now);
   std::optional<Nanos> next_checkpoint() const;
-  // False = there is no such lease. `keeps`: it outlives a restart, whatever the rules say.
+  // Returns false if there is no such lease. With `keeps`, the checkpoint survives a restart regardless of the rules.
   bool set_checkpoint(Backend& backend, LeaseId id, std::int64_t remaining, Nanos now,
                       bool keeps = false);
 
@@ -150,10 +153,10 @@ class Lessor {
   OrderedMap<LeaseId, Lease> leases_;
   OrderedMap<Blob, LeaseId> items_;
   Queue queue_;        // (when to look at it, lease)
-  Queue checkpoints_;  // (when to write down what is left, lease)
+  Queue checkpoints_;  // (checkpoint time, lease)
 };
 
-// Seconds as a duration that fits: a TTL of centuries counts as the longest there is.
+// Converts seconds to a duration, saturating at the maximum.
 Nanos ttl_time(std::int64_t ttl);
 
 }  // namespace orrery::lease

@@ -30,8 +30,8 @@ void Lessor::promote(Nanos now, Nanos extend) {
   if (leases_.size() >= static_cast<std::size_t>(rules_.revoke_rate)) spread(now, extend);
 }
 
-// So many leases would end in the same second that they could not be revoked in it: three quarters of the revoke rate
-// may end in one second, the others a little later each.
+// Spreads out expiries when too many leases would expire in the same second to be revoked in it. Three quarters of
+// the revoke rate may expire per second, and the rest are delayed.
 void Lessor::spread(Nanos now, Nanos extend) {
   std::vector<Left> all;
   for (const auto& [id, lease] : leases_) all.push_back({*lease.expiry - now, id});
@@ -49,7 +49,7 @@ void Lessor::spread(Nanos now, Nanos extend) {
     }
     if (++expire <= target) continue;
     const std::int64_t delay = kSecond / target * expire + kSecond % target * expire / target;
-    // What lies ahead of the window's beginning already is delayed by so much less.
+    // A lease that already expires after the window's start needs a smaller delay.
     const std::int64_t own = delay - (left - base);
     next = base + own;
     refresh(id, *leases_.edit(id), now, extend + own);

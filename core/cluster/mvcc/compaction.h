@@ -22,12 +22,12 @@ inline constexpr std::size_t kCompactionBatchLimit = 1000;  // units: rows read,
 struct CompactionJob {
   std::int64_t revision = 0;
   std::int64_t prev_revision = -1;  // the compaction revision before
-  bool stores_hash = false;         // the compaction before was finished, so every row will be seen
-  bool index_done = false;          // phase 2 is behind
-  KeepSet keep;                     // from phase 2
-  Revision next;                    // the first row of the next batch
-  KeyValueHasher hasher;            // fed with every row read
-  std::uint64_t rows_deleted = 0;   // so far
+  bool stores_hash = false;  // the previous compaction finished, so this one sees every record
+  bool index_done = false;   // phase 2 is behind
+  KeepSet keep;              // from phase 2
+  Revision next;             // the first row of the next batch
+  KeyValueHasher hasher;     // fed with every row read
+  std::uint64_t rows_deleted = 0;  // so far
 
   ORRERY_FIELDS(revision, prev_revision, stores_hash, index_done, keep, next, hasher, rows_deleted);
 

@@ -11,12 +11,13 @@ struct Rules {
   bool compact_drops_tombstone_at_rev = false;
   // issue 19179: restore skips a tombstone whose key it has not met, so the resumed compaction deletes it.
   bool restore_ignores_lone_tombstone = false;
-  // issue 17780: restore takes the current revision from the rows alone, which a compaction may have removed.
+  // issue 17780: restore derives the current revision from the stored records alone, which a compaction may have
+  // removed.
   bool restore_ignores_scheduled_compact = false;
   // issue 22376: compaction stops at the generation that ends at the compaction revision and forgets
   // the one created in the same revision.
   bool compact_stops_at_generation_ending_at_rev = false;
-  // issue 15919: the hash of a compaction that was interrupted is stored as if it had seen every row.
+  // issue 15919: an interrupted compaction stores its hash as if it had seen every record.
   bool store_hash_after_interrupted_compaction = false;
 
   // Not a bug: since 3.7, keys-only ranges are served from the index, which does not know leases.

@@ -28,7 +28,7 @@ struct KeyInterval {
     return candidate >= key && !is_beyond(candidate);
   }
 
-  // Can no key from `candidate` on be inside?
+  // Reports whether `candidate` and all later keys are outside the interval.
   bool is_beyond(BytesView candidate) const {
     if (kind == Kind::Single) return candidate > key;
     return kind == Kind::Bounded && candidate >= end;

@@ -6,7 +6,8 @@
 namespace orrery::mvcc {
 namespace {
 
-// The newest revision with main <= at. Most readers ask for recent ones: the search widens from the end.
+// Finds the newest revision with main <= at. Most reads are of recent revisions, so the search gallops back from the
+// end.
 std::optional<std::size_t> newest_at(const Sequence<Revision>& revisions, std::int64_t at) {
   std::size_t high = revisions.size();  // from here on all are later than `at`
   std::size_t low = 0;                  // the one before it, if any, is not
@@ -100,7 +101,7 @@ std::size_t KeyIndex::first_kept(std::int64_t at, const Rules& rules) const {
   std::size_t i = 0;
   for (; !is_last(i); ++i) {
     const std::int64_t tombstone = generations_[i].revisions.back().main;
-    // A watch from `at` itself is allowed, so a deletion exactly there must stay to be told.
+    // A watch may start at `at` itself, so a deletion at exactly that revision must be kept.
     if (rules.compact_drops_tombstone_at_rev ? tombstone > at : tombstone >= at) break;
   }
   return i;
@@ -109,7 +110,7 @@ std::size_t KeyIndex::first_kept(std::int64_t at, const Rules& rules) const {
 void KeyIndex::collect(std::int64_t at, const Rules& rules, bool with_tombstones,
                        std::vector<Revision>& kept) const {
   if (generations_.empty()) return;
-  // More than one turn only when a transaction deleted the key at `at` and created it again.
+  // The loop repeats only if one transaction deleted the key at `at` and created it again.
   for (std::size_t i = first_kept(at, rules); i < generations_.size(); ++i) {
     const Sequence<Revision>& revisions = generations_[i].revisions;
     const std::optional<std::size_t> newest = newest_at(revisions, at);

@@ -24,8 +24,8 @@
 namespace orrery::mvcc {
 
 struct Generation {
-  // Changes since the key was created, the tombstone too; compaction does not lower it, so that the
-  // versions of the revisions that are left stay right.
+  // The number of changes since the key was created, including the tombstone. Compaction does not lower it, so the
+  // remaining revisions keep their versions.
   std::int64_t version = 0;
   Revision created;              // of the first put; main 0 = not known (a restored tombstone)
   Sequence<Revision> revisions;  // ascending; what compaction left of them
@@ -50,24 +50,25 @@ class KeyIndex {
 
   // requires: revision > modified()
   void put(Revision revision);
-  // Ends the life of the key. False = it is not alive (etcd: revision not found).
+  // Ends the current generation. Returns false if the key does not exist (etcd's "revision not found").
   [[nodiscard]] bool tombstone(Revision revision);
 
-  // The first row met at a restart, a put. requires: no generation yet
+  // Restores the key from its first stored record, a put.
+  // requires: no generation yet
   void restore(Revision created, Revision modified, std::int64_t version);
-  // The same when that first row is a tombstone: its puts were compacted away.
+  // The same when the first record is a tombstone, because its puts were compacted away.
   void restore_tombstone(Revision revision);
 
   // The key at revision `at`; nothing when it did not exist then.
   std::optional<Found> find(std::int64_t at, const Guards& guards = {}) const;
-  // All revisions from main `from` on, of several with one main the last.
+  // Returns all revisions from main revision `from` on, keeping only the last of several with the same main revision.
   std::vector<Revision> since(std::int64_t from) const;
 
   // Adds to `kept` the revisions <= at that survive a compaction at `at`. Here and below, `rules` selects historical
   // etcd bugs, normally none.
   void survivors(std::int64_t at, const Rules& rules, std::vector<Revision>& kept) const;
-  // The same for the hash by which members compare their stores (kv_hash.h). There a closing tombstone does not
-  // count: releases that removed and releases that keep it give one hash.
+  // The same for HashKV (kv_hash.h), which omits a closing tombstone so that releases that remove it and releases
+  // that keep it agree.
   void hash_survivors(std::int64_t at, const Rules& rules, std::vector<Revision>& kept) const;
   // Would compact(at) change anything?
   bool is_compactable(std::int64_t at, const Rules& rules) const;
@@ -82,7 +83,7 @@ class KeyIndex {
     if (!generations_.empty()) generations_.back().revisions.prefetch();
   }
 
-  // Nothing left: the key leaves the index.
+  // True if no revision is left, so the key can be removed from the index.
   bool is_empty() const { return generations_.size() == 1 && generations_.front().empty(); }
 
   bool is_alive() const { return !generations_.empty() && !generations_.back().empty(); }
@@ -112,7 +113,7 @@ class KeyIndex {
 // "[[2, 5, 7t][9]]"; subs only where they are not 0.
 std::string to_text(const KeyIndex& index);
 
-// The invariants above that do not hold.
+// Returns the violated invariants among those listed above.
 Violations violations(const KeyIndex& index);
 
 }  // namespace orrery::mvcc

@@ -47,7 +47,7 @@ Result<void> validate_op(const rpc::RequestOp& op, std::size_t max_ops, const Gu
       op.request);
 }
 
-// The longest list counts; an inner transaction may use what it leaves of the limit.
+// The longest operation list counts against the limit, and a nested transaction may use the remainder.
 Result<void> validate_ops(const rpc::TxnRequest& txn, std::size_t max_ops, const Guards& guards) {
   const std::size_t longest =
       std::max({txn.compare.size(), txn.success.size(), txn.failure.size()});
@@ -119,8 +119,8 @@ Result<void> add_put(Writes& writes, BytesView key, bool may_repeat, const Guard
   return {};
 }
 
-// note: a sibling's deletes join only after its puts were checked, so they are not held against the puts
-// of a sibling before it (etcd's order; a put and then a sibling's delete pass).
+// note: as in etcd, a nested transaction's deletes are not checked against the puts of an earlier sibling, so a put
+// followed by a sibling's delete passes.
 Result<void> add_inner(Writes& writes, const rpc::TxnRequest& inner, const Guards& guards) {
   const Result<Writes> then_writes = writes_of(inner.success, guards);
   if (!then_writes) return fail(then_writes.error());

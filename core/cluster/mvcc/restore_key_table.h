@@ -24,7 +24,7 @@ struct MetKey {
 
 class MetKeys {
  public:
-  // Null = not met. Valid until the next add().
+  // Returns null if the key has not been seen. The pointer is valid until the next add().
   MetKey* find(BytesView key);
   // requires: the key was not met
   void add(MetKey met);
@@ -36,7 +36,7 @@ class MetKeys {
 
  private:
   struct Slot {
-    std::uint32_t tag = 0;     // of the key's digest: most other keys are told by it alone
+    std::uint32_t tag = 0;     // part of the key's digest, which rules out most other keys
     std::uint32_t number = 0;  // 1 = the first of met_; 0 = free
   };
 

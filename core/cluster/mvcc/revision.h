@@ -3,7 +3,7 @@
 //   bytes:   offset 0  8 bytes  main, big endian
 //                   8  1 byte   '_'
 //                   9  8 bytes  sub, big endian
-//                  17  1 byte   't', only of a tombstone (the row that says "deleted")
+//                  17  1 byte   't', only for a tombstone (a deletion marker)
 //   from: etcd server/storage/mvcc/revision.go (Revision, BucketKey)
 #pragma once
 
@@ -39,7 +39,7 @@ struct BucketKey {
   friend bool operator==(const BucketKey&, const BucketKey&) = default;
 };
 
-// The key of a row as bytes, without an allocation.
+// The encoded backend key of a revision, stored without an allocation.
 class BucketKeyBytes {
  public:
   static constexpr std::size_t kSize = 17;           // of a put
@@ -56,7 +56,7 @@ class BucketKeyBytes {
   std::size_t size_ = kSize;
 };
 
-// Errc::Corrupt when the bytes are no row key.
+// Fails with Errc::Corrupt if the bytes are not an encoded revision.
 Result<BucketKey> decode_bucket_key(BytesView bytes);
 
 }  // namespace orrery::mvcc

@@ -93,15 +93,15 @@ class Store {
                     const LeaseKnown& lease_known, const Guards& guards = {}) const;
   TxnCursor begin(Plan plan) const;
 
-  // What came of one operation of the plan.
+  // The result of one step of the plan.
   struct Step {
     bool done = false;  // no operation is left; finish() next
     // What was written: attach its lease, detach the key's old one
     std::optional<mvccpb::KeyValue> change;
   };
 
-  // Exactly one put row, one tombstone row or one range. An error is a panic of the member's with
-  // this text; the transaction must then not be finished.
+  // Performs one put, one tombstone or one range. An error is the text of a member panic, and the transaction must
+  // then not be finished.
   Result<Step> step(Backend& backend, TxnCursor& cursor, const Guards& guards = {});
 
   struct Finished {
@@ -126,7 +126,7 @@ class Store {
   // -- writes, change by change (store_txn.cc): for transactions that no request describes, a lease's revocation
   WriteTxn begin_write() const { return {.begin_revision = current_revision_, .changes = {}}; }
 
-  // Writes the next row of the key. Value and lease are final here.
+  // Writes the key's next revision. The value and lease are already resolved.
   mvccpb::KeyValue put(Backend& backend, WriteTxn& txn, const Blob& key, const Blob& value,
                        LeaseId lease);
   // False = the key does not exist.
@@ -185,7 +185,7 @@ class Store {
   Sequence<KeyValueHash> hashes_;       // ascending revisions
 };
 
-// Of the store and its rows together (store_apply.cc).
+// Checks the store against its backend records (store_apply.cc).
 Violations violations(const Store& store, const Backend& backend);
 
 }  // namespace orrery::mvcc

@@ -42,7 +42,7 @@ void Store::compact_index(CompactionJob& job) {
 CompactionBatch Store::compact_batch(Backend& backend, CompactionJob& job, std::size_t limit) {
   check(job.index_done, "the key index is compacted before the rows");
   check(limit > 0, "a batch has rows");
-  std::vector<Bytes> garbage;  // rows may not be erased while they are visited
+  std::vector<Bytes> garbage;  // records cannot be erased during the scan
   CompactionBatch batch;
   const auto visit = [&](BytesView key, BytesView value) {
     const Result<BucketKey> row = decode_bucket_key(key);

@@ -75,7 +75,7 @@ class Planner {
     return valid;
   }
 
-  // Alone, a put's lease is looked at first.
+  // For a put outside a transaction, the lease is checked first.
   Result<void> add_put(const rpc::PutRequest& put) {
     Result<void> valid = check_lease(put);
     if (valid) valid = check_ignored(put);
@@ -109,9 +109,9 @@ class Planner {
     return {};
   }
 
-  // Of the operations that will be done, all puts are looked at before the first range.
-  // differs: of two faults in one transaction, that of a put is named, as up to 3.5. Since 3.6 etcd names the first
-  //          one; nothing is done either way.
+  // Among the operations that will run, all puts are checked before any range.
+  // differs: if a transaction has two invalid operations, the put's error is returned, as in etcd up to 3.5. Since
+  // 3.6, etcd returns the first one's. Either way nothing is applied.
   Result<void> check_txn() const {
     for (const PlannedOp& op : plan_.ops) {
       const auto* put = get_if<rpc::PutRequest>(&op.op);
@@ -123,7 +123,7 @@ class Planner {
     for (const PlannedOp& op : plan_.ops) {
       const auto* range = get_if<rpc::RangeRequest>(&op.op);
       if (range == nullptr) continue;
-      // Only 0 means "now" here: a negative revision is held against the bounds, as in etcd.
+      // Only 0 means the current revision here. As in etcd, a negative revision is checked against the bounds.
       const Result<void> valid = check_range(*range, range->revision == 0);
       if (!valid) return valid;
     }
@@ -160,8 +160,8 @@ class Planner {
     return {};
   }
 
-  // Every key of the interval must satisfy it. With no key, a value is never equal to anything, not even
-  // unequal; the numbers of a missing key are zero.
+  // Every key in the interval must satisfy the compare. If there is no key, a value compare is always false, even for
+  // "not equal", and the numeric fields count as zero.
   bool is_true(const rpc::Compare& compare) const {
     const KeyInterval interval = KeyInterval::of(compare.key, compare.range_end);
     const auto found = store_.index().range(interval, store_.current_revision(), 0, guards_);

@@ -20,8 +20,8 @@ bool has_filter(const rpc::RangeRequest& request) {
          request.min_create_revision != 0 || request.max_create_revision != 0;
 }
 
-// How many rows to fetch, 0 = all: one more than asked for, to know whether there is more. With a filter or
-// an explicit order the cut comes last, so everything is fetched.
+// Returns how many records to fetch, or 0 for all. One more than the limit is fetched, to set `more`. With a filter
+// or an explicit order the limit applies last, so everything is fetched.
 std::int64_t fetch_limit(const rpc::RangeRequest& request) {
   if (request.sort_order != rpc::SortOrder::None || has_filter(request)) return 0;
   return request.limit > 0 ? request.limit + 1 : 0;
@@ -47,8 +47,8 @@ void sort_by(std::vector<KeyValue>& kvs, bool descending, Field&& field) {
   });
 }
 
-// They come in key order. A target other than the key without an order ascends, but then the limit has cut
-// already: etcd's surprise, kept. Equal ones end where Go's sort leaves them.
+// The input is in key order. As in etcd, a sort target other than the key with no sort order sorts ascending, but
+// only after the limit has been applied. Ties end up where Go's sort leaves them.
 void sort_kvs(const rpc::RangeRequest& request, std::vector<KeyValue>& kvs) {
   const bool descending = request.sort_order == rpc::SortOrder::Descend;
   switch (request.sort_target) {
@@ -66,7 +66,7 @@ void sort_kvs(const rpc::RangeRequest& request, std::vector<KeyValue>& kvs) {
   }
 }
 
-// Filter, sort, cut: what is done with the rows once they are fetched.
+// Filters, sorts and truncates the fetched records.
 void shape(const rpc::RangeRequest& request, const Rules& rules, rpc::RangeResponse& response) {
   std::vector<KeyValue>& kvs = response.kvs;
   if (has_filter(request)) {

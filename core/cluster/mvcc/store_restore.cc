@@ -17,7 +17,7 @@ namespace {
 
 using mvccpb::KeyValueView;
 
-// The keys as the rows read so far make them.
+// The index as rebuilt from the records read so far.
 struct Rebuilt {
   MetKeys keys;
   std::int64_t last_revision = 1;
@@ -30,7 +30,7 @@ void add_row(Rebuilt& rebuilt, const BucketKey& row, const KeyValueView& kv, con
   if (guards(met != nullptr, "an earlier row of the key was met", {{"row", row.revision.main}})) {
     met->lease = row.tombstone ? LeaseId() : kv.lease;
     if (!row.tombstone) return met->index.put(row.revision);
-    // A second tombstone in a row cannot be written; a file that has one tells nothing by it.
+    // Two consecutive tombstones cannot be written normally, so a second one is ignored.
     std::ignore = met->index.tombstone(row.revision);
     return;
   }
@@ -86,7 +86,7 @@ Result<Store::Restored> Store::restore(Backend& backend, const Guards& guards) {
   index_ = TreeIndex::from_sorted(std::move(keys));
   compact_revision_ = finished->value_or(-1);
   const std::int64_t ordered = scheduled->value_or(0);  // 0 = none, as in etcd
-  // The rows of the newest revisions may be gone: what was compacted was reached.
+  // Compaction may have removed the newest records, but the store must have reached the compacted revision.
   current_revision_ = std::max(rebuilt->last_revision, compact_revision_);
   if (!rules_.restore_ignores_scheduled_compact) {
     current_revision_ = std::max(current_revision_, ordered);

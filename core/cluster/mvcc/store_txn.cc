@@ -33,7 +33,7 @@ void finish_op(TxnCursor& cursor, rpc::ResponseOp piece) {
   ++cursor.next_op;
 }
 
-// Walks the plan and its pieces in step, building the tree of answers.
+// Walks the plan and its partial results together to build the nested response.
 class Assembler {
  public:
   explicit Assembler(const TxnCursor& cursor) : cursor_(cursor), ops_(cursor.plan->ops) {}
@@ -100,7 +100,7 @@ bool Store::delete_key(Backend& backend, WriteTxn& txn, const Blob& key) {
   KeyValue row;
   row.key = key;
   write_row(backend, row, revision, true);
-  row.mod_revision = revision.main;  // for the event; the row's key says it on disk
+  row.mod_revision = revision.main;  // for the event; on disk it is the record's key
   txn.changes.push_back(std::move(row));
   return true;
 }

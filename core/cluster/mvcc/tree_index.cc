@@ -22,8 +22,7 @@ void visit_keys(const TreeIndex::Map& keys, const KeyInterval& interval, Visit&&
   }
 }
 
-// The histories at [position, end), their memory on its way: keys that follow each other were seldom written one
-// after the other, so each of them lies elsewhere.
+// Returns the histories at [position, end) and prefetches them, since adjacent keys are rarely adjacent in memory.
 std::vector<const KeyIndex*> histories_at(const TreeIndex::Map& keys, std::size_t position,
                                           std::size_t end) {
   std::vector<const KeyIndex*> out;
@@ -80,8 +79,8 @@ std::int64_t TreeIndex::count(const KeyInterval& interval, std::int64_t at) cons
   return total;
 }
 
-// Block by block, first read and then edited: keys that lose nothing stay in nodes that copies share, and what
-// a block's keys hold is still at hand when they are edited.
+// Works block by block, reading before editing, so that unchanged keys stay in shared nodes and a block is still in
+// the cache when it is edited.
 KeepSet TreeIndex::compact(std::int64_t at, const Rules& rules) {
   constexpr std::size_t kBlock = 256;  // units: keys
   std::vector<Revision> kept;

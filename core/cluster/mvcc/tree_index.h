@@ -38,7 +38,7 @@ class TreeIndex {
   void put(const Blob& key, Revision revision);
   // False = the key is not alive.
   [[nodiscard]] bool tombstone(const Blob& key, Revision revision);
-  // Of all keys at once, in ascending order.
+  // Builds the index from all keys at once, in ascending order.
   static TreeIndex from_sorted(std::vector<Map::value_type> keys);
 
   const KeyIndex* find_key(BytesView key) const { return keys_.find(KeyQuery(key)); }
@@ -50,9 +50,9 @@ class TreeIndex {
              const Guards& guards = {}) const;
   std::int64_t count(const KeyInterval& interval, std::int64_t at) const;
 
-  // Forgets what cannot be seen at or above `at`; the answer is the rows <= `at` that stay.
+  // Drops the revisions that no read at or above `at` can see, and returns those <= `at` that remain.
   KeepSet compact(std::int64_t at, const Rules& rules);
-  // What the hash at `at` counts of the rows <= `at`.
+  // Returns the revisions <= `at` that the hash at `at` includes.
   KeepSet keep(std::int64_t at, const Rules& rules) const;
 
   std::size_t size() const { return keys_.size(); }

@@ -25,7 +25,7 @@ struct WriteTxn {
   std::int64_t begin_revision = 0;     // the store's when the transaction began
   Sequence<mvccpb::KeyValue> changes;  // in order; a tombstone has only key and mod_revision
 
-  // What a read inside sees: its own changes too.
+  // The revision that a read inside the transaction sees, which includes its own changes.
   std::int64_t revision() const { return changes.empty() ? begin_revision : begin_revision + 1; }
 
   Revision next_change() const {
@@ -44,7 +44,7 @@ inline bool is_tombstone(const mvccpb::KeyValue& change) {
 // The events of a finished transaction, in order, without prev_kv.
 std::vector<mvccpb::Event> events_of(const WriteTxn& txn);
 
-// An inner transaction begins and ends here; they shape the answer and change nothing.
+// These mark the start and end of a nested transaction. They shape the response and change nothing.
 struct EnterTxn {
   bool succeeded = false;
 
@@ -68,8 +68,8 @@ struct PlannedOp {
   friend bool operator==(const PlannedOp&, const PlannedOp&) = default;
 };
 
-// The operations that a request comes down to on the state before it. A transaction is wrapped in
-// EnterTxn ... LeaveTxn; a single put, delete or range is one operation.
+// The operations that a request resolves to, given the state before it. A transaction is wrapped in EnterTxn ...
+// LeaveTxn; a single put, delete or range is one operation.
 struct Plan {
   std::vector<PlannedOp> ops;
 

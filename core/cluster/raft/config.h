@@ -15,7 +15,7 @@
 namespace orrery::raft {
 
 inline constexpr NodeId kNobody{0};
-// Addresses of the two local workers of the asynchronous variant (ready.h).
+// Addresses of the two local storage workers used with async_storage_writes (ready.h).
 inline constexpr NodeId kAppendThread{std::numeric_limits<std::uint64_t>::max()};
 inline constexpr NodeId kApplyThread{std::numeric_limits<std::uint64_t>::max() - 1};
 
@@ -27,20 +27,20 @@ inline constexpr std::uint64_t kNoLimit = std::numeric_limits<std::uint64_t>::ma
 
 enum class ReadOnlyOption : std::uint8_t {
   Safe,       // a read index is confirmed by a round of heartbeats
-  LeaseBased  // the leader trusts its lease: correct only while clocks run alike
+  LeaseBased  // relies on the leader lease; unsafe if clocks drift
 };
 
 // Switches for historical bugs in etcd's Raft, described in docs/museum.md. All off is the correct behavior.
 struct Bugs {
-  // etcd #14370: a leader counts itself as having stored what it has only appended in memory.
+  // etcd #14370: the leader counts entries as stored when it has only appended them in memory.
   bool commits_unwritten = false;
   // etcd #7331: reads are answered before the leader has committed an entry of its own term.
   bool reads_before_commit = false;
-  // etcd #12680: reads that come before that are forgotten instead of postponed.
+  // etcd #12680: reads that arrive before the leader's first commit are dropped instead of postponed.
   bool drops_early_reads = false;
   // etcd #8501: a pre-vote of a lower term gets no answer, so its sender never learns of the higher one.
   bool ignores_old_pre_votes = false;
-  // etcd PR 10998: who believes to be a learner answers no request for a vote.
+  // etcd PR 10998: a member that believes it is a learner ignores vote requests.
   bool learners_refuse_votes = false;
 
   ORRERY_FIELDS(commits_unwritten, reads_before_commit, drops_early_reads, ignores_old_pre_votes,
@@ -50,9 +50,9 @@ struct Bugs {
 
 struct Config {
   NodeId id{};              // never 0, never a storage thread
-  int election_ticks = 10;  // without a leader for this long: an election. units: ticks
-  int heartbeat_ticks = 1;  // the leader's pause between heartbeats. units: ticks
-  Index applied{};          // what the state machine holds at a restart; 0 = nothing
+  int election_ticks = 10;  // The election timeout.
+  int heartbeat_ticks = 1;  // The heartbeat interval.
+  Index applied{};          // the state machine's applied index at a restart, or 0
 
   std::uint64_t max_size_per_msg = 1ULL << 20U;           // units: bytes of entries in a MsgApp
   std::uint64_t max_committed_size_per_ready = 0;         // units: bytes; 0 = max_size_per_msg
@@ -60,12 +60,13 @@ struct Config {
   std::uint64_t max_inflight_msgs = 512;                  // unacknowledged MsgApp to one follower
   std::uint64_t max_inflight_bytes = kNoLimit;            // units: payload bytes
 
-  bool pre_vote = false;      // ask first whether an election could be won (thesis 9.6)
-  bool check_quorum = false;  // a leader that hears no majority for an election timeout steps down
+  bool pre_vote = false;  // ask first whether an election could be won (thesis 9.6)
+  // The leader steps down if no majority replies within an election timeout.
+  bool check_quorum = false;
   bool async_storage_writes = false;  // storage as messages to two local workers (ready.h)
   ReadOnlyOption read_only = ReadOnlyOption::Safe;
   bool disable_proposal_forwarding = false;     // a follower refuses proposals
-  bool disable_conf_change_validation = false;  // the leader logs any configuration change
+  bool disable_conf_change_validation = false;  // the leader accepts any configuration change
   bool step_down_on_removal = false;            // a leader that is no voter any more steps down
   Bugs bugs = {};
 
@@ -87,7 +88,7 @@ struct Config {
   friend bool operator==(const Config&, const Config&) = default;
 };
 
-// Says what is wrong with a configuration, if anything.
+// Returns an error if the configuration is invalid.
 Result<void> validate(const Config& config);
 
 }  // namespace orrery::raft

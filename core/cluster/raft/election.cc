@@ -14,7 +14,7 @@ MessageType answer_to(MessageType request) {
   return request == MessageType::Vote ? MessageType::VoteResp : MessageType::PreVoteResp;
 }
 
-// A member that has not applied a committed configuration change could count with the wrong voters.
+// A member with a committed but unapplied configuration change could count votes against the wrong set of voters.
 bool has_unapplied_conf_change(const State& raft) {
   for (Index index = raft.log.applied() + 1; index <= raft.log.committed(); ++index) {
     if (index < raft.log.first_index()) continue;
@@ -26,7 +26,7 @@ bool has_unapplied_conf_change(const State& raft) {
 void request_vote(State& raft, const Io& io, NodeId voter, MessageType type, Term term,
                   Campaign kind) {
   if (voter == raft.id()) {
-    // The own vote counts like any other: after it is on disk.
+    // The candidate's own vote counts only once it is on disk, like any other.
     send(raft, answer_to(type), voter).term = term;
     return;
   }
@@ -75,7 +75,7 @@ void campaign(State& raft, const Io& io, Campaign kind) {
   } else {
     become_candidate(raft, io);
   }
-  // A pre-candidate asks for the term it would have.
+  // A pre-candidate requests votes for the next term without entering it.
   const Term term = pre ? raft.term + 1 : raft.term;
   const MessageType type = pre ? MessageType::PreVote : MessageType::Vote;
   for (const NodeId voter : raft.cluster.voters.ids()) {
@@ -94,7 +94,7 @@ void answer_vote(State& raft, const Io& io, const Message& request, bool granted
         raft.term);
   }
   Message& answer = send(raft, answer_to(request.type), request.from);
-  // A granted pre-vote answers with the term it was asked for: it is about that election.
+  // A granted pre-vote carries the requested term, because it refers to that future election.
   answer.term = granted ? request.term : raft.term;
   answer.reject = !granted;
 }
@@ -165,13 +165,13 @@ VoteResult count_vote(State& raft, const Io& io, const Message& m) {
 }
 
 void on_vote_answer(State& raft, const Io& io, const Message& m) {
-  // An answer about the other kind of election is outdated.
+  // Ignore a pre-vote reply during a real election, and vice versa: it is stale.
   const bool pre = holds_alternative<PreCandidate>(raft.role);
   if (pre != (m.type == MessageType::PreVoteResp)) return;
   switch (count_vote(raft, io, m)) {
     case VoteResult::Pending: return;
     case VoteResult::Lost:
-      // The answer to a pre-vote carries a term of the future: keep the own one.
+      // A pre-vote reply may carry a future term, so keep the current one.
       become_follower(raft, io, raft.term, kNobody);
       return;
     case VoteResult::Won:
@@ -202,7 +202,7 @@ Result<void> step_candidate(State& raft, const Io& io, const Message& m) {
       say(io, LogLevel::Debug, "{} [term {} state {}] ignored MsgTimeoutNow from {}", raft.id(),
           raft.term, to_text(name_of(raft.role)), m.from);
       return {};
-    // Nothing that concerns a candidate: meant for leaders and followers, or handled before the roles.
+    // Irrelevant to a candidate: these are for leaders and followers, or are handled in step().
     case MessageType::Hup:
     case MessageType::Beat:
     case MessageType::AppResp:

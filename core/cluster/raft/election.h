@@ -13,23 +13,23 @@ namespace orrery::raft {
 enum class Campaign : std::uint8_t {
   PreElection,  // ask first; the term stays
   Election,
-  Transfer  // at the leader's wish: voters do not insist on its lease
+  Transfer  // leadership transfer: voters ignore the leader lease
 };
 
-// What a transfer's request for a vote carries as context.
+// The context that marks a vote request as part of a leadership transfer.
 inline constexpr std::string_view kTransferContext = "CampaignTransfer";
 
 // Starts an election after a timeout or on request (etcd's MsgHup). A member that may not lead does nothing.
 void stand_for_election(State& raft, const Io& io, Campaign kind);
 
-// Requests the votes of all voters, its own too. Who stopped being promotable since it asked for pre-votes
-// campaigns all the same: it lacks its own vote.
+// Requests votes from all voters, including this member. A member that stopped being promotable after its pre-vote
+// still campaigns, but without its own vote.
 void campaign(State& raft, const Io& io, Campaign kind);
 
 // Answers MsgVote and MsgPreVote whose term is at least this member's.
 void on_vote_request(State& raft, const Io& io, const Message& m);
 
-// A request that would depose a leader we heard of within the election timeout is not even answered.
+// Vote requests are ignored within an election timeout of hearing from a leader, so that they cannot disrupt it.
 bool is_within_lease(const State& raft, const Io& io, const Message& m);
 
 // The (pre-)candidate's rules.

@@ -10,7 +10,7 @@ namespace orrery::raft {
 
 namespace {
 
-// Any message that only a leader sends: it lives, and this is it.
+// Only a leader sends this message, so record the sender as the leader and reset the election timer.
 void heard_from_leader(State& raft, const Message& m) {
   raft.election_elapsed = 0;
   get<Follower>(raft.role).leader = m.from;
@@ -20,7 +20,7 @@ void acknowledge(State& raft, NodeId leader, Index index) {
   send(raft, MessageType::AppResp, leader).index = index;
 }
 
-// Names the last entry that may agree, so that the leader skips whole terms (paper 5.3, end).
+// The rejection names the last entry that may match, so that the leader can skip whole terms (end of section 5.3).
 void reject_append(State& raft, const Io& io, const Message& m) {
   say(io, LogLevel::Debug,
       "{} [logterm: {}, index: {}] rejected MsgApp [logterm: {}, index: {}] from {}", raft.id(),
@@ -123,7 +123,7 @@ void on_read_index_answer(State& raft, const Io& io, const Message& m) {
   raft.read_states.push_back({m.index, m.entries.front().data});
 }
 
-// From now on others may be voted for, though the leader's lease has not run out.
+// Forgetting the leader lets this member vote for others before the leader lease expires.
 void on_forget_leader(State& raft, const Io& io) {
   if (raft.config.read_only == ReadOnlyOption::LeaseBased) {
     say(io, LogLevel::Error, "ignoring MsgForgetLeader due to ReadOnlyLeaseBased");
@@ -135,7 +135,7 @@ void on_forget_leader(State& raft, const Io& io) {
   leader = kNobody;
 }
 
-// The leader wants this member to take over: no pre-vote, no waiting (thesis 3.10).
+// The leader is transferring leadership here, so campaign at once, without a pre-vote (thesis 3.10).
 void on_timeout_now(State& raft, const Io& io, const Message& m) {
   say(io, LogLevel::Info,
       "{} [term {}] received MsgTimeoutNow from {} and starts an election to get leadership.",
@@ -156,7 +156,7 @@ Result<void> step_follower(State& raft, const Io& io, const Message& m) {
     case MessageType::TransferLeader: on_transfer(raft, io, m); return {};
     case MessageType::TimeoutNow: on_timeout_now(raft, io, m); return {};
     case MessageType::ForgetLeader: on_forget_leader(raft, io); return {};
-    // Answers to a role that has ended, a leader's own timers, or handled before the roles.
+    // Irrelevant to a follower: replies to an earlier role, a leader's timers, or messages handled in step().
     case MessageType::Hup:
     case MessageType::Beat:
     case MessageType::AppResp:

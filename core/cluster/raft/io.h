@@ -38,13 +38,13 @@ inline const Guards& no_guards() {
 // Lives for one call; never part of a world.
 struct Io {
   const Guards& guards = no_guards();
-  // A reset election timer runs election_ticks + entropy % election_ticks
+  // A reset election timer expires after election_ticks + entropy % election_ticks.
   std::uint64_t entropy = 0;
   LogSink* log = nullptr;  // null disables logging
 };
 
-// A member's own end: what etcd answers with a panic (a log that lost committed entries, an impossible
-// configuration change). Thrown; the member's disk stays and it may be restarted.
+// Thrown where etcd panics, for example when a log has lost committed entries or a configuration change is
+// impossible. The member stops, but keeps its disk and may be restarted.
 struct Panic {
   std::string text;
 };

@@ -35,7 +35,7 @@ void on_check_quorum(State& raft, const Io& io) {
 
 // -- proposals
 
-// Why this change must not enter the log now; empty = it may.
+// Returns the reason why this configuration change may not be proposed now, or an empty string.
 std::string objection(const State& raft, const Io& io, const raftpb::ConfChangeV2& change) {
   const Index pending = raft.leader().pending_conf_index;
   const Index applied = raft.log.applied();
@@ -57,7 +57,7 @@ std::string objection(const State& raft, const Io& io, const raftpb::ConfChangeV
   return "";
 }
 
-// A change that may not enter now is replaced by an empty entry. False = its bytes cannot be read.
+// Replaces a change that is not allowed now with an empty entry. Returns false if it cannot be decoded.
 bool admit_conf_change(State& raft, const Io& io, raftpb::Entry& entry, Index index) {
   const auto change = change_of(entry);
   if (!change) return false;
@@ -130,13 +130,13 @@ void on_append_rejected(State& raft, const Io& io, Progress& progress, const Mes
   send_append(raft, io, m.from);
 }
 
-// The follower holds what was sent: from guessing or a snapshot back to streaming.
+// The follower has acknowledged what was sent, so move from Probe or Snapshot back to Replicate.
 void resume_replication(State& raft, const Io& io, Progress& progress, const Message& m) {
   switch (progress.state) {
     case ProgressState::Probe: progress.become_replicate(); return;
     case ProgressState::Replicate: progress.inflights.free_to(m.index); return;
     case ProgressState::Snapshot:
-      // Whatever snapshot it got: what it has now meets the leader's log.
+      // Whichever snapshot the follower installed, replication can resume if its log now connects to the leader's.
       if (!io.guards(progress.match + 1 >= raft.log.first_index(),
                      "the member's log reaches into the leader's",
                      {{"match", progress.match}, {"first index", raft.log.first_index()}})) {
@@ -158,7 +158,7 @@ void send_after_ack(State& raft, const Io& io, const Progress& progress, NodeId 
     send_append(raft, io, from);
   }
   if (from == raft.id()) return;
-  // Room in the window may be worth several messages.
+  // The acknowledgment may have freed room for several messages in the in-flight window.
   while (send_append(raft, io, from, IfEmpty::Skip)) {
   }
 }
@@ -187,7 +187,7 @@ void on_append_answer(State& raft, const Io& io, Progress& progress, const Messa
 void on_heartbeat_answer(State& raft, const Io& io, Progress& progress, const Message& m) {
   progress.recent_active = true;
   progress.flow_paused = false;
-  // What is in flight may have been lost: an append, empty if the window is full, finds out.
+  // In-flight appends may have been lost. Another append, empty if the window is full, reveals that.
   const bool behind = progress.match < raft.log.last_index();
   if (behind || progress.state == ProgressState::Probe) send_append(raft, io, m.from);
   on_read_acknowledged(raft, io, m);
@@ -198,7 +198,7 @@ void on_heartbeat_answer(State& raft, const Io& io, Progress& progress, const Me
 void on_snapshot_status(State& raft, const Io& io, Progress& progress, const Message& m) {
   if (progress.state != ProgressState::Snapshot) return;
   if (m.reject) {
-    // Not installed: go on from what the member is known to have.
+    // The snapshot failed, so resume from the follower's known match index.
     progress.pending_snapshot = Index(0);
     progress.become_probe();
     say(io, LogLevel::Debug, "{} snapshot failed, resumed sending replication messages to {} [{}]",
@@ -209,12 +209,12 @@ void on_snapshot_status(State& raft, const Io& io, Progress& progress, const Mes
         "{} snapshot succeeded, resumed sending replication messages to {} [{}]", raft.id(), m.from,
         progress);
   }
-  // Sent again once the member answers an append or a heartbeat.
+  // Pause until the follower replies to an append or a heartbeat.
   progress.flow_paused = true;
 }
 
 void on_unreachable(State& raft, const Io& io, Progress& progress, const Message& m) {
-  // What was streamed is probably lost.
+  // The in-flight appends are probably lost, so go back to probing.
   if (progress.state == ProgressState::Replicate) progress.become_probe();
   say(io, LogLevel::Debug, "{} failed to send message to {} because it is unreachable [{}]",
       raft.id(), m.from, progress);
@@ -222,7 +222,7 @@ void on_unreachable(State& raft, const Io& io, Progress& progress, const Message
 
 // -- leadership transfer (thesis 3.10)
 
-// False = there is nothing to start: the same transfer runs, or it is to itself.
+// Returns false if there is nothing to start: the same transfer is in progress, or the target is the leader itself.
 bool replaces_transfer(State& raft, const Io& io, NodeId to) {
   NodeId& transferee = raft.leader().transferee;
   if (transferee == to) {
@@ -253,7 +253,7 @@ void on_transfer(State& raft, const Io& io, Progress& progress, const Message& m
   if (!replaces_transfer(raft, io, to)) return;
   say(io, LogLevel::Info, "{} [term {}] starts to transfer leadership to {}", raft.id(), raft.term,
       to);
-  // It has one election timeout; then this leader goes on.
+  // The transfer is abandoned if it takes longer than one election timeout.
   raft.election_elapsed = 0;
   raft.leader().transferee = to;
   if (io.guards(progress.match == raft.log.last_index(), "the new leader has the whole log",
@@ -297,8 +297,8 @@ Result<void> step_leader(State& raft, const Io& io, const Message& m) {
     case MessageType::SnapStatus:
     case MessageType::Unreachable:
     case MessageType::TransferLeader:
-    // The five above are about a member. The others change nothing there: they concern no leader of this term, or
-    // were handled before the roles.
+    // The five cases above concern one follower. The rest do not apply to a leader of this term, or are handled in
+    // step().
     case MessageType::Hup:
     case MessageType::App:
     case MessageType::Vote:

@@ -7,7 +7,8 @@
 
 namespace orrery::raft {
 
-// Puts entries into the log and sends them on. requires: is_leader(), entries not empty
+// Appends entries to the leader's log and replicates them.
+// requires: is_leader(), entries not empty
 Result<void> propose(State& raft, const Io& io, std::vector<raftpb::Entry> entries);
 
 Result<void> step_leader(State& raft, const Io& io, const Message& m);

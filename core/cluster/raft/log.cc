@@ -18,7 +18,7 @@ Log::Log(Storage storage, std::uint64_t max_applying_bytes)
       max_applying_bytes_(max_applying_bytes) {}
 
 std::optional<Term> Log::term(Index index) const {
-  // What the stable part has there is outdated.
+  // The unstable entries or snapshot supersede what the stable storage has at this index.
   if (index >= unstable_.offset() || unstable_.has_snapshot()) return unstable_.term(index);
   return storage_.known_term(index);
 }
@@ -80,7 +80,7 @@ Index Log::max_appliable(bool allow_unstable) const {
 }
 
 bool Log::has_next_committed_entries(bool allow_unstable) const {
-  // Entries behind a snapshot wait until it is installed.
+  // Entries after a snapshot cannot be applied until it is installed.
   if (applying_paused_ || unstable_.has_snapshot()) return false;
   return applying_ < max_appliable(allow_unstable);
 }
@@ -98,7 +98,7 @@ void Log::accept_applying(Index index, std::uint64_t bytes, bool allow_unstable)
   check(index <= committed_, "only committed entries are applied");
   applying_ = index;
   applying_bytes_ += bytes;
-  // Full, or the page was cut because the next entry would have made it so.
+  // Pause if the byte limit is reached, or if the next entry would have exceeded it.
   applying_paused_ =
       applying_bytes_ >= max_applying_bytes_ || index < max_appliable(allow_unstable);
 }

@@ -21,7 +21,7 @@
 
 namespace orrery::raft {
 
-// Names one entry for all members alike (paper 5.3: Log Matching).
+// An index and term, which identify the same entry on every member (Log Matching, section 5.3).
 struct EntryId {
   Term term;
   Index index;
@@ -54,7 +54,7 @@ class Log {
 
   Index last_index() const { return unstable_.end() - 1; }
 
-  // Nothing: compacted, or beyond the end.
+  // Returns nothing if the index is compacted or beyond the end of the log.
   std::optional<Term> term(Index index) const;
   // 0 where term() knows nothing.
   Term term_or_zero(Index index) const { return term(index).value_or(Term(0)); }
@@ -66,8 +66,8 @@ class Log {
   // requires: first_index() <= index <= last_index()
   const raftpb::Entry& at(Index index) const;
 
-  // Entries from `low` on, before `high`, cut before the one that would pass `max_bytes`; at least one.
-  // Nothing: `low` is compacted.
+  // Returns the entries in [low, high), limited to `max_bytes` but at least one. Returns nothing if `low` is
+  // compacted.
   std::optional<std::vector<raftpb::Entry>> slice(Index low, Index high,
                                                   std::uint64_t max_bytes) const;
 
@@ -77,15 +77,15 @@ class Log {
   // The last entry at or before `from` whose term is at most `term`: two logs cannot agree between it and `from`.
   EntryId find_conflict_by_term(Index from, Term term) const;
 
-  // The follower's side of an append: consistency check, conflict removal, commit (paper Figure 2). The index of
-  // the last new entry, or nothing when the entry before is missing here.
+  // Handles AppendEntries on the follower: checks consistency, removes conflicting entries and advances the commit
+  // index (Figure 2). Returns the index of the last new entry, or nothing if the previous entry does not match.
   std::optional<Index> maybe_append(const Io& io, EntryId previous,
                                     std::span<const raftpb::Entry> entries, Index leader_commit);
 
   // requires: entries not empty, the first above committed()
   void append(const Io& io, std::span<const raftpb::Entry> entries);
 
-  // Panics beyond the end of the log: committed entries have been lost.
+  // Panics if the index is beyond the end of the log, because committed entries must then have been lost.
   void commit_to(Index index);
 
   // The log is replaced by a snapshot of the leader's.
@@ -105,8 +105,8 @@ class Log {
 
   void stable_snapshot_to(Index index) { unstable_.stable_snapshot_to(index); }
 
-  // The snapshot to send: one that waits to be installed here is newer than the stored one.
-  // Nothing: it is being made.
+  // Returns the snapshot to send, preferring one that awaits installation to the stored one. Returns nothing while a
+  // snapshot is being created.
   const raftpb::Snapshot* snapshot() const;
 
   ORRERY_FIELDS(storage_, unstable_, committed_, applying_, applied_, max_applying_bytes_,
@@ -124,15 +124,15 @@ class Log {
   Index applied_;
   std::uint64_t max_applying_bytes_ = kNoLimit;
   std::uint64_t applying_bytes_ = 0;  // encoded bytes of entries in (applied, applying]
-  bool applying_paused_ = false;      // nothing more is handed out before something is reported
+  bool applying_paused_ = false;      // until applied entries are acknowledged
 };
 
-// etcd's words: "committed=3, applied=2, applying=3, unstable.offset=4, ..."
+// Formats the log as etcd does: "committed=3, applied=2, applying=3, unstable.offset=4, ..."
 std::string to_text(const Log& log);
 
-// Encoded bytes, as limits on messages and pages count them.
+// The encoded size, which the limits on messages and Ready batches use.
 std::uint64_t encoded_bytes(std::span<const raftpb::Entry> entries);
-// Bytes of data alone, as limits on proposals and windows count them.
+// The size of the data alone, which the limits on uncommitted and in-flight bytes use.
 std::uint64_t payload_bytes(std::span<const raftpb::Entry> entries);
 
 }  // namespace orrery::raft

@@ -12,7 +12,7 @@ namespace {
 
 void send_what_is_due(State& raft, const Io& io) {
   if (maybe_commit(raft, io)) {
-    // The new majorities are smaller or better filled.
+    // The new configuration has let the commit index advance, so tell the followers.
     broadcast_append(raft, io);
     return;
   }
@@ -93,7 +93,7 @@ void switch_to(State& raft, const Io& io, const Reconfiguration& next) {
                  {raft.config.max_inflight_msgs, raft.config.max_inflight_bytes});
   const bool still_voter = raft.cluster.is_voter(raft.id());
   if (!io.guards(still_voter, "the leader is still a voter", {{"leader", raft.id()}})) {
-    // Without the option it goes on leading a group it is no part of, until it is deposed (thesis 4.2.2).
+    // Without this option, a removed leader keeps leading until it is deposed (thesis 4.2.2).
     if (raft.config.step_down_on_removal) become_follower(raft, io, raft.term, kNobody);
     return;
   }
@@ -107,7 +107,7 @@ void switch_to(State& raft, const Io& io, const Reconfiguration& next) {
 bool restore(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
   if (!accepts(raft, io, snapshot)) return false;
   if (raft.log.has({snapshot.term, snapshot.index})) {
-    // The log goes at least that far already: only the commit index is news.
+    // The log already contains the snapshot's last entry, so only the commit index advances.
     say_fast_forward(raft, io, snapshot);
     raft.log.commit_to(snapshot.index);
     return false;

@@ -7,7 +7,8 @@
 
 namespace orrery::raft {
 
-// Applies a change that is committed. Panics if it is impossible on this configuration: then members differ.
+// Applies a committed configuration change. Panics if the change is invalid here, since the members must then have
+// diverged.
 raftpb::ConfState apply_change(State& raft, const Io& io, const raftpb::ConfChangeV2& change);
 
 // Drops the progress of removed members. An added member starts as active, so that a quorum check does not depose the
@@ -15,13 +16,14 @@ raftpb::ConfState apply_change(State& raft, const Io& io, const raftpb::ConfChan
 void adapt_progress(ProgressMap& progress, const Reconfiguration& next, Index last_index,
                     const Inflights& window);
 
-// Takes on a configuration. A leader commits what the new majorities already have, and starts sending to newcomers.
+// Switches to a configuration. A leader commits what the new majorities already have and starts replicating to added
+// members.
 void switch_to(State& raft, const Io& io, const Reconfiguration& next);
 
-// Installs a snapshot of the leader's in place of the log. False = it brings nothing.
+// Replaces the log with the leader's snapshot. Returns false if the snapshot is not needed.
 bool restore(State& raft, const Io& io, const raftpb::Snapshot& snapshot);
 
-// Entries up to `index` have been applied; a leader then leaves a joint configuration that asks for it.
+// Records that entries up to `index` are applied. A leader then leaves a joint configuration with auto_leave set.
 void on_applied(State& raft, const Io& io, Index index, std::uint64_t bytes);
 void on_snapshot_applied(State& raft, const Io& io, Index index);
 

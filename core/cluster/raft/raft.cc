@@ -27,7 +27,7 @@ Entry entry_of(EntryType type, Blob data) {
   return entry;
 }
 
-// Asked of this member itself; from = 0 is filled in when it is forwarded.
+// Steps a local proposal. `from` is 0 and is filled in if the proposal is forwarded.
 Result<void> propose_here(State& raft, const Io& io, Entry entry) {
   std::vector<Entry> entries;
   entries.push_back(std::move(entry));
@@ -114,7 +114,8 @@ void Raft::bootstrap(const Io& io, std::span<const Peer> peers) {
   }
   state_.log.append(io, entries);
   state_.log.commit_to(entries.back().index);
-  // Applied here already, so that an election may start before the first Ready; once more does no harm.
+  // Apply the changes now, so that an election can start before the first Ready. Applying them again later is
+  // harmless.
   for (const Peer& peer : peers) {
     apply_change(state_, io, as_v2({.id = 0, .type = {}, .node_id = peer.id, .context = {}}));
   }

@@ -33,7 +33,7 @@ class Raft {
   // Starts, or restarts from what `storage` holds. requires: validate(config)
   Raft(Config config, Storage storage, const Io& io);
 
-  // A new group: the log begins with one committed configuration change for each peer, in term 1.
+  // Bootstraps a new cluster, whose log starts with one committed configuration change per peer, in term 1.
   // requires: empty storage
   void bootstrap(const Io& io, std::span<const Peer> peers);
 
@@ -47,30 +47,31 @@ class Raft {
   Result<void> propose(const Io& io, Blob data);
   Result<void> propose_conf_change(const Io& io, const raftpb::ConfChange& change);
   Result<void> propose_conf_change(const Io& io, const raftpb::ConfChangeV2& change);
-  // To be called for each committed configuration change, when its entry's turn has come; a change that the state
-  // machine refuses is applied with node id 0. An `entry` below log().first_index() changes nothing: a snapshot
-  // that arrived after the entry was handed out has brought a newer configuration already.
+  // Must be called when each committed configuration change is applied, with node ID 0 if the state machine rejects
+  // it. An `entry` below log().first_index() is ignored, because a later snapshot has already installed a newer
+  // configuration.
   raftpb::ConfState apply_conf_change(const Io& io, Index entry,
                                       const raftpb::ConfChangeV2& change);
   // Applies the change regardless of which entry contains it, as etcd does.
   raftpb::ConfState apply_conf_change(const Io& io, const raftpb::ConfChangeV2& change);
   // Starts an election now.
   void campaign(const Io& io);
-  // Asks for the index at which a read named `context` may be served; it comes as a ReadState, or never: ask again.
+  // Requests a read index for the read identified by `context`. The answer arrives as a ReadState. It may be lost, so
+  // callers must retry.
   void read_index(const Io& io, Blob context);
   void transfer_leader(const Io& io, NodeId to);
-  // A follower stops believing in its leader, without a new term.
+  // Makes a follower forget its leader without starting a new term.
   Result<void> forget_leader(const Io& io);
-  // The transport's findings: a message to the member got lost; a MsgSnap to it went through or did not.
+  // Reports from the transport: a message to the member was lost, or a MsgSnap succeeded or failed.
   void report_unreachable(const Io& io, NodeId id);
   void report_snapshot(const Io& io, NodeId id, bool ok);
 
   // -- what to do about it (ready.h)
 
   bool has_ready() const;
-  // Takes it over: it will not be offered again.
+  // Returns the pending work, which will not be offered again.
   Ready take_ready();
-  // The Ready that was taken is done. Not in the asynchronous variant.
+  // Acknowledges that the last Ready has been processed. Not used with async_storage_writes.
   void advance(const Io& io);
 
   // -- what the outside writes
@@ -109,10 +110,10 @@ class Raft {
 
   raftpb::HardState hard_state() const { return state_.hard_state(); }
 
-  // Of every member, while leading; null otherwise.
+  // Returns every member's progress on a leader, and null otherwise.
   const ProgressMap* progress() const { return is_leader() ? &state_.leader().progress : nullptr; }
 
-  // Received so far, while campaigning; null otherwise.
+  // Returns the votes received so far on a candidate, and null otherwise.
   const Votes* votes() const;
 
   // Taken, not yet advanced (synchronous variant).
@@ -122,7 +123,7 @@ class Raft {
   friend bool operator==(const Raft&, const Raft&) = default;
 
  private:
-  // What the storage workers will have to say once the Ready that was taken is done (synchronous variant).
+  // The storage acknowledgments that advance() delivers for the last Ready (synchronous mode).
   struct Due {
     std::vector<Message> answers;  // to oneself
     std::optional<Written> written;

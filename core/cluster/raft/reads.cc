@@ -8,7 +8,7 @@ namespace orrery::raft {
 
 namespace {
 
-// To the asker: itself, or the follower that forwarded the read.
+// Sends the read index to the requester: the leader itself, or the follower that forwarded the read.
 void answer_read(State& raft, const Message& request, Index index) {
   if (request.from == kNobody || request.from == raft.id()) {
     raft.read_states.push_back({index, request.entries.front().data});
@@ -38,7 +38,7 @@ void on_read_index(State& raft, const Io& io, const Message& m) {
     answer_read(raft, m, raft.log.committed());
     return;
   }
-  // Until then its commit index may be behind that of the leader before it.
+  // Until a leader commits an entry of its own term, its commit index may lag behind its predecessor's (section 8).
   if (!io.guards(committed_in_term(raft), "the leader has committed an entry of its own term",
                  {{"committed", raft.log.committed()},
                   {"term of that entry", raft.log.term_or_zero(raft.log.committed())},

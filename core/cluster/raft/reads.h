@@ -12,7 +12,7 @@ void on_read_index(State& raft, const Io& io, const Message& m);
 // A heartbeat with a read's context was answered.
 void on_read_acknowledged(State& raft, const Io& io, const Message& m);
 
-// The leader has committed in its term: reads that came earlier may start.
+// Starts the reads that were postponed until the leader's first commit in its term.
 void release_postponed_reads(State& raft, const Io& io);
 
 }  // namespace orrery::raft

@@ -13,8 +13,8 @@ namespace orrery::raft {
 
 namespace {
 
-// The report that everything handed out so far is on disk: the last entry of the log names it all. Nothing = there
-// is nothing to report.
+// Builds the acknowledgment that everything handed out so far is on disk, identified by the log's last entry. Returns
+// nothing if there is nothing to acknowledge.
 std::optional<Written> when_written(const State& raft, const Ready& ready) {
   const bool has_entries = raft.log.unstable().size() > 0;
   if (!has_entries && ready.snapshot.empty()) return std::nullopt;
@@ -118,7 +118,8 @@ void Raft::add_storage_messages(Ready& ready) {
   if (!ready.committed_entries.empty()) ready.messages.push_back(storage_apply(state_, ready));
 }
 
-// What waits for the disk goes out with this Ready, after its writes; what is for ourselves is delivered by advance().
+// Messages that wait for the disk are sent with this Ready, after its writes. Those addressed to this member are
+// delivered by advance().
 void Raft::schedule_own_answers(Ready& ready) {
   std::vector<Message>& waiting = state_.after_append;
   const auto is_own = [this](const Message& m) { return m.to == id(); };

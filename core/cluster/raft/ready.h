@@ -17,7 +17,7 @@
 
 namespace orrery::raft {
 
-// Not persistent: what to tell clients about who leads.
+// Volatile state that tells clients who the leader is.
 struct SoftState {
   NodeId leader;
   RoleName role = RoleName::Follower;
@@ -26,35 +26,34 @@ struct SoftState {
   friend bool operator==(const SoftState&, const SoftState&) = default;
 };
 
-// The order in which to work through it: snapshot, entries and hard state to disk, then the messages, then the
-// committed entries. A leader may send before its disk is done (its own vote and acknowledgement are not among
-// the messages); a follower must not.
+// Process a Ready in this order: persist the snapshot, entries and hard state, send the messages, then apply the
+// committed entries. A leader may send before its write completes, because its own vote and acknowledgment are not
+// among the messages. A follower must not.
 struct Ready {
-  // Set when leader or role changed. No order.
+  // Set when the leader or role has changed. It has no ordering requirement.
   std::optional<SoftState> soft_state;
 
-  // Set when it changed. On disk before `messages` are sent: a vote that was answered and then forgotten would be
-  // given twice. A change of the commit index alone may be written lazily (see must_sync).
+  // Set when it has changed. Persist it before sending `messages`, or a vote forgotten in a crash could be granted
+  // twice. A change to the commit index alone may be written lazily (see must_sync).
   std::optional<raftpb::HardState> hard_state;
 
   // Reads that may be served once their index is applied.
   std::vector<ReadState> read_states;
 
-  // On disk before `messages` are sent. They replace whatever the disk has at and after the first one's index.
+  // Persist these before sending `messages`. They replace any stored entries from the first one's index on.
   std::vector<raftpb::Entry> entries;
 
-  // If not empty: on disk, and in Storage, before `entries`, and given to the state machine before
-  // `committed_entries`.
+  // If not empty, persist it and add it to Storage before `entries`, and apply it before `committed_entries`.
   raftpb::Snapshot snapshot;
 
-  // To be applied in order, each once. They may be among `entries` of this Ready: apply after they are on disk.
+  // Apply these in order, once each. They may also be in this Ready's `entries`, so persist those first.
   std::vector<raftpb::Entry> committed_entries;
 
   // To be sent after all of the above is on disk. When a MsgSnap is among them, its outcome must be reported
   // (Raft::report_snapshot).
   std::vector<Message> messages;
 
-  // Does the write have to reach the disk before going on? No, if only the commit index has moved.
+  // Whether the write needs an fsync before continuing. False if only the commit index has changed.
   bool must_sync = false;
 
   ORRERY_FIELDS(soft_state, hard_state, read_states, entries, snapshot, committed_entries, messages,

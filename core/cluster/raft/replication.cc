@@ -10,7 +10,7 @@ namespace orrery::raft {
 
 namespace {
 
-// etcd #14370: one voter alone then hands out an entry as committed that is not on its disk yet.
+// etcd #14370: a single voter then reports an entry as committed before it is on disk.
 void count_as_written(State& raft, const Io& io, Index index) {
   raft.leader().progress.find(raft.id())->maybe_update(index);
   if (maybe_commit(raft, io)) release_postponed_reads(raft, io);
@@ -18,7 +18,7 @@ void count_as_written(State& raft, const Io& io, Index index) {
 
 bool reserve_uncommitted(State& raft, const Io& io, std::uint64_t bytes) {
   Leader& leader = raft.leader();
-  // With nothing outstanding any proposal is taken, and empty entries always are.
+  // A proposal is always accepted if it is empty or nothing is uncommitted.
   const bool fits = leader.uncommitted_bytes == 0 || bytes == 0 ||
                     leader.uncommitted_bytes + bytes <= raft.config.max_uncommitted_entries_size;
   if (!io.guards(fits, "the uncommitted entries leave room for the proposal",
@@ -59,8 +59,8 @@ bool send_snapshot(State& raft, const Io& io, NodeId to, Progress& progress) {
   return true;
 }
 
-// What may be sent of the entries from `next` on. Into a full window goes nothing, so that an empty append can
-// find out whether the follower lost what is in flight.
+// Returns the entries to send from `next` on. With a full window it returns none, so that an empty append can detect
+// whether the in-flight ones were lost.
 std::optional<std::vector<raftpb::Entry>> entries_for(const State& raft, const Progress& progress) {
   if (progress.state == ProgressState::Replicate && progress.inflights.full()) {
     return std::vector<raftpb::Entry>{};
@@ -126,7 +126,7 @@ void broadcast_append(State& raft, const Io& io) {
 }
 
 void send_heartbeat(State& raft, NodeId to, const Blob& context) {
-  // The follower may lack committed entries: it must not commit beyond what it is known to share.
+  // The follower may lack committed entries, so it must not commit beyond its match index.
   Progress& progress = *raft.leader().progress.find(to);
   const Index commit = std::min(progress.match, raft.log.committed());
   Message& message = send(raft, MessageType::Heartbeat, to);

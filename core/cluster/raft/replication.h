@@ -8,8 +8,8 @@
 
 namespace orrery::raft {
 
-// Appends to the leader's own log; its acknowledgement to itself waits for the disk like any other.
-// False = too many uncommitted bytes.
+// Appends to the leader's own log. The leader's self-acknowledgment waits for the disk like any follower's. Returns
+// false if too many bytes are uncommitted.
 bool append_entries(State& raft, const Io& io, std::vector<raftpb::Entry> entries);
 
 enum class IfEmpty : std::uint8_t { Send, Skip };
@@ -22,13 +22,13 @@ void broadcast_append(State& raft, const Io& io);
 void send_heartbeat(State& raft, NodeId to, const Blob& context);
 void broadcast_heartbeat(State& raft, const Blob& context);
 
-// Commits what a majority has, if it is of this term. True = the commit index moved.
+// Advances the commit index to the highest entry of this term that a majority has. Returns true if it advanced.
 bool maybe_commit(State& raft, const Io& io);
 
 // Has this leader committed an entry of its own term?
 bool committed_in_term(const State& raft);
 
-// Entries left the log's uncommitted part.
+// Releases applied entries from the limit on uncommitted bytes.
 void reduce_uncommitted(State& raft, std::uint64_t bytes);
 
 }  // namespace orrery::raft

@@ -14,7 +14,7 @@ bool waits_for_disk(MessageType type) {
          type == MessageType::PreVoteResp;
 }
 
-// A new term forgets the vote; a reset restarts the election timer with a new length.
+// A new term clears the vote. Every reset restarts the election timer with a new random timeout.
 void reset(State& raft, const Io& io, Term term) {
   if (raft.term != term) {
     raft.term = term;
@@ -81,10 +81,10 @@ void become_leader(State& raft, const Io& io) {
   reset(raft, io, raft.term);
   Leader leader;
   leader.progress = fresh_progress(raft);
-  // Whatever is in the log may be a configuration change that is not applied yet: wait for all of it.
+  // Any entry in the log may be an unapplied configuration change, so allow no new one until all are applied.
   leader.pending_conf_index = raft.log.last_index();
   raft.role = std::move(leader);
-  // Entries of earlier terms are committed by committing one of this term on top (paper 5.4.2, section 8).
+  // Entries of earlier terms can only be committed indirectly, by committing one of this term (sections 5.4.2 and 8).
   const bool appended = append_entries(raft, io, {raftpb::Entry{}});
   check(appended, "an empty entry is never too large");
   say(io, LogLevel::Info, "{} became leader at term {}", raft.id(), raft.term);

@@ -25,9 +25,9 @@ struct State {
   // This member's id, timeouts and limits (config.h). The paper's "configuration" is `cluster`.
   Config config;
   Term term;    // latest seen; 0 on first boot
-  NodeId vote;  // granted to in this term; 0 = kNobody
+  NodeId vote;  // votedFor in this term; 0 = kNobody
   Log log;  // with commitIndex and lastApplied; its end is "unstable" until it is on disk (log.h)
-  ClusterConfig cluster;  // who belongs to the group and who votes; a "conf change" changes it
+  ClusterConfig cluster;  // voters and learners; changed by a ConfChange
   Role role;              // tracker/roles.h
 
   // Ticks since hearing from a leader, voting, or (leader) a quorum check
@@ -36,9 +36,9 @@ struct State {
   int randomized_election_timeout = 0;
 
   std::vector<Message> messages;         // may be sent at once
-  std::vector<Message> after_append;     // answers and votes: only after the state is on disk
+  std::vector<Message> after_append;     // replies and votes, sent once the state is on disk
   std::vector<ReadState> read_states;    // reads that may be served, and from which index (reads.h)
-  std::vector<Message> postponed_reads;  // came before this leader committed in its term
+  std::vector<Message> postponed_reads;  // arrived before the leader's first commit in its term
 
   NodeId id() const { return config.id; }
 
@@ -57,7 +57,7 @@ struct State {
 
   raftpb::HardState hard_state() const { return {term, vote, log.committed()}; }
 
-  // May become leader: a voter, with no snapshot that waits to be installed.
+  // Only a voter with no snapshot awaiting installation may become leader.
   bool is_promotable() const { return cluster.is_voter(id()) && !log.unstable().has_snapshot(); }
 
   bool past_election_timeout() const { return election_elapsed >= randomized_election_timeout; }
@@ -67,9 +67,9 @@ struct State {
   friend bool operator==(const State&, const State&) = default;
 };
 
-// A message on its way out, for the caller to fill in; sender and term are there. Valid until the next one.
-// Answers to appends and votes wait for the disk, everything else may leave at once (thesis 10.2.1: a leader
-// writes in parallel). A vote is about the term that the caller names in it.
+// Queues a message with its sender and term set, and returns it for the caller to fill in. The reference is valid
+// until the next send. Replies to appends and votes wait for the disk; all other messages may leave at once, so a
+// leader writes in parallel with its followers (thesis 10.2.1). For vote messages, the caller sets the term.
 Message& send(State& raft, MessageType type, NodeId to);
 
 // -- transitions (paper Figure 4). Each restarts the election timer but become_pre_candidate.

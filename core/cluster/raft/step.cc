@@ -67,7 +67,7 @@ void on_lower_term(State& raft, const Io& io, const Message& m) {
   }
 }
 
-// etcd's raft before 3.4: a learner kept its vote to itself, also one that had been promoted and did not know it yet.
+// Before etcd 3.4 a learner did not vote, even one that had been promoted and did not know it yet.
 bool is_asked_in_vain(const State& raft, const Io& io) {
   return raft.config.bugs.learners_refuse_votes &&
          !io.guards(!raft.cluster.is_learner(raft.id()), "this member is no learner");
@@ -163,7 +163,7 @@ void on_written(State& raft, const Io& io, const Written& written) {
                   {{"term of the write", written.term}, {"term", raft.term}})) {
       raft.log.stable_to(io, written.last);
     } else {
-      // The entries may have been replaced since; those of this term will be reported themselves.
+      // The entries may have been overwritten since. Those of the current term get their own acknowledgment.
       say(io, LogLevel::Info,
           "{} [term: {}] ignored entry appends from a {} message with lower term [term: {}]",
           raft.id(), raft.term, MessageType::StorageAppendResp, written.term);

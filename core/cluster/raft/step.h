@@ -11,15 +11,15 @@
 
 namespace orrery::raft {
 
-// One message. Errors: a proposal that is not taken.
+// Processes one message. Fails if a proposal is dropped.
 Result<void> step(State& raft, const Io& io, const Message& m);
 
-// One tick of the clock: elections and heartbeats come from here.
+// Advances the logical clock by one tick, which drives elections and heartbeats.
 void tick(State& raft, const Io& io);
 
 // -- reports about a Ready
 
-// What was handed out for writing is on disk.
+// Acknowledges that the data handed out for writing is on disk.
 struct Written {
   Term term;       // in which it was handed out
   EntryId last;    // the log's last entry then; index 0 = all of it was on disk already
@@ -34,8 +34,8 @@ void on_written(State& raft, const Io& io, const Written& written);
 // Entries up to `index` are applied.
 struct Applied {
   Index index;
-  std::uint64_t encoded_bytes = 0;  // of these entries; so many more may be handed out
-  std::uint64_t payload_bytes = 0;  // likewise; so many more may be proposed
+  std::uint64_t encoded_bytes = 0;  // released from the limit on applying bytes
+  std::uint64_t payload_bytes = 0;  // released from the limit on uncommitted bytes
 
   ORRERY_FIELDS(index, encoded_bytes, payload_bytes);
   friend bool operator==(const Applied&, const Applied&) = default;

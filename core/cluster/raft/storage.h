@@ -26,8 +26,8 @@ class Storage {
 
   Index last_index() const { return compacted_index_ + entries_.size(); }
 
-  // The term of an entry in [first_index - 1, last_index]: the entry before the first one is gone, but its term is
-  // known, since appends start behind it.
+  // Returns the term of an entry in [first_index - 1, last_index]. The term of the last compacted entry is kept for
+  // the AppendEntries consistency check.
   Result<Term> term(Index index) const;
   std::optional<Term> known_term(Index index) const {
     if (index <= compacted_index_ || index > last_index()) {
@@ -39,7 +39,7 @@ class Storage {
   // requires: first_index() <= index <= last_index()
   const raftpb::Entry& at(Index index) const { return entries_[index - compacted_index_ - 1]; }
 
-  // The entries in [low, high), cut before the one that would pass `max_bytes`; at least one.
+  // Returns the entries in [low, high), limited to `max_bytes` but at least one.
   Result<std::vector<raftpb::Entry>> entries(Index low, Index high, std::uint64_t max_bytes) const;
 
   // The newest snapshot of the state machine: what a follower that is too far behind is sent, and where a
@@ -59,10 +59,10 @@ class Storage {
   // The whole log is replaced by a snapshot that came from the leader.
   Result<void> apply_snapshot(raftpb::Snapshot snapshot);
 
-  // Remembers the state machine's state at `index`. The log stays; see compact().
+  // Records a snapshot of the state machine at `index`. The log is not truncated; see compact().
   Result<void> create_snapshot(Index index, raftpb::ConfState conf_state, Blob data);
 
-  // Forgets the entries up to and with `index`.
+  // Discards the entries up to and including `index`.
   Result<void> compact(Index index);
 
   ORRERY_FIELDS(hard_state_, snapshot_, snapshot_available_, compacted_index_, compacted_term_,

@@ -29,7 +29,7 @@ void Unstable::stable_to(const Io& io, Index index, Term written) {
     say(io, LogLevel::Info, "entry at index {} matched unstable snapshot; ignoring", index);
     return;
   }
-  // Another leader has replaced the entry while the old one was being written: only the new write counts.
+  // A new leader may have replaced the entry while it was being written, in which case this acknowledgment is stale.
   if (!io.guards(*here == written, "the entry that was written is still the one in the log",
                  {{"index", index}, {"written term", written}, {"term here", *here}})) {
     say(io, LogLevel::Info,

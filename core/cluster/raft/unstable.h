@@ -35,7 +35,7 @@ class Unstable {
   // One past the last entry of the log; the stable part ends where this one begins.
   Index end() const { return offset_ + entries_.size(); }
 
-  // The term of an entry here, or of the snapshot; nothing = ask the stable part.
+  // Returns the term of an unstable entry or of the snapshot, or nothing if the stable storage must be asked.
   std::optional<Term> term(Index index) const {
     if (index >= offset_) {
       return index < end() ? std::optional(at(index).term) : std::nullopt;
@@ -60,7 +60,7 @@ class Unstable {
   // Everything is being written now.
   void accept_in_progress();
 
-  // The log up to this entry is on disk, if that is still the entry here.
+  // Marks the log as stable up to this entry, unless the entry has been replaced.
   void stable_to(const Io& io, Index index, Term term);
   void stable_snapshot_to(Index index);
 

@@ -27,7 +27,7 @@ class LogReader {
   // Of these segments alone.
   LogReader(const disk::Disk& disk, std::string_view dir, std::vector<std::string> names);
 
-  // Goes to the first segment, or the next. False = there is none, and it stays where it is.
+  // Moves to the first or next segment. Returns false, without moving, if there is none.
   bool next_segment();
 
   // -- of the segment that it is in

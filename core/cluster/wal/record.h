@@ -21,7 +21,7 @@
 
 namespace orrery::wal {
 
-// Adds a framed record to `out` and moves the chain on. Data of a Crc record are empty.
+// Appends a framed record to `out` and updates the running CRC. A Crc record has no data.
 void append_record(Bytes& out, std::uint32_t& chain, walpb::RecordType type, BytesView data);
 
 // The same, for data that is already in `out` from offset `at` to the end.
@@ -46,7 +46,7 @@ enum class Ending : std::uint8_t {
 
 std::string_view to_text(Ending ending);
 
-// What a file's bytes say, up to the first thing that is no record.
+// The records of one file, up to the first bytes that are not a valid record.
 struct Segment {
   std::vector<Located> records;
   std::uint64_t end = 0;    // behind the last record
@@ -63,8 +63,8 @@ struct Segment {
 struct SegmentBytes {
   BytesView stored;             // the file's bytes; what is missing up to file_size is zero
   std::uint64_t file_size = 0;  // at least stored.size()
-  std::uint32_t chain = 0;      // at its start; 0 = not known, the file's own Crc record says it
-  bool last = true;             // only the last file of a log can be torn
+  std::uint32_t chain = 0;  // the running CRC at its start; 0 = take it from the file's Crc record
+  bool last = true;         // only the last file of a log can be torn
 };
 
 Segment decode_segment(const SegmentBytes& bytes);

@@ -13,7 +13,7 @@
 namespace orrery::wal {
 namespace {
 
-// Little endian, as every machine we run on.
+// Little-endian, like every supported machine.
 std::uint64_t read_word(BytesView bytes) {
   std::uint64_t out = 0;
   if (bytes.empty()) return out;  // an empty view may have no address, and memcpy wants one
@@ -54,13 +54,13 @@ bool SegmentReader::stop(Ending ending, std::string reason) {
   return false;
 }
 
-// Damage of data that a torn write explains is a torn end.
+// Damage that a torn write could explain is reported as a torn end.
 bool SegmentReader::stop_damaged(BytesView data, const std::string& reason) {
   const bool torn = bytes_.last && has_zero_sector(data);
   return stop(torn ? Ending::Torn : Ending::Damaged, text("offset {}: {}", out_.end, reason));
 }
 
-// Is a whole sector's part of the record zero? Then it was never written.
+// A record with an all-zero sector was never completely written.
 bool SegmentReader::has_zero_sector(BytesView data) const {
   std::uint64_t at = out_.end + kWordBytes;
   while (!data.empty()) {
@@ -112,7 +112,7 @@ bool SegmentReader::read_record(std::uint64_t size, std::uint64_t pad) {
   return true;
 }
 
-// A Crc record sets a chain that is not known yet; every other one must agree with it.
+// A Crc record initializes an unknown running CRC. Every other record must match it.
 bool SegmentReader::follow_chain(const walpb::Record& record) {
   const bool is_crc = record.type == walpb::RecordType::Crc;
   if (is_crc && out_.chain == 0) {

@@ -17,10 +17,11 @@ class SegmentReader {
   // requires: the bytes outlive it
   explicit SegmentReader(const SegmentBytes& bytes) : bytes_(bytes) { out_.chain = bytes.chain; }
 
-  // The next record, until the one after it is asked for; null = that was the last, and segment() says why.
+  // Returns the next record, valid until the following call. Returns null at the end, and segment() then gives the
+  // reason.
   const Located* next();
 
-  // How far it has come, and how it ended. Its records are those that were not taken yet.
+  // The read position, how the segment ended, and the records not yet taken.
   const Segment& segment() const { return out_; }
 
   // All that are left.

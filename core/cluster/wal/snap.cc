@@ -20,7 +20,7 @@ LoadedSnap load_newest(disk::Disk& disk, std::string_view dir, Fits fits) {
     auto snapshot = read_snap(disk, dir, name);
     if (!snapshot) {
       out.broken.push_back(text("{}: {}", name, snapshot.error().detail));
-      // A name that cannot be changed is tried again at the next start.
+      // A failed rename is retried at the next start.
       (void)disk.rename(text("{}/{}", dir, name), text("{}/{}.broken", dir, name));
       continue;
     }

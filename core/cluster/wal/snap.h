@@ -29,7 +29,8 @@ Result<raftpb::Snapshot> read_snap(const disk::Disk& disk, std::string_view dir,
 // The names of the .snap files, the newest first.
 std::vector<std::string> snaps_newest_first(const disk::Disk& disk, std::string_view dir);
 
-// Phase one of saving: the file, not yet durable; its path. An empty snapshot is not saved (empty path).
+// First phase of saving: writes the file without syncing it and returns its path. An empty snapshot is skipped, and
+// the path is empty.
 Result<std::string> write_snap(disk::Disk& disk, std::string_view dir,
                                const raftpb::Snapshot& snapshot);
 // Phase two. A file that could not be made durable is removed.
@@ -41,10 +42,10 @@ struct LoadedSnap {
   std::vector<std::string> broken;           // files that were renamed, "name: reason"
 };
 
-// The newest snapshot that can be read and that the log knows (`known` = wal::valid_snapshots).
+// Loads the newest readable snapshot that the WAL records (`known` is wal::valid_snapshots).
 LoadedSnap load_newest_snap(disk::Disk& disk, std::string_view dir,
                             const std::vector<walpb::Snapshot>& known);
-// The newest that can be read, whatever the log says.
+// Loads the newest readable snapshot, regardless of the WAL.
 LoadedSnap load_newest_snap(disk::Disk& disk, std::string_view dir);
 
 // Removes the oldest files that end in `suffix` (".snap", ".snap.db") while there are more than `keep`; their names.

@@ -12,7 +12,7 @@
 namespace orrery::wal {
 namespace {
 
-// What waits in memory at most: etcd's page writer flushes whole pages when its buffer is full.
+// The size of the write buffer. etcd's page writer flushes whole pages when its buffer is full.
 constexpr std::size_t kBufferBytes = 128U << 10U;
 constexpr std::size_t kNameBytes = 37;  // 16 digits, '-', 16 digits, ".wal"
 
@@ -128,7 +128,7 @@ void Wal::release_to(Index index) {
     const auto parsed = parse_segment_name(name);
     return parsed && parsed->first >= index;
   });
-  // The segment before the first that begins at or behind `index` may still hold entries that matter.
+  // The segment before the first one that starts at or after `index` may still hold needed entries.
   const auto released = later - locked.begin() - 1;
   if (released <= 0) return;
   auto& kept = place_.edit().locked;

@@ -47,11 +47,11 @@ enum class Next : std::uint8_t {
   Cut,   // cut(CutPhase::CloseTail) and on; it syncs by itself
 };
 
-// The phases of going to a new segment, in order.
+// The phases of rolling over to a new segment, in order.
 enum class CutPhase : std::uint8_t {
-  CloseTail,  // write what waits, give back the preallocated rest
+  CloseTail,  // flush the buffer and truncate the preallocated rest
   SyncTail,
-  WriteHead,  // chain, metadata and hard state into the file prepared
+  WriteHead,  // write the CRC, metadata and hard state to the prepared file
   SyncHead,
   Rename,   // give the file its name
   SyncDir,  // and prepare the next one
@@ -70,7 +70,7 @@ class Wal {
  public:
   Wal() = default;
 
-  // A new log in `dir`, made as `dir`.tmp and renamed, so that it appears whole or not at all; durable when done.
+  // Creates a durable, empty log in `dir`. It is built as `dir`.tmp and renamed, so that it appears atomically.
   static Result<Wal> create(disk::Disk& disk, std::string_view dir, BytesView metadata,
                             Options options = {});
   // Reads the log from the snapshot record `at` on and makes it ready for appending.
@@ -88,10 +88,10 @@ class Wal {
     return finish_write(disk, count, state);
   }
 
-  // Says that the .snap file of this position is complete. sync() must follow.
+  // Records that the .snap file at this position is complete. sync() must follow.
   Result<void> write_snapshot(disk::Disk& disk, const walpb::Snapshot& snapshot);
   Result<void> sync(disk::Disk& disk);
-  // Does one phase and answers with the next.
+  // Performs one phase and returns the next.
   Result<CutPhase> cut(disk::Disk& disk, CutPhase phase);
 
   // Segments wholly before `index` need not be kept.
@@ -104,7 +104,7 @@ class Wal {
   // Of the last entry written, or the snapshot if that is further.
   Index last_index() const { return last_index_; }
 
-  // Where the next flushed byte of the tail will stand.
+  // The offset in the last segment at which the next flush writes.
   std::uint64_t offset() const { return offset_; }
 
   const std::string& tail_path() const { return place_->tail_path; }
@@ -118,7 +118,7 @@ class Wal {
   friend bool operator==(const Wal&, const Wal&) = default;
 
  private:
-  // What changes with the segment, not with the write.
+  // State that changes per segment, not per write.
   struct Place {
     std::string dir;
     Bytes metadata;
@@ -157,14 +157,15 @@ struct Opened {
   Wal wal;
   Bytes metadata;                // encoded walpb.Metadata
   raftpb::HardState hard_state;  // the last one; empty = none was written
-  // Behind the snapshot, a later one of an index instead of an earlier
+  // The entries after the snapshot. A later entry with the same index has replaced an earlier one.
   std::vector<raftpb::Entry> entries;
   bool repaired = false;  // a torn end was cut off
 };
 
-// Cuts off a torn end of the last segment, after a copy to NAME.broken. False = it is not torn but damaged.
+// Truncates a torn end of the last segment, after copying it to NAME.broken. Returns false if the damage is not a
+// torn write.
 Result<bool> repair(disk::Disk& disk, std::string_view dir);
-// As a member starts: open, and if the end is torn, repair once and open again.
+// Opens the log at member startup, repairing a torn end once if necessary.
 Result<Opened> open_repairing(disk::Disk& disk, std::string_view dir, const walpb::Snapshot& at,
                               Options options = {});
 // The snapshot records up to the last commit: those whose .snap file may be used. Changes nothing.

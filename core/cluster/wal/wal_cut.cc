@@ -39,7 +39,7 @@ Result<CutPhase> Wal::cut(disk::Disk& disk, CutPhase phase) {
   return static_cast<CutPhase>(static_cast<std::uint8_t>(phase) + 1);
 }
 
-// The file of the next segment, preallocated under a name that no reader takes for a segment.
+// Preallocates the next segment under a temporary name that readers ignore.
 Result<void> Wal::prepare_next(disk::Disk& disk) {
   Place& place = place_.edit();
   const std::string path = text("{}/{}.tmp", place.dir, place.prepared % 2);

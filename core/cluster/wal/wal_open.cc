@@ -51,7 +51,7 @@ Result<void> read_all(LogReader& log, Take take) {
   return {};
 }
 
-// Puts together what a log holds from a snapshot on.
+// Collects the state and entries of a log from a snapshot on.
 class Collector {
  public:
   explicit Collector(walpb::Snapshot at) : at_(std::move(at)) {}
@@ -98,7 +98,7 @@ class Collector {
       return text("wal: slice bounds out of range: entry {} follows entry {}", entry->index.value(),
                   at_.index.value() + result.entries.size());
     }
-    result.entries.resize(place);  // a later entry of an index makes the earlier ones void
+    result.entries.resize(place);  // an entry replaces those from its index on
     result.entries.push_back(std::move(*entry));
     return {};
   }
@@ -119,8 +119,8 @@ class Collector {
                   snapshot->term.value(), at_.term.value());
     }
     found_ = true;
-    // One that a leader has sent is ahead of what the log has, and replaces all of it. One of the member's own may be
-    // recorded before the commit index that allowed it: a leader applies while it still writes.
+    // A snapshot from the leader is ahead of the log and replaces all of it. A local snapshot may be recorded before
+    // the commit index that allowed it, because a leader applies while it is still writing.
     if (result.hard_state.commit < snapshot->index && !has_own_) result.entries.clear();
     return {};
   }
@@ -128,11 +128,11 @@ class Collector {
   walpb::Snapshot at_;
   Index last_index_;
   bool found_ = false;
-  bool has_own_ = false;  // the entry that the snapshot stands behind
+  bool has_own_ = false;  // the log has the snapshot's last entry
   bool has_metadata_ = false;
 };
 
-// Zeros to the end of the file: leftovers of a torn write must not mix with what is written next.
+// Zeroes the rest of the file, so that the remains of a torn write cannot mix with new records.
 Result<void> clear_rest(disk::Disk& disk, const LogReader& tail) {
   const std::uint64_t end = tail.segment().end;
   const std::uint64_t size = tail.file_size();

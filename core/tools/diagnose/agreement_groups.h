@@ -2,7 +2,6 @@
 // entry that both consider committed and that differs. If their logs are equal or no longer overlap, their stores are
 // compared instead. A member that has not reached that point is merely behind, and a larger group is not assumed to
 // be the correct one.
-//   from:
 //   from:    the Raft paper, Figure 3: Log Matching, State Machine Safety
 #pragma once
 

@@ -3,7 +3,6 @@
 // scheduling. Any subset is still a valid scenario, because items that have become impossible are skipped, so ever
 // smaller chunks are removed while the violation persists. Schedule normalization (schedule_normalization.h) and
 // retiming (retiming.h) run first.
-//   from:
 //   from:    Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input (ddmin)
 #pragma once
 

@@ -1,7 +1,6 @@
 // SwarmFeatures is the set of operation and fault types that the fuzzer currently uses besides reads and writes. A
 // cluster under every fault at once makes little progress, and some bugs appear only when a feature is absent. The
 // set therefore changes during a run, with the seed choosing about half of the features each time.
-//   from:
 //   from:    Groce, Zhang, Eide, Chen, Regehr: Swarm Testing
 #pragma once
 

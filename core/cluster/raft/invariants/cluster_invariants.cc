@@ -122,7 +122,7 @@ void ClusterRecord::observe_leader(const Raft& after, Violations& out) {
                                          words(after.id()), after.term().value())});
   }
   leaders_.put(after.term(), after.id());
-  // By Log Matching the last entry that was committed by then stands for all before it.
+  // By Log Matching, checking the last entry committed by then covers all earlier ones.
   for (Index index = last_committed_; index > Index(0); --index) {
     const Committed* committed = committed_.find(index);
     if (committed == nullptr || index < after.log().first_index()) return;

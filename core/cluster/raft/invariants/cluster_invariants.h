@@ -32,10 +32,10 @@ Violations cluster_violations(Members members);
 
 class ClusterRecord {
  public:
-  // One member went from `before` to `after`. After a restart `before` is a Past{}.
+  // Records one step of one member. After a restart, `before` is default-constructed.
   Violations observe(const RaftPast& before, const Raft& after);
 
-  // The last index that anybody has committed.
+  // The highest index that any member has committed.
   Index committed() const { return last_committed_; }
 
   ORRERY_FIELDS(leaders_, entries_, committed_, last_committed_);
@@ -58,7 +58,7 @@ class ClusterRecord {
   void observe_commit(const RaftPast& before, const Raft& after, Violations& out);
 
   OrderedMap<Term, NodeId> leaders_;
-  OrderedMap<EntryKey, Digest> entries_;  // each ever seen, with the term of the one before it
+  OrderedMap<EntryKey, Digest> entries_;  // every entry seen, with its predecessor's term
   OrderedMap<Index, Committed> committed_;
   Index last_committed_;
 };

@@ -21,7 +21,8 @@ class RaftPast {
   Index committed() const { return committed_; }
   Index applied() const { return applied_; }
   EntryId last_entry() const { return {terms_[0], last_}; }
-  // Was it in the log? False also for what stood further back than anybody remembers: it is looked at again.
+  // Reports whether the entry was in the log. Also false for entries too old to be remembered, which are then checked
+  // again.
   bool has(EntryId id) const;
 
  private:

@@ -91,7 +91,7 @@ void check_leader(InvariantFilter& invariants, const Raft& raft) {
 Violations violations(const Raft& raft) {
   InvariantFilter invariants(raft.id());
   check_cursors(invariants, raft.log());
-  // Where the ends are wrong there may be no entry to read.
+  // If the log's bounds are wrong, reading its entries is unsafe.
   if (!invariants.all_hold()) return invariants.take();
   check_entries(invariants, raft);
   invariants.add(violations(raft.cluster()));

@@ -26,7 +26,7 @@ struct ClusterConfig {
 
   bool is_member(NodeId id) const { return is_voter(id) || is_learner(id); }
 
-  // One voter, no transition: it agrees with itself at once.
+  // A single voter outside a joint configuration, which is a majority by itself.
   bool is_singleton() const { return voters.incoming.size() == 1 && !voters.is_joint(); }
 
   // Voters of both halves and learners.
@@ -38,10 +38,10 @@ struct ClusterConfig {
   friend bool operator==(const ClusterConfig&, const ClusterConfig&) = default;
 };
 
-// etcd's words: "voters=(1 2)&&(1) learners=(3) learners_next=(4) autoleave"
+// Formats the configuration as etcd does: "voters=(1 2)&&(1) learners=(3) learners_next=(4) autoleave"
 std::string to_text(const ClusterConfig& config);
 
-// Invariants above that do not hold.
+// Returns the violated invariants among those listed above.
 Violations violations(const ClusterConfig& config);
 
 }  // namespace orrery::raft

@@ -27,7 +27,7 @@ void remove_member(Reconfiguration& next, NodeId id) {
   config.voters.incoming.remove(id);
   config.learners.remove(id);
   config.learners_next.remove(id);
-  // Who still votes in the outgoing half is still sent entries.
+  // A member that still votes in the outgoing half must keep receiving entries.
   if (!config.voters.outgoing.contains(id)) next.forgotten.add(id);
 }
 
@@ -36,7 +36,7 @@ void make_learner(Reconfiguration& next, NodeId id) {
   if (config.is_learner(id)) return;
   config.voters.incoming.remove(id);
   config.learners_next.remove(id);
-  // An outgoing voter keeps its vote until the joint configuration is left (invariant 1 and 2).
+  // An outgoing voter keeps its vote until the joint configuration is left (invariants 1 and 2).
   if (config.voters.outgoing.contains(id)) {
     config.learners_next.add(id);
   } else {

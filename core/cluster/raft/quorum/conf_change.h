@@ -32,7 +32,7 @@ Result<Reconfiguration> enter_joint(const ClusterConfig& config, bool auto_leave
                                     const Changes& changes);
 Result<Reconfiguration> leave_joint(const ClusterConfig& config);
 
-// Chooses among the three as the change asks.
+// Dispatches to one of the three functions above, according to the change.
 Result<Reconfiguration> reconfigure(const ClusterConfig& config,
                                     const raftpb::ConfChangeV2& change);
 
@@ -43,7 +43,7 @@ raftpb::ConfChangeV2 as_v2(const raftpb::ConfChange& change);
 
 // An empty change: leaves a joint configuration.
 bool asks_to_leave(const raftpb::ConfChangeV2& change);
-// Nothing = a simple change; else whether the joint configuration is left automatically.
+// Returns nothing for a simple change, and otherwise whether the joint configuration is left automatically.
 std::optional<bool> asks_to_enter(const raftpb::ConfChangeV2& change);
 
 // The change in an entry of a configuration type. An entry without data is an empty V2 change.
@@ -57,7 +57,7 @@ constexpr bool is_conf_change(raftpb::EntryType type) {
 std::string to_text(const Changes& changes);
 Result<Changes> parse_changes(std::string_view words);
 
-// etcd's own words: "transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:3}"
+// Formats the change as etcd does: "transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:3}"
 std::string describe_change(const raftpb::Entry& entry);
 
 }  // namespace orrery::raft

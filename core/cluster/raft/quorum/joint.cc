@@ -22,7 +22,7 @@ VoteResult vote_result(const JointConfig& config, const Votes& votes) {
   const VoteResult incoming = vote_result(config.incoming, votes);
   const VoteResult outgoing = vote_result(config.outgoing, votes);
   if (incoming == outgoing) return incoming;
-  // Lost in one half is lost; otherwise one half is still open.
+  // Losing either half loses the election. Otherwise one half is still undecided.
   if (incoming == VoteResult::Lost || outgoing == VoteResult::Lost) return VoteResult::Lost;
   return VoteResult::Pending;
 }

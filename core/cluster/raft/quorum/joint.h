@@ -14,8 +14,8 @@
 namespace orrery::raft {
 
 struct JointConfig {
-  IdSet incoming;  // the voters of the configuration that will stay
-  IdSet outgoing;  // the voters of the one that is being left; empty = no transition
+  IdSet incoming;  // the voters of the new configuration
+  IdSet outgoing;  // the voters of the old one; empty unless joint
 
   bool is_joint() const { return !outgoing.empty(); }
 
@@ -28,7 +28,7 @@ struct JointConfig {
   friend bool operator==(const JointConfig&, const JointConfig&) = default;
 };
 
-using Votes = IdMap<bool>;  // true = granted; who is missing has not answered
+using Votes = IdMap<bool>;  // true = granted; absent = no reply yet
 
 VoteResult vote_result(const IdSet& voters, const Votes& votes);
 VoteResult vote_result(const JointConfig& config, const Votes& votes);

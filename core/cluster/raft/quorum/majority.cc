@@ -15,8 +15,8 @@ std::string_view to_text(VoteResult result) {
 
 Index committed_index(std::span<Index> acked) {
   if (acked.empty()) return kEverything;
-  // Ascending: the majority-th from the end is on itself and everything behind it.
-  // Example: 3 voters at 4 7 9 -> 7, since two voters have 7.
+  // After sorting, a majority has reached the index that is a majority's count from the end. For example, three
+  // voters at 4, 7 and 9 give 7.
   std::ranges::sort(acked);
   return acked[acked.size() - majority_of(acked.size())];
 }

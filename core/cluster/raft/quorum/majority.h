@@ -13,7 +13,7 @@
 
 namespace orrery::raft {
 
-// The answer of an empty half of a joint configuration: it holds nothing back.
+// The commit index of an empty half of a joint configuration, which must not constrain the other half.
 inline constexpr Index kEverything{~std::uint64_t{0}};
 
 enum class VoteResult : std::uint8_t { Pending, Lost, Won };
@@ -29,7 +29,7 @@ constexpr std::size_t majority_of(std::size_t voters) {
 // Reorders `acked`. An empty quorum answers kEverything.
 Index committed_index(std::span<Index> acked);
 
-// An empty quorum has won: elections with an empty second half are decided by the first.
+// An empty voter set counts as won, so that the other half of a joint configuration decides alone.
 VoteResult vote_result(std::size_t voters, std::size_t granted, std::size_t rejected);
 
 }  // namespace orrery::raft

@@ -14,7 +14,8 @@ bool maybe_commit(State& raft, const Io& io) {
                  {{"index on a majority", on_majority}, {"committed", raft.log.committed()}})) {
     return false;
   }
-  // Counting commits only entries of the own term (paper 5.4.2, Figure 8).
+  // A majority is not enough for an entry of an earlier term: a candidate whose last entry has a later term can still
+  // win and overwrite it (section 5.4.2, Figure 8).
   const Term entry_term = raft.log.term_or_zero(on_majority);
   if (!io.guards(
           entry_term == raft.term, "the entry is of the leader's own term",

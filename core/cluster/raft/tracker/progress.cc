@@ -23,7 +23,7 @@ void Progress::reset(ProgressState to) {
 }
 
 void Progress::become_probe() {
-  // After a snapshot that went through, the guess starts behind it.
+  // After a successful snapshot, probing starts just after it.
   const Index after_snapshot = pending_snapshot + 1;
   const bool had_snapshot = state == ProgressState::Snapshot;
   reset(ProgressState::Probe);
@@ -50,7 +50,7 @@ void Progress::sent_entries(std::uint64_t count, std::uint64_t bytes) {
         next += count;
         inflights.add(next - 1, bytes);
       }
-      // A message that fills the window, or finds it full, is the last until something is heard.
+      // Once the window is full, sending pauses until the follower replies.
       flow_paused = inflights.full();
       return;
     case ProgressState::Probe:
@@ -71,13 +71,13 @@ bool Progress::maybe_update(Index acked) {
 
 bool Progress::maybe_decrease(Index rejected, Index hint) {
   if (state == ProgressState::Replicate) {
-    // What is known to match cannot be refused: the answer is older than that knowledge.
+    // A rejection at or below the match index is stale.
     if (rejected <= match) return false;
     next = match + 1;
     sent_commit = std::min(sent_commit, next - 1);
     return true;
   }
-  // A probe is one message at a time: an answer to any other one is outdated.
+  // Only one probe is outstanding, so a rejection of any other index is stale.
   if (next - 1 != rejected) return false;
   next = std::max(std::min(rejected, hint + 1), match + 1);
   sent_commit = std::min(sent_commit, next - 1);

@@ -23,13 +23,13 @@ enum class ProgressState : std::uint8_t { Probe, Replicate, Snapshot };
 std::string_view to_text(ProgressState state);
 
 struct Progress {
-  Index match;             // the follower is known to hold the log up to here; grows within a term
+  Index match;             // matchIndex: highest entry known to be replicated; grows within a term
   Index next;              // the first entry to send
   Index sent_commit;       // the largest commit index that may have reached it
   Index pending_snapshot;  // Snapshot: the index of the one that was sent; else 0
   ProgressState state = ProgressState::Probe;
   bool recent_active = false;  // heard from since the last quorum check
-  // Probe: an append is out; Replicate: the window is full and was poked once
+  // Probe: an append is outstanding; Replicate: the window is full
   bool flow_paused = false;
   bool is_learner = false;
   Inflights inflights;
@@ -44,16 +44,16 @@ struct Progress {
   // An append with `count` entries of `bytes` payload has been sent.
   void sent_entries(std::uint64_t count, std::uint64_t bytes);
 
-  // Would telling it `committed` be news, and could it act on it (sent_commit < next-1)?
+  // Reports whether sending `committed` could advance the follower's commit index (sent_commit < next-1).
   bool can_bump_commit(Index committed) const {
     return committed > sent_commit && sent_commit < next - 1;
   }
 
-  // The follower has the log up to `acked`. False = that is no news.
+  // Records that the follower has the log up to `acked`. Returns false if that was already known.
   bool maybe_update(Index acked);
 
-  // The follower refused an append after `rejected`; `hint` is the last index that may agree.
-  // False = an outdated answer: nothing has changed.
+  // Handles the rejection of an append after index `rejected`; `hint` is the last index that may match. Returns
+  // false, changing nothing, if the rejection is stale.
   bool maybe_decrease(Index rejected, Index hint);
 
   ORRERY_FIELDS(match, next, sent_commit, pending_snapshot, state, recent_active, flow_paused,
@@ -66,7 +66,7 @@ struct Progress {
 
 using ProgressMap = IdMap<Progress>;
 
-// etcd's words: "StateProbe match=0 next=1 paused inactive"
+// Formats the progress as etcd does: "StateProbe match=0 next=1 paused inactive"
 std::string to_text(const Progress& progress);
 // One line an id, ascending.
 std::string to_text(const ProgressMap& progress);

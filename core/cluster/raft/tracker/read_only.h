@@ -24,9 +24,9 @@ struct ReadState {
 };
 
 struct PendingRead {
-  raftpb::Message request;  // MsgReadIndex; from = 0 or the leader itself: asked here
+  raftpb::Message request;  // MsgReadIndex; local if `from` is 0 or the leader
   Index index;              // committed when it came
-  Votes acks;               // who answered a heartbeat with its context
+  Votes acks;               // members that acknowledged a heartbeat with its context
 
   const Blob& context() const { return request.entries.front().data; }
 

@@ -21,7 +21,7 @@ struct Follower {
   friend bool operator==(const Follower&, const Follower&) = default;
 };
 
-// Asks whether it would win, before it raises its term.
+// Checks that it could win an election before incrementing its term (pre-vote).
 struct PreCandidate {
   Votes votes;
 
@@ -39,7 +39,7 @@ struct Candidate {
 struct Leader {
   ProgressMap progress;                 // of every member; itself too, unless it was removed
   ReadOnly reads;                       // waiting for a round of heartbeats
-  NodeId transferee;                    // who shall lead instead; 0 = no transfer
+  NodeId transferee;                    // the target of a leadership transfer, or 0
   Index pending_conf_index;             // no other configuration change before this one is applied
   std::uint64_t uncommitted_bytes = 0;  // payload of entries appended and not applied yet
   int heartbeat_elapsed = 0;            // ticks since the last heartbeat

@@ -48,5 +48,5 @@ target_link_libraries(orrery_gui PUBLIC Qt6::Widgets orrery_scene orrery_course 
 
 add_executable(orrery-gui qt/main.cc)
 orrery_unity(orrery-gui)
-orrery_hot_first(orrery-gui)
 target_link_libraries(orrery-gui PRIVATE orrery_gui orrery_warnings)
+orrery_hot_first(orrery-gui)

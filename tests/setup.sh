@@ -21,9 +21,11 @@ page_packages=(
 )
 test_packages=(
   libgtest-dev libgmock-dev libbenchmark-dev
-  clang-format-19 clang-tidy-19 clang-19 valgrind git
+  clang-format-19 valgrind git python3
   xvfb xdotool curl python3-etcd3 python3-etcd3gw
 )
+lint_packages=(clang-19 clang-tidy-22 shellcheck python3-venv)
+command -v npm >/dev/null || lint_packages+=(npm)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 jobs=$(nproc 2>/dev/null || echo 2)

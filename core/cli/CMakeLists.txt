@@ -11,5 +11,6 @@ orrery_library(cli
 
 add_executable(orrery arguments/main.cc arguments/lab_arguments.cc arguments/storage_arguments.cc arguments/serve_arguments.cc)
 orrery_unity(orrery)
-orrery_hot_first(orrery)
 target_link_libraries(orrery PRIVATE orrery_warnings orrery_cli CLI11::CLI11)
+orrery_hot_first(orrery)
+orrery_precompiled(orrery)

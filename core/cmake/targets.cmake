@@ -1,5 +1,5 @@
-# What every target of the project shares: the language, the warnings, sanitizers, ccache, and
-# orrery_library() / orrery_test(), the two lines a folder's CMakeLists.txt consists of.
+# Settings that all targets share (language, warnings, sanitizers, optimization, precompiled headers), and the two
+# functions that a folder's CMakeLists.txt calls: orrery_library() and orrery_test().
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -44,51 +44,113 @@ endif()
 find_package(fmt REQUIRED)
 find_package(tl-expected REQUIRED)
 
-# What runs in every step of a world, and what tests/bench measures: optimised all the way. Elsewhere nobody would
-# notice, and compiling takes half the time without.
-set(ORRERY_HOT base proto raft disk wal backend mvcc watch lease auth server compat client sim linearizability invariants net)
+# Some libraries add -pthread to their users. A precompiled header is valid only if all its users agree on that flag.
+if(NOT ORRERY_PAGE)
+  add_compile_options(-pthread)
+endif()
+# g++ collects its own garbage less often: a few percent of compile time for about 300 MB more memory per job.
+add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=524288>)
+
+# The libraries that run in every simulator step, and that tests/bench measures. ORRERY_FAST optimizes these fully.
+# Everything else has the same flags with and without it, so tests/run reuses the objects that labs/start built.
+set(ORRERY_HOT
+  base proto raft disk wal backend mvcc watch lease auth compat server client sim linearizability invariants net)
 list(TRANSFORM ORRERY_HOT PREPEND orrery_)
 
-# Few large units instead of a unit a source: most of a unit's time goes to headers and to templates that it shares
-# with its neighbours. Hence names in a folder's anonymous namespaces must differ.
+# Light optimization. g++ compiles -Og a third faster than -O1, and faster than -O0, which inlines nothing.
+function(orrery_optimize_lightly target)
+  if(ORRERY_PAGE)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-Os>)
+  else()
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:$<IF:$<CXX_COMPILER_ID:GNU>,-Og,-O1>>)
+  endif()
+endfunction()
+
+# Compiles a target in a few large units, since most of a unit's time goes to headers and templates that it shares with
+# its neighbors. Names in anonymous namespaces must therefore differ within a target.
 function(orrery_unity target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD ${ORRERY_UNITY} UNITY_BUILD_BATCH_SIZE ${ORRERY_UNIT_SIZE})
-  # g++ needs a third less time for -Og than for -O1, and less than for -O0, which inlines nothing.
-  if(NOT ORRERY_FAST OR target MATCHES "_test$")
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:$<IF:$<CXX_COMPILER_ID:GNU>,-Og,-O1>>)
-  elseif(NOT target IN_LIST ORRERY_HOT)
-    # A page is as large as its code.
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:$<IF:$<BOOL:${ORRERY_PAGE}>,-Os,-O1>>)
+  if(NOT ORRERY_FAST OR NOT target IN_LIST ORRERY_HOT)
+    orrery_optimize_lightly(${target})
   endif()
 endfunction()
 
-# In a user's first build all units have the same flags, so common headers are read once for all of them: the standard
-# library's with proto, and the world's with check for those that stand on a world. One to two seconds less for each unit.
-# Developers have ccache instead, which keeps no unit that is compiled so.
+# Sets `result` to the target and the libraries of this project that it links, directly or not.
+function(orrery_linked_libraries target result)
+  set(pending ${target})
+  set(seen "")
+  while(pending)
+    list(POP_FRONT pending next)
+    if(TARGET ${next} AND NOT next IN_LIST seen AND (next STREQUAL target OR next MATCHES "^orrery_"))
+      list(APPEND seen ${next})
+      get_target_property(links ${next} LINK_LIBRARIES)
+      if(links)
+        list(APPEND pending ${links})
+      endif()
+    endif()
+  endwhile()
+  set(${result} ${seen} PARENT_SCOPE)
+endfunction()
+
+# Gives a target one of a few shared precompiled headers, which saves two to five seconds per unit. They differ in what
+# they add to the standard library (the simulator's World, GoogleTest) and in optimization level. Call it after linking.
+# Without unity builds there is none, so that such a build finds missing includes.
 function(orrery_precompiled target)
-  set(standard <algorithm> <array> <charconv> <chrono> <functional> <map> <memory> <optional> <set> <span> <string> <variant>
-    <vector> <fmt/core.h> <tl/expected.hpp>)
-  if(ORRERY_FAST OR NOT ORRERY_UNITY OR target STREQUAL orrery_base)
+  if(NOT ORRERY_UNITY OR ORRERY_PAGE)
     return()
-  elseif(target STREQUAL orrery_proto)
-    target_precompile_headers(${target} PRIVATE ${standard})
-  elseif(target STREQUAL orrery_invariants)
-    target_precompile_headers(${target} PRIVATE ${standard} ${PROJECT_SOURCE_DIR}/core/sim/timeline.h)
-  elseif(target MATCHES "^orrery_(narration|export|console|node_runner|net|net_server|etcd|fuzz|importer|anonymize|course|cli|scene)$")
-    target_precompile_headers(${target} REUSE_FROM orrery_invariants)
+  endif()
+  set(name orrery_pch)
+  set(headers <algorithm> <array> <charconv> <chrono> <functional> <map> <memory> <optional> <set> <span> <string>
+    <variant> <vector> <fmt/core.h> <tl/expected.hpp>)
+  set(links fmt::fmt tl::expected)
+  orrery_linked_libraries(${target} linked)
+  if(orrery_sim IN_LIST linked)
+    string(APPEND name _world)
+    list(APPEND headers ${PROJECT_SOURCE_DIR}/core/sim/timeline.h)
+  endif()
+  if(target MATCHES "_test$")
+    string(APPEND name _gtest)
+    list(APPEND headers <filesystem> <fstream> <gmock/gmock.h> <gtest/gtest.h>)
+    list(APPEND links GTest::gmock)
+  elseif(ORRERY_FAST AND target IN_LIST ORRERY_HOT)
+    string(APPEND name _fast)
+  endif()
+  if(NOT TARGET ${name})
+    file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/generated/${name}.cc CONTENT "")
+    add_library(${name} OBJECT ${PROJECT_BINARY_DIR}/generated/${name}.cc)
+    target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/core ${PROJECT_SOURCE_DIR}/core/cluster)
+    target_link_libraries(${name} PRIVATE orrery_warnings ${links})
+    target_precompile_headers(${name} PRIVATE ${headers})
+    if(NOT name MATCHES "_fast$")
+      orrery_optimize_lightly(${name})
+    endif()
+  endif()
+  target_precompile_headers(${target} REUSE_FROM ${name})
+endfunction()
+
+# The tests of the Qt debugger have Qt's flags, so they share a header of their own, which the first of them builds.
+function(orrery_precompiled_qt_test target)
+  get_property(first GLOBAL PROPERTY ORRERY_FIRST_QT_TEST)
+  if(NOT ORRERY_UNITY)
+    return()
+  elseif(first)
+    target_precompile_headers(${target} REUSE_FROM ${first})
   else()
-    target_precompile_headers(${target} REUSE_FROM orrery_proto)
+    set_property(GLOBAL PROPERTY ORRERY_FIRST_QT_TEST ${target})
+    target_precompile_headers(${target} PRIVATE
+      <QApplication> <QLabel> <QMenu> <QPushButton> <QTest> <gmock/gmock.h> <gtest/gtest.h>
+      ${PROJECT_SOURCE_DIR}/core/course/file_session.h)
   endif()
 endfunction()
 
-# Functions that students write: each source is an object of its own in its library, so that the linker takes a student's
-# instead of it (core/course/function_grader).
+# Functions that students write. Each source becomes its own object in its library, so that the linker can take a
+# student's object in its place (core/course/function_grader).
 function(orrery_replaceable)
   set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()
 
-# For a target of several folders: a unit a folder, two for a large one. No unit holds sources of two folders, so names need
-# differ in a folder alone, and a new file makes only its own folder's units anew.
+# For a target that spans several folders: one unit per folder, or more for a large one. Names then need to differ only
+# within a folder, and a new file recompiles only its own folder's units.
 function(orrery_unity_by_folder target)
   orrery_unity(${target})
   set(size 16)
@@ -104,14 +166,18 @@ function(orrery_unity_by_folder target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
 endfunction()
 
-# Of a template that two folders use a program has one copy: that of the object which comes first. Let it be the fast one.
+# The linker keeps the first copy of a template that several objects instantiate. This puts the optimized ones first.
+# Call it after linking.
 function(orrery_hot_first program)
+  orrery_linked_libraries(${program} linked)
   foreach(library IN LISTS ORRERY_HOT)
-    target_sources(${program} PRIVATE $<TARGET_OBJECTS:${library}>)
+    if(library IN_LIST linked)
+      target_sources(${program} PRIVATE $<TARGET_OBJECTS:${library}>)
+    endif()
   endforeach()
 endfunction()
 
-# For what is counted in instructions: g++ inlines less in what it holds for a large unit.
+# g++ inlines less in a unit that it considers large, which shows in the instruction counts of tests/bench.
 function(orrery_inlines_freely target)
   target_compile_options(${target} PRIVATE
     $<$<AND:$<BOOL:${ORRERY_UNITY}>,$<CXX_COMPILER_ID:GNU>>:--param=large-unit-insns=1000000>)
@@ -143,5 +209,11 @@ function(orrery_test name)
     target_link_libraries(${name}_test PRIVATE orrery_${used})
   endforeach()
   orrery_unity(${name}_test)
+  if(Qt6::Test IN_LIST ARG_LINKS)
+    orrery_precompiled_qt_test(${name}_test)
+  else()
+    orrery_precompiled(${name}_test)
+  endif()
+  orrery_hot_first(${name}_test)
   gtest_discover_tests(${name}_test DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${name})
 endfunction()

@@ -20,8 +20,8 @@ add_library(orrery_scene STATIC
   timeline/branch_comparison.cc timeline/history_picture.cc timeline/history_layout.cc timeline/landmarks.cc timeline/imported_members.cc timeline/overview_picture.cc
   timeline/divergence_picture.cc timeline/traffic.cc timeline/traffic_picture.cc)
 orrery_unity_by_folder(orrery_scene)
-orrery_precompiled(orrery_scene)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(orrery_scene
   PUBLIC orrery_sim orrery_invariants orrery_narration orrery_diagnose orrery_console
   PRIVATE orrery_warnings)
+orrery_precompiled(orrery_scene)

@@ -5,7 +5,7 @@ if(NOT ORRERY_BENCH)
 endif()
 find_package(benchmark REQUIRED)
 
-add_executable(orrery-bench main.cc base_bench.cc world_bench.cc raft_bench.cc mvcc_bench.cc
+add_executable(orrery-bench EXCLUDE_FROM_ALL main.cc base_bench.cc world_bench.cc raft_bench.cc mvcc_bench.cc
   watch_bench.cc storage_bench.cc member_bench.cc)
 target_include_directories(orrery-bench PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(orrery-bench PRIVATE orrery_warnings orrery_base orrery_raft orrery_mvcc orrery_watch

@@ -1,0 +1,34 @@
+"""Access to the checkout that the linters examine."""
+
+import subprocess
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+HERE = ROOT / "tests/tidy"
+
+
+class SetupError(Exception):
+    """A linter could not run, so nothing is known about the files that it should have checked."""
+
+
+def git(*arguments: str) -> list[str] | None:
+    """Returns the lines that git prints, or None if it fails."""
+    command = ["git", "-c", f"safe.directory={ROOT}", "-c", "core.quotePath=false", *arguments]
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    return done.stdout.splitlines() if done.returncode == 0 else None
+
+
+def project_files() -> list[str]:
+    """Returns the tracked files and the untracked ones that are not ignored."""
+    names = git("ls-files", "--cached", "--others", "--exclude-standard")
+    if names is None:
+        raise SetupError(f"{ROOT} is not a git checkout")
+    return sorted({name for name in names if (ROOT / name).is_file()})
+
+
+def changed_since(commit: str) -> list[str] | None:
+    """Returns the files whose content differs from the commit, or None if this clone lacks the commit."""
+    changed = git("diff", "--name-only", "--no-renames", "--diff-filter=d", commit, "--")
+    if changed is None:
+        return None
+    return changed + (git("ls-files", "--others", "--exclude-standard") or [])

@@ -4,11 +4,11 @@
 
 namespace orrery {
 
-// From here on memory comes from the system in pages of 2 MiB where it has them to give: a world's
-// nodes lie scattered, and a search waits for its translation of addresses as long as for the nodes.
+// Makes the allocator use 2 MiB huge pages where available. A world's nodes are scattered in memory, so TLB misses
+// cost a search as much as cache misses do.
 void ask_for_large_pages();
 
-// From here on a program that gets no more memory says so before it ends, with the status of a budget that ran out.
+// Makes the program report running out of memory, and exit with the status for an exhausted budget.
 void say_when_memory_ends();
 
 }  // namespace orrery

@@ -53,8 +53,9 @@ class Blob {
 
   Digest digest() const;
 
-  // The same bytes lie elsewhere as well, for as long as the keeper lives: they are read there from now on, and take no
-  // room here. The keeper is never compared. Blobs of less than a block stay as they are.
+  // Switches to an identical copy of the bytes elsewhere, which `keeper` keeps alive, and frees this one. Blobs
+  // smaller than a block are left as they are.
+  // The keeper is never compared.
   void move_to(const char* elsewhere, std::shared_ptr<const void> keeper) const;
 
   friend bool operator==(const Blob& a, const Blob& b) {
@@ -63,15 +64,15 @@ class Blob {
 
   friend auto operator<=>(const Blob& a, const Blob& b) { return a.view() <=> b.view(); }
 
-  // With anything that is bytes, so that maps keyed by Blob can be queried by it.
+  // Compares with any byte string, which allows heterogeneous lookup in maps keyed by Blob.
   friend bool operator==(const Blob& a, BytesView b) { return a.view() == b; }
 
   friend auto operator<=>(const Blob& a, BytesView b) { return a.view() <=> b; }
 
  private:
-  // Bytes follow their header in the same allocation, which is small, for most blobs are keys. From kApart
-  // bytes on they have one of their own: most of those are pages and blocks, whole powers of two, which
-  // no room is lost for as long as no header stands before them.
+  // Small blobs, mostly keys, store their bytes after the header in one allocation. From kApart bytes on, the bytes
+  // get their own allocation: these are mostly pages and blocks, whose power-of-two sizes would waste space if a
+  // header were added.
   static constexpr std::size_t kApart = 4096;
 
   struct Body {

@@ -39,7 +39,7 @@ class BytesHead {
     return out;
   }
 
-  // Greater than any string's: for what lies behind all strings.
+  // Returns a head greater than that of any string, for an unbounded end.
   static BytesHead greatest() {
     BytesHead out;
     out.first_ = out.second_ = std::numeric_limits<std::uint64_t>::max();
@@ -56,7 +56,7 @@ class BytesHead {
 
   std::size_t length() const { return second_ & kLengthMask; }
 
-  // The bytes as digits of a number, the first one on top.
+  // Loads the bytes as a big-endian integer.
   template <class Word>
   static std::uint64_t number(const char* bytes) {
     Word word = 0;
@@ -79,7 +79,8 @@ class BytesHead {
     return out;
   }
 
-  // Those from the ninth on, up to `length`, zeros behind. requires: 8 < length <= 16
+  // Loads the bytes from the ninth up to `length`, zero-padded.
+  // requires: 8 < length <= 16
   static std::uint64_t word_behind(const char* bytes, std::size_t length) {
     return number<std::uint64_t>(bytes + length - kWord) << 8 * (kBytes - length);
   }

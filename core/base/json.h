@@ -14,7 +14,7 @@ namespace orrery {
 
 using Json = nlohmann::json;
 
-// What is no JSON is_discarded(), and has no members.
+// Invalid JSON gives a value that is_discarded() and has no members.
 Json parse_json(std::string_view text);
 
 // Null = there is no such member.
@@ -29,7 +29,7 @@ inline std::string json_words(const Json& object, std::string_view name) {
   return found != nullptr && found->is_string() ? found->get<std::string>() : std::string();
 }
 
-// 0 = there is none, or it is no whole number from 0 on.
+// Returns 0 if the member is missing or is not a non-negative integer.
 inline std::uint64_t json_count(const Json& object, std::string_view name) {
   const Json* found = json_member(object, name);
   return found != nullptr && found->is_number_unsigned() ? found->get<std::uint64_t>() : 0;
@@ -40,7 +40,7 @@ inline bool json_flag(const Json& object, std::string_view name) {
   return found != nullptr && found->is_boolean() && found->get<bool>();
 }
 
-// On one line, with U+FFFD in the place of what is no UTF-8.
+// Serializes on one line, replacing invalid UTF-8 with U+FFFD.
 std::string json_text(const Json& value);
 
 }  // namespace orrery

@@ -15,8 +15,8 @@
 
 namespace orrery {
 
-// The first block arises on every replica alike (decided by the log and the state), the second depends on
-// the member that answers, the third is Orrery's own.
+// The first group of errors is determined by the log and state, so every replica returns the same. The second depends
+// on the member that responds, and the third is Orrery's own.
 enum class Errc : std::uint8_t {
   // -- the same on every replica
   EmptyKey,

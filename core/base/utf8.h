@@ -35,7 +35,8 @@ inline Rune first_rune(std::string_view bytes) {
   return {code, length};
 }
 
-// Half a surrogate pair becomes bytes that are no UTF-8, so that it is noticed. requires: at most 21 bits
+// A lone surrogate is encoded as invalid UTF-8, so that it is detected later.
+// requires: at most 21 bits
 inline void append_utf8(std::string& out, std::uint32_t code) {
   const auto tail = [&](unsigned shift) {
     out += static_cast<char>(0x80U | ((code >> shift) & 0x3fU));

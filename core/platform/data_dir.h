@@ -23,7 +23,7 @@ std::uint64_t bytes_on_disk(const std::string& path);
 // Every file as the member would see it, in a folder that must be new or empty.
 Result<void> write_data_dir(const disk::Disk& disk, const std::string& folder);
 
-// The same in the place of the member that is there: its files are the old ones or the new ones, never some of each.
+// The same, atomically replacing the member that is already there.
 Result<void> replace_data_dir(const disk::Disk& disk, const std::string& folder);
 
 }  // namespace orrery::platform

@@ -8,7 +8,8 @@
 
 namespace orrery::platform {
 
-// From here on this process writes nothing that would fill the folder beyond that. It writes nowhere else.
+// From now on, rejects this process's writes that would take the folder over the limit. The process writes nowhere
+// else.
 void limit_room(std::string folder, std::uint64_t bytes);
 
 // Errors name the file, and say how full the folder is.

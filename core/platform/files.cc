@@ -18,7 +18,7 @@ namespace orrery::platform {
 
 namespace {
 
-// So that the rename itself lasts. A folder that cannot be synced is no reason to fail.
+// Makes the rename durable. Failing to sync a folder is not an error.
 void sync_folder(const std::string& path) {
   const std::string folder = folder_of(path);
   const Descriptor open(::open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_CLOEXEC));

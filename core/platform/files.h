@@ -14,13 +14,14 @@ namespace orrery::platform {
 struct Writing {
   // The file holds user data, so only its owner may read it, whatever the mode of the file that it replaces.
   bool is_private = false;
-  // Waits for the disk, so that a power cut takes nothing. Without it only a crash of the program takes nothing.
+  // Sync the file, so that it survives a power failure and not only a crash of the program.
   bool is_synced = true;
 };
 
-// What is read whole: runs, records and histories are the longest of it. units: bytes
+// The size limit for files that are read whole, such as runs, records and histories.
+// units: bytes
 inline constexpr std::uint64_t kMostRead = 200'000'000;
-// A database, or a snapshot of one: more than etcd can have.
+// The size limit for a database or snapshot, which is above what etcd supports.
 inline constexpr std::uint64_t kMostStored = 20'000'000'000;
 
 // An error's text names the path, and the system's reason or what there's too much of.

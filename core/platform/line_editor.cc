@@ -71,7 +71,7 @@ char** completions(const char* word, int start, int end) {
   return rl_completion_matches(word, next_candidate);
 }
 
-// Ctrl-C gives the line up, not the program: libedit returns then as if the input were over.
+// Ctrl-C discards the line instead of ending the program. libedit then returns as if the input had ended.
 std::optional<std::string> edited_line(const std::string& prompt) {
   const Interrupt interrupt(Waiting::Ends);
   char* read = ::readline(prompt.c_str());

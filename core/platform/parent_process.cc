@@ -23,7 +23,7 @@ bool is_in_container() {
 
 }  // namespace
 
-// Whatever its input and output were led to: a job in the background has its terminal still.
+// Ignores redirections, because a background job still has a controlling terminal.
 bool is_typed_by_user() {
   const Descriptor terminal(::open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY));
   return terminal.is_open() && !is_in_container();

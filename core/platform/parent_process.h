@@ -10,11 +10,11 @@ namespace orrery::platform {
 // Was it typed at a terminal, outside of any container?
 bool is_typed_by_user();
 
-// Tells the service manager, "READY=1". False = there is none that wants to know.
+// Notifies the service manager (sd_notify), for example with "READY=1". Returns false if none is listening.
 bool tell_service_manager(std::string_view words);
 
-// As many files and connections at a time as the system allows it at all: shells begin with 1,024, which a thousand
-// clients use up. A program in Go does so, too.
+// Raises the open file limit to the maximum, as Go programs do. Shells start with 1,024, which a thousand clients
+// exhaust.
 void allow_most_open_files();
 
 }  // namespace orrery::platform

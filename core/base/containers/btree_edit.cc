@@ -24,13 +24,13 @@ using Ptr = BTreeNode::Ptr;
   }
 }
 
-// As most maps are: then there is nothing to copy, split or refill but that leaf.
+// The common case: the root is an unshared leaf, so no other node needs copying, splitting or refilling.
 bool is_own_leaf(const Ptr& root) {
   return root->leaf && !root.shared();
 }
 
-// What grows at its end would leave half-full leaves behind: the last leaf gives entries to the one before it
-// while that has room.
+// Appending would leave half-full leaves, so the last leaf first moves entries to its left neighbor while that has
+// room.
 void shift_left(Ptr& root, BTreePath& path) {
   if (path.depth() < 2) return;
   const BTreePath::Level& parent = path.level(path.depth() - 2);
@@ -55,7 +55,7 @@ BTreePath::Level with_room(Ptr& root, const BTreePath& path, std::size_t level) 
   return {parent->child(i + 1).get(), at - node->count - 1};
 }
 
-// Apart from their callers, whose short way would else pay for their registers.
+// Not inlined, so that the callers' fast path does not pay for saving registers.
 [[gnu::noinline]] BTreePath::Level make_room(Ptr& root, BTreePath& path) {
   if (path.last().node->full() && path.is_behind_all()) shift_left(root, path);
   own_path(root, path, 1, std::min<std::size_t>(path.last().node->count + 1U, root->type.most));

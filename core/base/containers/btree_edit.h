@@ -11,7 +11,8 @@ namespace orrery::btree_edit {
 // Unshares the path's entry and removes it from the cached digest.
 // requires: the path ends at an entry
 void own(BTreeNode::Ptr& root, BTreePath& path);
-// A new place there, in which the caller makes an entry. requires: the path ends at a leaf place
+// Opens an uninitialized slot at the path, in which the caller constructs an entry.
+// requires: the path ends in a leaf
 void* open_place(BTreeNode::Ptr& root, BTreePath& path, const BTreeEntries& type);
 // requires: the path ends at an entry
 void erase(BTreeNode::Ptr& root, BTreePath& path);

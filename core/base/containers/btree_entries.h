@@ -19,7 +19,7 @@ struct BTreeEntries {
   std::size_t most;  // in one node
   // `to`: places without entries.
   void (*copy)(const void* from, std::size_t n, void* to);
-  // The same, and the places that they came from have none afterwards. The two may overlap.
+  // The same, leaving the source slots uninitialized. The ranges may overlap.
   void (*relocate)(void* from, std::size_t n, void* to);
   void (*destroy)(void* first, std::size_t n);
   Digest (*digest)(const void* entry);
@@ -59,7 +59,8 @@ Digest digest(const void* entry) {
   return digest_of(*static_cast<const Item*>(entry));
 }
 
-// 63 as etcd's tree of degree 32, fewer where entries are large: odd, so that a split leaves two halves.
+// Returns the node capacity: 63 as in etcd's tree of degree 32, or fewer for large entries. It is odd so that a split
+// gives equal halves.
 constexpr std::size_t most_of(std::size_t size) {
   return std::clamp<std::size_t>(1024 / size, 7, 63) | 1U;
 }

@@ -86,7 +86,7 @@ void BTreeNode::destroy(BTreeNode* node) {
   ::operator delete(node);
 }
 
-// A copy of a node that is shared; a larger leaf with the entries of one that is not.
+// Copies a shared node, or moves the entries of an unshared leaf into a larger one.
 void BTreeNode::renew(Ptr& slot, std::size_t room) {
   BTreeNode& from = *slot;
   Ptr out = from.leaf ? make_leaf(from.type, std::max<std::size_t>(room, from.count))

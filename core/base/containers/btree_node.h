@@ -37,8 +37,8 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
   static Ptr make_leaf(const BTreeEntries& type, std::size_t room);
   // An inner node without entries over its first child.
   static Ptr make_inner(Ptr first);
-  // A tree of n > 0 places, in each of which the caller makes an entry: as few nodes as can be on each level, evenly
-  // filled.
+  // Builds a tree of n > 0 uninitialized slots for the caller to fill, with as few nodes as possible on each level,
+  // evenly filled.
   static Ptr make_tree(const BTreeEntries& type, std::size_t n);
   static void destroy(BTreeNode* node);
 
@@ -47,7 +47,7 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
     if (slot.shared() || slot->capacity < room) renew(slot, room);
   }
 
-  // Asks for the memory of all entries at once, for a search that would wait for them one after the other.
+  // Prefetches all entries, so that a search does not miss the cache on each in turn.
   void prefetch(std::size_t entry_size) {
     constexpr std::size_t kLine = 64;
     const std::size_t end = sizeof(BTreeNode) + btree_entries::most_of(entry_size) * entry_size;
@@ -57,7 +57,7 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
 
   bool full() const { return count == type.most; }
 
-  // How many entries a node has at least, but for the root.
+  // The minimum number of entries in a node other than the root.
   std::size_t least() const { return type.most / 2; }
 
   // Where entry i stands.
@@ -74,9 +74,10 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
 
   // -- edits; `total` is the caller's business, the digest is not
 
-  // A place before entry i, in which the caller makes an entry. requires: count < capacity
+  // Opens an uninitialized slot before entry i.
+  // requires: count < capacity
   void* open_place(std::size_t i);
-  // Entry i leaves: for a place without an entry or, with null, for good.
+  // Moves entry i to the uninitialized slot `to`, or destroys it if `to` is null.
   void remove_item(std::size_t i, void* to);
 
   // Splits the full child i: its middle entry moves up, and the later entries go to a new child.
@@ -108,7 +109,7 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
     return sum_;
   }
 
-  // What of a B-tree's rules does not hold below this root? For tests.
+  // Returns the B-tree invariants that are violated below this root, for tests.
   std::vector<std::string> violations();
 
  private:
@@ -133,7 +134,7 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
 
   static constexpr std::uint64_t bit(std::size_t i) { return std::uint64_t{1} << i; }
 
-  // Behind the node come the places of its entries, and behind them its children.
+  // The entry slots follow the node in memory, and the children follow them.
   static std::size_t children_offset(const BTreeEntries& type) {
     return (type.most * type.size + alignof(Ptr) - 1) / alignof(Ptr) * alignof(Ptr);
   }

@@ -82,8 +82,7 @@ class BTreePath {
     settle();
   }
 
-  // How many levels up, counted from the last, does a subtree begin with this very entry? The level
-  // of the topmost such subtree's root; depth() when the entry begins none.
+  // Returns the level of the topmost subtree whose first entry is this one, or depth() if there is none.
   std::size_t topmost_begun() const {
     if (!last().node->leaf || last().at != 0) return depth_;
     std::size_t top = depth_ - 1;
@@ -91,7 +90,7 @@ class BTreePath {
     return top;
   }
 
-  // Do both paths stand at the beginning of one shared node? Then both leave the largest such.
+  // If both paths are at the start of the same shared node, advances both past the largest such node.
   static bool pass_shared(BTreePath& i, BTreePath& j) {
     for (std::size_t l = i.topmost_begun(); l < i.depth(); ++l) {
       for (std::size_t m = j.topmost_begun(); m < j.depth(); ++m) {

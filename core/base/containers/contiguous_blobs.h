@@ -10,13 +10,14 @@
 
 namespace orrery {
 
-// The bytes of `count` blobs from `first` on, for as long as these live; empty = they lie apart, or one is empty.
+// Returns the bytes of `count` blobs from `first` on, valid while those live. The result is empty if they are not
+// adjacent or one is empty.
 BytesView in_a_row(const Sequence<Blob>& blobs, std::size_t first, std::size_t count);
 
-// One blob over those that lie in a row; empty where they don't.
+// Returns one blob spanning the blobs if they are adjacent, and an empty one otherwise.
 Blob joined_row(const Sequence<Blob>& blobs, std::size_t first, std::size_t count);
 
-// Puts `whole` behind the others in pieces of this size, which read their bytes in it.
+// Appends `whole` as pieces of the given size, which share its bytes.
 void push_pieces(Sequence<Blob>& out, const Blob& whole, std::size_t size);
 
 }  // namespace orrery

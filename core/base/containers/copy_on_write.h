@@ -45,7 +45,7 @@ class Shared {
     return box_->value;
   }
 
-  // Do the two share one box? Then they are equal without a look.
+  // Reports whether both share one box, in which case they are equal.
   bool same_box(const Shared& other) const { return box_ == other.box_; }
 
   Digest digest() const {
@@ -71,7 +71,7 @@ class Shared {
   void take_own();
   void remember_digest() const;
   bool has_equal_value(const Shared& other) const;
-  // Out of line: g++ 12 otherwise takes two handles of one box for a use after free.
+  // Not inlined, because g++ 12 would report a false use-after-free for two handles to one box.
   [[gnu::noinline]] static void drop(Box* box);
 
   Box* box_;

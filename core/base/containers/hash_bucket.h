@@ -21,7 +21,7 @@ class HashBucket {
  public:
   using Item = std::pair<K, V>;
 
-  // Where a key stands or, if it is not here, where it belongs.
+  // The position of a key, or where it would be inserted.
   struct Place {
     std::size_t at = 0;
     bool found = false;
@@ -36,7 +36,7 @@ class HashBucket {
 
   const Item& item(std::size_t i) const { return node_->items()[i]; }
 
-  // Asks for the memory of the whole bucket at once.
+  // Prefetches the whole bucket.
   void prefetch() const {
     constexpr std::size_t kLine = 64;
     constexpr std::size_t kUsual = sizeof(Node) + 16 * (sizeof(Digest) + sizeof(Item));
@@ -174,7 +174,7 @@ class HashBucket {
     if (room > 0) node_ = Node::make(room);
   }
 
-  // An entry that goes elsewhere: copied if others hold the bucket too.
+  // Moves an entry out, or copies it if the bucket is shared.
   Item take(std::size_t i) {
     return node_.shared() ? node_->items()[i] : std::move(node_->items()[i]);
   }

@@ -104,7 +104,7 @@ class HashMap {
 
   V* edit(const K& key) { return edit(key, digest_of(key)); }
 
-  // Inserts if the key is new. What stands there then, for editing, and whether it is new.
+  // Inserts if the key is new. Returns the stored value for editing, and whether it was inserted.
   std::pair<V&, bool> try_put(K key, Digest hash, V value) {
     if (buckets_.empty()) buckets_.push_back(Bucket());
     Place place = bucket_of(hash).place_of(hash, key);
@@ -169,7 +169,7 @@ class HashMap {
     });
   }
 
-  // What of the table's rules does not hold? For tests.
+  // Returns the violated invariants of the table, for tests.
   friend std::vector<std::string> violations(const HashMap& map) {
     std::vector<std::string> out;
     const std::size_t buckets = map.buckets_.size();
@@ -198,8 +198,7 @@ class HashMap {
     return entries == 0 ? 0 : std::max<std::size_t>(1, entries / kLoad);
   }
 
-  // The bucket of a hash among so many: its lower bits, the topmost of them left out where that bucket is not
-  // there yet.
+  // Returns the bucket for a hash: its low bits, without the top one if that bucket does not exist yet.
   static std::size_t number_of(Digest hash, std::size_t buckets) {
     const std::size_t mask = std::bit_ceil(buckets) - 1;
     const std::size_t number = hash & mask;
@@ -209,7 +208,7 @@ class HashMap {
   // The bucket that this one was split off from. requires: number > 0
   static std::size_t parent_of(std::size_t number) { return number - std::bit_floor(number); }
 
-  // Is the table too large to stay near the processor? Then a search asks for the bucket as a whole.
+  // Reports whether the table is too large for the CPU cache, in which case lookups prefetch the whole bucket.
   bool lies_far() const { return size_ > 10'000; }
 
   const Bucket& bucket_of(Digest hash) const {

@@ -116,7 +116,7 @@ class IntervalTree {
     return found;
   }
 
-  // Is there no key of [begin, end) outside all ranges?
+  // Reports whether the ranges together cover all of [begin, end).
   bool contains(BytesView begin, BytesView end) const {
     bool gap = true;  // until a first range covers the begin
     Blob covered;
@@ -144,7 +144,7 @@ class IntervalTree {
     draw_below(tree_.root(), Place{}, 0, show);
   }
 
-  // What a stab looks at, in the order of its looking.
+  // Returns the nodes that a stabbing query visits, in order.
   std::vector<Look> looks_of_stab(BytesView key) const {
     std::vector<Look> out;
     const auto all = [](const Interval&, const Value&) { return true; };
@@ -209,7 +209,7 @@ class IntervalTree {
   using Tree = RbTree<Entry, Rule>;
   using Node = typename Tree::Node;
 
-  // One search for all ranges that overlap the wanted one; it notes its looks if `kNotes` says so.
+  // One search for all ranges that overlap the query. With `kNotes`, it records the nodes that it visits.
   template <bool kNotes, class Visit>
   struct Search {
     const Wanted wanted;

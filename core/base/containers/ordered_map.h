@@ -39,7 +39,8 @@ class OrderedMap {
   using const_iterator = OrderedMapIterator<K, V, Less>;
   using iterator = const_iterator;
 
-  // Of entries in ascending order, in nodes as full as they can be. requires: no two keys are equal
+  // Builds a map with full nodes from entries in ascending order.
+  // requires: no two keys are equal
   static OrderedMap from_sorted(std::vector<value_type> entries) {
     OrderedMap out;
     if (entries.empty()) return out;
@@ -188,7 +189,7 @@ class OrderedMap {
 
   Digest digest() const { return mix(size()) + (root_ ? root_->digest() : 0); }
 
-  // Do the two share everything? Then they are equal without a look.
+  // Reports whether both share their root, in which case they are equal.
   bool same_root(const OrderedMap& other) const { return root_ == other.root_; }
 
   friend bool operator==(const OrderedMap& a, const OrderedMap& b) {
@@ -214,7 +215,7 @@ class OrderedMap {
     });
   }
 
-  // What of a B-tree's rules does not hold? For tests.
+  // Returns the violated B-tree invariants, for tests.
   friend std::vector<std::string> violations(const OrderedMap& map) {
     std::vector<std::string> out;
     if (map.root_) out = map.root_->violations();
@@ -227,7 +228,7 @@ class OrderedMap {
   }
 
  private:
-  // Is the map too large to stay near the processor? Then a search asks for each node as a whole.
+  // Reports whether the map is too large for the CPU cache, in which case searches prefetch each node.
   bool lies_far() const { return size() > 10'000; }
 
   static value_type& entry_of(Node* node, std::size_t i) { return node->item<value_type>(i); }

@@ -23,7 +23,7 @@ inline bool before_end(BytesView key, BytesView end) {
   return end.empty() || key < end;
 }
 
-// The keys from begin on that are before end, which is no part of it; an empty end = no upper end.
+// The half-open key range [begin, end). An empty end means no upper bound.
 struct Interval {
   Blob begin;
   Blob end;
@@ -81,7 +81,7 @@ struct RangeEnd {
   }
 };
 
-// What is searched for: a key, or all keys from begin on that are before end.
+// The query: a single key, or the range [begin, end).
 struct Wanted {
   BytesView begin;
   BytesView end;

@@ -114,7 +114,7 @@ struct RbNode {
   }
 };
 
-// A place in the tree, as the nodes whose own item is still to come.
+// An iterator position: the stack of nodes whose own item has not been visited yet.
 template <class Node>
 class RbPath {
  public:
@@ -137,7 +137,7 @@ class RbPath {
     }
   }
 
-  // Do both stand at the beginning of one shared subtree? Then both leave the largest such.
+  // If both are at the start of the same shared subtree, advances both past the largest such subtree.
   static bool pass_shared(RbPath& a, RbPath& b) {
     for (std::size_t i = a.begun_; i < a.depth_; ++i) {
       for (std::size_t j = b.begun_; j < b.depth_; ++j) {

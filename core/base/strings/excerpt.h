@@ -7,10 +7,10 @@
 
 namespace orrery {
 
-// So many characters say enough, and a megabyte of them would fill the window.
+// The maximum length of an excerpt, which keeps huge input from flooding the screen.
 inline constexpr std::size_t kExcerpt = 80;
 
-// As quoted(), of the beginning: "abc" or, where more follows, "abc"...
+// Like quoted(), but truncates: "abc", or "abc"... if more follows.
 std::string excerpt(std::string_view bytes);
 
 }  // namespace orrery

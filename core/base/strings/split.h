@@ -11,16 +11,16 @@
 
 namespace orrery {
 
-// Without the blanks at both ends, newlines among them.
+// Removes whitespace, including newlines, from both ends.
 std::string_view trimmed(std::string_view text);
-// What stands between these signs, none of it empty.
+// Splits at the given separators, omitting empty parts.
 std::vector<std::string_view> words_in(std::string_view text, std::string_view between = " \t\r\n");
-// Without their newlines. Behind the last newline there is no further line.
+// Splits into lines without their newlines. A final newline does not start another line.
 std::vector<std::string_view> lines_in(std::string_view text);
-// How many letters must be changed, added or left out to make one word of the other.
+// Returns the edit (Levenshtein) distance between two words.
 std::size_t letters_apart(std::string_view a, std::string_view b);
 
-// None = there is more in the word than a number, or one that is too large.
+// Returns nothing unless the whole word is a number within range.
 template <class Number = std::uint64_t>
 std::optional<Number> whole_number(std::string_view word, int base = 10) {
   Number out = 0;
@@ -29,7 +29,7 @@ std::optional<Number> whole_number(std::string_view word, int base = 10) {
   return read.ec == std::errc() && read.ptr == end ? std::optional(out) : std::nullopt;
 }
 
-// Whatever follows it; 0 = there is none, or one that is too large.
+// Parses a leading number and ignores the rest. Returns 0 if there is none or it is out of range.
 template <class Number = std::uint64_t>
 Number leading_number(std::string_view text) {
   Number out = 0;

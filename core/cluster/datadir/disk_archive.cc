@@ -88,7 +88,7 @@ void pack_file(Bytes& out, const disk::Disk& disk, const std::string& path) {
   });
 }
 
-// What unpack(pack(disk)) is, with the blocks that are there.
+// Returns the equivalent of unpack(pack(disk)), sharing the existing blocks.
 disk::Disk settled(const disk::Disk& disk) {
   disk::Disk out;
   for (const std::string& path : disk.paths()) {
@@ -102,7 +102,7 @@ disk::Disk settled(const disk::Disk& disk) {
   return out;
 }
 
-// A file's table of blocks grows with its size: what no etcd writes is refused before it fills the memory.
+// A file's block table grows with its size, so a size that etcd never writes is rejected before it exhausts memory.
 constexpr std::uint64_t kMostBytes = std::uint64_t{16} << 30U;
 
 bool unpack_file(Reader& reader, disk::Disk& disk) {

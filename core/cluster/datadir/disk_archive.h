@@ -15,7 +15,7 @@
 namespace orrery::datadir {
 
 Bytes pack(const disk::Disk& disk);
-// Every file as if it had always been there. Errors: the offset at which the archive ends too early.
+// Returns a disk on which every file is durable. Fails with the offset at which the archive is truncated.
 Result<disk::Disk> unpack(BytesView archive);
 
 class Archive {

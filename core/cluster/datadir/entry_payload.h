@@ -13,8 +13,8 @@
 namespace orrery::datadir {
 
 Bytes encode_payload(StorageVersion release, const rpc::InternalRequest& request);
-// Whatever release wrote it. Errors: Errc::WrongUse, a request of the v2 store that says nothing about members;
-// Errc::Corrupt, no request.
+// Decodes a payload from any release. Fails with Errc::WrongUse for a v2 request that is not about membership, and
+// with Errc::Corrupt if it is not a request.
 Result<rpc::InternalRequest> decode_payload(BytesView payload);
 // A request of the v2 store by itself, not inside a v3 one.
 bool is_v2_request(BytesView payload);

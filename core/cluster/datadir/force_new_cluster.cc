@@ -67,7 +67,7 @@ Result<void> leave_alone(disk::Disk& disk, Index applied) {
   auto opened = wal::open_repairing(disk, kWalDir, at);
   if (!opened) return fail(opened.error());
   raftpb::HardState state = opened->hard_state;
-  // What the store has was committed, though the log may not say so yet; and it takes nothing twice.
+  // Whatever the store has applied was committed, even if the log does not say so yet, and it is not applied twice.
   const Index last = opened->entries.empty() ? state.commit : opened->entries.back().index;
   state.commit = std::max(state.commit, std::min(applied, last));
   for (const raftpb::Entry& entry : opened->entries) {

@@ -10,8 +10,8 @@
 
 namespace orrery::datadir {
 
-// A directory whose member is alone stays as it is. `applied`: up to where its store has the log's entries.
-// Errors: as read_identity, and the log's.
+// A single-member directory is left unchanged. `applied` is the last entry that its store has applied. Fails like
+// read_identity, or with a WAL error.
 Result<void> leave_alone(disk::Disk& disk, Index applied);
 
 }  // namespace orrery::datadir

@@ -24,8 +24,8 @@ namespace {
 
 using Members = std::map<NodeId, MemberInfo>;
 
-// A member's own words: JSON of {id, peerURLs, name, clientURLs, isLearner}. Of who is known already they say what has
-// changed: a promotion names the id alone, an update the addresses.
+// The change's context is JSON with id, peerURLs, name, clientURLs and isLearner. For a known member it has only what
+// changed: the ID for a promotion, or the URLs for an update.
 Result<void> apply_change(Members& members, const raftpb::ConfChange& change) {
   if (change.type == raftpb::ConfChangeType::RemoveNode) {
     members.erase(change.node_id);
@@ -44,7 +44,7 @@ Result<void> apply_change(Members& members, const raftpb::ConfChange& change) {
   return {};
 }
 
-// What a member of 3.4 says of itself. Other requests say nothing about members, readable or not.
+// Reads the attributes that a 3.4 member publishes. Other requests, readable or not, do not affect membership.
 void follow_request(Members& members, BytesView payload) {
   const auto request = decode_payload(payload);
   if (!request) return;
@@ -86,7 +86,7 @@ Members members_of_snap(const disk::Disk& disk) {
   return out;
 }
 
-// Go writes a list that was never made as null.
+// Go writes a nil slice as null.
 std::vector<std::string> strings(const Json& value, const char* name) {
   const Json* const found = json_member(value, name);
   const bool is_none = found == nullptr || found->is_null();

@@ -30,7 +30,7 @@ struct Identity {
   friend bool operator==(const Identity&, const Identity&) = default;
 };
 
-// The first 8 bytes of SHA-1 over the sorted peer URLs and the token: what a member made with its cluster is called.
+// Returns the ID of an initial member: the first 8 bytes of the SHA-1 of its sorted peer URLs and the cluster token.
 NodeId member_id(std::vector<std::string> peer_urls, std::string_view token);
 // Likewise over the members' ids, sorted, 8 bytes each, big endian.
 std::uint64_t cluster_id(std::vector<NodeId> members);

@@ -75,7 +75,7 @@ constexpr FieldForm as() {
   }
 }
 
-// Of what is one of several, fields() has no names.
+// fields() has no names for the alternatives of a oneof.
 template <>
 FieldRows field_rows<rpc::Compare>() {
   return {{1, "result", as<rpc::CompareResult>()},

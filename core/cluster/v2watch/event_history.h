@@ -30,7 +30,7 @@ struct OldEvent {
   friend bool operator==(const OldEvent&, const OldEvent&) = default;
 };
 
-// Does a wish for `wanted`, with all below it if recursive, concern the event's key?
+// Reports whether a watch on `wanted`, including its descendants if recursive, matches the event's key.
 bool concerns(BytesView wanted, bool recursive, BytesView key);
 
 // Error 401: the events from `asked` up to `start` are gone.

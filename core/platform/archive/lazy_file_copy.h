@@ -24,7 +24,8 @@ bool has_room_for_copies(std::uint64_t bytes);
 
 class FileCopy {
  public:
-  // An empty one, for a file of `size` bytes of which `written` are no holes; nothing = there's no room for it.
+  // Creates an empty copy for a file of `size` bytes, of which `written` are not holes. Returns nothing if there is
+  // not enough space.
   static std::optional<FileCopy> begin(std::uint64_t size, std::uint64_t written);
 
   // Copies the file's bytes from `at` on to the same place, `most` of them or fewer; 0 = no more can be copied.

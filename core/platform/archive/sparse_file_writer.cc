@@ -18,7 +18,7 @@ constexpr std::size_t kHole = 4096;
 // Room is looked for once for so many bytes.
 constexpr std::uint64_t kRoomAtOnce = 64'000'000;
 
-// The system takes no longer ones: the beginning says whose it is, and the ending what.
+// Shortens a name that is too long for the file system, keeping its beginning and its extension.
 std::string short_part(std::string_view part) {
   constexpr std::size_t kLongest = 255;
   constexpr std::size_t kLongestEnding = 16;
@@ -35,7 +35,7 @@ std::string short_part(std::string_view part) {
   return std::string(part.substr(0, size)) + std::string(ending);
 }
 
-// Each part of the name below the last, and none that leads up.
+// Resolves the name inside the folder, dropping components that lead upward.
 std::string path_in(const std::string& folder, std::string_view name) {
   std::string out = folder;
   for (const std::string_view part : words_in(name, "/\\")) {

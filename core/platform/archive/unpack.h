@@ -15,7 +15,7 @@
 
 namespace orrery::platform {
 
-// By its first bytes: also of a kind that can't be unpacked here.
+// Detects an archive by its first bytes, including kinds that cannot be extracted.
 bool is_packed(const std::string& path);
 
 struct Unpacked {
@@ -23,8 +23,8 @@ struct Unpacked {
   std::vector<Unread> unread = {};
 };
 
-// What is damaged in it is named, and the rest is there. `room`: so many bytes may come, and then, still may.
-// Errors are without the path.
+// Extracts what it can and names the damaged files. `room` is the byte budget, reduced by what is extracted. Errors
+// do not include the path.
 Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room,
                                     const ProgressCallback& progress_callback = {});
 
@@ -33,7 +33,7 @@ Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room
 Result<std::shared_ptr<const TempDirectory>> unpack(const std::string& path,
                                                     const ProgressCallback& progress_callback = {});
 
-// Of a packed file the one file in it, otherwise the file itself.
+// Reads the file, or the single file inside it if it is an archive.
 Result<std::string> read_unpacked(const std::string& path, std::uint64_t most = kMostStored);
 
 }  // namespace orrery::platform

@@ -60,7 +60,7 @@ std::optional<std::string> list_of(const Descriptor& zip) {
   return bytes_at(zip, at, static_cast<std::size_t>(length));
 }
 
-// Numbers that were too wide stand behind the name, in their order.
+// Reads the Zip64 values from the extra field that follows the name.
 void take_wide(Entry& entry, std::string_view extra, bool has_wide_size) {
   while (extra.size() >= 4) {
     const std::size_t size = static_cast<std::size_t>(number_at(extra, 2, 2));

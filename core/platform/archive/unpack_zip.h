@@ -12,7 +12,7 @@ inline tl::unexpected<Error> damaged_archive() {
   return fail(Errc::Corrupt, "it is damaged, or ends too early");
 }
 
-// Does it end the whole work, or only that of one file?
+// Reports whether the error aborts the whole extraction instead of one file.
 inline bool ends_unpacking(const Error& error) {
   return error.code == Errc::Io || error.code == Errc::Budget;
 }

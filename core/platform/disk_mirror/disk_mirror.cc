@@ -92,7 +92,7 @@ Result<void> DiskMirror::lead_log_to(const std::string& folder) const {
               text("--wal-dir {}: the log of this member lies in {}", folder, link));
 }
 
-// A place for a log that is empty still is no member.
+// An empty WAL directory alone does not count as a member.
 bool DiskMirror::has_member() const {
   struct stat facts = {};
   const std::string log = folder_ + "/" + std::string(kLogName);
@@ -125,7 +125,8 @@ Result<void> DiskMirror::follow(const disk::Disk& disk, SyncPool& pool) {
   return {};
 }
 
-// Files that have a name already: their bytes. Before names move, as a rename in the world follows its file's fsync.
+// Writes the contents of existing files. This precedes renames, because in the world a rename follows its file's
+// fsync.
 Result<void> DiskMirror::follow_contents(const disk::Disk& disk, SyncPool& pool) {
   std::map<disk::Inode, std::string> paths;
   Result<void> done;

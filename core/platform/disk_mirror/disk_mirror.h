@@ -29,14 +29,14 @@ class DiskMirror {
   // The folder is made if need be. Errors: Io; WrongUse when another process holds it.
   static Result<std::unique_ptr<DiskMirror>> open(const std::string& folder,
                                                   const KeepWaiting& keep_waiting = {});
-  // The log's files lie in a folder of their own, perhaps on another disk: member/wal leads there. Errors: Io; WrongUse
-  // when they lie elsewhere already.
+  // Keeps the WAL in a separate folder, possibly on another disk, to which member/wal links. Fails with Io, or
+  // WrongUse if the WAL is already elsewhere.
   Result<void> lead_log_to(const std::string& folder) const;
   // Does the folder hold a member's files already?
   bool has_member() const;
   // Is its store there, and nothing of its log?
   bool lacks_log() const;
-  // The folder's files are those of this disk: nothing is written.
+  // Declares that the folder already matches this disk, so nothing is written.
   void adopt(const disk::Disk& disk);
   // Writes what has become durable; the files that had names already are synced when the pool has finished.
   // Errors: Io; the folder is then as good as after a crash.

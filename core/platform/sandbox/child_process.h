@@ -20,8 +20,8 @@ class Child {
   static constexpr int kNoWall = 126;
   static constexpr int kNoProgram = 127;
 
-  // words[0] is found as a shell finds it. `prepare` is called in the new process, and must need no memory; false = a
-  // wall could not be built.
+  // words[0] is looked up in PATH. `prepare` runs in the new process, must not allocate, and returns false if the
+  // sandbox could not be set up.
   static Result<Child> start(const std::vector<std::string>& words,
                              const std::function<bool()>& prepare);
   Child(Child&& other) noexcept : process_(std::exchange(other.process_, -1)) {}

@@ -35,7 +35,7 @@ bool read_more(const Descriptor& from, std::string& out) {
 Result<Coprocess> Coprocess::start(const std::vector<std::string>& words, const Limits& limits) {
   const std::string why = why_not_sandboxed();
   if (!why.empty()) return fail(Errc::WrongUse, why);
-  // Numbers from 3 on, so that none is in another's way in the new process.
+  // Use descriptors from 3 on, so that none collides with a standard stream in the new process.
   Pipe asked(O_CLOEXEC);
   Pipe said(O_CLOEXEC);
   Pipe beside(O_CLOEXEC);
@@ -88,7 +88,7 @@ Coprocess::Answers Coprocess::ended(Answers out, ProcessEnd how, int status) {
   return out;
 }
 
-// While it has not taken all the questions, it may already say more than fits into the pipe.
+// Reads while writing, because the program may fill its output pipe before it has read all requests.
 Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
   constexpr int kTimeLimit = 20;  // units: ms
   Answers out;

@@ -23,19 +23,21 @@ struct SandboxPaths {
 
 // An open descriptor of the rules, for enter(). Errors: this system can't do it.
 Result<int> rules_for(const SandboxPaths& rooms);
-// The same; -1 = it may go anywhere, or nothing here could keep it.
+// The same, but returns -1 if there is no restriction or the system cannot enforce one.
 int rules_or_none(const SandboxPaths& rooms);
-// The calling thread, and all that it starts, stays in the rooms for ever. Needs no memory. False = it can't be done.
+// Permanently restricts the calling thread and its descendants to the allowed paths, without allocating. Returns
+// false on failure.
 bool enter(int rules);
 
-// Done by a thread that stays in the rooms, with all that it starts, where the system can keep it there; the caller
-// goes anywhere, as before.
+// Runs the work on a separate thread that is restricted to the paths where the system supports it. The caller stays
+// unrestricted.
 Result<void> do_within(const SandboxPaths& rooms, const std::function<void()>& work);
 
 // From here on the process writes into `own` alone, and reads that and what is named. Errors: this system can't do it.
 Result<void> stay_within(const std::string& own, const std::vector<std::string>& readable);
 
-// What every program with a window reads: libraries, fonts, keyboards. Nothing in there is a person's own.
+// Returns the system folders that any GUI program reads: libraries, fonts and keyboard layouts. They hold no user
+// data.
 std::vector<std::string> system_folders();
 
 }  // namespace orrery::platform

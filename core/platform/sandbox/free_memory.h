@@ -5,7 +5,8 @@
 
 namespace orrery::platform {
 
-// units: bytes. What the kernel would find without swapping, or less where a container has a limit.
+// Returns the memory available without swapping, or less under a container's limit.
+// units: bytes
 std::uint64_t free_memory();
 
 }  // namespace orrery::platform

@@ -6,7 +6,7 @@
 
 namespace orrery::platform {
 
-// The file of the program that a shell would start for this word in the end; the word itself where there is none.
+// Returns the executable that a shell would ultimately run for this command, or the command itself if there is none.
 std::string behind_shim(const std::string& word);
 
 }  // namespace orrery::platform

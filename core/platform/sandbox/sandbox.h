@@ -35,14 +35,14 @@ struct Ended {
   std::string told;     // through kTells of seccomp_filter.h
 };
 
-// Runs words[0], found as a shell finds it, until it ends or passes a limit. It reaches no file outside of the rooms,
-// where the system can keep it there and they are given. Errors: it could not be started.
+// Runs words[0], looked up in PATH, until it exits or exceeds a limit. If paths are given and the system supports it,
+// the program can reach no other files. Fails if it cannot be started.
 Result<Ended> run_sandboxed(const std::vector<std::string>& words, const Limits& limits,
                             const SandboxPaths& rooms = {});
 // The same for a trusted program that processes untrusted input. It may write files and start processes.
 Result<Ended> run_limited(const std::vector<std::string>& words, const Limits& limits,
                           const SandboxPaths& rooms = {});
-// With the terminal in its hands, behind the first wall. Gives its exit status.
+// Runs the program attached to the terminal, under the first seccomp filter, and returns its exit status.
 Result<int> run_at_terminal(const std::vector<std::string>& words);
 
 }  // namespace orrery::platform

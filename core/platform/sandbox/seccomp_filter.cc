@@ -34,7 +34,7 @@ constexpr std::array kWithin{
     __NR_fstat,        __NR_rt_sigprocmask,
 };
 
-// Besides: to begin, to read files, and to talk to the terminal that it was given.
+// Also allowed: starting up, reading files and using the terminal.
 constexpr std::array kBegins{
     __NR_execve,
     __NR_read,
@@ -76,7 +76,7 @@ constexpr std::array kBegins{
 #endif
 };
 
-// What libraries ask before they print or take memory; they can live with a no.
+// Calls that libraries make before printing or allocating, and that may safely fail.
 constexpr std::array kAsked{
     __NR_ioctl, __NR_newfstatat,        __NR_prlimit64, __NR_lseek,         __NR_close,
     __NR_read,  __NR_sched_getaffinity, __NR_getcpu,    __NR_get_mempolicy,
@@ -143,7 +143,8 @@ constexpr std::uint32_t kMachine = AUDIT_ARCH_X86_64;
 constexpr std::uint32_t kMachine = AUDIT_ARCH_AARCH64;
 #endif
 
-// What the kernel asks before each system call. Needs no memory: it is written between fork and exec.
+// Builds the BPF program that the kernel runs before each system call. It does not allocate, because it runs between
+// fork and exec.
 class Filter {
  public:
   void push_back(const sock_filter& line) { lines_.at(size_++) = line; }
@@ -192,7 +193,7 @@ void of_call(Filter& out, long number, std::uint32_t refusal, Rules&& rules) {
   out.append(block);
 }
 
-// A file may be opened to be read: `then`. To be changed it may not.
+// Opening a file for reading gives `then`; opening it for writing is denied.
 void of_files(Filter& out, std::uint32_t then, std::uint32_t refusal) {
   of_call(out, __NR_openat, refusal, [&](Filter& block) {
     constexpr std::uint32_t kChanges = O_WRONLY | O_RDWR | O_CREAT | O_TRUNC | O_APPEND;
@@ -202,7 +203,7 @@ void of_files(Filter& out, std::uint32_t then, std::uint32_t refusal) {
   });
 }
 
-// With the call's number loaded; a call of another kind of machine ends the process.
+// Starts a filter that loads the system call number and kills the process on a call from another architecture.
 Filter of_this_machine() {
   Filter out;
   load(out, offsetof(seccomp_data, arch));
@@ -218,8 +219,8 @@ Filter begun() {
   return out;
 }
 
-// Another thread, but no other process. Where the new way to ask for one is missing, libraries take the old one, whose
-// arguments can be looked at.
+// Allows new threads but not new processes. Without clone3, libraries fall back to clone, whose arguments the filter
+// can inspect.
 void allow_threads(Filter& out) {
   for (const long number : kRuntimes) answer_if(out, number);
   answer_if(out, __NR_clone3, SECCOMP_RET_ERRNO | ENOSYS);
@@ -267,7 +268,7 @@ bool stand_behind(Filter filter) {
          prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;
 }
 
-// Everything but to talk to others, to start something, and to look into other processes.
+// Allows everything except networking, starting programs and inspecting other processes.
 Filter lonely(bool may_start) {
   constexpr std::array kRefused{
       __NR_socket, __NR_io_uring_setup,   __NR_pidfd_getfd,

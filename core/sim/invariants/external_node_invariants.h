@@ -30,7 +30,7 @@ class ProgramRecord {
       seen_;  // member: its start, and how many
 };
 
-// Is there an order of all that clients asked in which each answer is right?
+// Checks that the history of all clients is linearizable.
 Violations order_of_answers(const sim::World& world);
 
 }  // namespace orrery::checks

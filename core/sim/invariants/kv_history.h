@@ -41,9 +41,9 @@ struct Gauges {
 // Within one state: applied <= commit.
 Violations gauge_violations(const Gauges& now);
 
-// From one state of a member to a later one. Term and commit never fall; applied, consistent index, revision
-// and compact revision never fall while the member runs. A restart may lose what was not on the disk, but once the
-// log is applied as far as before, the revision is back too.
+// Checks a member's progress between two states. Term and commit never decrease, and applied, consistent index,
+// revision and compact revision never decrease while it runs. A restart may lose unsynced state, but the revision
+// must be back once the log is applied as far as before.
 Violations gauge_step_violations(const Gauges& before, const Gauges& after);
 
 // -- members agree

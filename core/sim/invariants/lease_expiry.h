@@ -12,14 +12,14 @@
 
 namespace orrery::checks {
 
-// A renewal was answered by this step: a lease that a client was promised is there, and one that is gone is not
-// promised.
+// Checks a renewal that this step answered: a lease still within its TTL must be found, and a revoked one must not be
+// renewed.
 void judge_renewals(const Past& before, const sim::World& after, Violations& out);
 
-// The leader has found them expired, again and again, and they are still there.
+// Reports leases that still exist although the leader has repeatedly found them expired.
 Violations overdue_violations(const sim::World& world, const server::Member& member);
 
-// From leader to leader, where what is left of leases is written down (LeaseSettings::checkpoints).
+// Tracks lease expiry across leader changes, when remaining TTLs are checkpointed (LeaseSettings::checkpoints).
 class LeaseEnds {
  public:
   void observe(const Past& before, const sim::World& after, Violations& out);

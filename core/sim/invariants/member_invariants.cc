@@ -113,7 +113,7 @@ void MemberRecord::compare_with_last(const Member& now, Violations& out) {
   last_.put(now.no(), rest);
 }
 
-// Rows and consistent index reach the file in commits: none may bring the one without the other.
+// A backend commit must never persist an entry's changes without its consistent index, or the reverse.
 void MemberRecord::follow_changes(const MemberPast& then, const Member& now, Violations& out) {
   const VolatileState& after = now.running();
   const bool users = after.auth.revision() > then.auth_revision;
@@ -153,7 +153,7 @@ Violations MemberRecord::observe(const MemberPast* then, const Member& now) {
   }
   forget_what_is_over(now);
   const VolatileState& run = now.running();
-  // After a restart the store is ahead of what has been gone through again.
+  // After a restart, the store is ahead of the entries replayed so far.
   if (!is_at_rest(run) || run.applied < run.consistent) return out;
   if (same_life && then->gauges.applied == run.applied.value() && then->at_rest) {
     return out;  // nothing has been applied

@@ -29,7 +29,7 @@ class MemberRecord {
   // The member went from `then` to `now` by one action; `then` is null if it has just joined.
   Violations observe(const MemberPast* then, const server::Member& now);
 
-  // Of what was found so far, what is still so. Members that were removed count no more.
+  // Returns the violations found so far that still hold, ignoring removed members.
   Violations standing(const sim::World& world) const;
 
   ORRERY_FIELDS(revisions_, last_, changes_, lasting_);
@@ -47,7 +47,7 @@ class MemberRecord {
     friend bool operator==(const Rest&, const Rest&) = default;
   };
 
-  // The revision that some member had first, having applied so much.
+  // The first revision that any member reported at a given applied index.
   struct Reached {
     std::uint32_t member = 0;
     std::int64_t revision = 0;
@@ -66,7 +66,7 @@ class MemberRecord {
     friend bool operator==(const LastChange&, const LastChange&) = default;
   };
 
-  // What a member did once and has since then: by what is it over?
+  // A violation that persists, and the condition that ends it.
   struct Lasting {
     std::uint64_t installs = 0;                  // another disk
     std::optional<Index> counted = {};           // its file's consistent index has come so far

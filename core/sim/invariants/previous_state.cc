@@ -13,7 +13,7 @@ using server::VolatileState;
 
 }  // namespace
 
-// After every step, so that text() would be felt.
+// Runs after every step, so it avoids the cost of text().
 Gauges gauges_of(const Member& member) {
   const VolatileState& run = member.running();
   return {.member = "n" + std::to_string(member.no()),

@@ -8,7 +8,7 @@
 
 namespace orrery::checks {
 
-// Who learnt that the others removed it is left out.
+// Members that exited because they were removed are ignored.
 Violations panic_violations(const sim::World& world);
 
 // Reports a violation if there is no leader, no fault prevents one, and none is elected within twenty election

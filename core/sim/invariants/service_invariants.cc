@@ -274,7 +274,7 @@ void ServiceRecord::observe_auth(const MemberPast& then, const Member& now, Viol
                             then.auth_revision == run.auth.revision();
   if (is_looked_at) return;
   if (run.apply.phase != server::ApplyLane::Phase::Begin || !run.batch_tx.free()) return;
-  // After a restart the store is ahead of what has been gone through again.
+  // After a restart, the store is ahead of the entries replayed so far.
   if (run.applied < run.consistent) return;
   const std::uint64_t index = run.applied.value();
   auth_rests_.put(now.no(), {index, run.auth.revision()});

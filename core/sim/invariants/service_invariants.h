@@ -74,7 +74,7 @@ class ServiceRecord {
   // The world went from `before` to `after` by one action.
   Violations observe(const Past& before, const sim::World& after);
 
-  // Whose auth revision is still another than the one that was seen first with the same entries applied.
+  // Reports the members whose auth revision still differs from the first one seen at the same applied index.
   Violations standing(const sim::World& world) const;
 
   ORRERY_FIELDS(auth_revisions_, auth_rests_, lease_ends_);

@@ -69,16 +69,16 @@ Violations watch_unique(const WatchRecord& watch, const WatchHistory& history);
 Violations watch_atomic(const WatchRecord& watch, const WatchHistory& history);
 // Reliable: between two events received none is missing.
 Violations watch_reliable(const WatchRecord& watch, const WatchHistory& history);
-// Resumable: before the first event received none is missing since the start revision, and who is told of
-// a compaction has received no event at or after it. (etcd may tell this to a quiet watch that is up to date:
-// progress does not raise what an installed snapshot makes it read again.)
+// Resumable: no event is missing between the start revision and the first one received, and a watcher that is told of
+// a compaction has received no event at or after it. (etcd may report a compaction to an idle, up-to-date watch,
+// because progress does not raise the revision that it rereads from after a snapshot.)
 Violations watch_resumable(const WatchRecord& watch, const WatchHistory& history);
 // Bookmarkable: progress at revision R means that all up to R was sent before, and nothing up to R comes after.
 Violations watch_bookmarkable(const WatchRecord& watch, const WatchHistory& history);
 // Filter: only events of the asked keys, from the asked revision on, of the kinds not filtered out.
 Violations watch_filter(const WatchRecord& watch, const WatchHistory& history);
-// PrevKv: the value before, exactly when asked for, never for a creation; it may lack only if it is compacted,
-// or the cancel of the watch is under way (the server forgets the wish at once).
+// PrevKv: the previous value is present exactly when requested, and never for a creation. It may be missing only if
+// it is compacted or the watch is being canceled, since the server drops the option immediately.
 Violations watch_prev_kv(const WatchRecord& watch, const WatchHistory& history);
 // True: each event is one of the history, with its value, versions and create revision.
 Violations watch_true(const WatchRecord& watch, const WatchHistory& history);

@@ -205,9 +205,8 @@ void judge_read(const World& world, const std::vector<mvccpb::Event>& events,
   }
 }
 
-// What a watch was told, without what only its resumption explains: after one it may have another id. Etcd's client
-// resumes a watch that has seen nothing at the revision of its creation: what happened there comes too, and it may be
-// compacted by then.
+// Returns what a watch received, without the artifacts of resuming, such as a new ID. etcd's client resumes a watch
+// that has seen no event at its creation revision, so that revision's events arrive too, or may be compacted by then.
 Transcript transcript_of(const client::Watch& watch) {
   Transcript out{rpc::WatchRequest(watch.request)};
   if (watch.responses.empty()) return out;
@@ -309,8 +308,8 @@ Violations WorldChecks::standing(const World& world) const {
   return out;
 }
 
-// The first member to reach a revision says what happened in it; the others are compared with it by their chains. One
-// that starts from a disk brings all that is on it, read in stretches: it may be larger than the memory.
+// The first member to reach a revision defines its events, and the others are compared by their hash chains. A member
+// that starts from a disk contributes its whole history, read in batches because it may not fit in memory.
 void WorldChecks::remember(const Member& member) {
   const auto& run = member.running();
   const std::int64_t revision = run.store.current_revision();

@@ -9,7 +9,8 @@
 
 namespace orrery::lab {
 
-// "put KEY VALUE", without its client. Errors: it counts with values, which would then be no numbers.
+// Anonymizes a call such as "put KEY VALUE", without its client. Fails if the call does arithmetic on values, which
+// would no longer be numbers.
 Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line);
 // Any line of a script or a console.
 Result<std::string> anonymized_line(Pseudonyms& words, const std::string& line);

@@ -50,7 +50,7 @@ std::vector<Entries> groups_of(Entries texts, std::size_t at) {
   return out;
 }
 
-// Vowels and others take turns, so that the words can be spoken.
+// Alternates vowels and consonants, so that pseudonyms are pronounceable.
 int lone_letter(std::uint64_t random, const Entry& entry, std::size_t at) {
   constexpr std::string_view kVowels = "aeiou";
   constexpr std::string_view kOthers = "bdfgklmnprstvz";

@@ -10,7 +10,7 @@
 namespace orrery::datadir {
 namespace {
 
-// A leader's entry is one of its kind in its term, agreed on or not.
+// An index and term identify an entry uniquely, whether or not it is committed.
 bool is_conflict(const DirectoryScan& a, const DirectoryScan& b, Index at) {
   if (a.log.mark(at).term == b.log.mark(at).term) return true;
   return std::min(committed(a), committed(b)) >= at;
@@ -26,7 +26,7 @@ std::optional<Index> first_conflict(const DirectoryScan& a, const DirectoryScan&
   return std::nullopt;
 }
 
-// Of a key that a compaction may have taken with all its rows nothing is known.
+// The state of a key is unknown if a compaction may have removed all its records.
 bool is_known(const DirectoryScan& one, const KeyState* state, std::int64_t at) {
   return state != nullptr || one.store.compacted <= at;
 }
@@ -90,7 +90,8 @@ AgreementGroups agreement_groups_of(std::span<const DirectoryScan> members) {
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::ranges::stable_sort(order, std::greater(),
                            [&](std::size_t i) { return committed(members[i]); });
-  // Those that found a side come first: who is behind may fit the first one alone as long as there is no other.
+  // Place the members that define a group first, because a lagging member may seem to match only the first group
+  // until the others exist.
   Which initial_members;
   for (const std::size_t who : order) {
     const bool is_new = std::ranges::all_of(initial_members, [&](std::size_t founder) {

@@ -80,7 +80,7 @@ class Finder {
     return one.log.last != Index(0) && one.log.last < one.store.applied;
   }
 
-  // An entry is on the disk before it's applied: a log that ends before has lost something.
+  // An entry is on disk before it is applied, so a log that ends before the applied index has lost data.
   void find_lost_end(std::size_t who) {
     const DirectoryScan& one = members_[who];
     if (!is_short(one) && !one.log.is_cut) return;
@@ -120,7 +120,7 @@ class Finder {
     }
   }
 
-  // Others have the entries that made what it was restored with, and would send them to it once more.
+  // The others hold the entries that produced its restored snapshot, and would send them to it again.
   void find_restored() {
     for (std::size_t who = 0; who < members_.size(); ++who) {
       const DirectoryScan& one = members_[who];
@@ -153,7 +153,7 @@ class Finder {
     return is_among(by.store.removed, whom.identity.node);
   }
 
-  // Who was made a cluster of its own has removed all others: that is another story.
+  // A member that was forced into a new cluster has removed all others, which is diagnosed separately.
   void find_removed() {
     for (std::size_t i = 0; i < members_.size(); ++i) {
       const DirectoryScan& one = members_[i];
@@ -290,7 +290,7 @@ class Finder {
     return out;
   }
 
-  // Up to 3.4 each member hashes a password itself, with a salt of its own: equal ones look different.
+  // Up to 3.4, each member hashes a password with its own salt, so equal passwords have different hashes.
   static Bytes without_hash(BytesView user) {
     auto row = rpc::decode<rpc::UserRow>(user);
     if (!row) return Bytes(user);

@@ -101,7 +101,7 @@ std::uint64_t number_in(const backend::PageFile& file, backend::Bucket bucket, B
   return value ? from_big_endian(*value).value_or(0) : 0;
 }
 
-// The last row of the bucket is the last change. A compaction may have taken it: then the store is as far as that.
+// The bucket's last record is the last change. If a compaction removed it, the store is at the compacted revision.
 std::int64_t last_revision(const backend::PageFile& file, std::int64_t compacted) {
   const std::int64_t out = std::max<std::int64_t>(1, compacted);
   // Upwards in halves: of a large store only the last pages are read.

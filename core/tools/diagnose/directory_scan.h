@@ -32,7 +32,7 @@ struct LogScan {
   std::string end = {};  // how it ends, where that is not as it should be: "in a torn record ..."
   // A record that was once valid is corrupt, which a restart cannot repair.
   bool is_damaged = false;
-  // The file ends within a record. etcd reserves a log's room ahead, so no member leaves it so: it was cut later.
+  // The file ends inside a record. etcd preallocates WAL files, so it must have been truncated afterward.
   bool is_cut = false;
   Index forced = {};  // the first entry by which --force-new-cluster made others leave; 0 = none
 
@@ -83,7 +83,7 @@ bool is_among(const std::vector<T>& all, const T& one) {
   return std::ranges::find(all, one) != all.end();
 }
 
-// How far the member knows its entries to be agreed on.
+// Returns the highest index that the member knows to be committed.
 Index committed(const DirectoryScan& one);
 
 // The log's entries of these indexes, without those that a later leader has replaced.

@@ -62,7 +62,7 @@ Strangers copies(std::span<const DirectoryScan> members, std::size_t a, std::siz
   return out;
 }
 
-// Did both stores begin in the same way? Then they were made of one.
+// Stores with the same initial history were restored from the same snapshot.
 Strangers clusters(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
   Strangers out{.words = "the directories are of different clusters"};
   for (const DirectoryScan& one : members) {

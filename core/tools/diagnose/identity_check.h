@@ -14,13 +14,13 @@
 
 namespace orrery::datadir {
 
-// Its log knows none of the members that its store knows: it is another cluster's.
+// Reports whether the WAL belongs to another cluster, because it shares no member with the store.
 bool has_anothers_log(const DirectoryScan& one);
 // The member that its store is of, as the others know; such a log counts for nothing. requires: has_anothers_log(one)
 DirectoryScan with_own_store_alone(const DirectoryScan& one, std::span<const DirectoryScan> others);
 
-// Its store came from a snapshot, and not from the entries that it has in common with the other: beside it it would
-// apply once more what it has.
+// Reports whether its store came from a snapshot instead of the entries that it shares with the other member. Running
+// together, it would apply those entries again.
 bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other);
 
 // Directories of one member, or of different clusters.
@@ -32,7 +32,7 @@ struct Strangers {
   Advice advice = {};
 };
 
-// None = each is another member of the same cluster.
+// Returns nothing if all directories are distinct members of one cluster.
 std::optional<Strangers> strangers_in(std::span<const DirectoryScan> members);
 
 }  // namespace orrery::datadir

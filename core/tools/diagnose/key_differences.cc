@@ -38,7 +38,7 @@ struct Cell {
 
 using Cells = std::map<Bytes, Cell, std::less<>>;
 
-// What was agreed on last may not be marked as that yet, though a client was told: it counts, too.
+// The last committed entries may not be marked as committed yet although they were acknowledged, so they count too.
 std::vector<LogChange> pending_changes(const DirectoryScan& one) {
   if (one.log.last <= one.store.applied) return {};
   return changes_in(entries_between(one.disk, one.store.applied + 1, one.log.last));

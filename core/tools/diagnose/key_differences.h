@@ -27,7 +27,7 @@ struct KeyTable {
 
 KeyTable key_table(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups);
 
-// The one side whose store doesn't hold what its own log has put there. That tells even of two which is wrong.
+// The one group whose store contradicts its own log, which identifies the faulty side even when there are only two.
 struct KeyWitness {
   std::string words =
       {};  // "entry 10 of its own log puts \"a\" = \"1\", and its store has \"2\" at 3"

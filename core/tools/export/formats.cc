@@ -9,7 +9,7 @@
 namespace orrery::narration {
 namespace {
 
-// Who waits, over work in two halves of equal length.
+// Reports progress over work that has two halves of equal length.
 class Waiting {
  public:
   explicit Waiting(const ProgressCallback& progress_callback)

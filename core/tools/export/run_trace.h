@@ -25,7 +25,7 @@ struct TracedStep {
   int heard = -1;  // the letter that arrived; -1 = none
 };
 
-// A message that arrived, was dropped, or is on its way still. What a crash or a cut has swallowed is left out.
+// A message that was delivered, dropped or is still in flight. Messages lost to a crash or a cut link are omitted.
 struct TracedLetter {
   sim::MessageId id = {};
   std::string words = {};   // "hello = world2"

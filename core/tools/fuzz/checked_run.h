@@ -22,7 +22,7 @@ bool is_act(const sim::Action& action);
 
 // Selects the invariants to check: additional ones, or one of the built-in ones.
 struct InvariantFilter {
-  // A user's: conditions that are to hold after every step. Where one cannot be said, it is not broken.
+  // User-defined conditions that must hold after every step. One that cannot be evaluated is not violated.
   std::vector<lang::Expression> own;
   std::string alone;  // check only this one; empty means any
   // Runs the external nodes, which are then the system under test.

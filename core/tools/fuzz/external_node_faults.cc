@@ -15,7 +15,8 @@ using server::ProgramState;
 using sim::Action;
 
 constexpr std::uint64_t kAskedKeys = 2;
-// Who hears little of a leader stands for election. units: of 10 messages, by seed
+// Losing a leader's messages provokes elections.
+// units: per 10 messages, chosen by seed
 constexpr std::array<std::uint64_t, 3> kLostOfLeader{8, 1, 4};
 constexpr std::uint64_t kAsGood = 4;  // how many queued events count as equally next
 
@@ -33,7 +34,7 @@ bool has_just_promised(const Member& member) {
   return said.find("\"save\"") != std::string::npos || said.find("\"send\"") != std::string::npos;
 }
 
-// The timer of another member that runs out next: who is asked for a vote then asks, too.
+// Returns the next timer of another member, so that a member that is asked for its vote also campaigns.
 std::optional<Action> next_timer(const sim::World& world, std::uint32_t but) {
   for (const auto& [row, on] : world.event_queue()) {
     const bool is_timer = row.subject.kind == sim::Subject::Kind::Lane &&
@@ -62,7 +63,7 @@ void Fuzzer::step_programs() {
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     const Member& member = world().member(no);
     if (member.up()) continue;
-    // Mostly at once: what it has forgotten shows while the others still remember.
+    // Usually restart at once, so that lost state shows while the others still remember it.
     if (pick(10) < 7 || pick(30) == 0) return perform(sim::Restart{.member = no});
   }
   if (hot_ != 0 && world().member(hot_).up() && has_just_promised(world().member(hot_)) &&

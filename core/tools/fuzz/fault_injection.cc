@@ -14,12 +14,13 @@ using server::LaneKind;
 using server::Member;
 using sim::ChannelId;
 
-// A member with a slow disk, one that is busy, a reader who stops.
+// The lanes to stall, which model a slow disk, a busy member or a reader that stops.
 constexpr std::array kStalling{LaneKind::Raft,    LaneKind::Raft,     LaneKind::Raft,
                                LaneKind::Apply,   LaneKind::Apply,    LaneKind::Commit,
                                LaneKind::Lease,   LaneKind::Snapshot, LaneKind::SnapReceive,
                                LaneKind::Compact, LaneKind::Node,     LaneKind::SyncWatchers};
-// Shorter than an election, longer, and longer than a lease. units: steps
+// Stall durations: shorter than an election, longer than one, and longer than a lease.
+// units: steps
 constexpr std::array<std::uint64_t, 4> kTimeLimit{100, 800, 4'000, 12'000};
 
 // It is about to have another file.
@@ -27,7 +28,8 @@ bool gets_snapshot(const Member& member) {
   return !member.running().snap_receive.queue.empty();
 }
 
-// How soon one that is in the middle of something dies of it. units: steps, about
+// How soon a member crashes in the middle of each kind of operation.
+// units: steps, on average
 struct Dangers {
   std::uint64_t compacting = 0;
   std::uint64_t copied = 0;    // its file
@@ -112,26 +114,26 @@ bool Fuzzer::endangers(const Member& member) {
   return true;
 }
 
-// What the new file lacks, or has too much, shows when it is read.
+// A fault in a newly written file shows only when it is read.
 bool Fuzzer::has_new_file(const Member& member) {
   const bool copies = member.running().batch_tx.owner == LaneKind::Handler;
   if (copies) copied_ = member.no();
   return !copies && copied_ == member.no();
 }
 
-// What died in the middle of something is to do it once more, and to come to its end.
+// After a targeted crash, let the member repeat and finish the interrupted operation.
 bool Fuzzer::is_spared() const {
   constexpr std::uint64_t kSpared = 800;
   return is_aimed_ && died_at_ != 0 && steps() < died_at_ + kSpared;
 }
 
-// Where the log is short, absences are long: who comes back gets a snapshot.
+// With a short log, keep members down longer, so that they need a snapshot when they return.
 bool Fuzzer::is_soon_back() const {
   const bool may_be_left = !is_aimed_ || features_.has(SwarmFeature::Cuts);
   return !leaves_behind() || !may_be_left;
 }
 
-// Of what stands still in the middle, the world around it goes on.
+// Stalls a call midway while the rest of the world continues.
 bool Fuzzer::stops_a_call() {
   if (!features_.has(SwarmFeature::Stalls) || !world().held().empty()) return false;
   const Member& member = world().member(some_member());
@@ -187,7 +189,7 @@ void Fuzzer::crash_any_member() {
 
 void Fuzzer::crash(std::uint32_t member) {
   disk::Survivors survivors;
-  // Mostly a process dies, which has written what it has written; now and then the power fails.
+  // Usually only the process dies and its writes survive; occasionally the power fails.
   const std::uint64_t dice = is_aimed_ && pick(2) == 0 ? 1 : pick(3);
   if (dice == 1) survivors.writes = disk::KeepAll{};
   if (dice == 2) {
@@ -211,7 +213,7 @@ bool Fuzzer::is_replaced(const Member& member) const {
 }
 
 void Fuzzer::restart_one() {
-  // What a member has brought back with it shows when it has heard of the others' newest writes.
+  // State that a restarted member brings back shows only after it has received the others' newest writes.
   constexpr std::uint64_t kCaughtUp = 120;  // units: steps
   if (is_aimed_) next_look_ = std::min<std::uint64_t>(next_look_, steps() + kCaughtUp);
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
@@ -272,7 +274,7 @@ void Fuzzer::stall() {
                               pick(2) == 0 ? server::Channel::Append : server::Channel::General}});
 }
 
-// Now and then the call that came last, and not what all of them need.
+// Occasionally picks the lane of the latest call, instead of one that all calls depend on.
 server::LaneId Fuzzer::some_lane(std::uint32_t member) {
   const Member& one = world().member(member);
   const bool is_called = is_aimed_ && one.up() && !one.running().handlers.empty();
@@ -282,7 +284,7 @@ server::LaneId Fuzzer::some_lane(std::uint32_t member) {
   return {.kind = kStalling[pick(kStalling.size())]};
 }
 
-// What is on its way on some channel, and all behind it, comes later: by less than a tick, or by more than an election.
+// Delays the messages on a random channel, by less than a tick or by more than an election timeout.
 void Fuzzer::delay() {
   const auto& channels = world().network().channels();
   if (channels.empty()) return;
@@ -332,7 +334,7 @@ bool Fuzzer::is_reply_awaited() const {
                              [](const rpc::Member& one) { return one.name.empty(); });
 }
 
-// In the place of one that was removed, or as the next.
+// Starts an added member, in place of a removed one or under the next number.
 void Fuzzer::let_in() {
   const std::uint32_t count = world().member_count();
   for (std::uint32_t no = 1; no <= count + 1 && !found(); ++no) {
@@ -371,7 +373,7 @@ bool Fuzzer::set_right() {
   return !found();
 }
 
-// What stood still needs a while, such as the end of a lease that is over.
+// Gives stalled work, such as revoking an expired lease, time to finish.
 void Fuzzer::catch_up() {
   const Nanos until = world().now() + kCatchUp.value();
   while (!found()) {

@@ -29,8 +29,8 @@ bool fits(const FuzzFocus& aim, std::string_view invariant) {
 
 }  // namespace
 
-// The first worlds have none: what breaks easily breaks there. Then of four seeds that follow each other the last two
-// have one: there are even and odd ones among them.
+// The first seeds have no focus, so that shallow bugs are found there. After that, the last two of every four seeds
+// have one, which covers both even and odd seeds.
 const FuzzFocus* aim_of(std::uint64_t seed, std::string_view invariant) {
   constexpr std::uint64_t kFirst = 8;
   if (seed <= kFirst || seed % 4 < 2) return nullptr;

@@ -20,7 +20,7 @@ struct FuzzFocus {
 // When fuzzing for one invariant, picks only a focus that can violate it. Returns null if this seed has no focus.
 const FuzzFocus* aim_of(std::uint64_t seed, std::string_view invariant);
 
-// The next one and the next one of those that it can break by, over and over. Null = there is none.
+// Cycles through the focuses that can violate the invariant. Returns null if there is none.
 const FuzzFocus* aim_no(std::uint64_t which, std::string_view invariant);
 
 // Returns the features without which the invariant cannot be violated. For most invariants there are none.

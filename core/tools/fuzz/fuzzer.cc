@@ -27,9 +27,9 @@ constexpr server::Version kComparesCompactions = server::Version::V3_5;
 constexpr Nanos kCompared = seconds(2);
 
 constexpr std::uint64_t kFeatureSteps = 3'000;
-// What differs between members is often put right soon, by a compaction or a snapshot.
+// Compare members often, because a compaction or snapshot can soon hide a divergence.
 constexpr std::uint64_t kLookSteps = 250;
-// With little to do time flies: connections grow old, and leases end.
+// At a low rate, simulated time passes quickly, so connections age and leases expire.
 constexpr std::array kTempos{Tempo{.acts = 45, .blows = 10}, Tempo{.acts = 45, .blows = 10},
                              Tempo{.acts = 12, .blows = 4}, Tempo{.acts = 3, .blows = 2}};
 constexpr std::uint64_t kRanking = 400;  // units: steps, about
@@ -151,7 +151,7 @@ void Fuzzer::look() {
   trial_.look();
 }
 
-// What was cut, held or turned stays so now and then: some things go wrong only after a long time.
+// Cuts, holds and clock changes sometimes stay in place, because some bugs need a long time to trigger.
 void Fuzzer::change_features() {
   features_ = only_.value_or(SwarmFeatures::some(pick(UINT64_MAX)));
   // Once users need passwords most of what clients ask is refused: that is for some worlds.

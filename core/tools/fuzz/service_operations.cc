@@ -21,7 +21,7 @@ constexpr std::array<std::string_view, 8> kUserLines{
     "user add root:r",      "user add u:u", "user grant-role root root", "user grant-role u r0",
     "user grant-role u r1", "auth enable",  "user revoke-role u r0",     "auth disable"};
 
-// What comes next on the way to a cluster that asks for passwords; empty = it does.
+// Returns the next command needed to enable authentication, or an empty string if it is enabled.
 std::string_view next_to_lock(const auth::AuthStore& auth) {
   const rpc::UserRow* root = auth.users().find("root");
   const rpc::UserRow* user = auth.users().find("u");
@@ -61,7 +61,8 @@ std::string Fuzzer::login() {
   return dice < 5 ? " --user=root:r" : " --user=u:u";
 }
 
-// Whom a call asks, and as whom. No two draws are arguments of one call: their order would be the compiler's choice.
+// Picks a call's endpoint and user. Never draw two random values in one argument list, since the evaluation order
+// depends on the compiler.
 std::string Fuzzer::some_flags() {
   const std::string user = login();
   return text("--endpoints=n{}{}", some_member(), user);
@@ -115,7 +116,7 @@ void Fuzzer::change_users() {
   ask("c7 " + line + login());
 }
 
-// One more, one less, another address, or a learner that gets its vote.
+// Adds, removes, updates or promotes a member.
 void Fuzzer::change_members() {
   const VolatileState* run = is_aimed_ ? sim::find_furthest(world()) : any_member();
   if (run == nullptr) return;
@@ -125,7 +126,7 @@ void Fuzzer::change_members() {
       std::ranges::find_if(known, [&](const rpc::Member& one) { return is_down(world(), one.id); });
   const bool is_any = learner == known.end() || pick(2) == 0;
   const rpc::Member& chosen = is_any ? known[pick(known.size())] : *learner;
-  // A machine that is dead is what members are replaced for.
+  // Prefer to replace a dead member, as an operator would.
   const rpc::Member& one = is_aimed_ && dead != known.end() && pick(2) == 0 ? *dead : chosen;
   const std::string flags = some_flags();
   // 3.4 never knows afterwards that a learner is one (etcd #21694): that is found already.

@@ -153,7 +153,8 @@ datadir::ScanFinding lacks_log(const MemberPlace& place) {
                   place.shown)};
 }
 
-// Of directories the disk for temporary files gets copies, where it has room. A snapshot is read, and becomes a disk.
+// Checks that the members fit in memory. Directories are copied to temporary files where there is space, whereas a
+// snapshot is read into memory.
 Result<void> fits_into_memory(const std::vector<MemberPlace>& members, std::uint64_t free_memory) {
   std::uint64_t copied = 0;
   std::uint64_t needed = 0;

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t kMostMisfits = 5;
 constexpr const char* kZero = "0";
-// To say why costs no more than this for each question; the verdict itself has the whole budget.
+// The budget for each search that explains a violation. The verdict itself gets the whole budget.
 constexpr std::uint64_t kTriesToExplain = 100'000;
 constexpr std::size_t kMostPossible = 5;
 // Of each key's first search; what isn't known by then gets so many times more.
@@ -34,7 +34,7 @@ class KeyJudge {
     KeyVerdict out{.operations = operations_.size()};
     search_all(out, tries);
     if (out.order == Order::None && reads_zero() && fits_from_zero(out, tries)) return out;
-    // One after the other is left out of account, until the rest can be ordered.
+    // Drops one violating operation after another until the rest is linearizable.
     for (Order rest = out.order; rest == Order::None && out.misfits.size() < kMostMisfits;
          rest = search(0)) {
       const auto last = find_order_violation();
@@ -46,7 +46,7 @@ class KeyJudge {
   }
 
  private:
-  // What it remembers is gone before the reasons are looked for.
+  // Frees the search's memory before the explanations are computed.
   void search_all(KeyVerdict& out, std::uint64_t tries) const {
     HistoryBudget budget = budget_;
     if (budget.tries == 0 || tries < budget.tries) budget.tries = tries;
@@ -67,7 +67,7 @@ class KeyJudge {
     });
   }
 
-  // No file says what a register held before. Many tests begin with 0.
+  // A history does not record a register's initial value, and many tests start with 0.
   bool fits_from_zero(KeyVerdict& out, std::uint64_t tries) {
     KeyVerdict other = out;
     initial_ = kZero;
@@ -82,8 +82,8 @@ class KeyJudge {
     return OrderSearch(operations_, initial_, until, readings_, brief_).find();
   }
 
-  // The operation whose return ends the shortest beginning that has no order. A longer one has none either, so halving
-  // finds it. Nothing = the budget is used up.
+  // Finds the operation whose return ends the shortest non-linearizable prefix. Longer prefixes fail too, so
+  // bisection works. Returns nothing if the budget runs out.
   std::optional<std::size_t> find_order_violation() {
     std::vector<std::pair<std::size_t, std::size_t>> returns;
     for (std::size_t i = 0; i < operations_.size(); ++i) {

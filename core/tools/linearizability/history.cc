@@ -157,7 +157,7 @@ class Reader {
     return {};
   }
 
-  // What failed has not happened, whatever the reason.
+  // A failed operation had no effect, whatever the reason.
   static void refuse(Operation& one, const ClientEvent& event, std::size_t moment) {
     if (event.saw_another && one.kind == Kind::Swap) {
       one.returned = moment;

@@ -119,7 +119,7 @@ bool OrderSearch::is_ruled_out(std::size_t operation, std::size_t value) const {
                              [&](const HeldValue& one) { return values_.is(value, one); });
 }
 
-// What is there afterwards; nothing = it can't have been answered so.
+// Returns the value after the operation, or nothing if its response is impossible in this state.
 std::optional<std::size_t> OrderSearch::effect(const Operation& step, std::size_t value,
                                                bool is_known) {
   const std::int64_t next = counts_changes_ ? values_.version_of(value) + 1 : 0;
@@ -205,7 +205,7 @@ void OrderSearch::choose(std::size_t event, std::size_t changes, bool is_free) {
   ordered_ = std::max(ordered_, choices_.size());
 }
 
-// Back to before the last choice that was free. What to try there next; nothing = there was none.
+// Backtracks to the last free choice. Returns the next candidate there, or nothing if no choice is left.
 std::optional<std::size_t> OrderSearch::undo() {
   while (!choices_.empty()) {
     const Choice last = choices_.back();

@@ -80,8 +80,8 @@ class OrderSearch {
   const HistoryBudget& budget_;
   std::vector<Event> events_;           // [0] is the head
   std::vector<std::size_t> return_of_;  // by operation, its place in events_; 0 = it is open
-  // By operation: the one before it that is open too and asks for the same. Either could take the other's place, so
-  // only the first is tried. Itself = there is none.
+  // For each operation, the previous identical one with an unknown outcome, or itself if there is none. Such twins
+  // are interchangeable, so only the first is tried.
   std::vector<std::size_t> twin_of_;
   std::vector<bool> done_;
   bool counts_changes_;                 // answers tell how often

@@ -40,7 +40,7 @@ class Listener {
     const Call call = std::move(found->second);
     open_.erase(found);
     const auto* response = get_if<rpc::Response>(&told.what);
-    // A refusal may hide that the write was proposed, and comes to pass.
+    // An error does not prove that the write was not proposed, so it may still take effect.
     if (told.error || response == nullptr) return leave_open(call);
     answer(call, step, *response);
   }

@@ -64,7 +64,7 @@ Json without_numbers(const Json& value) {
   return out;
 }
 
-// What people usually have done when answers differ in this way.
+// Suggests the usual cause of this kind of nondeterminism.
 std::string usual_cause(const Json& before, const Json& now) {
   if (sorted(before) == sorted(now)) {
     return "It's the same in another order: a set or a map was gone through. Sort what comes out "

@@ -6,8 +6,8 @@
 
 namespace orrery::programs {
 
-// "first it said X, now Y", of the first effect that differs, and what usually causes that; empty = they mean the same.
-// In which order different members are sent something, and an object's keys stand, doesn't count.
+// Describes the first effect that differs and its usual cause, or returns an empty string if the replies are
+// equivalent. The order of sends to different members, and of an object's keys, is ignored.
 std::string difference(const std::string& before, const std::string& now);
 
 }  // namespace orrery::programs

@@ -23,7 +23,7 @@ namespace orrery::net {
 
 using client::Ticket;
 
-// A connection holds one, and so does all that was asked on it: when the last copy is gone, no more comes from there.
+// Held by a connection and by every call made on it. Once the last copy is gone, nothing more can arrive from it.
 using Presence = std::shared_ptr<const bool>;
 
 inline Presence new_presence() {
@@ -37,7 +37,7 @@ struct Caller {
   Presence presence = {};     // none for the API server's own calls, which never disconnect
   std::string token = {};     // of an earlier Authenticate; empty = none
   bool needs_leader = false;  // to be refused while the member knows no leader
-  bool is_member = false;     // the member asks itself: it may read what it likes, though it learns
+  bool is_member = false;     // an internal call, allowed to read even on a learner
 };
 
 // A request of a unary call, or on a keepalive stream.

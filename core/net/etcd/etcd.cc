@@ -62,7 +62,7 @@ int refuse_flags(const EtcdLog& log, const std::string& why) {
   return platform::kDoesNotHold;
 }
 
-// Who was removed has nothing more to do, and that is no failure.
+// A removed member has nothing left to do, which is not a failure.
 int end_removed(const EtcdLog& log, const Error& error) {
   log.say(ZapLevel::Warn, "etcdserver", text("server error: {}", error.detail), "server error",
           log_field("error", error.detail));
@@ -97,7 +97,7 @@ int end_unwritten(const EtcdLog& log, const std::string& why) {
   return platform::kDoesNotHold;
 }
 
-// differs: etcd has said the same a line before, as "bootstrap failed".
+// differs: for a fatal startup error, etcd also logs the same message one line earlier, as "bootstrap failed".
 int end_fatally(const EtcdLog& log, const Error& error) {
   constexpr std::string_view kPanic = "panic: ";
   if (error.detail.starts_with(kPanic)) say_panic(log, error.detail.substr(kPanic.size()));
@@ -140,7 +140,7 @@ int end_by(int signal) {
   return platform::kHolds;
 }
 
-// Another process has the directory: it is waited for, as a restart may come before the end of who was there.
+// Waits if another process holds the directory, because a restart may begin before the previous process has exited.
 platform::DiskMirror::KeepWaiting wait_for_folder(const EtcdLog& log, const std::string& folder) {
   return [&log, folder, since = std::chrono::steady_clock::now(), is_told = false]() mutable {
     if (!is_told && std::chrono::steady_clock::now() - since >= kSilence) {

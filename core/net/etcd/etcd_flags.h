@@ -21,7 +21,8 @@ class EtcdFlags {
   // Which flags there are.
   enum class Known : std::uint8_t {
     ToRelease,
-    ToAny  // for who has named no release: what another one had is taken, and told (strangers)
+    // No release was selected, so flags of other releases are accepted and reported (strangers).
+    ToAny
   };
   // Of one release; none = of all of them.
   explicit EtcdFlags(std::optional<server::Version> version = std::nullopt,

@@ -139,7 +139,7 @@ Result<void> check_advertised(const EtcdOptions& options, std::vector<std::strin
       missing(advertised, urls, ""), options.name, joined(advertised, text(",{}=", options.name))));
 }
 
-// What counts at a first start alone: afterwards the directory knows it.
+// Checks the flags that matter only at the first start; afterward the data directory has these settings.
 Result<void> check_newborn(const EtcdOptions& options, const EtcdCluster& cluster) {
   const auto self = std::ranges::find(cluster, options.name, &EtcdCluster::value_type::first);
   if (self == cluster.end()) {

@@ -9,7 +9,7 @@
 
 namespace orrery::etcd {
 
-// Would others reach it, without being told that this is meant? Errors: WrongUse.
+// Fails with WrongUse if other hosts could reach the server without the user's explicit consent.
 Result<void> check_reach_of(const EtcdOptions& options);
 Result<net::LiveServerOptions> etcd_server_options(const EtcdOptions& options);
 

@@ -11,7 +11,8 @@ namespace orrery::net {
 // Of this host, now.
 std::string clock_page();
 
-// How far this host's clock is ahead of the one that a page shows; below 0 = it is behind. None = it shows none.
+// Returns how far this host's clock is ahead of the time in the page (negative if behind), or nothing if the page has
+// no time.
 std::optional<std::chrono::nanoseconds> ahead_of(const std::string& page);
 
 }  // namespace orrery::net

@@ -19,13 +19,14 @@ struct ClusterView {
   std::vector<rpc::Member> members;
 };
 
-// Of the first of these that answers; each has so much time. `tls`: for https. Errors: Unavailable, in etcd's words.
+// Returns the view of the first URL that responds within the time limit. `tls` is used for https. Fails with
+// Unavailable and etcd's message.
 Result<ClusterView> ask_for_cluster(const std::vector<std::string>& peer_urls, PeerTls* tls,
                                     std::chrono::milliseconds time_limit);
 
 // Each member with its URLs, as --initial-cluster names them.
 using NamedUrls = std::vector<std::pair<std::string, std::vector<std::string>>>;
-// Which of the running cluster's members is this one? Errors: Unavailable: the two don't name the same members.
+// Finds this member in the running cluster. Fails with Unavailable if the two member lists differ.
 Result<rpc::Member> find_self(const ClusterView& view, const NamedUrls& named,
                               const std::string& name);
 

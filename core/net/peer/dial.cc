@@ -19,7 +19,7 @@ HostAndPort host_and_port(std::string_view url) {
   return {.host = std::string(host), .port = std::string(port)};
 }
 
-// A name may take the system seconds: nothing else waits for that.
+// A name lookup can take seconds, so it must not block other work.
 Dial::Dial(const std::string& url) : found_(std::make_shared<Found>()) {
   const bool is_file = url.starts_with("unix");
   const std::string where(without_scheme(url));

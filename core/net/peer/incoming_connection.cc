@@ -22,7 +22,7 @@ constexpr std::string_view kStreams = "/raft/stream/";
 constexpr std::string_view kProbe = "/raft/probing";
 constexpr std::string_view kHashes = "/members/hashkv";
 
-// Who rebuilds a cluster in place has members of the old one at the same addresses for a while.
+// While a cluster is rebuilt in place, members of the old one may still use the same addresses.
 // from: etcd server/etcdserver/corrupt.go (hashKVHandler)
 bool is_of_another_cluster(const PeerIdentity& self, std::string_view head) {
   const std::string_view cluster = header_in(head, "x-etcd-cluster-id");

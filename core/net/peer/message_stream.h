@@ -68,7 +68,7 @@ class StreamReader {
 // A message behind its length, as a posted snapshot begins.
 void write_whole(Bytes& out, const raftpb::Message& message);
 
-// What only a member tells itself: from another it means nothing.
+// Reports whether the message type is local to a member, and so must be ignored from a peer.
 // from: etcd raft util.go (IsLocalMsg)
 bool is_local(raftpb::MessageType type);
 

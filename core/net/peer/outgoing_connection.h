@@ -36,7 +36,7 @@ class OutgoingConnection : public PeerConnection {
   // Of the connection that is being made, too.
   int polled() const { return dial_ == nullptr ? descriptor() : dial_->descriptor(); }
   bool serve(short happened, PeerClock::time_point now) override;
-  // Why the other side was not reached, in Go's words; empty = it was, or it was silent.
+  // Returns the connection error in Go's wording, or an empty string if the peer was reached or merely silent.
   std::string why_unreached() const {
     return unreached_.empty() && tls() != nullptr ? tls()->why() : unreached_;
   }
@@ -94,18 +94,19 @@ class QuestionLine : public OutgoingConnection {
   int status_ = 0;
 };
 
-// Asks, and waits for the answer. Status 0: there was none; the body is then why, in Go's words, or empty.
+// Sends the request and waits for the response. Status 0 means that there was none, and the body then holds the
+// reason in Go's wording, if known.
 PeerAnswer wait_for_answer(const Callee& callee, const std::string& request,
                            std::chrono::milliseconds time_limit);
 
-// What another member has to say, as long as the line holds.
+// Receives a peer's Raft messages for as long as the connection lasts.
 class StreamLine : public OutgoingConnection {
  public:
   StreamLine(const Callee& callee, StreamKind kind, NodeId from, PeerContext& peer_context);
 
-  // Has it ever carried anything? If not, the member may have another address.
+  // Reports whether the stream has ever opened. If not, the peer may have another address.
   bool is_open() const { return is_open_; }
-  // Why it is over, in etcd's words: where it was open, or where the member has turned it away. Empty = neither.
+  // Returns etcd's text for why an open stream ended or the peer rejected it, and otherwise an empty string.
   const std::string& why_over() const { return why_over_; }
   // The cluster that the member names.
   std::string cluster() const;

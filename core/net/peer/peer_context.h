@@ -65,8 +65,8 @@ struct PeerTable {
 struct PeerContext {
   PeerIdentity self;
   PeerTable table;
-  // Members that this one does not know yet and that have spoken, with what they say of themselves: they must be
-  // answered, or it would never learn of them.
+  // Unknown members that have contacted this one, with the URLs that they reported. They must be answered, or this
+  // member would never learn of them.
   std::map<NodeId, std::vector<std::string>> strangers;
   std::set<std::pair<NodeId, std::string>> told;  // troubles, until the member is heard again
   PeerNews news;

@@ -57,7 +57,8 @@ std::string identity_lines(const PeerIdentity& self) {
       joined(self.urls, ","));
 }
 
-// differs: a member of 3.4 goes on beside 3.6; a real one panics at the first request that it doesn't know.
+// differs: a 3.4 member keeps running alongside 3.6 members. A real one panics at the first request that it does not
+// know.
 std::string why_refused(const PeerIdentity& self, std::string_view head) {
   const auto theirs = numbers_of(header_in(head, "x-server-version"));
   const auto least = numbers_of(header_in(head, "x-min-cluster-version"));

@@ -25,10 +25,10 @@ std::string id_text(std::uint64_t id);
 std::string id_text(NodeId id);
 std::optional<std::uint64_t> read_id(std::string_view words);
 
-// What the version of a cluster is at least that a member may belong to.
+// The oldest cluster version that a member may belong to.
 // from: etcd api/version/version.go (MinClusterVersion)
 inline constexpr std::string_view kOldestCluster = "3.0.0";
-// By their first two numbers; what is no version is older than none.
+// Compares major and minor versions. An unparsable version is never older.
 bool is_older(std::string_view version, std::string_view than);
 
 // The lines of a request's head that say who asks, each with its end.

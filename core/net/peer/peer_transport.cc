@@ -37,7 +37,7 @@ PeerTransport::PeerTransport(const PeerIdentity& self, std::shared_ptr<PeerTls> 
   thread_ = std::thread([this] { run(); });
 }
 
-// differs: its streams break off, also when the member ends in order: the others' logs say "unexpected EOF" for "EOF".
+// differs: peer streams are cut off even on a clean shutdown, so the peers log "unexpected EOF" instead of "EOF".
 PeerTransport::~PeerTransport() {
   {
     const std::lock_guard lock(mutex_);
@@ -304,7 +304,7 @@ void PeerTransport::write_signs(PeerClock::time_point now) {
   for (const auto& [key, line] : streams_) line->write_sign();
 }
 
-// Leases and timeouts don't go by it; what people read in the logs does.
+// Clock skew does not affect leases or timeouts, but it does confuse readers of the logs.
 // from: etcd rafthttp probing_status.go (monitorProbingStatus)
 void PeerTransport::compare_clocks(PeerClock::time_point now) {
   if (now < next_look_) return;

@@ -107,7 +107,7 @@ std::uint32_t CallTable::client_for(Ticket ticket, const Caller& caller, const s
   return connection.client;
 }
 
-// Whose last words are still on their way is asked again when the next one comes.
+// A client with messages still in flight is reconsidered when the next connection arrives.
 std::vector<sim::Action> CallTable::departures(const sim::World& world) {
   std::vector<sim::Action> out;
   if (!std::exchange(has_newcomer_, false)) return out;

@@ -25,14 +25,15 @@ inline constexpr std::uint32_t kFirstExternalClientClient = 101;
 
 class CallTable {
  public:
-  // None when there is nothing to be done: a cancel behind the last response. Errors: what the caller gets instead.
+  // Returns nothing if no action is needed, as for a cancel after the last response. An error is sent to the caller.
   Result<std::optional<sim::Action>> action_for(const RpcEvent& event, const sim::World& world);
   // To be asked behind these actions, and performed.
   std::vector<sim::Action> departures(const sim::World& world);
   // Must be called with every response that the world produces for an external client.
   void on_response(const client::ExternalClientNews& told);
 
-  // What a member has asked itself leaves the world as an answer to another member does. None = it is none of these.
+  // Extracts the response to a member's own internal call, which leaves the world like a reply to a peer. Returns
+  // nothing for other packets.
   std::optional<client::ExternalClientNews> own_answer(const server::Packet& packet);
 
   std::size_t open() const { return tickets_.size(); }

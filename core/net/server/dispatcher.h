@@ -48,7 +48,7 @@ class Dispatcher {
   void send();
   // What callers wait for goes out at once; watchers' events with the next Endpoints::take().
   void send_answers();
-  // Ends streams at members that have not known a leader for three looks, one each election timeout of the world's.
+  // Ends streams on members that have had no leader for three checks, made once per simulated election timeout.
   void end_leaderless_streams(const sim::World& world);
   // After each step of the world's.
   void count_operations(const sim::World& world) { operations_.see(world); }

@@ -13,7 +13,7 @@ namespace {
 
 using server::Version;
 
-// Until a read that is not answered counts as failed: 3.4 waits so long, later releases as long as any request.
+// The timeout of a health check's read in 3.4. Later releases use the ordinary request timeout.
 constexpr Nanos kOldTimeout = seconds(1);
 
 constexpr std::string_view kSerializable = "serializable_read";

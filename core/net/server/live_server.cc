@@ -22,7 +22,8 @@ constexpr Nanos kLongest = seconds(1);  // between two looks at the clock
 constexpr std::size_t kToldAtOnce = 32;  // answers and events that go out together
 constexpr auto kHandOverTime = std::chrono::seconds(1);
 
-// Of the other voters the one whose log is nearest to the leader's; 0 = the first member does not lead, or is alone.
+// Returns the other voter whose log is closest to the leader's, or 0 if the first member is not the leader or is
+// alone.
 NodeId heir_in(const sim::World& world) {
   const server::Member& self = world.member(1);
   const raft::ProgressMap* progress = self.up() ? self.running().raft.progress() : nullptr;
@@ -39,7 +40,7 @@ NodeId heir_in(const sim::World& world) {
   return out;
 }
 
-// By the host's clock. From a later year than Unix's: the longest leases must still fit behind it.
+// Reads the host's clock relative to 2026 instead of 1970, so that the longest leases do not overflow.
 Nanos since_2026() {
   constexpr std::int64_t kBegin = 1'767'225'600;  // units: seconds of Unix time
   const auto now = std::chrono::system_clock::now().time_since_epoch();
@@ -47,7 +48,7 @@ Nanos since_2026() {
          seconds(kBegin).value();
 }
 
-// A store beside the log of another cluster: it would get that one's entries.
+// Rejects a store paired with another cluster's WAL, whose entries would otherwise be applied to it.
 Result<void> check_same_cluster(const server::Member& member) {
   const server::Membership& stored = member.running().membership;
   const auto is_stored = [&](NodeId id) {
@@ -136,7 +137,7 @@ Result<void> LiveServer::start(const LiveServerOptions& options) {
     tell_snapshots(world);
     tell_others(world);
   });
-  // Who is forced to go on alone still has the others in its log, and asks them nothing.
+  // After --force-new-cluster the log still lists the other members, but they are not contacted.
   const bool waits = options.others && !options.force_new_cluster && !is_alone();
   const auto settled = waits ? wait_for_leader(*options.others) : live_->settle();
   if (!settled) return settled;
@@ -207,7 +208,7 @@ Result<bool> LiveServer::has_files(std::uint32_t no, const LiveServerOptions& op
   return mirror->has_member() && !log->is_new;
 }
 
-// A folder with a member's files in it is that member's disk; an empty one becomes what the newborn has.
+// A folder that holds a member's files becomes that member's disk. An empty one receives the new member's files.
 Result<void> LiveServer::load_disks(const LiveServerOptions& options) {
   std::vector<std::uint32_t> loaded;
   for (std::size_t i = 0; i < mirrors_.size(); ++i) {
@@ -224,7 +225,7 @@ Result<void> LiveServer::load_disks(const LiveServerOptions& options) {
     if (!begun) return fail(begun.error());
     if (*begun) loaded.push_back(1);
   }
-  // Ids of requests and leases are made of the time of a start: it must not come again.
+  // Request and lease IDs derive from the start time, so it must never repeat.
   if (loaded.size() == mirrors_.size()) {
     const auto waited = live_->act(sim::Wait{.until = since_2026()});
     if (!waited) return waited;
@@ -284,7 +285,7 @@ Nanos LiveServer::timeout() const {
   return std::clamp(Nanos(*due - now()), Nanos(0), kLongest);
 }
 
-// A member of others' cluster that has stopped is the end of its process.
+// A member of a multi-process cluster ends its process when it stops.
 Result<void> LiveServer::run() {
   const auto has_ended = [this] { return outside_ != nullptr && !live_->world().member(1).up(); };
   while (!stopping_ && !broken_ && !has_ended()) {

@@ -48,7 +48,8 @@ struct LiveServerOptions {
   std::function<void(const Error&)> on_record_lost = {};
   // A member has a snapshot of its log on disk, up to this entry. Of the server's thread.
   std::function<void(Index)> on_snapshot = {};
-  // While another process works in a data directory: shall we go on waiting for it? Empty = no.
+  // Called while another process holds a data directory; return true to keep waiting. If unset, the server does not
+  // wait.
   platform::DiskMirror::KeepWaiting keep_waiting;
   // A directory's member goes on without the others it knows (datadir/force_new_cluster.h).
   bool force_new_cluster = false;
@@ -62,7 +63,7 @@ struct LiveServerOptions {
     NamedUrls cluster = {};  // all initial members; if empty, read from the data directory
     bool joins = false;      // a cluster that is there already
     std::string name = {};
-    // While there is no leader: shall we go on waiting? Empty = yes.
+    // Called while there is no leader; return true to keep waiting. If unset, the server waits.
     std::function<bool()> keep_waiting = {};
     PeerTlsOptions tls = {};  // for https
     // Optional. Called on the server's thread.
@@ -86,7 +87,7 @@ class LiveServer {
   }
   // Of the further addresses for HTTP, likewise.
   std::vector<std::string> metrics_endpoints() const { return endpoints_.metrics_addresses(); }
-  // Why no other member can reach this one, though others are thought of; empty = they can.
+  // Returns why peers cannot reach this member although some are expected, or an empty string.
   const std::string& why_alone() const { return why_alone_; }
   // Where the run is being written; empty = nowhere.
   std::string record() const { return record_ == nullptr ? "" : record_->path(); }
@@ -138,7 +139,7 @@ class LiveServer {
   void tell_snapshots(const sim::World& world);
   void sync_disks();
   void close_members();
-  // What has happened is in the record before anybody outside hears of it.
+  // Events are recorded before any client or peer learns of them.
   void write_record();
   void end_record();
   void handle(std::vector<Incoming> incoming);

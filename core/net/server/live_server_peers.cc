@@ -26,7 +26,7 @@ std::vector<std::string> urls_of_others(const LiveServerOptions::Others& others)
 
 }  // namespace
 
-// Who is the whole cluster can do without: another may have the usual address of peers.
+// A single-member cluster can run without a peer listener, since another process may hold the default peer address.
 Result<void> LiveServer::listen_to_others(const LiveServerOptions::Others& others,
                                           server::Version version) {
   auto tls = PeerTls::open(others.tls);

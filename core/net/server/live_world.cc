@@ -14,7 +14,7 @@ namespace {
 // The maximum number of steps to run before checking on waiting callers.
 constexpr std::uint64_t kSteps = 100'000;
 
-// What a saved run says of where its actions came from.
+// The command that a saved run records as the source of its actions. It is a stored value.
 constexpr const char* kCommand = "front door";
 
 // A cluster has elected long before.
@@ -28,7 +28,7 @@ bool all_know_a_leader(const sim::World& world) {
   return true;
 }
 
-// etcd is ready to serve when it has told the others where it listens.
+// etcd is ready to serve once it has published its client URLs to the cluster.
 bool all_are_published(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
@@ -55,7 +55,8 @@ server::Settings live_settings() {
   settings.network.link_latency = Nanos(0);
   settings.network.link_jitter = Nanos(0);
   settings.network.call_latency = Nanos(0);
-  // What comes at the same moment is written by one fsync: it waits until nothing else is to be done.
+  // A nonzero latency makes the fsync run after all other work at the same instant, so that simultaneous writes share
+  // it.
   settings.disk.fsync_latency = Nanos(1);
   settings.watches.progress_interval = seconds(600);
   settings.later.stock_details = true;

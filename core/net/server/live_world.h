@@ -45,14 +45,14 @@ class LiveWorld {
   void advance_to(Nanos now);
   // What has come, at this moment.
   void submit(const std::vector<RpcEvent>& events, Nanos now);
-  // All that is due by now. False = there is more: one call does a bounded amount of work, and ends when it has so much
-  // to say outside.
+  // Runs everything that is due by `now`. Returns false if work remains, because each call is bounded in steps and in
+  // responses.
   bool run_until(Nanos now, std::size_t most_told = std::numeric_limits<std::size_t>::max());
   // An action of the operator's own: a crash, a cut. Errors: WrongUse.
   Result<void> act(const sim::Action& action);
 
-  // A fault that waits for its moment: it comes with the very step, before anybody outside hears of that. `tell` gets
-  // what was done, or why it couldn't be.
+  // Arms a conditional fault. It is injected in the same step that satisfies the condition, before any response
+  // leaves. `tell` receives the outcome.
   void await(lang::Condition condition) { conditions_.add(std::move(condition)); }
   void tell_faults(std::function<void(const std::string&)> tell) { tell_fault_ = std::move(tell); }
 
@@ -63,10 +63,12 @@ class LiveWorld {
   const sim::World& world() const { return world_; }
   std::size_t open_calls() const { return calls_.open(); }
 
-  // From here on the run is also said piece by piece. requires: nothing has happened yet
+  // Starts writing the run incrementally.
+  // requires: nothing has happened yet
   void say_as_it_goes();
   bool is_said() const { return said_.has_value(); }
-  // What there is to say since the last time. requires: is_said()
+  // Returns the part of the recording produced since the last call.
+  // requires: is_said()
   std::string take_said() { return said_->take(world_); }
   std::string end_of_said() const { return said_->end(); }
 

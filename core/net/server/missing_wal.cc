@@ -12,7 +12,7 @@ namespace orrery::net {
 
 namespace {
 
-// The log comes last: without it all is as before, and done again at the next start.
+// The WAL is written last, so an interrupted attempt changes nothing and is repeated at the next start.
 Result<void> write_files(const disk::Disk& disk, const std::string& folder) {
   for (const std::string& path : disk.paths()) {
     const auto bytes = disk.read_all(path);

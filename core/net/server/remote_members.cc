@@ -37,7 +37,8 @@ NodeId id_of(const sim::World& world, const server::Address& address) {
   return address.no >= 1 && address.no <= peers.size() ? peers[address.no - 1].id : NodeId(0);
 }
 
-// What the first words of TLS offer to speak inside: members speak HTTP/1 and don't say so, gRPC's clients say "h2".
+// Inspects the ALPN offer in the TLS ClientHello. Peers use HTTP/1 and offer nothing, whereas gRPC clients offer
+// "h2".
 bool wants_http2_alone(int descriptor) {
   std::array<char, 4'096> said{};
   const ssize_t size = ::recv(descriptor, said.data(), said.size(), MSG_PEEK | MSG_DONTWAIT);

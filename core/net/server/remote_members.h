@@ -28,8 +28,8 @@ class Outside {
                                                  std::shared_ptr<PeerTls> tls,
                                                  OnTrouble on_trouble);
 
-  // Until 3.5 gRPC is served there, too: who speaks it is handed on, from any thread. Before open(). Errors: WrongUse,
-  // of the certificate.
+  // Up to 3.5 the peer port also serves gRPC; such connections are passed to this callback, on any thread. Set it
+  // before open(). Fails with WrongUse for a bad certificate.
   using OnCaller = std::function<void(int descriptor)>;
   Result<void> let_in_callers(OnCaller on_caller, const TlsOptions& tls);
   // From here on the first member of the world speaks with the others. `on_news` is called by another thread when

@@ -25,9 +25,10 @@ class TokenExchange {
   // Null = callers show the world's own tokens.
   explicit TokenExchange(std::shared_ptr<const TokenKey> key = nullptr) : key_(std::move(key)) {}
 
-  // In the place of what a caller has shown; names of certificates and nothing at all stay what they are.
+  // Replaces a caller's token with the internal one. Certificate names and empty tokens are left unchanged.
   void to_world(std::string& token, const sim::World& world);
-  // What a caller is to be told instead: an answer to Authenticate has another token, or is an error. None: the same.
+  // Replaces the token in an Authenticate response, or turns the response into an error. Returns nothing if no change
+  // is needed.
   std::optional<client::ExternalClientNews> to_client(const client::ExternalClientNews& told) const;
 
  private:

@@ -26,8 +26,8 @@ std::string tls_reason() {
   return words.data();
 }
 
-// gRPC's clients offer h2 alone. Who offers http/1.1 beside it, as curl and Prometheus do, wants pages or JSON, and
-// those are given over HTTP/1.
+// gRPC clients offer only h2. Clients that also offer http/1.1, such as curl and Prometheus, want pages or JSON,
+// which are served over HTTP/1.
 int choose_protocol(SSL*, const unsigned char** out, unsigned char* size, const unsigned char* in,
                     unsigned int in_size, void*) {
   constexpr std::string_view kKnown = "\x08http/1.1\x02h2";

@@ -14,8 +14,8 @@ namespace orrery::net {
 
 // Errors: WrongUse, with the file and what is wrong with it.
 Result<TlsContext> tls_context_of(const TlsOptions& options);
-// Of who calls others: they are held to the trusted CA, else to those of the system. There may be no certificate of its
-// own. Errors: likewise.
+// Creates a client context that verifies servers against the trusted CA, or else the system's. A client certificate
+// is optional. Errors are as above.
 Result<TlsContext> tls_calling_context_of(const TlsOptions& options);
 
 // Reports whether any certificate that the client presented is revoked. The list is reread each time, so updates
@@ -26,7 +26,7 @@ bool is_for_one_of(X509* certificate, const std::string& hostnames);
 // Returns the certificate's common name, or an empty string.
 std::string common_name(const X509* certificate);
 
-// When the files of a context were written, and how long they are: other words = one of them has changed.
+// Returns a fingerprint of the files' modification times and sizes, to detect changes.
 std::string state_of_files(const TlsOptions& options);
 
 }  // namespace orrery::net

@@ -112,7 +112,7 @@ void TlsStream::find_other_side(int descriptor) {
 }
 
 void TlsStream::fail(const std::string& reason) {
-  // That a caller ends without a word once it was let in is nothing to speak of.
+  // A client that disconnects silently after the handshake is not worth logging.
   if (state_ != State::Open || !side_.is_called) why_ = reason;
   state_ = State::Failed;
 }

@@ -20,9 +20,9 @@ class TlsStream {
  public:
   struct Side {
     bool is_called = false;  // else it calls
-    // Of who calls: for whom the other's certificate must be; empty = for anybody.
+    // Client side: the host that the server's certificate must name; empty accepts any.
     std::string host = {};
-    // Of who is called: the other's certificate must name where it calls from.
+    // Server side: the client's certificate must name the address that it connects from.
     bool checks_address = false;
     std::string crl_file = {};  // likewise: it must not be on this list; empty = there is none
   };

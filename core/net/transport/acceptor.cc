@@ -59,7 +59,7 @@ Result<platform::Descriptor> open_listener(const SocketName& name, const std::st
   return socket;
 }
 
-// What a process before has left behind is no hindrance, as etcd has it.
+// As in etcd, a socket file left by an earlier process is replaced.
 Result<platform::Descriptor> open_file_listener(const std::string& path) {
   const auto name = file_socket(path);
   if (!name) return cannot_listen("unix " + path, "name too long");
@@ -117,7 +117,7 @@ bool accept_one(int listener, const Acceptor::Handlers& handlers,
   return true;
 }
 
-// Who has said enough goes on, who has waited too long goes away.
+// Hands over connections whose protocol is known, and closes those that have timed out.
 void decide(std::vector<Undecided>& undecided, const Acceptor::Handlers& handlers) {
   std::erase_if(undecided, [&](Undecided& one) {
     const auto protocol = sniff_protocol(one.socket.number());
@@ -167,7 +167,7 @@ void Acceptor::run() {
   std::vector<Undecided> undecided;
   bool has_room = true;
   for (;;) {
-    // Who waits at a full house would wake us at once, again and again.
+    // Do not poll the listener while no descriptor is free, or a waiting client would cause a busy loop.
     std::vector<pollfd> polled{waiting_for(wake_pipe_.descriptor(), POLLIN),
                                waiting_for(listener_.number(), has_room ? POLLIN : 0)};
     for (const Undecided& one : undecided)

@@ -28,7 +28,7 @@ class Acceptor {
   struct Handlers {
     std::function<void(int descriptor, Protocol protocol)> known;
     std::function<void(int descriptor)> any;  // if there is one: takes all, unlooked at
-    // Those who come are clients. It hears that there is no room for more of them, now and then.
+    // Set for a client listener. Called occasionally while no more clients can be accepted.
     std::function<void()> full = {};
   };
 

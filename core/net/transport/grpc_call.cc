@@ -257,7 +257,7 @@ void GrpcCall::refuse_at_learner() {
   finish(status_of(fail(Errc::NotForLearner).value(), server_->options.version));
 }
 
-// There is one service to ask for, the one without a name. Nothing ever changes for who watches it.
+// The only health service is the unnamed one, and its status never changes for a watcher.
 void GrpcCall::answer_health_check(const ExtraRequest& request) {
   if (is_at_learner()) return refuse_at_learner();
   const bool known = request.name.empty();

@@ -98,8 +98,8 @@ class GrpcCall {
   // What waits to go out is dropped.
   void finish(GrpcStatus status);
   void end_leaderless();
-  // Its deadline is over. Who wrote is told "request timed out", as by etcd: "deadline exceeded" from another makes
-  // clientv3 try once more while its own clock has not come so far, and the write happens twice.
+  // Handles an expired deadline. As in etcd, a write gets "request timed out", because "deadline exceeded" makes
+  // clientv3 retry if its own deadline has not passed, which would apply the write twice.
   void on_deadline();
   bool wants_leader() const { return caller_.needs_leader && is_stream(); }
   // Does it take more bytes now? Not before what was asked is answered, and the answer taken.

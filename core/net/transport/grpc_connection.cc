@@ -99,7 +99,7 @@ struct Http2Callbacks {
     return 0;
   }
 
-  // Who has been told the end and still asks is told to be silent.
+  // Resets a stream whose client keeps sending after the call has ended.
   static int frame_sent(nghttp2_session* session, const nghttp2_frame* frame, void* self) {
     const auto type = frame->hd.type;
     if (type == NGHTTP2_HEADERS || type == NGHTTP2_DATA) connection(self).has_answered_ = true;
@@ -279,8 +279,8 @@ bool GrpcConnection::is_over() const {
   return is_read && nghttp2_session_want_write(session_) == 0;
 }
 
-// Who pings too often is sent away, as grpc-go does it: without streams, more than once in two hours is too often; an
-// answer that has gone out in between forgives all.
+// Disconnects a client that pings too often, as grpc-go does. Without streams, the limit is once in two hours, and
+// any response sent in between resets the count.
 void GrpcConnection::on_ping(HostTime now) {
   const auto least = streams_.empty() ? std::chrono::nanoseconds(kPingsWithoutStreams)
                                       : server_->options.keepalive_min_time;

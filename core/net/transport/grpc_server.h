@@ -35,8 +35,8 @@ class GrpcServer {
   void adopt_json(int descriptor, std::uint32_t member, bool is_secure = false);
   void adopt_socket(int descriptor, std::uint32_t member, bool is_secure = false);
 
-  // Waits for at most so long until something comes (not at all while events wait), reads it, writes what callers wait
-  // for, and a part of the events. One thread at a time.
+  // Waits up to `timeout` for input (not at all while events are pending), reads it, and writes the responses and
+  // some of the events. Only one thread may call it at a time.
   void poll(Nanos timeout);
   // Makes poll() return.
   void wake();
@@ -47,7 +47,7 @@ class GrpcServer {
   void flush_answers();
   // Streams of a member's whose callers asked for a leader end, as etcd's do: with NoLeader, Observe with Canceled.
   void end_leaderless(std::uint32_t member);
-  // Does the member only learn? Then it has no stream but for snapshots, and no health.
+  // A learner serves no streams except snapshots, and no health checks.
   void mark_learner(std::uint32_t member, bool is_learner);
   // Every call that waits ends with this.
   void fail_calls(const Error& error);

@@ -38,8 +38,8 @@ class JsonConnection : public ServerConnection {
  private:
   enum class Phase : std::uint8_t { Head, Body, Answer, Over };
 
-  // etcd's gateway asks its own server over one connection, so all who speak JSON share that connection's streams. Who
-  // finds none free waits: whenever the connection is looked at, once a second at least, it tries again.
+  // etcd's gateway uses one connection to its own server, so all JSON clients share that connection's stream limit. A
+  // call that finds no free stream waits, and retries at least once per second.
   bool has_room();
   std::size_t most_body() const;
   // Of which one has come at least.

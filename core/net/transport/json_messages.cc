@@ -104,8 +104,8 @@ bool is_break(char one) {
   return one == '\r' || one == '\n';
 }
 
-// Go passes over line breaks, so that what `base64 FILE` prints may stand there as it is; and they count in places and
-// lengths all the same: the newest gateway takes padding only where the whole text has a length of four's multiples.
+// Go skips line breaks, so the output of `base64 FILE` is accepted as is. They still count toward positions and
+// lengths, and the newest gateway accepts padding only if the total length is a multiple of four.
 // from: google.golang.org/protobuf encoding/protojson/decode.go (unmarshalBytes)
 Result<void> read_base64(std::string& words, const std::string& field, Version version) {
   const std::string whole = words;

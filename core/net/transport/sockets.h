@@ -32,7 +32,7 @@ inline bool comes_later(ssize_t moved) {
   return moved < 0 && (errno == EAGAIN || errno == EINTR);
 }
 
-// Who waits for nothing is left out, for poll() tells of an end unasked.
+// A descriptor with no events is omitted, because poll() would still report its hangup.
 inline pollfd waiting_for(int descriptor, int events) {
   return {.fd = events == 0 ? -1 : descriptor, .events = static_cast<short>(events), .revents = 0};
 }

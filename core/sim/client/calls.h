@@ -42,7 +42,7 @@ struct Call {
   std::vector<CallPart> parts;
   Nanos asked;                 // when the question under way was sent
   std::uint32_t attempts = 1;  // endpoints tried
-  // To be asked first, one by one: what etcdctl does around the call itself.
+  // Auxiliary requests that etcdctl sends, one by one, before the call itself.
   std::vector<rpc::Request> asides;
   std::vector<rpc::AlarmMember> alarms;  // that were taken back one by one
   Login login = {};

@@ -47,7 +47,7 @@ struct TimerMove {
   friend bool operator==(const TimerMove&, const TimerMove&) = default;
 };
 
-// What the world does for a client after its step: empty between two steps.
+// Work that the world performs for the client after its step. It is empty between steps.
 struct Errands {
   std::vector<std::uint64_t> opened;  // calls: their deadlines begin to count
   std::vector<std::uint64_t> closed;
@@ -97,7 +97,7 @@ class Client {
   const WatchCost& old_traffic() const { return old_traffic_; }
   const WatchCost& new_traffic() const { return new_traffic_; }
   const ExternalClients& external_clients() const { return external_clients_; }
-  // The client as a common world shows it, where the only member of its own world has this number.
+  // Renumbers the only member of the client's own world, for display in a merged cluster.
   void stand_at(std::uint32_t member);
   // The number the next call will get.
   std::uint64_t next_call() const { return next_call_; }

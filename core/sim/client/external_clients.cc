@@ -66,7 +66,7 @@ void ExternalClients::begin(Effects& step, std::uint32_t client, const ExternalC
   send_to(step, client, via, server::CallReset{.number = end.ticket, .is_watch = true});
 }
 
-// The connection gets its credit at once, as grpc-go gives it; a stream's is the program's affair.
+// Connection-level credit is returned at once, as in grpc-go. Stream-level credit waits until the program reads.
 void ExternalClients::take_bytes(Effects& step, const Packet& packet, std::uint64_t bytes) {
   std::uint64_t& taken = taken_.at_or_new(packet.from.no);
   taken += bytes;

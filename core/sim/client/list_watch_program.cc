@@ -43,7 +43,7 @@ void take_delete(ProgramApi& hands, ListWatch& work, const Blob& key) {
   show(hands, work, "DELETED", pair);
 }
 
-// What is listed is the truth: keys that are known and not listed have been deleted meanwhile.
+// The list is authoritative: known keys that it lacks have been deleted meanwhile.
 void take_list(ProgramApi& hands, ListWatch& work, const rpc::RangeResponse& found) {
   OrderedMap<Blob, bool> listed;
   for (const mvccpb::KeyValue& pair : found.kvs) listed.put(pair.key, true);
@@ -56,7 +56,7 @@ void take_list(ProgramApi& hands, ListWatch& work, const rpc::RangeResponse& fou
   work.revision = found.header.revision;
 }
 
-// From 0: from whatever revision the server has when the request arrives; what was written before is never heard of.
+// Revision 0 starts at the server's revision when the request arrives, so earlier writes are never seen.
 void begin_watch(ProgramApi& hands, ListWatch& work, std::int64_t from) {
   work.listing = false;
   rpc::WatchCreateRequest request;

@@ -36,8 +36,8 @@ void revoke(ProgramApi& hands, LockHold& work) {
   hands.ask(rpc::LeaseRequest(rpc::LeaseRevokeRequest{work.lease}));
 }
 
-// A world has no programs but this one: `echo WORDS`, also inside `sh -c "..."`; the lock's key and revision are named
-// $ETCD_LOCK_KEY and $ETCD_LOCK_REV.
+// The only command that a simulated lock can run is `echo WORDS`, also inside `sh -c "..."`. $ETCD_LOCK_KEY and
+// $ETCD_LOCK_REV are the lock's key and revision.
 std::string output_of_command(const LockHold& work) {
   std::string words = work.command;
   const std::size_t echo = words.find("echo");
@@ -171,7 +171,7 @@ void answered(ProgramApi& hands, LockHold& work, const Unheard& notice) {
   }
 }
 
-// The key before one's own is gone, or its watch is: who is before it now?
+// The preceding key was deleted, or its watch ended, so look for the new predecessor.
 void told(ProgramApi& hands, LockHold& work, const Unheard& notice) {
   if (work.phase != HoldPhase::WatchOwner || notice.watch != work.awaited) return;
   bool gone = notice.response.canceled;

@@ -17,9 +17,9 @@ Blob end_below(const Blob& name);
 
 rpc::RangeRequest range_of(const Blob& key);
 rpc::RangeRequest oldest_below(const Blob& name);
-// Whom the candidate of this create revision waits for.
+// Finds the predecessor that the candidate with this create revision waits for.
 rpc::RangeRequest newest_below_before(const Blob& name, std::int64_t revision);
-// Becomes a candidate, or finds its own key, and asks who holds.
+// Creates the candidate's key or finds the existing one, and reads the current holder.
 rpc::TxnRequest stand_for(const Blob& name, const Blob& key, const Blob& value, LeaseId lease);
 
 }  // namespace orrery::client

@@ -110,7 +110,7 @@ struct Transfer {
   friend bool operator==(const Transfer&, const Transfer&) = default;
 };
 
-// What such an agent easily does wrong, each for itself; all off = a correct agent.
+// Common mistakes in such an agent, as independent switches. With all off, the agent is correct.
 struct AgentFaults {
   bool no_revision = false;  // its watch begins with "now", not behind its list
   // After a broken connection it watches from "now", not behind what it has seen

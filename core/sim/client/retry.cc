@@ -65,7 +65,7 @@ void Client::connection_lost(server::Effects& step, std::uint64_t number, bool r
   if (call.each)
     return take_part(step, number, failed({Errc::Timeout, "context deadline exceeded"}));
   const bool harmless = refused || call.logging_in || is_repeatable(call.request);
-  // A watch itself will knock again, and log in again: one login at a time.
+  // A watch reconnects and logs in again by itself, so only one login runs at a time.
   if (call.watches_on != 0 || !harmless)
     return finish(step, number, failed(fail(Errc::Unavailable).value()));
   // If no endpoint is reachable, the call waits for its deadline, like a blocked dial.
@@ -73,8 +73,8 @@ void Client::connection_lost(server::Effects& step, std::uint64_t number, bool r
   try_next(step, number);
 }
 
-// A member that cannot answer now (no leader, a time-out of its own): reads go on to the next one, after each round
-// of a quorum only after a pause.
+// When a member cannot answer (no leader, or a server timeout), reads fail over to the next one, with a pause after
+// each quorum's worth of attempts.
 bool Client::tries_again(server::Effects& step, std::uint64_t number,
                          const server::CallAnswer& answer) {
   const Call& call = *calls_.find(number);

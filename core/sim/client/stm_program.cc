@@ -97,7 +97,7 @@ void start(ProgramApi& hands, Transfer& work) {
 void answered(ProgramApi& hands, Transfer& work, const Unheard& notice) {
   const server::CallAnswer& answer = notice.answer;
   if (answer.error) {
-    // A commit without an answer may have happened: it must not be made twice.
+    // An unanswered commit may have succeeded, so it must not be repeated.
     const bool unknown =
         work.phase == TransferPhase::Commit && answer.error->code != Errc::PermissionDenied;
     return hands.fail_with(unknown ? answer.error->detail + " (the transfer may have been made)"

@@ -21,7 +21,7 @@ using server::Packet;
 
 namespace {
 
-// Until endpoints that have all refused are tried again.
+// The delay before retrying after every endpoint has refused.
 constexpr Nanos kRedial = millis(500);
 
 // The id of a watch whose creation has not arrived.
@@ -163,7 +163,7 @@ void Client::log_in_for_watch(Effects& step, std::uint64_t number) {
   open_call(step, std::move(call));
 }
 
-// Its endpoint accepts connections and answers no login, as a member does that lost the others: on to the next one.
+// Fails over when the endpoint accepts connections but answers no login, as a partitioned member does.
 void Client::move_watch(Effects& step, std::uint64_t number) {
   Watch& watch = *watches_.edit(number);
   if (watch.state == Watch::State::Leaving) {
@@ -271,7 +271,7 @@ void Client::on(Effects& step, std::uint32_t from, const server::WatchAnswer& an
 
 namespace {
 
-// From where the watch would go on: behind its last event; a creation without a revision begins at the header's.
+// Advances the resume revision past the last event. A watch created without a revision starts at the header's.
 void advance_past(Watch& watch, const rpc::WatchResponse& response) {
   if (response.canceled) return;
   if (!response.events.empty()) {

@@ -66,7 +66,7 @@ void Client::close_poll(Effects& step, std::string_view name) {
   }
 }
 
-// An event: ask for the next one. Error 401: read everything. Everything: ask for what comes after it.
+// After an event, poll for the next. After error 401, read everything. After a full read, poll from its index.
 void Client::on(Effects& step, std::uint32_t from, const legacy::OldAnswer& answer) {
   Poll* poll = polls_.edit(answer.poll);
   if (poll == nullptr || poll->via != from || poll->state != Poll::State::Waiting) return;

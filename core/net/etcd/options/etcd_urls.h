@@ -22,7 +22,7 @@ struct EtcdUrl {
 
   bool is_secure() const { return scheme == "https" || scheme == "unixs"; }
   bool is_file() const { return scheme == "unix" || scheme == "unixs"; }
-  // May one listen there without being told that others can reach it?
+  // Reports whether the address is local, so that listening there needs no explicit consent.
   bool is_local() const;
   net::SocketAddress address() const {
     return {.host = is_file() ? "unix:" + host : host, .port = port, .is_secure = is_secure()};

@@ -51,7 +51,7 @@ std::span<const EtcdFlag> flag_rows();
 const EtcdFlag* find_flag_row(std::string_view name);
 bool is_known_to(const EtcdFlag& row, server::Version version);
 
-// What the release says of a flag that it will give up; empty = nothing.
+// Returns the release's deprecation warning for the flag, or an empty string.
 std::string deprecation_of(std::string_view flag, server::Version version);
 // The flag that has taken the place of an experimental one in 3.6; empty = none.
 std::string_view successor_of(std::string_view flag);

@@ -21,7 +21,7 @@ namespace {
 
 constexpr int kLookMillis = 200;  // units: milliseconds between two looks at whether it is over
 
-// May it be said here? Whatever gives actions for a world may, now or later, and two that look.
+// Reports whether the command is available here: those that produce actions, now or later, and two that only inspect.
 bool is_understood(const lang::CommandRow& row) {
   return row.actions != nullptr || row.name == "show" || row.name == "print" || row.name == "when";
 }
@@ -54,7 +54,7 @@ Result<std::string> print(const sim::World& world, const lang::Arguments& argume
   return lang::to_text(*value) + "\n";
 }
 
-// What it costs to keep a member from its work, said before that is done; empty = nothing that cannot wait.
+// Returns a warning about the consequences of stalling a member, to show beforehand, or an empty string.
 std::string cost_of(const sim::World& world, const std::vector<sim::Action>& actions) {
   for (const sim::Action& action : actions) {
     const auto* held = get_if<sim::Hold>(&action);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "course/lab_catalog.h"
 #include "course/scoring/goal_text.h"
@@ -68,6 +69,20 @@ void add_to_task(const lang::CommandBody& body, Part& part) {
     part.limits.push_back({.what = limit->text("NAME"), .most = limit->count("COUNT", 0)});
   }
   part.asks = part.asks || asks(body);
+}
+
+Focus focus_of(const lang::Arguments& arguments) {
+  // The view is a fixed word of the usage line, so it is captured under its own name.
+  const auto view = std::ranges::find_if(arguments.captures(), [](const lang::Capture& one) {
+    return one.name != "MEMBER" && !one.name.starts_with("--");
+  });
+  const std::string member = arguments.text("MEMBER");
+  return {.view = view->name == "stage" ? "" : view->name,
+          .member = member.empty() ? 0 : whole_number<std::uint32_t>(member.substr(1)).value_or(0),
+          .entry = arguments.count("--entry", 0),
+          .revision = arguments.count("--revision", 0),
+          .key = arguments.text("--key"),
+          .watcher = arguments.text("--watcher")};
 }
 
 // Its task and its goals are among the commands up to `behind`.
@@ -162,6 +177,10 @@ Result<Course> Course::open(std::string_view what, std::string_view student) {
   const auto commands = commands_of(play->script());
   for (std::size_t i = 0; i < parts.size(); ++i) {
     find_turn(parts[i], i + 1 < parts.size() ? parts[i + 1].first : commands.size(), commands);
+    for (std::size_t at = parts[i].first; at < parts[i].behind; ++at) {
+      const lang::Arguments* focus = lang::arguments_of(commands[at]->body, "focus");
+      if (focus != nullptr) parts[i].focus = focus_of(*focus);
+    }
     auto trials = trials_of(platform::folder_of(*file), i);
     if (!trials) return fail(trials.error());
     parts[i].trials = std::move(*trials);

@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "course/part_focus.h"
 #include "course/script_player.h"
 #include "course/student_invariants.h"
 #include "course/task_limits.h"
@@ -33,9 +34,10 @@ struct Part {
   std::size_t behind = 0;  // and what follows from it before this one: the next part's first
   std::vector<lang::Expression> goals;
   std::vector<Limit> limits;
-  std::vector<KeyTrial> trials;  // for the claims that the task asks for, in place of goals
-  bool asks = false;             // something that is answered with the crank in hand
-  bool has_way = false;          // the script shows one; a hand-out doesn't
+  std::vector<KeyTrial> trials;     // for the claims that the task asks for, in place of goals
+  bool asks = false;                // something that is answered with the crank in hand
+  bool has_way = false;             // the script shows one; a hand-out doesn't
+  std::optional<Focus> focus = {};  // none = leave the front end's view as it is
 };
 
 // Somebody shows it. Passed down, never a member.

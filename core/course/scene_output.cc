@@ -48,7 +48,8 @@ std::string lines_painted(std::string_view lines, std::string_view code, std::st
 
 bool is_silent(const lang::CommandBody& body) {
   return holds_alternative<lang::Say>(body) || holds_alternative<lang::Ask>(body) ||
-         is_command(body, {"task", "goal", "reveal", "blame", "sweep", "limit", "vary", "quietly"});
+         is_command(body, {"task", "goal", "reveal", "blame", "sweep", "limit", "vary", "focus",
+                           "quietly"});
 }
 
 // An empty list is left out.
@@ -160,8 +161,8 @@ std::string answer_text(const lang::Ask& ask, const std::optional<std::string>& 
       ask.sought.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
   const bool good = !answer || lang::is_right(ask, *answer);
   const std::string verdict = !answer ? "The answer is " + right
-                              : good  ? "Right: " + right
-                                      : "Not so. It is " + right;
+                              : good  ? "Correct: " + right
+                                      : "Incorrect. The answer is " + right;
   return "  " + painted(style, good ? kGreen : kRed, verdict) + "\n" +
          wrapped(ask.explanation, 2, style);
 }

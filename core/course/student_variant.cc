@@ -87,8 +87,18 @@ void shuffle_choices(std::vector<std::string>& lines, std::size_t question, std:
   };
   std::size_t end = question + 1;
   while (end < lines.size() && is_choice(lines[end])) ++end;
-  Dice dice(combine(seed, digest_bytes(lines[question])));
-  dice.shuffle(std::span(lines).first(end).subspan(question + 1));
+  const auto choices = std::span(lines).first(end).subspan(question + 1);
+  while (end < lines.size() && lines[end].starts_with('=')) ++end;
+  const bool is_reworded = end < lines.size() && lines[end].starts_with("~ ");
+  std::vector<std::string> original;
+  if (is_reworded) original = lang::original_wording(lines[end]);
+  // The original wording seeds the order, so that a numbered answer keeps its meaning.
+  const Dice dice(
+      combine(seed, digest_bytes(is_reworded ? "ask " + original.front() : lines[question])));
+  Dice(dice).shuffle(choices);
+  if (original.size() != choices.size() + 1) return;
+  Dice(dice).shuffle(std::span(original).subspan(1));
+  lines[end] = "~ " + joined(original, " | ");
 }
 
 // As many members as every cluster of the script has.

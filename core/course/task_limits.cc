@@ -28,6 +28,10 @@ bool is_operation(const lang::CommandRow& row) {
   return row.group == lang::Group::Fault || (row.group == lang::Group::Client && row.name != "get");
 }
 
+bool limits_all(const std::string& what) {
+  return what == "operations" || what == "deeds";
+}
+
 std::uint64_t count_operations(const sim::Timeline& timeline, std::size_t from,
                                const std::string& what) {
   std::uint64_t out = 0;
@@ -38,7 +42,7 @@ std::uint64_t count_operations(const sim::Timeline& timeline, std::size_t from,
       if (mark.at < from || mark.at >= end) continue;
       const lang::CommandRow* row = command_in(mark.line);
       if (row == nullptr) continue;
-      out += what == "deeds" ? is_operation(*row) : row->name == what;
+      out += limits_all(what) ? is_operation(*row) : row->name == what;
     }
     if (branch.parent == at || branch.fork <= from) return out;
     end = std::min(end, branch.fork);
@@ -50,8 +54,8 @@ std::uint64_t count_operations(const sim::Timeline& timeline, std::size_t from,
 std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from) {
   const std::uint64_t count = count_operations(timeline, from, limit.what);
   if (count <= limit.most) return {};
-  const std::string what =
-      limit.what == "deeds" ? text("{} deeds", count) : text("`{}` {} times", limit.what, count);
+  const std::string what = limits_all(limit.what) ? text("{} operations", count)
+                                                  : text("`{}` {} times", limit.what, count);
   return text("{}, and the task allows {}.", what, limit.most);
 }
 

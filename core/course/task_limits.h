@@ -13,7 +13,7 @@
 namespace orrery::lab {
 
 struct Limit {
-  std::string what;  // "deeds", or a command: "crash"
+  std::string what;  // "operations" (alias "deeds"), or a command: "crash"
   std::uint64_t most = 0;
 };
 

@@ -340,6 +340,10 @@ void MainWindow::look_at(const QString& panel) {
     session_->go_to_origin();
     return;
   }
+  if (panel == u"stage"_s) {
+    if (tells_story()) show_view(WindowView::Story);
+    return;
+  }
   const QString name = panel == u"logs"_s ? u"raft-logs"_s : panel;
   if (view_ == WindowView::Debugger) return debugger().raise_panel(name);
   if (view_ != WindowView::Story) show_view(WindowView::Story);

@@ -159,6 +159,10 @@ class Session : public QObject, public scene::RunFacts {
   bool has_just_branched() const { return branched_; }
   Detail detail() const { return detail_; }
   const OpenLab& lab() const { return lab_; }
+  // The view and the item that the current part of the lab is about.
+  std::optional<lab::Focus> lab_focus() const {
+    return lesson_ ? lesson_->course.parts()[lab_.at].focus : std::nullopt;
+  }
   const Why& why() const;
   const ToldHere& told() const;
   std::vector<SmallerStep> smaller_steps() const;

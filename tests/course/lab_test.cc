@@ -231,8 +231,9 @@ TEST(Narration, QuestionsShowTheirAnswer) {
 
   EXPECT_NE(question_text(ask, plain).find("2) that"), std::string::npos);
   EXPECT_NE(answer_text(ask, std::nullopt, plain).find("The answer is 2) that"), std::string::npos);
-  EXPECT_NE(answer_text(ask, "2", plain).find("Right: 2) that"), std::string::npos);
-  EXPECT_NE(answer_text(ask, "1", plain).find("Not so. It is 2) that"), std::string::npos);
+  EXPECT_NE(answer_text(ask, "2", plain).find("Correct: 2) that"), std::string::npos);
+  EXPECT_NE(answer_text(ask, "1", plain).find("Incorrect. The answer is 2) that"),
+            std::string::npos);
 }
 
 }  // namespace

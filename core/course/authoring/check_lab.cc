@@ -18,8 +18,9 @@ constexpr std::size_t kMostWords = 120;  // of a part's text
 
 // What a student would not type: it tells, asks or looks whether the way was right.
 bool is_told(const lang::CommandBody& body) {
-  return is_one_of(first_word(lang::to_text(body)), {"say", "ask", "reveal", "task", "goal", "aim",
-                                                     "expect", "limit", "blame", "sweep", "vary"});
+  return is_one_of(first_word(lang::to_text(body)),
+                   {"say", "ask", "reveal", "task", "goal", "aim", "expect", "limit", "blame",
+                    "sweep", "vary", "focus"});
 }
 
 // The answer's words as a student types them; the wrong ones where `is_right` is false.

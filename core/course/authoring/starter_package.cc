@@ -36,8 +36,8 @@ bool is_shown(const Commands& commands, std::size_t at, std::size_t turn) {
 void shuffle_for(const std::string& student, lang::Ask& ask) {
   const Digest whose = digest_bytes(student);
   for (std::size_t i = ask.choices.size(); i > 1; --i) {
-    const auto other = below(draw(whose, Purpose::TestData, digest_bytes(ask.question), i), i);
-    std::swap(ask.choices[i - 1], ask.choices[other]);
+    const auto other = below(draw(whose, Purpose::TestData, digest_bytes(ask.shuffle_key()), i), i);
+    ask.swap_choices(i - 1, other);
   }
 }
 
@@ -60,7 +60,7 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
     const std::string line = lang::to_text(body);
     const std::string_view verb = verb_of(line);
     has_world = has_world || is_one_of(verb, {"cluster", "include", "load"});
-    if (!has_world && !is_one_of(verb, {"say", "ask", "task", "limit", "vary"})) {
+    if (!has_world && !is_one_of(verb, {"say", "ask", "task", "limit", "vary", "focus"})) {
       return lang::fail_at(
           commands[at]->place,
           "expected `cluster` or `include` before this line: a part that goes on in "

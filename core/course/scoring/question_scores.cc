@@ -19,8 +19,7 @@ std::string in_words(const SeenQuestion& question, const std::string& answer) {
 
 bool is_choice_of(const lang::Ask& ask, std::string_view answer) {
   const std::size_t between = answer.find(") ");
-  return between != std::string_view::npos &&
-         std::ranges::find(ask.choices, answer.substr(between + 2)) != ask.choices.end();
+  return between != std::string_view::npos && ask.choice_with(answer.substr(between + 2)) != 0;
 }
 
 // The question has heard it: what is no choice it has refused.

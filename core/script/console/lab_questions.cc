@@ -1,4 +1,5 @@
-// What a lab's script asks, as the world has it: texts with its numbers, and answers that it proves.
+// Implements a lab's prediction questions: fills in values from the world, shuffles the choices, and finds the correct
+// answer by evaluating the choices' conditions at `reveal`.
 #include <algorithm>
 #include <charconv>
 #include <iterator>
@@ -16,7 +17,7 @@ namespace orrery::lang {
 
 namespace {
 
-// As it stands in a sentence: names and texts without quotes.
+// Formats a value for use inside a sentence, so names and strings get no quotes.
 std::string answer_words(const Value& value, bool is_duration) {
   if (is_duration) return duration_text(Nanos(get<std::int64_t>(value.held)));
   if (const auto* words = get_if<std::string>(&value.held)) {
@@ -29,17 +30,16 @@ std::string answer_words(const Value& value, bool is_duration) {
   return out;
 }
 
-// No letter says which is right: where it stands follows the world's seed.
+// The order depends on the world's seed, so that the position of a choice does not give the answer away.
 void shuffle(Ask& ask, std::uint64_t seed) {
-  const Digest hash = digest_bytes(ask.question);
+  const Digest hash = digest_bytes(ask.shuffle_key());
   for (std::size_t i = ask.choices.size(); i > 1; --i) {
     const std::size_t other = below(draw(seed, Purpose::ClientChoice, hash, i), i);
-    std::swap(ask.choices[i - 1], ask.choices[other]);
-    std::swap(ask.conditions[i - 1], ask.conditions[other]);
+    ask.swap_choices(i - 1, other);
   }
 }
 
-// "n2", "N2", "\"n2\""; "1, 4", "4 1": who types means the same.
+// Normalizes a typed answer: case, quotes, separators and the order of list items do not matter.
 std::set<std::string> items_of(std::string_view words) {
   std::set<std::string> out;
   std::string item;
@@ -52,7 +52,7 @@ std::set<std::string> items_of(std::string_view words) {
 }
 
 constexpr std::string_view kKeptBack =
-    "Who has the whole lab knows the answer: `orrery grade` tells it there.";
+    "This student copy has no answers. The teacher's copy checks yours with `orrery grade`.";
 
 std::string right_answer(const Ask& ask) {
   return ask.sought.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
@@ -60,7 +60,7 @@ std::string right_answer(const Ask& ask) {
 
 }  // namespace
 
-// "2", or as it was shown: "2) n1 leads". Then the words count, wherever they stand here.
+// Accepts "2" or "2) n1 leads". The text wins over the number, because a student copy orders the choices differently.
 std::uint32_t choice_of(const Ask& ask, std::string_view answer) {
   constexpr std::string_view kBetween = ") ";
   std::uint32_t choice = 0;
@@ -68,10 +68,8 @@ std::uint32_t choice_of(const Ask& ask, std::string_view answer) {
   if (read.ec != std::errc{}) return 0;
   answer.remove_prefix(static_cast<std::size_t>(read.ptr - answer.data()));
   if (answer.starts_with(kBetween)) {
-    const auto said = std::ranges::find(ask.choices, answer.substr(kBetween.size()));
-    if (said != ask.choices.end()) {
-      return static_cast<std::uint32_t>(said - ask.choices.begin()) + 1;
-    }
+    const std::uint32_t named = ask.choice_with(answer.substr(kBetween.size()));
+    if (named != 0) return named;
   } else if (!answer.empty()) {
     return 0;
   }
@@ -129,14 +127,15 @@ Result<void> Interpreter::act(const Ask& written) {
   Ask ask = written;
   std::vector<std::string*> texts{&ask.question};
   for (std::string& choice : ask.choices) texts.push_back(&choice);
-  // Why it is so, is told of the moment that shows it.
+  for (std::string& original : ask.original) texts.push_back(&original);
+  // Otherwise the explanation is filled in at `reveal`, with the values of that moment.
   if (ask.is_revealed()) texts.push_back(&ask.explanation);
   for (std::string* one : texts) {
     auto words = filled(*one);
     if (!words) return fail(words.error());
     *one = std::move(*words);
   }
-  // What stands in braces there is of this moment.
+  // Braces inside a condition are evaluated now, when the question is asked.
   std::vector<Expression*> judges{&ask.sought};
   for (Expression& condition : ask.conditions) judges.push_back(&condition);
   for (Expression* one : judges) {
@@ -164,7 +163,7 @@ Result<void> Interpreter::answer(const std::string& words) {
   if (ask.is_revealed()) {
     tell_answer();
   } else {
-    say(Piece::Kind::Say, "We will see.\n");
+    say(Piece::Kind::Say, "Your prediction is recorded.\n");
   }
   return {};
 }
@@ -176,9 +175,10 @@ void Interpreter::tell_answer() {
     return;
   }
   const std::string answer = right_answer(ask);
-  const std::string verdict = !asked_->answer                  ? "The answer is " + answer
-                              : is_right(ask, *asked_->answer) ? "Right: " + answer
-                                                               : "Not so. It is " + answer;
+  const std::string verdict = !asked_->answer ? "The answer is " + answer
+                              : is_right(ask, *asked_->answer)
+                                  ? "Correct: " + answer
+                                  : "Incorrect. The answer is " + answer;
   say(Piece::Kind::Say, verdict + "\n");
   say(Piece::Kind::Say, ask.explanation.empty() ? "" : ask.explanation + "\n");
 }
@@ -201,13 +201,13 @@ Result<void> Interpreter::reveal_sought(Ask& ask) {
   const auto value = evaluate(ask.sought, terms(ask.sought));
   if (!value)
     return fail(Errc::Expectation,
-                text("cannot say {}: {}", to_text(ask.sought), value.error().detail));
+                text("cannot evaluate {}: {}", to_text(ask.sought), value.error().detail));
   const auto filling = parse_filling(to_text(ask.sought));
   ask.found = answer_words(*value, filling && filling->is_duration);
   return {};
 }
 
-// Exactly one of them holds, or the question is no good.
+// Exactly one condition must hold. Anything else is a mistake in the lab.
 Result<void> Interpreter::reveal_choice(Ask& ask) {
   std::string both;
   if (ask.conditions.empty()) return {};

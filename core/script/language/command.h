@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/containers/one_of.h"
@@ -69,11 +70,32 @@ struct Ask {
   Expression sought = {};  // `?`: what it comes to at `reveal` is the answer; there are no choices
   std::string found = {};  // that, once it is revealed; a list has blanks between
   std::uint32_t points = 1;  // what a right answer is worth; each mistake in a list costs one
+  // `~`: the question as it was first published, then its choices in the order of `choices`; empty = never reworded.
+  // Records store the text of the chosen answer, and the question's text seeds the order of the choices.
+  std::vector<std::string> original = {};
+
+  const std::string& shuffle_key() const { return original.empty() ? question : original.front(); }
+  // The choice with this text in either wording, from 1; 0 = none.
+  std::uint32_t choice_with(std::string_view text) const {
+    for (std::uint32_t i = 1; i <= choices.size(); ++i) {
+      if (choices[i - 1] == text || (i < original.size() && original[i] == text)) return i;
+    }
+    return 0;
+  }
+  // Both indexes count from 0.
+  void swap_choices(std::size_t a, std::size_t b) {
+    choices[a].swap(choices[b]);
+    if (!conditions.empty()) std::swap(conditions[a], conditions[b]);
+    if (!original.empty()) original[a + 1].swap(original[b + 1]);
+  }
 
   bool is_revealed() const { return sought.empty() ? right != 0 : !found.empty(); }
 
   friend bool operator==(const Ask&, const Ask&) = default;
 };
+
+// Splits the line "~ question | choice | choice" into what Ask::original holds.
+std::vector<std::string> original_wording(std::string_view line);
 
 using CommandKinds = Kinds<PlainCommand, Cluster, Say, Ask>;
 using CommandBody = Choice<CommandKinds, false>;

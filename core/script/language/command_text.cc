@@ -1,4 +1,6 @@
 // Commands back to the lines that parse to them.
+#include <algorithm>
+
 #include "base/assert.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -148,6 +150,7 @@ struct BodyText {
     }
     if (!ask.sought.empty()) out += "\n? " + to_text(ask.sought);
     for (const SourceLine& line : lines_of("", ask.explanation)) out += "\n= " + line.text;
+    if (!ask.original.empty()) out += "\n~ " + joined(ask.original, " | ");
     return out;
   }
 
@@ -155,6 +158,18 @@ struct BodyText {
 };
 
 }  // namespace
+
+std::vector<std::string> original_wording(std::string_view line) {
+  constexpr std::string_view kSeparator = " | ";
+  line.remove_prefix(std::min(line.find_first_not_of("~ "), line.size()));
+  std::vector<std::string> out;
+  for (auto at = line.find(kSeparator); at != std::string_view::npos; at = line.find(kSeparator)) {
+    out.emplace_back(line.substr(0, at));
+    line.remove_prefix(at + kSeparator.size());
+  }
+  out.emplace_back(line);
+  return out;
+}
 
 std::string to_text(const PlainCommand& command) {
   check(command.row != nullptr, "a plain command is one of the table");

@@ -354,8 +354,8 @@ TEST(Interpreter, AnswersTellRightFromWrong) {
   const Outcome asked = stepping.execute("ask What?\n- this\n+ that\n= Because.");
   EXPECT_TRUE(holds_alternative<Ask>(asked.demand));
 
-  EXPECT_EQ(stepping.execute("answer 2").pieces.front().text, "Right: 2) that\n");
-  EXPECT_EQ(stepping.execute("answer 1").pieces.front().text, "Not so. It is 2) that\n");
+  EXPECT_EQ(stepping.execute("answer 2").pieces.front().text, "Correct: 2) that\n");
+  EXPECT_EQ(stepping.execute("answer 1").pieces.front().text, "Incorrect. The answer is 2) that\n");
   EXPECT_EQ(stepping.error("answer 3"), "t.crank:1:1: the choices are 1 to 2");
 }
 

@@ -33,7 +33,8 @@ TEST(Labs, ALimitIsOfOperationsOrOfACommand) {
   const auto misspelt = parse_command_text("t.crank", "limit crahs 1");
 
   ASSERT_FALSE(misspelt);
-  EXPECT_EQ(misspelt.error().detail, "t.crank:1:7: expected deeds or a command, found \"crahs\"");
+  EXPECT_EQ(misspelt.error().detail,
+            "t.crank:1:7: expected operations or a command, found \"crahs\"");
 }
 
 TEST(Labs, AnExplanationIsOfTheMomentThatShowsTheAnswer) {

@@ -82,7 +82,7 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
       {"ask Which?\n- one",
        "t.crank:1:1: expected, below the question, two choices or more, all with their conditions "
        "(*) "
-       "or one of them right (- and +), or what is asked for (?)"},
+       "or one of them right (- and +), or an expression to predict (?)"},
       {"txn if mod(\"k\") > \"0\"",
        "t.crank:1:22: expected \"then\" and requests (put, get, del), found "
        "the end of the line"},

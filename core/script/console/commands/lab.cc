@@ -1,4 +1,4 @@
-// Commands that a lab's script says, and those of its student.
+// Defines the commands that lab scripts use (say, ask, task, goal, focus) and those that students type (answer, again).
 #include <algorithm>
 #include <array>
 
@@ -19,8 +19,8 @@ Result<CommandBody> say(const Arguments& arguments) {
   return Say{.words = arguments.text("TEXT")};
 }
 
-// "* the leader alone | count(m.durable >= 6) == 1". In a hand-out the condition is missing: who has the whole lab
-// knows.
+// "* the leader alone | count(m.durable >= 6) == 1". A student copy omits the condition, because it would
+// give the answer away.
 Result<void> add_judged(Ask& ask, const SourceLine& line, std::size_t begin) {
   const std::size_t bar = line.text.rfind(" | ");
   if (bar == std::string::npos || bar < begin) {
@@ -49,21 +49,26 @@ Result<void> add_sought(Ask& ask, const SourceLine& line, std::size_t begin) {
 }
 
 // One line of a question's block: "- choice", "+ the right choice", "= a line of the explanation"; or "* choice | when
-// it is right", or "? what is to be typed".
+// it is right", "? what is to be typed", or "~ the original question | and | its choices".
 Result<void> add_line(Ask& ask, const SourceLine& line) {
   const char kind = line.text.front();
   const std::size_t begin = std::min(line.text.find_first_not_of(' ', 1), line.text.size());
   const std::string words = line.text.substr(begin);
   if (kind == '*') return add_judged(ask, line, begin);
   if (kind == '?') return add_sought(ask, line, begin);
+  if (kind == '~') {
+    if (!ask.original.empty()) return fail_at(line.place(0), "expected one ~, found another");
+    ask.original = original_wording(line.text);
+    return {};
+  }
   if (kind == '=') {
     ask.explanation += (ask.explanation.empty() ? "" : "\n") + words;
     return {};
   }
   if (kind != '-' && kind != '+') {
     return fail_at(line.place(0),
-                   "expected a choice (-, *), the right choice (+), what is asked for (?) or why "
-                   "it is so (=)");
+                   "expected a choice (-, *), the right choice (+), an expression to predict (?), "
+                   "an explanation (=) or the original wording (~)");
   }
   ask.choices.push_back(words);
   if (kind == '+') {
@@ -80,6 +85,11 @@ Result<CommandBody> ask(const Arguments& arguments) {
     const auto added = add_line(ask, line);
     if (!added) return fail(added.error());
   }
+  if (!ask.original.empty() && ask.original.size() != ask.choices.size() + 1) {
+    return fail_at(arguments.place(), text("expected the original question and {} choices after ~, "
+                                           "separated by |, found {} choices",
+                                           ask.choices.size(), ask.original.size() - 1));
+  }
   const bool is_typed = !ask.sought.empty() && ask.choices.empty();
   const bool is_judged = ask.choices.size() > 1 && ask.conditions.size() == ask.choices.size();
   const bool is_kept_back = std::ranges::none_of(
@@ -89,10 +99,10 @@ Result<CommandBody> ask(const Arguments& arguments) {
   if (is_typed || (ask.sought.empty() && (is_judged || is_told))) return ask;
   return fail_at(arguments.place(),
                  "expected, below the question, two choices or more, all with their conditions (*) "
-                 "or one of them right (- and +), or what is asked for (?)");
+                 "or one of them right (- and +), or an expression to predict (?)");
 }
 
-// Alone it only repeats the one at hand, whose numbers are of the moment when it began.
+// Without text, repeats the current task with the values that it had when it began.
 Result<void> task(Interpreter& on, const Arguments& arguments) {
   const std::string written = arguments.text("TEXT");
   if (!written.empty()) {
@@ -105,7 +115,7 @@ Result<void> task(Interpreter& on, const Arguments& arguments) {
   return {};
 }
 
-// The script that shows one way proves that it leads there.
+// Playing the script checks that its reference solution reaches the goal.
 Result<void> goal(Interpreter& on, const Arguments& arguments) {
   return on.require(arguments.expression("CONDITION"), "the goal is not reached:");
 }
@@ -120,7 +130,7 @@ Result<void> blame(Interpreter& on, const Arguments& arguments) {
       deciding_step(on.timeline(), arguments.expression("CONDITION"), on.progress_callback());
   if (!step) return fail(step.error());
   const sim::Action& action = on.timeline().action_before(*step);
-  on.put_question({.question = "After which step could it no longer be avoided? Say its number.",
+  on.put_question({.question = "Which step made this outcome unavoidable? Enter its number.",
                    .choices = {},
                    .right = 0,
                    .explanation = text("{}. Without it the run would have ended well.",
@@ -145,7 +155,7 @@ Result<void> sweep(Interpreter& on, const Arguments& arguments) {
   const std::vector<CrashKind>& kinds = *found;
   std::string list;
   std::string table =
-      text("The power has failed after every step. Is it so then that {}?", to_text(wanted));
+      text("After a power failure at each kind of step, does {} hold?", to_text(wanted));
   std::string lost;
   for (std::size_t i = 0; i < kinds.size(); ++i) {
     const CrashKind& kind = kinds[i];
@@ -155,8 +165,8 @@ Result<void> sweep(Interpreter& on, const Arguments& arguments) {
     if (kind.is_lost) lost += text("{}{}", lost.empty() ? "" : " ", i + 1);
   }
   on.put_question(
-      {.question = text("All machines lose their power and start again. After which of these "
-                        "steps is it then not so that {}? Say their numbers, or none.{}",
+      {.question = text("All members lose power and restart. After which of these steps does that "
+                        "make {} false? Enter their numbers, or none.{}",
                         to_text(wanted), list),
        .choices = {},
        .right = 0,
@@ -167,16 +177,38 @@ Result<void> sweep(Interpreter& on, const Arguments& arguments) {
   return {};
 }
 
-// Whoever leads through a lab counts; where a script shows one way, that is its author's.
+// These commands only declare something. The lab runner reads them from the script (course/lab_progress.h).
 Result<void> state(Interpreter& /*on*/, const Arguments& /*arguments*/) {
   return {};
 }
 
 Result<void> is_limit(const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
-  if (name == "deeds" || find_command(name) != nullptr) return {};
+  if (name == "operations" || name == "deeds" || find_command(name) != nullptr) return {};
   return fail_at(arguments.find("NAME")->place,
-                 text("expected deeds or a command, found {}", excerpt(name)));
+                 text("expected operations or a command, found {}", excerpt(name)));
+}
+
+constexpr std::array kFocusFlags{
+    FlagRow{"entry", '\0', "N", "", "select the log entry with this index"},
+    FlagRow{"revision", '\0', "N", "", "select this revision of --key"},
+    FlagRow{"key", '\0', "KEY", "", "the key that --revision belongs to"},
+    FlagRow{"watcher", '\0', "KEY", "", "select this watcher, as `show MEMBER watch` names it"},
+};
+
+Result<void> check_focus(const Arguments& arguments) {
+  const auto items = std::ranges::count_if(std::array{"--entry", "--revision", "--watcher"},
+                                           [&](const char* flag) { return arguments.has(flag); });
+  if (items > 1) {
+    return fail_at(arguments.place(), "expected only one of --entry, --revision and --watcher");
+  }
+  if (arguments.has("--revision") != arguments.has("--key")) {
+    return fail_at(arguments.place(), "expected --revision and --key together");
+  }
+  if (items == 1 && !arguments.has("MEMBER")) {
+    return fail_at(arguments.place(), "expected the member that has the item, such as n1");
+  }
+  return {};
 }
 
 Result<void> some(Interpreter& on, const Arguments& arguments) {
@@ -203,81 +235,92 @@ Result<void> reveal(Interpreter& on, const Arguments& /*none*/) {
 constexpr std::array kLabCommands{
     CommandRow{.name = "say",
                .usage = "TEXT",
-               .help = "tells the reader something",
+               .help = "shows a paragraph of text to the student",
                .example = "say The leader now writes the entry to its own WAL.",
                .build = say},
     CommandRow{
         .name = "ask",
         .usage = "TEXT",
         .block = Block::Ask,
-        .help =
-            "asks the reader to predict: below it choices (* TEXT | when it is right), or what is "
-            "to be typed (? EXPR), and why it is so (=)",
+        .help = "asks for a prediction; the lines below give choices (* TEXT | CONDITION) or a "
+                "value to "
+                "type (? EXPR), the explanation (=), and the original wording if reworded (~)",
         .example = "ask Which revision does the first put get?\n* 1 | leader.rev == 1\n* 2 | "
                    "leader.rev == "
                    "2\n= An empty store is at 1.",
         .build = ask},
     CommandRow{.name = "reveal",
-               .help = "finds the answer to the last question in the world, and tells it",
+               .help = "evaluates the last question in the current state and shows the answer",
                .example = "reveal",
                .act = reveal},
     CommandRow{.name = "task",
                .usage = "[TEXT]",
-               .help =
-                   "says what the reader is to do from here on, and what follows shows one way; "
-                   "alone it repeats the last task",
+               .help = "gives the student a task, followed by its reference solution; "
+                       "without text, repeats the current task",
                .example = "task Make n2 lead, and lose no write.",
                .act = task},
-    CommandRow{
-        .name = "goal",
-        .usage = "CONDITION",
-        .help = "states what the task asks for: it must hold here, and where the reader ends",
-        .example = "goal leader == n2",
-        .act = goal},
-    CommandRow{.name = "aim",
+    CommandRow{.name = "goal",
                .usage = "CONDITION",
-               .help = "a goal to which no way is shown: hand-outs have it in place of goal",
-               .example = "aim leader == n2",
-               .act = state},
+               .help = "states a condition that the student and the reference solution must reach",
+               .example = "goal leader == n2",
+               .act = goal},
+    CommandRow{
+        .name = "aim",
+        .usage = "CONDITION",
+        .help = "states a goal without a reference solution; student copies use it instead of goal",
+        .example = "aim leader == n2",
+        .act = state},
     CommandRow{.name = "limit",
                .usage = "NAME COUNT",
-               .help = "below a task: the most deeds that it allows (what clients send, and "
-                       "faults), or the most of one command",
+               .help = "limits how often a task may use one command, or its operations (client "
+                       "requests and faults) in total",
                .example = "limit crash 1",
                .act = state,
                .check = is_limit},
+    CommandRow{
+        .name = "focus",
+        .usage = "(stage | raft-logs | revisions | watchers | interval-tree | key-index | frames | "
+                 "old-watch | members | leases | auth | clients | disk | pages) [MEMBER]",
+        .flags = kFocusFlags,
+        .help = "names the view that a part of a lab opens, and the item to select in it",
+        .example = "focus raft-logs n1 --entry=7",
+        .act = state,
+        .check = check_focus},
     CommandRow{.name = "blame",
                .usage = "CONDITION",
-               .help = "asks which step of the run decided that it ends like this",
+               .help = "asks which step of the run made this outcome unavoidable",
                .example = "blame leader.version(\"hello\") == 0",
                .act = blame},
-    CommandRow{.name = "sweep",
-               .usage = "CONDITION",
-               .help = "asks after which steps since the last request a power cut makes this false",
-               .example = "sweep leader.exists(\"hello\")",
-               .act = sweep},
+    CommandRow{
+        .name = "sweep",
+        .usage = "CONDITION",
+        .help = "asks after which steps since the last request a power failure makes this false",
+        .example = "sweep leader.exists(\"hello\")",
+        .act = sweep},
     CommandRow{
         .name = "vary",
         .usage = "TEXT",
-        .help = "lets another of these words stand for the first, as the student's id has it",
+        .help = "replaces the first word with one of these words, chosen by the student's id",
         .example = "vary hello greeting motto",
         .act = state},
-    CommandRow{
-        .name = "some",
-        .usage = "N TEXT",
-        .help = "as repeat, but as often as the seed has it, so that revisions differ: 1 to N",
-        .example = "some 9 put old% 1",
-        .act = some},
+    CommandRow{.name = "some",
+               .usage = "N TEXT",
+               .help = "repeats a command 1 to N times, chosen by the seed, so that students see "
+                       "different revisions",
+               .example = "some 9 put old% 1",
+               .act = some},
     CommandRow{
         .name = "answer",
         .usage = "TEXT",
-        .help = "answers the last question: with a choice's number, or with what is asked for",
+        .help =
+            "answers the last question with the number of a choice, or with the requested value",
         .example = "answer 2",
         .act = answer},
-    CommandRow{.name = "again",
-               .help = "starts a lab's part anew; what was done stays on its branch",
-               .example = "again",
-               .act = guide<Guidance::Again>},
+    CommandRow{
+        .name = "again",
+        .help = "restarts the current part of a lab; the earlier attempt stays on its branch",
+        .example = "again",
+        .act = guide<Guidance::Again>},
     CommandRow{.name = "continue",
                .help = "goes on to the next part of a lab",
                .example = "continue",

@@ -1,0 +1,21 @@
+// Describes what a front end shows when a part of a lab begins: the view that the part is about, and the item that
+// its text refers to. A lab script sets it with the `focus` command.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+namespace orrery::lab {
+
+struct Focus {
+  std::string view = {};       // a panel name such as "raft-logs"; empty = the cluster stage
+  std::uint32_t member = 0;    // whose state the view shows, from 1; 0 = select nothing
+  std::uint64_t entry = 0;     // a log index of that member; 0 = none
+  std::uint64_t revision = 0;  // a revision of `key` in that member's store; 0 = none
+  std::string key = {};
+  std::string watcher = {};  // as `show MEMBER watch` names it, such as "s1/0"; empty = none
+
+  friend bool operator==(const Focus&, const Focus&) = default;
+};
+
+}  // namespace orrery::lab

@@ -14,7 +14,8 @@ add_library(orrery_gui STATIC
   qt/panels/picture_panel.cc qt/panels/row_style.cc qt/panels/source_panel.cc
   qt/controls/button.cc qt/controls/flow_layout.cc qt/controls/notice_bar.cc qt/controls/layout_helpers.cc
   qt/controls/save_dialog.cc qt/controls/surface.cc
-  qt/lab_guide/action_buttons.cc qt/lab_guide/free_play.cc qt/lab_guide/guide.cc qt/lab_guide/selection_panel.cc
+  qt/lab_guide/action_buttons.cc qt/lab_guide/double_click_guard.cc
+  qt/lab_guide/free_play.cc qt/lab_guide/guide.cc qt/lab_guide/selection_panel.cc
   qt/lab_guide/lab_list.cc qt/lab_guide/lab_panel.cc qt/lab_guide/lab_text.cc qt/lab_guide/parts_bar.cc
   qt/lab_guide/answer_reveal.cc qt/lab_guide/question.cc qt/lab_guide/task_card.cc
   qt/reports/history_page.cc qt/reports/divergence_page.cc

@@ -9,6 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/lab_guide/lab_panel.h"
+#include "gui/qt/member_detail/inside_view.h"
 #include "gui/qt/paint/glossary.h"
 #include "gui/qt/paint/inline_code.h"
 #include "gui/scene/stage/cluster_summary.h"
@@ -52,6 +53,13 @@ class Student : public ProgramApi {
   void go_on_to_question() {
     for (int i = 0; i < 9 && !lab().waits_for_answer(); ++i) press(Qt::Key_L);
     ASSERT_TRUE(lab().waits_for_answer());
+  }
+
+  // Goes through the window, as the system's events do, so the second click lands on whatever is there by then.
+  void double_click(const QWidget* widget) {
+    QTest::mouseDClick(window().windowHandle(), Qt::LeftButton, {},
+                       widget->mapTo(&window(), widget->rect().center()));
+    settle();
   }
 
   // Answers what is asked on the way.
@@ -171,7 +179,7 @@ TEST(GuideOfALab, AOperationProvesWhatWasAskedBeforeIt) {
   hands.put(u"c 3"_s);
   EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(&guide.verdict()));
-  EXPECT_TRUE(guide.verdict().words().startsWith(u"You expected B. It is A"_s))
+  EXPECT_TRUE(guide.verdict().words().startsWith(u"Incorrect. You chose B, but the answer is A"_s))
       << guide.verdict().words().toStdString();
 }
 
@@ -398,6 +406,50 @@ TEST(FirstMinutes, TheElectionIsWatchedAndNotOverInABlink) {
   hands.press(Qt::Key_Space);
   EXPECT_GT(hands.session().position(), first);
   EXPECT_NE(guide.text(), said);
+}
+
+TEST(FirstMinutes, ADoubleClickOnContinueDoesNotSkipTheElection) {
+  Student hands;
+  hands.open_lab("01-first-watch");
+  hands.double_click(hands.guide().continue_button());
+  EXPECT_TRUE(hands.guide().proof().is_playing());
+  EXPECT_EQ(hands.lab().told, 2U);
+}
+
+TEST(GuideOfALab, ADoubleClickOnAChoiceDoesNotSkipWhatHappens) {
+  Student hands;
+  hands.go_on_to_question();
+  hands.double_click(hands.guide().question()->findChildren<QAbstractButton*>().back());
+  EXPECT_TRUE(hands.guide().proof().is_playing());
+}
+
+TEST(GuideOfALab, OpensTheViewOfEachPartAndSelectsItsItem) {
+  Student hands;
+  hands.open_lab("05-commit-rule");
+  hands.session().begin_part(1);
+  ProgramApi::settle();
+  InsideView* inside = hands.window().story().inside();
+  ASSERT_NE(inside, nullptr);
+  EXPECT_TRUE(is_seen(inside));
+  EXPECT_EQ(inside->shown(), u"raft-logs"_s);
+  EXPECT_EQ(hands.session().selected(), (Ref{.kind = Ref::Kind::Entry, .member = 1, .number = 7}));
+  hands.go_on_to_question();
+  EXPECT_TRUE(is_seen(hands.guide().question()));
+
+  hands.open_lab("03-voting");
+  EXPECT_FALSE(is_seen(inside)) << "this lab is about the cluster";
+}
+
+TEST(GuideOfALab, EndsWithTheKeyTerms) {
+  Student hands;
+  hands.open_lab("23-a-vote-kept");
+  hands.go_on_to_task();
+  EXPECT_TRUE(hands.guide().review().isEmpty());
+  for (const char* line : {"crash n2", "restart n2", "campaign n3", "run 20ms"}) {
+    hands.session().execute(QString::fromLatin1(line));
+  }
+  ProgramApi::settle();
+  EXPECT_TRUE(hands.guide().review().startsWith(u"Key terms:"_s));
 }
 
 TEST(FirstMinutes, FirstActsAreButtonsWithTheirLinesBeside) {

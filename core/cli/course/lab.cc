@@ -11,6 +11,8 @@
 #include "course/lab_catalog.h"
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
+#include "course/lab_review.h"
+#include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
 #include "script/console/password_hashing.h"
@@ -190,6 +192,8 @@ class Lesson {
     out("Done: this is what the task asks for");
     if (!course_.is_last()) return out(". `continue` goes on.\n");
     out(", and it was the last part.\n");
+    const auto page = platform::read_file(platform::folder_of(course_.file()) + "lab.md");
+    say(lab::review_in(page.value_or("")));
     if (!grade_.empty()) out(text("`{}` counts the points of the whole lab.\n", grade_));
   }
 

@@ -26,12 +26,12 @@ constexpr std::array kOperationWords{
     OperationWords{"put", 2, "Write %1 = %2"},
     OperationWords{"get", 1, "Read %1"},
     OperationWords{"watch", 1, "Watch %1"},
-    OperationWords{"settle", 0, "Turn the crank until all is quiet", Icon::Play},
+    OperationWords{"settle", 0, "Run until the cluster is idle", Icon::Play},
     OperationWords{"step", 0, "One small step", Icon::Step},
-    OperationWords{"run", 1, "Let %1 pass", Icon::Play},
-    OperationWords{"campaign", 1, "%1 asks for votes", Icon::Flag},
+    OperationWords{"run", 1, "Run for %1", Icon::Play},
+    OperationWords{"campaign", 1, "Start an election at %1", Icon::Flag},
     OperationWords{"crash", 1, "Crash %1", Icon::Bolt},
-    OperationWords{"restart", 1, "Start %1 again", Icon::Restart},
+    OperationWords{"restart", 1, "Restart %1", Icon::Restart},
 };
 
 // "FROM" stands for something that the reader has to find out.

@@ -161,6 +161,8 @@ void Proof::finish() {
 // The press ends the show, and nothing else.
 bool Proof::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() != QEvent::KeyPress && event->type() != QEvent::MouseButtonPress) return false;
+  // A window reports the second click of a double click as a press. Widgets get a different event for it.
+  if (event->type() == QEvent::MouseButtonPress && !watched->isWidgetType()) return false;
   const auto is_in = [watched](const QWidget* window) {
     return watched->isWidgetType() ? static_cast<QWidget*>(watched)->window() == window
                                    : watched == window->windowHandle();

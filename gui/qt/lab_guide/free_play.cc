@@ -10,11 +10,12 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 std::vector<OfferedAction> first_operations() {
-  return {{Icon::None, phrase("Write a key\u2026"), u"put hello world1 &"_s, true},
-          {Icon::None, phrase("Read a key\u2026"), u"get hello"_s, true},
-          {Icon::None, phrase("Watch a key\u2026"), u"watch hello &"_s, true},
-          {Icon::None, phrase("Crash a member\u2026"), u"crash n1"_s, true},
-          {Icon::Play, phrase("Go on until somebody leads"), u"until leader != none within 10s"_s}};
+  return {
+      {Icon::None, phrase("Write a key\u2026"), u"put hello world1 &"_s, true},
+      {Icon::None, phrase("Read a key\u2026"), u"get hello"_s, true},
+      {Icon::None, phrase("Watch a key\u2026"), u"watch hello &"_s, true},
+      {Icon::None, phrase("Crash a member\u2026"), u"crash n1"_s, true},
+      {Icon::Play, phrase("Run until a leader is elected"), u"until leader != none within 10s"_s}};
 }
 
 }  // namespace
@@ -27,10 +28,10 @@ FreePlay::FreePlay(Session* session, const Theme* theme, QWidget* parent)
   };
   say(Face::Sentence, Color::Text, phrase("What you can do"));
   say(Face::Body, Color::Text,
-      phrase("Nothing happens until you turn the crank: Step, or Play. Back takes a step back."));
+      phrase("The simulation advances only when you press Step or Play. Back undoes a step."));
   column->addWidget(operations_);
   say(Face::Label, Color::Muted,
-      phrase("Click a member, a message or a link, and what can happen to it stands here."));
+      phrase("Click a member, a message or a link to see its actions here."));
   operations_->show_operations(first_operations());
 }
 

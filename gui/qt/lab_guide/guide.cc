@@ -1,14 +1,18 @@
 #include "gui/qt/lab_guide/guide.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <QPainter>
 #include <QScrollBar>
 #include <QTimer>
 
+#include "course/lab_review.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
+#include "gui/qt/lab_guide/double_click_guard.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/queries/lab_focus.h"
 #include "gui/scene/stage/cluster_summary.h"
 
 namespace orrery::gui {
@@ -41,6 +45,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
       verdict_(new VerdictCard(theme, this)),
       question_(new QuestionCard(session, theme, this)),
       task_(new TaskCard(session, theme, this)),
+      review_(new LabText(session, theme, Face::Body, this)),
       hand_(new SelectionPanel(session, theme, this)),
       free_play_(new FreePlay(session, theme, this)),
       column_(new QWidget(this)),
@@ -48,7 +53,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
       foot_(new QWidget(this)),
       continue_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Continue"), foot_)) {
   lay_out();
-  continue_->installEventFilter(this);
+  new DoubleClickGuard(this, continue_);
   connect(continue_, &QAbstractButton::clicked, this, &Guide::go_on);
   connect(session_, &Session::lab_changed, this, &Guide::follow_lab);
   connect(session_, &Session::cursor_moved, this, [this] {
@@ -72,7 +77,7 @@ void Guide::lay_out() {
   add_all(told, {place_, parts_, title_, text_, way_back_});
   told->addStretch();
   to_do_ = new_column(nullptr, 12);
-  add_all(to_do_, {verdict_, question_, task_, hand_, free_play_});
+  add_all(to_do_, {verdict_, question_, task_, review_, hand_, free_play_});
   to_do_->addStretch(1);
   parts_of_column_ = new_column(column_, 14, {kGuideMargin - 8, 20, kGuideMargin - 8, 12});
   parts_of_column_->addLayout(told);
@@ -128,12 +133,6 @@ void Guide::stand_in_panel(QLayout* more) {
   on_events(this, {QEvent::Show}, [this] { show_what_to_do(); });
 }
 
-// The second press of a double click is for what stood there before: it goes on from nothing that wasn't read.
-bool Guide::eventFilter(QObject* watched, QEvent* event) {
-  return (watched == continue_ && event->type() == QEvent::MouseButtonDblClick) ||
-         QWidget::eventFilter(watched, event);
-}
-
 void Guide::go_on() {
   const OpenLab& lab = session_->lab();
   if (lab.is_over() && lab.has_points) return Q_EMIT result_wanted();
@@ -148,6 +147,7 @@ void Guide::follow_lab() {
   const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
   const bool is_new = lab.told != spoken_ || (is_done && !was_done_);
   if (lab.told != spoken_ || lab.told == 0) spoke_at_ = session_->stand();
+  if (lab.told == 0) focused_part_.clear();
   spoken_ = lab.told;
   was_done_ = is_done;
   // Who has opened a lab wants to read, not to find out how it begins.
@@ -161,7 +161,33 @@ void Guide::follow_lab() {
         Qt::QueuedConnection);
   }
   refresh();
-  if (is_new) show_what_to_do();
+  if (!is_new) return;
+  show_what_to_do();
+  // Queued, because the session clears the selection after it has announced a new part.
+  QMetaObject::invokeMethod(this, [this] { show_focus(); }, Qt::QueuedConnection);
+}
+
+// The view opens once per part, so that the student can switch to another one and stay there.
+void Guide::show_focus() {
+  const OpenLab& lab = session_->lab();
+  const auto focus = session_->lab_focus();
+  if (!isVisible() || !focus || lab.told == 0 || lab.is_over()) return;
+  focused_item_ = scene::focused_item(*focus);
+  if (session_->selected().kind == Ref::Kind::Nothing) session_->select(focused_item_);
+  const QString part = QStringLiteral("%1 %2").arg(lab.title).arg(lab.part());
+  if (std::exchange(focused_part_, part) == part) return;
+  session_->take({.words = {}, .look = focus->view.empty() ? "stage" : focus->view});
+  if (lab.waits_for_answer()) question_->setFocus(Qt::OtherFocusReason);
+}
+
+void Guide::show_review(const OpenLab& lab) {
+  const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
+  QStringList lines;
+  if (lab.is_over() || (is_done && lab.is_last_part())) {
+    for (const std::string& line : lab::review_in(lab.text.toStdString())) lines << q(line);
+  }
+  review_->say(lines.join(u'\n'));
+  review_->setVisible(!lines.isEmpty());
 }
 
 void Guide::refresh() {
@@ -177,6 +203,7 @@ void Guide::refresh() {
   const bool is_expected = proof_->waits_for_operation() && proof_->answered()->answer != 0;
   task_->refresh(is_expected ? proof_->answered()->words() : QString());
   if (proof_->is_playing()) task_->hide();
+  show_review(lab);
   way_back_->hide();
   if (speaks) show_lab(lab);
   // Its place is there from the beginning: what is clicked shall not move away.
@@ -231,14 +258,14 @@ void Guide::show_words(const OpenLab& lab) {
     text_->say(proof_->said_before());
   } else if (is_elsewhere) {
     text_->say(q(now_words(session_->world())));
-    way_back_->setText(phrase("You went on by yourself. Continue takes you back to the lab."));
+    way_back_->setText(phrase("You have left the lab's current step. Continue returns to it."));
   } else if (lab.told == 0) {
     text_->say(phrase("The cluster has just been started. Press Continue to begin."));
   } else {
     text_->say(lab.said);
   }
   const bool is_watched = proof_->is_playing() && !proof_->said_before().isEmpty();
-  if (is_watched) way_back_->setText(phrase("Watch the stage. Any key goes to the end."));
+  if (is_watched) way_back_->setText(phrase("Watch the cluster. Press any key to skip ahead."));
   text_->setVisible(!text_->words().isEmpty());
   way_back_->setVisible(is_watched || (is_elsewhere && !proof_->is_playing() && !lab.is_over()));
 }
@@ -246,7 +273,8 @@ void Guide::show_words(const OpenLab& lab) {
 // What was taken into the hand is to be seen, however long the text is.
 void Guide::show_hand() {
   refresh();
-  if (hand_->is_empty()) return;
+  // The lab's own selection must not scroll the question away.
+  if (hand_->is_empty() || session_->selected() == focused_item_) return;
   QMetaObject::invokeMethod(
       this, [this] { scroll_to(*scroll_, *hand_, *hand_); }, Qt::QueuedConnection);
 }
@@ -256,6 +284,7 @@ void Guide::show_what_to_do() {
   // When all is laid out.
   QTimer::singleShot(0, this, [this] {
     const QWidget* next = task_->isVisible() ? static_cast<QWidget*>(task_) : question_;
+    if (was_done_ && verdict_->isVisible()) return scroll_to(*scroll_, *verdict_, *task_);
     if (next->isVisible()) return scroll_to(*scroll_, *next, *next);
     if (is_in_panel_ && text_->isVisible()) return scroll_to(*scroll_, *text_, *foot_);
     scroll_->verticalScrollBar()->setValue(0);

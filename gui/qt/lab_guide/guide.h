@@ -41,6 +41,7 @@ class Guide : public QWidget {
   Button* continue_button() { return continue_; }
   QString title() const { return title_->text(); }
   QString text() const { return text_->words(); }
+  QString review() const { return review_->isHidden() ? QString() : review_->words(); }
   SelectionPanel* hand() { return hand_; }
   FreePlay* free_play() { return free_play_; }
   // Something else may have its place.
@@ -68,7 +69,8 @@ class Guide : public QWidget {
   void show_continue(const OpenLab& lab);
   void show_hand();
   void show_what_to_do();
-  bool eventFilter(QObject* watched, QEvent* event) override;
+  void show_focus();
+  void show_review(const OpenLab& lab);
 
   Session* session_;
   const Theme* theme_;
@@ -81,6 +83,7 @@ class Guide : public QWidget {
   VerdictCard* verdict_;
   QuestionCard* question_;
   TaskCard* task_;
+  LabText* review_;  // key terms and exam questions
   SelectionPanel* hand_;
   FreePlay* free_play_;  // where no lab is open
   QWidget* column_;
@@ -95,7 +98,9 @@ class Guide : public QWidget {
   bool is_in_panel_ = false;
   Stand spoke_at_;          // where the lab spoke last
   std::size_t spoken_ = 0;  // how often it had, then
-  bool was_done_ = false;   // the task
+  QString focused_part_;    // the lab and part whose view has been opened
+  Ref focused_item_;
+  bool was_done_ = false;  // the task
 };
 
 }  // namespace orrery::gui

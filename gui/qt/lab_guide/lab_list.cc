@@ -25,7 +25,8 @@ std::pair<QString, QString> head_of(const lab::Lab& lab) {
 LabList::LabList(Session* session, QWidget* parent)
     : QWidget(parent),
       session_(session),
-      words_(new QLabel(phrase("Choose a lab: arrows and Enter, or a double click."), this)),
+      words_(new QLabel(phrase("Choose a lab with the arrow keys and Enter, or double-click it."),
+                        this)),
       list_(new QListWidget(this)),
       open_(new QPushButton(phrase("Open the chosen lab"), this)) {
   auto* column = new QVBoxLayout(this);
@@ -57,7 +58,7 @@ void LabList::fill() {
     item->setData(Qt::AccessibleDescriptionRole, about);
   }
   if (labs_.empty()) {
-    words_->setText(phrase("There is no folder of labs here. File, Open lab chooses a folder."));
+    words_->setText(phrase("No labs folder was found. Use File > Open lab to choose one."));
   }
 }
 

@@ -72,7 +72,7 @@ void PartsBar::refresh() {
                                                  : is_done ? Color::Good
                                                            : Color::Line);
     parts_[i]->setAccessibleName(part_name(lab, i));
-    parts_[i]->setToolTip(phrase("%1. A click begins it.").arg(part_name(lab, i)));
+    parts_[i]->setToolTip(phrase("%1. Click to start it.").arg(part_name(lab, i)));
   }
 }
 

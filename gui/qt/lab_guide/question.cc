@@ -161,15 +161,14 @@ void QuestionCard::refresh(const Proof& proof) {
     choices_[i]->set_mark(is_open ? Mark::Open : is_proven_now ? watched : result);
   }
   head_->setText(is_open         ? phrase("What do you expect?")
-                 : is_proven_now ? phrase("Watch: the cluster shows it")
-                                 : phrase("What it is"));
+                 : is_proven_now ? phrase("Watch what happens")
+                                 : phrase("Answer"));
   typed_->setEnabled(is_open);
   show_skip(is_open);
-  const QString how = choices_.empty()
-                          ? phrase("Type it and press Enter. Then the cluster shows it.")
-                          : phrase("Choose by its letter or a click. Then the cluster shows it.");
+  const QString how = choices_.empty() ? phrase("Type your prediction and press Enter.")
+                                       : phrase("Click a choice or press its letter.");
   below_->say(is_open         ? how
-              : is_proven_now ? phrase("Any key goes to the end.")
+              : is_proven_now ? phrase("Press any key to skip ahead.")
                               : q(ask.explanation));
   below_->set_face(is_open || is_proven_now ? Face::Label : Face::Body);
 }
@@ -200,15 +199,17 @@ VerdictCard::VerdictCard(const Theme* theme, QWidget* parent)
 }
 
 void VerdictCard::tell(const Answered& answered) {
-  is_right_ = answered.answer == 0 || answered.is_right();
+  was_skipped_ = answered.answer == 0;
+  is_right_ = !was_skipped_ && answered.is_right();
   const QString right = answered.right_words();
   const bool is_typed = answered.ask.choices.empty();
-  words_->say(answered.answer == 0 ? phrase("It is %1").arg(right)
-              : is_right_          ? phrase("You were right: %1").arg(right)
-              : is_typed
-                  ? phrase("You expected %1. It is %2").arg(answered.words(), right)
-                  : phrase("You expected %1. It is %2: %3")
-                        .arg(letter_of(answered.answer), letter_of(answered.ask.right), right));
+  words_->say(
+      was_skipped_ ? phrase("The answer is: %1").arg(right)
+      : is_right_  ? phrase("Correct: %1").arg(right)
+      : is_typed
+          ? phrase("Incorrect. You answered %1, but the answer is %2").arg(answered.words(), right)
+          : phrase("Incorrect. You chose %1, but the answer is %2: %3")
+                .arg(letter_of(answered.answer), letter_of(answered.ask.right), right));
   why_->say(q(answered.ask.explanation));
   why_->setVisible(!why_->words().isEmpty());
   update();
@@ -216,6 +217,7 @@ void VerdictCard::tell(const Answered& answered) {
 
 void VerdictCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
+  if (was_skipped_) return paint_box(painter, QRectF(rect()), 10, theme_->color(Color::Page));
   paint_box(painter, QRectF(rect()), 10,
             theme_->color(is_right_ ? Color::AddedTint : Color::RemovedTint));
   const QPointF sign(24, 12 + words_->fontMetrics().height() / 2.0);

@@ -91,6 +91,7 @@ class VerdictCard : public QWidget {
   const Theme* theme_;
   MarkedLabel* words_;
   MarkedLabel* why_;
+  bool was_skipped_ = false;  // neither right nor wrong
   bool is_right_ = false;
 };
 

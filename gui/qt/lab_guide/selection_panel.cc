@@ -12,7 +12,7 @@ SelectionPanel::SelectionPanel(Session* session, const Theme* theme, QWidget* pa
     : PicturePanel(
           session, theme, [](const Session&, const Scene& scene) { return draw_hand(scene); },
           Follow::Nothing, parent) {
-  setAccessibleName(phrase("in your hand"));
+  setAccessibleName(phrase("actions for the selection"));
   hide_bars();
   hide();
   connect(session, &Session::selection_changed, this, &SelectionPanel::mark);

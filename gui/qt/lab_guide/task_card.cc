@@ -35,7 +35,7 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
   auto* ways = new Flow(nullptr, 4, 2);
   add_all(ways, {to_done_, again_, show_me_});
   column->addLayout(ways);
-  show_me_->setToolTip(phrase("It plays one way, and takes this part's points."));
+  show_me_->setToolTip(phrase("Plays the reference solution. This attempt then earns no points."));
   connect(again_, &QAbstractButton::clicked, this, [this] { session_->begin_task_again(); });
   connect(show_me_, &QAbstractButton::clicked, this, [this] { session_->show_way(); });
   connect(to_done_, &QAbstractButton::clicked, this, [this] { session_->return_to_done(); });
@@ -45,16 +45,17 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
 QString TaskCard::state_words(const OpenLab& lab) const {
   if (!lab.task) return {};
   switch (lab.task->state) {
-    case TaskState::State::Free: return phrase("Nothing is checked here. Go on when you like.");
+    case TaskState::State::Free:
+      return phrase("This task is not checked. Continue when you are ready.");
     case TaskState::State::Done: return phrase("Done: this is what the task asks for.");
     case TaskState::State::Undone:
-      return phrase("At step %1 it was done; here it is not.").arg(lab.task->done_at.position);
+      return phrase("The goal held at step %1, but it does not hold here.")
+          .arg(lab.task->done_at.position);
     case TaskState::State::Open: break;
   }
-  return lab.task->is_left ? phrase(
-                                 "Not done yet: this isn't what the task asks for. Go on "
-                                 "trying, or skip it.")
-                           : QString();
+  return lab.task->is_left
+             ? phrase("Not done yet: the goal does not hold. Keep trying, or skip the task.")
+             : QString();
 }
 
 void TaskCard::refresh(const QString& expected) {
@@ -62,14 +63,14 @@ void TaskCard::refresh(const QString& expected) {
   setVisible(lab.task || (lab.shows_way && !lab.given.isEmpty()));
   if (!lab.task && !lab.shows_way) return;
   is_done_ = lab.task && lab.task->state == TaskState::State::Done;
-  head_->setText(lab.task ? phrase("Your turn") : phrase("One way to do it"));
+  head_->setText(lab.task ? phrase("Your turn") : phrase("Reference solution"));
   words_->say(lab.given);
   const bool is_first = lab.number != 0 && lab.number <= kFirstSteps && lab.task && !is_done_;
   operations_->show_operations(is_first ? operations_in(lab.given) : std::vector<OfferedAction>());
-  expected_->setText(
-      expected.isEmpty()
-          ? QString()
-          : phrase("You expect: %1. Doing it shows it.").arg(without_marks(expected)));
+  expected_->setText(expected.isEmpty()
+                         ? QString()
+                         : phrase("Your prediction: %1. Complete the task to check it.")
+                               .arg(without_marks(expected)));
   expected_->setVisible(!expected.isEmpty());
   state_->setText(state_words(lab));
   state_->set_color(is_done_ ? Color::Good : Color::Text);

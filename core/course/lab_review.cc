@@ -1,0 +1,44 @@
+#include "course/lab_review.h"
+
+#include <algorithm>
+
+#include "base/strings/split.h"
+
+namespace orrery::lab {
+
+namespace {
+
+bool starts_list_item(std::string_view line) {
+  const std::size_t digits = std::min(line.find_first_not_of("0123456789"), line.size());
+  return line.starts_with("- ") || (digits > 0 && line.substr(digits).starts_with(". "));
+}
+
+std::string without_bold(std::string_view line) {
+  std::string out(line);
+  for (auto at = out.find("**"); at != std::string::npos; at = out.find("**", at)) out.erase(at, 2);
+  return out;
+}
+
+}  // namespace
+
+std::vector<std::string> review_in(std::string_view markdown) {
+  const std::size_t begin = markdown.find("\n## Key terms");
+  if (begin == std::string_view::npos) return {};
+  std::vector<std::string> out;
+  bool is_continued = false;
+  for (const std::string_view line : lines_in(markdown.substr(begin))) {
+    const std::string words = without_bold(trimmed(line));
+    const bool is_heading = line.starts_with("## ");
+    if (is_heading) {
+      out.push_back(words.substr(std::min<std::size_t>(3, words.size())) + ":");
+    } else if (is_continued && !words.empty() && !starts_list_item(line)) {
+      out.back() += " " + words;
+    } else if (!words.empty()) {
+      out.push_back(words);
+    }
+    is_continued = !is_heading && !words.empty();
+  }
+  return out;
+}
+
+}  // namespace orrery::lab

@@ -58,9 +58,9 @@ TEST(Course, APartTellsWhatItsPageSaysOfIt) {
   const std::vector<std::string>& told = course.parts()[0].told;
 
   ASSERT_EQ(told.size(), 2U);
-  EXPECT_TRUE(told[0].starts_with("A cluster is several computers that hold the same data;"));
-  EXPECT_NE(told[0].find("`put hello world1` gives the key hello the value"), std::string::npos);
-  EXPECT_TRUE(told[1].ends_with("`settle` goes on until all is quiet.")) << told[1];
+  EXPECT_TRUE(told[0].starts_with("An etcd cluster is a group of servers, called members,"));
+  EXPECT_NE(told[0].find("`put hello world1` writes the key hello, and"), std::string::npos);
+  EXPECT_TRUE(told[1].ends_with("`settle` runs it until no work is left.")) << told[1];
 }
 
 std::vector<std::string> lab_folders() {
@@ -98,15 +98,18 @@ TEST(Course, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
   Course repair = open_course(kHere + "/labs/04-log-repair");
   ASSERT_TRUE(repair.begin(0, unseen));
   EXPECT_EQ(repair.closing_words(),
-            std::vector<std::string>{"Nobody had to repair anything by hand: each refusal tells "
-                                     "the leader where to try next."});
+            std::vector<std::string>{
+                "The log repairs itself: each rejection tells the leader where to retry."});
   ASSERT_TRUE(repair.begin(1, unseen));
   EXPECT_TRUE(repair.closing_words().empty());
 
   Course first = open_course(kHere + "/labs/01-first-watch");
   ASSERT_TRUE(first.begin(1, unseen));
-  EXPECT_EQ(first.closing_words(),
-            std::vector<std::string>{"Committed first, then changed in the store, then answered."});
+  EXPECT_EQ(
+      first.closing_words(),
+      std::vector<std::string>{
+          "An entry is first committed, then applied to the store (lastApplied in the Raft paper), "
+          "and only then acknowledged to the client."});
 
   const std::string file = testing::TempDir() + "orrery-closing.crank";
   ASSERT_TRUE(platform::write_file(

@@ -54,7 +54,9 @@ TEST_P(TeachersPage, HasAKeyThatReachesEveryGoal) {
 std::vector<std::string> labs_with_a_page() {
   std::vector<std::string> out;
   for (const std::string& name : platform::names_in(kPages)) {
-    if (name.ends_with(".md")) out.push_back(name.substr(0, name.size() - 3));
+    // Labs 21 to 28 share one page, because their solution is a program.
+    if (name.ends_with(".md") && name != "raft-labs.md")
+      out.push_back(name.substr(0, name.size() - 3));
   }
   return out;
 }

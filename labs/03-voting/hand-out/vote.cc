@@ -1,25 +1,24 @@
-// The vote rule: whom does a member vote for?
+// Implement the RequestVote handler (Figure 2 and sections 5.2 and 5.4.1 of the Raft paper).
 //
-// Raft elects a leader by votes. A candidate asks everybody; whoever gets more than half of the votes leads the term.
-// Your function runs in the member that is asked, once for each question.
+// Your function runs in the voter, once for each request. It can use:
 //
-//   raft.vote               whom this member has voted for in this term; kNobody = nobody yet
-//   raft.known_leader()     who leads this term, as far as this member knows; kNobody = nobody
-//   raft.log.last_entry()   the last entry of this member's log: .term and .index
-//   raft.election_elapsed   its timer; a member that votes sets it to 0, to give the candidate time
-//   m.from                  the candidate
-//   m.log_term, m.index     the last entry of the candidate's log: its term and its index
-//   m.type                  MessageType::Vote, "vote for me in this term", or
-//                           MessageType::PreVote, "would you vote for me in the next term, m.term?"
+//   raft.term               currentTerm
+//   raft.vote               votedFor in the current term; kNobody = no vote yet
+//   raft.known_leader()     the leader of the current term; kNobody = none known
+//   raft.log.last_entry()   the voter's last log entry, with .term and .index
+//   raft.election_elapsed   the election timer; reset it to 0 when you grant a vote
+//   m.from                  candidateId
+//   m.log_term, m.index     lastLogTerm and lastLogIndex
+//   m.type                  MessageType::Vote for a real election, or
+//                           MessageType::PreVote, which asks whether you would vote in the term m.term
 //
-// What it must do:
-//   1. A member votes for one candidate in a term, and for nobody once it knows a leader. The same candidate gets the
-//      same answer again: the first one may have been lost.
-//   2. It votes only for a candidate whose log is at least as good as its own. Of two logs the one whose last entry
-//      has the later term is better; of equal terms the longer one.
-//   3. A PreVote for a later term than raft.term is answered by rule 2 alone, and changes nothing: who says that it
-//      would vote has not voted.
-//   4. Every question gets one answer: answer_vote(raft, io, m, true) or answer_vote(raft, io, m, false).
+// Requirements:
+//   1. Vote for at most one candidate per term, and for no new one once a leader is known. Grant a repeated request
+//      from the same candidate, because the first reply may have been lost.
+//   2. Vote only if the candidate's log is at least as up-to-date as yours. The log with the higher last term is more
+//      up-to-date. If the last terms are equal, the longer log is.
+//   3. Decide a PreVote for a term above raft.term by rule 2 alone. A PreVote must not change any state.
+//   4. Reply exactly once, with answer_vote(raft, io, m, true) or answer_vote(raft, io, m, false).
 //
 // Grade it with: orrery grade voting vote.cc
 #include "raft/election.h"
@@ -27,7 +26,7 @@
 
 namespace orrery::raft {
 
-// Is a log that ends with `theirs` at least as good as this one? (rule 2)
+// Returns whether a log that ends with `theirs` is at least as up-to-date as this one (rule 2).
 bool Log::is_up_to_date(EntryId theirs) const {
   const EntryId ours = last_entry();
   // Your code.
@@ -35,7 +34,7 @@ bool Log::is_up_to_date(EntryId theirs) const {
 }
 
 void on_vote_request(State& raft, const Io& io, const Message& m) {
-  // Your code. As it stands, nobody ever gets a vote.
+  // Your code. This placeholder refuses every vote.
   answer_vote(raft, io, m, false);
 }
 

@@ -1,4 +1,4 @@
-// One way to repair a log.
+// Reference solution for the follower's side of AppendEntries.
 #include <algorithm>
 
 #include "raft/log.h"

@@ -1,19 +1,16 @@
-// The commit rule: what may a leader call committed?
+// Fix the leader's commit rule (Figure 2 and section 5.4 of the Raft paper).
 //
-// An entry is committed when nothing can take it back any more; only then do clients hear OK. A leader counts on whose
-// disks an entry is. Your function runs in the leader, each time that a member has told how far it has the log.
+// A committed entry must never be lost, because the client is told OK. This function runs in the leader whenever a
+// member's matchIndex advances, and returns whether commitIndex advanced. It can use:
 //
-//   committed_index(raft.cluster.voters, f)   the last index that more than half of the members have; f tells it how
-//                                             far each of them has the leader's log
-//   raft.log.committed()                      up to where the log is committed so far
-//   raft.log.commit_to(index)                 commits up to there
-//   raft.log.term_or_zero(index)              the term of the entry at an index
-//   raft.term                                 the term that this member leads
+//   committed_index(raft.cluster.voters, f)   the highest index that a majority has; f returns a member's matchIndex
+//   raft.log.committed()                      commitIndex
+//   raft.log.commit_to(index)                 raises commitIndex to the index
+//   raft.log.term_or_zero(index)              the term of the entry at the index
+//   raft.term                                 currentTerm
 //
-// It returns whether anything was committed by this call.
+// The code below has a bug: as in Figure 8, it can commit an entry that is later overwritten. Find the bug and fix it.
 //
-// In this file the rule has a defect: it is how Figure 8 of the Raft paper loses an entry that was counted on a
-// majority. Find it and mend it.
 // Grade it with: orrery grade commit-rule commit.cc
 #include "raft/replication.h"
 

@@ -1,4 +1,4 @@
-// The commit rule, mended: counting commits entries of the own term only, and with them all before.
+// Reference solution: the leader counts replicas only for entries of its current term.
 #include "raft/replication.h"
 
 namespace orrery::raft {

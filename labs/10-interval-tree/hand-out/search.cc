@@ -1,32 +1,30 @@
-// The search: which ranges hold a key?
+// Implement one step of a stabbing query, which finds all ranges in an interval tree that contain a key.
 //
-// Ranges stand in a tree. Those that begin before a node's range are on its left, those that begin behind it on its
-// right. Each node also knows the largest end among its own range and all below it, on both sides. Your function is
-// asked at one node after another, from the top, and says where ranges can be that hold the key. The member goes there
-// and nowhere else.
+// The tree is ordered by range start, and each node also stores the largest range end in its subtree. The search starts
+// at the root, calls your function at each node, and visits only the children that you choose. The inputs are:
 //
-//   node.begins_later      its range begins only behind the key
-//   node.has_ended         its range has ended before the key
-//   node.all_have_ended    so has every range below it
+//   node.begins_later      the node's range starts after the key
+//   node.has_ended         the node's range ends at or before the key
+//   node.all_have_ended    every range in the node's subtree ends at or before the key
 //
-// It returns three answers:
-//   .left    can there be one among those that begin before this range?
-//   .here    does the node's own range hold the key?
-//   .right   can there be one among those that begin behind it?
+// Return three decisions:
+//   .left    can the left subtree, whose ranges start earlier, contain a match?
+//   .here    does the node's own range contain the key?
+//   .right   can the right subtree, whose ranges start later, contain a match?
 //
-// What it must do:
-//   1. Find every range that holds the key, and no other.
-//   2. Go nowhere in vain if the node can know it: with a thousand ranges, of which one holds the key, look at 40 at
-//      most.
+// Requirements:
+//   1. Find every range that contains the key, and no other.
+//   2. Skip every subtree that the inputs rule out. With 1,000 ranges and one match, visit at most 40 nodes.
 //
-// Watches, permissions and transactions all search with it.
+// Watches, permission checks and transactions all use this search.
+//
 // Grade it with: orrery grade interval-tree search.cc
 #include "base/containers/range_search.h"
 
 namespace orrery {
 
 Turn turn_at(RangeNode node) {
-  // Your code. As it stands, only the range at the top is ever found.
+  // Your code. This placeholder checks only the root.
   return {.left = false, .here = !node.begins_later && !node.has_ended, .right = false};
 }
 

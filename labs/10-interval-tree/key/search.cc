@@ -1,4 +1,4 @@
-// One way to say where a search goes.
+// Reference solution for one step of the stabbing query.
 #include "base/containers/range_search.h"
 
 namespace orrery {

@@ -1,22 +1,21 @@
-// Compaction: which of a key's revisions stay?
+// Implement the part of MVCC compaction that chooses which revisions of a key to keep.
 //
-// etcd keeps every value that a key ever had, under the revision at which it was put. A compaction at a revision
-// forgets what nobody can ask for any more: from then on people read, and watch, at this revision and later ones.
-// Your function is asked once for each key.
+// After a compaction at the revision `at`, clients can still read and watch at `at` and later. Your function is called
+// once for each key.
 //
-// A key's history is a list of lives ("generations"). A life begins with a put and ends with the key's deletion; the
-// last one goes on, and may be empty, when the key does not exist now.
+// A key's history is a list of generations. A generation starts with a put and ends with a tombstone. The last
+// generation is still open, and it is empty if the key is currently deleted. Your function can use:
 //
-//   generations_[i].revisions     the revisions of life i, ascending; .size(), .back(), for (const Revision r : ...)
-//   is_last(i)                    is life i the last one? All others end with a deletion, which is their .back()
-//   r.main                        the revision's number. Of several changes in one transaction r.sub counts them
-//   kept.push_back(r)             r stays
+//   generations_[i].revisions     the revisions of generation i in ascending order; has .size(), .back() and iterators
+//   is_last(i)                    whether i is the last generation; in every other one, .back() is the tombstone
+//   r.main                        the revision number; r.sub numbers the changes within one transaction
+//   kept.push_back(r)             keeps the revision r
 //
-// What it must do, of the revisions up to `at` (r.main <= at):
-//   1. Keep the one whose value somebody sees who reads the key at `at`.
-//   2. Keep a deletion that happened at `at` itself: a watch may begin there, and must hear of it.
-//   3. Keep nothing else. Later revisions are not asked for: they stay anyway.
-//   4. Name what you keep in ascending order.
+// Requirements, for the revisions with r.main <= at:
+//   1. Keep the version that a read at `at` returns.
+//   2. Keep a tombstone at exactly `at`, because a watch that starts there must receive the delete.
+//   3. Keep nothing else. Do not list later revisions, which are always kept.
+//   4. List the kept revisions in ascending order.
 //
 // Grade it with: orrery grade revisions survivors.cc
 #include "mvcc/key_index.h"
@@ -25,7 +24,7 @@ namespace orrery::mvcc {
 
 void KeyIndex::survivors(std::int64_t at, const Rules& /*rules*/,
                          std::vector<Revision>& kept) const {
-  // Your code. As it stands, a compaction keeps nothing.
+  // Your code. This placeholder keeps nothing.
 }
 
 }  // namespace orrery::mvcc

@@ -1,4 +1,4 @@
-// One way to say what a compaction keeps.
+// Reference solution for choosing the revisions that a compaction keeps.
 #include "mvcc/key_index.h"
 
 namespace orrery::mvcc {

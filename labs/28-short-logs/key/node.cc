@@ -1,6 +1,6 @@
-// A member that keeps a store by Raft: an event a line comes in, a list of effects a line goes out.
+// Reference solution: a Raft key-value store. It reads one event per line and writes one list of effects per line.
 //
-// The log begins behind `base_`; what stood there before is in the store. On the disk each entry has its index as key.
+// The log starts after `base_`, and a snapshot covers the earlier entries. On disk, each entry's key is its index.
 #include <algorithm>
 #include <iostream>
 #include <map>
@@ -18,12 +18,12 @@ using Json = nlohmann::json;
 using Name = std::string;
 using Count = std::size_t;
 
-const Json kPatience = {150, 300};  // units: ms; Orrery draws a number between the two
+const Json kElectionTimeout = {150, 300};  // units: ms; Orrery picks a random timeout in this range
 constexpr int kHeartbeat = 50;      // units: ms
-constexpr Count kShort = 8;  // entries; where room is short, a longer log gives way to the store
-constexpr Count kFull = 16;  // entries; likewise, with so many nobody is promised more
+constexpr Count kShort = 8;  // entries; on a small disk, a longer log is compacted
+constexpr Count kFull = 16;  // entries; on a small disk, a log this long takes no more
 
-// A place in the log. The later one is the better one: terms count first.
+// A position in the log. Comparing the term first gives Raft's up-to-date order.
 struct Place {
   Count term = 0;
   Count index = 0;
@@ -34,13 +34,13 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Place, term, index)
 
 struct Entry {
   Count term = 0;
-  Json request;  // null: a leader's first, which makes what earlier terms have left certain
+  Json request;  // null = a new leader's no-op, which commits the entries of earlier terms
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Entry, term, request)
 
 using Entries = std::vector<Entry>;
 
-// The request's number, and what came of it.
+// A request's sequence number and its result, for deduplication.
 struct Done {
   Count number = 0;
   Json answer;
@@ -86,7 +86,7 @@ class Member {
       enter(term, {});
       if (role_ != "follower") follow({});
     }
-    if (term < term_) {  // whoever is behind learns the term
+    if (term < term_) {  // a sender with a stale term learns the current one
       if (type != "vote" && type != "has") send(sender, "vote", {{"yes", false}});
     } else if (type == "vote?") {
       on_candidate(sender, body["last"]);
@@ -157,14 +157,14 @@ class Member {
 
   void follow(const Name& leader) {
     role_ = "follower", leader_ = leader;
-    set("election", kPatience);
+    set("election", kElectionTimeout);
   }
 
   void stand() {
     enter(term_ + 1, me_);
     role_ = "candidate", leader_.clear();
     votes_ = {me_};
-    set("election", kPatience);
+    set("election", kElectionTimeout);
     send(others_, "vote?", {{"last", end()}});
     if (is_majority(1)) lead();
   }
@@ -218,7 +218,7 @@ class Member {
     }
   }
 
-  // The sender's log equals mine up to this place; or it doesn't, and could at most up to there.
+  // The sender's log matches up to this position or, after a rejection, at most up to there.
   void on_has(const Name& sender, bool yes, const Place& last_place) {
     if (role_ != "leader") return;
     busy_.erase(sender);
@@ -232,7 +232,7 @@ class Member {
     if (next_[sender] <= last()) tell(sender);
   }
 
-  // An entry is certain when a majority has it, and it is of this term; with it those before it.
+  // An entry of the current term is committed when a majority has it, and so are all earlier ones.
   void count_entries() {
     std::vector<Count> all = {last()};
     for (const auto& [name, index] : has_) all.push_back(index);
@@ -255,14 +255,14 @@ class Member {
     return {log_.begin() + static_cast<std::ptrdiff_t>(index - base_.index), log_.end()};
   }
 
-  // The last entry up to this place that isn't of a later term.
+  // Finds the last entry up to this position that has no later term.
   Count last_until(const Place& other) const {
     Count index = std::min(other.index, last());
     while (index > base_.index && place(index).term > other.term) --index;
     return index;
   }
 
-  // From this index on the log holds these, and nothing else.
+  // Replaces the log from this index on.
   void write(Count index, const Entries& entries) {
     Json keys = Json::object();
     for (Count at = index; at <= last(); ++at) keys[std::to_string(at)] = nullptr;
@@ -277,7 +277,7 @@ class Member {
 
   void on_log(const Name& sender, Place before, Entries entries, Count commit) {
     follow(sender);
-    if (before.index < base_.index) {  // that part is in the store already
+    if (before.index < base_.index) {  // the snapshot already covers that part
       const Count known = std::min(entries.size(), base_.index - before.index);
       entries.erase(entries.begin(), entries.begin() + static_cast<std::ptrdiff_t>(known));
       before = base_;
@@ -299,7 +299,7 @@ class Member {
 
   // -- the store
 
-  // What stands up to this index is certain.
+  // Commits and applies the entries up to this index.
   void settle(Count index) {
     commit_ = std::max(commit_, index);
     while (applied_ < commit_) {
@@ -331,7 +331,7 @@ class Member {
     }
   }
 
-  // The store stands for the log up to this place.
+  // Replaces the log up to this position with a snapshot of the store.
   void shorten(const Place& base, const Entries& rest) {
     Json keys = {{"base", base}, {"store", store_}, {"done", done_}};
     for (Count at = base_.index + 1; at <= last() - rest.size(); ++at)
@@ -357,10 +357,10 @@ class Member {
   }
 
   Name me_;
-  bool is_tight_;  // the disk has little room
+  bool is_tight_;  // the disk quota is small
   std::vector<Name> others_;
   Json effects_ = Json::array();
-  // -- on the disk
+  // -- persistent state
   Count term_ = 0;
   Name vote_;  // empty: nobody
   Place base_;
@@ -368,12 +368,12 @@ class Member {
   std::map<Name, Done> done_;  // each client's last request
   Entries log_;
 
-  // -- what a power cut takes
+  // -- volatile state
   std::string role_;
   Name leader_;  // empty: nobody known
   Count commit_ = 0, applied_ = 0;
   std::set<std::string> asked_;  // requests whose clients wait for this member
-  std::optional<Count> shown_;   // behind this index the log isn't shown yet
+  std::optional<Count> shown_;   // entries after this index are not reported yet
   std::set<Name> votes_;
   std::map<Name, Count> has_, next_;  // of the others, while this one leads
   std::set<Name> busy_;               // was sent something, and hasn't answered

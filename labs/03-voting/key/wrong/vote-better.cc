@@ -1,4 +1,4 @@
-// The candidate's log must be better, not as good: with equal logs nobody is ever elected.
+// Bug: requires a strictly more up-to-date log, so members with equal logs never elect a leader.
 #include "raft/election.h"
 #include "raft/vote_answer.h"
 

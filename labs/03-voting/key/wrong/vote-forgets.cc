@@ -1,10 +1,10 @@
-// It does not remember whom it has voted for.
+// Bug: does not record votedFor.
 #include "raft/election.h"
 #include "raft/vote_answer.h"
 
 namespace orrery::raft {
 
-// Is a log that ends with `theirs` at least as good as this one?
+// Returns whether a log that ends with `theirs` is at least as up-to-date as this one.
 bool Log::is_up_to_date(EntryId theirs) const {
   const EntryId ours = last_entry();
   if (theirs.term != ours.term) return theirs.term > ours.term;

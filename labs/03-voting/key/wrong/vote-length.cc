@@ -1,4 +1,4 @@
-// It takes the longer log for the better one, whatever the terms are.
+// Bug: compares logs by length and ignores their last terms.
 #include "raft/election.h"
 #include "raft/vote_answer.h"
 

@@ -1,4 +1,4 @@
-// It votes for any candidate, whatever its log lacks.
+// Bug: omits the election restriction.
 #include "raft/election.h"
 #include "raft/vote_answer.h"
 

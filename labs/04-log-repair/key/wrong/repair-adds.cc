@@ -1,4 +1,4 @@
-// It only adds what is missing at the end: what contradicts the leader stays.
+// Bug: only appends missing entries, and keeps conflicting ones.
 #include <algorithm>
 
 #include "raft/log.h"

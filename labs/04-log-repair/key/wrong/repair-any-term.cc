@@ -1,4 +1,4 @@
-// It asks whether there is an entry before the new ones, and not whether it is the same.
+// Bug: checks prevLogIndex but not prevLogTerm.
 #include <algorithm>
 
 #include "raft/log.h"

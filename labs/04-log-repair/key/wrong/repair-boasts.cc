@@ -1,4 +1,4 @@
-// It answers with the end of its log, although the leader has not spoken of that.
+// Bug: returns its own last index, which may be beyond the entries that the leader sent.
 #include <algorithm>
 
 #include "raft/log.h"

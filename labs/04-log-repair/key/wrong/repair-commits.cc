@@ -1,4 +1,4 @@
-// It commits as far as the leader has, though its own entries there may be others.
+// Bug: commits up to leaderCommit, even beyond the entries that are known to match.
 #include <algorithm>
 
 #include "raft/log.h"

@@ -1,4 +1,4 @@
-// It always cuts off what follows: a late message removes entries that the leader counts on.
+// Bug: always truncates, so a delayed message deletes acknowledged entries.
 #include <algorithm>
 
 #include "raft/log.h"

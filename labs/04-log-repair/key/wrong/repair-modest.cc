@@ -1,4 +1,4 @@
-// It counts what stood there before the message, and not what the message brought.
+// Bug: counts only the entries before the message, and not the new ones.
 #include <algorithm>
 
 #include "raft/log.h"

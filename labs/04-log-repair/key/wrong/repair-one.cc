@@ -1,4 +1,4 @@
-// It takes the first entry that is missing and leaves the rest, although it says that it has them all.
+// Bug: appends only the first missing entry, but acknowledges all of them.
 #include <algorithm>
 
 #include "raft/log.h"

@@ -1,4 +1,4 @@
-// It waits for every member: one that is down stops the cluster.
+// Bug: waits for every member, so one failure stops the cluster.
 #include "raft/replication.h"
 
 namespace orrery::raft {

@@ -1,4 +1,4 @@
-// It says each time that something was committed.
+// Bug: always reports that commitIndex advanced.
 #include "raft/replication.h"
 
 namespace orrery::raft {

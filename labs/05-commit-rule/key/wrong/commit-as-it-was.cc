@@ -1,4 +1,4 @@
-// The defect is still there: an entry of an earlier term is committed by counting.
+// Bug: still commits an entry from an earlier term by counting replicas.
 #include "raft/replication.h"
 
 namespace orrery::raft {

@@ -1,4 +1,4 @@
-// It never commits what earlier leaders have left: with such an entry before them its own are stuck too.
+// Bug: never commits entries from earlier terms, which also blocks the entries after them.
 #include "raft/replication.h"
 
 namespace orrery::raft {

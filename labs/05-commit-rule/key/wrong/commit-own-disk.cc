@@ -1,4 +1,4 @@
-// It commits what is on the leader's own disk, without asking the others.
+// Bug: commits whatever is on the leader's own disk.
 #include "raft/replication.h"
 
 namespace orrery::raft {

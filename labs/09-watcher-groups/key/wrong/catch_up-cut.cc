@@ -1,4 +1,4 @@
-// A watcher whose batch was cut counts as having everything: the rest never comes.
+// Bug: marks a watcher as synced after a partial batch, so the rest is never sent.
 #include <algorithm>
 
 #include "watch/store.h"
@@ -6,7 +6,7 @@
 namespace orrery::watch {
 
 Sent WatchStore::send_one(SyncRound& round, const Guards& guards) {
-  // Watchers whose past was compacted away are told so first.
+  // Watchers whose history was compacted are canceled first.
   if (!round.notices.empty()) return send_notice(round, guards);
   const PendingSend next = round.sends.front();
   round.sends.drop_front(1);

@@ -1,4 +1,4 @@
-// It calls a watcher up to date as soon as something was sent, whatever has become of it.
+// Bug: marks a watcher as synced regardless of whether the send succeeded.
 #include <algorithm>
 
 #include "watch/store.h"
@@ -6,7 +6,7 @@
 namespace orrery::watch {
 
 Sent WatchStore::send_one(SyncRound& round, const Guards& guards) {
-  // Watchers whose past was compacted away are told so first.
+  // Watchers whose history was compacted are canceled first.
   if (!round.notices.empty()) return send_notice(round, guards);
   const PendingSend next = round.sends.front();
   round.sends.drop_front(1);

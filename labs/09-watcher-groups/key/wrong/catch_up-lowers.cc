@@ -1,4 +1,4 @@
-// A watcher that wants to begin later is told from now on.
+// Bug: lowers the min_revision of a watcher that starts at a future revision.
 #include <algorithm>
 
 #include "watch/store.h"
@@ -6,7 +6,7 @@
 namespace orrery::watch {
 
 Sent WatchStore::send_one(SyncRound& round, const Guards& guards) {
-  // Watchers whose past was compacted away are told so first.
+  // Watchers whose history was compacted are canceled first.
   if (!round.notices.empty()) return send_notice(round, guards);
   const PendingSend next = round.sends.front();
   round.sends.drop_front(1);

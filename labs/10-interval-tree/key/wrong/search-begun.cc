@@ -1,4 +1,4 @@
-// Whoever has begun before the key is told of it, also when the range has ended.
+// Bug: matches every range that starts before the key, even if it has ended.
 #include "base/containers/range_search.h"
 
 namespace orrery {

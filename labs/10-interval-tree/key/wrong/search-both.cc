@@ -1,4 +1,4 @@
-// It goes both ways at each node.
+// Bug: visits both children of every node.
 #include "base/containers/range_search.h"
 
 namespace orrery {

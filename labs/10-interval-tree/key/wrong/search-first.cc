@@ -1,4 +1,4 @@
-// It stops at the first range that holds the key.
+// Bug: stops at the first matching range.
 #include "base/containers/range_search.h"
 
 namespace orrery {

@@ -1,4 +1,4 @@
-// It never asks for the largest end: near the end of the keys it looks at nearly all.
+// Bug: ignores the subtree's largest end, so a search for a high key visits almost every node.
 #include "base/containers/range_search.h"
 
 namespace orrery {

@@ -1,4 +1,4 @@
-// It takes one way at each node, as if ranges were single keys: what begins earlier is missed.
+// Bug: descends into only one child, so it misses ranges that start earlier.
 #include "base/containers/range_search.h"
 
 namespace orrery {

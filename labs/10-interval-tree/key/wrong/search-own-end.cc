@@ -1,4 +1,4 @@
-// It takes the end of one range for the largest below it.
+// Bug: uses the node's own end instead of the largest end in its subtree.
 #include "base/containers/range_search.h"
 
 namespace orrery {

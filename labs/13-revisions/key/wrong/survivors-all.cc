@@ -1,4 +1,4 @@
-// It keeps everything: the file never gets smaller.
+// Bug: keeps every revision, so no space is ever freed.
 #include "mvcc/key_index.h"
 
 namespace orrery::mvcc {

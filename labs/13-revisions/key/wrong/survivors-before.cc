@@ -1,4 +1,4 @@
-// It looks at what came before the revision, and not at the revision itself.
+// Bug: considers only revisions before the compaction revision, and not that revision itself.
 #include "mvcc/key_index.h"
 
 namespace orrery::mvcc {

@@ -1,4 +1,4 @@
-// It keeps one revision of each life, also of those that ended long before.
+// Bug: keeps one revision of every generation, even of those that ended earlier.
 #include "mvcc/key_index.h"
 
 namespace orrery::mvcc {

@@ -1,4 +1,4 @@
-// It keeps only what was written at the revision itself, not what was valid then.
+// Bug: keeps only a write at exactly the compaction revision, and not the version that is current there.
 #include "mvcc/key_index.h"
 
 namespace orrery::mvcc {

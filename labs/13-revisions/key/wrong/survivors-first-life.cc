@@ -1,4 +1,4 @@
-// It stops at the first life of which something stays; the key may have been created again in the same revision.
+// Bug: stops at the first generation with a survivor, but the key can be created again in the same revision.
 #include "mvcc/key_index.h"
 
 namespace orrery::mvcc {

@@ -1,4 +1,4 @@
-// It takes a deletion for nothing worth keeping: a watch from that revision does not hear of it.
+// Bug: drops a tombstone at the compaction revision, so a watch from there misses the delete.
 #include "mvcc/key_index.h"
 
 namespace orrery::mvcc {

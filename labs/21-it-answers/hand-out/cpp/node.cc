@@ -1,4 +1,4 @@
-// The smallest member that elects a leader. It votes for everybody and keeps nothing: there your work begins.
+// This minimal member elects a leader. It grants every vote and saves nothing, so your work starts there.
 #include <algorithm>
 #include <iostream>
 #include <string>
@@ -13,8 +13,8 @@ int main() {
   for (std::size_t term = 0, votes = 0; std::getline(std::cin, line);) {
     const Json event = Json::parse(line), heard = event.value("body", Json::object());
     const std::string what = event["on"] == "message" ? heard["type"] : event["on"];
-    Json effects = Json::array(), wait = {150, 300};  // Orrery draws a number between the two
-    if (what == "start") {  // after a crash, too: nothing of before may be left
+    Json effects = Json::array(), wait = {150, 300};  // Orrery picks a random timeout in this range
+    if (what == "start") {  // also sent after a crash, so reset all volatile state
       others = event["members"], role = "follower", term = votes = 0;
       others.erase(std::find(others.begin(), others.end(), event["me"]));
     } else if (what == "timer" && role == "leader") {
@@ -29,7 +29,7 @@ int main() {
       role = "follower", term = heard["term"];
     } else if (what == "vote" && role == "candidate" && ++votes > (others.size() + 1) / 2) {
       role = "leader", wait = 0;
-    } else {  // a vote that isn't enough, one that comes late, or a client
+    } else {  // a vote short of a majority, a late vote, or a client request
       wait = nullptr;
     }
     if (!wait.is_null()) effects.push_back({{"set", "wake"}, {"ms", wait}});

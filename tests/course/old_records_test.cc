@@ -1,0 +1,72 @@
+// Checks that records written before the labs were reworded keep their points.
+//
+// Release 0d6668e wrote the records in records/before-rewording and graded them into points.txt. full.json solves every
+// lab in the default worlds. partial.json has wrong answers and unfinished tasks in one student's worlds.
+// student-copy.json was made in another student's copy of the labs, which orders the choices differently.
+#include <regex>
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "course/grade.h"
+#include "course/lab_catalog.h"
+#include "platform/files.h"
+#include "source_dir.h"
+
+namespace orrery::lab {
+namespace {
+
+std::string old_file(const std::string& name) {
+  return platform::read_file(ORRERY_SOURCE_DIR "/tests/course/records/before-rewording/" + name)
+      .value_or("");
+}
+
+// Returns a line in the format of points.txt, such as "partial voting 0/2 2/2 2/3".
+std::string points_today(const Lab& lab, const std::string& name, const std::string& bytes) {
+  const auto record = LabRecord::read(name + ".json", bytes, lab.name);
+  if (!record) return record.error().detail;
+  auto course = Course::open(lab.folder, record->worlds());
+  const auto graded = course ? grade(std::move(*course), *record) : fail(course.error());
+  if (!graded) return graded.error().detail;
+  std::string out = name + " " + lab.name;
+  for (const PartGrade& part : graded->parts) out += text(" {}/{}", part.points, part.most);
+  return out;
+}
+
+std::string points_then(const Lab& lab, const std::string& name) {
+  const std::string all = old_file("points.txt");
+  for (const std::string_view line : lines_in(all)) {
+    if (line.starts_with(name + " " + lab.name + " ")) return std::string(line);
+  }
+  return "no line in points.txt";
+}
+
+class OldRecords : public testing::TestWithParam<int> {
+ protected:
+  const Lab lab_ = *find_lab(std::to_string(GetParam()), labs_in(ORRERY_SOURCE_DIR "/labs"));
+};
+
+TEST_P(OldRecords, KeepTheirPoints) {
+  for (const std::string name : {"full", "partial", "student-copy"}) {
+    EXPECT_EQ(points_today(lab_, name, old_file(name + ".json")), points_then(lab_, name));
+  }
+}
+
+// Scripts and first-format records answer with a bare number, which depends on the order of the choices.
+TEST_P(OldRecords, NumberedAnswersMeanTheSameChoices) {
+  const std::regex worded(R"((answer \d)\) .*?\\u000a)");
+  for (const std::string name : {"full", "partial"}) {
+    const std::string bytes = old_file(name + ".json");
+    const std::string numbered = std::regex_replace(bytes, worded, "$1\\u000a");
+    ASSERT_LT(numbered.size(), bytes.size());
+    EXPECT_EQ(points_today(lab_, name, numbered), points_then(lab_, name));
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Labs, OldRecords, testing::Range(1, 29),
+                         testing::PrintToStringParamName());
+
+}  // namespace
+}  // namespace orrery::lab

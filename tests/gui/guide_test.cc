@@ -141,7 +141,7 @@ TEST(GuideOfALab, GivesTheCrankToItsReaderAndSaysWhenTheTaskIsDone) {
   for (int i = 0; i < 9 && hands.lab().task->state == TaskState::State::Done; ++i) {
     hands.press(Qt::Key_P);
   }
-  EXPECT_TRUE(guide.task()->state().startsWith(u"At step"_s))
+  EXPECT_TRUE(guide.task()->state().startsWith(u"The goal held at step"_s))
       << "what it says holds where the reader is: " << guide.task()->state().toStdString();
   hands.click(guide.task()->to_done());
   EXPECT_LE(hands.session().position(), done_at);
@@ -443,7 +443,9 @@ TEST(GuideOfALab, OpensTheViewOfEachPartAndSelectsItsItem) {
 TEST(GuideOfALab, EndsWithTheKeyTerms) {
   Student hands;
   hands.open_lab("23-a-vote-kept");
-  hands.go_on_to_task();
+  hands.go_on_to_question();
+  hands.press(Qt::Key_B);
+  ASSERT_TRUE(hands.lab().task);
   EXPECT_TRUE(hands.guide().review().isEmpty());
   for (const char* line : {"crash n2", "restart n2", "campaign n3", "run 20ms"}) {
     hands.session().execute(QString::fromLatin1(line));

@@ -32,7 +32,7 @@ TEST(SharedPage, FetchesNothing) {
   for (const char* word : {"src=", "href=", "@import", "url("}) {
     EXPECT_EQ(page.find(word), std::string::npos) << word;
   }
-  EXPECT_NE(page.find("leads term 2"), std::string::npos);
+  EXPECT_NE(page.find("becomes leader of term 2"), std::string::npos);
   EXPECT_NE(page.find("All claims hold."), std::string::npos);
 }
 

@@ -637,7 +637,7 @@ TEST(AViolation, IsSaidOverThePageWithTheWayToItsMoment) {
   EXPECT_FALSE(is_seen(banner)) << "all promises hold at the beginning";
   while (hands.session().continue_lab()) ProgramApi::settle();
   ASSERT_TRUE(is_seen(banner));
-  EXPECT_TRUE(banner->promise().startsWith(u"Broken promise: a watch"_s))
+  EXPECT_TRUE(banner->promise().startsWith(u"Invariant violated: Watch"_s))
       << banner->promise().toStdString();
   EXPECT_TRUE(banner->witness().startsWith(u"n1: the compaction at 3 removed"_s))
       << banner->witness().toStdString();

@@ -57,7 +57,7 @@ TEST(Tales, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
   hands.click_on_stage(member_ref(leader));
   hands.press(Qt::Key_C);
   hands.press(Qt::Key_Return);
-  while (!hands.sentence().endsWith(u"gets c1's request."_s) && hands.acts() < kMostActs) {
+  while (!hands.sentence().endsWith(u"receives c1's request."_s) && hands.acts() < kMostActs) {
     hands.press(Qt::Key_N);
   }
   hands.press(Qt::Key_X);
@@ -104,10 +104,12 @@ TEST(Tales, VotesSplitAndNobodyWinsThenSomebodyDoes) {
   for (std::uint32_t no = 1; no <= 3; ++no) {
     hands.click_on_stage(member_ref(no));
     hands.press(Qt::Key_T);
-    EXPECT_EQ(hands.sentence(), u"n%1's time is up. It asks first whether it could win."_s.arg(no));
+    EXPECT_EQ(
+        hands.sentence(),
+        u"n%1's election timeout fires. It becomes a pre-candidate and sends PreVote."_s.arg(no));
   }
   run_to(hands, u"the next mark on the timeline"_s);
-  EXPECT_EQ(hands.sentence(), u"Nobody has 2 of 3 votes in term 2."_s);
+  EXPECT_EQ(hands.sentence(), u"Split vote: no candidate gets 2 of 3 votes in term 2."_s);
   EXPECT_EQ(leader_of(hands.world()), 0U);
   run_to(hands, u"a new leader"_s);
   EXPECT_NE(leader_of(hands.world()), 0U);

@@ -21,7 +21,7 @@ const step = async () => Number((await page.text('#where')).match(/\d+/)[0]);
 try {
   assert.equal(await step(), at);
   await page.until('!document.getElementById("promise").hidden');
-  assert.match(await page.text('#promise'), /^Broken promise: /);
+  assert.match(await page.text('#promise'), /^Invariant violated: /);
   await page.click('#back');
   const before = await step();
   assert(before < at, `Back leads from step ${at} to step ${before}`);

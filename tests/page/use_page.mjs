@@ -19,10 +19,10 @@ async function loseWrite(page) {
   await page.click('#stage button', 'n3, leader');
   await page.click('#menu button', 'Ask n3 something');
   await page.press('Enter');
-  await page.clickUntil(says('#matters', 'in memory only'), '#step');
+  await page.clickUntil(says('#matters', 'only in memory'), '#step');
   await page.click('#stage button', 'n3, leader');
   await page.press('x');
-  assert.match(await page.text('#told'), /n3 crashes and forgets entry 5: it was not yet on disk/);
+  assert.match(await page.text('#told'), /n3 crashes and loses entry 5: it was not yet fsynced/);
   await page.click('#run-to');
   await page.click('#menu button', 'all is quiet');
   await page.type('get hello');
@@ -46,8 +46,8 @@ async function askWhy(page) {
   await page.clickUntil(says('#told', 'n3 crashes'), '#back');
   await page.click('#why');
   assert.match(await page.text('#because'), /only n3 had it/);
-  await page.click('#cause-list button', 'c1 asks n3');
-  assert.match(await page.text('#told'), /c1 asks n3/);
+  await page.click('#cause-list button', 'c1 sends n3');
+  assert.match(await page.text('#told'), /c1 sends n3/);
   await page.click('#what-if button', "hadn't crashed");
   assert.equal(await page.text('#refused'), '');
   assert.match(await page.text('#where'), /^(\d+) of \1$/);

@@ -13,7 +13,7 @@ const inFrame = (selector) => `document.querySelector('iframe')?.contentDocument
 const page = await Browser.open(program, `${address}questions.html`);
 try {
   await page.ask('document.querySelector("#two-leaders .play").click()');
-  await page.until(`(${inFrame('#told')}).includes('still leads term 2')`);
+  await page.until(`(${inFrame('#told')}).includes('still a stale leader of term 2')`);
   await page.ask('document.querySelector("nav a").click()');
   await page.until('location.pathname.endsWith("/tour/index.html") && document.title.startsWith("The tour")');
   await page.ask('document.querySelector("a[href$=\'03-election.html\']").click()');

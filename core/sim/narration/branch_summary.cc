@@ -16,7 +16,7 @@
 namespace orrery::narration {
 namespace {
 
-constexpr std::size_t kWorldEvery = 1024;  // units: steps between two worlds that are kept
+constexpr std::size_t kWorldEvery = 1024;  // steps between two cached worlds
 
 bool is_fault(const sim::Action& action) {
   return !holds_alternative<sim::Deliver>(action) && !holds_alternative<sim::RunLane>(action) &&
@@ -25,13 +25,13 @@ bool is_fault(const sim::Action& action) {
          !holds_alternative<sim::ClientWake>(action);
 }
 
-// Whose calls may have moved; 0 = nobody's.
+// Returns the client whose calls the action may have started or ended, or 0.
 std::uint32_t client_in(const sim::Action& action) {
   const auto* submit = get_if<sim::Submit>(&action);
   return submit != nullptr ? submit->client : sim::client_reached_by(action);
 }
 
-// Does this step cut or mend another link for the same line as the step before?
+// Whether this step cuts or heals another link as part of the same command as the previous step.
 bool goes_on(const sim::Timeline& timeline, std::size_t position) {
   if (position < 2) return false;
   const sim::Action& last = timeline.action_before(position - 1);
@@ -46,7 +46,7 @@ void forget(std::vector<Landmark>& marks, std::size_t position) {
   while (!marks.empty() && marks.back().position > position) marks.pop_back();
 }
 
-// A person's own, not one that a program or a login makes.
+// Whether the user made this call, as opposed to a client program or an automatic login.
 bool is_own_question(const client::Call& call) {
   return call.program == 0 && call.watches_on == 0;
 }
@@ -56,42 +56,42 @@ struct ViolationRow {
   std::string_view words;
 };
 
-constexpr auto kPromises = std::to_array<ViolationRow>({
-    {"Election Safety", "a term has one leader at most"},
-    {"Log Matching", "logs that share an entry are alike up to it"},
-    {"Leader Completeness", "a new leader has all that was committed"},
-    {"State Machine Safety", "all members carry out the same entries"},
-    {"AcknowledgedWriteSurvives", "a write that was answered stays"},
-    {"MembersAgree", "members come to a revision by the same changes"},
-    {"StateEq", "the same entries lead to the same revision"},
-    {"HashesAgree", "stores at one revision are equal"},
-    {"RevMonotone", "a revision never goes back"},
-    {"CiCoupled", "a store's file knows how far it goes"},
-    {"AuthRevEq", "members know the same users"},
-    {"NothingWithoutPermission", "nobody does what no role allows"},
-    {"LinearizableReads", "a read sees all that was written before it"},
-    {"ReadsTellTheTruth", "a read answers what was so"},
-    {"LeaseNeverEarly", "a lease lasts as long as promised"},
-    {"LeaseKeysGone", "a lease's keys go with it"},
-    {"OneHolder", "a lock has one holder"},
-    {"WatchOrdered", "a watch hears events in order"},
-    {"WatchUnique", "a watch hears each event once"},
-    {"WatchAtomic", "a watch hears a revision whole"},
-    {"WatchReliable", "a watch misses nothing in between"},
-    {"WatchResumable", "a watch misses nothing where it goes on"},
-    {"WatchComplete", "a watch hears every event"},
-    {"WatchBookmarkable", "\"nothing new\" means that nothing is new"},
-    {"WatchFilter", "a watch hears only what it asked for"},
-    {"WatchPrevKv", "a watch hears what was before"},
-    {"WatchTrue", "a watch hears only what happened"},
-    {"WatchFramed", "a watch begins, goes on and ends, in this order"},
-    {"NobodyPanics", "no member stops by itself"},
-    {"Progress", "the cluster comes to rest"},
+constexpr auto kInvariantSummaries = std::to_array<ViolationRow>({
+    {"Election Safety", "at most one leader is elected per term"},
+    {"Log Matching", "logs that share an entry are identical up to it"},
+    {"Leader Completeness", "a new leader has every committed entry"},
+    {"State Machine Safety", "all members apply the same entry at each index"},
+    {"AcknowledgedWriteSurvives", "an acknowledged write is never lost"},
+    {"MembersAgree", "all members make the same changes at each revision"},
+    {"StateEq", "the same entries produce the same revision"},
+    {"HashesAgree", "stores at the same revision have the same hash"},
+    {"RevMonotone", "the revision never decreases"},
+    {"CiCoupled", "the consistent index matches the backend's contents"},
+    {"AuthRevEq", "members agree on the auth revision"},
+    {"NothingWithoutPermission", "no request succeeds without permission"},
+    {"LinearizableReads", "a linearizable read sees every earlier write"},
+    {"ReadsTellTheTruth", "a read returns the data of its revision"},
+    {"LeaseNeverEarly", "a lease never expires before its TTL"},
+    {"LeaseKeysGone", "revoking a lease deletes its keys"},
+    {"OneHolder", "a lock has at most one holder"},
+    {"WatchOrdered", "a watch delivers events in revision order"},
+    {"WatchUnique", "a watch never delivers an event twice"},
+    {"WatchAtomic", "a watch delivers the events of a revision together"},
+    {"WatchReliable", "a watch leaves no gaps between events"},
+    {"WatchResumable", "a resumed watch misses no events"},
+    {"WatchComplete", "a watch eventually delivers every event"},
+    {"WatchBookmarkable", "a progress notification follows all events up to its revision"},
+    {"WatchFilter", "a watch delivers only events that match its request"},
+    {"WatchPrevKv", "an event's prev_kv is the key's previous value"},
+    {"WatchTrue", "a watch delivers only events that happened"},
+    {"WatchFramed", "a watch's events come between its creation and cancellation"},
+    {"NobodyPanics", "no member panics"},
+    {"Progress", "the cluster eventually settles"},
 });
 
 }  // namespace
 
-// Of another branch only the beginning that both share stays.
+// After a branch switch, only the prefix that both branches share is kept.
 bool BranchSummary::follow(const sim::Timeline& timeline, std::size_t most) {
   if (!world_) {
     world_ = sim::World(timeline.config());
@@ -117,7 +117,7 @@ bool BranchSummary::follow(const sim::Timeline& timeline, std::size_t most) {
     if (is_there && next % kWorldEvery != 0) worlds_.erase(next);
   }
   if (ranks_.size() < length) return false;
-  // Equal to ours, and memory is shared from here on.
+  // The worlds are equal. Adopting the timeline's copy lets the two share memory.
   if (timeline.position() == length) world_ = timeline.world();
   return true;
 }
@@ -167,7 +167,7 @@ void BranchSummary::look_at(const sim::Action& action) {
   if (position % kWorldEvery == 0) worlds_.insert_or_assign(position, *world_);
 }
 
-// Nobody stops within a fault.
+// A partition is several cuts, and Step should not stop between them.
 void BranchSummary::join_last_faults() {
   if (faults_.size() < 2) return;
   Landmark& last = faults_[faults_.size() - 2];
@@ -244,15 +244,17 @@ std::vector<Told> last_told(const sim::Timeline& timeline, std::size_t count) {
 }
 
 Sentence violated_invariant(const Violation& violation) {
-  const auto row = std::ranges::find(kPromises, violation.invariant, &ViolationRow::invariant);
-  const std::string words =
-      row == kPromises.end() ? violation.invariant + " doesn't hold" : std::string(row->words);
+  const auto row =
+      std::ranges::find(kInvariantSummaries, violation.invariant, &ViolationRow::invariant);
+  const std::string words = row == kInvariantSummaries.end()
+                                ? violation.invariant
+                                : text("{} ({})", violation.invariant, row->words);
   return {.kind = "broken-promise",
           .rank = Rank::Landmark,
           .tone = Tone::Lost,
-          .text = "Broken promise: " + words + ".",
+          .text = "Invariant violated: " + words + ".",
           .why = violation.sentence,
-          .label = "broken promise",
+          .label = "invariant violated",
           .about = {}};
 }
 

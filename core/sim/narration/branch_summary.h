@@ -1,10 +1,8 @@
-// BranchSummary: what there is to tell of a whole branch: how much each step matters, its landmarks, calls and faults.
-//   used by: gui (timeline, Back and Step over what has happened)    uses: narration.h, sim's Timeline
-//   ideas:   it grows with the timeline, step by step, on a world of its own. Whoever has much to catch up with does
-//            so in slices. A switch of branch keeps the beginning that both share.
-//   note:    broken promises are the ledger's affair: violated_invariant() has their sentence.
-//   requires: one Chronicle for one timeline
-//   units:   positions, as the timeline counts them: the step that led there
+// Summarizes a whole branch for the timeline: the rank of each step, landmarks, client calls and faults.
+// The summary grows incrementally by replaying steps on a private world, so a caller with a long backlog can catch up
+// in slices. Invariant violations are recorded elsewhere; violated_invariant() only words them.
+//   requires: one BranchSummary per timeline
+//   units: a step is identified by the timeline position that it leads to
 #pragma once
 
 #include <cstddef>
@@ -28,41 +26,41 @@ struct Landmark {
   Tone tone = Tone::Neutral;
   std::string label;     // at most 18 characters
   std::string text;      // the sentence
-  bool goes_on = false;  // the next step is a part of the same fault, and has its mark
+  bool goes_on = false;  // the next step belongs to the same fault and carries its label
 
   friend bool operator==(const Landmark&, const Landmark&) = default;
 };
 
-// A call of a client's, from question to answer. Calls that programs make are left out.
+// A client call from request to response. Calls made by client programs are left out.
 struct Bar {
   std::uint32_t client = 0;
   std::uint64_t call = 0;
   std::size_t from = 0;
-  std::size_t to = 0;         // 0 = it waits still
-  Tone tone = Tone::Neutral;  // Safe = answered, Lost = refused or given up
-  std::string label;          // "put hello world2", cut
+  std::size_t to = 0;         // 0 while the call is pending
+  Tone tone = Tone::Neutral;  // Safe if it succeeded, Lost if it failed or timed out
+  std::string label;          // "put hello world2", truncated
 
   friend bool operator==(const Bar&, const Bar&) = default;
 };
 
 class BranchSummary {
  public:
-  // Looks at up to `most` more steps of the current branch. True = there are no more.
+  // Processes up to `most` more steps of the current branch. Returns true when it has caught up.
   bool follow(const sim::Timeline& timeline, std::size_t most);
 
   // ranks()[i] is that of the step from position i to i + 1.
   const std::vector<Rank>& ranks() const { return ranks_; }
 
-  // What became true and who leads; by position.
+  // Notable outcomes, such as elections and commits, ordered by position.
   const std::vector<Landmark>& landmarks() const { return landmarks_; }
 
-  // What people did to members and links; by position. A network is cut link by link, and that is one fault.
+  // Injected faults, ordered by position. The cuts that make up one partition count as one fault.
   std::vector<Landmark> faults() const;
 
-  // By their beginning.
+  // Ordered by the position of the request.
   const std::vector<Bar>& calls() const { return calls_; }
 
-  // The nearest position behind this one, and before it, that Step stops at; the ends where there is none.
+  // The next and the previous position at which Step stops, or the end of the branch if there is none.
   std::size_t stop_after(std::size_t position, Rank limit = Rank::Story) const;
   std::size_t stop_before(std::size_t position, Rank limit = Rank::Story) const;
 
@@ -74,16 +72,16 @@ class BranchSummary {
   void close_call(std::uint32_t client, std::uint64_t call, Tone tone);
 
   sim::BranchNo branch_ = 0;
-  std::map<std::size_t, sim::World> worlds_;  // some on the way, and the last
-  std::optional<sim::World> world_;           // at ranks_.size(); none = nothing was looked at yet
+  std::map<std::size_t, sim::World> worlds_;  // periodic checkpoints
+  std::optional<sim::World> world_;  // the world at ranks_.size(); empty before the first follow()
   std::vector<Rank> ranks_;
   std::vector<Landmark> landmarks_;
   std::vector<Landmark> faults_;
   std::vector<Bar> calls_;
-  std::map<std::pair<std::uint32_t, std::uint64_t>, std::size_t> open_;  // places in calls_
+  std::map<std::pair<std::uint32_t, std::uint64_t>, std::size_t> open_;  // indexes into calls_
 };
 
-// The tellings of the last steps up to a position that are worth a stop, the oldest first: at most `count` of them.
+// A narrated step. last_told() returns up to `count` of the latest ones at which Step stops, oldest first.
 struct Told {
   std::size_t position = 0;
   Nanos when;
@@ -91,7 +89,7 @@ struct Told {
 };
 std::vector<Told> last_told(const sim::Timeline& timeline, std::size_t count);
 
-// "Broken promise: a watch hears each event once, in order."
+// Words a violation: "Invariant violated: WatchUnique (a watch never delivers an event twice)."
 Sentence violated_invariant(const Violation& violation);
 
 }  // namespace orrery::narration

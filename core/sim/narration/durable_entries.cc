@@ -11,9 +11,9 @@ namespace {
 using RaftPhase = server::RaftLane::Phase;
 using server::VolatileState;
 
-constexpr std::uint64_t kMostLookedAt = 64;  // entries of a long log that is lost
+constexpr std::uint64_t kMostLookedAt = 64;  // bounds the search when a long log is lost
 
-// The entries of the Ready at hand, once they are synced and until raft's storage has them.
+// Returns the entries of the current Ready between their fsync and their arrival in Raft's storage.
 const std::vector<raftpb::Entry>* synced_entries(const VolatileState& run) {
   const server::RaftLane& lane = run.raft_lane;
   const bool cut_synced = lane.phase == RaftPhase::WalCut && lane.cut > wal::CutPhase::SyncTail;
@@ -34,7 +34,7 @@ bool carries_entry(const std::vector<raftpb::Message>& messages, raft::EntryId w
   });
 }
 
-// In its log, or in what it has yet to send. What is compacted away may be the same.
+// Whether the entry may be in the member's log or outgoing messages. A compacted index counts as a possible match.
 bool may_have(const VolatileState& run, raft::EntryId wanted) {
   const raft::Log& log = run.raft.log();
   if (wanted.index < log.first_index() || log.has(wanted)) return true;
@@ -57,14 +57,14 @@ bool may_exist(const StepScene& scene, raft::EntryId wanted) {
   const sim::World& world = scene.after;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
-    // Whoever has just crashed has lost it: the caller knows.
+    // The caller already knows that the member that has just crashed lost the entry.
     if (!member.up() && no != scene.member) return true;
     if (member.up() && may_have(member.running(), wanted)) return true;
   }
   return is_on_its_way(world, wanted);
 }
 
-// What the step took from its member's log.
+// Returns the entries that the step removed from its member's log.
 std::optional<Span> lost_by_member(const StepScene& scene) {
   if (const raftpb::Message* append = scene.arrived(raftpb::MessageType::App)) {
     return taken_from(scene, *append).thrown_away;
@@ -73,7 +73,7 @@ std::optional<Span> lost_by_member(const StepScene& scene) {
   const bool loses_all =
       crash != nullptr && holds_alternative<disk::KeepNone>(crash->survivors.writes);
   if (!loses_all || scene.was == nullptr) return std::nullopt;
-  // What lies below a snapshot that has just come is in no log.
+  // Entries covered by a newly received snapshot are not in the log.
   const raft::Log& log = scene.was->raft.log();
   const Span out{std::max(end_on_disk(*scene.was) + 1, log.first_index()), log.last_index()};
   return out.first <= out.last ? std::optional(out) : std::nullopt;
@@ -88,7 +88,7 @@ bool has_synced(const StepScene& scene) {
          (lane.phase == RaftPhase::WalCut && lane.cut == wal::CutPhase::SyncTail);
 }
 
-// What the disk has behind this may be of an earlier leader's.
+// Beyond this index, the disk may still hold entries from an earlier leader.
 Index end_on_disk(const VolatileState& run) {
   const raft::Log& log = run.raft.log();
   const auto* entries = synced_entries(run);

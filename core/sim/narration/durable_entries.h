@@ -1,7 +1,6 @@
-// Disks: what of the log is on which disk, as the worlds prove it.
-//   used by: sentences/log.cc, sentences/user_actions.cc    uses: step_context.h, raft's log, the raft lane
-//   ideas:   raft's storage has what was synced and taken in; between the sync and that, the Ready at hand has it.
-//            Of a member that is down only the leader's last knowledge counts.
+// Works out which log entries are durable on which member, and which entries a step has lost.
+// An entry is durable if it is in Raft's storage, or in the current Ready after the WAL fsync. For a member that is
+// down, only the leader's matchIndex counts.
 #pragma once
 
 #include <cstddef>
@@ -12,13 +11,13 @@
 
 namespace orrery::narration {
 
-// Did this step of the raft lane make what it had written durable?
+// Whether this step of the Raft lane completed a WAL fsync.
 bool has_synced(const StepScene& scene);
 
-// The last entry of the log that no crash can take.
+// Returns the index of the last entry that would survive a crash.
 Index end_on_disk(const server::VolatileState& run);
 bool is_on_disk(const server::VolatileState& run, raft::EntryId entry);
-// On how many voters' disks is it for sure? requires: `leader` leads
+// Counts the voters that certainly have the entry on disk. `leader` must be a leader.
 std::size_t disks_with(const sim::World& world, const server::VolatileState& leader,
                        raft::EntryId entry);
 
@@ -27,17 +26,17 @@ struct Span {
   Index last;
 };
 
-// What a follower's log has got from this message, and what it had there before.
+// The entries that an AppendEntries added to a follower's log, and those that it truncated.
 struct Taken {
   std::optional<Span> added;
   std::optional<Span> thrown_away;
 };
 Taken taken_from(const StepScene& scene, const raftpb::Message& append);
 
-// Of the entries that the step took from its member: those that clients wanted and that are nowhere now, neither in a
-// log nor on their way. Nothing is claimed while somebody is down whose disk may have them.
+// Returns the client entries that the step removed from its member and that no log or message still holds. Returns
+// nothing while another member is down, because its disk may have them.
 std::optional<Span> gone_for_good(const StepScene& scene);
-// A disk that was replaced may have held what was promised; so may a member with a defect have promised too much.
+// Whether an uncommitted entry was certainly never acknowledged. A replaced disk or an enabled bug voids this.
 bool promises_are_known(const sim::World& world);
 
 }  // namespace orrery::narration

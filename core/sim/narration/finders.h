@@ -1,7 +1,7 @@
-// Finders: what the tables of sentences share. Most finders stand beside their one row.
-//   used by: see/*.cc, narration.cc, why/direct_cause.cc    in: see/*.cc, as named below    uses: sentence_rule.h
-//   ideas:   the names that a finder has filled in count only if it says true. So a special one asks the general one
-//            first, and adds its condition.
+// Declares the finders and helpers that several sentence tables share. A finder is the condition of a sentence: it
+// inspects a step and fills in the placeholders.
+// The placeholders are used only if the finder returns true, so a specific finder can call a general one and then add
+// its own condition.
 #pragma once
 
 #include "sim/look_up.h"
@@ -24,7 +24,7 @@ bool is_act(const StepScene& s, Values& /*v*/) {
   return s.act<Act>() != nullptr;
 }
 
-// Such a message has arrived from {m}.
+// Matches the arrival of a message of this type, and sets {m} to its sender.
 template <class Message>
 bool comes(const StepScene& s, Values& v) {
   if (s.arrived<Message>() == nullptr) return false;
@@ -32,7 +32,7 @@ bool comes(const StepScene& s, Values& v) {
   return true;
 }
 
-// Such a message of Raft's has arrived, and {m} is whoever has its sender's id now.
+// Matches the arrival of a Raft message of this type, and sets {m} to the member that now has the sender's ID.
 template <raftpb::MessageType kType>
 bool peer_says(const StepScene& s, Values& v) {
   if (s.arrived(kType) == nullptr) return false;
@@ -45,43 +45,43 @@ const Request* of_leases(const rpc::Request& request) {
   return get_if<Request>(get_if<rpc::LeaseRequest>(&request));
 }
 
-// What the raft lane had at hand.
+// The Ready that the Raft lane was processing before the step.
 inline const raft::Ready& ready_of(const StepScene& s) {
   return *s.was->raft_lane.ready;
 }
 
-// Null = none.
+// Returns the entry that the apply lane is working on, or null.
 inline const raftpb::Entry* entry_in_hand(const server::ApplyLane& lane) {
   if (lane.jobs.empty() || lane.next_entry >= lane.jobs.front()->entries.size()) return nullptr;
   return &lane.jobs.front()->entries[lane.next_entry];
 }
 
 // -- sentences/elections.cc
-// It has begun to stand for a new term.
+// Whether the member became a candidate in a new term.
 bool stands(const StepScene& s, Values& v);
 bool stops_leading(const StepScene& s, Values& v);
-// What the member has just resolved to answer, once its disk is done; null = nothing.
+// Returns the reply that the step queued for sending after the next WAL write, or null.
 const raftpb::Message* new_answer(const StepScene& s);
-// {needed} of {voters}
+// Sets {needed} to the quorum size and {voters} to the number of voters.
 void tell_majority(const raft::Raft& raft, Values& v);
 
-// -- sentences/log.cc: by {e}
+// -- sentences/log.cc (both set {e} to the new entries)
 bool log_grows(const StepScene& s, Values& v);
 bool commit_grows(const StepScene& s, Values& v);
 
 // -- sentences/store.cc
-// Has no other member applied the entry that this one has in hand?
+// Whether this member is the first to apply its current entry.
 bool is_first_to_apply(const StepScene& s);
 
 // -- sentences/background_work.cc
 bool is_itself_leader(const StepScene& s, Values& v);
 bool is_own_call(const StepScene& s, Values& v);
 void tell_client(const server::Address& client, Values& v);
-// What every sentence about work may name: {e}, {c}, {what}, {leader}.
+// Sets the placeholders that any sentence about a lane may use: {e}, {c}, {what} and {leader}.
 void tell_work(const StepScene& s, Values& v);
 
 // -- sentences/external_nodes.cc
-// A program's own words go below the sentence: its {note}, or what it wrote on standard error. False = it has none.
+// Sets {note} to the node program's note or its first line of standard error. Returns false if there is neither.
 bool tell_note(const StepScene& s, Values& v);
 
 }  // namespace orrery::narration

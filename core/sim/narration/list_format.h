@@ -1,5 +1,4 @@
-// List words: several names as one part of a sentence.
-//   used by: why/, gui/scene (stage, inside)    uses: nothing
+// Joins names into an English list for use in a sentence.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-// What a message carries, in a few letters: the words on its pill.
+// Produces the short label that a message carries on screen. Raft messages use the names of the Raft paper.
 #include "base/overloaded.h"
 #include "sim/narration/naming.h"
 #include "sim/narration/narration.h"
@@ -8,17 +8,21 @@ namespace {
 
 using raftpb::MessageType;
 
-std::string append_label(const sim::World& world, const raftpb::Message& message) {
-  if (message.entries.empty()) return text("up to {} is safe", message.commit.value());
-  if (message.entries.size() == 1) return entry_words(world, message.entries.front());
-  return span_words(message.entries.front().index, message.entries.back().index);
+std::string append_label(const raftpb::Message& message) {
+  if (message.entries.empty()) return text("leaderCommit {}", message.commit.value());
+  const std::uint64_t first = message.entries.front().index.value();
+  const std::uint64_t last = message.entries.back().index.value();
+  const std::string label =
+      first == last ? text("AppendEntries {}", first) : text("AppendEntries {}-{}", first, last);
+  // A truncated index would read as a different index.
+  return label.size() <= kMostCharacters ? label : "AppendEntries";
 }
 
-// Who is asked by the leader of an older term says no more than which term it is.
+// A reply to a stale leader has no index. It only reports the newer term.
 std::string answer_label(const raftpb::Message& message) {
-  if (message.reject) return text("lacks {}", message.index.value());
-  if (message.index == Index(0)) return text("it's term {}", message.term.value());
-  return text("has {}", message.index.value());
+  if (message.reject) return text("rejected at {}", message.index.value());
+  if (message.index == Index(0)) return text("term is now {}", message.term.value());
+  return text("matchIndex {}", message.index.value());
 }
 
 std::string raft_label(const sim::World& world, const raftpb::Message& message) {
@@ -26,21 +30,21 @@ std::string raft_label(const sim::World& world, const raftpb::Message& message) 
   const std::uint64_t index = message.index.value();
   switch (message.type) {
     case MessageType::Prop:
-      return message.entries.empty() ? "a proposal" : entry_words(world, message.entries.front());
-    case MessageType::App: return append_label(world, message);
+      return message.entries.empty() ? "proposal" : entry_words(world, message.entries.front());
+    case MessageType::App: return append_label(message);
     case MessageType::AppResp: return answer_label(message);
-    case MessageType::Vote: return text("vote for {}?", from);
-    case MessageType::PreVote: return text("could {} win?", from);
-    case MessageType::VoteResp:
-    case MessageType::PreVoteResp: return message.reject ? "no" : "yes";
-    case MessageType::Snap: return "the whole store";
-    case MessageType::Heartbeat: return "still here";
-    case MessageType::HeartbeatResp: return "me too";
-    case MessageType::TransferLeader: return text("let {} lead", from);
-    case MessageType::TimeoutNow: return "take over";
-    case MessageType::ReadIndex: return "read up to where?";
-    case MessageType::ReadIndexResp: return text("up to {}", index);
-    // Never between members.
+    case MessageType::Vote: return "RequestVote";
+    case MessageType::PreVote: return "PreVote";
+    case MessageType::VoteResp: return message.reject ? "vote rejected" : "vote granted";
+    case MessageType::PreVoteResp: return message.reject ? "pre-vote rejected" : "pre-vote granted";
+    case MessageType::Snap: return "InstallSnapshot";
+    case MessageType::Heartbeat: return "heartbeat";
+    case MessageType::HeartbeatResp: return "heartbeat reply";
+    case MessageType::TransferLeader: return text("transfer to {}", from);
+    case MessageType::TimeoutNow: return "TimeoutNow";
+    case MessageType::ReadIndex: return "ReadIndex";
+    case MessageType::ReadIndexResp: return text("read index {}", index);
+    // These types are local to a member and never cross the network.
     case MessageType::Hup:
     case MessageType::Beat:
     case MessageType::Unreachable:
@@ -59,13 +63,13 @@ std::string label_of(const rpc::WatchRequest& request) {
   if (const auto* create = get_if<rpc::WatchCreateRequest>(&request)) {
     return "watch " + range_words(create->key, create->range_end);
   }
-  return holds_alternative<rpc::WatchCancelRequest>(request) ? "watch no more" : "how far?";
+  return holds_alternative<rpc::WatchCancelRequest>(request) ? "cancel watch" : "progress request";
 }
 
 std::string label_of(const rpc::WatchResponse& response) {
   if (!response.events.empty()) return events_words(response.events);
-  if (response.canceled) return "watch is over";
-  return response.created ? "watch has begun" : "nothing new";
+  if (response.canceled) return "watch canceled";
+  return response.created ? "watch created" : "progress notify";
 }
 
 }  // namespace
@@ -79,18 +83,18 @@ std::string carries(const sim::World& world, const server::Payload& payload) {
                  },
                  [](const server::WatchCall& call) { return label_of(call.request); },
                  [](const server::WatchAnswer& answer) { return label_of(answer.response); },
-                 [](const server::ConnectionReset&) { return std::string("disconnected"); },
-                 [](const server::DataFrame&) { return std::string("part of an answer"); },
-                 [](const server::WindowUpdate&) { return std::string("send more"); },
-                 [](const legacy::OldRequest& request) { return "wait for " + shown(request.key); },
-                 [](const legacy::OldAnswer&) { return std::string("an old answer"); },
-                 [](const Shared<server::SnapshotPost>&) { return std::string("the whole store"); },
+                 [](const server::ConnectionReset&) { return std::string("connection reset"); },
+                 [](const server::DataFrame&) { return std::string("data frame"); },
+                 [](const server::WindowUpdate&) { return std::string("window update"); },
+                 [](const legacy::OldRequest& request) { return "v2 watch " + shown(request.key); },
+                 [](const legacy::OldAnswer&) { return std::string("v2 response"); },
+                 [](const Shared<server::SnapshotPost>&) { return std::string("InstallSnapshot"); },
                  [](const server::SnapshotReply& reply) {
-                   return std::string(reply.ok ? "got the store" : "couldn't keep it");
+                   return std::string(reply.ok ? "snapshot received" : "snapshot rejected");
                  },
-                 [](const server::SnapshotChunk&) { return std::string("part of the store"); },
-                 [](const server::CallReset&) { return std::string("never mind"); },
-                 [](const server::RemovedNotice&) { return std::string("you are removed"); },
+                 [](const server::SnapshotChunk&) { return std::string("snapshot chunk"); },
+                 [](const server::CallReset&) { return std::string("cancel request"); },
+                 [](const server::RemovedNotice&) { return std::string("member removed"); },
                  [](const server::ConnectionMade&) { return std::string("connected"); },
                  [](const server::ProgramMessage& said) { return said.type; }},
       payload));

@@ -20,7 +20,7 @@ bool begins_character(char byte) {
   return (static_cast<std::uint8_t>(byte) & 0xc0U) != 0x80U;
 }
 
-// Text as it is, on one line; empty = these bytes are no text.
+// Returns the bytes as one line of text, or an empty string if they are not printable.
 std::string plain(BytesView bytes) {
   const std::string escaped = quoted(bytes);
   std::string out;
@@ -65,10 +65,11 @@ std::string deleted_words(const rpc::DeleteRangeRequest& request,
 
 std::string decided_words(const rpc::TxnRequest& request, const rpc::TxnResponse& response) {
   if (request.compare.empty()) {
-    return text("its transaction is done, revision {}", response.header.revision);
+    return text("transaction applied, revision {}", response.header.revision);
   }
-  return response.succeeded ? text("its condition held, revision {}", response.header.revision)
-                            : "its condition didn't hold";
+  return response.succeeded
+             ? text("transaction compare succeeded, revision {}", response.header.revision)
+             : "transaction compare failed";
 }
 
 template <class Message, class Group>
@@ -78,14 +79,14 @@ const Message* part(const rpc::Request& request) {
 
 std::string lease_answer_words(const rpc::LeaseResponse& response) {
   if (const auto* grant = get_if<rpc::LeaseGrantResponse>(&response)) {
-    return text("lease {} lasts {} s", lease_words(grant->id), grant->ttl);
+    return text("lease {} granted, TTL {} s", lease_words(grant->id), grant->ttl);
   }
   if (const auto* kept = get_if<rpc::LeaseKeepAliveResponse>(&response)) {
-    if (kept->ttl <= 0) return text("lease {} is over", lease_words(kept->id));
-    return text("lease {} has {} s again", lease_words(kept->id), kept->ttl);
+    if (kept->ttl <= 0) return text("lease {} has expired", lease_words(kept->id));
+    return text("lease {} renewed, TTL {} s", lease_words(kept->id), kept->ttl);
   }
   if (const auto* left = get_if<rpc::LeaseTimeToLiveResponse>(&response)) {
-    if (left->ttl < 0) return text("lease {} is over", lease_words(left->id));
+    if (left->ttl < 0) return text("lease {} has expired", lease_words(left->id));
     return text("lease {} has {} s left", lease_words(left->id), left->ttl);
   }
   return {};
@@ -127,7 +128,7 @@ std::string change_words(const sim::World& world, const raftpb::Entry& entry) {
 
 std::string cut(std::string_view text, std::size_t most) {
   std::size_t characters = 0;
-  std::size_t end = 0;  // of what stays when something is left out
+  std::size_t end = 0;  // where to truncate, leaving room for "..."
   for (std::size_t i = 0; i < text.size(); ++i) {
     if (!begins_character(text[i])) continue;
     if (characters + 3 == most) end = i;
@@ -138,7 +139,7 @@ std::string cut(std::string_view text, std::size_t most) {
 
 std::string shown(BytesView bytes) {
   if (bytes.empty()) return "\"\"";
-  constexpr std::size_t kEnough = 100;  // more than 18 characters have
+  constexpr std::size_t kEnough = 100;  // more bytes than 18 UTF-8 characters can take
   std::size_t size = std::min(bytes.size(), kEnough);
   while (size > 0 && size < bytes.size() && !begins_character(bytes[size])) --size;
   const std::string words = plain(bytes.substr(0, size));
@@ -178,7 +179,7 @@ std::string lease_words(LeaseId lease) {
 
 std::string error_words(const Error& error) {
   std::string_view words = error.detail;
-  constexpr std::string_view kDescribed = " desc = ";  // as gRPC wraps them
+  constexpr std::string_view kDescribed = " desc = ";  // gRPC's wrapper around the message
   const std::size_t described = words.find(kDescribed);
   if (words.starts_with("rpc error: ") && described != std::string_view::npos) {
     words.remove_prefix(described + kDescribed.size());
@@ -189,7 +190,7 @@ std::string error_words(const Error& error) {
   std::size_t count = 0;
   for (std::size_t i = 0; i < words.size(); ++i) {
     if (words[i] != ' ' || ++count != kMostWordsOfError) continue;
-    // A sentence that has ended is whole.
+    // Prefer to cut at the end of the first sentence.
     return std::string(words.substr(0, std::min(i, words.find(". "))));
   }
   return std::string(words);
@@ -225,22 +226,22 @@ std::string request_words(const rpc::Request& request) {
 std::string entry_words(const sim::World& world, const raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal) return change_words(world, entry);
   if (!world.config().program.empty()) return cut(entry.data.view());
-  if (entry.data.empty()) return text("term {} begins", entry.term.value());
+  if (entry.data.empty()) return text("no-op of term {}", entry.term.value());
   const auto request = datadir::decode_payload(entry.data.view());
-  if (!request) return "something older";
+  if (!request) return "v2 request";
   if (const auto* put = get_if<rpc::PutRequest>(&request->request)) return put_words(*put);
   if (const auto* version =
           part<rpc::ClusterVersionSetRequest, rpc::ClusterRequest>(request->request)) {
     return "version " + version->version;
   }
   if (part<rpc::ClusterMemberAttrSetRequest, rpc::ClusterRequest>(request->request) != nullptr) {
-    return "a member's name";
+    return "member attributes";
   }
   return request_words(request->request);
 }
 
 std::string events_words(const std::vector<mvccpb::Event>& events) {
-  if (events.empty()) return "nothing new";
+  if (events.empty()) return "no events";
   const mvccpb::KeyValue& last = events.back().kv;
   if (events.size() > 1) {
     return text("{}, up to revision {}", count_words(events.size(), "change"), last.mod_revision);
@@ -253,9 +254,9 @@ std::string events_words(const std::vector<mvccpb::Event>& events) {
 
 namespace {
 
-// A program of one's own counts no revisions.
+// External node programs have no revisions and report 0.
 std::string without_revision(std::string words) {
-  for (const std::string_view end : {", revision 0", " is revision 0"}) {
+  for (const std::string_view end : {", revision 0", " at revision 0"}) {
     if (words.ends_with(end)) words.resize(words.size() - end.size());
   }
   return words;
@@ -264,7 +265,7 @@ std::string without_revision(std::string words) {
 std::string words_of_write(const rpc::Request& request, const rpc::Response& response) {
   const std::int64_t revision = revision_of(response);
   if (const auto* put = get_if<rpc::PutRequest>(&request)) {
-    return text("{} is revision {}", put_words(*put), revision);
+    return text("{} at revision {}", put_words(*put), revision);
   }
   const auto* gone = get_if<rpc::DeleteRangeRequest>(&request);
   const auto* gone_answer = get_if<rpc::DeleteRangeResponse>(&response);
@@ -277,7 +278,7 @@ std::string words_of_write(const rpc::Request& request, const rpc::Response& res
   }
   const auto* lease = get_if<rpc::LeaseResponse>(&response);
   const std::string of_lease = lease == nullptr ? "" : lease_answer_words(*lease);
-  return of_lease.empty() ? request_words(request) + " is done" : of_lease;
+  return of_lease.empty() ? request_words(request) + " succeeded" : of_lease;
 }
 
 }  // namespace

@@ -1,6 +1,5 @@
-// Words: how the story calls keys, entries, requests and answers.
-//   used by: see/*.cc, narration.cc    uses: proto, datadir (what an entry asks for)
-//   ideas:   what users typed stays text: cut after 18 characters, bytes that are no text as 0x...; no type's name.
+// Formats keys, entries, requests and responses for use in narration.
+// Keys and values are shown as the user typed them, truncated to 18 characters. Unprintable bytes appear as hex.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +15,9 @@ namespace orrery::narration {
 
 inline constexpr std::size_t kMostCharacters = 18;
 
-// At most so many characters, "..." at the end if some were left out.
+// Truncates the text to `most` characters, ending in "..." if anything was removed.
 std::string cut(std::string_view text, std::size_t most = kMostCharacters);
-// A key or value.
+// Formats a key or a value.
 std::string shown(BytesView bytes);
 // "hello", "a to c", "a and on", "all keys"
 std::string range_words(BytesView key, BytesView range_end);
@@ -28,28 +27,28 @@ std::string span_words(Index first, Index last);
 std::string count_words(std::uint64_t count, std::string_view what);
 // "10 s", "200 ms"
 std::string time_words(Nanos time);
-// As etcdctl has it, without the zeros in front.
+// Formats a lease ID in hex like etcdctl, but without leading zeros.
 std::string lease_words(LeaseId lease);
-// An error's text without who says it, at most 10 words.
+// Returns at most 10 words of the error message, without a prefix such as "etcdserver: ".
 std::string error_words(const Error& error);
 
 // "put hello world2", "get hello", "member add"
 std::string request_words(const rpc::Request& request);
-// What an entry asks for: "hello = world2", "delete hello", "add n4".
+// Describes the request in a log entry: "hello = world2", "delete hello", "add n4".
 std::string entry_words(const sim::World& world, const raftpb::Entry& entry);
 // "hello = world2, revision 3", "hello is deleted, revision 4", "3 changes, up to revision 5"
 std::string events_words(const std::vector<mvccpb::Event>& events);
-// What was answered to a write: "hello = world2 is revision 3".
+// Describes the response to a write: "hello = world2 at revision 3".
 std::string written_words(const rpc::Request& request, const rpc::Response& response);
-// And to a read: "hello = world2, revision 3", "there is no hello".
+// Describes the response to a read: "hello = world2, revision 3", "there is no hello".
 std::string read_words(const rpc::Request& request, const rpc::Response& response);
 
-// Does it change anything, if all goes well?
+// Whether the request changes state if it succeeds.
 bool is_write(const rpc::Request& request);
-// Did somebody outside the cluster want it? Members propose entries of their own, and so does a new leader.
+// Whether a client requested the entry, as opposed to a leader's no-op or a member's internal proposal.
 bool is_wanted(const raftpb::Entry& entry);
 
-// The number of the member with this id, even if it has never started; 0 = nobody's.
+// Returns the number of the member with this ID, even if it has never started, or 0 if there is none.
 std::uint32_t number_of(const sim::World& world, NodeId id);
 
 }  // namespace orrery::narration

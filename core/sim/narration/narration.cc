@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t kMostBesides = 2;
 
-// What nobody has to find: who acts, and for whom.
+// Sets the placeholders that every sentence may use: {n}, {term} and {c}.
 void tell_who(const StepScene& scene, Values& values) {
   if (scene.member != 0) {
     values.set("n", text("n{}", scene.member));
@@ -38,11 +38,11 @@ Sentence sentence_of(const Spoken& one) {
           .about = one.values.about()};
 }
 
-// The rows that are true, at most so many.
+// Returns up to `most` rows whose finders match the step.
 std::vector<Spoken> find(const StepScene& scene, std::span<const RowTable* const> tables,
                          std::size_t most) {
   std::vector<Spoken> out;
-  bool spoke = false;  // the row above, or the one that it stands in for
+  bool spoke = false;  // whether a row of the current otherwise() chain has matched
   for (const RowTable* rows : tables) {
     for (const Row& row : *rows) {
       if (out.size() == most) return out;
@@ -82,7 +82,7 @@ std::vector<Spoken> find_work(const StepScene& scene) {
   return {};
 }
 
-// What somebody's program does, or has done to it.
+// Whether the step concerns a member that an external node program implements.
 bool is_of_program(const StepScene& scene) {
   return !scene.after.config().program.empty() && scene.member != 0 && scene.client == 0;
 }
@@ -117,7 +117,7 @@ std::string_view to_text(Rank rank) {
 }
 
 void Values::set_member(std::string_view name, std::uint32_t no) {
-  set(name, no == 0 ? "somebody" : text("n{}", no));
+  set(name, no == 0 ? "another member" : text("n{}", no));
   if (no != 0) about_.members.push_back(no);
 }
 
@@ -155,7 +155,8 @@ std::string Values::fill(std::string_view pattern) const {
 }
 
 std::vector<Spoken> spoken_of(const StepScene& scene) {
-  // People's own acts come first, and what became true by them follows; otherwise what became true speaks.
+  // A user action is narrated first and its outcomes after it. For any other step, an outcome replaces the step's own
+  // sentence.
   const bool by_people = is_act_of_people(scene.action);
   if (!by_people && is_of_program(scene)) return find_own(scene);
   std::vector<Spoken> all = by_people ? find_own(scene) : std::vector<Spoken>{};

@@ -1,17 +1,9 @@
-// Story: the plain sentence for a step: what a person would be told of it.
-//   used by: console (step story, show story), gui (story line, stage, timeline), lab    uses: sim, client, server
-//   ideas:   from the world before, the action and the world after; nothing is said that these do not prove. What
-//            became true speaks first; only where nothing did the step's own sentence is told. What it costs depends
-//            on what the step touched.
-//   for a window:
-//     tell(before, action, after).said      the story line: text, below it `why` (the first times that a kind is seen),
-//                                           a sign by `tone`; `about` says what to ring on the stage
-//     tell(...).more                        at most two small lines beside it
-//     carries(world, payload)               what stands on a message's pill
-//     step_granularity.h                               how far one press of Step goes
-//     branch_summary.h                           the timeline: landmarks, calls as bars, faults as marks
-//   files:   see/*.cc (the sentences by subject, and when each is true), sentence_rule.h (their order), naming.h (how things are
-//            called)
+// Narrates one simulator step in a sentence, in the terms of Raft and etcd.
+// A sentence is derived only from the action and the worlds before and after it, so it cannot state what they do not
+// show. An outcome (an election, a commit) takes precedence over the mechanics of the step. The sentences are in
+// sentences/*.cc, and sentence_rule.h defines their order.
+// A front end shows tell(...).said.text, with the gloss `why` below it the first few times that a kind appears, and
+// highlights what `about` names. See also step_granularity.h (how far Step goes) and branch_summary.h (the timeline).
 #pragma once
 
 #include <cstdint>
@@ -27,36 +19,36 @@
 
 namespace orrery::narration {
 
-// How much a step matters. Whoever stops at one rank stops at those before it too.
+// How important a step is, in decreasing order. Stopping at one rank includes all ranks above it.
 enum class Rank : std::uint8_t {
-  Landmark,  // on the timeline
+  Landmark,  // marked on the timeline
   Story,     // Step stops here
-  Storage,   // a step of its own where the view is about storage
-  Detail,    // runs along
+  Storage,   // Step stops here only in the Storage view
+  Detail,    // Step runs through it
   Quiet,     // heartbeats and ticks
 };
 std::string_view to_text(Rank rank);
 
-enum class Tone : std::uint8_t { Neutral, Safe, Lost };  // Lost: refused, too
+enum class Tone : std::uint8_t { Neutral, Safe, Lost };  // Lost includes rejections
 
-// What a sentence names, for a window to point at.
+// The objects that a sentence names, so that a view can highlight them.
 struct About {
-  std::vector<std::uint32_t> members;  // who acts first
+  std::vector<std::uint32_t> members;  // the acting member comes first
   std::uint32_t client = 0;            // 0 = none
-  Index first_entry;                   // 0 = none; otherwise up to last_entry
+  Index first_entry;                   // 0 = none; otherwise the range ends at last_entry
   Index last_entry;
-  std::optional<sim::MessageId> message;  // that arrived, or was acted on
+  std::optional<sim::MessageId> message;  // the message that was delivered or manipulated
 
   friend bool operator==(const About&, const About&) = default;
 };
 
 struct Sentence {
-  std::string_view kind;  // "leads": a name for all sentences of its row; stays valid for ever
+  std::string_view kind;  // identifies the row, such as "leads"; has static lifetime
   Rank rank = Rank::Detail;
   Tone tone = Tone::Neutral;
   std::string text;   // at most 15 words
-  std::string why;    // why it matters; often empty
-  std::string label;  // a landmark's, at most 18 characters
+  std::string why;    // a short gloss of the term or rule; may be empty
+  std::string label;  // set only for a landmark; at most 18 characters
   About about;
 
   friend bool operator==(const Sentence&, const Sentence&) = default;
@@ -64,7 +56,7 @@ struct Sentence {
 
 struct Telling {
   Sentence said;
-  std::vector<Sentence> more;  // what became true besides, at most two
+  std::vector<Sentence> more;  // up to two further outcomes of the step
 
   friend bool operator==(const Telling&, const Telling&) = default;
 };
@@ -72,10 +64,10 @@ struct Telling {
 // requires: `action` led from `before` to `after`
 Telling tell(const sim::World& before, const sim::Action& action, const sim::World& after);
 
-// Nothing in the world leads to it: somebody wants it.
+// Whether the action comes from outside the simulation (a user, a script, the fuzzer) and not from the event queue.
 bool is_act_of_people(const sim::Action& action);
 
-// What a message carries, in at most 18 characters: "vote for n3?", "hello = world2", "has 6".
+// Labels a message in at most 18 characters: "RequestVote", "AppendEntries 6", "matchIndex 6".
 std::string carries(const sim::World& world, const server::Payload& payload);
 
 }  // namespace orrery::narration

@@ -18,10 +18,10 @@ bool matters(const Telling& telling, Rank limit) {
 }  // namespace
 
 std::vector<Told> told_lately(const sim::Timeline& timeline, const Lookback& stretch) {
-  sim::Timeline own = timeline;  // its cursor may move
+  sim::Timeline own = timeline;  // a copy, so that the caller's cursor does not move
   std::vector<Told> out;
   std::size_t end = timeline.position();
-  // Twice as far back each time: a look begins with a way from the nearest world that is kept.
+  // The window doubles each time, because every window starts with a replay from the nearest checkpoint.
   std::size_t at_once = kFirstLook;
   while (end > stretch.from && out.size() < stretch.most) {
     const std::size_t begin = end - std::min(end - stretch.from, at_once);

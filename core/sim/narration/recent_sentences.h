@@ -1,6 +1,5 @@
-// Lately: the last things that were told before a run's cursor, found backwards, so that a long past costs nothing.
-//   used by: console (show story), lab (what a command came to), gui (story line), branch_summary.cc    uses: narration.h,
-//            sim's Timeline
+// Finds the latest narrated steps before a timeline's cursor. It searches backward, so the cost does not depend on
+// the length of the run.
 #pragma once
 
 #include <cstddef>
@@ -14,26 +13,25 @@
 namespace orrery::narration {
 
 struct Lookback {
-  std::size_t from = 0;  // only what happened behind this position
-  std::size_t most = 0;  // so many of them, the last ones
+  std::size_t from = 0;  // only steps after this position
+  std::size_t most = 0;  // the maximum number of steps; the latest are kept
   Rank limit = Rank::Story;
 };
 
-// The oldest first. Each has a sentence of this rank or one before it, first or beside.
+// Returns the steps that have a sentence of at least the given rank, oldest first.
 std::vector<Told> told_lately(const sim::Timeline& timeline, const Lookback& stretch);
 
-// What a reader has been told already: a reason goes with the first two sentences of a kind.
+// Remembers which glosses a reader has seen. A gloss is shown with the first two sentences of its kind.
 class Reasons {
  public:
-  // True the first two times that it is asked about a kind.
+  // Returns true for the first two calls with each kind.
   bool are_new(std::string_view kind) { return are_new(kind, ++asked_); }
 
-  // For a reader who goes back and forth: a sentence that had its reason once, at some place of the run, has it there
-  // whenever it is read again.
+  // For a reader who steps back and forth: a position that once showed its gloss always shows it.
   bool are_new(std::string_view kind, std::size_t place);
 
  private:
-  std::map<std::string_view, std::vector<std::size_t>> told_;  // places
+  std::map<std::string_view, std::vector<std::size_t>> told_;  // positions by kind
   std::size_t asked_ = 0;
 };
 

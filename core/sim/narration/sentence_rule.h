@@ -1,7 +1,6 @@
-// Row: one kind of sentence: when it is true, how it reads, what answers "Why?" about it, why it matters.
-//   used by: the tables (see/*.cc), narration.cc, why/    in: narration.cc    uses: step_context.h
-//   ideas:   a finder looks at the step and fills in the names that the texts want: {m}, {rev}. {n}, who acts, its
-//            {term}, and {c}, the client, are there already. The first row that is true speaks.
+// Defines a row of the sentence tables: a condition, the sentence, its answer to "Why?" and a gloss of its key term.
+// The condition is a finder, which inspects the step and fills in placeholders such as {m} and {rev}. The acting
+// member {n}, its {term} and the client {c} are always available. The first matching row provides the main sentence.
 #pragma once
 
 #include <array>
@@ -20,7 +19,7 @@ namespace orrery::narration {
 
 class Values {
  public:
-  // The first word of a name counts.
+  // If a placeholder is set twice, the first value wins.
   void set(std::string_view name, std::string word) { words_.emplace_back(name, std::move(word)); }
 
   template <std::integral Number>
@@ -33,17 +32,17 @@ class Values {
     set(name, std::to_string(number.value()));
   }
 
-  // Another member, besides the one that acts.
+  // Names a member other than the acting one.
   void set_member(std::string_view name, std::uint32_t no);
-  // A member or a client.
+  // Names a member or a client.
   void set_party(std::string_view name, const server::Address& party);
-  // "entry 6", "entries 6 to 8"; with a capital letter {E}, and {is} and {it} to go with it.
+  // Names a range of entries ("entries 6 to 8"). Also sets its capitalized form {E} and the matching {is} and {it}.
   void set_span(std::string_view name, Index first, Index last);
 
   About& about() { return about_; }
   const About& about() const { return about_; }
 
-  // The pattern with its names replaced; what is not known stays as it is.
+  // Substitutes the placeholders in the pattern. Unknown placeholders are left as they are.
   std::string fill(std::string_view pattern) const;
 
  private:
@@ -55,8 +54,8 @@ using Finder = bool (*)(const StepScene& scene, Values& values);
 
 enum class Speaks : std::uint8_t {
   Always,
-  Otherwise,  // where the row above has not, nor the one that it stands in for
-  Alone,      // where nobody else has
+  Otherwise,  // only if no earlier row of the same chain matched
+  Alone,      // only if no other row matched
 };
 
 struct Row {
@@ -65,7 +64,7 @@ struct Row {
   Tone tone;
   Finder when;  // null = always
   std::string_view text;
-  std::string_view because;  // where why/direct_cause.cc knows no better
+  std::string_view because;  // answers "Why?" unless why/direct_cause.cc has a more specific answer
   std::string_view why = {};
   std::string_view label = {};
   Speaks speaks = Speaks::Always;
@@ -82,23 +81,22 @@ constexpr Row alone(Row row) {
   return row;
 }
 
-// Each member learns by itself what the log says. The first one's sentence is a landmark; those of the others are of
-// this kind, and none.
+// Every member applies the same entry, but only the first to do so is a landmark. The others get this kind instead.
 constexpr Row later_as(std::string_view kind, Row row) {
   row.later_kind = kind;
   return row;
 }
 
-// A row that is true of a step, and what it has to say there.
+// A row that matches a step, with its placeholder values.
 struct Spoken {
   const Row* row = nullptr;
   Values values;
   bool is_later = false;  // see later_as()
 };
-// The first speaks, at most two more follow.
+// Returns the row of the main sentence, followed by up to two more.
 std::vector<Spoken> spoken_of(const StepScene& scene);
 
-// The tables, each beside its finders.
+// Each table is defined next to its finders.
 using RowTable = std::span<const Row>;
 // NOLINTBEGIN(readability-identifier-naming): constants, though defined elsewhere
 extern const RowTable kStops, kActs;                         // sentences/user_actions.cc
@@ -114,18 +112,18 @@ extern const RowTable kOtherWork;                            // sentences/backgr
 extern const RowTable kPrograms;                             // sentences/external_nodes.cc
 // NOLINTEND(readability-identifier-naming)
 
-// What became true; from the top, the first that fits speaks.
+// Outcomes of a step, in order of precedence.
 inline constexpr std::array kOutcomeTables{&kStops,       &kElectionOutcomes, &kClientOutcomes,
                                            &kLogOutcomes, &kStoreOutcomes,    &kWatchOutcomes};
-// What people did to the world.
+// User actions and injected faults.
 inline constexpr std::array kActTables{&kActs, &kLinkActs};
-// A message arrived, and nothing became true.
+// Message deliveries that have no outcome above.
 inline constexpr std::array kArrivalTables{&kMemberArrivals, &kLogArrivals, &kElectionArrivals,
                                            &kClientArrivals};
-// A member worked, and nothing became true. The kind is lane and position as server::position_of names them,
-// "raft wal-write", or one of them alone.
+// Lane steps that have no outcome above. The kind is the lane, its phase as server::position_of names it, or both
+// ("raft wal-write").
 inline constexpr std::array kWorkTables{&kLogWork, &kOtherWork};
-// All of it about a member that is somebody's program.
+// Steps of members that an external node program implements.
 inline constexpr std::array kProgramTables{&kPrograms};
 
 }  // namespace orrery::narration

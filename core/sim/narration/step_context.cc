@@ -7,7 +7,7 @@
 namespace orrery::narration {
 namespace {
 
-// A client's program may start a member again.
+// Finds the member that the step started. A client program can restart one without naming it in the action.
 std::uint32_t started_member(const sim::World& before, const sim::World& after) {
   for (std::uint32_t no = 1; no <= before.member_count(); ++no) {
     if (after.shares_member(before, no)) continue;
@@ -64,7 +64,7 @@ const raftpb::Message* StepScene::arrived(raftpb::MessageType type) const {
 
 std::string StepScene::name(NodeId id) const {
   const std::uint32_t no = after.number_of(id);
-  return no == 0 ? "a stranger" : text("n{}", no);
+  return no == 0 ? "an unknown member" : text("n{}", no);
 }
 
 }  // namespace orrery::narration

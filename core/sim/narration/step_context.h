@@ -1,6 +1,5 @@
-// StepScene: a step as the finders see it: both worlds, and whom it happened to.
-//   used by: sentence_rule.h, see/*.cc    uses: sim
-//   note:    lives within one call of tell(): never part of a world.
+// Describes one step for the finders: the action, the worlds before and after it, and the member or client involved.
+// A StepScene holds references and lives only for one call of tell().
 #pragma once
 
 #include <cstdint>
@@ -18,20 +17,20 @@ struct StepScene {
   const sim::Action& action;
   const sim::World& after;
 
-  std::uint32_t member = 0;                    // whom it happened to; 0 = no member
-  const server::VolatileState* was = nullptr;  // its memory; null while it is down
+  std::uint32_t member = 0;                    // the member involved, or 0
+  const server::VolatileState* was = nullptr;  // its state before the step; null if it was down
   const server::VolatileState* is = nullptr;
 
   std::uint32_t client = 0;
   const client::Client* client_was = nullptr;
   const client::Client* client_is = nullptr;
 
-  const server::LaneId* lane = nullptr;           // that went on
-  std::optional<sim::MessageId> message;          // that arrived, or was acted on
-  const server::Payload* payload = nullptr;       // and what it carries
-  const raftpb::Message* raft_message = nullptr;  // if that is Raft's
+  const server::LaneId* lane = nullptr;           // the lane that ran
+  std::optional<sim::MessageId> message;          // the message that was delivered or manipulated
+  const server::Payload* payload = nullptr;       // that message's payload
+  const raftpb::Message* raft_message = nullptr;  // the payload, if it is a Raft message
 
-  // The member ran before and runs still.
+  // Whether the member is up both before and after the step.
   bool runs() const { return was != nullptr && is != nullptr; }
 
   bool is_arrival() const { return holds_alternative<sim::Deliver>(action); }
@@ -52,10 +51,10 @@ struct StepScene {
     return is_arrival() ? get_if<T>(payload) : nullptr;
   }
 
-  // If a message of Raft's of this type has arrived, and the member runs.
+  // The Raft message, if one of this type has arrived at a running member.
   const raftpb::Message* arrived(raftpb::MessageType type) const;
 
-  // "n3"; who is no member of this world is "a stranger".
+  // Returns a name such as "n3", or "an unknown member".
   std::string name(NodeId id) const;
 };
 

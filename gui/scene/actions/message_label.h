@@ -15,7 +15,7 @@ inline constexpr std::size_t kCarriedCharacters = 18;
 struct Carried {
   // Beat: nothing that would be told; it is drawn as a dot.
   enum class Tone : std::uint8_t { Plain, Yes, No, Beat };
-  std::string words;  // "vote for n3?", "hello = world2", "has 6"
+  std::string words;  // "RequestVote", "AppendEntries 6", "matchIndex 6"
   Tone tone = Tone::Plain;
   std::uint64_t entry = 0;  // the one entry that it brings; 0 = none or several
   std::uint64_t term = 0;   // of that entry

@@ -254,7 +254,7 @@ TEST(Submission, OpensARunThatShowsALostPoint) {
   const std::string said = testing::internal::GetCapturedStdout();
 
   EXPECT_EQ(status.value_or(-1), 0);
-  EXPECT_NE(said.find("n1 leads term 4"), std::string::npos) << said;
+  EXPECT_NE(said.find("n1 becomes leader of term 4"), std::string::npos) << said;
 }
 
 TEST(Submission, IsGradedAlikeEachTime) {

@@ -197,7 +197,7 @@ TEST(Carried, IsReadAtAGlance) {
       }
     }
   }
-  EXPECT_TRUE(said.contains("has 5"));
+  EXPECT_TRUE(said.contains("matchIndex 5"));
 }
 
 }  // namespace

@@ -203,8 +203,8 @@ void ask_choices(const sim::World& world, std::uint32_t no, Statements& said) {
 void ask_message(const sim::World& world, const Ref& ref, Statements& said) {
   for (const Choice& one : choices_for(world, ref).rows) {
     const std::string who = one.then.substr(0, one.then.find(' '));
-    if (one.then.find(" already.") != std::string::npos) {
-      const std::string words = part(one.then, " has entr", " already");
+    if (one.then.find(" already has entr") != std::string::npos) {
+      const std::string words = part(one.then, " already has entr", ".");
       const std::string last = words.substr(words.rfind(' ') + 1);
       if (as_number(last) > as_number(said.value(who + " last"))) {
         said.object(text("{} But it has {}.", one.then, said.value(who + " last")));

@@ -61,7 +61,7 @@ void hear_sentence(const narration::Sentence& one, Statements& said) {
     said.say("story", text("{} {}", who, row.of), value);
   }
   hear_entries(one, who, said);
-  const std::string revision = part(one.text, ", revision ", ".");
+  const std::string revision = part(one.text, " at revision ", ".");
   if (one.kind.starts_with("holds-")) said.say("story", who + " revision", revision);
   if (one.kind == "cut" || one.kind == "mended") {
     const auto& ends = one.about.members;

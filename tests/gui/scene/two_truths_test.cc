@@ -172,7 +172,7 @@ TEST(TwoTruths, WhoHasEntriesNeverSendsThatItHasNone) {
   for (int i = 0; i < 600; ++i) {
     stepping.run("step");
     const Picture stage = draw_stage(whole_scene(stepping.interpreter.world()));
-    EXPECT_FALSE(is_said(stage, "has 0")) << stage.text_twin();
+    EXPECT_FALSE(is_said(stage, "matchIndex 0")) << stage.text_twin();
   }
 }
 
@@ -185,7 +185,7 @@ TEST(TwoTruths, ARequestThatIsLostIsTold) {
   const narration::Telling told =
       narration::tell(before, run.action_before(run.position()), stepping.interpreter.world());
   EXPECT_EQ(told.said.text,
-            "c1 asks n1: put hello world1. The link is cut, and the request is lost.");
+            "c1 sends n1 a request: put hello world1. The link is cut, so it is lost.");
 }
 
 // One way, the other, both: the stage and the table of links say the same.

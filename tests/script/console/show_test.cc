@@ -29,7 +29,7 @@ TEST(Show, TheStoryTellsWhatMattered) {
 
   const std::string story = stepping.run("show story 1");
 
-  EXPECT_TRUE(has(story, " leads term 2")) << story;
+  EXPECT_TRUE(has(story, " becomes leader of term 2")) << story;
 }
 
 TEST(Show, ADifferenceIsWhatAStepChangedAndNothingElse) {

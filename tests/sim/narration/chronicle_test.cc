@@ -74,7 +74,7 @@ TEST(BranchSummary, HoldsLandmarksCallsAndFaults) {
   EXPECT_EQ(branch_summary.ranks().size(), timeline.position());
   const auto marks = labels(branch_summary.landmarks());
   EXPECT_TRUE(marks.front().ends_with("leads term 2")) << marks.front();
-  EXPECT_EQ(marks.back(), "c1 hears OK");
+  EXPECT_EQ(marks.back(), "c1 gets OK");
   EXPECT_EQ(labels(branch_summary.faults()), std::vector<std::string>{"n2 crashes"});
   ASSERT_EQ(branch_summary.calls().size(), 1U);
   const Bar& call = branch_summary.calls().front();
@@ -102,8 +102,8 @@ TEST(BranchSummary, ACutNetworkIsOneFault) {
   ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
 
   EXPECT_EQ(labels(branch_summary.faults()),
-            (std::vector<std::string>{"n1 cut off", "n2 x n3", "network whole"}));
-  EXPECT_EQ(branch_summary.faults().front().text, "n1 is cut off from the others.");
+            (std::vector<std::string>{"partition n1", "n2 x n3", "network healed"}));
+  EXPECT_EQ(branch_summary.faults().front().text, "n1 is partitioned from the other members.");
   EXPECT_EQ(branch_summary.stop_before(diverged), whole);
   EXPECT_EQ(branch_summary.stop_after(whole), diverged);
 }
@@ -231,10 +231,10 @@ TEST(Lately, IsToldWithALab) {
     }
     return out;
   };
-  EXPECT_EQ(count("    n3 leads term 2: 2 of 3 voted for it.\n"), 1U) << told;
-  EXPECT_EQ(count("    c1 hears OK: c = 3 is revision 4.\n"), 1U) << told;
+  EXPECT_EQ(count("    n3 becomes leader of term 2 with 2 of 3 votes.\n"), 1U) << told;
+  EXPECT_EQ(count("    c1 receives OK: c = 3 at revision 4.\n"), 1U) << told;
   EXPECT_EQ(count("    Committed: "), 3U) << told;
-  EXPECT_EQ(count("From here on no single crash can lose it."), 2U) << told;
+  EXPECT_EQ(count("commits once a quorum (a majority) has it."), 2U) << told;
 }
 
 TEST(Reasons, AreGivenTwiceAndAgainWhereTheyWereGiven) {
@@ -254,10 +254,9 @@ TEST(Reasons, AreGivenTwiceAndAgainWhereTheyWereGiven) {
 
 TEST(BranchSummary, SaysAPromiseInWords) {
   const Sentence known = violated_invariant({"WatchUnique", "w1 got PUT k1@7 twice"});
-  EXPECT_EQ(known.text, "Broken promise: a watch hears each event once.");
+  EXPECT_EQ(known.text, "Invariant violated: WatchUnique (a watch never delivers an event twice).");
   EXPECT_EQ(known.why, "w1 got PUT k1@7 twice");
-  EXPECT_EQ(violated_invariant({"SomethingNew", ""}).text,
-            "Broken promise: SomethingNew doesn't hold.");
+  EXPECT_EQ(violated_invariant({"SomethingNew", ""}).text, "Invariant violated: SomethingNew.");
 }
 
 }  // namespace

@@ -53,11 +53,11 @@ TEST_F(ToldPrograms, ACrashTellsWhatIsOnTheDisk) {
   EXPECT_EQ(last().text, "n1 crashes.");
   EXPECT_EQ(last().why, "On its disk: term 2, 2 numbered keys.");
   perform(sim::Restart{.member = 1});
-  EXPECT_EQ(last().text, "n1 starts again.");
+  EXPECT_EQ(last().text, "n1 restarts.");
   EXPECT_EQ(last().why, "On its disk: term 2, 2 numbered keys.");
-  EXPECT_EQ(why(run_, run_.position()).text,
-            "It was started again. Its `start` event has what the disk has kept, and it knows no "
-            "more.");
+  EXPECT_EQ(
+      why(run_, run_.position()).text,
+      "It was restarted. Its `start` event contains only the state that it had saved to disk.");
 }
 
 TEST_F(ToldPrograms, ACrashTellsThatWhatWasOnItsWayIsGone) {
@@ -68,7 +68,7 @@ TEST_F(ToldPrograms, ACrashTellsThatWhatWasOnItsWayIsGone) {
 
   EXPECT_EQ(last().why, "Nothing is on its disk.");
   EXPECT_EQ(why(run_, run_.position()).text,
-            "Its process was stopped. What it knew is gone, but for what it had saved.");
+            "Its process was killed. Only the state that it had saved to disk survives.");
 }
 
 // n2 votes for n1, loses power, and votes for n3.
@@ -87,9 +87,9 @@ TEST_F(ToldPrograms, TwoLeadersAreThereForAVoteGivenTwice) {
   std::vector<std::string> causes;
   for (const Cause& one : why(run_, run_.position()).causes) causes.push_back(one.text);
 
-  EXPECT_EQ(causes, (std::vector<std::string>{"n1 leads term 1.", "n2 votes for n1 in term 1.",
-                                              "n2 crashes.", "n2 votes for n3 in term 1.",
-                                              "Two members lead term 1: n1 and n3."}));
+  EXPECT_EQ(causes, (std::vector<std::string>{
+                        "n1 becomes leader of term 1.", "n2 votes for n1 in term 1.", "n2 crashes.",
+                        "n2 votes for n3 in term 1.", "Term 1 has two leaders: n1 and n3."}));
 }
 
 }  // namespace

@@ -211,8 +211,11 @@ bool committed(const Invariant& c) {
   const raft::Raft& raft = c.is().raft;
   const Index last = c.said.about.last_entry;
   if (!c.is_sound()) return raft.log().committed() >= last;
-  return c.span("e").last == last && raft.log().committed() >= last &&
-         disks_with_entry(c.step.after, raft, last) >= c.number("disks") &&
+  // The entry whose replicas the sentence counts must be of the leader's term (section 5.4.2).
+  const Index counted = c.word("own").empty() ? last : Index(c.number("own"));
+  return c.span("e").last == last && counted >= last && raft.log().committed() >= counted &&
+         raft.log().term_or_zero(counted) == raft.term() &&
+         disks_with_entry(c.step.after, raft, counted) >= c.number("disks") &&
          c.number("disks") > half_of(raft) && c.number("voters") == voters_of(raft);
 }
 

@@ -189,8 +189,34 @@ bool watcher_in_step(const Invariant& c) {
   return has_watcher(c, watch::Place::Synced);
 }
 
-bool watcher_aside(const Invariant& c) {
-  return has_watcher(c, watch::Place::Victim);
+// Whether one of the client's watchers has moved from the group that the sentence names to this one.
+bool has_moved_to(const Invariant& c, watch::Place place) {
+  const std::map<std::string, watch::Place> groups{{"synced", watch::Place::Synced},
+                                                   {"unsynced", watch::Place::Unsynced},
+                                                   {"victims", watch::Place::Victim}};
+  const auto from = groups.find(c.word("group"));
+  if (from == groups.end() || from->second == place || !has_watcher(c, place)) return false;
+  bool has_moved = false;
+  for (const auto& [who, watcher] : c.is().watches.watchers()) {
+    const watch::Watcher* was = c.was().watches.find(who);
+    has_moved |= was != nullptr && was->place == from->second && watcher.place == place;
+  }
+  return has_moved;
+}
+
+bool watcher_is_victim(const Invariant& c) {
+  return has_moved_to(c, watch::Place::Victim);
+}
+
+bool watcher_caught_up(const Invariant& c) {
+  return has_moved_to(c, watch::Place::Synced);
+}
+
+// The revision is the one being written, which readers cannot see yet.
+bool matches_watchers(const Invariant& c) {
+  return c.word("rev").empty() ||
+         (static_cast<std::int64_t>(c.number("rev")) == c.is().store.current_revision() + 1 &&
+          c.number("count") == c.is().apply.notify.sends.size());
 }
 
 bool watcher_compacted(const Invariant& c) {
@@ -213,11 +239,11 @@ const server::CallAnswer* answer_to(const Invariant& c) {
   return c.arrived<server::CallAnswer>();
 }
 
-// Two words of it: "{hello = world2} is revision {3}"
+// Two words of it: "{hello = world2} at revision {3}"
 bool hears_ok(const Invariant& c) {
   const server::CallAnswer* answer = answer_to(c);
   if (answer == nullptr || answer->error) return false;
-  const auto written = read_as("{pair} is revision {rev}", c.word("what"));
+  const auto written = read_as("{pair} at revision {rev}", c.word("what"));
   return !written ||
          some_store_holds(c, written->at("pair"), std::atoll(written->at("rev").c_str()));
 }
@@ -350,9 +376,10 @@ const std::map<std::string_view, Proof>& store_proofs() {
       {"watcher-behind", watcher_behind},
       {"watcher-from", watcher_in_step},
       {"watcher-from-now", watcher_in_step},
-      {"caught-up", watcher_in_step},
+      {"caught-up", watcher_caught_up},
+      {"apply notify", matches_watchers},
       {"missed-meanwhile", watcher_behind},
-      {"waits-aside", watcher_aside},
+      {"waits-aside", watcher_is_victim},
       {"wants-compacted", watcher_compacted},
       {"events-ready-first", events_ready},
       {"events-ready", reads_too},

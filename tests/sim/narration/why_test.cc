@@ -213,12 +213,12 @@ TEST(Why, ASlowClockEndsALeadership) {
   const Answer answer = why_at_next(stepping, {"asks-first", "stands"});
 
   EXPECT_TRUE(answer.text.starts_with(
-      text("n{} led, and is heard too rarely: its clock is slow. ", leader)))
+      text("The leader n{} sends heartbeats too rarely: its clock is slow. ", leader)))
       << answer.text;
   ASSERT_GE(answer.causes.size(), 2U);
   EXPECT_EQ(answer.causes.front().text, text("n{}'s clock runs at 5 percent.", leader));
   ASSERT_EQ(answer.what_if.size(), 1U);
-  EXPECT_EQ(answer.what_if.front().words, text("What if n{}'s clock had been left alone?", leader));
+  EXPECT_EQ(answer.what_if.front().words, text("What if n{}'s clock had run normally?", leader));
 }
 
 // Half as fast as the others, a leader is still heard in time: its clock is no reason.
@@ -229,7 +229,7 @@ TEST(Why, AClockThatIsALittleSlowIsNoReason) {
 
   const Answer answer = why_at_next(stepping, {"asks-first", "stands"});
 
-  EXPECT_TRUE(answer.text.starts_with(text("n{} led, and is down. ", leader))) << answer.text;
+  EXPECT_TRUE(answer.text.starts_with(text("The leader n{} is down. ", leader))) << answer.text;
 }
 
 // The leader dies before its disk has written what a client wants.
@@ -244,7 +244,7 @@ TEST(Why, ALostWriteLeadsBackToTheCrash) {
 
   const Answer answer = why(run, run.position());
 
-  EXPECT_NE(answer.text.find(text("is gone: only n{} had it, and its disk hadn't", leader)),
+  EXPECT_NE(answer.text.find(text("is lost: only n{} had it, and it crashed before", leader)),
             std::string::npos)
       << answer.text;
   ASSERT_GE(answer.causes.size(), 3U);
@@ -257,6 +257,44 @@ TEST(Why, ALostWriteLeadsBackToTheCrash) {
   EXPECT_EQ(stepping.interpreter.timeline().branch(), 1U);
   EXPECT_GT(stepping.interpreter.timeline().position(), crashed);
   stepping.run("expect leader.value(\"hello\") == \"world2\"");
+}
+
+// A partitioned leader accepts a write, and the leader that replaces it overwrites the entry.
+TEST(Why, AnOverwrittenWriteLeadsBackToTheElection) {
+  lang::Stepping stepping = lang::elected();
+  const std::uint32_t old = leader_in(stepping);
+  stepping.run(text("settle\npartition n{}\nas c1: put hello world --endpoints=n{} &", old, old));
+  stepping.run("run 4s\nheal");
+
+  const Answer answer = why_at_next(stepping, {"vanishes"});
+
+  std::string causes;
+  for (const Cause& one : answer.causes) causes += one.text + "\n";
+  for (const char* part :
+       {"is partitioned", "appends \"hello = world\"", "becomes leader of term"}) {
+    EXPECT_NE(causes.find(part), std::string::npos) << part << "\n" << causes;
+  }
+}
+
+// Figure 8 of the Raft paper: the old entries are on a quorum long before they commit.
+TEST(Why, EntriesOfAnEarlierTermCommitThroughAnEntryOfTheCurrentTerm) {
+  lang::Stepping stepping = lang::elected();
+  const std::uint32_t old = leader_in(stepping);
+  stepping.run("settle");
+  for (std::uint32_t no = 1; no <= 3; ++no) {
+    if (no != old) stepping.run(text("cut n{}->n{}", no, old));
+  }
+  stepping.run(text("as c1: put hello world --endpoints=n{} &\nrun 50ms", old));
+  const std::uint64_t index =
+      stepping.interpreter.world().member(old).running().raft.log().last_index().value();
+  stepping.run(text("crash n{}", old));
+
+  const Answer answer = why_at_next(stepping, {"committed"});
+
+  ASSERT_FALSE(answer.causes.empty());
+  EXPECT_EQ(
+      answer.causes.back().text,
+      text("Current-term entry {} is on 2 of 3 disks, which commits entry {}.", index + 1, index));
 }
 
 }  // namespace

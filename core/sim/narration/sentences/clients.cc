@@ -1,4 +1,4 @@
-// Clients: what they hear, and what they never hear. Callers from outside the world are clients as well.
+// Sentences for clients, both simulated and external: responses, errors, timeouts and watch events.
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
@@ -8,14 +8,14 @@ namespace {
 using client::Call;
 using client::Watch;
 
-// A call that this step has ended.
+// A call that finished in this step.
 struct Ended {
   rpc::Request request;
   std::optional<Error> error;
   rpc::Response response;
 };
 
-// Of a caller from outside.
+// Returns the call of an external client that finished in this step.
 std::optional<Ended> ended_external_client(const StepScene& s) {
   for (const client::ExternalClientNews& told : s.after.told()) {
     const auto* call = s.client_was->external_clients().calls().find(told.ticket);
@@ -26,7 +26,7 @@ std::optional<Ended> ended_external_client(const StepScene& s) {
   return std::nullopt;
 }
 
-// The first that the step has ended.
+// Returns the first call that finished in this step.
 std::optional<Ended> ended_call(const StepScene& s) {
   if (s.client_was == nullptr || s.client_is == nullptr) return std::nullopt;
   std::optional<Ended> out;
@@ -45,12 +45,12 @@ bool ends_write(const StepScene& s) {
   return call && is_write(call->request);
 }
 
-// It was told, not left alone.
+// Returns a call that finished with a response, as opposed to a timeout or a lost connection.
 std::optional<Ended> answered(const StepScene& s) {
   return s.arrived<server::CallAnswer>() == nullptr ? std::nullopt : ended_call(s);
 }
 
-// Who says so may not know whether it was done all the same. Some say before anything is proposed that it can't be.
+// Whether the write may have taken effect despite the error. The excluded errors occur before anything is proposed.
 bool is_uncertain(const Error& error) {
   const bool is_first = error.code == Errc::UnhealthyCluster || error.code == Errc::NoLeader ||
                         error.code == Errc::LeaderChanged;
@@ -68,7 +68,7 @@ bool hears_ok(const StepScene& s, Values& v) {
   return true;
 }
 
-// A login that the cluster refuses because it knows no users has done its work all the same.
+// A login that fails because auth is disabled completes without an error, but has no value to report.
 bool hears_value(const StepScene& s, Values& v) {
   const auto call = answered(s);
   if (!call || call->error || s.arrived<server::CallAnswer>()->error) return false;
@@ -116,11 +116,11 @@ bool gets_part(const StepScene& s, Values& /*v*/) {
 
 // -- watches
 
-// What a response of a watch has done to a client.
+// The effect of a watch response on its client.
 struct Heard {
   const rpc::WatchResponse* response = nullptr;
-  bool unread = false;   // its program reads nothing now
-  bool resumed = false;  // it had begun before
+  bool unread = false;   // the watch is paused
+  bool resumed = false;  // the watch is being re-established
 };
 
 std::optional<Heard> heard(const StepScene& s) {
@@ -214,73 +214,75 @@ bool old_watch_all(const StepScene& s, Values& v) {
 }  // namespace
 
 constexpr auto kClientOutcomeRows = std::to_array<Row>({
-    {"hears-ok", kMark, kSafe, hears_ok, "{c} hears OK: {what}.",
-     "What {c} asked for is committed, and the member that answers has carried it out.", "",
-     "{c} hears OK"},
-    otherwise({"hears-value", kStory, kNeutral, hears_value, "{c} hears: {what}.",
-               "{c} asked for it, and a member has looked it up."}),
-    otherwise({"hears-doubt", kMark, kLost, hears_doubt, "{c} hears an error: {reason}.",
-               "The member that {c} asked got no result in time. What it proposed may still be "
-               "carried out.",
-               "An error doesn't mean that nothing was written.", "{c}: error"}),
-    otherwise({"hears-error", kMark, kLost, hears_error, "{c} is refused: {reason}.",
-               "A member looked at the request, and it can't be done like this.", "",
-               "{c} is refused"}),
+    {"hears-ok", kMark, kSafe, hears_ok, "{c} receives OK: {what}.",
+     "{c}'s request is committed, and the member that responded has applied it.",
+     "A write is acknowledged only after it is committed and applied.", "{c} gets OK"},
+    otherwise({"hears-value", kStory, kNeutral, hears_value, "{c} receives the response: {what}.",
+               "{c} sent the request, and a member has served it."}),
+    otherwise({"hears-doubt", kMark, kLost, hears_doubt, "{c} receives an error: {reason}.",
+               "The member did not get a result in time. Its proposal may still be committed.",
+               "The outcome is unknown: the write may still take effect.", "{c}: error"}),
+    otherwise({"hears-error", kMark, kLost, hears_error, "{c}'s request is rejected: {reason}.",
+               "The member checked the request and could not execute it.", "", "{c}: rejected"}),
     {"loses-call", kMark, kLost, loses_call,
-     "{c} loses its connection to {m}, and can't know whether its write was done.",
-     "The connection to {m} broke before the answer had come.",
-     "An error doesn't mean that nothing was written.", "{c}: in doubt"},
+     "{c} loses its connection to {m}: the outcome of its write is unknown.",
+     "The connection to {m} broke before the response arrived.",
+     "An error does not mean that the write failed. It may still take effect.", "{c}: unknown"},
     {"gives-up-write", kMark, kLost, gives_up_write,
-     "{c} gives up waiting. Its write may happen all the same.",
-     "No answer came in the time that {c} was ready to wait.",
-     "An error doesn't mean that nothing was written.", "{c} gives up"},
-    otherwise({"gives-up", kMark, kLost, gives_up, "{c} gives up waiting.",
-               "No answer came in the time that {c} was ready to wait.", "", "{c} gives up"}),
-    {"hears-events", kMark, kNeutral, hears_events, "{c} hears: {what}.",
+     "{c} times out. Its write may still take effect.",
+     "No response arrived before {c}'s deadline.",
+     "A timeout does not mean that the write failed: the outcome is unknown.", "{c} times out"},
+    otherwise({"gives-up", kMark, kLost, gives_up, "{c} times out.",
+               "No response arrived before {c}'s deadline.", "", "{c} times out"}),
+    {"hears-events", kMark, kNeutral, hears_events, "{c}'s watch delivers: {what}.",
      "{c} watches these keys, and they have changed.",
-     "A watch promises every event, in order, once.", "{c} hears"},
+     "A watch delivers every event exactly once, in revision order.", "{c} gets event"},
     otherwise({"reads-nothing", kStory, kNeutral, reads_nothing,
-               "{c} has revision {rev} waiting, and doesn't read it.",
-               "{c} was told to stop reading, so what comes stays in its queue."}),
+               "{c} leaves revision {rev} unread: its watch is paused.",
+               "{c} has stopped reading, so events accumulate in its buffer."}),
     otherwise(
         {"watch-lost-past", kMark, kLost, watch_lost_past,
-         "{c}'s watch ends: what was before revision {rev} is compacted away.",
-         "{c}'s watch had yet to read revisions before {rev}, and their history was thrown away.",
-         "It must read everything anew.", "{c}'s watch ends"}),
-    otherwise({"watch-refused", kStory, kLost, watch_refused, "{c}'s watch is refused: {reason}.",
-               "The member looked at the watch, and can't keep it like this."}),
+         "{c}'s watch is canceled: revisions before {rev} have been compacted.",
+         "{c}'s watch still needed revisions before {rev}, and compaction has discarded them.",
+         "The client must read the current state and start a new watch from there.",
+         "{c}: compacted"}),
+    otherwise({"watch-refused", kStory, kLost, watch_refused, "{c}'s watch is rejected: {reason}.",
+               "The member checked the watch request and could not accept it."}),
     {"old-watch-missed", kMark, kLost, old_watch_missed,
-     "{c} can't hear any more what was before event {rev}.",
-     "Members keep only the last thousand events for who asks the old way, and more have come.",
-     "The old way remembers the last thousand events only.", "{c} has missed"},
+     "{c}'s v2 watch fails: events before index {rev} have been cleared.",
+     "An etcd v2 member keeps only the last 1,000 events, and more than that have occurred.",
+     "etcd v2 keeps only the last 1,000 events, in a ring buffer.", "{c} missed events"},
     {"old-watch-event", kMark, kNeutral, old_watch_event,
-     "{c} hears the old way: {what}, event {rev}.",
-     "{c} had asked for the next change of this key, and here it is.", "", "{c} hears"},
+     "{c}'s v2 watch delivers: {what}, index {rev}.",
+     "{c}'s long poll was waiting for the next change of this key.", "", "{c} gets event"},
 });
 constexpr RowTable kClientOutcomes = kClientOutcomeRows;
 
 constexpr auto kClientArrivalRows = std::to_array<Row>({
-    {"watch-over", kStory, kNeutral, watch_over, "{c}'s watch is over.",
-     "The member has ended it: it couldn't go on."},
-    {"watch-goes-on", kStory, kSafe, watch_goes_on, "{c}'s watch goes on at {m}.",
-     "{c} had lost its connection, and {m} takes over from where it was."},
-    {"watch-begun", kStory, kNeutral, watch_begun, "{c}'s watch has begun.",
-     "{c} asked for it, and the member has a watcher for it now."},
+    {"watch-over", kStory, kNeutral, watch_over, "{c}'s watch is canceled.",
+     "The member could not continue the watch."},
+    {"watch-goes-on", kStory, kSafe, watch_goes_on, "{c}'s watch resumes at {m}.",
+     "{c} lost its connection, and {m} continues after the last revision that {c} received."},
+    {"watch-begun", kStory, kNeutral, watch_begun, "{c}'s watch is established.",
+     "The member has created a watcher for {c}'s request."},
     {"hears-progress", kStory, kNeutral, hears_progress,
-     "{c} hears: nothing new up to revision {rev}.", "{c} has asked how far its watch is."},
-    {"old-watch-all", kStory, kNeutral, old_watch_all, "{c} reads everything anew: {count}.",
-     "It had missed events that nobody remembers, so only the keys themselves help."},
+     "{c} receives a progress notification for revision {rev}.",
+     "{c} requested the progress of its watch.",
+     "A progress notification says that all events up to this revision were delivered."},
+    {"old-watch-all", kStory, kNeutral, old_watch_all, "{c} rereads the current state: {count}.",
+     "The events that it missed have been cleared, so it can only read the keys again."},
     {"answer-for-nobody", kDetail, kNeutral, answer_for_nobody,
-     "{c} waits for {m}'s answer no longer.", "{c} has its answer from elsewhere."},
+     "{c} discards a late response from {m}.", "{c} is no longer waiting for that request."},
     {"asks-on", kStory, kNeutral, comes_to_client<server::CallAnswer>,
-     "{c} hears from {m}, and asks on.", "What {m} said is only a part of what {c} needs."},
+     "{c} receives {m}'s response and continues with another request.",
+     "This response completes only one part of {c}'s operation."},
     {"watch-answer-for-nobody", kDetail, kNeutral, comes_to_client<server::WatchAnswer>,
-     "{c} wants {m}'s news no longer.",
-     "{c} had ended this watch while the news were on their way."},
+     "{c} discards a late watch response from {m}.",
+     "{c} canceled the watch while the response was in flight."},
     {"loses-connection", kStory, kLost, comes_to_client<server::ConnectionReset>,
-     "{c} loses its connection to {m}.", "{m}'s process ended, or the connection was broken off."},
-    {"gets-part", kDetail, kNeutral, gets_part, "{c} gets a part of an answer.",
-     "The answer is too long for one message."},
+     "{c} loses its connection to {m}.", "{m}'s process stopped, or the connection was reset."},
+    {"gets-part", kDetail, kNeutral, gets_part, "{c} receives part of a response.",
+     "The response is too large for one frame."},
 });
 constexpr RowTable kClientArrivals = kClientArrivalRows;
 

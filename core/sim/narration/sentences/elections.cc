@@ -1,4 +1,4 @@
-// Elections: when a member leads, stands, votes, gives up.
+// Sentences for leader election (section 5.2 of the Raft paper): timeouts, PreVote, RequestVote and stepping down.
 #include <algorithm>
 
 #include "sim/narration/finders.h"
@@ -10,7 +10,7 @@ namespace {
 using raft::RoleName;
 using raftpb::MessageType;
 
-// Votes that somebody who stands has got so far.
+// Counts the votes that a candidate has received so far.
 std::size_t granted_votes(const raft::Raft& raft) {
   std::size_t out = 0;
   if (raft.votes() == nullptr) return out;
@@ -24,7 +24,7 @@ std::size_t voters_of(const raft::Raft& raft) {
   return raft.cluster().voters.ids().size();
 }
 
-// The vote that decides has not been counted in the world before.
+// A new leader has discarded its tally, so the count is the previous tally plus the deciding vote.
 bool leads(const StepScene& s, Values& v) {
   if (!s.runs() || !s.is->raft.is_leader() || s.was->raft.is_leader()) return false;
   v.set("votes", granted_votes(s.was->raft) + 1);
@@ -32,7 +32,7 @@ bool leads(const StepScene& s, Values& v) {
   return true;
 }
 
-// Another member leads an earlier term.
+// Matches an election while another member is still the leader of an earlier term.
 bool two_lead(const StepScene& s, Values& v) {
   if (!leads(s, v)) return false;
   for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
@@ -54,20 +54,20 @@ bool lost_majority(const StepScene& s, Values& v) {
   return stops_leading(s, v) && s.on_lane(server::LaneKind::Node);
 }
 
-// It follows again, in the same term, though it knows of nobody who won.
+// Whether the member is a follower again in the same term, without knowing a leader.
 bool follows_nobody(const StepScene& s) {
   const raft::Raft& is = s.is->raft;
   return is.role() == RoleName::Follower && is.term() == s.was->raft.term() &&
          is.leader() == NodeId(0);
 }
 
-// Do the votes that were cast in this term, and those that nobody can know, leave everyone short of a majority?
+// Whether no candidate can reach a quorum in this term, even with every vote that is still unknown.
 bool nobody_can_win(const StepScene& s) {
   const auto& voters = s.was->raft.cluster().voters.ids();
   std::vector<NodeId> votes;
   for (const NodeId id : voters) {
     const server::VolatileState* run = sim::find_running(s.before, s.before.number_of(id));
-    // Who is down or has gone on may have voted for anybody, and who hasn't may still do so.
+    // The vote of a member that is down, is in another term or has not voted yet is unknown.
     if (run != nullptr && run->raft.term() == s.was->raft.term() && run->raft.vote() != NodeId(0)) {
       votes.push_back(run->raft.vote());
     }
@@ -79,7 +79,7 @@ bool nobody_can_win(const StepScene& s) {
   });
 }
 
-// Did somebody else stand for the same term, and has given up before? Then it has been told.
+// Whether another candidate of this term has already given up. If so, the failed election was narrated then.
 bool was_given_up(const StepScene& s) {
   for (const server::VolatileState* run : sim::all_running(s.before)) {
     if (run == s.was) continue;
@@ -90,7 +90,7 @@ bool was_given_up(const StepScene& s) {
   return false;
 }
 
-// It stood for a term and has stopped.
+// Matches a candidate that abandons its election.
 bool does_not_win(const StepScene& s, Values& v) {
   if (!s.runs() || s.was->raft.role() != RoleName::Candidate) return false;
   const raft::Raft& is = s.is->raft;
@@ -118,7 +118,7 @@ bool stands_when_told(const StepScene& s, Values& v) {
   return stands(s, v) && s.arrived(MessageType::TimeoutNow) != nullptr;
 }
 
-// A tick that doesn't end a member's patience makes it shorter.
+// An election timer of zero after a tick means that the timeout fired in this step.
 bool asks_first(const StepScene& s, Values& /*v*/) {
   return s.runs_on(server::LaneKind::Node) && s.is->raft.role() == RoleName::PreCandidate &&
          s.is->raft.state().election_elapsed == 0 && voters_of(s.is->raft) != 1;
@@ -128,7 +128,7 @@ bool would_not_win(const StepScene& s, Values& /*v*/) {
   return s.runs() && s.was->raft.role() == RoleName::PreCandidate && follows_nobody(s);
 }
 
-// -- whoever is asked
+// -- voters
 
 bool is_asked_for_vote(const StepScene& s, Values& v) {
   return peer_says<MessageType::Vote>(s, v) || peer_says<MessageType::PreVote>(s, v);
@@ -173,12 +173,12 @@ bool ignores_old_candidate(const StepScene& s, Values& v) {
 
 bool ignores_candidate(const StepScene& s, Values& v) {
   if (!is_asked_for_vote(s, v) || s.is->raft.leader() == NodeId(0)) return false;
-  v.set("reason",
-        s.is->raft.is_leader() ? "it leads" : "it still follows " + s.name(s.is->raft.leader()));
+  v.set("reason", s.is->raft.is_leader() ? "it is the leader"
+                                         : "its leader is still " + s.name(s.is->raft.leader()));
   return true;
 }
 
-// -- whoever has asked
+// -- candidates
 
 bool hears_vote(const StepScene& s, Values& v) {
   return peer_says<MessageType::VoteResp>(s, v) || peer_says<MessageType::PreVoteResp>(s, v);
@@ -189,14 +189,14 @@ bool counts_vote(const StepScene& s, Values& v) {
     return false;
   }
   if (s.is->raft.votes()->size() == s.was->raft.votes()->size()) return false;
-  // That nobody wins the term has been told: one more refusal says nothing new.
+  // The split vote has already been narrated, so another rejection adds nothing.
   if (was_given_up(s) && nobody_can_win(s)) return false;
   v.set("votes", granted_votes(s.is->raft));
   tell_majority(s.is->raft, v);
   return true;
 }
 
-// An answer to "could I win?" is no vote yet.
+// A PreVote reply is not a vote, so it has its own sentence.
 bool counts_promise(const StepScene& s, Values& v) {
   return s.arrived(MessageType::PreVoteResp) != nullptr && counts_vote(s, v);
 }
@@ -226,89 +226,105 @@ bool stops_leading(const StepScene& s, Values& /*v*/) {
 
 constexpr auto kElectionOutcomeRows = std::to_array<Row>({
     {"two-lead", kMark, kNeutral, two_lead,
-     "{n} leads term {term}. {m} doesn't know yet and still leads term {old}.",
-     "A majority voted for {n} in term {term}. {m} led before, and no message has told it yet.",
-     "A majority has gone on to term {term}: what {m} takes now can't be committed.",
+     "{n} becomes leader of term {term}. {m} is still a stale leader of term {old}.",
+     "A quorum voted for {n} in term {term}. No message with the higher term has reached {m} yet.",
+     "A quorum has moved on to term {term}, so {m} cannot commit new entries.",
      "{n} leads term {term}"},
     otherwise({"leads", kMark, kSafe, leads,
-               "{n} leads term {term}: {votes} of {voters} voted for it.",
-               "{votes} of {voters} is a majority. Each member votes once a term, so nobody else "
-               "can win term {term}.",
-               "Two majorities always share a member, so a term has one leader at most.",
+               "{n} becomes leader of term {term} with {votes} of {voters} votes.",
+               "{votes} of {voters} is a quorum. Each member votes once per term, so no other "
+               "candidate can win term {term}.",
+               "A quorum is a majority. Any two overlap, so a term has at most one leader.",
                "{n} leads term {term}"}),
-    {"deposed", kMark, kNeutral, deposed, "{n} leads no longer: it has heard of term {term}.",
-     "A message came from term {term}. The term that {n} led is older, so it gives way.",
-     "The higher term always wins.", "{n} leads no more"},
+    {"deposed", kMark, kNeutral, deposed,
+     "{n} sees the higher term {term} and steps down to follower.",
+     "A message carried term {term}, which is higher than the term in which {n} was elected.",
+     "A member that sees a higher term adopts it and becomes a follower.", "{n} steps down"},
     otherwise({"lost-majority", kMark, kLost, lost_majority,
-               "{n} leads no longer: it hasn't heard from a majority.",
-               "Too few members answered it for as long as an election takes. Alone it can commit "
-               "nothing.",
-               "Somebody else may lead by now.", "{n} leads no more"}),
+               "{n} steps down: it has not heard from a quorum.",
+               "Too few members replied within one election timeout. A leader cannot commit "
+               "without a quorum.",
+               "CheckQuorum: a leader that loses contact with the majority becomes a follower.",
+               "{n} steps down"}),
     {"nobody-wins", kMark, kLost, nobody_wins,
-     "Nobody has {needed} of {voters} votes in term {term}.",
-     "The votes of term {term} are split: nobody who stands can reach {needed} any more.",
-     "Waiting times are random, so that the next time one stands alone.", "no leader"},
-    otherwise({"does-not-win", kMark, kLost, does_not_win, "{n} gets no majority in term {term}.",
-               "Too few of the others gave it their vote in term {term}.", "", "{n} doesn't win"}),
+     "Split vote: no candidate gets {needed} of {voters} votes in term {term}.",
+     "The votes of term {term} are divided, so no candidate can reach the quorum of {needed}.",
+     "Election timeouts are randomized, so a second split vote is unlikely.", "split vote"},
+    otherwise(
+        {"does-not-win", kMark, kLost, does_not_win, "{n} fails to win a quorum in term {term}.",
+         "Too few members granted it their vote in term {term}.",
+         "A candidate needs the votes of a quorum: a majority of the voters.", "{n} not elected"}),
     {"stands-alone", kStory, kNeutral, stands_alone,
-     "{n}'s time is up. In term {term} it votes for itself.",
-     "Nobody leads, and no other member has a vote that it would need.",
-     "There is no other voter."},
+     "{n}'s election timeout fires. It becomes a candidate in term {term}.",
+     "There is no leader, and {n} needs no vote but its own.",
+     "It is the only voter, so its own vote is a quorum."},
     otherwise({"stands-after-asking", kStory, kNeutral, stands_after_asking,
-               "{n} could win, so it asks for votes in term {term}.",
-               "Enough members to win said that they would vote for it."}),
+               "{n} wins the PreVote, becomes a candidate in term {term} and sends RequestVote.",
+               "A quorum granted its PreVote, so it can win a real election.",
+               "A candidate increments its term, votes for itself and asks the others for votes."}),
     otherwise({"stands-when-told", kStory, kNeutral, stands_when_told,
-               "{n} was told to take over: it asks for votes in term {term}.",
-               "The leader handed over to it, so it doesn't wait until its time is up."}),
+               "{n} receives TimeoutNow, becomes a candidate in term {term} and sends RequestVote.",
+               "The leader is transferring leadership to {n}, so {n} does not wait for its "
+               "election timeout.",
+               "TimeoutNow transfers leadership: the receiver starts an election at once."}),
     otherwise({"stands", kStory, kNeutral, stands,
-               "{n}'s time is up. It asks for votes in term {term}.",
-               "It has heard from no leader for as long as it was ready to wait.",
-               "It has heard from no leader."}),
+               "{n}'s election timeout fires. It becomes a candidate in term {term} and sends "
+               "RequestVote.",
+               "It received no heartbeat from a leader within its election timeout.",
+               "The election timeout is how long a follower waits to hear from a leader."}),
     {"asks-first", kStory, kNeutral, asks_first,
-     "{n}'s time is up. It asks first whether it could win.",
-     "It has heard from no leader for as long as it was ready to wait.",
-     "Its term stays {term}, so that a member that was cut off disturbs nobody."},
-    {"would-not-win", kStory, kNeutral, would_not_win, "{n} couldn't win. Its term stays {term}.",
-     "Too many others said no: they still hear from a leader, or their logs are newer."},
+     "{n}'s election timeout fires. It becomes a pre-candidate and sends PreVote.",
+     "It received no heartbeat from a leader within its election timeout.",
+     "PreVote is a trial election. The term stays {term}, so a partitioned member disrupts no "
+     "leader."},
+    {"would-not-win", kStory, kNeutral, would_not_win,
+     "{n} loses the PreVote and becomes a follower again in term {term}.",
+     "Too many members rejected it: they still have a leader, or their logs are more up to date.",
+     "A failed PreVote leaves the term unchanged."},
     {"votes", kStory, kNeutral, votes, "{n} votes for {m} in term {term}.",
-     "{m} asked for it, {n} had promised its vote to nobody else in term {term}, and {m}'s log is "
-     "no older than its own.",
-     "Once that is on disk, nobody else gets its vote in this term."},
+     "{m} sent RequestVote, {n} had not voted in term {term}, and {m}'s log is at least as up to "
+     "date as its own.",
+     "A member grants one vote per term and records it in votedFor."},
     {"refuses-having-voted", kStory, kLost, refuses_having_voted,
-     "{n} refuses {m}: in term {term} it voted for {voted}.",
-     "A member votes once in a term. Otherwise two members could win the same one.",
-     "One vote a term."},
+     "{n} rejects {m}'s vote request: it voted for {voted} in term {term}.",
+     "A member votes once per term. Otherwise two candidates could win the same term.",
+     "One vote per term means at most one leader per term."},
     otherwise({"refuses-past-term", kStory, kLost, refuses_past_term,
-               "{n} refuses {m}: it has gone on to term {term}.",
-               "{m} stands for an older term, which is over for {n}."}),
+               "{n} rejects {m}'s vote request: its own term {term} is higher.",
+               "{m} is campaigning in a term that {n} has already left.",
+               "A request with a stale term is always rejected."}),
     otherwise({"refuses-older-log", kStory, kLost, refuses_older_log,
-               "{n} refuses {m}: its own log is newer.",
-               "{m} may lack something that is committed, and whoever leads must have all of it.",
-               "A leader must have all that was committed."}),
-    otherwise({"refuses", kStory, kLost, refuses, "{n} refuses {m}: it has a leader.",
-               "Who has a leader votes for nobody else in the same term."}),
+               "{n} rejects {m}'s vote request: its own log is more up to date.",
+               "{m} may lack a committed entry, and a leader must have all of them.",
+               "Election restriction: a leader must have every committed entry."}),
+    otherwise({"refuses", kStory, kLost, refuses,
+               "{n} rejects {m}'s vote request: it already has a leader.",
+               "A member that knows the leader of a term grants no further vote in that term."}),
 });
 constexpr RowTable kElectionOutcomes = kElectionOutcomeRows;
 
 constexpr auto kElectionArrivalRows = std::to_array<Row>({
-    {"would-vote", kStory, kNeutral, would_vote, "{n} would vote for {m}.",
-     "{n} hears from no leader either, and {m}'s log is no older than its own. This costs no "
-     "vote."},
+    {"would-vote", kStory, kNeutral, would_vote, "{n} grants {m}'s PreVote.",
+     "{n} has no recent heartbeat either, and {m}'s log is at least as up to date as its own.",
+     "Granting a PreVote changes neither the term nor votedFor."},
     {"ignores-old", kDetail, kNeutral, ignores_old_candidate,
-     "{n} ignores {m}: term {term} is over.", "{n} has gone on to a newer term."},
-    {"ignores-candidate", kStory, kLost, ignores_candidate, "{n} ignores {m}: {reason}.",
-     "A member that has a leader at work helps nobody to replace it.",
-     "So nobody topples a leader that works."},
-    {"votes-again", kDetail, kNeutral, is_asked_for_vote, "{n} is asked once more by {m}.",
-     "{m} had asked before, and {n} says the same as then."},
+     "{n} ignores {m}'s vote request from the stale term {term}.",
+     "{n} is already in a higher term."},
+    {"ignores-candidate", kStory, kLost, ignores_candidate,
+     "{n} ignores {m}'s vote request: {reason}.",
+     "{n} heard from its leader within the election timeout, so it does not help to replace it.",
+     "Leader lease: a member with a live leader ignores candidates."},
+    {"votes-again", kDetail, kNeutral, is_asked_for_vote,
+     "{n} receives a duplicate vote request from {m}.",
+     "{m} has asked before, and {n} repeats its reply."},
     {"counts-promise", kStory, kNeutral, counts_promise,
-     "{n} could count on {votes} of the {needed} votes it needs.",
-     "{m} has answered whether it would vote for {n}."},
+     "{n} has {votes} of the {needed} pre-votes it needs.", "{m} replied to {n}'s PreVote."},
     {"counts-vote", kStory, kNeutral, counts_vote,
      "{n} has {votes} of the {needed} votes it needs.",
-     "{m} has answered, and each member counts once."},
-    {"needs-no-vote", kDetail, kNeutral, hears_vote, "{n} needs no answer from {m} any more.",
-     "The election that {m} answers is over for {n}."},
+     "{m} replied to {n}'s RequestVote. Each voter counts once.",
+     "A candidate needs a quorum: a majority of the voters, itself included."},
+    {"needs-no-vote", kDetail, kNeutral, hears_vote, "{n} ignores a late vote reply from {m}.",
+     "The reply cannot change the outcome of that election."},
 });
 constexpr RowTable kElectionArrivals = kElectionArrivalRows;
 

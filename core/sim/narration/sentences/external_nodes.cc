@@ -1,4 +1,4 @@
-// Members that are somebody's programs: their sentences, and when each is true.
+// Sentences for members that an external node program implements, such as a student's Raft.
 #include <algorithm>
 
 #include "base/text.h"
@@ -60,14 +60,14 @@ bool program_carries_out(const StepScene& s, Values& v) {
   return true;
 }
 
-// Behind the time, an event is what it was.
+// Returns the part of an event after its timestamp, so that repeated events compare equal.
 std::string_view without_time(std::string_view event) {
   const std::size_t at = event.find("\"now\": ");
   return at == std::string_view::npos ? event
                                       : event.substr(std::min(event.find(',', at), event.size()));
 }
 
-// Heartbeats, however the program calls them: the same event again, and the same answer.
+// Detects heartbeats, whatever the program calls them: a recent event recurs and gets the same response.
 bool program_repeats(const StepScene& s, Values& /*v*/) {
   constexpr std::size_t kLookedAt = 12;
   const ProgramState* was = program_in(s.before, s.member);
@@ -129,7 +129,7 @@ bool program_gets(const StepScene& s, Values& v) {
   return true;
 }
 
-// Entries of a log have their numbers for keys: how many there are says enough.
+// Programs store log entries under numeric keys, so those keys are only counted.
 std::string words_on_disk(const ProgramState& program) {
   std::string out;
   std::size_t numbered = 0;
@@ -144,7 +144,7 @@ std::string words_on_disk(const ProgramState& program) {
   return out.empty() ? "Nothing is on its disk." : text("On its disk: {}.", out);
 }
 
-// What a power cut leaves is all that the program gets back.
+// Sets {disk} to the saved state, which is all that the program gets back after a crash.
 template <class Act>
 bool with_disk(const StepScene& s, Values& v) {
   const ProgramState* is = program_in(s.after, s.member);
@@ -154,7 +154,7 @@ bool with_disk(const StepScene& s, Values& v) {
 }
 
 constexpr std::string_view kSaysSo =
-    "The program says so, in its answer to what {n} has just heard.";
+    "The node program on {n} reported this state after it handled its last event.";
 
 }  // namespace
 
@@ -174,49 +174,51 @@ bool tell_note(const StepScene& s, Values& v) {
 
 constexpr auto kProgramRows = std::to_array<Row>({
     {"program-crashes", kMark, kLost, with_disk<sim::Crash>, "{n} crashes.",
-     "Its process was stopped. What it knew is gone, but for what it had saved.", "{disk}",
+     "Its process was killed. Only the state that it had saved to disk survives.", "{disk}",
      "{n} crashes"},
-    {"program-starts-again", kMark, kSafe, with_disk<sim::Restart>, "{n} starts again.",
-     "It was started again. Its `start` event has what the disk has kept, and it knows no more.",
-     "{disk}", "{n} starts"},
-    {"program-stops", kMark, kLost, program_stops, "{n} stops: its program did something wrong.",
+    {"program-starts-again", kMark, kSafe, with_disk<sim::Restart>, "{n} restarts.",
+     "It was restarted. Its `start` event contains only the state that it had saved to disk.",
+     "{disk}", "{n} restarts"},
+    {"program-stops", kMark, kLost, program_stops, "{n} stops: its node program failed.",
      "{trouble}", "{trouble}", "{n} stops"},
     {"program-leads-too", kMark, kLost, program_leads_too,
-     "Two members lead term {term}: {m} and {n}.",
-     "Each of them believes that it has a majority. Somebody voted twice, or miscounted.",
-     "A term has one leader at most: two majorities always share a member.", "two leaders"},
-    {"program-leads", kMark, kSafe, program_leads, "{n} leads term {term}.", kSaysSo, "{note}",
-     "{n} leads term {term}"},
-    {"program-leads-no-more", kMark, kNeutral, stops_leading, "{n} leads no longer.", kSaysSo,
-     "{note}", "{n} leads no more"},
-    {"program-stands", kStory, kNeutral, stands, "{n} asks for votes in term {term}.", kSaysSo,
+     "Term {term} has two leaders: {m} and {n}.",
+     "Each believes that it has a quorum. A member voted twice, or a candidate miscounted.",
+     "Election Safety: any two quorums overlap, so a term has at most one leader.", "two leaders"},
+    {"program-leads", kMark, kSafe, program_leads, "{n} becomes leader of term {term}.", kSaysSo,
+     "{note}", "{n} leads term {term}"},
+    {"program-leads-no-more", kMark, kNeutral, stops_leading, "{n} steps down.", kSaysSo, "{note}",
+     "{n} steps down"},
+    {"program-stands", kStory, kNeutral, stands, "{n} becomes a candidate in term {term}.", kSaysSo,
      "{note}"},
     {"program-votes", kStory, kNeutral, program_votes, "{n} votes for {m} in term {term}.", kSaysSo,
      "{note}"},
-    {"program-commits", kStory, kSafe, commit_grows, "{n} takes {e} for certain.", kSaysSo,
+    {"program-commits", kStory, kSafe, commit_grows, "{n} marks {e} as committed.", kSaysSo,
      "{note}"},
-    {"program-takes", kStory, kNeutral, log_grows, "{n} has {e} in its log.", kSaysSo, "{note}"},
+    {"program-takes", kStory, kNeutral, log_grows, "{n} appends {e} to its log.", kSaysSo,
+     "{note}"},
     {"program-follows", kStory, kNeutral, program_follows, "{n} follows {m} in term {term}.",
      kSaysSo, "{note}"},
-    {"program-repeats", kQuiet, kNeutral, program_repeats, "{n} does what it did before.",
-     "It has heard the same before, and answered the same."},
-    {"program-carries-out", kStory, kSafe, program_carries_out,
-     "{n} carries out entry {last}: {what}.", "The program takes the entry for certain."},
+    {"program-repeats", kQuiet, kNeutral, program_repeats, "{n} repeats an earlier response.",
+     "It handled the same event before, with the same result."},
+    {"program-carries-out", kStory, kSafe, program_carries_out, "{n} applies entry {last}: {what}.",
+     "The node program considers the entry committed."},
     {"program-notes", kStory, kNeutral, tell_note, "{n}: {note}",
-     "The program wants you to know it."},
+     "The node program logged this note."},
     {"program-answers", kStory, kNeutral, program_answers,
-     "{n} answers {m}'s \"{what}\" with \"{said}\".", "The program decided so when {n} heard {m}."},
-    {"program-says", kStory, kNeutral, program_says, "{n} says \"{said}\".",
-     "The program decided so when its time was over, or when it started."},
-    {"program-does", kDetail, kNeutral, is_act<sim::Reply>, "{n} has done what it wants to.",
-     "The program has answered what {n} heard."},
-    {"program-saved", kStorage, kSafe, program_saved, "{n} has {what} on disk.",
-     "The program asked for it; until then, what it says behind it has to wait.",
-     "What it says about that may leave now."},
-    {"program-timer", kDetail, kNeutral, program_timer, "{n}'s time is over: {what}.",
-     "The program had set this time itself."},
-    {"program-gets", kDetail, kNeutral, program_gets, "{n} gets {m}'s \"{what}\".",
-     "{m} sent it, and the message has arrived."},
+     "{n} replies to {m}'s \"{what}\" with \"{said}\".",
+     "The node program on {n} sent this reply when it handled {m}'s message."},
+    {"program-says", kStory, kNeutral, program_says, "{n} sends \"{said}\".",
+     "The node program sent this message when it handled its last event."},
+    {"program-does", kDetail, kNeutral, is_act<sim::Reply>, "{n} finishes handling an event.",
+     "The node program on {n} has responded to the event."},
+    {"program-saved", kStorage, kSafe, program_saved, "{n} fsyncs {what}.",
+     "The node program asked to save this state. Its later messages wait for the fsync.",
+     "Messages that depend on this state can now be sent."},
+    {"program-timer", kDetail, kNeutral, program_timer, "{n}'s timer fires: {what}.",
+     "The node program set this timer."},
+    {"program-gets", kDetail, kNeutral, program_gets, "{n} receives {m}'s \"{what}\".",
+     "{m} sent it, and the network has delivered it."},
 });
 constexpr RowTable kPrograms = kProgramRows;
 

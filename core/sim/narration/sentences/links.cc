@@ -1,4 +1,4 @@
-// What people do to links, messages and clocks, and what becomes of the network as a whole.
+// Sentences for faults injected into links, messages and clocks: partitions, drops, delays, holds and clock skew.
 #include <set>
 
 #include "sim/narration/finders.h"
@@ -10,7 +10,7 @@ namespace {
 
 using server::Address;
 
-// Whom this member can tell something or hear from, others in between counted.
+// Returns the members that are connected to this one in either direction, directly or through others.
 std::set<std::uint32_t> within_reach(const sim::World& world, std::uint32_t no) {
   std::set<std::uint32_t> out;
   std::vector<std::uint32_t> ahead{no};
@@ -28,7 +28,7 @@ std::set<std::uint32_t> within_reach(const sim::World& world, std::uint32_t no) 
   return out;
 }
 
-// The last of the links that held the network together; the smaller part is named.
+// Matches the cut that completes a partition, and names the smaller side.
 bool parts_network(const StepScene& s, Values& v) {
   const auto* link = s.act<sim::Cut>();
   const bool is_between_members = link != nullptr && link->from.kind == Address::Kind::Member &&
@@ -42,12 +42,12 @@ bool parts_network(const StepScene& s, Values& v) {
     names.push_back(text("n{}", no));
     v.about().members.push_back(no);
   }
-  v.set("parted", list_words(names));
+  v.set("side", list_words(names));
   v.set("who", list_words(names) + (names.size() == 1 ? " is" : " are"));
   return true;
 }
 
-// Both ends: {a}, {b}. False = there is no link.
+// Sets {a} and {b} to the ends of the link. Returns false if `link` is null.
 template <class Link>
 bool names_ends(const Link* link, Values& v) {
   if (link == nullptr) return false;
@@ -88,7 +88,7 @@ bool delays(const StepScene& s, Values& v) {
   return true;
 }
 
-// Of Hold and ReleaseHold.
+// Act is Hold or ReleaseHold.
 template <class Act>
 bool on_channel(const StepScene& s, Values& v) {
   return s.act<Act>() != nullptr && names_ends(get_if<sim::ChannelId>(&s.act<Act>()->what), v);
@@ -97,7 +97,9 @@ bool on_channel(const StepScene& s, Values& v) {
 template <class Act>
 bool on_part(const StepScene& s, Values& v) {
   if (s.act<Act>() == nullptr) return false;
-  v.set_member("n", get<sim::RunLane>(s.act<Act>()->what).member);
+  const auto& held = get<sim::RunLane>(s.act<Act>()->what);
+  v.set_member("n", held.member);
+  v.set("lane", std::string(server::to_text(held.lane.kind)));
   return true;
 }
 
@@ -124,51 +126,54 @@ bool waits(const StepScene& s, Values& v) {
 }  // namespace
 
 constexpr auto kLinkActRows = std::to_array<Row>({
-    {"cut-off", kMark, kLost, parts_network, "{who} cut off from the others.",
-     "The links in between were cut. All run on, and to each side the other is only silent.", "",
-     "{parted} cut off"},
-    {"cut", kMark, kLost, cut_both_ways, "{a} and {b} can't reach each other.",
-     "The link was cut. Both run on, and to each the other is only silent.", "", "{a} x {b}"},
-    {"cut-one-way", kMark, kLost, on_link<sim::Cut>, "{a} can't send to {b}.",
-     "The link was cut in this direction. The other way it still carries.", "", "{a} x {b}"},
+    {"cut-off", kMark, kLost, parts_network, "{who} partitioned from the other members.",
+     "The links between the two sides were cut. All members keep running, but neither side hears "
+     "the other.",
+     "In a network partition, only a side with a quorum can commit.", "partition {side}"},
+    {"cut", kMark, kLost, cut_both_ways, "The link between {a} and {b} is cut.",
+     "The link was cut in both directions. Both keep running, but neither hears the other.", "",
+     "{a} x {b}"},
+    {"cut-one-way", kMark, kLost, on_link<sim::Cut>, "The link from {a} to {b} is cut.",
+     "The link was cut in this direction only. Messages still pass the other way.", "",
+     "{a} x {b}"},
     {"mended-all", kMark, kSafe, heals_last,
-     "{a} and {b} reach each other again: the network is whole.",
-     "The last cut link was mended. What was lost meanwhile is sent again by who misses an answer.",
-     "", "network whole"},
-    {"mended", kMark, kSafe, healed, "{a} and {b} reach each other again.",
-     "The link was mended. What was lost meanwhile is sent again by who misses an answer.", "",
-     "{a} - {b}"},
-    {"mended-one-way", kMark, kSafe, on_link<sim::HealLink>, "{a} can send to {b} again.",
-     "The link was mended in this direction.", "", "{a} - {b}"},
-    {"drops", kStory, kLost, on_message<sim::Drop>, "The network loses {a}'s \"{what}\" to {b}.",
-     "Networks lose messages, and members must live with it. This one was chosen by hand."},
+     "The link between {a} and {b} is healed: no partition remains.",
+     "The last cut link was healed. Senders retry the messages that were lost.", "",
+     "network healed"},
+    {"mended", kMark, kSafe, healed, "The link between {a} and {b} is healed.",
+     "The link was healed. Senders retry the messages that were lost.", "", "{a} - {b}"},
+    {"mended-one-way", kMark, kSafe, on_link<sim::HealLink>, "The link from {a} to {b} is healed.",
+     "The link was healed in this direction only.", "", "{a} - {b}"},
+    {"drops", kStory, kLost, on_message<sim::Drop>, "The network drops {a}'s \"{what}\" to {b}.",
+     "This fault was injected. Raft must tolerate lost messages."},
     {"duplicates", kStory, kNeutral, on_message<sim::Duplicate>,
-     "{a}'s \"{what}\" is on its way to {b} twice.",
-     "Networks may bring a message twice, and members must live with it. This one was chosen by "
-     "hand."},
-    {"delays", kStory, kNeutral, delays, "{a}'s \"{what}\" to {b} takes {time} longer.",
-     "Networks may be slow, and members must live with it. This one was chosen by hand."},
+     "The network duplicates {a}'s \"{what}\" to {b}.",
+     "This fault was injected. Raft must tolerate duplicate messages."},
+    {"delays", kStory, kNeutral, delays, "The network delays {a}'s \"{what}\" to {b} by {time}.",
+     "This fault was injected. Raft must tolerate delayed messages."},
     {"holds-link", kStory, kNeutral, on_channel<sim::Hold>,
-     "Messages from {a} to {b} wait until you let them go.",
-     "They are held back by hand. Until they go on, {b} hears nothing of them."},
+     "Messages from {a} to {b} are held until you release them.",
+     "A hold was placed on this link. {b} receives none of the held messages until it is "
+     "released."},
     {"holds-lane", kStory, kNeutral, on_part<sim::Hold>,
-     "A part of {n} waits until you let it go on.",
-     "It is held back by hand. The rest of {n} runs on."},
+     "{n}'s {lane} lane is paused until you release it.",
+     "A hold was placed on this lane. The other lanes of {n} keep running.",
+     "A lane is one of etcd's goroutines, which the simulator runs step by step."},
     {"releases-link", kStory, kNeutral, on_channel<sim::ReleaseHold>,
-     "Messages from {a} to {b} go on.", "They were held back by hand, and are so no more."},
-    {"releases-lane", kStory, kNeutral, on_part<sim::ReleaseHold>, "A part of {n} goes on again.",
-     "It was held back by hand, and is so no more."},
-    {"clock-stands", kStory, kLost, clock_stands, "{n}'s clock stands still.",
-     "It was stopped by hand. Now {n}'s patience lasts for ever."},
-    {"clock-right", kStory, kSafe, clock_right, "{n}'s clock goes right.",
-     "It was set right by hand."},
+     "Messages from {a} to {b} are released.", "The hold on this link was released."},
+    {"releases-lane", kStory, kNeutral, on_part<sim::ReleaseHold>, "{n}'s {lane} lane resumes.",
+     "The hold on this lane was released."},
+    {"clock-stands", kStory, kLost, clock_stands, "{n}'s clock stops.",
+     "This fault was injected. {n}'s timers, including its election timeout, no longer fire."},
+    {"clock-right", kStory, kSafe, clock_right, "{n}'s clock runs at normal speed.",
+     "The clock was reset to 100 percent."},
     {"clock-runs", kStory, kNeutral, clock_runs, "{n}'s clock runs at {pace} percent.",
-     "It was set so by hand: {n} has more patience than others."},
-    {"waits", kQuiet, kNeutral, waits, "{time} pass. Nothing else happens.",
-     "Nothing was due in that time."},
+     "This fault was injected. {n}'s timeouts fire later than those of the other members."},
+    {"waits", kQuiet, kNeutral, waits, "The clock advances by {time}.",
+     "No event was due in that time."},
     {"arrives-from-outside", kQuiet, kNeutral, is_act<sim::Arrive>,
-     "Something is on its way to {n} from another process.",
-     "That member runs in another process and has just sent something."},
+     "A message from another process is in flight to {n}.",
+     "A member that runs outside this simulator has just sent it."},
 });
 constexpr RowTable kLinkActs = kLinkActRows;
 

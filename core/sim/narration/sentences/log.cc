@@ -1,4 +1,5 @@
-// The log: when entries are taken, written, committed, thrown away.
+// Sentences for log replication (section 5.3 of the Raft paper): appending, fsyncing, committing and truncating
+// entries.
 #include <algorithm>
 
 #include "sim/narration/durable_entries.h"
@@ -10,7 +11,7 @@ namespace {
 
 using raftpb::MessageType;
 
-// {e}, if there is any.
+// Sets {e} if the span is present.
 bool names_span(const std::optional<Span>& span, Values& v) {
   if (span) v.set_span("e", span->first, span->last);
   return span.has_value();
@@ -26,7 +27,7 @@ bool leader_commits(const StepScene& s) {
   return leads_on(s) && s.is->raft.log().committed() > s.was->raft.log().committed();
 }
 
-// The newest entries just committed that clients wanted: an unbroken row of them.
+// Returns the newest contiguous run of client entries that the step committed.
 std::optional<Span> committed_for_clients(const StepScene& s) {
   const raft::Log& log = s.is->raft.log();
   const Index known = std::max(s.was->raft.log().committed(), log.first_index() - 1);
@@ -51,6 +52,22 @@ bool committed(const StepScene& s, Values& v) {
   return true;
 }
 
+// Counting replicas never commits an entry of an earlier term (section 5.4.2, Figure 8). Such entries commit only
+// because a later entry of the current term has reached a quorum, so the sentence must name that entry.
+bool committed_indirectly(const StepScene& s, Values& v) {
+  if (!leader_commits(s) || !names_span(committed_for_clients(s), v)) return false;
+  const raft::Raft& raft = s.is->raft;
+  const Index last = v.about().last_entry;
+  const Index own = raft.log().committed();
+  if (raft.log().at(last).term == raft.term() || raft.log().at(own).term != raft.term())
+    return false;
+  v.set("last", last);
+  v.set("own", own);
+  v.set("disks", disks_with(s.after, *s.is, {raft.term(), own}));
+  tell_majority(raft, v);
+  return true;
+}
+
 bool committed_own(const StepScene& s, Values& v) {
   if (!leader_commits(s)) return false;
   const Index last = s.is->raft.log().committed();
@@ -69,7 +86,7 @@ bool leader_takes(const StepScene& s, Values& v) {
   return true;
 }
 
-// What a leader knows of the member whose answer has come; null = nothing.
+// Returns the leader's progress record for the sender of the reply, or null.
 const raft::Progress* progress_of_sender(const StepScene& s, const server::VolatileState& run) {
   return run.raft.is_leader() ? run.raft.progress()->find(s.raft_message->from) : nullptr;
 }
@@ -137,7 +154,7 @@ bool ignores_old_leader(const StepScene& s, Values& v) {
   return s.raft_message->term < s.is->raft.term();
 }
 
-// What a snapshot has taken the place of it had, too.
+// Entries that a snapshot covers count as present.
 bool has_entries_already(const StepScene& s, Values& v) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   if (append == nullptr || append->entries.empty()) return false;
@@ -148,7 +165,7 @@ bool has_entries_already(const StepScene& s, Values& v) {
   return true;
 }
 
-// Where what it was sent begins before what it knows as committed, it takes none of it.
+// A follower ignores an AppendEntries that starts below its commitIndex, and replies with that index.
 bool tells_how_far(const StepScene& s, Values& v) {
   const raftpb::Message* answer = peer_says<MessageType::App>(s, v) ? new_answer(s) : nullptr;
   if (answer == nullptr || s.raft_message->entries.empty() || answer->reject) return false;
@@ -156,7 +173,7 @@ bool tells_how_far(const StepScene& s, Values& v) {
   return true;
 }
 
-// -- disks
+// -- WAL fsyncs
 
 bool entries_on_disk(const StepScene& s, Values& v) {
   if (!has_synced(s) || ready_of(s).entries.empty()) return false;
@@ -197,78 +214,101 @@ bool commit_grows(const StepScene& s, Values& v) {
 }
 
 constexpr auto kLogOutcomeRows = std::to_array<Row>({
-    {"committed", kMark, kSafe, committed, "Committed: {e} {is} on {disks} of {voters} disks.",
-     "The leader has heard from a majority that {e} {is} on disk. Nobody can be elected without "
-     "one of those members.",
-     "From here on no single crash can lose it.", "committed {last}"},
-    otherwise({"committed-own", kStory, kSafe, committed_own, "Committed: {e}, \"{what}\".",
-               "The leader has heard from a majority that {e} is on disk.",
-               "A leader counts disks for entries of its own term only."}),
-    {"vanishes", kMark, kLost, vanishes, "Gone for good: {e}. Nobody was promised {it}.",
-     "{n} was the last that had {it}, and its leader's log has something else there.",
-     "It was never committed, and only what is committed is safe.", "entry gone"},
-    otherwise({"vanishes-somehow", kMark, kLost, vanishes_somehow, "Gone for good: {e}.",
-               "{n} was the last that had that, and its leader's log has something else there.", "",
-               "entry gone"}),
-    {"leader-takes", kStory, kNeutral, leader_takes, "{n} puts \"{what}\" into its log as {e}.",
-     "{n} leads, and each change begins as an entry of the leader's log. There it has its turn.",
-     "It is in memory only."},
+    {"committed", kMark, kSafe, committed_indirectly,
+     "Current-term entry {own} is on {disks} of {voters} disks, which commits {e}.",
+     "A leader counts replicas only for entries of its own term. Entry {own} has reached a quorum, "
+     "and committing it also commits every entry before it.",
+     "An entry of an earlier term commits only through a later entry of the current term.",
+     "committed {last}"},
+    otherwise({"committed", kMark, kSafe, committed,
+               "Committed: {e} {is} on {disks} of {voters} disks, a quorum.",
+               "A quorum has acknowledged {e}, so the leader advances its commitIndex. Every "
+               "future leader needs a vote from that quorum.",
+               "An entry of the leader's current term commits once a quorum (a majority) has it.",
+               "committed {last}"}),
+    otherwise(
+        {"committed-own", kStory, kSafe, committed_own, "Committed: {e}, \"{what}\".",
+         "A quorum has acknowledged {e}, so the leader advances its commitIndex.",
+         "A leader counts replicas only for entries of its own term, so it starts with a no-op."}),
+    {"vanishes", kMark, kLost, vanishes,
+     "Lost: the last copy of {e}. No client was told of success.",
+     "{n} had the last copy. A new leader was elected without {it}, and followers must match the "
+     "leader's log.",
+     "Raft guarantees only that committed entries survive.", "entry lost"},
+    otherwise({"vanishes-somehow", kMark, kLost, vanishes_somehow, "Lost: the last copy of {e}.",
+               "{n} had the last copy. A new leader was elected without {it}, and followers must "
+               "match the leader's log.",
+               "", "entry lost"}),
+    {"leader-takes", kStory, kNeutral, leader_takes, "{n} appends \"{what}\" to its log as {e}.",
+     "{n} is the leader. Every write starts as an entry in the leader's log, which fixes its "
+     "order.",
+     "The entry is only in memory: it is neither durable nor committed yet."},
     otherwise({"leader-takes-many", kStory, kNeutral, leader_takes_many,
-               "{n} puts {e} into its log.",
-               "{n} leads, and each change begins as an entry of the leader's log. There it has "
-               "its turn.",
-               "They are in memory only."}),
+               "{n} appends {e} to its log.",
+               "{n} is the leader. Every write starts as an entry in the leader's log, which fixes "
+               "its order.",
+               "The entries are only in memory: they are neither durable nor committed yet."}),
     {"throws-away", kStory, kLost, throws_away,
-     "{n} throws away {e}: its leader's log differs there.",
-     "{n} follows a leader whose log has something else there, and the leader's log counts.",
-     "It was never committed."},
-    {"follower-takes", kStory, kNeutral, follower_takes, "{n} has {e} in memory.",
-     "The leader sent {e}, and up to there {n}'s log is like the leader's."},
+     "{n} truncates {e}: the leader's log conflicts there.",
+     "A new leader was elected without {it}, and followers must match the leader's log.",
+     "A follower deletes entries that conflict with the leader's. They were never committed."},
+    {"follower-takes", kStory, kNeutral, follower_takes,
+     "{n} accepts AppendEntries and appends {e} in memory.",
+     "The leader sent {e}, and the consistency check passed: {n}'s log matches the leader's up to "
+     "there.",
+     "AppendEntries is the message with which the leader replicates its log."},
     {"lacks-entry", kStory, kLost, lacks_entry,
-     "{n} can't follow {m} yet: it lacks entry {before}.",
-     "A log has no gaps: {n} can take what {m} sent only when it has entry {before}.",
-     "The leader goes back until they agree."},
+     "{n} rejects {m}'s AppendEntries: it lacks entry {before}.",
+     "A log has no gaps, so {n} needs entry {before} before it can append what follows.",
+     "Consistency check: the follower must already have the entry at prevLogIndex."},
     otherwise({"has-other-entry", kStory, kLost, cannot_follow,
-               "{n} can't follow {m} yet: its entry {before} is another one.",
-               "Two leaders wrote different things at entry {before}. {n} must have {m}'s before "
-               "it takes more.",
-               "The leader goes back until they agree."}),
-    {"entries-on-disk", kStory, kSafe, entries_on_disk, "{n} has {e} on disk.",
-     "{n} wrote {e} to its log file, and its disk has just said that all of it is safe.",
-     "Now it may say so."},
-    {"vote-on-disk", kStory, kSafe, vote_on_disk,
-     "{n}'s vote for {voted} in term {term} is on disk.",
-     "{n} wrote its vote to its log file, and its disk has just said that it's safe.",
-     "Now it may say so: it can't forget it in a crash."},
-    alone({"term-on-disk", kStorage, kSafe, term_on_disk, "{n} has term {term} on disk.",
-           "{n} wrote the term to its log file, and its disk has just said that it's safe."}),
+               "{n} rejects {m}'s AppendEntries: its entry {before} has a different term.",
+               "Two leaders wrote different entries at index {before}. {n} must replace its own "
+               "with {m}'s first.",
+               "Consistency check: the entry at prevLogIndex must have the term prevLogTerm."}),
+    {"entries-on-disk", kStory, kSafe, entries_on_disk, "{n} fsyncs {e} to its WAL.",
+     "{n} wrote {e} to its write-ahead log (WAL), and the fsync has completed.",
+     "After fsync, the write-ahead log (WAL) survives a crash. Only then may {n} acknowledge."},
+    {"vote-on-disk", kStory, kSafe, vote_on_disk, "{n} fsyncs its vote for {voted} in term {term}.",
+     "{n} wrote currentTerm and votedFor to its write-ahead log (WAL), and the fsync has "
+     "completed.",
+     "fsync forces data to disk. Otherwise a member could restart and vote twice."},
+    alone({"term-on-disk", kStorage, kSafe, term_on_disk, "{n} fsyncs term {term} to its WAL.",
+           "{n} wrote currentTerm to its write-ahead log (WAL), and the fsync has completed.",
+           "currentTerm is persistent state: it must survive a crash."}),
     {"learns-commit", kStory, kSafe, learns_commit, "{n} learns that {e} {is} committed.",
-     "With each message the leader tells how far all is committed."},
-    alone({"learns-term", kStory, kNeutral, learns_term, "{n} learns of term {term}.",
-           "A message came from that term, and the highest term counts."}),
+     "The leader includes its commitIndex in AppendEntries and heartbeats.",
+     "commitIndex is the highest entry known to be committed. The leader passes it on."},
+    alone({"learns-term", kStory, kNeutral, learns_term, "{n} advances to term {term}.",
+           "A message carried that term, and a member always adopts a higher term.",
+           "Terms are Raft's logical clock. Each term starts with an election."}),
 });
 constexpr RowTable kLogOutcomes = kLogOutcomeRows;
 
 constexpr auto kLogArrivalRows = std::to_array<Row>({
     {"ignores-old-leader", kDetail, kNeutral, ignores_old_leader,
-     "{n} ignores {m}, which led term {term}.",
-     "{n} has gone on to a newer term, and only the newest leader counts."},
-    {"has-already", kDetail, kNeutral, has_entries_already, "{n} has {e} already.",
-     "The leader sends again what it has no answer to. The second time changes nothing."},
+     "{n} ignores AppendEntries from {m}, the stale leader of term {term}.",
+     "{n} is already in a higher term."},
+    {"has-already", kDetail, kNeutral, has_entries_already,
+     "{n} receives a duplicate AppendEntries: it already has {e}.",
+     "The leader resends entries that are not acknowledged. A duplicate changes nothing."},
     {"tells-how-far", kDetail, kNeutral, tells_how_far,
-     "{n} tells {m} that it has all up to entry {last}.",
-     "What {m} sent begins before that, so {m} shall go on from there."},
+     "{n} replies to {m} that its log matches up to entry {last}.",
+     "The AppendEntries from {m} starts before {n}'s commitIndex, so {m} should continue from "
+     "there."},
     {"hears-nothing-new", kDetail, kNeutral, peer_says<MessageType::App>,
-     "{n} hears nothing new from {m}.",
-     "{m} tells how far its log goes, and {n} knew that already."},
+     "{n} receives an AppendEntries from {m} with no new entries.",
+     "{m} sent its log position and commitIndex, and {n} already knew both."},
     {"knows-of-entries", kStory, kNeutral, knows_of_entries,
-     "{n} hears that {m} has all up to entry {last}.",
-     "{m} answers the leader when its disk has what it was sent."},
-    {"goes-back", kStory, kNeutral, goes_back, "{n} goes back: it tries {m} from entry {next} on.",
-     "{m} couldn't take what it was sent: what should stand before it is missing there."},
+     "{n} receives {m}'s acknowledgment and raises its matchIndex to {last}.",
+     "{m} replies to AppendEntries once the entries are on its disk.",
+     "matchIndex is the highest entry that the leader knows a follower has."},
+    {"goes-back", kStory, kNeutral, goes_back, "{n} lowers {m}'s nextIndex to {next} and retries.",
+     "{m} rejected AppendEntries: its log does not match at the preceding entry.",
+     "nextIndex is the next entry to send. The leader lowers it until the logs match."},
     {"hears-again", kDetail, kNeutral, peer_says<MessageType::AppResp>,
-     "{n} hears from {m} what it knew.",
-     "{m} answers each message, also one that brought it nothing new."},
+     "{n} receives an AppendEntries reply from {m}; matchIndex does not change.",
+     "{m} replies to every AppendEntries, including duplicates and empty ones."},
 });
 constexpr RowTable kLogArrivals = kLogArrivalRows;
 

@@ -1,4 +1,4 @@
-// A message arrives at a member, and nothing became true by it that is worth more words.
+// Sentences for a message that reaches a member and causes no outcome with a sentence of its own.
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
@@ -7,7 +7,7 @@ namespace {
 
 using raftpb::MessageType;
 
-// A message of Raft's has come from {m}.
+// Matches the arrival of a Raft message of this type, and sets {m} to its sender.
 template <MessageType kType>
 bool has_come(const StepScene& s, Values& v) {
   return s.arrived(kType) != nullptr && comes<raftpb::Message>(s, v);
@@ -32,7 +32,7 @@ bool hears_peer(const StepScene& s, Values& v) {
   return s.member != 0 && comes<server::CallAnswer>(s, v);
 }
 
-// Of a member in another process.
+// A member receives a connection reset only for a peer in another process.
 bool hears_loss(const StepScene& s, Values& v) {
   if (s.member == 0 || s.arrived<server::ConnectionReset>() == nullptr) return false;
   v.set_member("m", s.message->from.no);
@@ -97,59 +97,73 @@ bool hears_end(const StepScene& s, Values& v) {
 }  // namespace
 
 constexpr auto kMemberArrivalRows = std::to_array<Row>({
-    {"nobody-there", kStory, kLost, nobody_there, "{n} is down: what {m} sent is lost.",
-     "{n}'s process doesn't run, and who sends can't know that."},
-    {"gets-request", kStory, kNeutral, gets_request, "{n} gets {m}'s request.",
-     "{m} asked {n}, and the message has arrived."},
-    {"gets-peer-request", kDetail, kNeutral, gets_peer_request, "{n} is asked by {m}: {what}.",
-     "{m} needs something that {n} knows."},
-    {"hears-peer", kDetail, kNeutral, hears_peer, "{n} hears {m}'s answer.", "{n} had asked it."},
-    {"hears-loss", kDetail, kLost, hears_loss, "{n} hears that something to {m} is lost.",
-     "Its connection to {m} broke while something was on its way."},
-    // Raft's messages
-    {"passes-on", kStory, kNeutral, passes_on, "{n} passes a request of {m}'s on to {leader}.",
-     "Only the leader puts entries into the log, and {n} doesn't lead."},
+    {"nobody-there", kStory, kLost, nobody_there, "{n} is down, so {m}'s message is lost.",
+     "{n}'s process is not running, and the sender cannot know that."},
+    {"gets-request", kStory, kNeutral, gets_request, "{n} receives {m}'s request.",
+     "{m} sent the request to {n}, and the network has delivered it."},
+    {"gets-peer-request", kDetail, kNeutral, gets_peer_request,
+     "{n} receives a peer request from {m}: {what}.",
+     "{m} cannot serve this request from its own state."},
+    {"hears-peer", kDetail, kNeutral, hears_peer, "{n} receives {m}'s response.",
+     "{n} had sent a peer request to {m}."},
+    {"hears-loss", kDetail, kLost, hears_loss, "{n} learns that a message to {m} was lost.",
+     "Its connection to {m} broke while the message was in flight."},
+    // Raft messages
+    {"passes-on", kStory, kNeutral, passes_on,
+     "{n} forwards {m}'s proposal to the leader, {leader}.",
+     "Only the leader appends new entries, and {n} is not the leader."},
     {"cannot-take", kStory, kLost, has_come<MessageType::Prop>,
-     "{n} can't take what {m} passed on.",
-     "Only the leader puts entries into the log, and {n} knows of none.", "Only a leader can."},
-    {"heartbeat", kQuiet, kNeutral, hears_heartbeat, "{n} hears that {m} still leads.",
-     "A leader says so again and again. Otherwise somebody would ask for votes."},
+     "{n} drops the proposal that {m} forwarded.",
+     "Only the leader appends new entries, and {n} knows of no leader.",
+     "A proposal is a request to append an entry. Only a leader can accept it."},
+    {"heartbeat", kQuiet, kNeutral, hears_heartbeat,
+     "{n} receives a heartbeat from {m} and resets its election timeout.",
+     "A leader sends heartbeats so that no follower starts an election."},
     {"old-heartbeat", kQuiet, kNeutral, has_come<MessageType::Heartbeat>,
-     "{n} doesn't follow {m} any more.", "{m} leads an older term than the one that {n} knows."},
-    {"heartbeat-answer", kQuiet, kNeutral, hears_heartbeat_answer, "{n} hears that {m} is there.",
-     "{m} answers the heartbeats that {n} sends."},
+     "{n} ignores a heartbeat from the stale leader {m}.", "{m}'s term is lower than {n}'s."},
+    {"heartbeat-answer", kQuiet, kNeutral, hears_heartbeat_answer,
+     "{n} learns that {m} is reachable.",
+     "{m} replied to a heartbeat, or the connection to it was established."},
     {"asked-for-read", kStory, kNeutral, has_come<MessageType::ReadIndex>,
-     "{n} is asked how far a read must see.",
-     "Somebody wants to read at another member, which may be behind."},
+     "{n} receives a ReadIndex request.",
+     "A client wants a linearizable read at another member, whose store may be behind.",
+     "ReadIndex asks the leader for its commitIndex, which a linearizable read must see."},
     {"hears-read-index", kStory, kNeutral, hears_read_index,
-     "{n} hears that a read must see entry {last}.",
-     "The leader made sure that it still leads. What it has committed so far a read must see."},
+     "{n} receives the ReadIndex reply: the read must see entry {last}.",
+     "The leader confirmed its leadership with a quorum and returned its commitIndex.",
+     "The read waits until the member has applied this entry."},
     {"told-to-take-over", kStory, kNeutral, has_come<MessageType::TimeoutNow>,
-     "{n} is told to take over.", "The leader hands over, and {n} has all that it has."},
-    {"gets-store", kStory, kNeutral, gets_store, "{n} gets {m}'s whole store, up to entry {last}.",
-     "{n} lacks entries that {m}'s log has no more."},
-    {"store-arrived", kStory, kSafe, store_arrived, "{n} hears that {m} has the store.",
-     "{m} has written the store that {n} sent to its disk."},
+     "{n} receives TimeoutNow.",
+     "The leader is transferring leadership, and {n}'s log is up to date."},
+    {"gets-store", kStory, kNeutral, gets_store,
+     "{n} receives InstallSnapshot from {m}, up to entry {last}.",
+     "{n} needs entries that {m} has already compacted from its log.",
+     "A snapshot is a copy of the whole store. It replaces the log up to that entry."},
+    {"store-arrived", kStory, kSafe, store_arrived,
+     "{n} learns that {m} has received the snapshot.",
+     "{m} has written the snapshot from {n} to its disk."},
     {"store-refused", kStory, kLost, comes<server::SnapshotReply>,
-     "{n} hears that {m} couldn't keep the store.",
-     "{m} couldn't write the store that {n} sent, or needed it no more."},
-    // about watches
-    {"asked-for-watch", kStory, kNeutral, asked_for_watch, "{n} is asked to watch {keys}.",
-     "{m} sent its wish, and the message has arrived."},
+     "{n} learns that {m} did not accept the snapshot.",
+     "{m} could not write the snapshot from {n}, or no longer needed it."},
+    // watch streams
+    {"asked-for-watch", kStory, kNeutral, asked_for_watch,
+     "{n} receives a request to watch {keys}.",
+     "{m} sent the request on its watch stream, and the network has delivered it."},
     {"asked-to-end-watch", kDetail, kNeutral, comes_on_stream<rpc::WatchCancelRequest>,
-     "{n} is asked to end a watcher of {m}'s.", "{m} doesn't need it any more."},
+     "{n} receives {m}'s request to cancel a watch.", "{m} no longer needs the watch."},
     {"asked-for-progress", kDetail, kNeutral, comes_on_stream<rpc::WatchProgressRequest>,
-     "{n} is asked how far {m}'s watch has come.",
-     "{m} has heard nothing for a while, and wants to know up to where that counts."},
-    {"hears-end", kDetail, kNeutral, hears_end, "{n} hears that {m} waits no longer.",
-     "{m} has its answer from elsewhere, or has given up."},
-    {"asked-old-way", kStory, kNeutral, asked_old_way, "{m} asks {n} the old way for {key}.",
-     "{m} speaks as clients did before there were watches."},
+     "{n} receives {m}'s watch progress request.",
+     "{m} wants to know up to which revision it has received all events."},
+    {"hears-end", kDetail, kNeutral, hears_end, "{n} learns that {m} has canceled its request.",
+     "{m} has timed out or no longer needs the response."},
+    {"asked-old-way", kStory, kNeutral, asked_old_way, "{n} receives {m}'s v2 request for {key}.",
+     "{m} uses the etcd v2 API, in which a watch is an HTTP long poll."},
     {"hears-credit", kDetail, kNeutral, comes<server::WindowUpdate>,
-     "{n} hears that {m} can take more.", "{m} has read what came, so there is room for more."},
+     "{n} receives a flow-control window update from {m}.",
+     "{m} has read earlier data, so {n} may send more."},
     {"hears-of-removal", kStory, kLost, comes<server::RemovedNotice>,
-     "{n} hears that it was removed.",
-     "The others have counted it out, and tell it when it calls."},
+     "{n} learns that it was removed from the cluster.",
+     "The other members have applied its removal, and they reject its messages."},
 });
 constexpr RowTable kMemberArrivals = kMemberArrivalRows;
 

@@ -1,4 +1,5 @@
-// The store: what an entry does to keys, leases, users and members; what its file and its snapshots hold.
+// Sentences for the effects of applying an entry (keys, leases, alarms, auth, membership), and for backend durability
+// and snapshots.
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "sim/narration/finders.h"
@@ -14,7 +15,7 @@ bool applies(const StepScene& s) {
   return s.runs_on(LaneKind::Apply) && !s.was->apply.jobs.empty() && !s.was->apply.install;
 }
 
-// Null = none.
+// Returns the entry that the step is applying, or null.
 const raftpb::Entry* applied_entry(const StepScene& s) {
   return applies(s) ? entry_in_hand(s.was->apply) : nullptr;
 }
@@ -69,8 +70,8 @@ bool lease_ends(const StepScene& s, Values& v) {
 }
 
 std::string keys_of_lease(std::size_t count) {
-  if (count == 0) return "no key hung on it";
-  return count == 1 ? "its key goes too" : text("its {} keys go too", count);
+  if (count == 0) return "no keys were attached";
+  return count == 1 ? "its key is deleted" : text("its {} keys are deleted", count);
 }
 
 bool lease_over(const StepScene& s, Values& v) {
@@ -115,7 +116,7 @@ bool lease_run_out(const StepScene& s, Values& v) {
 
 // -- alarms, users, members
 
-// Whose alarm of this type has come, or gone: {m}, {whose}.
+// Matches an alarm that the step raised or cleared, and sets {m} and {whose} to the member that it concerns.
 bool alarm_moves(const StepScene& s, Values& v, rpc::AlarmType type, bool raised) {
   if (!applies(s)) return false;
   const server::Alarms& with = raised ? s.is->alarms : s.was->alarms;
@@ -151,14 +152,14 @@ bool users_off(const StepScene& s, Values& /*v*/) {
   return applies(s) && !s.is->auth.enabled() && s.was->auth.enabled();
 }
 
-// A change of the members that somebody asked for is done now: whom it is about.
+// Returns the member that the step added, promoted or removed at a client's request.
 std::optional<NodeId> changed_member(const StepScene& s, Values& v) {
   const raftpb::Entry* entry = applied_entry(s);
   const bool is_change = entry != nullptr && entry->type == raftpb::EntryType::ConfChange &&
                          s.was->apply.phase == ApplyPhase::Begin;
   if (!is_change || s.was->raft.cluster() == s.is->raft.cluster()) return std::nullopt;
   const auto change = raftpb::decode<raftpb::ConfChange>(entry->data);
-  if (!change || change->id == 0) return std::nullopt;  // who founded the cluster is no news
+  if (!change || change->id == 0) return std::nullopt;  // bootstrap entries are not narrated
   std::uint32_t no = number_of(s.after, change->node_id);
   if (no == 0) no = number_of(s.before, change->node_id);
   v.set_member("m", no);
@@ -194,7 +195,7 @@ bool version_decided(const StepScene& s, Values& v) {
   return true;
 }
 
-// -- files
+// -- backend and snapshots
 
 bool file_holds(const StepScene& s, Values& v) {
   if (!s.runs() || s.was->apply.install) return false;
@@ -234,7 +235,7 @@ bool is_first_to_apply(const StepScene& s) {
   if (entry == nullptr) return false;
   for (const server::VolatileState* other : sim::all_running(s.after)) {
     if (other == s.is) continue;
-    // Its applied index only follows when its file is written.
+    // The applied index lags behind the entry's effects, so the phase must be compared too.
     const bool is_further =
         other->applying == entry->index && other->apply.phase > s.was->apply.phase;
     if (is_further || other->applied >= entry->index) return false;
@@ -244,96 +245,108 @@ bool is_first_to_apply(const StepScene& s) {
 
 constexpr auto kStoreOutcomeRows = std::to_array<Row>({
     {"out-of-space", kMark, kLost, out_of_space,
-     "{m}'s store is full: the cluster takes no more puts.",
-     "{m}'s store has grown as large as it was allowed to.", "Reads and deletes still work.",
-     "no space"},
+     "{m} exceeds its backend quota: the NOSPACE alarm blocks all puts.",
+     "{m}'s backend file has reached its size quota.",
+     "Reads and deletes still work. Compact, defragment and disarm the alarm to recover.",
+     "NOSPACE alarm"},
     otherwise({"out-of-space-too", kStory, kLost, learns_of_no_space,
-               "{n} learns that {whose} store is full.",
-               "{m}'s alarm is an entry of the log, and {n} has just come to it."}),
-    {"has-space-again", kStory, kSafe, has_space_again, "{n} takes puts again.",
-     "The alarm was taken back: that is an entry of the log, too."},
-    later_as(
-        "found-corrupt-too",
-        {"found-corrupt", kMark, kLost, found_corrupt,
-         "{m}'s data are wrong: {n} takes no more writes.",
-         "{m}'s store was compared with the others' and differs. The alarm came through the log.",
-         "", "{m} is corrupt"}),
-    {"lease-over", kMark, kNeutral, lease_over, "Lease {lease} is over: {keys}.",
-     "Somebody gave it back. That is an entry of the log, so that all members end it alike.", "",
-     "lease over"},
-    otherwise({"lease-over-too", kStory, kNeutral, lease_ends, "{n} ends lease {lease} too.",
-               "Its end is an entry of the log, and {n} has just come to it."}),
-    {"lease-begins", kStory, kNeutral, lease_begins, "Lease {lease} lasts {ttl} s.",
-     "Somebody asked for it. It is an entry of the log, so all members know it."},
-    {"lease-renewed", kStory, kNeutral, lease_renewed, "Lease {lease} has its {ttl} s again.",
-     "Somebody asked to keep it before it had run out."},
-    {"lease-run-out", kStory, kNeutral, lease_run_out, "{lease} run out.",
-     "For all that time nobody asked to keep it.", "Only the leader counts their time."},
+               "{n} applies the NOSPACE alarm: {whose} backend is full.",
+               "{m}'s alarm is a log entry, and {n} has just applied it."}),
+    {"has-space-again", kStory, kSafe, has_space_again,
+     "{n} clears the NOSPACE alarm and accepts puts again.",
+     "A client disarmed the alarm, and {n} has applied that log entry."},
+    later_as("found-corrupt-too",
+             {"found-corrupt", kMark, kLost, found_corrupt,
+              "{n} applies a CORRUPT alarm for {m} and rejects all writes.",
+              "The hash of {m}'s store differs from the other members' hashes. The alarm is "
+              "replicated through the log.",
+              "Members that applied the same log must have identical stores.", "{m} is corrupt"}),
+    {"lease-over", kMark, kNeutral, lease_over, "Lease {lease} is revoked: {keys}.",
+     "A client revoked it. The revocation is a log entry, so every member deletes the same keys.",
+     "When a lease expires or is revoked, the keys attached to it are deleted.", "lease revoked"},
+    otherwise({"lease-over-too", kStory, kNeutral, lease_ends, "{n} also revokes lease {lease}.",
+               "The revocation is a log entry, and {n} has just applied it."}),
+    {"lease-begins", kStory, kNeutral, lease_begins,
+     "Lease {lease} is granted with a TTL of {ttl} s.",
+     "A client requested it. The grant is a log entry, so every member knows the lease.",
+     "A lease expires unless a keep-alive renews it within its time to live (TTL)."},
+    {"lease-renewed", kStory, kNeutral, lease_renewed, "Lease {lease} is renewed for {ttl} s.",
+     "A keep-alive arrived before the lease expired.",
+     "The leader handles keep-alives in memory. They do not go through the log."},
+    {"lease-run-out", kStory, kNeutral, lease_run_out, "{lease} expired.",
+     "No keep-alive arrived within the TTL.",
+     "Only the leader tracks expiry. It then proposes to revoke the lease."},
     later_as("compacted",
              {"compacted-first", kMark, kNeutral, compacted,
-              "{n} can't read revisions before {rev} any more.",
-              "Compacting is an entry of the log: the history before revision {rev} isn't kept.",
-              "", "compacted {rev}"}),
+              "{n} compacts its store: revisions before {rev} are no longer readable.",
+              "A compaction at revision {rev} was committed, and {n} has applied it.",
+              "Compaction discards the history before a revision. Current values stay.",
+              "compacted {rev}"}),
     later_as("users-on-too",
-             {"users-on", kMark, kNeutral, users_on, "Users are on: {n} asks who reads and writes.",
-              "Somebody switched them on. That is an entry of the log, and {n} has come to it.", "",
-              "users on"}),
+             {"users-on", kMark, kNeutral, users_on, "{n} enables authentication.",
+              "A client ran auth enable, and {n} has applied that log entry.",
+              "From here on, a request needs a user whose role permits it.", "auth enabled"}),
     later_as("users-off-too",
-             {"users-off", kMark, kNeutral, users_off,
-              "Users are off: {n} lets everybody read and write.",
-              "Somebody switched them off. That is an entry of the log, and {n} has come to it.",
-              "", "users off"}),
+             {"users-off", kMark, kNeutral, users_off, "{n} disables authentication.",
+              "A client ran auth disable, and {n} has applied that log entry.",
+              "From here on, any client may read and write.", "auth disabled"}),
     later_as("member-added-too",
              {"member-added", kMark, kNeutral, member_added,
-              "{n} counts {whom} in. A majority is now {needed} of {voters}.",
-              "Somebody added {m}. That is an entry of the log, and {n} has come to it.", "",
+              "{n} adds {whom} as a voter. The quorum is now {needed} of {voters}.",
+              "A client added {m}, and {n} has applied that configuration change.",
+              "A membership change is a log entry. It takes effect when a member applies it.",
               "{m} added"}),
     later_as("member-promoted-too",
              {"member-promoted", kMark, kNeutral, member_promoted,
-              "{n} counts {whom} as a voter. A majority is now {needed} of {voters}.",
-              "Somebody promoted {m}, who had learnt all. That is an entry of the log, and {n} has "
-              "come to it.",
-              "", "{m} may vote"}),
+              "{n} promotes {whom} to voter. The quorum is now {needed} of {voters}.",
+              "A client promoted the learner {m} after it caught up, and {n} has applied that "
+              "configuration change.",
+              "", "{m} promoted"}),
     later_as("learner-added-too",
-             {"learner-added", kMark, kNeutral, learner_added,
-              "{n} counts {whom} in as a learner: it has no vote.",
-              "Somebody added {m}. That is an entry of the log, and {n} has come to it.", "",
-              "{m} learns"}),
+             {"learner-added", kMark, kNeutral, learner_added, "{n} adds {whom} as a learner.",
+              "A client added {m}, and {n} has applied that configuration change.",
+              "A learner receives the log, but does not vote or count toward the quorum.",
+              "{m} is a learner"}),
     later_as("member-removed-too",
              {"member-removed", kMark, kNeutral, member_removed,
-              "{n} counts {whom} out. A majority is now {needed} of {voters}.",
-              "Somebody removed {m}. That is an entry of the log, and {n} has come to it.", "",
+              "{n} removes {whom} from the cluster. The quorum is now {needed} of {voters}.",
+              "A client removed {m}, and {n} has applied that configuration change.",
+              "A membership change is a log entry. It takes effect when a member applies it.",
               "{m} removed"}),
     {"version-decided", kStory, kNeutral, version_decided,
-     "{n} speaks version {version} from here on.",
-     "The leader asked all members which version they speak, and put the answer into the log."},
-    {"skips-entry", kStory, kLost, skips_entry, "{n} skips {e}: {reason}.",
-     "{E} is committed, but what it asks for can't be done. Each member finds that out by itself.",
-     "Members decide by the log alone, so that all decide alike."},
-    {"holds-value", kStory, kNeutral, holds_value,
-     "{n}'s store holds {key} = {value}, revision {rev}.",
-     "That entry of the log is committed, and {n} has just come to it.",
-     "Every member does this for itself, in the log's order."},
+     "{n} sets the cluster version to {version}.",
+     "The leader collected the members' versions and proposed the result as a log entry.",
+     "The cluster version is the lowest minor version that any member runs."},
+    {"skips-entry", kStory, kLost, skips_entry, "{n} fails to apply {e}: {reason}.",
+     "{E} is committed, but its request is invalid. Each member reaches that result independently.",
+     "Applying is deterministic, so the entry fails in the same way on every member."},
+    {"holds-value", kStory, kNeutral, holds_value, "{n} applies {key} = {value} at revision {rev}.",
+     "The entry is committed, and {n} has reached it in log order.",
+     "Each member applies committed entries in order. Every write gets the next revision."},
     otherwise({"holds-key-no-more", kStory, kNeutral, holds_one_change,
-               "{n}'s store has no {key} any more, revision {rev}.",
-               "That entry of the log is committed, and {n} has just come to it."}),
+               "{n} applies the deletion of {key} at revision {rev}.",
+               "The entry is committed, and {n} has reached it in log order.",
+               "A delete writes a tombstone. Older revisions stay readable until compaction."}),
     otherwise({"holds-changes", kStory, kNeutral, holds_changes,
-               "{n}'s store takes {count} changes at once, revision {rev}.",
-               "That entry of the log is committed, and {n} has just come to it."}),
+               "{n} applies {count} changes atomically at revision {rev}.",
+               "The entry is committed, and {n} has reached it in log order.",
+               "All changes of one transaction share one revision."}),
     alone({"file-holds", kStorage, kSafe, file_holds,
-           "{n}'s store file holds all up to entry {last}.",
-           "{n} wrote its store's pages to the file, and its disk says that they are safe.",
-           "After a crash it starts from there."}),
+           "{n}'s backend is durable up to entry {last}.",
+           "{n} committed its backend transaction, and the fsync has completed.",
+           "The backend is the store's bbolt file. A restart replays the WAL from this entry on."}),
     // snapshots
-    {"snapshot-sent", kStory, kNeutral, snapshot_sent, "{n} sends {m} its whole store.",
-     "{m} lacks entries that {n}'s log has no more, so {n} can't send them one by one.",
-     "{m} asked for entries that {n}'s log has no more."},
+    {"snapshot-sent", kStory, kNeutral, snapshot_sent, "{n} sends InstallSnapshot to {m}.",
+     "{m} needs entries that {n} has already compacted from its log, so AppendEntries cannot bring "
+     "it up to date.",
+     "InstallSnapshot sends the whole store to a follower that is too far behind."},
     {"snapshot-installed", kStory, kSafe, snapshot_installed,
-     "{n} has the whole store now, up to entry {last}.",
-     "Its log was too far behind, so the leader sent its whole store."},
+     "{n} has installed the snapshot, up to entry {last}.",
+     "Its log was too far behind, so the leader sent a snapshot of the store."},
     {"snapshot-on-disk", kStory, kSafe, snapshot_on_disk,
-     "{n} has a snapshot up to entry {last} on disk.",
-     "Its log has grown long. What the snapshot holds needn't stay in the log."},
+     "{n} saves a snapshot up to entry {last}.",
+     "Its log has grown long, and a snapshot lets it discard old entries.",
+     "Log compaction: the entries that a snapshot covers can be discarded."},
 });
 constexpr RowTable kStoreOutcomes = kStoreOutcomeRows;
 

@@ -1,4 +1,4 @@
-// What people do to the world, and what clients do by themselves.
+// Sentences for user actions (requests, crashes, restarts), for client retries and for members that stop.
 #include "compat/release.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/narration/durable_entries.h"
@@ -26,7 +26,7 @@ bool asks(const StepScene& s, Values& v) {
   return true;
 }
 
-// Nothing of it is on its way: the link is cut.
+// Matches a request that is lost at once because the client's link is cut.
 bool asks_in_vain(const StepScene& s, Values& v) {
   return asks(s, v) && !v.about().members.empty() &&
          s.after.network().is_cut(server::client_address(s.client),
@@ -48,7 +48,7 @@ bool asks_to_watch(const StepScene& s, Values& v) {
   return true;
 }
 
-// A command about the watch or program {name}.
+// Matches a command for a watch or a client program, and sets {name}.
 template <class Command>
 bool submits(const StepScene& s, Values& v) {
   const auto* command = submitted<Command>(s.action);
@@ -112,13 +112,13 @@ bool learns_removal(const StepScene& s, Values& v) {
   return panics(s, v) && checks::was_removed(s.after.member(s.member));
 }
 
-// With all of its log in the log, and none in a snapshot that has just come.
+// Matches a crash without a pending snapshot, which would make the log's indexes misleading.
 bool crashes_with_log(const StepScene& s) {
   return s.act<sim::Crash>() != nullptr && s.was != nullptr &&
          !s.was->raft.log().unstable().has_snapshot();
 }
 
-// What the crash surely took from the log.
+// Matches a crash that certainly lost entries, and sets {e} to them.
 bool crash_loses(const StepScene& s, Values& v) {
   if (!crashes_with_log(s)) return false;
   const disk::Survivors& kept = s.act<sim::Crash>()->survivors;
@@ -152,7 +152,7 @@ bool starts_with_known_bugs(const StepScene& s, Values& /*v*/) {
   return restart != nullptr && restart->bugs && !restart->bugs->empty();
 }
 
-// By hand, or by a client's program.
+// Matches a restart by the user or by a client program.
 bool starts_again(const StepScene& s, Values& v) {
   if (s.was != nullptr || s.is == nullptr || s.act<sim::Join>() != nullptr) return false;
   v.set("last", s.is->raft.log().last_index());
@@ -162,75 +162,80 @@ bool starts_again(const StepScene& s, Values& v) {
 }  // namespace
 
 constexpr auto kStopRows = std::to_array<Row>({
-    {"removed", kMark, kNeutral, learns_removal, "{n} was removed from the cluster, and stops.",
-     "The others have decided to go on without {n}, and it has just learnt so.", "", "{n} removed"},
-    otherwise({"panics", kMark, kLost, panics, "{n} stops by itself: {text}.",
-               "It met something that must never be, and can't know which of its data are right.",
-               "It would rather stand still than go on with wrong data.", "{n} stops"}),
+    {"removed", kMark, kNeutral, learns_removal, "{n} was removed from the cluster and shuts down.",
+     "The cluster committed the removal of {n}, and {n} has just learned of it.", "",
+     "{n} removed"},
+    otherwise({"panics", kMark, kLost, panics, "{n} panics: {text}.",
+               "An internal check failed, so it can no longer trust its own state.",
+               "A panic stops the process, which is safer than continuing with bad data.",
+               "{n} panics"}),
 });
 constexpr RowTable kStops = kStopRows;
 
 constexpr auto kActRows = std::to_array<Row>({
     {"asks-in-vain", kStory, kLost, asks_in_vain,
-     "{c} asks {m}: {what}. The link is cut, and the request is lost.",
-     "The link between {c} and {m} is cut: nothing gets through, and {c} can't know that."},
-    {"asks", kStory, kNeutral, asks, "{c} asks {m}: {what}.",
-     "{c} wants it: nothing in the cluster led to that. Any member may be asked."},
+     "{c} sends {m} a request: {what}. The link is cut, so it is lost.",
+     "The link between {c} and {m} is cut, and {c} cannot know that."},
+    {"asks", kStory, kNeutral, asks, "{c} sends {m} a request: {what}.",
+     "{c} started this request itself. A client may contact any member."},
     {"asks-to-watch", kStory, kNeutral, asks_to_watch, "{c} asks {m} to watch {keys}.",
-     "{c} wants to hear of changes without asking again and again."},
-    {"ends-watch", kStory, kNeutral, submits<client::CancelWatch>, "{c} wants {name} no longer.",
-     "{c} has heard enough: nothing in the cluster led to that."},
+     "{c} wants to be notified of changes without polling.",
+     "A watch streams every change of a key or range to the client."},
+    {"ends-watch", kStory, kNeutral, submits<client::CancelWatch>, "{c} cancels {name}.",
+     "{c} canceled it; nothing in the cluster caused this."},
     {"stops-reading", kStory, kNeutral, stops_reading, "{c} stops reading {name}.",
-     "{c}'s program is busy with something else, as programs sometimes are.",
-     "What comes now has to wait."},
-    {"reads-on", kStory, kNeutral, submits<client::PauseWatch>, "{c} reads {name} again.",
-     "{c}'s program has time for it again."},
+     "{c} was paused to simulate a slow client.",
+     "Unread events fill its buffers, and then the channel on the member."},
+    {"reads-on", kStory, kNeutral, submits<client::PauseWatch>, "{c} resumes reading {name}.",
+     "{c} is no longer paused."},
     {"asks-progress", kStory, kNeutral, submits<client::AskProgress>,
-     "{c} asks how far {name} has come.",
-     "When nothing comes, {c} can't tell whether nothing happened or news are late."},
-    {"asks-old-way", kStory, kNeutral, asks_old_way, "{c} asks {m} the old way to watch {key}.",
-     "{c} speaks as clients did before there were watches.", "One question for each event."},
+     "{c} requests a progress notification for {name}.",
+     "Without events, {c} cannot tell whether nothing has changed or its watch is behind."},
+    {"asks-old-way", kStory, kNeutral, asks_old_way, "{c} starts a v2 watch on {key} at {m}.",
+     "{c} uses the etcd v2 API, which has no watch streams.",
+     "A v2 watch is an HTTP long poll: one request for each event."},
     {"starts-program", kStory, kNeutral, submits<client::BeginProgram>,
-     "{c} starts its program {name}.", "{c} wants it: nothing in the cluster led to that."},
-    {"hangs-up", kDetail, kNeutral, hangs_up, "{c} has closed its connection, and is gone.",
-     "{c} wants it: nothing in the cluster led to that."},
-    {"submits", kDetail, kNeutral, is_act<sim::Submit>, "{c} goes on with what it has begun.",
-     "{c} wants it: nothing in the cluster led to that."},
-    {"cannot-start", kMark, kLost, cannot_start, "{n} can't start: {text}.",
-     "It found something on its disk with which it can't go on.", "", "{n} can't start"},
-    {"crash-loses", kMark, kLost, crash_loses,
-     "{n} crashes and forgets {e}: {they} not yet on disk.",
-     "{n}'s disk hadn't written {e} yet, and memory dies with the process.",
-     "What is in memory only dies with the process.", "{n} crashes"},
+     "{c} starts its program {name}.", "{c} started it; nothing in the cluster caused this."},
+    {"hangs-up", kDetail, kNeutral, hangs_up, "{c} closes its connection.",
+     "{c} disconnected; nothing in the cluster caused this."},
+    {"submits", kDetail, kNeutral, is_act<sim::Submit>, "{c} continues an operation in progress.",
+     "{c} took this step itself; nothing in the cluster caused it."},
+    {"cannot-start", kMark, kLost, cannot_start, "{n} fails to start: {text}.",
+     "It cannot recover from the data on its disk.", "", "{n} cannot start"},
+    {"crash-loses", kMark, kLost, crash_loses, "{n} crashes and loses {e}: {they} not yet fsynced.",
+     "{n} had not fsynced {e}, and a crash erases memory.",
+     "A crash erases memory. Only data that was fsynced is sure to survive.", "{n} crashes"},
     {"crash-keeps-log", kMark, kLost, crash_keeps_log, "{n} crashes. Its whole log is on disk.",
-     "Its process was stopped. Its disk had written the whole log before, and disks forget "
-     "nothing.",
-     "", "{n} crashes"},
-    {"crashes", kMark, kLost, is_act<sim::Crash>,
-     "{n} crashes. What was not yet on disk may be gone.",
-     "Its process was stopped. What its disk had in hand just then may be written, or not.", "",
+     "The crash was injected. Every log entry had already been fsynced to its WAL.",
+     "A crash erases memory. The term, vote and log survive in the write-ahead log (WAL).",
      "{n} crashes"},
+    {"crashes", kMark, kLost, is_act<sim::Crash>,
+     "{n} crashes. Writes that were not fsynced may be lost.",
+     "The crash was injected. A write that was not fsynced may survive completely, partly or not "
+     "at all.",
+     "", "{n} crashes"},
     {"starts-with-defects", kMark, kNeutral, starts_with_known_bugs,
-     "{n} starts again, with a defect of etcd's past.",
-     "It was started with a program that has this defect.", "", "{n} starts"},
-    {"starts-as", kMark, kSafe, starts_as, "{n} starts again as etcd {release}.",
-     "It was started with another release's program, and has the same disk.", "",
+     "{n} restarts with a historical etcd bug enabled.",
+     "It was restarted with a bug switch turned on.", "", "{n} restarts"},
+    {"starts-as", kMark, kSafe, starts_as, "{n} restarts as etcd {release}.",
+     "It was restarted with another etcd release on the same data directory.", "",
      "{n} is {release}"},
     {"starts-again", kMark, kSafe, starts_again,
-     "{n} starts again: its disk has all up to entry {last}.",
-     "It was started again. It knows what its disk has kept, and no more.", "", "{n} starts"},
-    {"joins", kMark, kNeutral, is_act<sim::Join>, "{n} starts with an empty disk.",
-     "It was added to the cluster and has never run: others have to tell it everything.",
-     "The leader fills its log.", "{n} starts"},
-    {"gets-disk", kMark, kLost, is_act<sim::Install>, "{n} gets another disk, and is down.",
-     "It was given that disk. What is on the old one it can't read any more.", "", "{n}: new disk"},
-    {"tries-again", kStory, kNeutral, tries_again, "{c} tries again, now at {m}.",
-     "The member that it had asked couldn't answer, so it waited a moment. A question changes "
-     "nothing: it may be asked twice."},
-    {"watches-again", kStory, kNeutral, watches_again, "{c} asks {m} to go on with its watch.",
-     "It lost its connection, and goes on behind what it has already heard."},
-    {"program-goes-on", kStory, kNeutral, program_goes_on, "{c}'s program {name} goes on.",
-     "It had waited until this moment."},
+     "{n} restarts and recovers its log up to entry {last}.",
+     "It was restarted, and knows only what its disk contains.",
+     "A member recovers from its snapshot and WAL, and starts as a follower.", "{n} restarts"},
+    {"joins", kMark, kNeutral, is_act<sim::Join>, "{n} joins with an empty data directory.",
+     "It was added to the cluster and has never run, so it has no log yet.",
+     "The leader brings it up to date with AppendEntries or InstallSnapshot.", "{n} joins"},
+    {"gets-disk", kMark, kLost, is_act<sim::Install>, "{n} is down, and its disk is replaced.",
+     "A different disk image was installed. The data on the old disk is gone.", "",
+     "{n}: new disk"},
+    {"tries-again", kStory, kNeutral, tries_again, "{c} retries its request at {m}.",
+     "The previous attempt failed, so {c} backed off. This request is safe to repeat."},
+    {"watches-again", kStory, kNeutral, watches_again, "{c} asks {m} to resume its watch.",
+     "It lost its connection, and resumes after the last revision that it received."},
+    {"program-goes-on", kStory, kNeutral, program_goes_on, "{c}'s program {name} resumes.",
+     "Its timer has fired."},
 });
 constexpr RowTable kActs = kActRows;
 

@@ -1,4 +1,4 @@
-// Watches and reads, at the member: when a watcher begins, hears, falls behind, catches up; what readers may see.
+// Sentences for watchers as they move between synced, unsynced and victims, and for the end of a ReadIndex round.
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
@@ -10,7 +10,7 @@ using watch::Place;
 using watch::Watcher;
 using watch::WatcherKey;
 
-// The watcher that the step served; none = it served none.
+// Returns the watcher that the step tried to send to, if any.
 std::optional<WatcherKey> served(const StepScene& s) {
   if (!s.runs() || s.lane == nullptr) return std::nullopt;
   if (s.on_lane(LaneKind::Apply) && s.was->apply.phase == server::ApplyLane::Phase::SendWatch) {
@@ -25,16 +25,16 @@ std::optional<WatcherKey> served(const StepScene& s) {
   return retries ? std::optional(s.was->victims.round.to_try.begin()->first) : std::nullopt;
 }
 
-// Its client is {c}. False = there is no watcher.
+// Sets {c} to the watcher's client. Returns false if there is no watcher.
 bool names_owner(const StepScene& s, const std::optional<WatcherKey>& who, Values& v) {
   if (!who) return false;
   const server::StreamLane* stream = s.is->streams.find(who->stream.value());
-  v.set("c", stream == nullptr ? "somebody" : server::to_text(stream->client));
+  v.set("c", stream == nullptr ? "a client" : server::to_text(stream->client));
   if (stream != nullptr) v.about().client = stream->client.no;
   return true;
 }
 
-// What the step has put into the watcher's channel; null = nothing.
+// Returns the batch that the step put into the watcher's channel, or null.
 const watch::WatchBatch* batch_put(const StepScene& s, WatcherKey who) {
   const auto* was = s.was->watches.streams().find(who.stream);
   const auto* is = s.is->watches.streams().find(who.stream);
@@ -48,7 +48,17 @@ bool moved(const StepScene& s, WatcherKey who, Place to) {
   return is != nullptr && is->place == to && (was == nullptr || was->place != to);
 }
 
-// The one that the step has made; null = none.
+// Sets {group} to the group that the watcher was in before the step.
+bool names_old_group(const StepScene& s, WatcherKey who, Values& v) {
+  const Watcher* was = s.was->watches.find(who);
+  if (was == nullptr) return false;
+  v.set("group", was->place == Place::Victim   ? "victims"
+                 : was->place == Place::Synced ? "synced"
+                                               : "unsynced");
+  return true;
+}
+
+// Returns the watcher that the step created, or null.
 const Watcher* begun(const StepScene& s, Values& v) {
   if (!s.runs_on(LaneKind::StreamRecv)) return nullptr;
   if (s.is->watches.watchers().size() <= s.was->watches.watchers().size()) return nullptr;
@@ -63,7 +73,7 @@ const Watcher* begun(const StepScene& s, Values& v) {
   return watcher;
 }
 
-// Of the victims that the step has put back into a group, one that is there now.
+// Returns a victim that the step moved into this group, if any.
 std::optional<WatcherKey> settled(const StepScene& s, Place place) {
   const bool settles =
       s.runs_on(LaneKind::SyncVictims) && s.was->victims.phase == server::VictimLane::Phase::Settle;
@@ -96,21 +106,21 @@ bool events_ready(const StepScene& s, Values& v) {
   return names_owner(s, who, v);
 }
 
-// Who ends a write tells watchers first.
+// A write notifies synced watchers before it publishes its revision to readers.
 bool events_ready_first(const StepScene& s, Values& v) {
   if (!events_ready(s, v)) return false;
   return batch_put(s, *served(s))->events->back().kv.mod_revision > s.is->store.current_revision();
 }
 
-bool waits_aside(const StepScene& s, Values& v) {
+bool becomes_victim(const StepScene& s, Values& v) {
   const auto who = served(s);
-  return names_owner(s, who, v) && moved(s, *who, Place::Victim);
+  return names_owner(s, who, v) && moved(s, *who, Place::Victim) && names_old_group(s, *who, v);
 }
 
 bool caught_up(const StepScene& s, Values& v) {
   const auto sent = served(s);
   const auto who = sent && moved(s, *sent, Place::Synced) ? sent : settled(s, Place::Synced);
-  return names_owner(s, who, v);
+  return names_owner(s, who, v) && names_old_group(s, *who, v);
 }
 
 bool missed_meanwhile(const StepScene& s, Values& v) {
@@ -131,7 +141,7 @@ std::string readers(const StepScene& s) {
   if (round.size() != 1) return count_words(round.size(), "reader");
   const server::HandlerLane* handler = s.was->handlers.find(round.front());
   const bool own = handler == nullptr || handler->client.no == 0;
-  return own ? "itself" : server::to_text(handler->client);
+  return own ? "its own read" : server::to_text(handler->client);
 }
 
 bool ends_round(const StepScene& s, Values& v) {
@@ -156,40 +166,50 @@ bool refuses_readers(const StepScene& s, Values& v) {
 
 constexpr auto kWatchOutcomeRows = std::to_array<Row>({
     {"watcher-behind", kStory, kNeutral, watcher_behind,
-     "{n} watches {keys} for {c}, and reads the past from revision {rev} first.",
-     "{c} wants to hear what has happened since revision {rev}, too.",
-     "So it misses nothing in between."},
+     "{n} creates an unsynced watcher on {keys} for {c}, from revision {rev}.",
+     "{c} asked to start at revision {rev}, which is already in the store's history.",
+     "An unsynced watcher is behind: it catches up from the store's history."},
     otherwise({"watcher-from", kStory, kNeutral, watcher_from_revision,
-               "{n} watches {keys} for {c}, from revision {rev} on.",
-               "{c} asked for it, and nothing of that has happened yet."}),
+               "{n} creates a synced watcher on {keys} for {c}, from revision {rev}.",
+               "{c} asked to start at a revision that has not been written yet.",
+               "A synced watcher is up to date: it is notified as part of each write."}),
     otherwise({"watcher-from-now", kStory, kNeutral, watcher_from_now,
-               "{n} watches {keys} for {c}, from now on.",
-               "{c} asked for it, and named no revision to begin with."}),
-    {"waits-aside", kStory, kLost, waits_aside, "{c} reads too slowly: its watcher waits aside.",
-     "So much lies in {c}'s queue unread that nothing more fits in.",
-     "So it holds up nobody else."},
+               "{n} creates a synced watcher on {keys} for {c}.",
+               "{c} gave no start revision, so the watch starts with the next write.",
+               "A synced watcher is up to date: it is notified as part of each write."}),
+    {"waits-aside", kStory, kLost, becomes_victim,
+     "{c}'s channel is full, so its watcher moves from {group} to victims.",
+     "{c} reads too slowly, so the channel of its watch stream has no room for more events.",
+     "A victim is a blocked watcher. It is retried later, so that it cannot block writes."},
     {"wants-compacted", kStory, kLost, wants_compacted,
-     "{c}'s watcher wants revision {rev}, which is compacted away.",
-     "The history before a compaction isn't kept, and the watcher hadn't read it yet."},
+     "{c}'s watcher needs revision {rev}, which has been compacted.",
+     "Compaction discarded that history before the watcher had caught up.",
+     "A watcher cannot catch up across a compaction, so it is canceled."},
     {"events-ready-first", kStory, kNeutral, events_ready_first,
-     "{n} has revision {rev} ready for {c}'s watcher, before readers see it.",
-     "{c} watches a key that revision {rev} changes. Watchers are told while the change is carried "
-     "out, and readers see it once that is done."},
-    otherwise({"events-ready", kStory, kNeutral, events_ready,
-               "{n} has revision {rev} ready for {c}'s watcher.",
-               "{c} watches a key that was changed by revision {rev}."}),
-    {"caught-up", kStory, kSafe, caught_up, "{c}'s watcher is up to date.",
-     "All that it had missed is in its queue now.", "New events reach it without a search."},
+     "Revision {rev} matches {c}'s synced watcher: {n} queues the event.",
+     "{c} watches a key that revision {rev} changes. Synced watchers are notified inside the write "
+     "transaction, before readers see the revision.",
+     "Synced watchers are notified during the write, before readers can see it."},
+    otherwise(
+        {"events-ready", kStory, kNeutral, events_ready,
+         "{n} queues events up to revision {rev} for {c}'s watcher.",
+         "{c} watches a key that revision {rev} changed, and has not received that event yet."}),
+    {"caught-up", kStory, kSafe, caught_up,
+     "{c}'s watcher has caught up and moves from {group} to synced.",
+     "Every event that it had missed is now in its channel.",
+     "A synced watcher is notified as part of each write, without a history scan."},
     {"missed-meanwhile", kStory, kNeutral, missed_meanwhile,
-     "{c}'s watcher has missed writes meanwhile: it is behind.",
-     "It has got what was waiting for it, but meanwhile more was written."},
+     "{c}'s watcher moves from victims to unsynced: it missed newer writes.",
+     "Its blocked events were delivered, but the store has advanced in the meantime.",
+     "An unsynced watcher is behind: it catches up from the store's history."},
     {"releases-readers", kStory, kSafe, releases_readers,
-     "{n} may answer {who}: its store holds all up to entry {last}.",
-     "The leader made sure that it still leads, and {n} has applied all that was committed when "
-     "the question came.",
-     "A majority followed the leader after the question came, so nobody reads old data."},
-    {"refuses-readers", kStory, kLost, refuses_readers, "{n} can't answer {who}: {reason}.",
-     "{n} couldn't make sure that its store is new enough."},
+     "{n} can serve {who}: it has applied the read index, entry {last}.",
+     "The leader confirmed its leadership with a quorum, and {n} has applied everything that was "
+     "committed when the read arrived.",
+     "A linearizable read sees every write that completed before the read began."},
+    {"refuses-readers", kStory, kLost, refuses_readers, "{n} cannot serve {who}: {reason}.",
+     "ReadIndex failed, so {n} cannot be sure that its store is up to date.",
+     "A linearizable read fails rather than return stale data."},
 });
 constexpr RowTable kWatchOutcomes = kWatchOutcomeRows;
 

@@ -10,7 +10,7 @@ namespace {
 
 using server::VolatileState;
 
-constexpr std::size_t kNeighbours = 128;  // worlds that are made at once
+constexpr std::size_t kNeighbours = 128;  // worlds that one replay caches
 constexpr std::size_t kMostScanned = 20'000;
 
 std::uint32_t member_no(const server::Address& address) {

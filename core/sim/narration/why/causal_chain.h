@@ -1,10 +1,8 @@
-// Trail: which earlier steps a step came of.
-//   used by: why.cc    uses: sim's Timeline, durable_entries.h, failure_reasons.h
-//   files:   causal_chain.cc (messages, people), causal_chain_clients.cc, causal_chain_lanes.cc (members' own work), causal_chain_external_nodes.cc
-//   ideas:   a message came of the step that sent it; a member's work came of the step since which the member had that
-//            to do: an entry in its log, a commit, a request. So the way back is narrow: what merely happened before
-//            is not on it. A thing is sought backwards in ever larger strides, so that a long past costs little.
-//   units:   positions, as the timeline counts them: the step that led there
+// Traces a step back to the earlier steps that caused it.
+// The cause of a delivery is the step that sent the message. The cause of a lane's step is the step that gave it the
+// work: an append, a commit or a request. Steps that merely happened earlier are not causes. The search goes backward
+// in doubling strides, so a long run costs little.
+//   units: a step is identified by the timeline position that it leads to
 #pragma once
 
 #include <algorithm>
@@ -19,7 +17,7 @@
 
 namespace orrery::narration {
 
-// A fact about a member's memory; not so while it is down.
+// Turns a predicate on a member's volatile state into one on the world. It is false while the member is down.
 template <class Fact>
 auto of_member(std::uint32_t no, Fact fact) {
   return [no, fact](const sim::World& world) {
@@ -32,26 +30,26 @@ class Trail {
  public:
   explicit Trail(const sim::Timeline& timeline) : run_(timeline) {}
 
-  // What the step came of; empty = of nothing in this world: somebody wanted it, or time has passed.
+  // Returns the direct causes of a step. There are none for most user actions and timers.
   std::vector<std::size_t> causes_of(std::size_t position);
 
   const sim::World& at(std::size_t position);
   const sim::Action& action(std::size_t position) const { return run_.action_before(position); }
 
  private:
-  using Steps = std::vector<std::size_t>;  // 0 stands for one that nobody knows
+  using Steps = std::vector<std::size_t>;  // 0 stands for an unknown step
 
   static void append(Steps& steps, const Steps& more);
   const server::VolatileState* memory(std::size_t position, std::uint32_t member);
 
-  // The step since which this is so, which never changes back. 0 = from the beginning, or it isn't so at `until`.
+  // Finds the step that made a monotonic fact true. Returns 0 if it always held or does not hold at `until`.
   template <class Fact>
   std::size_t since(std::size_t until, const Fact& fact);
-  // The same for what comes and goes: step by step, and only for a while.
+  // Like since(), for a fact that can change back. It searches linearly, over a bounded number of steps.
   template <class Fact>
   std::size_t lately(std::size_t until, const Fact& fact);
 
-  // The step before `position` since which this is so of the member's memory.
+  // Finds the step before `position` that made the fact true of the member's volatile state.
   template <class Fact>
   std::size_t earlier(std::size_t position, std::uint32_t member, const Fact& fact) {
     return since(position - 1, of_member(member, fact));
@@ -62,9 +60,9 @@ class Trail {
   std::size_t watched(std::size_t position, std::uint32_t member, watch::WatcherKey who);
   std::size_t called(std::size_t position, std::uint32_t client, std::uint64_t call);
 
-  // What keeps one from hearing the other at this place: a crash, a cut, a hold; 0 = nothing.
+  // Finds the crash, cut or hold that blocks messages from `from` to `to`. Returns 0 if there is none.
   std::size_t silence(const server::Address& from, const server::Address& to, std::size_t position);
-  // The same, or else the other way round.
+  // Like silence(), but also tries the opposite direction.
   std::size_t either_silence(const server::Address& from, const server::Address& to,
                              std::size_t position);
 
@@ -99,8 +97,8 @@ class Trail {
                      std::pair<std::uint32_t, std::uint32_t> candidates);
   std::size_t of_program_lane(std::size_t position, const sim::RunLane& run);
 
-  sim::Timeline run_;                     // its cursor may move
-  std::map<std::size_t, sim::World> at_;  // those looked at, and their neighbours
+  sim::Timeline run_;                     // a copy, so that the caller's cursor does not move
+  std::map<std::size_t, sim::World> at_;  // cached worlds by position
 };
 
 template <class Fact>

@@ -1,4 +1,4 @@
-// What clients hear, and what they wait for in vain, came of.
+// Finds the causes of client responses, timeouts and lost writes.
 #include <algorithm>
 
 #include "sim/narration/durable_entries.h"
@@ -29,12 +29,12 @@ Trail::Steps Trail::of_client(std::size_t position, const sim::ClientTimeout& la
   return out;
 }
 
-// Beside the step that sent it.
+// Finds a second cause of a delivery to a client, in addition to the step that sent the message.
 std::size_t Trail::of_news_for_client(std::size_t position, const server::Payload& payload,
                                       std::uint32_t client) {
   if (holds_alternative<server::WatchAnswer>(payload)) return stopped_reading(position - 1, client);
   if (!holds_alternative<server::ConnectionReset>(payload)) return 0;
-  // The question whose answer will never come.
+  // A connection reset also points at the request that it aborted.
   const client::Client* was = sim::find_client(at(position - 1), client);
   const client::Client* is = sim::find_client(at(position), client);
   if (was == nullptr || is == nullptr) return 0;
@@ -44,7 +44,7 @@ std::size_t Trail::of_news_for_client(std::size_t position, const server::Payloa
   return 0;
 }
 
-// Since when a member refuses such things; 0 = that came of the request alone.
+// Finds the step since which the member returns this error. Returns 0 if the request alone is the cause.
 std::size_t Trail::of_refusal(std::size_t position, std::uint32_t member, Errc why) {
   using server::VolatileState;
   if (why == Errc::NoSpace || why == Errc::CorruptCluster) {
@@ -59,7 +59,7 @@ std::size_t Trail::of_refusal(std::size_t position, std::uint32_t member, Errc w
   return earlier(position, member, [](const VolatileState& run) { return run.auth.enabled(); });
 }
 
-// Since when its program reads nothing; 0 = it reads.
+// Finds the step that paused the client's watch. Returns 0 if it is reading.
 std::size_t Trail::stopped_reading(std::size_t position, std::uint32_t client) {
   return since(position, [&](const sim::World& world) {
     const client::Client* found = sim::find_client(world, client);
@@ -68,8 +68,8 @@ std::size_t Trail::stopped_reading(std::size_t position, std::uint32_t client) {
   });
 }
 
-// Where a leader's log takes the place of another one's: who had put those entries there, and what kept them from being
-// committed.
+// When a leader overwrites a follower's entries, the causes are their append, the election of that leader and the
+// faults that kept them from committing.
 Trail::Steps Trail::of_lost_entries(std::size_t position) {
   const StepScene scene(at(position - 1), action(position), at(position));
   const raftpb::Message* append_message = scene.arrived(raftpb::MessageType::App);
@@ -83,7 +83,13 @@ Trail::Steps Trail::of_lost_entries(std::size_t position) {
   const std::size_t given_up = earlier(position, member, [&](const server::VolatileState& run) {
     return run.raft.term() > entry.term || !run.raft.is_leader();
   });
-  Steps out{put};
+  const sim::MessageId& message = *scene.message;
+  const std::size_t elected =
+      since(of_message(position, message),
+            of_member(message.from.no, [&](const server::VolatileState& run) {
+              return run.raft.is_leader() && run.raft.term() == append_message->term;
+            }));
+  Steps out{put, elected};
   if (given_up > put) append(out, hindrances(given_up - 1, member));
   return out;
 }

@@ -1,4 +1,4 @@
-// Trail: what members that are somebody's programs did came of.
+// Finds the causes of steps of external node programs, including the double vote behind two leaders in one term.
 #include <algorithm>
 #include <utility>
 
@@ -8,7 +8,7 @@
 namespace orrery::narration {
 namespace {
 
-constexpr std::size_t kLookedAt = 4'000;  // steps in which somebody may have voted before
+constexpr std::size_t kLookedAt = 4'000;  // how far back to search for an earlier vote
 
 auto leads(std::uint32_t no, Term term) {
   return of_member(no, [=](const server::VolatileState& run) {
@@ -24,7 +24,7 @@ auto votes(std::uint32_t no, Term term, NodeId whom) {
 
 }  // namespace
 
-// An answer came of what brought the event.
+// The cause of a program's response is the step that delivered the event.
 Trail::Steps Trail::of_reply(std::size_t position, std::uint32_t member) {
   const server::ProgramState* program = at(position - 1).member(member).program();
   if (program == nullptr || !program->awaits_answer()) return {};
@@ -37,7 +37,7 @@ Trail::Steps Trail::of_reply(std::size_t position, std::uint32_t member) {
   return out;
 }
 
-// Where another member leads the same term: since when, and who has voted for both.
+// If the term already has another leader, finds its election and the members that voted for both.
 Trail::Steps Trail::of_second_leader(std::size_t position, std::uint32_t member) {
   const server::VolatileState* now = memory(position, member);
   if (now == nullptr || !now->raft.is_leader()) return {};
@@ -54,7 +54,7 @@ Trail::Steps Trail::of_second_leader(std::size_t position, std::uint32_t member)
   return out;
 }
 
-// Both votes of a term, and the power cut between them; empty = it has voted once.
+// Returns both votes of one term and the crash between them, or nothing if the member voted once.
 Trail::Steps Trail::of_two_votes(std::size_t position, std::uint32_t voter,
                                  std::pair<std::uint32_t, std::uint32_t> candidates) {
   const sim::World& now = at(position);
@@ -72,7 +72,7 @@ Trail::Steps Trail::of_two_votes(std::size_t position, std::uint32_t voter,
   return {};
 }
 
-// A timer, or a write, came of the answer that asked for it: the last one that is still so.
+// The cause of a timer or a disk write is the response that last scheduled it.
 std::size_t Trail::of_program_lane(std::size_t position, const sim::RunLane& run) {
   return lately(position - 1, [&](const sim::World& world) {
     const server::Slot* slot = world.member(run.member).find_slot(run.lane);

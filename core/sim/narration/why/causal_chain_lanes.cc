@@ -1,4 +1,4 @@
-// What a member's own work came of, lane by lane.
+// Finds the causes of a member's own steps, lane by lane.
 #include <algorithm>
 
 #include "sim/narration/finders.h"
@@ -25,7 +25,7 @@ bool is_answer(MessageType type) {
 
 }  // namespace
 
-// Whoever lacks so much was away: since when is it back?
+// A follower that needs a snapshot was down or partitioned. Finds the step at which it came back.
 std::size_t Trail::back_since(std::size_t position, std::uint32_t member, std::uint32_t other) {
   const auto is_up = [&](const sim::World& world) {
     return sim::find_running(world, other) != nullptr;
@@ -36,7 +36,7 @@ std::size_t Trail::back_since(std::size_t position, std::uint32_t member, std::u
   return std::max(since(position, is_up), since(position, is_whole));
 }
 
-// The step that took the Ready before the one at hand: what is at hand is newer.
+// Finds the step that took the previous Ready. Everything in the current Ready happened after it.
 std::size_t Trail::ready_before(std::size_t position, std::uint32_t member) {
   const auto at_work = of_member(member, is_at_work);
   const auto at_rest = of_member(member, [](const VolatileState& run) { return !is_at_work(run); });
@@ -57,7 +57,7 @@ std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member
     return logged(position, member, {last.term, last.index});
   }
   if (message.type == MessageType::App) {
-    // It tells of a commit that is new, or goes on with somebody who has answered.
+    // An empty AppendEntries either announces a new commitIndex or follows up on a reply.
     const std::size_t commit = committed(position, member, message.commit);
     return commit >= ready_before(position, member) ? commit : answered();
   }
@@ -69,8 +69,8 @@ std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member
   }
   if (message.type == MessageType::Snap) return back_since(position - 1, member, to);
   if (is_answer(message.type)) return answered();
-  if (message.type == MessageType::Heartbeat) return 0;  // time has passed
-  // Whatever put it among those to be sent.
+  if (message.type == MessageType::Heartbeat) return 0;  // caused by a timer
+  // For any other message, find the step that queued it.
   const std::size_t taken = lately(position - 1, of_member(member, is_at_work));
   return lately(std::max<std::size_t>(taken, 1) - 1,
                 of_member(member, [](const VolatileState& run) {
@@ -78,7 +78,7 @@ std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member
                 }));
 }
 
-// What is written and sent together came into memory before; what is sent after the write came of the disk.
+// Before the fsync, the cause is the step that changed the state in memory. After it, the cause is the fsync.
 std::size_t Trail::of_raft_lane(std::size_t position, std::uint32_t member) {
   const server::RaftLane& lane = memory(position - 1, member)->raft_lane;
   const bool is_taken = lane.phase != RaftPhase::TakeReady;
@@ -110,7 +110,7 @@ std::size_t Trail::of_raft_lane(std::size_t position, std::uint32_t member) {
 Trail::Steps Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
   const VolatileState& was = *memory(position - 1, member);
   const server::ApplyLane& lane = was.apply;
-  // Another member needs the whole store.
+  // Without a job, the lane is preparing a snapshot for a follower.
   if (lane.jobs.empty()) {
     return {earlier(position, member,
                     [](const VolatileState& run) { return !run.snap_send.asked.empty(); })};
@@ -134,7 +134,7 @@ Trail::Steps Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
           goes_aside ? stopped_reading(position - 1, stream->client.no) : 0};
 }
 
-// What keeps the member from getting anything committed.
+// Finds the faults that keep the member from committing anything.
 Trail::Steps Trail::hindrances(std::size_t position, std::uint32_t member) {
   const VolatileState* run = memory(position, member);
   if (run == nullptr) return {};
@@ -151,11 +151,11 @@ Trail::Steps Trail::hindrances(std::size_t position, std::uint32_t member) {
     const std::size_t lost = either_silence(server::member_address(no), here, position);
     if (lost != 0) out.push_back(lost);
   }
-  // Whoever still reaches a majority isn't hindered by the rest.
+  // Faults do not matter while the member can still reach a quorum.
   return voters.size() - out.size() < raft::majority_of(voters.size()) ? out : Steps{};
 }
 
-// Its patience ended, or it counted who still answers.
+// A tick has causes only if it fires an election timeout, fails CheckQuorum or stops a removed member.
 Trail::Steps Trail::of_tick(std::size_t position, std::uint32_t member) {
   const VolatileState* was = memory(position - 1, member);
   const VolatileState* is = memory(position, member);
@@ -169,7 +169,7 @@ Trail::Steps Trail::of_tick(std::size_t position, std::uint32_t member) {
   if (role == raft::RoleName::Leader && !is->raft.is_leader()) {
     return hindrances(position - 1, member);
   }
-  // It stands again: the last time came to nothing.
+  // A repeated campaign is caused by the failure of the previous one.
   const bool stood = role == raft::RoleName::Candidate || role == raft::RoleName::PreCandidate;
   if (stood && is->raft.state().election_elapsed == 0) {
     const Term term = was->raft.term();
@@ -195,7 +195,7 @@ Trail::Steps Trail::of_tick(std::size_t position, std::uint32_t member) {
   return {silent != 0 ? silent : clock_set(position - 1, leader, member)};
 }
 
-// The step at which somebody set the leader's clock so slow that the member hears it too rarely.
+// Finds the step that slowed the leader's clock so much that its heartbeats miss the member's election timeout.
 std::size_t Trail::clock_set(std::size_t position, std::uint32_t leader, std::uint32_t member) {
   if (!beats_too_rarely(at(position), leader, member)) return 0;
   const std::uint32_t pace = at(position).clocks().find(leader)->pace();
@@ -219,6 +219,11 @@ Trail::Steps Trail::of_handler(std::size_t position, std::uint32_t member, std::
   const bool reads_alone = phase == Phase::Serve && range != nullptr && range->serializable;
   if ((phase == Phase::WaitApply && !is_woken) || reads_alone) {
     append(out, hindrances(position - 1, member));
+  }
+  if (phase == Phase::WaitApply && !is_woken) {
+    out.push_back(since(position - 1, [&](const sim::World& world) {
+      return is_request_lost(world, handler->client.no, handler->call);
+    }));
   }
   const VolatileState* after = memory(position, member);
   const server::HandlerLane* is = after == nullptr ? nullptr : after->handlers.find(no);
@@ -247,7 +252,7 @@ Trail::Steps Trail::of_watch_lane(std::size_t position, const sim::RunLane& lane
   })};
 }
 
-// Whose turn it is now; or whoever comes next in a round that has just begun.
+// Uses the watcher that the step served, or the first one of a round that the step began.
 Trail::Steps Trail::of_watcher_behind(std::size_t position, std::uint32_t member) {
   const auto served = [](const VolatileState& run) -> std::optional<watch::WatcherKey> {
     const watch::SyncRound& round = run.sync.round;
@@ -329,7 +334,7 @@ Trail::Steps Trail::of_lane(std::size_t position, const sim::RunLane& run) {
     case LaneKind::Corruption:
     case LaneKind::Disk:
     case LaneKind::Timer:
-    case LaneKind::Transport: return {};  // time has passed, or nothing narrower than all before
+    case LaneKind::Transport: return {};  // timer-driven, or no specific cause
   }
   return {};
 }

@@ -1,4 +1,4 @@
-// Where more can be said than the answer that stands in a sentence's row.
+// Holds the specific answers to "Why?" that replace a row's default answer when the step shows more.
 #include "sim/narration/why/direct_cause.h"
 
 #include <algorithm>
@@ -15,17 +15,17 @@ namespace {
 
 // -- members
 
-// The one that votes alone needs nobody's vote.
+// A sole voter needs no other votes.
 bool leads_alone(const StepScene& s, Values& /*v*/) {
   return s.is != nullptr && s.is->raft.cluster().voters.ids().size() == 1;
 }
 
-// What an old member learns with a snapshot is as good as what the leader tells.
+// A snapshot advances the commitIndex too.
 bool learns_from_store(const StepScene& s, Values& /*v*/) {
   return s.raft_message != nullptr && s.raft_message->type == raftpb::MessageType::Snap;
 }
 
-// Members end a lease by a call of their own.
+// An expired lease is revoked by an internal request, which distinguishes expiry from a client's revoke.
 bool lease_ran_out(const StepScene& s, Values& /*v*/) {
   const rpc::Request& request = s.was->apply.request.request;
   const auto ends = [&](const auto& row) {
@@ -38,12 +38,12 @@ bool lease_ran_out(const StepScene& s, Values& /*v*/) {
   return false;
 }
 
-// An entry that ends a lease takes the keys along that hung on it.
+// Revoking a lease deletes the keys attached to it.
 bool goes_with_lease(const StepScene& s, Values& /*v*/) {
   return of_leases<rpc::LeaseRevokeRequest>(s.was->apply.request.request) != nullptr;
 }
 
-// What the log asks for: {what}.
+// Sets {what} to the request in the entry being applied.
 bool names_entry(const StepScene& s, Values& v) {
   const raftpb::Entry* entry = entry_in_hand(s.was->apply);
   if (entry == nullptr) return false;
@@ -51,19 +51,19 @@ bool names_entry(const StepScene& s, Values& v) {
   return true;
 }
 
-// {less}: what the log of a candidate lacks that this member's has.
+// Sets {less} to the way in which the candidate's log is less up to date (section 5.4.1).
 bool compares_logs(const StepScene& s, Values& v) {
   if (s.raft_message == nullptr || s.is == nullptr) return false;
   const raft::EntryId own = s.is->raft.log().last_entry();
   const std::string whose = s.name(s.raft_message->from);
   v.set("less", own.term > s.raft_message->log_term
-                    ? text("{}'s last entry is from an older term than n{}'s", whose, s.member)
+                    ? text("{}'s last entry has a lower term than n{}'s", whose, s.member)
                     : text("{}'s log has {} entries, and n{}'s has {}", whose,
                            s.raft_message->index.value(), s.member, own.index.value()));
   return true;
 }
 
-// Who runs on and has the last entry that the crash took: {who}, "n1 and n2 have".
+// Sets {who} to the running members that still have the last entry lost in the crash: "n1 and n2 still have".
 bool others_have(const StepScene& s, Values& v) {
   const Index last = v.about().last_entry;
   if (s.was == nullptr || last < s.was->raft.log().first_index()) return false;
@@ -79,7 +79,7 @@ bool others_have(const StepScene& s, Values& v) {
   return true;
 }
 
-// Might somebody who is down, or a message on its way, have it?
+// Whether the entry is certainly lost: no other member or message in flight can have it.
 bool nobody_has(const StepScene& s, Values& v) {
   const auto gone = gone_for_good(s);
   return gone && gone->last == v.about().last_entry;
@@ -89,7 +89,7 @@ bool is_fast(const StepScene& s, Values& /*v*/) {
   return s.act<sim::SetClock>()->pace > sim::kRightPace;
 }
 
-// Whoever promised its vote did so before the election itself.
+// Matches a PreVote reply that arrives after the real election has started.
 bool has_gone_on(const StepScene& s, Values& /*v*/) {
   return s.arrived(raftpb::MessageType::PreVoteResp) != nullptr &&
          (s.is->raft.is_leader() || s.is->raft.role() == raft::RoleName::Candidate);
@@ -109,14 +109,14 @@ bool explains_refused_call(const StepScene& s, Values& v) {
 
 // -- clients
 
-// The call that an answer is for.
+// Returns the call that the delivered response belongs to, or null.
 const client::Call* call_behind(const StepScene& s) {
   const auto* answer = s.arrived<server::CallAnswer>();
   return answer == nullptr || s.client_is == nullptr ? nullptr
                                                      : s.client_is->calls().find(answer->call);
 }
 
-// Somebody's store has gone on without the member that was asked.
+// Matches a serializable read that returned an older revision than another member has.
 bool has_read_old_state(const StepScene& s, Values& v) {
   const client::Call* call = call_behind(s);
   if (call == nullptr) return false;
@@ -132,7 +132,7 @@ bool has_read_old_state(const StepScene& s, Values& v) {
   return newest > found->header.revision;
 }
 
-// The ring isn't full: what is missing was before it began.
+// If the ring buffer is not full, the missing events predate the member's restart.
 bool has_forgotten_at_start(const StepScene& s, Values& v) {
   const server::VolatileState* sender = sim::find_running(s.before, s.message->from.no);
   v.set_member("m", s.message->from.no);
@@ -177,70 +177,71 @@ bool is_told_at_times(const StepScene& s, Values& /*v*/) {
 
 constexpr auto kBetterAnswers = std::to_array<Because>({
     {"panics", explains_panic, "{reason-why}"},
-    {"leads", leads_alone, "It is the only one with a vote, so its own is a majority."},
+    {"leads", leads_alone, "It is the only voter, so its own vote is a quorum."},
     {"lost-majority", names_silent,
-     "{silent} answered it for as long as an election takes. Without a majority it can commit "
-     "nothing."},
-    {"stands", names_lost_leader, "{lost}. {n} has waited as long as it was ready to."},
-    {"asks-first", names_lost_leader, "{lost}. {n} has waited as long as it was ready to."},
+     "{silent} replied within one election timeout. A leader cannot commit without a quorum."},
+    {"stands", names_lost_leader, "{lost}. No heartbeat reached {n} within its election timeout."},
+    {"asks-first", names_lost_leader,
+     "{lost}. No heartbeat reached {n} within its election timeout."},
     {"refuses-older-log", compares_logs,
-     "{less}. So {m} may lack something that is committed, and whoever leads must have all of it."},
+     "{less}. So {m} may lack a committed entry, and a leader must have all of them."},
     {"hears-value", has_read_old_state,
-     "{c} was content with what {m} has by itself, and that is behind: others are at revision "
-     "{newer} already."},
-    {"hears-doubt", names_obstacle,
-     "{reason-why} The write may be carried out later all the same."},
-    {"hears-doubt", explains_refusal,
-     "{reason-why} The write may be carried out later all the same."},
+     "{c} asked for a serializable read, and {m}'s store is stale: another member is already at "
+     "revision {newer}."},
+    {"hears-doubt", names_obstacle, "{reason-why} The write may still take effect later."},
+    {"hears-doubt", explains_refusal, "{reason-why} The write may still take effect later."},
     {"hears-error", explains_refusal, "{reason-why}"},
     {"gives-up-write", names_obstacle, "{reason-why}"},
     {"gives-up", names_obstacle, "{reason-why}"},
     {"watch-refused", explains_refusal, "{reason-why}"},
     {"old-watch-missed", has_forgotten_at_start,
-     "{m} remembers such events only since it was started, and {c} asked for earlier ones."},
-    {"vanishes", is_act<sim::Crash>,
-     "Only {n} had {it}, and only in memory: its disk hadn't written {it} yet when it crashed."},
-    {"vanishes-somehow", is_act<sim::Crash>,
-     "Only {n} had that, and only in memory: its disk hadn't written it yet when it crashed."},
+     "{m}'s v2 event history begins at its last restart, and {c} asked for earlier events."},
+    {"vanishes", is_act<sim::Crash>, "Only {n} had {it}, and it crashed before the fsync."},
+    {"vanishes-somehow", is_act<sim::Crash>, "Only {n} had {it}, and it crashed before the fsync."},
     {"learns-commit", learns_from_store,
-     "The leader sent its whole store, and that holds only what is committed."},
+     "The leader sent a snapshot, and a snapshot covers only committed entries."},
     {"lease-over", lease_ran_out,
-     "Nobody asked to keep it, and its time ran out. Its end is an entry of the log, so that all "
-     "members end it alike."},
-    {"skips-entry", explains_refusal, "{reason-why} Each member finds that out by itself."},
+     "No keep-alive arrived within the TTL. The revocation is a log entry, so every member deletes "
+     "the same keys."},
+    {"skips-entry", explains_refusal,
+     "{reason-why} Each member reaches that result independently."},
     {"holds-value", names_entry,
-     "The log says \"{what}\". That is committed, and {n} has just come to it."},
+     "The entry \"{what}\" is committed, and {n} has reached it in log order."},
     {"holds-key-no-more", lease_ran_out,
-     "It hung on a lease that is over: for all its time nobody asked to keep that."},
-    {"holds-key-no-more", goes_with_lease, "It hung on a lease, and somebody gave that back."},
+     "The key was attached to a lease that expired: no keep-alive arrived within the TTL."},
+    {"holds-key-no-more", goes_with_lease,
+     "The key was attached to a lease that a client revoked."},
     {"holds-key-no-more", names_entry,
-     "The log says \"{what}\". That is committed, and {n} has just come to it."},
+     "The entry \"{what}\" is committed, and {n} has reached it in log order."},
     {"holds-changes", lease_ran_out,
-     "They hung on a lease that is over: for all its time nobody asked to keep that."},
-    {"holds-changes", goes_with_lease, "They hung on a lease, and somebody gave that back."},
+     "The keys were attached to a lease that expired: no keep-alive arrived within the TTL."},
+    {"holds-changes", goes_with_lease, "The keys were attached to a lease that a client revoked."},
     {"holds-changes", names_entry,
-     "The log says \"{what}\". That is committed, and {n} has just come to it."},
+     "The entry \"{what}\" is committed, and {n} has reached it in log order."},
     {"refuses-readers", names_trouble, "{reason-why}"},
     {"refuses-readers", explains_refusal, "{reason-why}"},
     {"cannot-start", explains_panic, "{reason-why}"},
-    {"crash-loses", others_have, "{n}'s disk hadn't written {e} yet. {who} {it}."},
+    {"crash-loses", others_have, "{n} had not fsynced {e}. {who} {it}."},
     {"crash-loses", nobody_has,
-     "{E} {is} gone: only {n} had {it}, and its disk hadn't written {it} yet."},
-    {"clock-runs", is_fast, "It was set so by hand: {n} loses its patience sooner than others."},
+     "{E} {is} lost: only {n} had {it}, and it crashed before the fsync."},
+    {"clock-runs", is_fast,
+     "This fault was injected. {n}'s timeouts fire sooner than those of the other members."},
     {"cannot-take", is_itself_leader,
-     "{n} leads, but hands over just now, and takes nothing more."},
+     "{n} is the leader, but drops proposals during a leadership transfer."},
     {"ignores-candidate", is_itself_leader,
-     "As far as {n} knows, it leads. So it helps nobody to take its place."},
+     "{n} still considers itself the leader, so it ignores candidates."},
     {"needs-no-vote", has_gone_on,
-     "Enough others had promised their votes, and {n} stands already."},
-    {"needs-no-vote", has_won, "{n} leads already: enough others had voted for it."},
-    {"watch-over", wanted_no_more, "{c} wanted to watch no longer, and the member has ended that."},
+     "A quorum has already granted the PreVote, and {n} has started the real election."},
+    {"needs-no-vote", has_won, "{n} is already the leader: a quorum has voted for it."},
+    {"watch-over", wanted_no_more, "{c} canceled the watch, and the member has confirmed it."},
     {"hears-progress", is_told_at_times,
-     "{c} has asked how far it is, or wants to be told from time to time."},
-    {"answer-for-nobody", had_given_up, "{c} had given up waiting before."},
+     "{c} requested the progress of its watch, or asked for periodic notifications."},
+    {"answer-for-nobody", had_given_up, "{c} had already timed out."},
     {"asks-on", could_not_answer,
-     "{m} couldn't answer. A question changes nothing, so it may be asked again."},
-    {"asks-on", was_refused, "{c} had to know that first. Now it asks for what is missing."},
+     "{m} was unavailable. The request is safe to repeat, so {c} retries it."},
+    {"asks-on", was_refused,
+     "{m} returned an error that {c} can handle with another request, such as authenticating "
+     "again."},
     {"handler", names_trouble_of_call, "{reason-why}"},
     {"handler", explains_refused_call, "{reason-why}"},
 });

@@ -1,7 +1,5 @@
-// Because: what answers "Why?" about a sentence of the story, before the steps that led to it are listed.
-//   used by: why.cc    uses: sentence_rule.h, finders.h, failure_reasons.h
-//   ideas:   each row has its answer. Some kinds have better ones for some steps, in the same names: the first whose
-//            finder is true speaks, as in the tables.
+// Produces the sentence that answers "Why?" about a step, above the list of its causes.
+// Every row has a default answer. A more specific one replaces it if its finder matches; the first match wins.
 #pragma once
 
 #include <span>
@@ -12,7 +10,7 @@
 namespace orrery::narration {
 
 struct Because {
-  std::string_view kind;  // of the row
+  std::string_view kind;  // the kind of the rows that it applies to
   Finder when;
   std::string_view text;
 };
@@ -21,10 +19,10 @@ std::span<const Because> better_answers();
 
 struct Reason {
   std::string text;
-  About about;  // of the sentence, and whom the reason names besides
+  About about;  // what the sentence and the answer name
 };
 
-// requires: spoken_of(scene) has it
+// requires: `said` is one of spoken_of(scene)
 Reason because(const StepScene& scene, const Spoken& said);
 
 }  // namespace orrery::narration

@@ -1,4 +1,4 @@
-// Why etcd refuses: a plain sentence for each of its errors that a client, an entry or a watch may meet.
+// Explains in one sentence each etcd error that a request, an entry or a watch can fail with.
 #include <algorithm>
 #include <array>
 
@@ -16,101 +16,106 @@ struct Meaning {
 
 constexpr auto kMeanings = std::to_array<Meaning>({
     // keys
-    {Errc::EmptyKey, "Each key has at least one letter, and the request names none."},
-    {Errc::KeyNotFound, "It wants to keep what the key has, and there is no such key."},
-    {Errc::ValueProvided, "It wants to keep the key's value, and brings another one."},
-    {Errc::LeaseProvided, "It wants to keep the key's lease, and names another one."},
-    {Errc::TooManyOps, "One transaction may do only so much, or all others would wait for it."},
+    {Errc::EmptyKey, "A key must have at least one byte, and the request has an empty key."},
+    {Errc::KeyNotFound,
+     "The put asks to keep the key's value or lease, but the key does not exist."},
+    {Errc::ValueProvided, "The put sets ignore_value but also provides a value."},
+    {Errc::LeaseProvided, "The put sets ignore_lease but also provides a lease."},
+    {Errc::TooManyOps, "The transaction has more operations than the configured limit."},
     {Errc::DuplicateKey,
-     "All of a transaction happens at one moment, so it can write each key only once."},
-    {Errc::InvalidSortOption, "Keys can't be sorted like that."},
-    {Errc::Compacted, "It is about history that was compacted away: nobody has it any more."},
-    {Errc::FutureRev, "There is no such revision yet: so much hasn't been written."},
+     "A transaction has a single revision, so it can write each key only once."},
+    {Errc::InvalidSortOption, "The request has an invalid sort order or sort target."},
+    {Errc::Compacted,
+     "The requested revision has been compacted, so its history no longer exists."},
+    {Errc::FutureRev, "The requested revision is higher than the store's current revision."},
     {Errc::NoSpace,
-     "A member's store is as large as it may be. Until somebody makes room and takes the alarm "
-     "back, nobody may put anything."},
-    {Errc::RequestTooLarge, "One request may have only so many bytes, or all others would wait."},
+     "A member's backend has reached its quota. Puts fail until space is freed and the NOSPACE "
+     "alarm is disarmed."},
+    {Errc::RequestTooLarge, "The request is larger than the configured limit."},
     {Errc::CorruptCluster,
-     "A member's data are wrong. Until somebody has mended that and taken the alarm back, nobody "
-     "may write."},
+     "A member's data is corrupt. Writes fail until the member is repaired and the CORRUPT alarm "
+     "is disarmed."},
     // leases
-    {Errc::LeaseNotFound, "There is no such lease: it is over, or never was."},
-    {Errc::LeaseExist, "There is a lease of this number already."},
-    {Errc::LeaseTtlTooLarge, "No lease may last as long as that."},
-    // users
-    {Errc::UserEmpty, "It must say which user is meant, and names none."},
-    {Errc::RoleEmpty, "It must say which role is meant, and names none."},
+    {Errc::LeaseNotFound, "The lease has expired, was revoked or never existed."},
+    {Errc::LeaseExist, "A lease with this ID already exists."},
+    {Errc::LeaseTtlTooLarge, "The requested TTL exceeds the maximum."},
+    // auth
+    {Errc::UserEmpty, "The request needs a user name and has none."},
+    {Errc::RoleEmpty, "The request needs a role name and has none."},
     {Errc::AuthFailed,
-     "There is no such user, or the password is another one. Nobody is told which of the two."},
-    {Errc::PermissionNotGiven, "It must say what is allowed, and doesn't."},
-    {Errc::InvalidAuthMgmt, "While users are on, somebody must be left who may manage them."},
-    {Errc::AuthOldRevision, "Users or roles have changed since this one logged in."},
-    {Errc::InvalidAuthToken, "The member doesn't know this login: it is too old, or made up."},
-    {Errc::RootUserNotExist,
-     "Users can be switched on only when there is one named root, who may do everything."},
-    {Errc::RootRoleNotExist, "Users can be switched on only when the user root has the role root."},
-    {Errc::UserAlreadyExist, "There is a user of this name already."},
-    {Errc::UserNotFound, "There is no user of this name."},
-    {Errc::RoleAlreadyExist, "There is a role of this name already."},
-    {Errc::RoleNotFound, "There is no role of this name."},
-    {Errc::RoleNotGranted, "This user doesn't have the role, so it can't be taken away."},
-    {Errc::PermissionNotGranted, "The role doesn't allow that, so it can't be taken away."},
-    {Errc::AuthNotEnabled, "Nobody has switched users on, so there's nothing to log in to."},
-    {Errc::PermissionDenied, "Users are on, and none of this one's roles allows that."},
+     "The user does not exist or the password is wrong. etcd does not reveal which."},
+    {Errc::PermissionNotGiven, "The request does not specify a permission."},
+    {Errc::InvalidAuthMgmt,
+     "While authentication is enabled, the root user and its root role cannot be removed."},
+    {Errc::AuthOldRevision, "Users or roles have changed since this client authenticated."},
+    {Errc::InvalidAuthToken,
+     "The member does not recognize the auth token: it has expired or is invalid."},
+    {Errc::RootUserNotExist, "Authentication can be enabled only if the user root exists."},
+    {Errc::RootRoleNotExist,
+     "Authentication can be enabled only if the user root has the role root."},
+    {Errc::UserAlreadyExist, "A user with this name already exists."},
+    {Errc::UserNotFound, "No user has this name."},
+    {Errc::RoleAlreadyExist, "A role with this name already exists."},
+    {Errc::RoleNotFound, "No role has this name."},
+    {Errc::RoleNotGranted, "The user does not have this role, so it cannot be revoked."},
+    {Errc::PermissionNotGranted,
+     "The role does not have this permission, so it cannot be revoked."},
+    {Errc::AuthNotEnabled, "Authentication is not enabled, so a client cannot authenticate."},
+    {Errc::PermissionDenied,
+     "Authentication is enabled, and none of the user's roles permits this request."},
     // members
-    {Errc::MemberUrlsInvalid, "That is no address at which a member could be reached."},
-    {Errc::MemberNotFound, "No member has this number: it was removed, or never was one."},
-    {Errc::MemberExists, "There is a member of this number already."},
-    {Errc::PeerUrlExists, "Another member has this address."},
-    {Errc::MemberNotLearner, "It may vote already: only learners can be promoted."},
-    {Errc::TooManyLearners, "Each learner is work for the leader, so there may be only a few."},
-    {Errc::NotEnoughStarted,
-     "With this change too few of the members would run: nothing more could be committed."},
+    {Errc::MemberUrlsInvalid, "The member's peer URLs are invalid."},
+    {Errc::MemberNotFound, "No member has this ID: it was removed or never existed."},
+    {Errc::MemberExists, "A member with this ID already exists."},
+    {Errc::PeerUrlExists, "Another member already has this peer URL."},
+    {Errc::MemberNotLearner, "The member is already a voter. Only a learner can be promoted."},
+    {Errc::TooManyLearners, "The cluster already has the maximum number of learners."},
+    {Errc::NotEnoughStarted, "After this change, the started members would not form a quorum."},
     {Errc::LearnerNotReady,
-     "The learner has less than nine tenths of the leader's log. Its vote would help nobody."},
+     "The learner has less than 90 percent of the leader's log, so it cannot be promoted yet."},
     {Errc::UnhealthyCluster,
-     "Not all members have been connected for a while. Who changes them now may lose the "
-     "majority."},
-    {Errc::NotForLearner,
-     "A learner only copies the log until it may vote. So it takes no writes, and no reads that "
-     "must see the newest."},
-    // who leads
-    {Errc::NotLeader, "Only the leader can do that, and this member doesn't lead."},
-    {Errc::BadLeaderTransferee, "Only a member with a vote can lead."},
-    {Errc::LeaderTransferTimeout, "The one that should lead has won no election in that time."},
-    {Errc::NoLeader, "Nobody leads, and without a leader nothing is committed."},
-    {Errc::LeaderChanged, "Another leader came while it waited, and what it waited for is lost."},
+     "Some members have not been connected for long enough, so a membership change could lose the "
+     "quorum."},
+    {Errc::NotForLearner, "A learner serves neither writes nor linearizable reads."},
+    // leadership
+    {Errc::NotLeader, "Only the leader can serve this request, and this member is not the leader."},
+    {Errc::BadLeaderTransferee, "Leadership can be transferred only to a voting member."},
+    {Errc::LeaderTransferTimeout,
+     "The target of the leadership transfer did not win an election in time."},
+    {Errc::NoLeader, "The member knows of no leader, and nothing can be committed without one."},
+    {Errc::LeaderChanged,
+     "The leader changed while the request was waiting, so it must be retried."},
     {Errc::ProposalDropped,
-     "Only a leader can take it, and the member knew of none, or of one that hands over."},
+     "The proposal was dropped: the member knew of no leader, or a leadership transfer was in "
+     "progress."},
     {Errc::TooManyRequests,
-     "So much is committed and not yet carried out that the member takes nothing more."},
-    // time
-    {Errc::Timeout, "It wasn't committed and carried out in the time there was."},
+     "The applied index is too far behind the commitIndex, so the member rejects new proposals."},
+    // timeouts
+    {Errc::Timeout, "The request was not committed and applied before it timed out."},
     {Errc::TimeoutLeaderFail,
-     "The leader was lost while the request was under way, and another one came later."},
+     "The leader failed while the request was in progress, and a new leader was elected."},
     {Errc::TimeoutConnectionLost,
-     "The member had no connection to its leader, or the leader had none to a majority."},
-    {Errc::Stopped, "The member was stopped while the request waited."},
-    {Errc::Unavailable, "The connection broke before the answer had come."},
+     "The member lost its connection to the leader, or the leader lost its quorum."},
+    {Errc::Stopped, "The member stopped while the request was waiting."},
+    {Errc::Unavailable, "The connection broke before the response arrived."},
 });
 
 struct Panic {
-  std::string_view part;  // of what the member says
+  std::string_view part;  // a substring of the panic message
   std::string_view text;
 };
 
 constexpr auto kPanics = std::to_array<Panic>({
     {"tocommit(",
-     "The leader knows that more is committed than this log has. So its disk has lost what it had "
-     "promised to keep."},
+     "The leader's commitIndex is beyond the end of this member's log, so its disk has lost "
+     "entries that it had acknowledged."},
     {"invalid downgrade",
-     "Its disk says that the cluster has gone on to a newer version, which this release doesn't "
-     "speak."},
+     "Its data directory records a cluster version that is newer than this release supports."},
     {"found data inconsistency with peers",
-     "At the same revision the others have something else in their stores."},
+     "Its store hash differs from its peers' hashes at the same revision."},
 });
 
-// What is refused stands in a different place for each who may refuse.
+// Returns the error that the step produced or delivered. Each lane stores it in a different place.
 std::optional<Error> refusal_in(const StepScene& s) {
   if (const auto* answer = s.arrived<server::CallAnswer>()) return answer->error;
   if (const auto* watch = s.arrived<server::WatchAnswer>()) {
@@ -124,7 +129,7 @@ std::optional<Error> refusal_in(const StepScene& s) {
   return handler == nullptr ? std::nullopt : handler->error;
 }
 
-// Whose alarm stands; 0 = nobody's, or nobody who runs knows.
+// Returns the member with an active alarm, or 0 if no running member knows of one.
 std::uint32_t who_is_alarmed(const sim::World& world) {
   for (const server::VolatileState* run : sim::all_running(world)) {
     const auto alarms = run->alarms.list(rpc::AlarmType::None);
@@ -133,7 +138,7 @@ std::uint32_t who_is_alarmed(const sim::World& world) {
   return 0;
 }
 
-// Empty = its own words say all there is to say. Some come in words alone.
+// Returns the explanation, or an empty view. Watch errors have no code, so the message is compared too.
 std::string_view meaning_of(const Error& error) {
   const std::string words = error_words(error);
   const auto found = std::ranges::find_if(kMeanings, [&](const Meaning& one) {
@@ -148,10 +153,10 @@ std::string_view meaning_of(const Error& error) {
 bool explains_refusal(const StepScene& s, Values& v) {
   const auto error = refusal_in(s);
   std::string meaning(error ? meaning_of(*error) : std::string_view());
-  constexpr std::string_view kSomebodys = "A member's ";
-  const std::uint32_t alarmed = meaning.starts_with(kSomebodys) ? who_is_alarmed(s.after) : 0;
+  constexpr std::string_view kAnyMember = "A member's ";
+  const std::uint32_t alarmed = meaning.starts_with(kAnyMember) ? who_is_alarmed(s.after) : 0;
   if (alarmed != 0) {
-    meaning.replace(0, kSomebodys.size(), text("n{}'s ", alarmed));
+    meaning.replace(0, kAnyMember.size(), text("n{}'s ", alarmed));
     v.about().members.push_back(alarmed);
   }
   v.set("reason-why", meaning);

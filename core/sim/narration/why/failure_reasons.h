@@ -1,6 +1,5 @@
-// Reasons: why a request was refused, or why nobody could answer it.
-//   used by: direct_cause.cc, causal_chain.h    in: error_explanations.cc, obstacles.cc    uses: sentence_rule.h
-//   ideas:   each is a finder: it puts a whole sentence in place of {reason-why}. False: this step doesn't prove any.
+// Declares the finders that explain why a request was rejected or got no response.
+// Unless noted otherwise, each sets {reason-why} to a whole sentence, and returns false if the step shows no reason.
 #pragma once
 
 #include <cstdint>
@@ -11,25 +10,25 @@ namespace orrery::narration {
 
 // -- error_explanations.cc
 
-// Why etcd refuses whatever this step has refused: a call, a watch, an entry, a read.
+// Explains the error of a request, watch, entry or read.
 bool explains_refusal(const StepScene& s, Values& v);
-// Why a member stopped by itself, or can't start.
+// Explains why a member panicked or failed to start.
 bool explains_panic(const StepScene& s, Values& v);
 
 // -- obstacles.cc
 
-// The member that a client asked is down, cut off, or has nobody with whom it could write.
+// Explains a client's failure: its member is down, partitioned or without a quorum.
 bool names_obstacle(const StepScene& s, Values& v);
-// The same of a member that says itself that its time is over.
+// Explains a timeout that the member itself reports.
 bool names_trouble(const StepScene& s, Values& v);
-// Who hasn't answered a leader that gives up: {silent}.
+// Sets {silent} to the voters that did not reply to a leader that is stepping down.
 bool names_silent(const StepScene& s, Values& v);
-// What has become of the leader that a member hears no more: {lost}.
+// Sets {lost} to what happened to the leader whose heartbeats stopped.
 bool names_lost_leader(const StepScene& s, Values& v);
 
-// A member waits to carry out what this call wants, and no log and no message has it any more.
+// Whether a member is waiting to apply this call although no log or message contains it any longer.
 bool is_request_lost(const sim::World& world, std::uint32_t client, std::uint64_t call);
-// The leader's clock is so slow that its heartbeats don't come as often as the member is ready to wait.
+// Whether the leader's clock is so slow that its heartbeat interval exceeds the member's election timeout.
 bool beats_too_rarely(const sim::World& world, std::uint32_t leader, std::uint32_t member);
 
 }  // namespace orrery::narration

@@ -1,4 +1,4 @@
-// What stood in the way: a member that is down, a cut link, a majority that can't be reached.
+// Finds what blocked a request or a leader: a crashed member, a cut link or a missing quorum.
 #include <algorithm>
 
 #include "datadir/entry_payload.h"
@@ -23,7 +23,7 @@ bool are_apart(const sim::World& world, const Address& a, const Address& b) {
   return world.network().is_cut(a, b) || world.network().is_cut(b, a);
 }
 
-// What has to do with a call and is still under way between the client and whom it asked.
+// Whether a message of this call is in flight between the two addresses.
 template <class Message>
 bool is_on_its_way(const sim::World& world, const Address& from, const Address& to,
                    std::uint64_t call) {
@@ -36,7 +36,7 @@ bool is_on_its_way(const sim::World& world, const Address& from, const Address& 
   });
 }
 
-// Voters that a leader can't hear: they are down, or their link is cut.
+// Returns the voters that the leader cannot reach, because they are down or their link is cut.
 std::vector<std::string> out_of_reach(const sim::World& world, std::uint32_t leader) {
   std::vector<std::string> out;
   const Address here = server::member_address(leader);
@@ -44,7 +44,8 @@ std::vector<std::string> out_of_reach(const sim::World& world, std::uint32_t lea
     const std::uint32_t no = world.number_of(id);
     const Address there = server::member_address(no);
     const bool is_silent = no == 0 || is_down(world, there) || are_apart(world, here, there);
-    if (no != leader && is_silent) out.push_back(no == 0 ? "another one" : server::to_text(there));
+    if (no != leader && is_silent)
+      out.push_back(no == 0 ? "an unknown member" : server::to_text(there));
   }
   std::ranges::sort(out);
   return out;
@@ -54,20 +55,20 @@ std::string without_majority(const sim::World& world, std::uint32_t leader) {
   const std::vector<std::string> lost = out_of_reach(world, leader);
   const std::size_t voters = world.member(leader).running().raft.cluster().voters.ids().size();
   if (voters - std::min(voters, lost.size()) >= raft::majority_of(voters)) return {};
-  return text("n{} leads, but can't reach {}: without a majority nothing is committed.", leader,
+  return text("n{} is the leader but cannot reach {}: nothing commits without a quorum.", leader,
               list_words(lost));
 }
 
-// Why this member can neither write nor make sure what to read; empty = nothing is in its way.
+// Explains why the member can serve neither writes nor linearizable reads. Empty if nothing blocks it.
 std::string trouble_of(const sim::World& world, std::uint32_t no) {
   const std::uint32_t leader = world.number_of(world.member(no).running().raft.leader());
-  if (leader == 0) return text("n{} knows of no leader, and without one nothing is committed.", no);
+  if (leader == 0) return text("n{} knows of no leader, and nothing commits without one.", no);
   const Address there = server::member_address(leader);
   if (leader != no && is_down(world, there)) {
-    return text("n{} needs its leader for that, and n{} is down.", no, leader);
+    return text("n{} needs the leader for this request, and n{} is down.", no, leader);
   }
   if (leader != no && are_apart(world, server::member_address(no), there)) {
-    return text("n{} needs its leader for that, and the link to n{} is cut.", no, leader);
+    return text("n{} needs the leader for this request, and the link to n{} is cut.", no, leader);
   }
   const bool leads = world.member(leader).running().raft.is_leader();
   return leads ? without_majority(world, leader) : std::string();
@@ -81,7 +82,7 @@ bool asks_for(const std::vector<raftpb::Entry>& entries, std::uint64_t request) 
   });
 }
 
-// In its log, as far as it wasn't carried out, or in what it has yet to send.
+// Whether the request is among the member's unapplied entries or outgoing messages.
 bool may_bring(const server::VolatileState& run, std::uint64_t request) {
   const raft::Log& log = run.raft.log();
   for (Index at = log.last_index(); at > run.applied && at >= log.first_index(); --at) {
@@ -103,7 +104,7 @@ bool is_under_way(const sim::World& world, std::uint64_t request) {
   });
 }
 
-// The handler that waits until what the call wants is carried out; null = none does.
+// Returns the handler that is waiting for the call to be applied, or null.
 const server::HandlerLane* waiting_for(const sim::World& world, std::uint32_t client,
                                        std::uint64_t call) {
   const client::Client* found = sim::find_client(world, client);
@@ -119,24 +120,25 @@ const server::HandlerLane* waiting_for(const sim::World& world, std::uint32_t cl
   return nullptr;
 }
 
-// Why no answer has come to a client that waits no longer.
+// Explains why a client timed out.
 std::string trouble_of_call(const sim::World& world, std::uint32_t client, std::uint64_t number) {
   const client::Call* call = sim::find_client(world, client)->calls().find(number);
   if (call == nullptr || call->via == 0 || call->via > world.member_count()) return {};
   const Address here = server::client_address(client);
   const Address there = server::member_address(call->via);
-  if (is_down(world, there)) return text("n{} is down: nobody there could answer.", call->via);
+  if (is_down(world, there)) return text("n{} is down, so it could not respond.", call->via);
   if (are_apart(world, here, there)) {
-    return text("The link between c{} and n{} is cut, so no answer could come.", client, call->via);
+    return text("The link between c{} and n{} is cut, so no response could arrive.", client,
+                call->via);
   }
   if (is_on_its_way<server::CallRequest>(world, here, there, number)) {
-    return text("Its request is still on its way to n{}.", call->via);
+    return text("The request is still in flight to n{}.", call->via);
   }
   if (is_on_its_way<server::CallAnswer>(world, there, here, number)) {
-    return text("n{} has answered, but the answer is still on its way.", call->via);
+    return text("n{} has responded, but the response is still in flight.", call->via);
   }
   if (is_request_lost(world, client, number)) {
-    return text("What c{} wants is in no log any more, so n{} waits for it in vain.", client,
+    return text("c{}'s write is no longer in any log, so n{} will never apply it.", client,
                 call->via);
   }
   return trouble_of(world, call->via);
@@ -164,7 +166,7 @@ std::string obstacle(const StepScene& s) {
 
 }  // namespace
 
-// Nothing is claimed while somebody is down whose disk may have it.
+// Returns false while any member is down, because its disk may still have the entry.
 bool is_request_lost(const sim::World& world, std::uint32_t client, std::uint64_t call) {
   const server::HandlerLane* handler = waiting_for(world, client, call);
   if (handler == nullptr || is_under_way(world, handler->request_id)) return false;
@@ -201,7 +203,7 @@ bool names_silent(const StepScene& s, Values& v) {
   }
   if (silent.empty()) return false;
   std::ranges::sort(silent);
-  v.set("silent", list_words(silent) + (silent.size() == 1 ? " hasn't" : " haven't"));
+  v.set("silent", list_words(silent) + (silent.size() == 1 ? " has not" : " have not"));
   return true;
 }
 
@@ -225,12 +227,13 @@ bool names_lost_leader(const StepScene& s, Values& v) {
   if (leader == 0 || leader == s.member) return false;
   const Address there = server::member_address(leader);
   std::string_view how = "has been silent";
-  if (beats_too_rarely(s.before, leader, s.member)) how = "is heard too rarely: its clock is slow";
+  if (beats_too_rarely(s.before, leader, s.member))
+    how = "sends heartbeats too rarely: its clock is slow";
   if (are_apart(s.before, server::member_address(s.member), there)) {
-    how = "can't be reached: the link is cut";
+    how = "is unreachable: the link is cut";
   }
   if (is_down(s.before, there)) how = "is down";
-  v.set("lost", text("n{} led, and {}", leader, how));
+  v.set("lost", text("The leader n{} {}", leader, how));
   v.about().members.push_back(leader);
   return true;
 }

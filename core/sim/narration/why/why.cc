@@ -4,8 +4,10 @@
 #include <array>
 #include <iterator>
 #include <set>
+#include <utility>
 
 #include "base/text.h"
+#include "sim/narration/durable_entries.h"
 #include "sim/narration/naming.h"
 #include "sim/narration/why/causal_chain.h"
 #include "sim/narration/why/direct_cause.h"
@@ -13,22 +15,25 @@
 namespace orrery::narration {
 namespace {
 
-constexpr std::size_t kMostLookedAt = 40;  // steps on the way back
-constexpr std::size_t kMostTold = 5;       // the step itself counted
+constexpr std::size_t kMostLookedAt = 40;  // bounds the backward search
+constexpr std::size_t kMostTold = 5;       // including the step itself
+// The weight of the election that cost a write its place in the log. It is shown in addition to the other causes,
+// because the answer makes no sense without it.
+constexpr int kAlwaysShown = 5;
 
 struct Found {
   Cause cause;
-  int weight = 0;  // the lightest are left out first
+  int weight = 0;  // the lowest weights are dropped first
 };
 
 Telling telling_at(Trail& trail, std::size_t position) {
   return tell(trail.at(position - 1), trail.action(position), trail.at(position));
 }
 
-// What a person would name of all that went on between.
+// Kinds that are worth listing although they are not landmarks.
 constexpr std::array<std::string_view, 4> kTelling{"leader-takes", "lease-run-out",
                                                    "out-of-space-too", "watch-lost-past"};
-// That each entry on the way was committed says little.
+// Commits are landmarks, but nearly every chain has one, so they explain little.
 constexpr std::string_view kPlain = "committed";
 
 int weight_of(const Sentence& said, const sim::Action& action, bool is_nearest) {
@@ -38,18 +43,31 @@ int weight_of(const Sentence& said, const sim::Action& action, bool is_nearest) 
   return (said.rank == Rank::Landmark && said.kind != kPlain) || tells ? 2 : 1;
 }
 
-// A network is cut link by link: what it came to is told of the last one.
+// Whether the step overwrote entries of its member with those of a newer leader.
+bool overwrites_entries(Trail& trail, std::size_t position) {
+  const StepScene scene(trail.at(position - 1), trail.action(position), trail.at(position));
+  const raftpb::Message* append = scene.arrived(raftpb::MessageType::App);
+  return append != nullptr && taken_from(scene, *append).thrown_away.has_value();
+}
+
+bool is_election(const Sentence& said) {
+  return said.kind == "leads" || said.kind == "two-lead";
+}
+
+// A partition is a series of cuts, and only the last one is narrated as the partition.
 std::size_t end_of_cut(const Trail& trail, std::size_t position, std::size_t before) {
   const auto cuts = [&](std::size_t at) { return holds_alternative<sim::Cut>(trail.action(at)); };
   while (cuts(position) && position + 1 < before && cuts(position + 1)) ++position;
   return position;
 }
 
-// The newest first.
+// Collects the causes of a step, newest first.
 std::vector<Found> way_back(Trail& trail, std::size_t position) {
   std::vector<Found> out;
   std::set<std::size_t> ahead;
+  bool needs_election = false;
   const auto add = [&](std::size_t from) {
+    needs_election = needs_election || overwrites_entries(trail, from);
     for (const std::size_t one : trail.causes_of(from)) {
       if (one < from) ahead.insert(end_of_cut(trail, one, from));
     }
@@ -65,14 +83,18 @@ std::vector<Found> way_back(Trail& trail, std::size_t position) {
     if (said.rank <= Rank::Story && is_new) {
       out.push_back({.cause = {.position = at, .text = said.text, .about = said.about},
                      .weight = weight_of(said, trail.action(at), nearest.contains(at))});
+      if (is_election(said) && std::exchange(needs_election, false)) {
+        out.back().weight = kAlwaysShown;
+      }
     }
     add(at);
   }
   return out;
 }
 
-// What weighs most; of what weighs the same, the newest.
+// Keeps the causes with the highest weight, preferring the newest among equals.
 void choose(std::vector<Found>& found, std::size_t most) {
+  most += static_cast<std::size_t>(std::ranges::count(found, kAlwaysShown, &Found::weight));
   while (found.size() > most) {
     const auto lightest =
         std::ranges::min_element(found.rbegin(), found.rend(), {}, &Found::weight);
@@ -84,22 +106,22 @@ std::string what_if_words(const sim::Action& action) {
   if (const auto* crash = get_if<sim::Crash>(&action)) {
     return text("What if n{} hadn't crashed?", crash->member);
   }
-  if (holds_alternative<sim::Cut>(action)) return "What if the network had stayed whole?";
-  if (holds_alternative<sim::Hold>(action)) return "What if nothing had been held back?";
-  if (holds_alternative<sim::Drop>(action)) return "What if that hadn't been lost?";
-  if (holds_alternative<sim::Delay>(action)) return "What if that had been in time?";
+  if (holds_alternative<sim::Cut>(action)) return "What if the network had not been partitioned?";
+  if (holds_alternative<sim::Hold>(action)) return "What if nothing had been held?";
+  if (holds_alternative<sim::Drop>(action)) return "What if the message had not been dropped?";
+  if (holds_alternative<sim::Delay>(action)) return "What if the message had not been delayed?";
   const auto* pause = sim::submitted<client::PauseWatch>(action);
   if (pause != nullptr && pause->paused) {
-    return text("What if c{} had gone on reading?", get<sim::Submit>(action).client);
+    return text("What if c{} had kept reading?", get<sim::Submit>(action).client);
   }
   const auto* clock = get_if<sim::SetClock>(&action);
   if (clock != nullptr && clock->pace != 100) {
-    return text("What if n{}'s clock had been left alone?", clock->member);
+    return text("What if n{}'s clock had run normally?", clock->member);
   }
   return {};
 }
 
-// A network is cut link by link: all of it is one fault.
+// A partition is a series of cuts, and "What if?" must remove them all.
 std::size_t first_of_cut(const sim::Timeline& timeline, std::size_t position) {
   const auto cuts = [&](std::size_t at) {
     return holds_alternative<sim::Cut>(timeline.action_before(at));
@@ -117,8 +139,9 @@ bool is_fault(const sim::Action& action) {
 
 Answer why(const sim::Timeline& timeline, std::size_t position) {
   if (position == 0)
-    return {
-        .text = "This is the beginning: nothing has happened yet.", .causes = {}, .what_if = {}};
+    return {.text = "This is the initial state: nothing has happened yet.",
+            .causes = {},
+            .what_if = {}};
   Trail trail(timeline);
   const StepScene scene(trail.at(position - 1), trail.action(position), trail.at(position));
   const std::vector<Spoken> said = spoken_of(scene);
@@ -133,7 +156,7 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
   out.causes.push_back({.position = position,
                         .text = telling_at(trail, position).said.text,
                         .about = std::move(reason.about)});
-  // Of a crash nothing else has to be left out.
+  // For a crash, the only alternative offered is the run without that crash.
   const bool is_crash = holds_alternative<sim::Crash>(trail.action(position));
   for (const Cause& one : out.causes) {
     if (is_crash && one.position != position) continue;
@@ -156,7 +179,7 @@ std::vector<sim::Action> without(const sim::Timeline& timeline, std::size_t step
     out.push_back(action);
     return true;
   };
-  // What is due up to then, and the clock.
+  // Runs every event that is due by `until`, then advances the clock to it.
   const auto go_on = [&](Nanos until) {
     while (before.next_due() && *before.next_due() <= until && perform(*before.next())) {
     }

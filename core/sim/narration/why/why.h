@@ -1,12 +1,7 @@
-// Why: the answer to "Why?" about a step of a run: one sentence, the steps that led to it, and "What if?".
-//   used by: gui (Session, the page)    uses: causal_chain.h, direct_cause.h, sim's Timeline
-//   for a window or a page, beside the story's sentence:
-//     const Answer answer = why(timeline, position);   `position` is that of the step which the sentence is about
-//     answer.text                    below the sentence, or in its place
-//     answer.causes                  a list, the oldest first; a click on one does the line "jump <position>"; its
-//                                    `about` says what to mark on the stage. The last one is the step itself.
-//     answer.what_if                 a button each: `words` stand on it, a click does the line `line`. It plays the
-//                                    same moment without that crash, cut or hold, on a branch; undo leads back.
+// Answers "Why?" about a step with one sentence, the steps that caused it and "What if?" alternatives.
+// The causes are listed oldest first and end with the step itself; a front end jumps to one with "jump <position>".
+// Each WhatIf is a button: `words` is its label, and the command `line` replays the run on a new branch without that
+// fault.
 #pragma once
 
 #include <cstddef>
@@ -44,11 +39,11 @@ struct Answer {
 // requires: position <= the length of the timeline's branch
 Answer why(const sim::Timeline& timeline, std::size_t position);
 
-// Can there be the same run without such a step?
+// Whether the action is a fault that "What if?" can leave out.
 bool is_fault(const sim::Action& action);
 
-// What happens behind a step, up to the timeline's cursor, if the step is left out: what people did besides happens at
-// the same moments, as far as it is still possible. `before`: the world before the step
+// Returns the actions from `step` up to the timeline's cursor when that step is left out. Other user actions happen
+// at their original times if they are still possible. `before` is the world before the step.
 std::vector<sim::Action> without(const sim::Timeline& timeline, std::size_t step,
                                  sim::World before);
 

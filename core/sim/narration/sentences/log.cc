@@ -224,7 +224,7 @@ constexpr auto kLogOutcomeRows = std::to_array<Row>({
                "Committed: {e} {is} on {disks} of {voters} disks, a quorum.",
                "A quorum has acknowledged {e}, so the leader advances its commitIndex. Every "
                "future leader needs a vote from that quorum.",
-               "An entry of the leader's current term commits once a quorum (a majority) has it.",
+               "An entry of the current term commits once a quorum (a majority) has it.",
                "committed {last}"}),
     otherwise(
         {"committed-own", kStory, kSafe, committed_own, "Committed: {e}, \"{what}\".",

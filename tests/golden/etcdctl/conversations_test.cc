@@ -41,7 +41,7 @@ struct Heard {
 
 class Player {
  public:
-  explicit Player(const CaseFile& file) : file_(file) {
+  explicit Player(const CaseFile& file) {
     const std::uint32_t count = file.needs_word("cluster") ? 3 : 1;
     run(text("cluster {} --seed 3 --as v3.4.23", count));
     run("until leader != none within 10s");
@@ -211,7 +211,6 @@ class Player {
     return name == "EPS" ? all : "{" + name + "}";
   }
 
-  const CaseFile& file_;
   lab::FileSession session_;
   Tokens tokens_;
   std::uint32_t leader_ = 1;

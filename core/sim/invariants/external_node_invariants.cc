@@ -113,9 +113,9 @@ Violations ProgramRecord::observe(const server::Member& now) {
     if (known == nullptr) {
       entries_.put(entry.index, std::pair(now.no(), entry.value));
     } else if (known->second != entry.value) {
-      out.push_back({"State Machine Safety",
-                     text("n{} carries out {} as entry {}, and n{} carried out {}", now.no(),
-                          entry.value, entry.index, known->first, known->second)});
+      out.push_back(
+          {"State Machine Safety", text("n{} applies {} as entry {}, but n{} applied {}", now.no(),
+                                        entry.value, entry.index, known->first, known->second)});
     }
   }
   return out;

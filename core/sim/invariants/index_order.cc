@@ -15,8 +15,8 @@ Violations order_violations(const sim::World& world) {
       continue;
     }
     out.push_back({"OrderOfProgress",
-                   text("n{} has applied {}, committed {} and logged {}; its file's consistent "
-                        "index is {}, memory's {}",
+                   text("n{} has applied index {}, commit index {} and last index {}; its "
+                        "consistent index is {} on disk and {} in memory",
                         no, run.applied.value(), log.committed().value(), log.last_index().value(),
                         run.consistent_on_disk.value(), run.consistent.value())});
   }

@@ -17,7 +17,8 @@ template <class Number>
 void expect_not_fallen(const char* invariant, const Gauges& after, const char* what, Number before,
                        Number now, Violations& out) {
   if (now >= before) return;
-  out.push_back({invariant, text("{}: {} fell from {} to {}", after.member, what, before, now)});
+  out.push_back(
+      {invariant, text("{}: {} decreased from {} to {}", after.member, what, before, now)});
 }
 
 // The first revision of (from, to] at which the chains differ, given that they differ at `to`.

@@ -82,10 +82,9 @@ Violations overdue_violations(const World& world, const Member& member) {
   const std::int64_t time_limit = 3 * world.config().settings.leases.retry.value();
   for (const auto& [id, lease] : lessor.leases()) {
     if (!lease.expiry || *lease.expiry + time_limit >= now) continue;
-    out.push_back(
-        {"LeaseEnds",
-         text("n{}: lease {:x} was over at {} ms and is still there at {} ms", member.no(),
-              id.value(), lease.expiry->value() / kMillisecond, now.value() / kMillisecond)});
+    out.push_back({"LeaseEnds", text("n{}: lease {:x} expired at {} ms but still exists at {} ms",
+                                     member.no(), id.value(), lease.expiry->value() / kMillisecond,
+                                     now.value() / kMillisecond)});
   }
   return out;
 }
@@ -107,11 +106,11 @@ void LeaseEnds::observe(const Past& before, const World& after, Violations& out)
   for (const auto& [id, lease] : primary->running().lessor.leases()) {
     const Nanos* known = ends_.find(id);
     if (is_new && known != nullptr && *lease.expiry > *known + more) {
-      out.push_back({"LeaseEnds",
-                     text("n{} leads now and gives lease {:x} until {} s, where {} s was its end: "
-                          "what was left of it is forgotten",
-                          primary->no(), id.value(), lease.expiry->value() / 1000 / kMillisecond,
-                          known->value() / 1000 / kMillisecond)});
+      out.push_back(
+          {"LeaseEnds", text("the new leader n{} extends lease {:x} to {} s, but it was due to "
+                             "expire at {} s: its remaining TTL was lost",
+                             primary->no(), id.value(), lease.expiry->value() / 1000 / kMillisecond,
+                             known->value() / 1000 / kMillisecond)});
     }
     if (known == nullptr || *known != *lease.expiry) ends_.put(id, *lease.expiry);
   }

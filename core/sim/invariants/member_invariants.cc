@@ -67,14 +67,13 @@ void MemberRecord::judge_batch(const MemberPast& then, const Member& now, Violat
   const auto events = store.events_in(backend, at, at + 1);
   for (std::size_t i = 0; i < before.size(); ++i) {
     if (std::ranges::find(after, before[i]) != after.end()) continue;
-    const std::string what =
-        events && i < events->size() ? change_text((*events)[i]) : text("a row of revision {}", at);
+    const std::string what = events && i < events->size() ? change_text((*events)[i])
+                                                          : text("a record of revision {}", at);
     found(now,
           {.compacted = at,
-           .what = {"WatchResumable",
-                    text("n{}: the compaction at {} removed {}; a watch may begin at {}, and would "
-                         "never hear of it",
-                         now.no(), at, what, at)}},
+           .what = {"WatchResumable", text("n{}: the compaction at {} removed {}; a watch may "
+                                           "start at {} and would miss that event",
+                                           now.no(), at, what, at)}},
           out);
   }
 }
@@ -86,11 +85,10 @@ void MemberRecord::compare_revisions(const Member& now, Violations& out) {
   if (known == nullptr) {
     revisions_.put(run.applied, {now.no(), revision});
   } else if (known->member != now.no() && known->revision != revision) {
-    out.push_back(
-        {"StateEq", text("n{} and n{} have applied the same entries, up to {}, but n{} came to "
-                         "revision {} and n{} to {}",
-                         known->member, now.no(), run.applied.value(), known->member,
-                         known->revision, now.no(), revision)});
+    out.push_back({"StateEq", text("n{} and n{} have applied the same entries, up to {}, but n{} "
+                                   "reached revision {} and n{} reached {}",
+                                   known->member, now.no(), run.applied.value(), known->member,
+                                   known->revision, now.no(), revision)});
   }
 }
 
@@ -103,12 +101,12 @@ void MemberRecord::compare_with_last(const Member& now, Violations& out) {
   const bool is_new_life = same_disk && last->restarts != rest.restarts;
   if (is_new_life && rest.applied < last->applied) return;
   if (is_new_life && rest.revision < last->revision) {
-    found(now,
-          {.what = {"RevMonotone",
-                    text("n{}: its revision was {} before the restart and is {} now, with the same "
-                         "entries applied: revisions will be given out a second time",
-                         now.no(), last->revision, rest.revision)}},
-          out);
+    found(
+        now,
+        {.what = {"RevMonotone", text("n{}: its revision was {} before the restart and is {} now, "
+                                      "with the same entries applied: revisions will be reused",
+                                      now.no(), last->revision, rest.revision)}},
+        out);
   }
   last_.put(now.no(), rest);
 }
@@ -131,15 +129,13 @@ void MemberRecord::follow_changes(const MemberPast& then, const Member& now, Vio
     const std::string what = change->of_users
                                  ? text("users and roles (auth revision {})", after.auth.revision())
                                  : text("keys (revision {})", after.store.current_revision());
-    found(
-        now,
-        {.counted = change->entry,
-         .what = {"CiCoupled",
-                  text("n{}: its file now holds what entry {} did to {}, but its consistent index "
-                       "is {}: a restart will go through entry {} again",
-                       now.no(), change->entry.value(), what, after.consistent_on_disk.value(),
-                       change->entry.value())}},
-        out);
+    found(now,
+          {.counted = change->entry,
+           .what = {"CiCoupled", text("n{}: its backend has the changes of entry {} to {}, but its "
+                                      "consistent index is {}: a restart will apply entry {} again",
+                                      now.no(), change->entry.value(), what,
+                                      after.consistent_on_disk.value(), change->entry.value())}},
+          out);
   }
   changes_.erase(now.no());
 }
@@ -174,11 +170,10 @@ Violations MemberRecord::standing(const sim::World& world) const {
     const Reached* known = revisions_.find(rest.applied);
     if (known == nullptr || known->member == no || known->revision == rest.revision) continue;
     if (known->member > world.member_count() || was_removed(world.member(known->member))) continue;
-    out.push_back({"StateEq",
-                   text("n{} and n{} have applied the same entries, up to {}; n{} came to revision "
-                        "{} and n{} to {}",
-                        known->member, no, rest.applied.value(), known->member, known->revision, no,
-                        rest.revision)});
+    out.push_back({"StateEq", text("n{} and n{} have applied the same entries, up to {}; n{} "
+                                   "reached revision {} and n{} reached {}",
+                                   known->member, no, rest.applied.value(), known->member,
+                                   known->revision, no, rest.revision)});
   }
   return out;
 }

@@ -59,7 +59,7 @@ Violations progress_violations(const World& world) {
     if (!next || !later.perform(*next)) break;
     if (any_member_leads(later)) return {};
   }
-  return {{"Progress", text("nobody leads, and nobody will within {} s, though a majority is up",
+  return {{"Progress", text("no leader is elected within {} s, although a quorum is up",
                             (end - world.now()) / 1'000'000'000)}};
 }
 

@@ -124,8 +124,7 @@ void judge_permission(const MemberPast& then, const Member& now, Violations& out
   }
   out.push_back(
       {"NothingWithoutPermission",
-       text("n{} carries out entry {} of user {}, {}, though no role of that user allows "
-            "it",
+       text("n{} applies entry {} of user {}, {}, although no role of that user permits it",
             now.no(), run.applying.value(), request->username, server::name_of(request->request))});
 }
 
@@ -206,10 +205,11 @@ Violations early_end_violations(LeaseId lease, Nanos now, std::span<const LeaseP
   for (const LeasePromise& promise : promises) {
     const Nanos until = promise.asked + (promise.ttl * kSecond - promise.gained.value());
     if (promise.lease != lease || now >= until) continue;
-    out.push_back({"LeaseNeverEarly",
-                   text("lease {:x} is gone at {} ms, but {} was asked at {} ms and promised {} s",
-                        lease.value(), now.value() / 1'000'000, promise.call,
-                        promise.asked.value() / 1'000'000, promise.ttl)});
+    out.push_back(
+        {"LeaseNeverEarly",
+         text("lease {:x} is gone at {} ms, but {} was sent at {} ms and returned a TTL of {} s",
+              lease.value(), now.value() / 1'000'000, promise.call,
+              promise.asked.value() / 1'000'000, promise.ttl)});
   }
   return out;
 }
@@ -218,8 +218,9 @@ Violations attachment_violations(const std::string& member, std::span<const Atta
   Violations out;
   for (const AttachedKey& one : keys) {
     if (!one.lease_exists) {
-      out.push_back({"LeaseKeysGone", text("{}: key {} hangs on lease {:x}, which has ended",
-                                           member, quoted(one.key.view()), one.lease.value())});
+      out.push_back(
+          {"LeaseKeysGone", text("{}: key {} is attached to lease {:x}, which no longer exists",
+                                 member, quoted(one.key.view()), one.lease.value())});
     } else if (one.lease_in_store != one.lease) {
       out.push_back(
           {"LeaseKeysGone",
@@ -282,10 +283,9 @@ void ServiceRecord::observe_auth(const MemberPast& then, const Member& now, Viol
   if (known == nullptr) {
     auth_revisions_.put(index, run.auth.revision());
   } else if (*known != run.auth.revision()) {
-    out.push_back({"AuthRevEq",
-                   text("n{} has applied the entries up to {} and has auth revision {}, where {} "
-                        "was seen before: some change of users was counted twice",
-                        now.no(), index, run.auth.revision(), *known)});
+    out.push_back({"AuthRevEq", text("n{} has applied the entries up to {} and has auth revision "
+                                     "{}, but {} was seen before: an auth change was applied twice",
+                                     now.no(), index, run.auth.revision(), *known)});
   }
 }
 
@@ -295,10 +295,10 @@ Violations ServiceRecord::standing(const World& world) const {
     if (no > world.member_count() || !world.member(no).up()) continue;
     const std::uint64_t* known = auth_revisions_.find(rest.applied);
     if (known == nullptr || *known == rest.revision) continue;
-    out.push_back({"AuthRevEq",
-                   text("n{} has auth revision {}, where {} was seen first with the same entries "
-                        "applied, up to {}: it counted some change of users twice",
-                        no, rest.revision, *known, rest.applied)});
+    out.push_back(
+        {"AuthRevEq", text("n{} has auth revision {}, but {} was seen first with the same entries "
+                           "applied, up to {}: it applied an auth change twice",
+                           no, rest.revision, *known, rest.applied)});
   }
   return out;
 }

@@ -158,9 +158,9 @@ Violations watch_resumable(const WatchRecord& watch, const WatchHistory& history
       has_until = std::max(has_until, event.kv.mod_revision);
     }
     if (response.compact_revision == 0 || response.compact_revision > has_until + 1) continue;
-    out.push_back(
-        {"WatchResumable", text("{} had everything up to {} and was told that {} is compacted",
-                                watch.name, has_until, response.compact_revision)});
+    out.push_back({"WatchResumable",
+                   text("{} had received all events up to {} but was told that {} is compacted",
+                        watch.name, has_until, response.compact_revision)});
   }
   return out;
 }
@@ -207,7 +207,7 @@ namespace {
 std::string_view prev_kv_fault(const WatchHistory& history, const Event& event, bool wanted,
                                bool may_lack) {
   if (!event.prev_kv) return may_lack ? "" : "no value";
-  if (!wanted) return "an unasked value";
+  if (!wanted) return "an unrequested value";
   const mvccpb::KeyValue* before = value_before(history, event);
   return before != nullptr && *event.prev_kv == *before ? "" : "a wrong value";
 }
@@ -225,7 +225,7 @@ Violations watch_prev_kv(const WatchRecord& watch, const WatchHistory& history) 
       const auto what = prev_kv_fault(history, event, wanted, may_lack);
       if (what.empty()) continue;
       out.push_back(
-          {"WatchPrevKv", text("{} got {} with {} before", watch.name, to_text(event), what)});
+          {"WatchPrevKv", text("{} got {} with {} in prev_kv", watch.name, to_text(event), what)});
     }
   }
   return out;
@@ -239,8 +239,8 @@ Violations watch_true(const WatchRecord& watch, const WatchHistory& history) {
     const bool same = at != position.end() && history.events[at->second].type == event.type &&
                       history.events[at->second].kv == event.kv;
     if (same) continue;
-    out.push_back(
-        {"WatchTrue", text("{} got {}, which is not what happened", watch.name, to_text(event))});
+    out.push_back({"WatchTrue", text("{} got {}, which is not in the store's history", watch.name,
+                                     to_text(event))});
   }
   return out;
 }
@@ -258,7 +258,7 @@ Violations watch_framed(const WatchRecord& watch, const WatchHistory&) {
     const bool of_this_watch = response.watch_id == watch.created.watch_id;
     if (told && of_this_watch) {
       out.push_back({"WatchFramed",
-                     text("{} got a response after it was told of the compaction", watch.name)});
+                     text("{} got a response after it was canceled by a compaction", watch.name)});
     }
     told |= response.compact_revision != 0;
   }

@@ -190,9 +190,10 @@ void judge_read(const World& world, const std::vector<mvccpb::Event>& events,
   const std::int64_t revision = response.header.revision;
   const std::int64_t told = told_before(world, call.invoked);
   if (!range->serializable && revision < told) {
-    out.push_back({"LinearizableReads",
-                   text("`{}` answered with revision {}, but {} was known before it began",
-                        call.line, revision, told)});
+    out.push_back(
+        {"LinearizableReads",
+         text("`{}` returned revision {}, but revision {} was known before the request began",
+              call.line, revision, told)});
   }
   if (range->count_only || range->keys_only) return;
   const mvccpb::KeyValue* expected = state_at(events, range->key.view(), revision);
@@ -200,8 +201,8 @@ void judge_read(const World& world, const std::vector<mvccpb::Event>& events,
                          ? response.kvs.empty()
                          : response.kvs.size() == 1 && remembered(response.kvs[0]) == *expected;
   if (!equal) {
-    out.push_back({"ReadsTellTheTruth",
-                   text("`{}` answered what was not so at revision {}", call.line, revision)});
+    out.push_back({"ReadsTellTheTruth", text("`{}` returned data that does not match revision {}",
+                                             call.line, revision)});
   }
 }
 
@@ -250,8 +251,8 @@ Violations list_violations(const Member& member) {
   Violations out;
   const auto judge = [&](NodeId id, bool of_raft, bool of_list, std::string_view what) {
     if (of_raft == of_list) return;
-    out.push_back({"MemberEq", text("n{}: {:x} is {} by {} alone", member.no(), id.value(), what,
-                                    of_raft ? "Raft's configuration" : "the list of members")});
+    out.push_back({"MemberEq", text("n{}: {:x} is {} only according to {}", member.no(), id.value(),
+                                    what, of_raft ? "Raft's configuration" : "the member list")});
   };
   const server::Membership& list = member.running().membership;
   for (const NodeId id : config.members()) {
@@ -268,7 +269,7 @@ Violations list_violations(const Member& member) {
 Violations alarm_violations(const Past& before, const World& after) {
   if (before.is_alarmed() || !is_alarmed(after) || has_compared_no_keys(after)) return {};
   if (!equal_histories(after).empty() || !equal_hashes(after).empty()) return {};
-  return {{"AlarmIsTrue", "an alarm says that data are corrupt, and no two members differ"}};
+  return {{"AlarmIsTrue", "a CORRUPT alarm is active, but no two members differ"}};
 }
 
 }  // namespace

@@ -64,7 +64,8 @@ TEST(Gauges, ASentenceHasMemberAndNumbers) {
   Gauges later = gauges();
   later.revision = 4;
 
-  EXPECT_EQ(gauge_step_violations(gauges(), later)[0].sentence, "n1: revision fell from 5 to 4");
+  EXPECT_EQ(gauge_step_violations(gauges(), later)[0].sentence,
+            "n1: revision decreased from 5 to 4");
 }
 
 TEST(Gauges, ARestartMayForgetButNotTheTerm) {

@@ -29,8 +29,8 @@ TEST(LeaseRenewal, WhoIsToldThatAPromisedLeaseIsGoneNamesIt) {
 
   ASSERT_EQ(run.found.size(), 2U) << "both promises are broken";
   EXPECT_EQ(run.found[0].invariant, "LeaseNeverEarly");
-  EXPECT_THAT(run.found[0].sentence, HasSubstr("`lease grant 60` of c1 was asked at"));
-  EXPECT_THAT(run.found[1].sentence, HasSubstr("`lease keep-alive 7` of c1 was asked at"));
+  EXPECT_THAT(run.found[0].sentence, HasSubstr("`lease grant 60` of c1 was sent at"));
+  EXPECT_THAT(run.found[1].sentence, HasSubstr("`lease keep-alive 7` of c1 was sent at"));
 }
 
 // ---- from leader to leader
@@ -71,7 +71,7 @@ TEST(LeaseEnds, ALeaderThatForgetsWhatWasLeftIsNamed) {
 
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].invariant, "LeaseEnds");
-  EXPECT_THAT(found[0].sentence, HasSubstr("what was left of it is forgotten"));
+  EXPECT_THAT(found[0].sentence, HasSubstr("its remaining TTL was lost"));
 }
 
 TEST(LeaseEnds, AnElectionTimeoutMoreIsNoFault) {

@@ -25,8 +25,8 @@ TEST(LeaseNeverEarly, AnEndBeforeThePromisedTimeIsNamed) {
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].invariant, "LeaseNeverEarly");
   EXPECT_EQ(found[0].sentence,
-            "lease 70cc is gone at 60000 ms, but `lease grant 60` of c1 was asked at 1000 ms and "
-            "promised 60 s");
+            "lease 70cc is gone at 60000 ms, but `lease grant 60` of c1 was sent at 1000 ms and "
+            "returned a TTL of 60 s");
 }
 
 TEST(LeaseNeverEarly, AtThePromisedTimeItMayGo) {
@@ -55,7 +55,7 @@ TEST(LeaseKeysGone, AKeyThatOutlivesItsLeaseIsNamed) {
   const Violations found = attachment_violations("n2", keys);
 
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].sentence, "n2: key \"a\" hangs on lease 70cc, which has ended");
+  EXPECT_EQ(found[0].sentence, "n2: key \"a\" is attached to lease 70cc, which no longer exists");
 }
 
 TEST(LeaseKeysGone, LessorAndStoreMustTellTheSame) {

@@ -20,6 +20,7 @@ struct PlayOptions {
   bool json = false;
   bool quiet = false;    // only what clients print
   bool rewrite = false;  // write what was printed into the script, in place of what it expects
+  bool strict = false;   // fail even if an expected block differs only in prose
 };
 
 int play(const PlayOptions& options);

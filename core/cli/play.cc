@@ -68,6 +68,12 @@ std::string json_of(const std::vector<lab::ViolatedInvariant>& broken) {
 
 int finish(Play& play, const std::optional<Error>& error, const PlayOptions& options) {
   const sim::World& world = play.session().interpreter().world();
+  for (const lang::TextPlace& place : play.session().prose_differences()) {
+    err(
+        text("{}: note: the output differs only in prose, so this block passes. --rewrite updates "
+             "it; --strict makes it fail.\n",
+             lang::to_text(place)));
+  }
   const int status = error ? stopped(*error) : kHolds;
   if (!options.save.empty()) {
     const auto saved = play.session().save(options.save);
@@ -114,6 +120,7 @@ int play(const PlayOptions& options) {
   if (options.rewrite) return rewrite(*file);
   auto play = Play::open(*file);
   if (!play) return stopped(play.error());
+  play->session().set_strict(options.strict);
   if (!options.quiet) play->look_at_invariants();
   const Style style = terminal_style();
   std::optional<Error> error;

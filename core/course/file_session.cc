@@ -1,6 +1,7 @@
 #include "course/file_session.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "base/overloaded.h"
@@ -9,6 +10,7 @@
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
+#include "script/console/prose_match.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
@@ -82,6 +84,15 @@ lang::Outcome FileSession::execute(const lang::Command& command, std::string lin
   return outcome;
 }
 
+Result<void> FileSession::compare(std::string_view file, const lang::ScriptBlock& block,
+                                  const lang::Outcome& printed) {
+  auto exact = lang::compare_output(file, block, lang::output_of(printed));
+  if (exact || is_strict_) return exact;
+  auto data = lang::compare_except_prose(file, block, printed.pieces);
+  if (data) prose_differences_.push_back(lang::place_of(exact.error()).value_or(lang::TextPlace()));
+  return data;
+}
+
 // What needs files is done and is no demand any more.
 Result<void> FileSession::do_demand(lang::Outcome& outcome, const lang::TextPlace& from) {
   const lang::Demand demand = std::exchange(outcome.demand, {});
@@ -114,7 +125,7 @@ Result<void> FileSession::do_demand(lang::Outcome& outcome, const lang::TextPlac
             return snapshot_status(one, find(one.file, from), outcome);
           },
           [&](const lang::Guidance& wish) -> Result<void> {
-            if (!is_guided_) {
+            if (!interpreter_.in_lab()) {
               return fail(Errc::WrongUse, "that is for a lab's part: `orrery lab` lists the labs");
             }
             outcome.demand = wish;
@@ -178,7 +189,7 @@ Result<void> FileSession::open(const std::vector<std::string>& paths, lang::Outc
   auto found = find_members(paths, progress_callback_);
   if (!found) return fail(found.error());
   if (!found->refusal.empty()) return fail(Errc::WrongUse, found->refusal);
-  outcome.add(lang::Piece::Kind::Output, to_text(*found));
+  outcome.add(lang::Piece::Kind::Output, to_text(*found), lang::Piece::Wording::Free);
   interpreter_.adopt(sim::Timeline(found->config));
   for (const FoundMember& one : found->members) {
     const lang::Outcome started =
@@ -210,16 +221,22 @@ Result<void> FileSession::include(const lang::Script& script, lang::Outcome& out
     return fail(Errc::WrongUse, text("{}: {} scripts deep; does one of them include itself?",
                                      script.file, kDeepest));
   }
+  lang::Outcome of_block;
   const auto perform = [&](const lang::Command& command) -> Result<std::string> {
     const lang::Outcome one = execute(command, lang::to_text(command.body));
-    for (const lang::Piece& piece : one.pieces) outcome.add(piece.kind, piece.text);
+    std::ranges::copy(one.pieces, std::back_inserter(outcome.pieces));
+    std::ranges::copy(one.pieces, std::back_inserter(of_block.pieces));
     outcome.exit_status = one.exit_status;
     if (one.error) return fail(*one.error);
     if (holds_alternative<std::monostate>(one.demand)) return lang::output_of(one);
     return lang::fail_at(command.place, "this line cannot stand in an included script");
   };
+  const auto compare_block = [&](std::string_view file, const lang::ScriptBlock& block,
+                                 std::string_view /*output*/) {
+    return compare(file, block, std::exchange(of_block, {}));
+  };
   ++depth_;
-  const auto played = lang::play_script(script, lang::PlayMode::Compare, perform);
+  const auto played = lang::play_script(script, lang::PlayMode::Compare, perform, compare_block);
   --depth_;
   return played ? Result<void>() : fail(played.error());
 }

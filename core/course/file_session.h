@@ -45,7 +45,15 @@ class FileSession {
 
   // From here on `again`, `show me` and `continue` are demands of the caller's; before, there is no lab to guide
   // through.
-  void let_guide() { is_guided_ = true; }
+  void let_guide() { interpreter_.enter_lab(); }
+
+  // A strict session fails an expected block that differs only in prose. Otherwise the block passes and is listed.
+  void set_strict(bool is_strict) { is_strict_ = is_strict; }
+  // Compares what a block's commands printed with what the block expects.
+  Result<void> compare(std::string_view file, const lang::ScriptBlock& block,
+                       const lang::Outcome& printed);
+  // The first differing line of each block that passed in spite of its prose.
+  const std::vector<lang::TextPlace>& prose_differences() const { return prose_differences_; }
 
  private:
   Result<void> do_demand(lang::Outcome& outcome, const lang::TextPlace& from);
@@ -68,7 +76,8 @@ class FileSession {
   Variation variation_;
   ProgressCallback progress_callback_;
   int depth_ = 0;  // of scripts that include scripts
-  bool is_guided_ = false;
+  bool is_strict_ = false;
+  std::vector<lang::TextPlace> prose_differences_;
 };
 
 // Errors name file, line and column.

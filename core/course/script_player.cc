@@ -1,6 +1,7 @@
 #include "course/script_player.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "base/assert.h"
@@ -31,7 +32,7 @@ void Play::skip_empty_blocks() {
   while (block_ < script_.blocks.size() && command_ == script_.blocks[block_].commands.size()) {
     ++block_;
     command_ = 0;
-    output_.clear();
+    output_ = {};
   }
 }
 
@@ -55,9 +56,9 @@ LabScene Play::next() {
                                         "debugger have a door")
                               .value();
   }
-  output_ += lang::output_of(scene.outcome);
+  std::ranges::copy(scene.outcome.pieces, std::back_inserter(output_.pieces));
   if (!scene.outcome.error && ++command_ == block.commands.size()) {
-    const auto same = lang::compare_output(script_.file, block, output_);
+    const auto same = session_.compare(script_.file, block, output_);
     if (!same) scene.outcome.error = same.error();
     if (same && block.has_expectation) ++held_;
   }

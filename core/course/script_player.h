@@ -79,7 +79,7 @@ class Play {
   std::size_t block_ = 0;
   std::size_t command_ = 0;  // within the block
   std::size_t position_ = 0;
-  std::string output_;  // of the block so far
+  lang::Outcome output_;  // of the block so far
   std::size_t held_ = 0;
   std::vector<ViolatedInvariant> broken_;  // in worlds that have ended
   bool looks_at_invariants_ = false;

@@ -48,8 +48,7 @@ Result<TrialResult> try_on(const KeyTrial& trial,
     if (!is_stated && !scene.outcome.error) {
       // One that is broken from the beginning is an error of its own, and found below.
       for (const lang::WatchedInvariant& one : invariants) {
-        if (!one.is_break)
-          (void)play->session().interpreter().add_invariant(one.name, one.invariant);
+        (void)play->session().interpreter().add_invariant(one.name, one.invariant);
       }
       is_stated = true;
     }

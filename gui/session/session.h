@@ -180,6 +180,7 @@ class Session : public QObject, public scene::RunFacts {
   const Series& series() const override { return sampler_.update(timeline()); }
   // Of the front door, n1 first; empty = it is closed.
   QStringList api_endpoints() const { return server_.endpoints(); }
+  const std::vector<lang::Breakpoint>& breakpoints() const { return interpreter().breakpoints(); }
   lang::CompletionNames names() const { return interpreter().names(); }
   const std::vector<lang::WatchedInvariant>& invariants() const {
     return interpreter().invariants();

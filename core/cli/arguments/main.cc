@@ -41,6 +41,9 @@ void add_play(ProgramCommands& all) {
   command->add_flag("--json", options.json, "one JSON object a line on stdout")->excludes(part);
   command->add_flag("--quiet", options.quiet, "prints only what clients print")->excludes(part);
   command
+      ->add_flag("--strict", options.strict, "Fail even if expected output differs only in prose")
+      ->excludes(part);
+  command
       ->add_flag("--rewrite", options.rewrite,
                  "writes into the script what was printed, in place of what it expects")
       ->excludes(part);

@@ -172,7 +172,10 @@ class Lesson {
 
   // Keeps the line, and says when the task is done.
   void follow(const lang::Command& command) {
-    const bool moves_on = lab::is_command(command.body, {"continue", "quit"});
+    // With arguments, `continue` runs the cluster and belongs in the record.
+    const lang::Arguments* onward = lang::arguments_of(command.body, "continue");
+    const bool moves_on = lab::is_command(command.body, {"quit"}) ||
+                          (onward != nullptr && onward->captures().empty());
     const auto body =
         lang::without_passwords(command.body, course_.session().interpreter().world());
     if (!moves_on && body) keep_line(line_of(*body));

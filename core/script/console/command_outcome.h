@@ -20,8 +20,17 @@ namespace orrery::lang {
 
 struct Piece {
   enum class Kind : std::uint8_t { Output, Error, Note, Say };
+  // Which parts of the text a script can rely on.
+  enum class Wording : std::uint8_t {
+    Data,         // all of it
+    Labeled,      // in each line, what precedes the first ": "
+    Explanation,  // the first line; the indented lines below it are prose
+    Narration,    // only the layout: step, time and sentence
+    Free,         // none of it
+  };
   Kind kind = Kind::Output;
   std::string text;  // whole lines
+  Wording wording = Wording::Data;
 
   friend bool operator==(const Piece&, const Piece&) = default;
 };
@@ -92,8 +101,8 @@ struct Outcome {
   int exit_status = 0;         // of the last etcdctl that ended
   bool quiet = false;          // only its errors are shown
 
-  void add(Piece::Kind kind, std::string lines) {
-    if (!lines.empty()) pieces.push_back({kind, std::move(lines)});
+  void add(Piece::Kind kind, std::string lines, Piece::Wording wording = Piece::Wording::Data) {
+    if (!lines.empty()) pieces.push_back({kind, std::move(lines), wording});
   }
 
   void hush() {

@@ -104,6 +104,9 @@ void Interpreter::adopt(sim::Timeline timeline) {
   ++timelines_;
   end_live_line();
   invariants_.clear();
+  breakpoints_.clear();
+  stopped_by_.clear();
+  pins_.clear();
   conditions_.clear();
   marks_.clear();
   violations_ = 0;
@@ -129,6 +132,9 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   const client::Client before = found == nullptr ? client::Client() : *found;
   const std::vector<server::Status> statuses_before = statuses();
   const sim::BranchNo branch = timeline_.branch();
+  for (Breakpoint& one : breakpoints_) {
+    one.at_cursor.is_delivery = is_matching_delivery(one.trigger, world(), action);
+  }
   const auto done = timeline_.perform(action, notes);
   if (!done) return done;
   mark_line(branch);
@@ -139,6 +145,7 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   const auto* now = told == 0 ? nullptr : sim::find_client(world(), told);
   if (now != nullptr) print_arrivals(before, *now);
   print_panics(statuses_before);
+  check_breakpoints();
   if (const auto watched = watch_invariants(); !watched) return watched;
   return carry_out_conditions(hear_programs(notes));
 }
@@ -368,6 +375,22 @@ Result<void> Interpreter::quietly(const Capture& line) {
   outcome_.quiet = true;
   outcome_.hush();
   return done;
+}
+
+Result<void> Interpreter::run_line(std::string line) {
+  const auto printed = static_cast<std::ptrdiff_t>(outcome_.pieces.size());
+  auto done = perform_line(Capture(), std::move(line));
+  // Notes say which breakpoint stopped the line, and errors may be a member's panic.
+  const auto kept_end =
+      std::remove_if(outcome_.pieces.begin() + printed, outcome_.pieces.end(),
+                     [](const Piece& piece) { return piece.kind == Piece::Kind::Output; });
+  outcome_.pieces.erase(kept_end, outcome_.pieces.end());
+  return done;
+}
+
+Result<void> Interpreter::run_command(const PlainCommand& command, std::string line) {
+  begin_line(std::move(line));
+  return command.row->begin != nullptr ? begin(command) : act(command);
 }
 
 Outcome Interpreter::install(const LoadMember& load, const disk::Disk& disk) {

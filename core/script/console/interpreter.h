@@ -22,6 +22,7 @@
 #include "base/progress_callback.h"
 #include "script/console/command_outcome.h"
 #include "script/console/conditional_faults.h"
+#include "script/console/debugger/breakpoints.h"
 #include "script/console/fault_actions.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/violation_log.h"
@@ -35,15 +36,13 @@ namespace orrery::lang {
 
 struct Printed;  // script/etcdctl/etcdctl.h
 
-// An always claim, or a breakpoint (its name is its number).
+// An invariant that the user stated with `always`.
 struct WatchedInvariant {
   std::string name;
   Expression invariant;
-  bool is_break = false;
-  std::optional<bool> light = {};               // as of the last step; none = cannot be said now
-  std::uint64_t hits = 0;                       // how often a breakpoint's condition became true
+  std::optional<bool> light = {};  // as of the last step; empty if it cannot be evaluated
   std::optional<std::uint64_t> broken_at = {};  // the first step after which it did not hold
-  std::uint64_t stops_from = 1;                 // the hit from which on a breakpoint stops
+  std::uint64_t after_breakpoint = 0;           // the number of the last breakpoint set before it
 };
 
 // A question as its reader sees it, and what he answered.
@@ -102,6 +101,18 @@ class Interpreter {
   Outcome install(const LoadMember& load, const disk::Disk& disk);
 
   const std::vector<WatchedInvariant>& invariants() const { return invariants_; }
+
+  const std::vector<Breakpoint>& breakpoints() const { return breakpoints_; }
+  // The numbers of the breakpoints that stopped the run at the cursor.
+  const std::vector<std::uint64_t>& stopped_by() const { return stopped_by_; }
+  // The numbers of the breakpoints that the recorded step leading to `position` triggers. No hit is counted.
+  std::vector<std::uint64_t> breakpoints_at(std::size_t position);
+  // Each pinned expression in `before` and at the cursor.
+  std::vector<PinnedValue> pinned_values(const sim::World& before) const;
+
+  // In a lab, `continue` without arguments goes to the next part.
+  void enter_lab() { in_lab_ = true; }
+  bool in_lab() const { return in_lab_; }
 
   // What the built-in claims say at the cursor; and how many steps must be looked at for it.
   Report report(bool at_rest) { return ledger_.report(timeline_, at_rest); }
@@ -164,6 +175,10 @@ class Interpreter {
   void print(std::string line) { say(Piece::Kind::Output, std::move(line) + "\n"); }
   void note(std::string line) { say(Piece::Kind::Note, std::move(line) + "\n"); }
   void say(Piece::Kind kind, std::string lines) { outcome_.add(kind, std::move(lines)); }
+  // Output whose wording may change between releases without failing a script (prose_match.h).
+  void say_prose(Piece::Wording wording, std::string lines) {
+    outcome_.add(Piece::Kind::Output, std::move(lines), wording);
+  }
   void demand(Demand what) { outcome_.demand = std::move(what); }
 
   // Performs; prints only what reaches clients. `notes` receives sentences about what happened.
@@ -189,6 +204,10 @@ class Interpreter {
   Result<void> repeat(std::uint64_t count, const Capture& line);
   // The line is the timeline's as if it stood alone, and only its errors are shown.
   Result<void> quietly(const Capture& line);
+  // Runs a line that a command has generated, records it as a line of its own, and discards what it prints.
+  Result<void> run_line(std::string line);
+  // Runs one part of a composite command and records it as `line`. A client's command is begun directly.
+  Result<void> run_command(const PlainCommand& command, std::string line);
 
   // -- interpret_client.cc
   // A client's command: by default the crank turns until its answer is there. requires: its row says what it begins
@@ -206,6 +225,25 @@ class Interpreter {
   void mark(const std::string& name);
   Result<void> go_to_mark(const std::string& name);
   sim::World world_at(std::size_t position) { return timeline_.world_at(position); }
+  // Replays every branch under another configuration, keeping the cursor, marks and breakpoints. The caller makes sure
+  // that no recorded step depends on the difference.
+  Result<void> reconfigure(const sim::WorldConfig& config);
+
+  // -- debugger/history_scan.cc
+  void add_breakpoint(Trigger trigger, std::uint64_t stops_from);
+  // Without a number, all are deleted.
+  Result<void> delete_breakpoint(std::optional<std::uint64_t> number);
+  // Moves the cursor forward over recorded steps, to the next breakpoint or to `end`.
+  Result<void> continue_recorded(std::size_t end);
+  // Moves the cursor back to the previous breakpoint, or to the start.
+  Result<void> reverse_continue();
+  // The last position up to `until` at which the trigger fired, or 0.
+  Result<std::size_t> last_firing(const Trigger& trigger, std::size_t until);
+
+  // -- debugger/pins.cc
+  void pin(Expression expression);
+  // Without a number, all are removed.
+  Result<void> unpin(std::optional<std::uint64_t> number);
 
   // -- user_invariants.cc
   // What an expression is about: the world at the cursor, and, if it asks for them, the claims that broke.
@@ -217,7 +255,6 @@ class Interpreter {
   // Errors: Expectation, in these words and its own, unless it holds at the cursor.
   Result<void> require(const Expression& invariant, std::string_view otherwise);
   Result<void> add_invariant(std::string name, Expression invariant);
-  void add_breakpoint(Expression condition, std::uint64_t stops_from);
   Result<void> forget_invariant(const std::string& name);
   Violations found_violations() { return ledger_.violations(timeline_); }
 
@@ -289,11 +326,32 @@ class Interpreter {
   // The lights at a new place, without stopping for them.
   void relight();
 
+  // -- debugger/history_scan.cc
+  struct Hit {
+    std::size_t position = 0;
+    std::size_t trigger = 0;  // an index into the triggers that were scanned
+  };
+  // Replays the recorded steps from one position to a later one, and returns the hits in order.
+  std::vector<Hit> scan(const std::vector<Trigger>& triggers, std::size_t from, std::size_t to);
+  // Counts the hits until a breakpoint stops, and moves the cursor there. Returns whether one did.
+  Result<bool> stop_at_first(const std::vector<Hit>& hits);
+  // Called after each new step.
+  void check_breakpoints();
+  void report_stop(std::vector<std::uint64_t> numbers);
+  TriggerSample sample_at_cursor(const Trigger& trigger);
+  std::vector<std::string> violated_at(const sim::World& world, std::size_t position,
+                                       const Sequence<Finding>& findings) const;
+
   sim::Timeline timeline_;
+  std::vector<Breakpoint> breakpoints_;
+  std::vector<std::uint64_t> stopped_by_;
+  std::vector<Pin> pins_;
+  std::uint64_t next_pin_ = 1;
+  bool in_lab_ = false;
   std::vector<WatchedInvariant> invariants_;
   std::uint64_t violations_ = 0;  // always claims that broke
   std::uint64_t timelines_ = 0;
-  ViolationLog ledger_;
+  mutable ViolationLog ledger_;  // a cache: what it answers depends on the timeline alone
   Conditions conditions_;
   std::uint64_t next_break_ = 1;
   Nanos idle_;                                                          // see idle()

@@ -41,6 +41,7 @@ Outcome Interpreter::let_in(const sim::Action& action, std::string line) {
   if (!is_there) {
     const std::string& live = timeline_.branches()[*live_line_].name;
     check(timeline_.switch_to(live).has_value(), "the live line is a branch");
+    relight();
   }
   const auto done = perform(action);
   if (!is_there) {

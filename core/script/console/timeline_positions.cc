@@ -46,6 +46,43 @@ Result<void> Interpreter::go_to_mark(const std::string& name) {
   return go_to(mark->second);
 }
 
+namespace {
+
+Result<void> replay_branch(const sim::Timeline& recorded, sim::BranchNo no, sim::Timeline& out) {
+  const sim::Branch& branch = recorded.branches()[no];
+  if (no != 0) {
+    auto forked = out.switch_to(recorded.branches()[branch.parent].name)
+                      .and_then([&] { return out.jump(branch.fork); })
+                      .and_then([&] { return out.start_branch(branch.name); });
+    if (!forked) return forked;
+  }
+  auto line = branch.commands.begin();
+  for (const sim::Action& action : branch.actions) {
+    for (; line != branch.commands.end() && line->at <= out.position(); ++line) {
+      out.begin_command(line->line);
+    }
+    if (auto done = out.perform(action); !done) return done;
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<void> Interpreter::reconfigure(const sim::WorldConfig& config) {
+  sim::Timeline replayed(config);
+  for (sim::BranchNo no = 0; no < timeline_.branches().size(); ++no) {
+    if (auto done = replay_branch(timeline_, no, replayed); !done) return done;
+  }
+  auto returned = replayed.switch_to(timeline_.branches()[timeline_.branch()].name).and_then([&] {
+    return replayed.jump(timeline_.position());
+  });
+  if (!returned) return returned;
+  timeline_ = std::move(replayed);
+  ++timelines_;
+  ledger_ = {};
+  return {};
+}
+
 CompletionNames Interpreter::names() const {
   CompletionNames out;
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
@@ -60,6 +97,7 @@ CompletionNames Interpreter::names() const {
   for (const sim::Branch& branch : timeline_.branches()) out.branches.push_back(branch.name);
   for (const auto& [name, place] : marks_) out.marks.push_back(name);
   for (const WatchedInvariant& one : invariants_) out.invariants.push_back(one.name);
+  for (const Breakpoint& one : breakpoints_) out.invariants.push_back(std::to_string(one.number));
   for (std::size_t kind = 0; kind < server::kLaneKinds; ++kind) {
     out.lanes.emplace_back(server::to_text(static_cast<server::LaneKind>(kind)));
   }
@@ -67,6 +105,7 @@ CompletionNames Interpreter::names() const {
   out.points = server::crash_point_names();
   out.aspects = member_aspects();
   for (const std::string& one : cluster_aspects()) out.aspects.push_back(one);
+  out.aspects.emplace_back("server-log");
   out.types = {"MsgApp",     "MsgAppResp",   "MsgHeartbeat",     "MsgHeartbeatResp",
                "MsgPreVote", "MsgVoteResp",  "MsgPreVoteResp",   "MsgVote",
                "MsgProp",    "MsgReadIndex", "MsgReadIndexResp", "MsgSnap"};

@@ -1,4 +1,4 @@
-// Always claims, breakpoints, and their lights; faults that wait for a moment.
+// Checks the invariants that the user stated with `always`, and injects the faults that wait for a condition.
 #include <algorithm>
 
 #include "base/text.h"
@@ -50,24 +50,16 @@ Result<void> Interpreter::add_invariant(std::string name, Expression invariant) 
       return fail(Errc::WrongUse, text("there is a claim named {} already", name));
     }
   }
-  invariants_.push_back({.name = std::move(name), .invariant = std::move(invariant)});
+  invariants_.push_back({.name = std::move(name),
+                         .invariant = std::move(invariant),
+                         .after_breakpoint = next_break_ - 1});
   return watch_invariants();
-}
-
-void Interpreter::add_breakpoint(Expression condition, std::uint64_t stops_from) {
-  const std::optional<bool> light = light_of(condition, terms(condition));
-  invariants_.push_back({.name = std::to_string(next_break_++),
-                         .invariant = std::move(condition),
-                         .is_break = true,
-                         .light = light,
-                         .stops_from = stops_from});
-  note(text("breakpoint {}", invariants_.back().name));
 }
 
 Result<void> Interpreter::forget_invariant(const std::string& name) {
   if (std::erase_if(invariants_, [&](const WatchedInvariant& one) { return one.name == name; }) ==
       0) {
-    return fail(Errc::WrongUse, text("there is no claim or breakpoint {}", name));
+    return fail(Errc::WrongUse, text("there is no invariant named {}", name));
   }
   return {};
 }
@@ -79,7 +71,7 @@ std::vector<std::string> Interpreter::violated_invariants(const Expression& aski
   return out;
 }
 
-// A claim stops the command when it breaks, a breakpoint when it becomes true; then neither does until it has changed.
+// A violated invariant stops the command once, and again only after it has held in between.
 Result<void> Interpreter::watch_invariants() {
   if (invariants_.empty()) return {};
   Result<void> out;
@@ -87,13 +79,7 @@ Result<void> Interpreter::watch_invariants() {
     const WorldTerms now = terms(one.invariant);
     const std::optional<bool> before = one.light;
     one.light = light_of(one.invariant, now);
-    if (one.is_break && one.light == true && before != true) {
-      if (++one.hits < one.stops_from) continue;
-      break_met_ = true;
-      note(text("breakpoint {} at step {}: {}", one.name, timeline_.position(),
-                to_text(one.invariant)));
-    }
-    if (one.is_break || one.light != false || before == false) continue;
+    if (one.light != false || before == false) continue;
     ++violations_;
     if (!one.broken_at) one.broken_at = timeline_.position();
     const std::string after = timeline_.position() == 0
@@ -120,6 +106,8 @@ Result<void> Interpreter::carry_out_conditions(Result<void> before) {
 }
 
 void Interpreter::relight() {
+  stopped_by_.clear();
+  for (Breakpoint& one : breakpoints_) one.at_cursor = sample_at_cursor(one.trigger);
   for (WatchedInvariant& one : invariants_) {
     one.light = light_of(one.invariant, terms(one.invariant));
   }

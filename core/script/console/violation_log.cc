@@ -28,19 +28,19 @@ bool all_up(const sim::World& world) {
 
 // What was seen of actions that are not this branch's is no state of it; what lies behind the cursor stays one.
 std::map<std::size_t, ViolationLog::State>::const_iterator ViolationLog::nearest(
-    const sim::Timeline& timeline) const {
+    const sim::Timeline& timeline, std::size_t position) const {
   const std::size_t common =
-      std::min(sim::common_past(timeline, branch_, timeline.branch()), timeline.position());
+      std::min(sim::common_past(timeline, branch_, timeline.branch()), position);
   const auto after = states_.upper_bound(common);
   return after == states_.begin() ? states_.end() : std::prev(after);
 }
 
 std::size_t ViolationLog::steps_to_look_at(const sim::Timeline& timeline) const {
-  const auto from = nearest(timeline);
+  const auto from = nearest(timeline, timeline.position());
   return timeline.position() - (from == states_.end() ? 0 : from->first);
 }
 
-const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline) {
+const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std::size_t position) {
   if (states_.empty()) {
     states_.emplace(0, State{.world = sim::World(timeline.config()), .checks = {}, .found = {}});
   }
@@ -49,12 +49,12 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline) {
                   states_.end());
     branch_ = timeline.branch();
   }
-  const auto from = nearest(timeline);
+  const auto from = nearest(timeline, position);
   std::size_t at = from->first;
-  if (at == timeline.position()) return from->second;
+  if (at == position) return from->second;
   State state = from->second;
   if (asked_ % kEvery != 0) states_.erase(asked_);
-  while (at < timeline.position()) {
+  while (at < position) {
     const sim::World before = state.world;
     sim::walk_on(timeline, at, state.world);
     ++at;
@@ -68,7 +68,7 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline) {
 }
 
 Report ViolationLog::report(const sim::Timeline& timeline, bool at_rest) {
-  const State& state = walk(timeline);
+  const State& state = walk(timeline, timeline.position());
   Report out{.steps = state.found, .standing = state.checks.standing(state.world), .at_rest = {}};
   out.settled = at_rest && all_up(state.world) && !why_unsettled(state.world);
   if (!out.settled) return out;

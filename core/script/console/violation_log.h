@@ -40,6 +40,11 @@ class ViolationLog {
   // Broken claims at the cursor: of every step so far, and, in a settled world, of the run as a whole.
   Violations violations(const sim::Timeline& timeline);
 
+  // What the per-step checks have found up to a position of the current branch.
+  Sequence<Finding> findings(const sim::Timeline& timeline, std::size_t position) {
+    return walk(timeline, position).found;
+  }
+
  private:
   struct State {
     sim::World world;
@@ -47,10 +52,11 @@ class ViolationLog {
     Sequence<Finding> found;
   };
 
-  // The state to walk on from: the nearest at or before the cursor that this branch shares.
-  std::map<std::size_t, State>::const_iterator nearest(const sim::Timeline& timeline) const;
-  // The state at the cursor.
-  const State& walk(const sim::Timeline& timeline);
+  // The state to walk on from: the nearest at or before the position that this branch shares.
+  std::map<std::size_t, State>::const_iterator nearest(const sim::Timeline& timeline,
+                                                       std::size_t position) const;
+  // The state at the position.
+  const State& walk(const sim::Timeline& timeline, std::size_t position);
 
   sim::BranchNo branch_ = 0;
   std::map<std::size_t, State> states_;  // by position on branch_

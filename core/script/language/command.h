@@ -48,6 +48,7 @@ struct Cluster {
   Nanos compact_hash_check;  // pause between comparisons
   bool lease_checkpoints = false;
   std::string program = {};  // the words that start whoever plays the members; empty = etcd
+  bool says_quirk = false;   // --bug was typed in its old spelling
 
   friend bool operator==(const Cluster&, const Cluster&) = default;
 };

@@ -25,6 +25,7 @@ std::string_view to_text(Group group) {
     case Group::Stepping: return "Turning the crank";
     case Group::Fault: return "Messages and faults";
     case Group::Time: return "Time and branches";
+    case Group::Debugger: return "Debugger";
     case Group::Look: return "Looking";
     case Group::Invariant: return "Claims";
     case Group::Session: return "Session";
@@ -36,6 +37,9 @@ std::string_view to_text(Group group) {
 const CommandRow* find_command(std::string_view name) {
   for (const CommandRow& row : command_table()) {
     if (row.name == name || (!row.alias.empty() && row.alias == name)) return &row;
+  }
+  for (const CommandRow& row : legacy_command_table()) {
+    if (row.name == name) return &row;
   }
   return nullptr;
 }

@@ -26,7 +26,17 @@ namespace orrery::lang {
 class Interpreter;  // script/console/interpreter.h
 struct Actions;     // script/console/fault_actions.h
 
-enum class Group : std::uint8_t { Client, Stepping, Fault, Time, Look, Invariant, Session, Lab };
+enum class Group : std::uint8_t {
+  Client,
+  Stepping,
+  Fault,
+  Time,
+  Debugger,
+  Look,
+  Invariant,
+  Session,
+  Lab
+};
 
 std::string_view to_text(Group group);
 
@@ -40,6 +50,7 @@ struct FlagRow {
   // The words of the usage line that it belongs to: beside others it says nothing, nor beside a --FLAG named !--FLAG.
   std::string_view of = {};
   int place = 0;  // in the written line: -1 before all words, 1 behind the other flags
+  std::string_view old_name = {};  // an undocumented spelling that earlier releases used
 
   bool is_switch() const { return value.empty() && choices.empty(); }
 };
@@ -81,6 +92,8 @@ struct CommandRow {
 // Every command, group by group. In script/console/commands/table.cc: its rows name functions of the interpreter, which
 // lang does not know.
 std::span<const CommandRow> command_table();
+// The spellings of earlier releases. They work, and are echoed as typed, but help and completion leave them out.
+std::span<const CommandRow> legacy_command_table();
 // By name or alias; null when there is none.
 const CommandRow* find_command(std::string_view name);
 

@@ -74,9 +74,11 @@ std::string flags_text(const CommandRow& row, const Arguments& arguments, int pl
     const Capture* said = arguments.find(name);
     if (said == nullptr || flag.place != place || flag.name == "cluster") continue;
     if (!belongs_here(flag, arguments)) continue;
+    const std::string old_name = text("--{}", flag.old_name);
+    const std::string& typed = arguments.has(old_name) ? old_name : name;
     const std::string value = flag.is_switch() ? "" : value_text(flag, said->text);
-    if (flag.is_switch() && arguments.is_on(name)) out += " " + name;
-    if (!flag.is_switch() && value != flag.usual) out += text(" {}={}", name, value);
+    if (flag.is_switch() && arguments.is_on(name)) out += " " + typed;
+    if (!flag.is_switch() && value != flag.usual) out += text(" {}={}", typed, value);
   }
   return out;
 }
@@ -122,7 +124,8 @@ struct BodyText {
     std::string out = text("cluster {}", cluster.members);
     if (cluster.seed != 1) out += text(" --seed={}", cluster.seed);
     out += word_flag("as", cluster.version) + word_flag("preset", cluster.preset) +
-           word_flag("quirk", cluster.bugs) + switch_flag("exact", cluster.exact);
+           word_flag(cluster.says_quirk ? "quirk" : "bug", cluster.bugs) +
+           switch_flag("exact", cluster.exact);
     return out + number_flag("quota-backend-bytes", cluster.quota_bytes) +
            number_flag("snapshot-count", cluster.snapshot_count) +
            number_flag("snapshot-catchup-entries", cluster.catch_up_entries) +

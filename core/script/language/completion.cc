@@ -63,7 +63,7 @@ Words words_of(std::string_view placeholder, const CompletionNames& names) {
     const auto presets = server::preset_names();
     return {presets.begin(), presets.end()};
   }
-  if (placeholder == "QUIRKS") return bug_names();
+  if (placeholder == "BUGS") return bug_names();
   if (placeholder == "COMMAND") return command_names();
   Words out;
   if (placeholder == "PARTY" || placeholder == "GROUPS") {

@@ -179,7 +179,7 @@ Result<void> Matcher::groups(const UsageElement& element) {
   const TextPlace place = scanner_.place();
   std::string all;
   bool name_next = true;
-  while (!scanner_.at_end()) {
+  while (!scanner_.at_end() && !scanner_.peek().starts_with("--")) {
     const std::string word(scanner_.peek());
     if (word == "|" ? name_next : !is_name(word)) return unexpected_here();
     name_next = word == "|";
@@ -236,13 +236,18 @@ Result<void> Matcher::flag(const Word& word) {
   std::size_t name_end = is_long ? word.text.find('=') : 2;
   name_end = std::min(name_end, word.text.size());
   const std::string name = is_long ? word.text.substr(2, name_end - 2) : "";
-  const auto row = is_long ? std::ranges::find(flags_, std::string_view(name), &FlagRow::name)
+  const auto is_named = [&](const FlagRow& one) {
+    return !name.empty() && (one.name == name || one.old_name == name);
+  };
+  const auto row = is_long ? std::ranges::find_if(flags_, is_named)
                            : std::ranges::find(flags_, word.text[1], &FlagRow::letter);
   if (row == flags_.end()) {
     return fail_at(
         scanner_.line().place(word.offset),
         text("unknown flag {}; expected {}", word.text.substr(0, name_end), either(flag_names())));
   }
+  // The value is captured under the current name. This capture lets the command be echoed as it was typed.
+  if (is_long && row->name != name) capture("--" + name, "", scanner_.line().place(word.offset));
   if (name_end < word.text.size() && word.text[name_end] == '=') ++name_end;
   return flag_value(*row, word, name_end);
 }

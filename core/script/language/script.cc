@@ -150,8 +150,8 @@ tl::unexpected<Error> no_text(std::string_view file, std::string_view text, std:
                                      byte));
 }
 
-std::string shown(const std::vector<std::string>& lines, std::size_t i) {
-  return i < lines.size() ? quoted(lines[i]) : "the end of the output";
+std::string shown(const std::string* line) {
+  return line != nullptr ? quoted(*line) : "the end of the output";
 }
 
 }  // namespace
@@ -199,10 +199,16 @@ Result<void> compare_output(std::string_view file, const ScriptBlock& block,
   if (lines == block.expected) return {};
   const auto differ = std::ranges::mismatch(lines, block.expected);
   const auto i = static_cast<std::size_t>(differ.in1 - lines.begin());
+  return output_mismatch(file, block, i, i < lines.size() ? &lines[i] : nullptr);
+}
+
+tl::unexpected<Error> output_mismatch(std::string_view file, const ScriptBlock& block,
+                                      std::size_t index, const std::string* found) {
   const TextPlace place{.file = std::string(file),
-                        .line = block.expected_line + static_cast<std::uint32_t>(i),
+                        .line = block.expected_line + static_cast<std::uint32_t>(index),
                         .column = 1};
-  return fail_at(place, text("expected {}, found {}", shown(block.expected, i), shown(lines, i)),
+  const std::string* expected = index < block.expected.size() ? &block.expected[index] : nullptr;
+  return fail_at(place, text("expected {}, found {}", shown(expected), shown(found)),
                  Errc::Expectation);
 }
 

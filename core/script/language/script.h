@@ -55,12 +55,17 @@ std::string to_text(const Script& script);
 Result<void> compare_output(std::string_view file, const ScriptBlock& block,
                             std::string_view output);
 
+// The error for a block whose expected line `index` does not match `found`. A null `found` is the end of the output.
+tl::unexpected<Error> output_mismatch(std::string_view file, const ScriptBlock& block,
+                                      std::size_t index, const std::string* found);
+
 enum class PlayMode : std::uint8_t { Compare, Rewrite };
 
 // Performs every command and compares, or takes over, what each block prints. perform(command) gives
 // Result<std::string>: what the command printed, in whole lines. Returns the script as played.
-template <class Perform>
-Result<Script> play_script(Script script, PlayMode mode, Perform&& perform) {
+template <class Perform, class Compare = decltype(&compare_output)>
+Result<Script> play_script(Script script, PlayMode mode, Perform&& perform,
+                           Compare compare = compare_output) {
   for (ScriptBlock& block : script.blocks) {
     std::string output;
     for (const Command& command : block.commands) {
@@ -69,7 +74,7 @@ Result<Script> play_script(Script script, PlayMode mode, Perform&& perform) {
       output += *printed;
     }
     if (mode == PlayMode::Compare) {
-      const auto same = compare_output(script.file, block, output);
+      const auto same = compare(script.file, block, output);
       if (!same) return fail(same.error());
       continue;
     }

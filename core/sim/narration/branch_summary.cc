@@ -11,6 +11,7 @@
 #include "sim/look_up.h"
 #include "sim/narration/naming.h"
 #include "sim/narration/recent_sentences.h"
+#include "sim/narration/step_granularity.h"
 #include "sim/replay.h"
 
 namespace orrery::narration {
@@ -155,7 +156,8 @@ void BranchSummary::look_at(const sim::Action& action) {
     check(done.has_value(), "a recorded action can be performed again");
   }
   const Telling told = tell(before, action, *world_);
-  ranks_.push_back(told.said.rank);
+  const bool can_crash = enters_crash_window(before, action, *world_);
+  ranks_.push_back(can_crash ? std::min(told.said.rank, Rank::Story) : told.said.rank);
   const std::size_t position = ranks_.size();
   const auto keep = [&](const Sentence& one, std::vector<Landmark>& marks) {
     if (one.rank != Rank::Landmark) return;

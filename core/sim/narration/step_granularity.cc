@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/assert.h"
+#include "server/crash_points.h"
 
 namespace orrery::narration {
 namespace {
@@ -32,6 +33,18 @@ std::int64_t longest_timeout(const sim::World& world) {
 
 }  // namespace
 
+bool enters_crash_window(const sim::World& before, const sim::Action& action,
+                         const sim::World& after) {
+  using Phase = server::CompactLane::Phase;
+  const auto* run = get_if<sim::RunLane>(&action);
+  if (run == nullptr || run->lane.kind != server::LaneKind::Compact) return false;
+  const server::Member& member = after.member(run->member);
+  if (!member.up() || member.running().compact.phase != Phase::Batch) return false;
+  if (before.member(run->member).running().compact.phase == Phase::IndexPass) return true;
+  const auto last_batch = server::find_crash_point("compactBeforeSetFinishedCompact");
+  return server::is_at(member, run->lane, *last_batch, after.config().settings);
+}
+
 std::optional<sim::Action> Press::next(const sim::World& world) {
   if (end_ != End::None) return std::nullopt;
   if (!began_) began_ = world.now();
@@ -49,7 +62,9 @@ void Press::performed(const sim::World& before, const sim::Action& action,
                       const sim::World& after) {
   ++steps_;
   telling_ = tell(before, action, after);
-  if (telling_.said.rank <= limit_) {
+  const bool can_crash =
+      windows_ == CrashWindows::Stop && enters_crash_window(before, action, after);
+  if (telling_.said.rank <= limit_ || can_crash) {
     end_ = End::Told;
   } else if (telling_.said.rank != Rank::Quiet) {
     ++smaller_;
@@ -78,8 +93,10 @@ bool hear_all(sim::World& world, const sim::Programs& programs, Press& press) {
 
 }  // namespace
 
-Press look_ahead(sim::World world, Rank limit, const sim::Programs& programs) {
+Press look_ahead(sim::World world, Rank limit, const sim::Programs& programs,
+                 Press::CrashWindows windows) {
   Press press(limit);
+  press.set_crash_windows(windows);
   while (const auto action = press.next(world)) {
     const sim::World before = world;
     try {

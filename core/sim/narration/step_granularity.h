@@ -20,6 +20,12 @@
 
 namespace orrery::narration {
 
+// Returns whether a step leaves a member at an edge of a compaction's crash window: the compaction is scheduled on disk
+// but not finished, and either its first or its last batch comes next. Step stops there at every granularity, so that
+// the member can be crashed with its records partly deleted (etcd #17780).
+bool enters_crash_window(const sim::World& before, const sim::Action& action,
+                         const sim::World& after);
+
 class Press {
  public:
   enum class End : std::uint8_t {
@@ -31,6 +37,10 @@ class Press {
 
   explicit Press(Rank limit = Rank::Story, std::size_t most = 20'000)
       : limit_(limit), most_(most) {}
+
+  // `step story` and `without` keep the stops of earlier releases, because scripts and lab records depend on them.
+  enum class CrashWindows : std::uint8_t { Stop, Pass };
+  void set_crash_windows(CrashWindows windows) { windows_ = windows; }
 
   // What to perform next; none = the press is over.
   std::optional<sim::Action> next(const sim::World& world);
@@ -52,6 +62,7 @@ class Press {
 
  private:
   Rank limit_;
+  CrashWindows windows_ = CrashWindows::Stop;
   std::size_t most_;
   std::size_t steps_ = 0;
   std::size_t replies_ = 0;
@@ -62,6 +73,7 @@ class Press {
 };
 
 // A press on a world of its own, for whoever wants to know before it is done.
-Press look_ahead(sim::World world, Rank limit = Rank::Story, const sim::Programs& programs = {});
+Press look_ahead(sim::World world, Rank limit = Rank::Story, const sim::Programs& programs = {},
+                 Press::CrashWindows windows = Press::CrashWindows::Stop);
 
 }  // namespace orrery::narration

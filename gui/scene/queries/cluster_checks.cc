@@ -111,19 +111,13 @@ std::optional<std::uint32_t> HashCache::hash(const sim::World& world, std::uint3
 
 CheckLight invariant_light(const lang::WatchedInvariant& invariant) {
   using State = CheckLight::State;
-  CheckLight out{.name = (invariant.is_break ? "break " : "always ") + invariant.name + ": " +
-                         lang::to_text(invariant.invariant),
+  CheckLight out{.name = "always " + invariant.name + ": " + lang::to_text(invariant.invariant),
                  .meaning = "Your own claim, looked at after every step.",
                  .state = !invariant.light   ? State::Unknown
                           : *invariant.light ? State::Holds
                                              : State::Broken,
                  .sentence = {}};
-  if (invariant.is_break) {
-    // A breakpoint that does not hold is only not met yet.
-    out.meaning = "A breakpoint: running stops when it becomes true.";
-    if (out.state == State::Broken) out.state = State::Unknown;
-    out.name = out.name + text("  met {} times", invariant.hits);
-  } else if (invariant.broken_at) {
+  if (invariant.broken_at) {
     out.sentence = "broken at step " + std::to_string(*invariant.broken_at);
   }
   return out;

@@ -45,7 +45,7 @@ class HashCache {
   std::map<Key, std::uint32_t> known_;
 };
 
-// A claim of the reader's own (`always`), or a breakpoint with how often it was met.
+// A claim of the reader's own (`always`).
 CheckLight invariant_light(const lang::WatchedInvariant& invariant);
 
 std::vector<CheckLight> check_lights(const sim::World& world, HashCache& hashes);

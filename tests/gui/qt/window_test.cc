@@ -286,11 +286,10 @@ TEST_F(WindowTest, ShiftXCrashesWhoWouldTakeTheChosenStep) {
 TEST_F(WindowTest, ABreakpointIsListedWithItsHits) {
   session_->execute(u"break leader != none"_s);
   session_->execute(u"run 5s"_s);
-  bool listed = false;
-  for (const CheckLight& light : session_->checks()) {
-    listed = listed || q(light.name).contains(u"leader != none  met 1 times"_s);
-  }
-  EXPECT_TRUE(listed);
+  const auto& breakpoints = session_->breakpoints();
+  ASSERT_EQ(breakpoints.size(), 1U);
+  EXPECT_EQ(lang::to_text(breakpoints[0].trigger), "leader != none");
+  EXPECT_EQ(breakpoints[0].hits, 1U);
 }
 
 TEST_F(WindowTest, AnotherThemeWritesTheConsoleAgain) {

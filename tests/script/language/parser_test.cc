@@ -52,7 +52,10 @@ TEST(Parser, EachExampleOfTheTableParsesToItsRow) {
     const int ways = (row.act != nullptr || row.actions != nullptr ? 1 : 0) +
                      (row.build != nullptr ? 1 : 0) + (row.begin != nullptr ? 1 : 0);
     // `snapshot save` asks a member, and `snapshot status` nobody.
-    EXPECT_EQ(ways, row.name == "snapshot" ? 2 : 1) << "one function carries it out";
+    // `watch --slow` and `compaction --crash` do more than begin a request.
+    const bool is_composite =
+        row.name == "snapshot" || row.name == "watch" || row.name == "compaction";
+    EXPECT_EQ(ways, is_composite ? 2 : 1) << "one function carries it out";
   }
 }
 

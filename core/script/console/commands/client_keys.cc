@@ -1,4 +1,4 @@
-// What clients ask of keys: put, get, del, txn, compaction.
+// What clients ask of keys: put, get, del, txn.
 // from: etcd clientv3/op.go (WithPrefix, WithFromKey, WithSort), etcdctl/ctlv3/command
 #include <array>
 #include <utility>
@@ -113,11 +113,6 @@ Result<client::ClientCommand> begin_txn(const Arguments& arguments) {
   return asks(std::move(request));
 }
 
-Result<client::ClientCommand> begin_compaction(const Arguments& arguments) {
-  return asks(rpc::CompactionRequest{.revision = arguments.integer("REVISION", 0),
-                                     .physical = arguments.is_on("--physical")});
-}
-
 constexpr std::array kPutFlags{
     FlagRow{"lease", '\0', "LEASE", "", "attach the key to this lease", "0"},
     FlagRow{"prev-kv", '\0', "", "", "answer the pair as it was before"},
@@ -146,10 +141,6 @@ constexpr std::array kDelFlags{
 
 constexpr std::array kTxnFlags{
     FlagRow{"interactive", 'i', "", "", "the lines below it, as etcdctl asks for them"},
-};
-
-constexpr std::array kCompactFlags{
-    FlagRow{"physical", '\0', "", "", "answer only when the rows are gone"},
 };
 
 constexpr std::array kKeyCommands{
@@ -184,14 +175,6 @@ constexpr std::array kKeyCommands{
             R"(txn if mod("hello") > "0" then put hello again; get hello else put hello first)",
         .begin = begin_txn,
         .is_call = true},
-    CommandRow{.name = "compaction",
-               .alias = "compact",
-               .usage = "REVISION",
-               .flags = kCompactFlags,
-               .help = "forgets the history before a revision",
-               .example = "compact 5 --physical",
-               .begin = begin_compaction,
-               .is_call = true},
 };
 
 }  // namespace

@@ -1,13 +1,19 @@
 // What clients do with watches, and with polls, which etcd v2 had in their place.
 #include <array>
 
+#include "script/console/client_submission.h"
 #include "script/console/commands/client.h"
+#include "script/console/interpreter.h"
 
 namespace orrery::lang {
 
 namespace {
 
 Result<client::ClientCommand> begin_watch(const Arguments& arguments) {
+  // Only an interpreter can follow the watch with a pause, and it removes the flag first.
+  if (arguments.is_on("--slow")) {
+    return fail(Errc::WrongUse, "--slow works only in the simulator's console");
+  }
   const auto keys = keys_of(arguments);
   if (!keys) return fail(keys.error());
   client::BeginWatch out;
@@ -21,6 +27,22 @@ Result<client::ClientCommand> begin_watch(const Arguments& arguments) {
   out.frame = static_cast<std::uint32_t>(arguments.integer("--frame", 0));
   out.shares = arguments.text("--with");
   return out;
+}
+
+Result<void> check_watch(const Arguments& arguments) {
+  const auto keys = keys_of(arguments);
+  return keys ? Result<void>() : fail(keys.error());
+}
+
+Result<void> start_watch(Interpreter& on, const Arguments& arguments) {
+  PlainCommand command{.row = find_command("watch"), .arguments = arguments};
+  if (!arguments.is_on("--slow")) return on.begin(command);
+  command.arguments.leave_out("--slow");
+  const auto submit = submission_of(command, on.world());
+  if (!submit) return fail(submit.error());
+  auto begun = on.run_command(command, to_text(command));
+  if (!begun) return begun;
+  return on.run_line("pause " + *client::new_watch_name(submit->command));
 }
 
 Result<client::ClientCommand> begin_cancel(const Arguments& arguments) {
@@ -58,6 +80,7 @@ constexpr std::array kWatchFlags{
     FlagRow{"window", '\0', "COUNT", "", "bytes the connection it opens takes unasked on a stream",
             "0"},
     FlagRow{"frame", '\0', "COUNT", "", "bytes of the largest frame that connection takes", "0"},
+    FlagRow{"slow", '\0', "", "", "pause the reader as soon as the watch is created"},
     FlagRow{"with", '\0', "WATCH", "", "use the stream of this watch too", "", "", 1},
 };
 
@@ -74,7 +97,9 @@ constexpr std::array kWatchCommands{
                .flags = kWatchFlags,
                .help = "follows the changes of a key or a range of keys",
                .example = "watch hello --rev=1 -w json --name w1",
+               .act = start_watch,
                .begin = begin_watch,
+               .check = check_watch,
                .is_call = true},
     CommandRow{.name = "cancel",
                .usage = "WATCH",

@@ -11,6 +11,9 @@
 namespace orrery::lang {
 
 std::span<const CommandRow> key_commands();
+std::span<const CommandRow> compaction_commands();
+std::span<const CommandRow> workload_commands();
+std::span<const CommandRow> debugger_commands();
 std::span<const CommandRow> watch_commands();
 std::span<const CommandRow> service_commands();
 std::span<const CommandRow> program_commands();
@@ -25,11 +28,15 @@ std::span<const CommandRow> invariant_commands();
 std::span<const CommandRow> session_commands();
 std::span<const CommandRow> lab_commands();
 
+// The rows of legacy_command_table().
+CommandRow claims_command();
+CommandRow door_command();
+
 // Of what kind a member's binary is: flags of cluster and of restart.
 inline constexpr std::array kBinaryFlags{
     FlagRow{"as", '\0', "VERSION", "", "etcd's release to behave as, without its defects"},
     FlagRow{"preset", '\0', "PRESET", "", "a release with the defects it had"},
-    FlagRow{"quirk", '\0', "QUIRKS", "", "these defects of etcd's, or none"},
+    FlagRow{"bug", '\0', "BUGS", "", "switch on these etcd bugs, or none", "", "", 0, "quirk"},
     FlagRow{"exact", '\0', "", "", "that very patch release, with its number and rules"},
 };
 

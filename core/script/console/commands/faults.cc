@@ -90,7 +90,7 @@ Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
   if (!no) return fail(no.error());
   const std::string version = arguments.text("--as");
   const std::string preset = arguments.text("--preset");
-  const std::string bugs = arguments.text("--quirk");
+  const std::string bugs = arguments.text("--bug");
   const bool exact = arguments.is_on("--exact");
   sim::Restart out{.member = *no};
   std::string told;
@@ -251,7 +251,8 @@ std::vector<std::vector<Address>> sides_of(const sim::World& world,
 
 // The links between different sides that are not cut yet; clients do not talk to each other.
 std::vector<sim::Cut> cuts_between(const sim::World& world,
-                                   const std::vector<std::vector<Address>>& sides) {
+                                   const std::vector<std::vector<Address>>& sides,
+                                   bool is_one_way) {
   std::vector<sim::Cut> out;
   const auto cut_all = [&](const Address& from, const std::vector<Address>& side) {
     for (const Address& to : side) {
@@ -264,6 +265,7 @@ std::vector<sim::Cut> cuts_between(const sim::World& world,
       if (&one == &other) continue;
       for (const Address& from : one) cut_all(from, other);
     }
+    if (is_one_way) break;
   }
   return out;
 }
@@ -279,7 +281,8 @@ Result<Actions> partition(const sim::World& world, const Arguments& arguments) {
     }
   }
   Actions out{.all = {}, .already = "that is cut already"};
-  for (const sim::Cut& one : cuts_between(world, sides_of(world, std::move(groups)))) {
+  const auto sides = sides_of(world, std::move(groups));
+  for (const sim::Cut& one : cuts_between(world, sides, arguments.is_on("--one-way"))) {
     out.all.emplace_back(one);
   }
   return out;
@@ -321,6 +324,11 @@ Result<Actions> heal(const sim::World& world, const Arguments& arguments) {
   return out;
 }
 
+constexpr std::array kPartitionFlags{
+    FlagRow{"one-way", '\0', "", "", "drop only the messages that the first group sends", "", "",
+            -1},
+};
+
 constexpr std::array kFaultCommands{
     CommandRow{.name = "fire",
                .usage = "MEMBER TIMER",
@@ -344,7 +352,7 @@ constexpr std::array kFaultCommands{
                .usage = "MEMBER",
                .flags = kBinaryFlags,
                .help = "starts a crashed member again, or another binary in its place",
-               .example = "restart n2 --as v3.4.23 --quirk none",
+               .example = "restart n2 --as v3.4.23 --bug none",
                .actions = restart},
     CommandRow{.name = "join",
                .usage = "MEMBER",
@@ -360,6 +368,7 @@ constexpr std::array kFaultCommands{
         .actions = clock},
     CommandRow{.name = "partition",
                .usage = "GROUPS",
+               .flags = kPartitionFlags,
                .help = "cuts the network into groups; one group alone is cut off from all others",
                .example = "partition n1 | n2 n3",
                .actions = partition,

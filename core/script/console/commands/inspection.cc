@@ -6,6 +6,8 @@
 #include "base/text.h"
 #include "script/console/client_submission.h"
 #include "script/console/commands/command_groups.h"
+#include "script/console/commands/name_lookup.h"
+#include "script/console/debugger/server_log.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/show.h"
@@ -61,7 +63,7 @@ Result<void> why_step(Interpreter& on, std::size_t step) {
   const sim::Action& action = on.timeline().action_before(step);
   std::string what = text("step {}: {}", step, describe(before, action));
   what += answer_lines(narration::why(on.timeline(), step));
-  on.say(Piece::Kind::Output, explained(what, before.explain(action)));
+  on.say_prose(Piece::Wording::Explanation, explained(what, before.explain(action)));
   return {};
 }
 
@@ -70,7 +72,8 @@ Result<void> why_action(Interpreter& on, const std::string& wanted) {
   const std::string line = action_text(wanted);
   for (const sim::BlockedAction& one : on.world().blocked()) {
     if (one.subject != line && "run " + one.subject != line) continue;
-    on.say(Piece::Kind::Output, text("{} cannot go on:\n", one.subject) + guard_lines(one.reasons));
+    on.say_prose(Piece::Wording::Explanation,
+                 text("{} cannot go on:\n", one.subject) + guard_lines(one.reasons));
     return {};
   }
   auto action = parse_any_action(line, on.world());
@@ -83,8 +86,8 @@ Result<void> why_action(Interpreter& on, const std::string& wanted) {
   }
   const sim::Explanation explanation = on.world().explain(*action);
   const bool is_free = explanation.guards.empty() && explanation.outcome;
-  on.say(Piece::Kind::Output, explained(sim::to_text(*action), explanation) +
-                                  (is_free ? "  nothing has to be decided\n" : ""));
+  on.say_prose(Piece::Wording::Explanation, explained(sim::to_text(*action), explanation) +
+                                                (is_free ? "  nothing has to be decided\n" : ""));
   return {};
 }
 
@@ -102,7 +105,17 @@ Result<void> show_violations(Interpreter& on) {
   for (const Violation& one : on.found_violations()) {
     out += text("{}: {}\n", one.invariant, one.sentence);
   }
-  on.say(Piece::Kind::Output, out.empty() ? "no claim is broken\n" : out);
+  on.say_prose(Piece::Wording::Labeled, out.empty() ? "no claim is broken\n" : out);
+  return {};
+}
+
+Result<void> show_server_log(Interpreter& on, const std::string& name) {
+  const auto member = name.empty() ? Result<std::uint32_t>(0) : member_of(on.world(), name);
+  if (!member) return fail(member.error());
+  for (const ServerLogLine& line : ServerLog().lines(on.timeline(), *member)) {
+    on.print(text("{:>6} {}  n{} {:<5} {}", line.position, clock_text(line.when), line.member,
+                  to_text(line.level), line.text));
+  }
   return {};
 }
 
@@ -113,8 +126,10 @@ Result<void> show(Interpreter& on, const Arguments& arguments) {
   }
   const ShowTarget wanted = what_to_show(arguments);
   if (wanted.party.empty() && wanted.aspect == "violations") return show_violations(on);
+  if (arguments.has("server-log")) return show_server_log(on, arguments.text("MEMBER"));
+  if (wanted.aspect == "server-log") return show_server_log(on, wanted.party);
   if (arguments.has("story")) {
-    on.say(Piece::Kind::Output, show_story(on.timeline(), arguments.count("N", 20)));
+    on.say_prose(Piece::Wording::Narration, show_story(on.timeline(), arguments.count("N", 20)));
     return {};
   }
   auto words = shown(on.world(), wanted);
@@ -200,9 +215,10 @@ constexpr std::array kLookCommands{
                .example = "why 42",
                .act = why},
     CommandRow{.name = "show",
-               .usage = "[me | story [N] | [PARTY] [ASPECT]]",
+               .usage = "[me | story [N] | server-log [MEMBER] | [PARTY] [ASPECT]]",
                .help = "shows the state of the cluster, a member or a client; or the last N things "
-                       "that happened, in plain sentences; or (me) one way to do the task of a lab",
+                       "that happened, in plain sentences; or the server logs; or (me) one way to "
+                       "do the task of a lab",
                .example = "show n2 log",
                .usual = "20",
                .act = show},

@@ -49,25 +49,44 @@ Result<void> always(Interpreter& on, const Arguments& arguments) {
   return on.add_invariant(std::move(name), arguments.expression("CONDITION"));
 }
 
-Result<void> break_when(Interpreter& on, const Arguments& arguments) {
-  on.add_breakpoint(arguments.expression("CONDITION"), arguments.count("N", 1));
-  return {};
-}
-
 Result<void> forget(Interpreter& on, const Arguments& arguments) {
   if (!arguments.has("N")) return on.forget_invariant(arguments.text("NAME"));
-  return on.forget_invariant(std::to_string(arguments.count("N", 0)));
+  return on.delete_breakpoint(arguments.count("N", 0));
+}
+
+std::string_view truth_text(std::optional<bool> truth) {
+  if (!truth) return "unknown";
+  return *truth ? "holds" : "does not hold";
+}
+
+void print_invariant(Interpreter& on, const WatchedInvariant& one) {
+  on.print(text("always {}: {} ({}{})", one.name, to_text(one.invariant), truth_text(one.light),
+                one.broken_at ? text(", broken at step {}", *one.broken_at) : ""));
 }
 
 Result<void> invariants(Interpreter& on, const Arguments& /*none*/) {
+  for (const WatchedInvariant& one : on.invariants()) print_invariant(on, one);
+  return {};
+}
+
+// Scripts of earlier releases expect the breakpoints in this list too, in the order in which all were stated.
+Result<void> invariants_and_breakpoints(Interpreter& on, const Arguments& /*none*/) {
+  auto next = on.breakpoints().begin();
+  const auto print_breakpoints_until = [&](std::uint64_t number) {
+    for (; next != on.breakpoints().end() && next->number <= number; ++next) {
+      const std::optional<Value>& value = next->at_cursor.value;
+      const bool is_known = value && next->trigger.kind == Trigger::Kind::Condition;
+      on.print(text("break {}: {} ({}, met {}{})", next->number, to_text(next->trigger),
+                    truth_text(is_known ? std::optional(*value == Value(true)) : std::nullopt),
+                    narration::count_words(next->hits, "time"),
+                    next->stops_from > 1 ? text(", stops from time {} on", next->stops_from) : ""));
+    }
+  };
   for (const WatchedInvariant& one : on.invariants()) {
-    const std::string light = !one.light ? "unknown" : *one.light ? "holds" : "does not hold";
-    std::string more = one.broken_at ? text(", broken at step {}", *one.broken_at) : std::string();
-    if (one.is_break) more = ", met " + narration::count_words(one.hits, "time");
-    if (one.stops_from > 1) more += text(", stops from time {} on", one.stops_from);
-    on.print(text("{} {}: {} ({}{})", one.is_break ? "break" : "always", one.name,
-                  to_text(one.invariant), light, more));
+    print_breakpoints_until(one.after_breakpoint);
+    print_invariant(on, one);
   }
+  print_breakpoints_until(UINT64_MAX);
   return {};
 }
 
@@ -84,23 +103,26 @@ constexpr std::array kInvariantCommands{
                .help = "states what must hold after every step from here on",
                .example = "always together: not any m: m.applied > leader.commit",
                .act = always},
-    CommandRow{.name = "break",
-               .usage = "[hit N] CONDITION",
-               .help = "stops running when a condition becomes true; hit N: from the Nth time on",
-               .example = "break n2.role == leader",
-               .act = break_when},
     CommandRow{.name = "forget",
                .usage = "(N | NAME)",
                .help = "takes an always claim or a breakpoint away",
                .example = "forget together",
                .act = forget},
-    CommandRow{.name = "claims",
-               .help = "lists the claims and breakpoints with their lights",
-               .example = "claims",
+    CommandRow{.name = "invariants",
+               .help = "lists the invariants stated with `always`, and whether they hold",
+               .example = "invariants",
                .act = invariants},
 };
 
 }  // namespace
+
+CommandRow claims_command() {
+  return {.name = "claims",
+          .group = Group::Invariant,
+          .help = "an older spelling of invariants that also lists the breakpoints",
+          .example = "claims",
+          .act = invariants_and_breakpoints};
+}
 
 std::span<const CommandRow> invariant_commands() {
   return kInvariantCommands;

@@ -321,10 +321,6 @@ constexpr std::array kLabCommands{
         .help = "restarts the current part of a lab; the earlier attempt stays on its branch",
         .example = "again",
         .act = guide<Guidance::Again>},
-    CommandRow{.name = "continue",
-               .help = "goes on to the next part of a lab",
-               .example = "continue",
-               .act = guide<Guidance::Continue>},
 };
 
 }  // namespace

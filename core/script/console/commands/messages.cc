@@ -8,6 +8,7 @@
 #include "script/console/commands/name_lookup.h"
 #include "script/console/fault_actions.h"
 #include "script/console/show/settled.h"
+#include "script/console/show/world_terms.h"
 
 namespace orrery::lang {
 
@@ -24,15 +25,6 @@ Result<void> is_one_message(const Arguments& arguments) {
   }
   if (arguments.count("#K", 1) > 0) return {};
   return fail_at(arguments.find("#K")->place, "expected #1, #2, ...");
-}
-
-bool has_type(const server::Payload& payload, std::string_view type) {
-  if (type.empty()) return true;
-  constexpr std::string_view kOwn = "Msg:";
-  const auto* own = get_if<server::ProgramMessage>(&payload);
-  if (own != nullptr) return type.starts_with(kOwn) && own->type == type.substr(kOwn.size());
-  const auto* message = get_if<raftpb::Message>(&payload);
-  return message != nullptr && raftpb::to_text(message->type) == type;
 }
 
 // The k-th message of the link, of its type if one is named: over its channels, in the order in which they are due.

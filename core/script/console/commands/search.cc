@@ -100,8 +100,9 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
   }
   if (!actions.empty()) return {};
   // Nothing has happened since the fault: on to what comes instead of it.
-  for (std::size_t left =
-           narration::look_ahead(on.world(), narration::Rank::Story, on.programs()).steps();
+  for (std::size_t left = narration::look_ahead(on.world(), narration::Rank::Story, on.programs(),
+                                                narration::Press::CrashWindows::Pass)
+                              .steps();
        left > 0; --left) {
     const auto done = on.perform(*on.world().next());
     if (!done) return done;

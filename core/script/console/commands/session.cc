@@ -64,7 +64,7 @@ Result<CommandBody> cluster(const Arguments& arguments) {
       .seed = arguments.count("--seed", 1),
       .version = arguments.text("--as"),
       .preset = arguments.text("--preset"),
-      .bugs = arguments.text("--quirk"),
+      .bugs = arguments.text("--bug"),
       .exact = arguments.is_on("--exact"),
       .quota_bytes = static_cast<std::int64_t>(arguments.count("--quota-backend-bytes", 0)),
       .snapshot_count = arguments.count("--snapshot-count", 0),
@@ -73,7 +73,8 @@ Result<CommandBody> cluster(const Arguments& arguments) {
       .election_timeout = arguments.duration("--election-timeout").value_or(Nanos(0)),
       .compact_hash_check = arguments.duration("--compact-hash-check-time").value_or(Nanos(0)),
       .lease_checkpoints = arguments.is_on("--experimental-enable-lease-checkpoint"),
-      .program = arguments.text("--program")};
+      .program = arguments.text("--program"),
+      .says_quirk = arguments.has("--quirk")};
 }
 
 Result<void> save(Interpreter& on, const Arguments& arguments) {
@@ -134,11 +135,11 @@ Result<void> help(Interpreter& on, const Arguments& arguments) {
   const std::string name = arguments.text("COMMAND");
   const CommandRow* row = find_command(name);
   if (name.empty()) {
-    on.say(Piece::Kind::Output, help_text());
+    on.say_prose(Piece::Wording::Free, help_text());
   } else if (name == "terms") {
-    on.say(Piece::Kind::Output, terms_text());
+    on.say_prose(Piece::Wording::Free, terms_text());
   } else if (row != nullptr) {
-    on.say(Piece::Kind::Output, help_text(*row));
+    on.say_prose(Piece::Wording::Free, help_text(*row));
   } else {
     return fail(Errc::WrongUse, text("there is no command {}", name));
   }
@@ -208,13 +209,13 @@ constexpr std::array kSessionCommands{
                .help = "writes a member's disk as etcd's data directory",
                .example = "eject n1 n1.etcd",
                .act = eject},
-    CommandRow{
-        .name = "door",
-        .usage = "(open [N] | here | close)",
-        .help = "lets clients of etcd in (N: n1's port), moves the door to the cursor, closes it",
-        .example = "door open",
-        .act = api_server,
-        .check = is_a_port},
+    CommandRow{.name = "listen",
+               .usage = "[N | here | close]",
+               .help = "starts the API server for external etcd clients (N is n1's port), moves it "
+                       "to the cursor, or stops it",
+               .example = "listen 2379",
+               .act = api_server,
+               .check = is_a_port},
     CommandRow{.name = "version",
                .help = "tells the release of the members, as etcdctl does its own",
                .example = "version",
@@ -228,6 +229,16 @@ constexpr std::array kSessionCommands{
 };
 
 }  // namespace
+
+CommandRow door_command() {
+  return {.name = "door",
+          .group = Group::Session,
+          .usage = "(open [N] | here | close)",
+          .help = "an older spelling of listen",
+          .example = "door open",
+          .act = api_server,
+          .check = is_a_port};
+}
 
 std::span<const CommandRow> session_commands() {
   return kSessionCommands;

@@ -65,8 +65,8 @@ Result<bool> step_aloud(Interpreter& on, const Arguments& arguments) {
 
 // On to the next thing that a person would tell; the smaller steps before it are not printed.
 Result<bool> step_story(Interpreter& on) {
-  const narration::Press press =
-      narration::look_ahead(on.world(), narration::Rank::Story, on.programs());
+  const narration::Press press = narration::look_ahead(
+      on.world(), narration::Rank::Story, on.programs(), narration::Press::CrashWindows::Pass);
   if (press.end() == narration::Press::End::Idle || press.steps() == 0) return false;
   const std::uint64_t end = on.world().steps() + press.steps() + press.replies();
   const auto goal = parse_invariant(text("steps >= {}", end));
@@ -78,8 +78,8 @@ Result<bool> step_story(Interpreter& on) {
     on.note(text("{} smaller steps, and nothing to tell", press.steps()));
     return true;
   }
-  on.say(Piece::Kind::Output,
-         story_lines({on.timeline().position(), on.world().now(), press.telling()}));
+  on.say_prose(Piece::Wording::Narration,
+               story_lines({on.timeline().position(), on.world().now(), press.telling()}));
   return true;
 }
 
@@ -130,8 +130,9 @@ Result<void> enabled(Interpreter& on, const Arguments& arguments) {
   }
   if (!arguments.is_on("--why-not")) return {};
   for (const sim::BlockedAction& one : on.world().blocked()) {
-    on.print(text("     not        {}: {}", one.subject,
-                  one.reasons.empty() ? "nothing to do" : to_text(one.reasons.back())));
+    on.say_prose(Piece::Wording::Labeled,
+                 text("     not        {}: {}\n", one.subject,
+                      one.reasons.empty() ? "nothing to do" : to_text(one.reasons.back())));
   }
   return {};
 }

@@ -14,10 +14,12 @@ std::vector<CommandRow> all_commands() {
       for (const CommandRow& row : rows) out.emplace_back(row).group = group;
     }
   };
-  add(Group::Client, {key_commands(), watch_commands(), service_commands(), program_commands()});
+  add(Group::Client, {key_commands(), compaction_commands(), watch_commands(), service_commands(),
+                      program_commands(), workload_commands()});
   add(Group::Stepping, {stepping_commands()});
   add(Group::Fault, {message_commands(), fault_commands(), moment_commands()});
   add(Group::Time, {time_commands(), search_commands()});
+  add(Group::Debugger, {debugger_commands()});
   add(Group::Look, {look_commands()});
   add(Group::Invariant, {invariant_commands()});
   add(Group::Session, {session_commands()});
@@ -30,6 +32,11 @@ std::vector<CommandRow> all_commands() {
 std::span<const CommandRow> command_table() {
   static const std::vector<CommandRow> kAll = all_commands();
   return kAll;
+}
+
+std::span<const CommandRow> legacy_command_table() {
+  static const std::array kLegacy{claims_command(), door_command()};
+  return kLegacy;
 }
 
 }  // namespace orrery::lang

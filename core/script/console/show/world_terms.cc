@@ -136,6 +136,8 @@ constexpr std::array kNumberTerms{
               [](const VolatileState& run) { return number_of(run.raft.log().committed()); }},
     NumberRow{"applied", [](const VolatileState& run) { return number_of(run.applied); }},
     NumberRow{"consistent", [](const VolatileState& run) { return number_of(run.consistent); }},
+    NumberRow{"consistent_index",
+              [](const VolatileState& run) { return number_of(run.consistent); }},
     NumberRow{"consistent_on_disk",
               [](const VolatileState& run) { return number_of(run.consistent_on_disk); }},
     NumberRow{"auth_revision",
@@ -182,7 +184,7 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
     static constexpr std::array<std::string_view, 3> kNames{"down", "up", "panicked"};
     return Value(std::string(kNames[static_cast<std::size_t>(member.status())]));
   }
-  if (name == "quirks") return bugs_of(member);
+  if (name == "bugs" || name == "quirks") return bugs_of(member);
   if (!member.up()) return fail(Errc::WrongUse, text("n{} is not up", member.no()));
   return running_term(world, name, member, arguments);
 }
@@ -195,18 +197,11 @@ bool is_of_type(const server::Payload& payload, std::string_view type) {
   return message != nullptr && raftpb::to_text(message->type) == type;
 }
 
-bool is_on(const sim::ChannelId& id, std::string_view link) {
-  const std::string forth = text("{}->{}", server::to_text(id.from), server::to_text(id.to));
-  if (link.find("<->") == std::string_view::npos) return forth == link;
-  return link == text("{}<->{}", server::to_text(id.from), server::to_text(id.to)) ||
-         link == text("{}<->{}", server::to_text(id.to), server::to_text(id.from));
-}
-
 Value messages_term(const sim::World& world, const Values& arguments) {
   if (arguments.empty()) return count_of(world.network().in_flight());
   std::int64_t count = 0;
   for (const auto& [id, channel] : world.network().channels()) {
-    if (!is_on(id, word(arguments[0]))) continue;
+    if (!is_on_link(id, word(arguments[0]))) continue;
     for (const sim::InFlight& message : channel.queue) {
       if (arguments.size() < 2 || is_of_type(message.payload, word(arguments[1]))) ++count;
     }
@@ -230,6 +225,14 @@ Value names_of(const sim::World& world, std::string_view what) {
   return Value(std::move(out));
 }
 
+Value victims_term(const sim::World& world) {
+  std::size_t count = 0;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (world.member(no).up()) count += victim_count(world.member(no).running());
+  }
+  return count_of(count);
+}
+
 std::optional<Value> cluster_term(const sim::World& world, std::string_view name,
                                   const Values& arguments) {
   if (name == "leader") return Value(member_text(leader_number(world)));
@@ -237,6 +240,7 @@ std::optional<Value> cluster_term(const sim::World& world, std::string_view name
   if (name == "now") return number_of(world.now());
   if (name == "steps") return count_of(world.steps());
   if (name == "settled") return Value(!why_unsettled(world));
+  if (name == "victims") return victims_term(world);
   if (name == "messages") return messages_term(world, arguments);
   return std::nullopt;
 }
@@ -276,6 +280,30 @@ std::uint32_t leader_number(const sim::World& world) {
 
 std::string member_text(std::uint32_t number) {
   return number == 0 ? "" : text("n{}", number);
+}
+
+bool is_on_link(const sim::ChannelId& id, std::string_view link) {
+  const std::string forth = text("{}->{}", server::to_text(id.from), server::to_text(id.to));
+  if (link.find("<->") == std::string_view::npos) return forth == link;
+  return link == text("{}<->{}", server::to_text(id.from), server::to_text(id.to)) ||
+         link == text("{}<->{}", server::to_text(id.to), server::to_text(id.from));
+}
+
+bool has_type(const server::Payload& payload, std::string_view type) {
+  if (type.empty()) return true;
+  constexpr std::string_view kOwn = "Msg:";
+  const auto* own = get_if<server::ProgramMessage>(&payload);
+  if (own != nullptr) return type.starts_with(kOwn) && own->type == type.substr(kOwn.size());
+  const auto* message = get_if<raftpb::Message>(&payload);
+  return message != nullptr && raftpb::to_text(message->type) == type;
+}
+
+std::size_t victim_count(const VolatileState& run) {
+  const watch::VictimRound& round = run.victims.round;
+  std::size_t count = round.to_try.size() + round.delivered.size() + round.failed.size();
+  for (const watch::VictimBatch& batch : round.later) count += batch.size();
+  for (const watch::VictimBatch& batch : run.watches.victims()) count += batch.size();
+  return count;
 }
 
 FoundWatch find_watch(const sim::World& world, std::string_view name) {

@@ -39,6 +39,13 @@ std::uint32_t client_number(std::string_view name);
 std::uint32_t leader_number(const sim::World& world);
 std::string member_text(std::uint32_t number);
 
+// Returns whether the channel belongs to a link such as "n1->n2" or "n1<->n2".
+bool is_on_link(const sim::ChannelId& id, std::string_view link);
+// Returns whether a message has a type such as "MsgApp", or "Msg:vote" for an external node. Any message has type "".
+bool has_type(const server::Payload& payload, std::string_view type);
+// Counts a member's victims, including those that syncVictimsLoop is retrying at the moment.
+std::size_t victim_count(const server::VolatileState& run);
+
 // A watch and the client that has it; `watch` is null when nobody does.
 struct FoundWatch {
   std::uint32_t client = 0;

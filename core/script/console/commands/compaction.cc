@@ -1,0 +1,120 @@
+// Implements the `compaction` command, with a batch size and a crash in the middle of the compaction.
+#include <array>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "script/console/commands/client.h"
+#include "script/console/commands/name_lookup.h"
+#include "script/console/interpreter.h"
+#include "script/language/parser.h"
+
+namespace orrery::lang {
+namespace {
+
+// Every compaction passes this point. With several batches, some of its records are already deleted there.
+constexpr std::string_view kDefaultCrashPoint = "compactBeforeSetFinishedCompact";
+
+constexpr std::array<std::string_view, 3> kSimulatorFlags{"--batch-limit", "--crash", "--at"};
+
+bool has_compacted(const sim::Timeline& timeline) {
+  for (const sim::Branch& branch : timeline.branches()) {
+    for (const sim::Action& action : branch.actions) {
+      const auto* run = get_if<sim::RunLane>(&action);
+      if (run != nullptr && run->lane.kind == server::LaneKind::Compact) return true;
+    }
+  }
+  return false;
+}
+
+// As in etcd, the limit is a flag of the server. Nothing reads it before the first compaction, so until then the same
+// actions give the same run under any limit.
+Result<void> set_batch_limit(Interpreter& on, std::int64_t limit) {
+  sim::WorldConfig config = on.timeline().config();
+  if (config.settings.compaction.batch == limit) return {};
+  if (has_compacted(on.timeline())) {
+    return fail(Errc::WrongUse,
+                text("this run has already compacted with a batch limit of {}; to use another, "
+                     "start a cluster with --compaction-batch-limit={}",
+                     config.settings.compaction.batch, limit));
+  }
+  config.settings.compaction.batch = limit;
+  return on.reconfigure(config);
+}
+
+Result<void> compact(Interpreter& on, const Arguments& arguments) {
+  PlainCommand request{.row = find_command("compaction"), .arguments = arguments};
+  if (!arguments.has("--crash") && !arguments.has("--batch-limit")) return on.begin(request);
+  const std::string victim = arguments.text("--crash");
+  if (!victim.empty()) {
+    const auto member = member_of(on.world(), victim);
+    if (!member) return fail(member.error());
+    if (!on.world().member(*member).up()) return fail(Errc::WrongUse, victim + " is not up");
+  }
+  if (arguments.has("--batch-limit")) {
+    auto set = set_batch_limit(on, arguments.integer("--batch-limit", 1));
+    if (!set) return set;
+  }
+  for (const std::string_view flag : kSimulatorFlags) request.arguments.leave_out(flag);
+  if (!victim.empty()) request.arguments.set("--background", "true");
+  auto begun = on.run_command(request, to_text(request));
+  if (!begun || victim.empty() || on.break_met()) return begun;
+  const std::string point =
+      arguments.has("--at") ? arguments.text("--at") : std::string(kDefaultCrashPoint);
+  const std::string line = text("crash {} at {}", victim, point);
+  const auto crash = parse_command_text("", line);
+  check(crash.has_value(), "the flags have the forms that `crash` takes");
+  return on.run_command(get<PlainCommand>(crash->body), line);
+}
+
+// Only an interpreter can act on the simulator's flags, and it removes them first.
+Result<client::ClientCommand> begin_compaction(const Arguments& arguments) {
+  for (const std::string_view flag : kSimulatorFlags) {
+    if (!arguments.has(flag)) continue;
+    return fail(Errc::WrongUse, text("{} works only in the simulator's console", flag));
+  }
+  return asks(rpc::CompactionRequest{.revision = arguments.integer("REVISION", 0),
+                                     .physical = arguments.is_on("--physical")});
+}
+
+Result<void> check_compaction(const Arguments& arguments) {
+  constexpr std::uint64_t kLargestBatch = 1'000'000'000;
+  if (arguments.count("--batch-limit", 0) > kLargestBatch) {
+    return fail_at(arguments.find("--batch-limit")->place,
+                   text("expected a batch limit of at most {}", kLargestBatch));
+  }
+  const Capture* point = arguments.find("--at");
+  if (point == nullptr) return {};
+  if (!arguments.has("--crash")) return fail_at(point->place, "expected --crash MEMBER with --at");
+  const auto known = server::find_crash_point(point->text);
+  if (!known) return fail_at(point->place, known.error().detail);
+  return {};
+}
+
+constexpr std::array kCompactionFlags{
+    FlagRow{"physical", '\0', "", "", "respond only after the records are deleted"},
+    FlagRow{"batch-limit", '\0', "N", "",
+            "records per batch; it can be changed until the run's first compaction"},
+    FlagRow{"crash", '\0', "MEMBER", "", "crash this member in the middle of the compaction"},
+    FlagRow{"at", '\0', "POINT", "", "where it crashes (default: before the last batch)"},
+};
+
+constexpr std::array kCompactionCommands{
+    CommandRow{.name = "compaction",
+               .alias = "compact",
+               .usage = "REVISION",
+               .flags = kCompactionFlags,
+               .help = "discards the history before a revision",
+               .example = "compact 5 --physical",
+               .act = compact,
+               .begin = begin_compaction,
+               .check = check_compaction,
+               .is_call = true},
+};
+
+}  // namespace
+
+std::span<const CommandRow> compaction_commands() {
+  return kCompactionCommands;
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,252 @@
+// Implements the commands of the debugger loop: breakpoints, continue in both directions, pins and search.
+#include <algorithm>
+#include <array>
+
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "script/console/commands/command_groups.h"
+#include "script/console/commands/name_lookup.h"
+#include "script/console/debugger/step_search.h"
+#include "script/console/interpreter.h"
+#include "script/language/parser.h"
+#include "script/language/text/duration.h"
+#include "sim/narration/naming.h"
+
+namespace orrery::lang {
+namespace {
+
+// Long enough for several elections and for a client's deadline.
+constexpr Nanos kContinueTime = seconds(10);
+
+// A misspelled type would make a breakpoint that never stops.
+Result<void> check_message_type(const sim::World& world, const std::string& type) {
+  if (!world.config().program.empty()) return {};  // an external node names its own messages
+  std::vector<std::string> known;
+  for (int no = 0; no <= static_cast<int>(raftpb::MessageType::PreVoteResp); ++no) {
+    const auto one = static_cast<raftpb::MessageType>(no);
+    using enum raftpb::MessageType;
+    const bool is_local =
+        one == Hup || one == Beat || one == Unreachable || one == SnapStatus || one == CheckQuorum;
+    if (!is_local) known.emplace_back(raftpb::to_text(one));
+  }
+  if (std::ranges::find(known, type) != known.end()) return {};
+  return fail(Errc::WrongUse, text("members send no message of type {}; expected one of {}",
+                                   excerpt(type), joined(known, ", ")));
+}
+
+Result<Trigger> key_trigger(const sim::World& world, const Arguments& arguments) {
+  Trigger out{.kind = Trigger::Kind::Key, .key = arguments.text("KEY")};
+  if (!arguments.has("MEMBER")) return out;
+  const auto member = member_of(world, arguments.text("MEMBER"));
+  if (!member) return fail(member.error());
+  out.member = *member;
+  return out;
+}
+
+Result<Trigger> message_trigger(const sim::World& world, const Arguments& arguments) {
+  const Trigger out{.kind = Trigger::Kind::Message,
+                    .message_type = arguments.text("TYPE"),
+                    .link = arguments.text("LINK")};
+  if (const auto known = check_message_type(world, out.message_type); !known) {
+    return fail(known.error());
+  }
+  if (out.link.empty()) return out;
+  if (const auto ends = ends_of(world, link_of(out.link)); !ends) return fail(ends.error());
+  return out;
+}
+
+Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments) {
+  if (arguments.has("KEY")) return key_trigger(world, arguments);
+  if (arguments.has("TYPE")) return message_trigger(world, arguments);
+  if (arguments.has("violation")) return Trigger{.kind = Trigger::Kind::Violation};
+  if (arguments.has("EXPR")) {
+    return Trigger{.kind = Trigger::Kind::Change, .expression = arguments.expression("EXPR")};
+  }
+  return Trigger{.kind = Trigger::Kind::Condition, .expression = arguments.expression("CONDITION")};
+}
+
+std::optional<std::uint64_t> number_or_all(const Arguments& arguments) {
+  return arguments.has("N") ? std::optional(arguments.count("N", 0)) : std::nullopt;
+}
+
+Result<void> set_breakpoint(Interpreter& on, const Arguments& arguments) {
+  auto trigger = trigger_of(on.world(), arguments);
+  if (!trigger) return fail(trigger.error());
+  on.add_breakpoint(std::move(*trigger), arguments.count("N", 1));
+  return {};
+}
+
+Result<void> list_breakpoints(Interpreter& on, const Arguments& /*none*/) {
+  if (on.breakpoints().empty()) on.note("there are no breakpoints; `break` sets one");
+  for (const Breakpoint& one : on.breakpoints()) {
+    on.print(text("{}: {} ({}{})", one.number, to_text(one.trigger),
+                  narration::count_words(one.hits, "hit"),
+                  one.stops_from > 1 ? text(", stops from hit {} on", one.stops_from) : ""));
+  }
+  return {};
+}
+
+Result<void> delete_breakpoints(Interpreter& on, const Arguments& arguments) {
+  return on.delete_breakpoint(number_or_all(arguments));
+}
+
+std::string_view nothing_hit(const Interpreter& on) {
+  return on.breakpoints().empty() ? "there are no breakpoints" : "no breakpoint was hit";
+}
+
+Result<void> continue_forward(Interpreter& on, const Arguments& arguments) {
+  if (on.in_lab() && arguments.captures().empty()) {
+    on.demand(Guidance::Continue);
+    return {};
+  }
+  constexpr std::uint64_t kMostSteps = 1'000'000'000;
+  const std::size_t start = on.timeline().position();
+  const std::uint64_t end = start + std::min(arguments.count("N", kMostSteps), kMostSteps);
+  if (!on.timeline().at_tip()) {
+    const std::uint64_t length = on.timeline().branches()[on.timeline().branch()].length();
+    const auto replayed = on.continue_recorded(static_cast<std::size_t>(std::min(end, length)));
+    if (!replayed || on.break_met() || end <= length) return replayed;
+  }
+  const auto goal = parse_invariant(text("steps >= {}", end));
+  if (!goal) return fail(goal.error());
+  const Nanos within = arguments.duration("DURATION").value_or(kContinueTime);
+  const auto stop = on.advance(Interpreter::Holds{*goal}, on.world().now() + within.value());
+  if (!stop) return fail(stop.error());
+  if (*stop == Interpreter::Stop::Break || *stop == Interpreter::Stop::Reached) return {};
+  if (*stop == Interpreter::Stop::Budget) return on.out_of_budget(nothing_hit(on));
+  on.note(text("{}: stopped after {}, {}", nothing_hit(on),
+               narration::count_words(on.timeline().position() - start, "step"),
+               *stop == Interpreter::Stop::TimeUp
+                   ? text("at the time limit of {}", duration_text(within))
+                   : "because nothing more can happen"));
+  return {};
+}
+
+Result<void> continue_backward(Interpreter& on, const Arguments& /*none*/) {
+  auto done = on.reverse_continue();
+  if (done && !on.break_met())
+    on.note(text("{}: stopped at the start of the run", nothing_hit(on)));
+  return done;
+}
+
+Result<void> last_change(Interpreter& on, const Arguments& arguments) {
+  const auto trigger = trigger_of(on.world(), arguments);
+  if (!trigger) return fail(trigger.error());
+  const std::size_t cursor = on.timeline().position();
+  // The step at the cursor is left out so that repeating the command visits earlier changes.
+  const auto position = on.last_firing(*trigger, std::max<std::size_t>(cursor, 1) - 1);
+  if (!position) return fail(position.error());
+  if (*position == 0) {
+    on.note(text("there is no step before step {} at which {}", cursor, to_text(*trigger)));
+    return {};
+  }
+  on.note(text("{} at step {}", to_text(*trigger), *position));
+  return on.go_to(*position);
+}
+
+Result<void> pin_expression(Interpreter& on, const Arguments& arguments) {
+  on.pin(arguments.expression("EXPR"));
+  return {};
+}
+
+Result<void> unpin_expression(Interpreter& on, const Arguments& arguments) {
+  return on.unpin(number_or_all(arguments));
+}
+
+Result<void> list_pins(Interpreter& on, const Arguments& /*none*/) {
+  const std::size_t previous = std::max<std::size_t>(on.timeline().position(), 1) - 1;
+  const std::vector<PinnedValue> values = on.pinned_values(on.world_at(previous));
+  if (values.empty()) on.note("nothing is pinned; `pin` adds an expression");
+  for (const PinnedValue& one : values) {
+    on.print(text("{}: {} = {}{}", one.number, one.expression,
+                  one.changed() ? one.before + " -> " : "", one.after));
+  }
+  return {};
+}
+
+Result<void> has_search_text(const Arguments& arguments) {
+  if (!trimmed(arguments.text("TEXT")).empty()) return {};
+  return fail_at(arguments.place(), "expected a text to search for, as in `search MsgVote`");
+}
+
+Result<void> search_text(Interpreter& on, const Arguments& arguments) {
+  constexpr std::size_t kShown = 100;
+  const std::string wanted(trimmed(arguments.text("TEXT")));
+  const SearchResult found = search_steps(on.timeline(), wanted, kShown, on.progress_callback());
+  if (!on.progress_callback().lasts(0, 0)) return on.stopped();
+  for (const SearchMatch& one : found.matches) {
+    on.print(text("{:>6} {}  {:<7}  {}", one.position, clock_text(one.when), to_text(one.kind),
+                  one.text));
+  }
+  if (found.total == 0) on.note(text("nothing on this branch contains {}", quoted(wanted)));
+  if (found.total > kShown)
+    on.note(text("these are the first {} of {} matches", kShown, found.total));
+  return {};
+}
+
+constexpr std::array kDebuggerCommands{
+    CommandRow{.name = "break",
+               .usage = "[hit N] (key KEY [on MEMBER] | change EXPR | message TYPE [LINK] | "
+                        "violation | CONDITION)",
+               .help = "sets a breakpoint on a write to a key, a changing value, a delivered "
+                       "message, an invariant violation or a condition that becomes true; with "
+                       "hit N it stops from the Nth hit on",
+               .example = "break n2.role == leader",
+               .act = set_breakpoint},
+    CommandRow{.name = "breakpoints",
+               .help = "lists the breakpoints with their hit counts",
+               .example = "breakpoints",
+               .act = list_breakpoints},
+    CommandRow{.name = "delete",
+               .usage = "[N]",
+               .help = "deletes breakpoint N, or all breakpoints",
+               .example = "delete 1",
+               .act = delete_breakpoints},
+    CommandRow{.name = "continue",
+               .usage = "[steps N] [within DURATION]",
+               .help = "runs to the next breakpoint, through recorded steps and then through new "
+                       "ones (for 10s of virtual time by default); in a lab, `continue` without "
+                       "arguments goes to the next part",
+               .example = "continue within 2s",
+               .act = continue_forward},
+    CommandRow{.name = "reverse-continue",
+               .alias = "rc",
+               .help = "runs backward to the previous breakpoint hit, or to the start of the run",
+               .example = "reverse-continue",
+               .act = continue_backward},
+    CommandRow{.name = "last-change",
+               .usage = "(key KEY [on MEMBER] | EXPR)",
+               .help = "goes back to the last step that changed a key or a value",
+               .example = "last-change n1.term",
+               .act = last_change},
+    CommandRow{.name = "pin",
+               .usage = "EXPR",
+               .help = "adds an expression to the pinned values",
+               .example = "pin n1.consistent_index",
+               .act = pin_expression},
+    CommandRow{.name = "unpin",
+               .usage = "[N]",
+               .help = "removes pin N, or all pins",
+               .example = "unpin 1",
+               .act = unpin_expression},
+    CommandRow{.name = "pins",
+               .help = "prints the pinned values and how the last step changed them",
+               .example = "pins",
+               .act = list_pins},
+    CommandRow{.name = "search",
+               .usage = "TEXT",
+               .help = "finds a text in this branch's steps, messages, faults, errors and server "
+                       "logs; `search fault` and `search error` list all of that kind",
+               .example = "search became leader",
+               .act = search_text,
+               .check = has_search_text},
+};
+
+}  // namespace
+
+std::span<const CommandRow> debugger_commands() {
+  return kDebuggerCommands;
+}
+
+}  // namespace orrery::lang

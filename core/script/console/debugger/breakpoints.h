@@ -1,0 +1,83 @@
+// Defines breakpoints and pinned expressions, and decides whether a step triggers a breakpoint.
+//
+// A trigger compares a small sample of the world before a step with the sample after it, so no world is copied. The
+// same functions judge new steps and recorded ones (history_scan.cc), which is why a
+// breakpoint stops at the same steps in both directions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "script/language/expression/expression.h"
+#include "script/language/expression/value.h"
+#include "sim/world.h"
+
+namespace orrery::lang {
+
+// What a breakpoint waits for.
+struct Trigger {
+  enum class Kind : std::uint8_t {
+    Condition,  // `expression` becomes true
+    Change,     // the value of `expression` changes
+    Key,        // `key` is put or deleted
+    Message,    // a Raft message of `message_type` is delivered
+    Violation,  // an invariant is violated
+  };
+  Kind kind = Kind::Condition;
+  Expression expression = {};
+  std::string key = {};
+  std::uint32_t member = 0;  // for Key; 0 means the first member that applies the change
+  std::string message_type = {};
+  std::string link = {};  // for Message; empty means any link
+};
+
+// For example "key /a changes" or "victims > 0".
+std::string to_text(const Trigger& trigger);
+
+// The part of a world that a trigger depends on.
+struct TriggerSample {
+  struct KeyState {
+    std::int64_t store_revision = 0;  // 0 while the member is down
+    std::int64_t mod_revision = 0;    // 0 if the key does not exist
+  };
+  std::optional<Value> value = {};  // empty if the expression cannot be evaluated
+  std::vector<KeyState> key = {};   // one per member
+  bool is_delivery = false;         // the step to come delivers a matching message
+};
+
+// Returns whether sample() reads its `violated` argument, which is expensive to compute.
+bool needs_violations(const Trigger& trigger);
+// `violated` has the invariant's name for each violation up to this world.
+TriggerSample sample(const Trigger& trigger, const sim::World& world,
+                     std::vector<std::string> violated);
+// Must be called before `action` is performed, while its message is still in the network.
+bool is_matching_delivery(const Trigger& trigger, const sim::World& world,
+                          const sim::Action& action);
+bool fires(const Trigger& trigger, const TriggerSample& before, const TriggerSample& after);
+
+struct Breakpoint {
+  std::uint64_t number = 0;
+  Trigger trigger;
+  std::uint64_t hits = 0;        // counted in both directions, as in gdb
+  std::uint64_t stops_from = 1;  // earlier hits are counted but do not stop
+  TriggerSample at_cursor = {};
+};
+
+struct Pin {
+  std::uint64_t number = 0;
+  Expression expression;
+};
+
+// A pinned expression in two worlds. A value that cannot be evaluated reads "unknown".
+struct PinnedValue {
+  std::uint64_t number = 0;
+  std::string expression;
+  std::string before;
+  std::string after;
+
+  bool changed() const { return before != after; }
+};
+
+}  // namespace orrery::lang

@@ -1,0 +1,218 @@
+#include "script/console/debugger/server_log.h"
+
+#include <utility>
+
+#include "base/text.h"
+#include "script/console/show/world_terms.h"
+#include "sim/branches.h"
+#include "sim/replay.h"
+
+namespace orrery::lang {
+namespace {
+
+using LogLevel = ServerLogLine::Level;
+using LoggedState = ServerLog::MemberState;
+
+LoggedState logged_state(const server::Member& member) {
+  LoggedState out{.status = member.status(), .starts = member.restarts()};
+  if (!member.up()) return out;
+  const server::VolatileState& run = member.running();
+  out.role = run.raft.role();
+  out.term = run.raft.term();
+  out.leader = run.raft.leader();
+  out.snapshot = run.snapshot_index;
+  out.first_index = run.raft.log().first_index();
+  const bool deletes = run.compact.phase != server::CompactLane::Phase::IndexPass;
+  if (deletes && !run.compact.jobs.empty()) out.compacting = run.compact.jobs.front().revision;
+  out.victims = victim_count(run);
+  out.active_peers = run.active_since;
+  return out;
+}
+
+std::string raft_id(NodeId id) {
+  return text("{:x}", id.value());
+}
+
+std::string_view logged_role(raft::RoleName role) {
+  switch (role) {
+    case raft::RoleName::Follower: return "follower";
+    case raft::RoleName::PreCandidate: return "pre-candidate";
+    case raft::RoleName::Candidate: return "candidate";
+    case raft::RoleName::Leader: return "leader";
+  }
+  return {};
+}
+
+// Writes what one member logs during one step.
+class StepLogger {
+ public:
+  StepLogger(const server::Member& member, ServerLogLine stamp, std::vector<ServerLogLine>& lines)
+      : member_(member), stamp_(std::move(stamp)), lines_(lines) {}
+
+  void log(const LoggedState& was, const LoggedState& is, bool runs_snapshot_lane) {
+    if (is.status == server::Status::Panicked &&
+        (was.status != is.status || was.starts != is.starts)) {
+      add(LogLevel::Panic, member_.panic_text());
+    }
+    if (!member_.up()) return;
+    if (was.starts != is.starts || was.status != is.status) {
+      start(is);
+      return;
+    }
+    role(was, is);
+    leader(was, is);
+    peers(was, is);
+    store(was, is);
+    snapshots(was, is, runs_snapshot_lane);
+  }
+
+ private:
+  void add(LogLevel level, std::string words) {
+    lines_.push_back(stamp_);
+    lines_.back().level = level;
+    lines_.back().text = std::move(words);
+  }
+
+  void info(std::string words) { add(LogLevel::Info, std::move(words)); }
+  std::string self() const { return raft_id(member_.id()); }
+
+  void start(const LoggedState& is) {
+    const server::VolatileState& run = member_.running();
+    if (is.starts <= 1) {
+      info(text(R"(starting local member {{"local-member-id":"{}"}})", self()));
+    } else {
+      info(text(R"(restarting local member {{"local-member-id":"{}","commit-index":{}}})", self(),
+                run.raft.log().committed().value()));
+    }
+    info(text("{} became follower at term {}", self(), is.term.value()));
+    info(text(R"(kvstore restored {{"current-rev":{}}})", run.store.current_revision()));
+    if (run.compact.jobs.empty()) return;
+    info(text(R"(resume scheduled compaction {{"scheduled-compact-revision":{}}})",
+              run.compact.jobs.front().revision));
+  }
+
+  void role(const LoggedState& was, const LoggedState& is) {
+    if (was.role == is.role && was.term == is.term) return;
+    const bool won_pre_vote =
+        was.role == raft::RoleName::PreCandidate && is.role == raft::RoleName::Candidate;
+    if (!won_pre_vote &&
+        (is.role == raft::RoleName::PreCandidate || is.role == raft::RoleName::Candidate)) {
+      info(text("{} is starting a new election at term {}", self(), was.term.value()));
+    }
+    info(text("{} became {} at term {}", self(), logged_role(is.role), is.term.value()));
+  }
+
+  void leader(const LoggedState& was, const LoggedState& is) {
+    if (was.leader == is.leader) return;
+    std::string change =
+        text("changed leader from {} to {}", raft_id(was.leader), raft_id(is.leader));
+    if (was.leader == NodeId(0)) change = "elected leader " + raft_id(is.leader);
+    if (is.leader == NodeId(0)) change = "lost leader " + raft_id(was.leader);
+    info(text("raft.node: {} {} at term {}", self(), change, is.term.value()));
+  }
+
+  void peers(const LoggedState& was, const LoggedState& is) {
+    if (was.active_peers.size() == is.active_peers.size()) return;
+    for (const auto& [id, since] : is.active_peers) {
+      if (was.active_peers.contains(id)) continue;
+      info(text(R"(peer became active {{"peer-id":"{}"}})", raft_id(id)));
+    }
+    for (const auto& [id, since] : was.active_peers) {
+      if (is.active_peers.contains(id)) continue;
+      add(LogLevel::Warn,
+          text(R"(peer became inactive (message send to peer failed) {{"peer-id":"{}"}})",
+               raft_id(id)));
+    }
+  }
+
+  void store(const LoggedState& was, const LoggedState& is) {
+    if (was.compacting != is.compacting && was.compacting != 0) {
+      info(text(R"(finished scheduled compaction {{"compact-revision":{}}})", was.compacting));
+    }
+    if (was.compacting != is.compacting && is.compacting != 0) {
+      info(text(R"(compact tree index {{"revision":{}}})", is.compacting));
+    }
+    if (was.victims == is.victims) return;
+    add(is.victims > was.victims ? LogLevel::Warn : LogLevel::Info,
+        text(R"(slow watchers {{"etcd_debugging_mvcc_slow_watcher_total":{}}})",
+             is.victims + member_.running().watches.unsynced().size()));
+  }
+
+  void snapshots(const LoggedState& was, const LoggedState& is, bool runs_snapshot_lane) {
+    if (is.snapshot > was.snapshot) {
+      const bool says_disk = member_.plan().release().line >= server::Version::V3_6;
+      info(text(R"(saved snapshot{} {{"snapshot-index":{}}})", says_disk ? " to disk" : "",
+                is.snapshot.value()));
+    }
+    if (is.first_index <= was.first_index) return;
+    const std::uint64_t index = is.first_index.value() - 1;
+    if (runs_snapshot_lane) {
+      info(text(R"(compacted Raft logs {{"compact-index":{}}})", index));
+      return;
+    }
+    const raft::Raft& raft = member_.running().raft;
+    info(text("{} [commit: {}] restored snapshot [index: {}, term: {}]", self(),
+              raft.log().committed().value(), index,
+              raft.log().term_or_zero(Index(index)).value()));
+  }
+
+  const server::Member& member_;
+  ServerLogLine stamp_;
+  std::vector<ServerLogLine>& lines_;
+};
+
+}  // namespace
+
+std::string_view to_text(ServerLogLine::Level level) {
+  switch (level) {
+    case LogLevel::Info: return "info";
+    case LogLevel::Warn: return "warn";
+    case LogLevel::Panic: return "panic";
+  }
+  return {};
+}
+
+void ServerLog::observe(const sim::Action* action) {
+  const auto* lane = action == nullptr ? nullptr : get_if<sim::RunLane>(action);
+  const bool runs_snapshot_lane = lane != nullptr && lane->lane.kind == server::LaneKind::Snapshot;
+  members_.resize(world_->member_count());
+  for (std::uint32_t no = 1; no <= world_->member_count(); ++no) {
+    const server::Member& member = world_->member(no);
+    const MemberState was = std::exchange(members_[no - 1], logged_state(member));
+    StepLogger logger(
+        member, {.position = position_, .when = world_->now(), .member = no, .text = {}}, lines_);
+    logger.log(was, members_[no - 1], runs_snapshot_lane);
+  }
+}
+
+void ServerLog::replay_until(const sim::Timeline& timeline, std::size_t position) {
+  const std::size_t shared = world_ ? sim::common_past(timeline, branch_, timeline.branch()) : 0;
+  branch_ = timeline.branch();
+  if (!world_ || shared < position_) {
+    position_ = shared;
+    std::erase_if(lines_, [&](const ServerLogLine& line) { return line.position > shared; });
+    const bool is_new = !world_;
+    world_ = sim::Timeline(timeline).world_at(shared);
+    members_.clear();
+    if (is_new) observe(nullptr);
+    for (auto no = static_cast<std::uint32_t>(members_.size()); no < world_->member_count(); ++no) {
+      members_.push_back(logged_state(world_->member(no + 1)));
+    }
+  }
+  while (position_ < position) {
+    sim::walk_on(timeline, position_++, *world_);
+    observe(&timeline.action_before(position_));
+  }
+}
+
+std::vector<ServerLogLine> ServerLog::lines(const sim::Timeline& timeline, std::uint32_t member) {
+  replay_until(timeline, timeline.position());
+  std::vector<ServerLogLine> out;
+  for (const ServerLogLine& line : lines_) {
+    if (line.position > timeline.position()) break;
+    if (member == 0 || line.member == member) out.push_back(line);
+  }
+  return out;
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,64 @@
+// Derives each member's server log, in etcd's words, from a timeline.
+//
+// The log is not part of the world, so it changes no digest. Its lines come from replaying the run and comparing each
+// member before and after every step. A crashed process logs nothing, as with kill -9.
+//   from: etcd-io/raft raft.go and node.go; etcd server/etcdserver/{bootstrap,server}.go, server/storage/mvcc
+//   differs: etcd logs nothing for a slow watcher and only exports a gauge. Here a change of that gauge is a line.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/timeline.h"
+
+namespace orrery::lang {
+
+struct ServerLogLine {
+  enum class Level : std::uint8_t { Info, Warn, Panic };
+  std::size_t position = 0;  // of the step that logged it; 0 for the first start
+  Nanos when;
+  std::uint32_t member = 0;
+  Level level = Level::Info;
+  std::string text;
+
+  friend bool operator==(const ServerLogLine&, const ServerLogLine&) = default;
+};
+
+std::string_view to_text(ServerLogLine::Level level);
+
+// One ServerLog serves one timeline. It remembers what it has replayed, so asking after each step is cheap.
+class ServerLog {
+ public:
+  // Returns the lines up to the cursor, of one member or (for 0) of all.
+  std::vector<ServerLogLine> lines(const sim::Timeline& timeline, std::uint32_t member);
+
+  // The fields of a member whose changes are logged.
+  struct MemberState {
+    server::Status status = server::Status::Down;
+    std::uint64_t starts = 0;
+    raft::RoleName role = raft::RoleName::Follower;
+    Term term = {};
+    NodeId leader = {};
+    Index snapshot = {};
+    Index first_index = {};
+    std::int64_t compacting = 0;  // the revision of the compaction that is deleting records
+    std::size_t victims = 0;
+    OrderedMap<NodeId, Nanos> active_peers = {};
+  };
+
+ private:
+  void replay_until(const sim::Timeline& timeline, std::size_t position);
+  void observe(const sim::Action* action);
+
+  sim::BranchNo branch_ = 0;
+  std::size_t position_ = 0;
+  std::optional<sim::World> world_;  // at position_
+  std::vector<MemberState> members_;
+  std::vector<ServerLogLine> lines_;
+};
+
+}  // namespace orrery::lang

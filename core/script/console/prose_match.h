@@ -1,0 +1,20 @@
+// Compares a command's output with a script's expected block, allowing prose to be worded differently.
+//
+// Narration, explanations and help change between releases, and a user's script should not fail for that. Data must
+// still match exactly. To keep prose from standing in for data that is missing, a piece of prose matches only expected
+// lines of its own shape (Piece::Wording).
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "script/console/command_outcome.h"
+#include "script/language/script.h"
+
+namespace orrery::lang {
+
+// Returns an Expectation error that names the first line of data that differs.
+Result<void> compare_except_prose(std::string_view file, const ScriptBlock& block,
+                                  const std::vector<Piece>& pieces);
+
+}  // namespace orrery::lang

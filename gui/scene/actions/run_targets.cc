@@ -9,11 +9,12 @@
 namespace orrery::scene {
 namespace {
 
+// Signed, because a store that was never compacted has the compact revision -1.
 template <class Of>
-std::uint64_t most_of(const sim::World& world, Of&& of) {
-  std::uint64_t most = 0;
+std::int64_t most_of(const sim::World& world, Of&& of) {
+  std::int64_t most = 0;
   for (const server::VolatileState* run : sim::all_running(world)) {
-    most = std::max(most, static_cast<std::uint64_t>(of(*run)));
+    most = std::max(most, static_cast<std::int64_t>(of(*run)));
   }
   return most;
 }

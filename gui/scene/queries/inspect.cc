@@ -22,7 +22,9 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   const server::Member& member = world.member(ref.member);
   out.value = std::string(server::to_text(member.status()));
   out.children.push_back({"id", text("{:x}", member.id().value())});
-  out.children.push_back({"restarts", std::to_string(member.restarts())});
+  // The counter includes the first start, and is part of the digest.
+  const std::uint64_t restarts = member.restarts() == 0 ? 0 : member.restarts() - 1;
+  out.children.push_back({"restarts", std::to_string(restarts)});
   if (!member.panic_text().empty())
     out.children.push_back({"panic", std::string(member.panic_text())});
   const server::VolatileState* run = sim::find_running(world, ref.member);

@@ -11,10 +11,13 @@ add_library(orrery_scene STATIC
   stage/selection.cc stage/draw_link.cc stage/draw_log.cc stage/draw_member.cc stage/draw_message.cc stage/cluster_summary.cc
   stage/message_positions.cc stage/stage_layout.cc stage/start_page_demo.cc stage/stage.cc stage/votes.cc
   views/auth_view.cc views/clients_view.cc views/disk_view.cc views/write_visibility_view.cc views/http2_frames_view.cc
-  views/interval_tree_view.cc views/key_summary.cc views/key_index_view.cc views/leases_view.cc
+  views/key_index_view.cc views/leases_view.cc
   views/members_table_view.cc views/v2_watch_view.cc views/pages_view.cc views/partition_view.cc views/view_registry.cc
-  views/external_nodes_view.cc views/raft_logs_view.cc views/revisions_view.cc views/metrics_view.cc views/timeline_view.cc
-  views/watch_groups.cc views/watch_history.cc
+  views/external_nodes_view.cc views/metrics_view.cc views/timeline_view.cc
+  debugger/canvas.cc debugger/cluster_overview.cc debugger/entry_effects.cc debugger/folded_tree.cc
+  debugger/interval_tree_view.cc debugger/key_axis.cc debugger/key_labels.cc debugger/log_window.cc
+  debugger/member_status.cc debugger/raft_logs_view.cc debugger/revision_window.cc debugger/revisions_view.cc
+  debugger/selection_links.cc debugger/tree_lookup.cc debugger/watcher_groups_view.cc debugger/watcher_list.cc
   member_detail/after_crash.cc member_detail/flow_labels.cc member_detail/member_contents.cc member_detail/revision_origins.cc member_detail/storage_picture.cc
   member_detail/storage_layout.cc
   timeline/branch_comparison.cc timeline/history_picture.cc timeline/history_layout.cc timeline/landmarks.cc timeline/imported_members.cc timeline/overview_picture.cc

@@ -12,7 +12,7 @@
 #include "gui/qt/paint/font_measurer.h"
 #include "gui/qt/paint/painter.h"
 #include "gui/scene/stage/stage.h"
-#include "gui/scene/views/watch_groups.h"
+#include "gui/scene/views/views.h"
 #include "script/console/interpreter.h"
 #include "script/language/parser.h"
 #include "tests/gui/application.h"
@@ -232,21 +232,16 @@ TEST_F(StageParts, WhoReadsTooSlowlyWaitsAsideWithItsQueue) {
   perform({"settle", "watch hello --client c2 --via n1 --name w1 --window=200 --frame=100",
            "watch /task/ --prefix --client c3 --via n1 --name w2", "settle", "pause w1",
            "repeat 160 put hello % &", "until any w in watches: w.pool == victim within 10s"});
-  const Picture& groups = show(draw_watch_groups(scene()));
-  EXPECT_TRUE(names(groups, u"Waits aside: 1 watcher,"_s)) << groups.text_twin();
-  const auto queue = std::ranges::find_if(
-      groups.parts, [](const ShapeGroup& part) { return part.name.starts_with("queue "); });
-  ASSERT_NE(queue, groups.parts.end());
-  EXPECT_TRUE(words_of(q(queue->name)).contains(u"When c2 reads again,"_s));
-  for (const Shape& bar : shapes_of(q(queue->name))) {
-    EXPECT_TRUE(bar.kind != Shape::Kind::Round || bar.fill == Color::Muted) << "it is full";
-  }
+  const Picture& groups = show(draw_watchers(scene()));
+  EXPECT_TRUE(names(groups, u"victims: 1 watcher,"_s)) << groups.text_twin();
+  EXPECT_TRUE(names(groups, u"channel 128/128"_s));
+  EXPECT_TRUE(names(groups, u"Resume reading w1"_s));
 
   Scene elsewhere = scene();
   elsewhere.member = 2;
-  const std::vector<Shape>& shapes = show(draw_watch_groups(elsewhere)).shapes;
+  const std::vector<Shape>& shapes = show(draw_watchers(elsewhere)).shapes;
   EXPECT_TRUE(std::ranges::any_of(
-      shapes, [](const Shape& one) { return one.words == "None here. n1 has 2."; }));
+      shapes, [](const Shape& one) { return one.words == "n1 has 2 watchers."; }));
 }
 
 // -- votes

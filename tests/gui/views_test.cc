@@ -63,24 +63,27 @@ TEST(Views, LogsAreAlignedAndDecoded) {
   const World world = with_history();
   const Picture picture = draw_raft_logs(scene_of(world, world));
   for (const char* member : {"n1", "n2", "n3"}) {
-    EXPECT_TRUE(names(
-        picture, QString::fromLatin1(member) + u" index 6, term 2: put hello world2, committed"_s));
+    EXPECT_TRUE(names(picture, QString::fromLatin1(member) +
+                                   u" index 6, term 2: put hello = world2, committed"_s));
   }
-  std::vector<double> tops;
+  std::vector<double> lefts;
   for (const Item& item : picture.items) {
-    if (item.ref.kind == Ref::Kind::Entry && item.ref.number == 6) tops.push_back(item.area.top());
+    if (item.ref.kind == Ref::Kind::Entry && item.ref.number == 6)
+      lefts.push_back(item.area.left());
   }
-  ASSERT_EQ(tops.size(), 3U);
-  EXPECT_EQ(tops[0], tops[1]);
-  EXPECT_EQ(tops[1], tops[2]);
+  ASSERT_EQ(lefts.size(), 3U);
+  EXPECT_EQ(lefts[0], lefts[1]);
+  EXPECT_EQ(lefts[1], lefts[2]);
 }
 
 TEST(Views, ANewEntryIsMarkedAsAdded) {
   const World before = elected();
   const World now = with_history();
   const Picture picture = draw_raft_logs(scene_of(now, before));
-  const auto added = [](const Shape& shape) { return q(shape.words) == u"+"_s; };
-  EXPECT_EQ(std::ranges::count_if(picture.shapes, added), 6);
+  const auto touched = [](const Item& item) {
+    return item.ref.number == 6 && item.name.ends_with("touched by this step");
+  };
+  EXPECT_EQ(std::ranges::count_if(picture.items, touched), 3);
 }
 
 TEST(Views, OnlyVisibleRowsAreMade) {
@@ -89,7 +92,7 @@ TEST(Views, OnlyVisibleRowsAreMade) {
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
   const Picture logs = draw_raft_logs(scene_of(world, world));
   EXPECT_LT(logs.items.size(), 150U);
-  EXPECT_GT(logs.size.height(), 5'000);
+  EXPECT_EQ(logs.size, scene_of(world, world).room);
   const Picture revisions = draw_revisions(scene_of(world, world));
   EXPECT_LT(revisions.items.size(), 150U);
 }
@@ -104,8 +107,7 @@ TEST(Views, RevisionsShowPutsAndTombstones) {
   const Picture picture = draw_revisions(scene_of(world, world));
   EXPECT_TRUE(names(picture, u"hello at revision 2, put"_s));
   EXPECT_TRUE(names(picture, u"hello at revision 4, deleted"_s));
-  EXPECT_TRUE(names(picture, u"created at 2, last version 2, revisions 2, 3, 4 (deleted)"_s))
-      << "the deletion is no version";
+  EXPECT_TRUE(names(picture, u"keyIndex: {2, 3, 4t}"_s));
 }
 
 TEST(Views, WatchersStandInTheirPools) {
@@ -134,9 +136,12 @@ TEST(Views, TheIntervalTreeShowsRangesAndTheStab) {
     return w.member(1).running().watches.synced().ranges().tree().size() == 1;
   };
   ASSERT_TRUE(run_until(world, synced));
-  const Picture picture = draw_interval_tree(scene_of(world, world));
-  EXPECT_TRUE(names(picture, u"[a, m)"_s));
-  EXPECT_TRUE(names(picture, u"the last event is in it"_s));
+  Scene scene = scene_of(world, world);
+  EXPECT_TRUE(names(draw_interval_tree(scene), u"[a, m)"_s));
+  EXPECT_FALSE(names(draw_interval_tree(scene), u"it contains the key"_s))
+      << "the last write is older than the watcher";
+  scene.view.lookup = "hello";
+  EXPECT_TRUE(names(draw_interval_tree(scene), u"it contains the key"_s));
 }
 
 TEST(Views, ThePartitionMatrixCutsAndMends) {

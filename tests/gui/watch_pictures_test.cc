@@ -2,6 +2,7 @@
 // ORRERY_PICTURES names a folder that keeps them.
 #include <cstdlib>
 #include <functional>
+#include <set>
 #include <string>
 
 #include <QImage>
@@ -133,14 +134,17 @@ TEST(WatchPictures, TenThousandRangesAreFoldedButForTheStabsPath) {
 
   const Picture picture = show(draw_interval_tree, world, before, "interval-tree", kHighRoom);
 
-  EXPECT_EQ(count(picture, u"; the last event is in it"_s), 2);
-  EXPECT_GT(count(picture, u"folded: "_s), 5);
+  EXPECT_TRUE(picture.subtitle.ends_with(", 2 match")) << picture.subtitle;
+  EXPECT_GT(count(picture, u"Folded: "_s), 3);
   EXPECT_LT(picture.items.size(), 100U);
   std::uint64_t ranges = 0;
+  std::set<std::string> nodes;  // the key axis repeats some
   for (const Item& item : picture.items) {
-    const bool folded = item.name.starts_with("folded: ");
-    ranges += folded ? q(item.name).mid(8).section(u' ', 0, 0).toULongLong() : 1;
+    if (item.name.starts_with("Range ")) nodes.insert(item.name);
+    if (!item.name.starts_with("Folded: ")) continue;
+    ranges += q(item.name).mid(8).section(u' ', 0, 0).remove(u',').toULongLong();
   }
+  ranges += nodes.size();
   EXPECT_EQ(ranges, 10'000U) << "nothing is left out";
 }
 
@@ -162,8 +166,8 @@ TEST(WatchPictures, ACompactionBetweenTwoBatchesShowsTheRowsThatWait) {
 
   const Picture picture = show(draw_revisions, world, before, "compaction-between-batches");
 
-  EXPECT_EQ(count(picture, u"the row goes with a batch to come"_s), 3);
-  EXPECT_EQ(count(picture, u"deleted: 8"_s), 1);
+  EXPECT_EQ(count(picture, u"8 gone, 5 kept, 3 pending"_s), 1);
+  EXPECT_GT(count(picture, u"a later batch of the compaction deletes it"_s), 0);
 }
 
 // Frames of both streams on their way, neither all before the other.

@@ -5,7 +5,6 @@
 
 #include "base/assert.h"
 #include "gui/scene/stage/stage.h"
-#include "gui/scene/views/watch_groups.h"
 
 namespace orrery::scene {
 namespace {
@@ -15,8 +14,10 @@ Picture of_scene(const RunFacts&, const Scene& scene) {
   return kDraw(scene);
 }
 
-Picture watchers_of_one(const RunFacts&, const Scene& scene) {
-  return draw_watch_groups(scene);
+// A row for one of the debugger's views, which fit their panel.
+template <Picture (*kDraw)(const Scene&)>
+constexpr PictureRow fitting_row(const char* name, const char* title, bool of_one) {
+  return {.name = name, .title = title, .draw = of_scene<kDraw>, .of_one = of_one, .fits = true};
 }
 
 Picture members_of(const RunFacts& run, const Scene& scene) {
@@ -28,12 +29,11 @@ Picture evidence_of(const RunFacts& run, const Scene& scene) {
 }
 
 constexpr std::array kRows{
-    PictureRow{"raft-logs", "Raft logs", of_scene<draw_raft_logs>, Follow::Bottom},
-    PictureRow{"revisions", "Revisions", of_scene<draw_revisions>, Follow::Right, true},
-    PictureRow{"watchers", "Watchers", of_scene<draw_watchers>, Follow::Nothing, false,
-               watchers_of_one},
-    PictureRow{"interval-tree", "Interval tree", of_scene<draw_interval_tree>, Follow::Nothing,
-               true},
+    fitting_row<draw_raft_logs>("raft-logs", "Raft logs", false),
+    fitting_row<draw_revisions>("revisions", "Revisions", true),
+    fitting_row<draw_watchers>("watchers", "Watcher groups", true),
+    fitting_row<draw_interval_tree>("interval-tree", "Interval tree", true),
+    fitting_row<draw_cluster_overview>("cluster-overview", "Cluster", false),
     PictureRow{"key-index", "Key index", of_scene<draw_key_index>, Follow::Nothing, true},
     PictureRow{"frames", "Frames", of_scene<draw_frames>, Follow::Nothing, true},
     PictureRow{"old-watch", "Old watch", of_scene<draw_old_watch>, Follow::Nothing, true},
@@ -52,10 +52,6 @@ constexpr std::array kRows{
 
 Picture draw_cluster(const Scene& scene) {
   return draw_stage(scene, {.is_detailed = true});
-}
-
-Picture draw_watchers(const Scene& scene) {
-  return draw_watch_groups(scene, {.is_detailed = true});
 }
 
 std::span<const PictureRow> picture_rows() {

@@ -15,14 +15,19 @@ namespace orrery::scene {
 
 // The stage in detail.
 Picture draw_cluster(const Scene& scene);
-// A column per member, aligned by index.
+
+// The debugger's views (gui/scene/debugger) are exactly as large as Scene::room and read Scene::view.
+// The members on a ring, with a Heal or Restart button for each fault.
+Picture draw_cluster_overview(const Scene& scene);
+// Every member's Raft log as a row, aligned by index.
 Picture draw_raft_logs(const Scene& scene);
-// Keys down, revisions across, of one member.
+// One member's MVCC store: keys down, revisions across.
 Picture draw_revisions(const Scene& scene);
-// The watchers' groups in detail.
+// One member's synced, unsynced and victim watchers.
 Picture draw_watchers(const Scene& scene);
-// The ranges that watchers of one member want, as the red-black tree they stand in.
+// The interval tree of one member's watched ranges, with the path of a lookup.
 Picture draw_interval_tree(const Scene& scene);
+
 // The keys of one member with their generations.
 Picture draw_key_index(const Scene& scene);
 // The connections of one member: streams, windows, frames in flight.

@@ -146,18 +146,20 @@ TEST(ClusterInDetail, TheNextToArriveStandsNearestToItsAddressee) {
   }
 }
 
-TEST(WatchersInDetail, AllOfAllMembersAreReachedAndOnlyWhatIsSeenIsMade) {
+TEST(WatchersInDetail, AllAreReachedAndOnlyWhatIsSeenIsMade) {
   Stepping stepping = with_clients(3, 0);
   stepping.run("repeat 100 watch k% --via n1 &\nwatch last --via n3 --name late &\nsettle");
   Scene scene = seen_in(stepping, Size(740, 300));
   const Picture top = draw_watchers(scene);
-  EXPECT_LT(areas_of(top, Ref::Kind::Watcher).size(), 6U);
-  scene.visible.move_top(top.size.height() - 300);
+  EXPECT_LT(areas_of(top, Ref::Kind::Watcher).size(), 10U);
+  EXPECT_FALSE(is_written(top, "k100"));
+  ASSERT_TRUE(apply_view_action(scene.view, top.gestures.at("end")));
   const Picture end = draw_watchers(scene);
-  for (const char* words : {"synced 101", "c1 \u2192 n3", "wants from revision", "channel 0/",
-                            "late: asked from now on, told 0"}) {
+  for (const char* words : {"synced  100", "k100", "0/128"}) {
     EXPECT_TRUE(is_written(end, words)) << words;
   }
+  scene.member = 3;
+  EXPECT_TRUE(is_written(draw_watchers(scene), "late"));
 }
 
 }  // namespace

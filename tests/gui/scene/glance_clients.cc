@@ -4,7 +4,6 @@
 
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/views/views.h"
-#include "gui/scene/views/watch_groups.h"
 #include "script/console/show/describe.h"
 #include "tests/gui/scene/glance.h"
 
@@ -16,9 +15,9 @@ struct Place {
   const char* in_story;   // the title of its group
 };
 
-constexpr std::array kPlaces{Place{", synced", "Up to date"}, Place{", unsynced", "Behind"},
-                             Place{", compacted", "Behind"}, Place{", victim", "Waits aside"},
-                             Place{", moving", "Waits aside"}};
+constexpr std::array kPlaces{Place{", synced", "synced"}, Place{", unsynced", "unsynced"},
+                             Place{", canceled", "canceled"}, Place{", victim", "victims"},
+                             Place{", moving", "victims"}};
 
 // "c1 #3 n1: put k1 5  -> waits; called at 1.2 s, returned at not yet", "c5 w1 at n2: open, 3 events, wants revision 6"
 void hear_panel(const std::string& name, Statements& said) {
@@ -82,16 +81,13 @@ void look_at_groups(const sim::World& world, std::uint32_t no, Statements& said)
   Scene scene = whole_scene(world);
   scene.member = no;
   std::string group;
-  for (const Item& item : draw_watch_groups(scene).items) {
+  for (const Item& item : draw_watchers(scene).items) {
     const std::string title = item.name.substr(0, item.name.find(':'));
-    if (title == "Up to date" || title == "Behind" || title == "Waits aside") group = title;
+    if (title == "synced" || title == "unsynced" || title == "victims" || title == "canceled")
+      group = title;
     if (item.ref.kind != Ref::Kind::Watcher) continue;
     said.say("groups", text("n{} {} place", no, item.ref.text), group);
-    const std::string told = item.name.substr(item.name.rfind(", ") + 2);
-    const std::string full = part(told, "its queue is full: ", "");
-    if (!full.empty() && part(full, "", " of ") != part(full, " of ", "")) said.object(told);
-    if (!full.empty() && group != "Waits aside") said.object(group + ": " + told);
-    if (group == "Up to date" && told.find("next ") != std::string::npos) {
+    if (group == "synced" && item.name.find("next ") != std::string::npos) {
       said.object(group + ": " + item.name);
     }
   }

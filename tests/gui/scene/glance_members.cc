@@ -62,6 +62,7 @@ void hear_stage(const Item& item, Statements& said) {
 
 // "n3 leader, term 2 commit 4 applied 4", "n3 index 5, term 2: put hello world1, committed, not synced to disk"
 void hear_logs(std::string name, Statements& said) {
+  name.resize(std::min(name.size(), name.find("; ")));  // without the remarks that follow
   const std::string who = name.substr(0, name.find(' '));
   if (!who.starts_with('n')) return;
   if (name.find(" index ") == who.size()) {

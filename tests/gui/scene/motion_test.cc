@@ -7,7 +7,7 @@
 #include "gui/scene/base/animation.h"
 #include "gui/scene/stage/scene_model.h"
 #include "gui/scene/stage/stage.h"
-#include "gui/scene/views/watch_groups.h"
+#include "gui/scene/views/views.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::scene {
@@ -219,18 +219,16 @@ TEST(Motion, AWatcherWalksToAnotherGroup) {
   };
   const auto [before, now] = step_that(
       world, [&](const World& a, const World& b) { return behind(a) == 1 && behind(b) == 0; });
-  const Picture from = draw_watch_groups(scene_with(before, before));
-  const Picture to = draw_watch_groups(scene_with(now, before));
+  const Picture from = draw_watchers(scene_with(before, before));
+  const Picture to = draw_watchers(scene_with(now, before));
   const auto card = std::ranges::find_if(
       to.parts, [](const ShapeGroup& part) { return part.name.starts_with("watcher "); });
   ASSERT_NE(card, to.parts.end());
   const Shape* was = shape_of(from, card->name);
   const Shape* is = shape_of(to, card->name);
   ASSERT_TRUE(was != nullptr && is != nullptr);
-  EXPECT_GT(was->at.left(), is->at.right()) << "from the second group to the first";
-  EXPECT_TRUE(std::ranges::any_of(to.shapes, [&](const Shape& shape) {
-    return shape.dashed && shape.at == was->at;
-  })) << "a place stays where it was";
+  EXPECT_GT(was->at.top(), is->at.top()) << "from the second group to the first";
+  EXPECT_NE(to.text_twin().find("moved from unsynced"), std::string::npos);
 }
 
 }  // namespace

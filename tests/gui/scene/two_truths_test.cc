@@ -10,7 +10,6 @@
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/stage/votes.h"
 #include "gui/scene/views/views.h"
-#include "gui/scene/views/watch_groups.h"
 #include "sim/narration/narration.h"
 #include "tests/gui/scene/glance.h"
 #include "tests/script/console/console_fixture.h"
@@ -109,17 +108,18 @@ TEST(TwoTruths, WhoIsDownNoticesNothing) {
 Picture groups(const Stepping& stepping, std::uint32_t member) {
   Scene scene = whole_scene(stepping.interpreter.world());
   scene.member = member;
-  return draw_watch_groups(scene);
+  return draw_watchers(scene);
 }
 
 TEST(TwoTruths, ACancelledWatchHasNoFullQueue) {
   Stepping stepping = lang::elected();
   stepping.run("watch hello --via n1 --name w1 &\nsettle\nput hello world1\ncancel w1");
   for (int i = 0; i < 60; ++i) {
-    EXPECT_FALSE(is_said(groups(stepping, 1), "queue is full")) << groups(stepping, 1).text_twin();
+    EXPECT_FALSE(is_said(groups(stepping, 1), "channel 128/128"))
+        << groups(stepping, 1).text_twin();
     stepping.run("step");
   }
-  EXPECT_FALSE(is_said(groups(stepping, 1), "c1 watches hello")) << "nobody keeps it";
+  EXPECT_FALSE(is_said(groups(stepping, 1), "watches \"hello\"")) << "nobody keeps it";
 }
 
 // Whatever comes next is what it waits for: no revision is named in one place and another one beside it.

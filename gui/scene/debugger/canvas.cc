@@ -1,0 +1,191 @@
+#include "gui/scene/debugger/canvas.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "gui/scene/base/word_wrap.h"
+#include "gui/scene/debugger/key_labels.h"
+
+namespace orrery::scene {
+namespace {
+
+void add_scroll_gesture(Picture& picture, const char* gesture, const char* verb,
+                        const ScrollRange& range, std::int64_t by) {
+  if (range.most <= range.least) return;
+  const std::int64_t to = std::clamp(range.position + by, range.least, range.most);
+  if (to != range.position) picture.gestures[gesture] = text("{} {}", verb, to);
+}
+
+}  // namespace
+
+Canvas::Canvas(const Scene& scene)
+    : scene_(scene), scale_(scene.metrics.percent / 100.0), picture_{.size = scene.room} {
+  const int zoom = scene.view.zoom;
+  if (zoom < kMaxZoom) picture_.gestures["zoom-in"] = text("zoom {}", zoom + 1);
+  if (zoom > kMinZoom) picture_.gestures["zoom-out"] = text("zoom {}", zoom - 1);
+  if (zoom != 0) picture_.gestures["zoom-reset"] = "zoom 0";
+  if (scene.view.row || scene.view.column) picture_.gestures["home"] = "follow";
+}
+
+double Canvas::text_width(const std::string& text, Face face) const {
+  return scene_.metrics.measurer->width(text, face);
+}
+
+Rect Canvas::line_at(double top, double height) const {
+  return {px(12), top, width() - px(24), height};
+}
+
+double Canvas::write(const Rect& at, const std::string& text, Color color, Face face, Align align) {
+  if (text.empty()) return at.left();
+  const double wanted = text_width(text, face);
+  // An ellipsis with hardly a letter before it says nothing.
+  if (at.width() < std::min(wanted, px(18))) return at.left();
+  const double used = std::min(wanted + 1, at.width());
+  const double spare = at.width() - used;
+  const double left =
+      at.left() + (align == Align::Left ? 0 : spare / (align == Align::Right ? 1 : 2));
+  picture_.words(Rect(left, at.top(), used, at.height()), text, color, face, align);
+  return left + used;
+}
+
+std::string Canvas::fitting(const std::vector<std::string>& texts, double room, Face face) const {
+  const auto found = std::ranges::find_if(
+      texts, [&](const std::string& one) { return text_width(one, face) <= room; });
+  return found == texts.end() ? texts.back() : *found;
+}
+
+void Canvas::outline(const Rect& at, Color fill, Color pen, double pen_width, bool dashed) {
+  picture_.add({.kind = Shape::Kind::Round,
+                .at = at,
+                .fill = fill,
+                .pen = pen,
+                .width = pen_width,
+                .dashed = dashed,
+                .radius = px(5)});
+}
+
+void Canvas::rule(double y) {
+  picture_.box(Rect(0, y, width(), 1), Color::Line);
+}
+
+void Canvas::link(Rect& line, const std::string& label, Item item) {
+  const double wide = std::min(text_width(label, Face::DenseStrong) + 1, line.width());
+  item.area = from_x(line, line.right() - wide);
+  item.is_button = !item.command.empty();
+  write(item.area, label, Color::Accent, Face::DenseStrong, Align::Right);
+  picture_.item(std::move(item));
+  line.set_width(std::max(0.0, line.width() - wide - px(12)));
+}
+
+void Canvas::field(const TextField& field, const std::string& hint) {
+  const Rect& at = field.area;
+  const bool is_set = !field.text.empty();
+  outline(at, Color::Page, is_set ? Color::Accent : Color::Line, 1, false);
+  picture_.icon(Icon::Search, {at.left() + px(12), at.centre().y()}, px(11), Color::Muted, 1.4);
+  const Rect inner = at.adjusted(px(23), 0, -px(4), 0);
+  const std::string shown = is_set ? field.text : hint.empty() ? field.placeholder : hint;
+  const Face face = is_set || !hint.empty() ? Face::MonoSmall : Face::Small;
+  write(inner, elide_middle(shown, {*scene_.metrics.measurer, face, inner.width()}),
+        is_set ? Color::Text : Color::Muted, face);
+  picture_.fields.push_back(field);
+}
+
+void Canvas::scroll_rows(const ScrollRange& range) {
+  add_scroll_gesture(picture_, "up", "row", range, -1);
+  add_scroll_gesture(picture_, "down", "row", range, 1);
+  add_scroll_gesture(picture_, "page-up", "row", range, -range.page);
+  add_scroll_gesture(picture_, "page-down", "row", range, range.page);
+  add_scroll_gesture(picture_, "end", "row", range, range.most);
+}
+
+void Canvas::scroll_columns(const ScrollRange& range) {
+  const bool has_rows = picture_.gestures.contains("up") || picture_.gestures.contains("down");
+  const std::int64_t stride = std::max<std::int64_t>(1, range.page / 2);
+  add_scroll_gesture(picture_, "left", "column", range, -stride);
+  add_scroll_gesture(picture_, "right", "column", range, stride);
+  if (has_rows) return;
+  add_scroll_gesture(picture_, "up", "column", range, -1);
+  add_scroll_gesture(picture_, "down", "column", range, 1);
+  add_scroll_gesture(picture_, "end", "column", range, range.most);
+}
+
+void Canvas::button(Rect& line, Icon icon, const std::string& gesture, const std::string& name) {
+  const Rect at = from_x(line, line.right() - px(18));
+  const auto found = picture_.gestures.find(gesture);
+  const bool works = found != picture_.gestures.end();
+  picture_.icon(icon, at.centre(), px(11), works ? Color::Accent : Color::Wire);
+  if (works) picture_.item({.area = at, .name = name, .view_action = found->second});
+  line.set_right(at.left());
+}
+
+void Canvas::controls(Rect& line) {
+  const auto can = [&](const char* gesture) { return picture_.gestures.contains(gesture); };
+  // Both buttons of a pair stay in place, so that repeated clicks keep hitting the same one.
+  if (line.width() >= px(360)) {
+    button(line, Icon::Plus, "zoom-in", "Zoom in");
+    button(line, Icon::Minus, "zoom-out", "Zoom out");
+  }
+  if (can("left") || can("right")) {
+    button(line, Icon::Forward, "right", "Show later columns");
+    button(line, Icon::Back, "left", "Show earlier columns");
+  }
+  if (can("page-up") || can("page-down")) {
+    button(line, Icon::Down, "page-down", "Next page");
+    button(line, Icon::Up, "page-up", "Previous page");
+  }
+  line.set_right(line.right() - px(6));
+  if (can("home") && line.width() >= px(100)) {
+    link(line, "Follow", {.name = "Show what the last step touched", .view_action = "follow"});
+  }
+}
+
+void Canvas::empty_state(const Rect& area, const std::string& heading,
+                         const std::string& explanation) {
+  const double pitch = px(18);
+  const Rect inner = area.adjusted(px(12), 0, -px(12), 0);
+  std::vector<std::string> lines = wrapped(*scene_.metrics.measurer, explanation, Face::Dense,
+                                           std::min(inner.width(), px(420)) - 2);
+  const auto most = static_cast<std::size_t>(std::max(0.0, inner.height() / pitch - 1));
+  lines.resize(std::min(lines.size(), most));
+  const double high = pitch * static_cast<double>(lines.size() + 1);
+  Rect line(inner.left(), inner.centre().y() - high / 2, inner.width(), pitch);
+  if (inner.height() >= pitch) write(line, heading, Color::Text, Face::LabelStrong, Align::Centre);
+  for (const std::string& one : lines) {
+    line.translate(0, pitch);
+    write(line, one, Color::Muted, Face::Dense, Align::Centre);
+  }
+  picture_.item({.area = inner, .name = heading + " " + explanation});
+}
+
+void Canvas::restart_link(Rect& line) {
+  link(line, "Restart",
+       {.name = text("Restart n{} from its disk", scene_.member),
+        .command = text("restart n{}", scene_.member)});
+}
+
+Picture Canvas::finish(std::string subtitle) {
+  picture_.subtitle = std::move(subtitle);
+  if (width() < px(kSmallestPanel.width()) || height() < px(kSmallestPanel.height())) {
+    const Rect room(0, 0, width(), height());
+    const auto is_outside = [&](const Rect& at) {
+      return !room.contains(at.top_left()) || !room.contains(at.bottom_right());
+    };
+    std::erase_if(picture_.shapes, [&](const Shape& one) { return is_outside(one.at); });
+    std::erase_if(picture_.items, [&](const Item& one) { return is_outside(one.area); });
+    std::erase_if(picture_.fields, [&](const TextField& one) { return is_outside(one.area); });
+  }
+  return std::move(picture_);
+}
+
+std::string with_commas(std::uint64_t number) {
+  std::string out = std::to_string(number);
+  for (std::size_t at = out.size(); at > 3; at -= 3) out.insert(at - 3, ",");
+  return out;
+}
+
+std::string counted(std::uint64_t count, const std::string& noun) {
+  return with_commas(count) + " " + noun + (count == 1 ? "" : "s");
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,100 @@
+// Canvas holds what the debugger's views have in common: a picture exactly as large as its panel,
+// measured text, links, the filter box, and the gestures and buttons for scrolling and zooming.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "gui/scene/base/scene.h"
+
+namespace orrery::scene {
+
+// The smallest panel that the views lay themselves out for, at a text size of 100 %. In a smaller
+// one, whatever does not fit is left out.
+inline constexpr Size kSmallestPanel{240, 120};
+
+// The two highlights, which are the same in every view.
+inline constexpr Color kTouchedTint = Color::SelectedTint;
+inline constexpr Color kRelatedTint = Color::ChangedTint;
+// Item names end with these, so that the highlights reach screen readers and copied text.
+inline constexpr const char* kTouchedSuffix = "; touched by this step";
+inline constexpr const char* kRelatedSuffix = "; in the selection";
+
+struct Highlight {
+  bool touched = false;  // by the last step
+  bool related = false;  // it is selected, or a counterpart of what is
+
+  Color tint() const { return related ? kRelatedTint : touched ? kTouchedTint : Color::None; }
+  std::string suffix() const {
+    return std::string(related ? kRelatedSuffix : "") + (touched ? kTouchedSuffix : "");
+  }
+};
+
+// A position between two limits, and how much of the range is visible at once.
+struct ScrollRange {
+  std::int64_t position = 0;
+  std::int64_t least = 0;
+  std::int64_t most = 0;
+  std::int64_t page = 1;
+};
+
+class Canvas {
+ public:
+  explicit Canvas(const Scene& scene);
+
+  Picture& picture() { return picture_; }
+  double width() const { return picture_.size.width(); }
+  double height() const { return picture_.size.height(); }
+  // Scales a length that is given for a text size of 100 %.
+  double px(double pixels) const { return pixels * scale_; }
+  double text_width(const std::string& text, Face face) const;
+  // The panel's width within its side margins.
+  Rect line_at(double top, double height) const;
+
+  // Writes one line and returns where it ends. The painter elides text that is too long.
+  double write(const Rect& at, const std::string& text, Color color = Color::Text,
+               Face face = Face::Dense, Align align = Align::Left);
+  // Returns the first of the texts that fits, or else the last.
+  std::string fitting(const std::vector<std::string>& texts, double room,
+                      Face face = Face::Dense) const;
+  void outline(const Rect& at, Color fill, Color pen, double pen_width, bool dashed);
+  void rule(double y);
+
+  // Draws a clickable text at the right end of `line` and shortens `line` to what is left.
+  void link(Rect& line, const std::string& label, Item item);
+  // Draws a text box. `hint` stands in it while it is empty.
+  void field(const TextField& field, const std::string& hint);
+
+  void scroll_rows(const ScrollRange& range);
+  // In a view without rows to scroll, the wheel moves the columns.
+  void scroll_columns(const ScrollRange& range);
+  // Draws a button for each possible gesture at the right end of `line` and shortens `line`.
+  void controls(Rect& line);
+
+  // Fills `area` with a heading and an explanation, for a view that has nothing to show.
+  void empty_state(const Rect& area, const std::string& heading, const std::string& explanation);
+  // Offers to restart the shown member, at the right end of `line`.
+  void restart_link(Rect& line);
+
+  Picture finish(std::string subtitle);
+
+ private:
+  void button(Rect& line, Icon icon, const std::string& gesture, const std::string& name);
+
+  const Scene& scene_;
+  double scale_;
+  Picture picture_;
+};
+
+// The part of `line` from `x` on.
+inline Rect from_x(const Rect& line, double x) {
+  return {x, line.top(), line.right() - x, line.height()};
+}
+
+// "1 key", "10,000 keys".
+std::string counted(std::uint64_t count, const std::string& noun);
+// "10,000".
+std::string with_commas(std::uint64_t number);
+
+}  // namespace orrery::scene

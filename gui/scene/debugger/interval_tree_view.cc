@@ -1,0 +1,470 @@
+// The Interval tree view: the red-black tree of a watcher group's ranges, the path of a lookup through
+// it, and the reason why each subtree beside the path was skipped. A folded subtree opens in place of
+// the whole tree: ViewState::row holds its root.
+#include <algorithm>
+#include <cmath>
+#include <deque>
+
+#include "base/text.h"
+#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/debugger/key_axis.h"
+#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/views/views.h"
+#include "sim/look_up.h"
+
+namespace orrery::scene {
+namespace {
+
+// Lengths are in pixels at a text size of 100 %.
+constexpr double kTreeBoxWidth = 136;
+constexpr double kTreeBoxGap = 10;
+constexpr double kTreeLevelGap = 17;  // has room for the count of a hidden path
+constexpr double kTreeFooter = 28;
+constexpr double kSingleKeyMap = 150;
+constexpr std::size_t kCandidateNodes = 160;
+constexpr std::size_t kNamedWatchers = 3;
+
+struct LookCounts {
+  std::size_t visited = 0;
+  std::size_t matches = 0;
+};
+
+class TreePainter {
+ public:
+  explicit TreePainter(const Scene& scene)
+      : scene_(scene),
+        canvas_(scene),
+        links_(link_selection(scene)),
+        owners_(scene.now, scene.member) {}
+
+  Picture draw() {
+    const double footer = canvas_.height() - px(kTreeFooter);
+    if (sim::find_running(scene_.now, scene_.member) == nullptr) return draw_down(footer);
+    lookup_ = find_lookup(scene_, links_);
+    nodes_ = flatten(*lookup_.tree);
+    const double high = canvas_.height();
+    const double axis = px(high >= px(480) ? 92 : high >= px(230) ? 54 : 0);
+    const Rect area(px(6), 0, canvas_.width() - px(12), footer - axis);
+    if (nodes_.empty()) {
+      canvas_.empty_state(
+          area, text("No {} watcher on n{} watches a range.", group_name(), scene_.member),
+          "Prefixes and ranges go into this tree, single keys into a map. Try: watch a --prefix");
+    } else {
+      draw_tree(area);
+    }
+    canvas_.rule(area.bottom());
+    if (axis > 0) draw_lower_part(canvas_.line_at(area.bottom() + px(6), axis - px(6)));
+    draw_footer(canvas_.line_at(footer + px(3), px(22)));
+    return canvas_.finish(subtitle());
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+  bool has_lookup() const { return lookup_.source != TreeLookup::Source::None; }
+  const char* group_name() const { return lookup_.is_unsynced ? "unsynced" : "synced"; }
+  const Interval& range_of(std::size_t node) const { return nodes_[node].entry->range; }
+  std::size_t size_of(std::size_t node) const { return nodes_[node].end - nodes_[node].first; }
+
+  Picture draw_down(double footer) {
+    canvas_.empty_state(
+        Rect(0, 0, canvas_.width(), footer), text("n{} is down.", scene_.member),
+        "The interval tree exists only in memory and starts empty after a restart.");
+    Rect line = canvas_.line_at(footer + px(3), px(22));
+    if (scene_.member <= scene_.now.member_count()) canvas_.restart_link(line);
+    return canvas_.finish("no ranges");
+  }
+
+  bool matches(std::size_t node) const {
+    const auto found = lookup_.looks.find(node);
+    return found != lookup_.looks.end() && found->second.hit;
+  }
+
+  // Whether the search went on at the node, rather than turning back because of its max.
+  bool is_on_path(std::size_t node) const {
+    const auto found = lookup_.looks.find(node);
+    return found != lookup_.looks.end() && (found->second.hit || !found->second.left_alone);
+  }
+
+  LookCounts looks_below(std::size_t node) const {
+    LookCounts out;
+    auto at = lookup_.looks.lower_bound(nodes_[node].first);
+    for (; at != lookup_.looks.end() && at->first < nodes_[node].end; ++at) {
+      ++out.visited;
+      out.matches += at->second.hit ? 1U : 0U;
+    }
+    return out;
+  }
+
+  // Why the search did not enter a subtree; empty if it did, or if it never reached the parent.
+  std::string skip_reason(std::size_t node) const {
+    const auto parent = nodes_[node].place.parent;
+    if (!has_lookup() || is_on_path(node) || (parent && !is_on_path(*parent))) return {};
+    if (!lookup_.looks.contains(node) && parent && *parent < node &&
+        lookup_.key < range_of(*parent).begin) {
+      return "start is above the key";
+    }
+    const Blob& largest = nodes_[node].place.largest_end;
+    if (before_end(lookup_.key, largest)) return "not searched";
+    return largest == lookup_.key ? "max equals the key" : "max is below the key";
+  }
+
+  std::optional<std::size_t> node_of(const Interval& range) const {
+    const auto found = std::ranges::lower_bound(
+        nodes_, range, std::less<>(),
+        [](const TreeNode& one) -> const Interval& { return one.entry->range; });
+    if (found == nodes_.end() || found->entry->range != range) return std::nullopt;
+    return found->place.order;
+  }
+
+  Highlight highlight_of(std::size_t node) const {
+    const Interval& range = range_of(node);
+    const auto is_among = [&](const std::vector<Interval>& all) {
+      return std::binary_search(all.begin(), all.end(), range);
+    };
+    const bool was_hit =
+        matches(node) && lookup_.source == TreeLookup::Source::Write && lookup_.is_of_last_step;
+    return {.touched = was_hit || is_among(lookup_.added) || is_among(lookup_.shrunk),
+            .related = links_.range ? *links_.range == range
+                                    : std::ranges::any_of(links_.keys, [&](const Blob& key) {
+                                        return range.holds(key);
+                                      })};
+  }
+
+  // The nodes to show, the most important first.
+  std::vector<std::size_t> candidates() const {
+    std::vector<std::size_t> out;
+    const auto add = [&](std::optional<std::size_t> node) {
+      if (node && *node >= nodes_[root_].first && *node < nodes_[root_].end &&
+          out.size() < kCandidateNodes)
+        out.push_back(*node);
+    };
+    const bool is_opened = root_ != whole_root_ || scene_.view.row.has_value();
+    if (is_opened) add(root_);
+    if (!is_opened) add_notable_nodes(add);
+    add(root_);
+    // Breadth first along the lookup's path, and without a lookup through the whole tree.
+    for (std::deque<std::size_t> queue{root_}; !queue.empty() && out.size() < kCandidateNodes;
+         queue.pop_front()) {
+      add(queue.front());
+      for (const auto& child : nodes_[queue.front()].children) {
+        if (child && (!is_on_path(root_) || is_on_path(*child))) queue.push_back(*child);
+      }
+    }
+    if (size_of(root_) < kCandidateNodes / 8) {
+      for (std::size_t node = nodes_[root_].first; node < nodes_[root_].end; ++node) add(node);
+    }
+    return out;
+  }
+
+  template <class Add>
+  void add_notable_nodes(const Add& add) const {
+    const bool is_asked = has_lookup() && lookup_.source != TreeLookup::Source::Write;
+    const auto add_changed = [&] {
+      if (!lookup_.added.empty()) add(node_of(lookup_.added.back()));
+      if (!lookup_.shrunk.empty()) add(node_of(lookup_.shrunk.back()));
+    };
+    if (!is_asked) add_changed();
+    if (links_.range) add(node_of(*links_.range));
+    // The narrowest matches come last in key order and say the most about the key.
+    std::size_t count = 0;
+    for (auto at = lookup_.looks.rbegin();
+         at != lookup_.looks.rend() && count < kCandidateNodes / 8; ++at) {
+      if (at->second.hit) add(at->first);
+      count += at->second.hit ? 1U : 0U;
+    }
+    if (count == 0) add(deepest_on_path());
+    if (is_asked) add_changed();
+  }
+
+  std::optional<std::size_t> deepest_on_path() const {
+    std::optional<std::size_t> out;
+    for (const auto& [node, look] : lookup_.looks) {
+      if (is_on_path(node) && (!out || nodes_[node].place.depth > nodes_[*out].place.depth))
+        out = node;
+    }
+    return out;
+  }
+
+  void choose_root() {
+    while (nodes_[whole_root_].place.parent) whole_root_ = *nodes_[whole_root_].place.parent;
+    const auto opened = static_cast<std::size_t>(scene_.view.row.value_or(-1));
+    root_ = opened < nodes_.size() ? opened : whole_root_;
+    if (const auto parent = nodes_[root_].place.parent) {
+      canvas_.picture().gestures["page-up"] = text("row {}", *parent);
+    }
+  }
+
+  void draw_tree(const Rect& area) {
+    choose_root();
+    const double gap = px(kTreeLevelGap);
+    box_.set_height(px(area.height() >= px(104) && scene_.view.zoom > -2 ? 32 : 18));
+    const double natural =
+        std::clamp(area.width() / 4.3, px(kTreeBoxWidth - 16), px(kTreeBoxWidth + 50));
+    box_.set_width(
+        std::min(natural * scene_.view.zoom_factor(), area.width() / 2 - px(kTreeBoxGap)));
+    const double levels =
+        std::max(1.0, std::floor((area.height() - px(3)) / (box_.height() + gap)));
+    layout_ = fold_tree(
+        nodes_, root_, candidates(),
+        {box_.width() + px(kTreeBoxGap), area.width() + 1e-6, static_cast<std::size_t>(levels)});
+    // Spare room widens the boxes, up to what their labels can use, and spreads the levels.
+    const double stretch = std::min(area.width() / layout_.width, 1.6);
+    box_.set_width((box_.width() + px(kTreeBoxGap)) * std::min(stretch, 1.35) - px(kTreeBoxGap));
+    const auto used = static_cast<double>(layout_.levels);
+    const double pitch = std::min((area.height() - px(3)) / used, box_.height() + px(44));
+    const bool has_top_path = layout_.boxes.front().path_top != layout_.boxes.front().node;
+    const double top =
+        (area.height() - pitch * (used - 1) - box_.height() + (has_top_path ? gap - px(3) : 0)) / 2;
+    for (const TreeBox& box : layout_.boxes) {
+      const double x = area.centre().x() + (box.x - layout_.width / 2) * stretch;
+      places_.emplace_back(
+          Point(x - box_.width() / 2, top + pitch * static_cast<double>(box.level)), box_);
+    }
+    for (std::size_t i = 1; i < places_.size(); ++i) draw_edge(i);
+    const std::vector<std::string> labels = node_labels();
+    for (std::size_t i = 0; i < places_.size(); ++i) {
+      const TreeBox& box = layout_.boxes[i];
+      if (box.path_top != box.node) draw_hidden_path(box, places_[i]);
+      if (box.is_fold) draw_fold(box.node, places_[i]);
+      if (!box.is_fold) draw_node(box.node, labels[i], places_[i]);
+    }
+  }
+
+  std::vector<std::string> node_labels() {
+    std::vector<Interval> ranges = lookup_.removed;
+    ranges.resize(std::min<std::size_t>(ranges.size(), 2));
+    for (const TreeBox& box : layout_.boxes) {
+      if (!box.is_fold) ranges.push_back(range_of(box.node));
+    }
+    prefix_ = shared_prefix(ranges);
+    std::vector<std::string> texts;
+    for (const TreeBox& box : layout_.boxes)
+      texts.push_back(box.is_fold ? "" : range_label(range_of(box.node), prefix_));
+    return distinct_labels(texts,
+                           {*scene_.metrics.measurer, Face::MonoStrong, box_.width() - px(11)});
+  }
+
+  void draw_edge(std::size_t i) {
+    const TreeBox& box = layout_.boxes[i];
+    const bool is_walked = is_on_path(box.path_top);
+    const Rect& parent = places_[*box.parent];
+    canvas_.picture().line(parent.centre(), Point(places_[i].centre().x(), places_[i].top()),
+                           is_walked ? Color::Accent : Color::Wire, is_walked ? 2.6 : 1.6,
+                           has_lookup() && !is_walked);
+  }
+
+  void draw_hidden_path(const TreeBox& box, const Rect& below) {
+    const std::size_t count = size_of(box.path_top) - size_of(box.node);
+    const LookCounts all = looks_below(box.path_top);
+    const LookCounts own = looks_below(box.node);
+    const std::size_t hits = all.matches - own.matches;
+    const std::string visited =
+        text("{} visited{}", all.visited - own.visited, hits == 0 ? "" : text(", {} match", hits));
+    const std::string more = text("+{}", with_commas(count));
+    const std::string label = all.visited == own.visited
+                                  ? more + (count == 1 ? " node" : " nodes")
+                                  : canvas_.fitting({more + ": " + visited, visited, more},
+                                                    below.width() - px(10), Face::Small);
+    const double wide = std::min(below.width(), canvas_.text_width(label, Face::Small) + px(12));
+    const Rect at(below.centre().x() - wide / 2, below.top() - px(15.5), wide, px(14));
+    canvas_.picture().round(at, Color::Card, is_on_path(box.path_top) ? Color::Accent : Color::Wire,
+                            1, px(7));
+    canvas_.write(at, label, Color::Accent, Face::Small, Align::Centre);
+    canvas_.picture().item(
+        {.area = at,
+         .name = text("Folded: {} on and beside the path to the node below{}. Click to open.",
+                      counted(count, "node"), has_lookup() ? "; " + visited : ""),
+         .view_action = text("row {}", box.path_top)});
+  }
+
+  void write_box(const Rect& at, const std::string& first, Face face, Color ink,
+                 const std::string& second) {
+    if (at.height() < px(30)) {
+      canvas_.write(at.adjusted(px(5), 0, -px(3), 0), first, ink, face, Align::Centre);
+      return;
+    }
+    const Rect upper(at.left() + px(5), at.top() + px(2), at.width() - px(8),
+                     at.height() / 2 - px(2));
+    canvas_.write(upper, first, ink, face, Align::Centre);
+    canvas_.write(upper.translated(0, upper.height()), second, Color::Muted, Face::Small,
+                  Align::Centre);
+  }
+
+  std::string max_label(std::size_t node, double room) const {
+    const std::string end = range_end_label(nodes_[node].place.largest_end, prefix_);
+    return "max " + elide_middle(end, {*scene_.metrics.measurer, Face::Small, room - px(38)});
+  }
+
+  std::string short_reason(const std::string& reason, double room) const {
+    const char* brief = reason.starts_with("start") ? "start > key"
+                        : reason.starts_with("max") ? "max \u2264 key"
+                                                    : "skipped";
+    return canvas_.fitting({reason, brief}, room - px(9), Face::Small);
+  }
+
+  void draw_fold(std::size_t node, const Rect& at) {
+    const std::string reason = skip_reason(node);
+    const LookCounts looks = looks_below(node);
+    const std::string count = counted(size_of(node), "node");
+    const std::string visited = text("{} visited, {} match", looks.visited, looks.matches);
+    const std::string detail = !reason.empty()    ? short_reason(reason, at.width())
+                               : is_on_path(node) ? visited
+                                                  : max_label(node, at.width());
+    canvas_.outline(at, looks.matches > 0 ? Color::AddedTint : Color::Faint,
+                    is_on_path(node) ? Color::Accent : Color::None, 1, true);
+    const std::string title = reason.empty() ? count : count + " skipped";
+    write_box(at,
+              canvas_.fitting({title, count, with_commas(size_of(node))}, at.width() - px(9),
+                              Face::SmallStrong),
+              Face::SmallStrong, Color::Text, detail);
+    canvas_.picture().item({.area = at,
+                            .name = text("Folded: {}, max {}{}. Click to open.", title,
+                                         range_end_label(nodes_[node].place.largest_end, {}),
+                                         !reason.empty()    ? "; " + reason
+                                         : is_on_path(node) ? "; " + visited
+                                                            : ""),
+                            .view_action = text("row {}", node)});
+  }
+
+  Item node_item(std::size_t node) {
+    std::vector<std::string> names;
+    std::optional<watch::WatcherKey> first;
+    const watch::NameSet& watchers = nodes_[node].entry->value;
+    watchers.visit([&](watch::WatcherKey who) {
+      if (!first) first = who;
+      if (names.size() < kNamedWatchers) names.push_back(owners_.find(who).name);
+    });
+    if (watchers.size() > kNamedWatchers)
+      names.push_back(text("{} more", watchers.size() - kNamedWatchers));
+    const std::string reason = skip_reason(node);
+    const std::string verdict = matches(node)      ? "; it contains the key"
+                                : is_on_path(node) ? "; visited, no match"
+                                : reason.empty()   ? ""
+                                                   : "; skipped: " + reason;
+    const Interval& range = range_of(node);
+    return {.name = text("Range [{}, {}), max {}, {}, watched by {}{}{}", key_text(range.begin),
+                         range_end_label(range.end, {}),
+                         range_end_label(nodes_[node].place.largest_end, {}),
+                         nodes_[node].place.red ? "red" : "black", joined(names, ", "), verdict,
+                         highlight_of(node).suffix()),
+            .ref = {.kind = Ref::Kind::Watcher,
+                    .member = scene_.member,
+                    .number = kWholeRange,
+                    .text = watch::to_text(*first)}};
+  }
+
+  void draw_node(std::size_t node, const std::string& label, const Rect& at) {
+    const Highlight highlight = highlight_of(node);
+    const bool is_skipped = has_lookup() && !is_on_path(node);
+    const Color fill = matches(node)                     ? Color::AddedTint
+                       : highlight.tint() == Color::None ? Color::Card
+                                                         : highlight.tint();
+    const bool is_chosen = highlight.related && links_.range;
+    const Color pen = is_chosen                               ? Color::Warn
+                      : matches(node)                         ? Color::Good
+                      : is_on_path(node) || highlight.touched ? Color::Accent
+                                                              : Color::Frame;
+    canvas_.outline(at, fill, pen, pen == Color::Frame ? 1 : 2, is_skipped && pen == Color::Frame);
+    // A red node has a hollow dot and a black one a solid dot, so that color is not the only sign.
+    const bool is_red = nodes_[node].place.red;
+    canvas_.picture().circle({at.left(), at.centre().y()}, px(3.5),
+                             is_red ? Color::Card : Color::Text, is_red ? Color::Bad : Color::Text,
+                             is_red ? 2.2 : 1);
+    const std::string reason = skip_reason(node);
+    write_box(at, label, Face::MonoStrong,
+              is_skipped && fill == Color::Card ? Color::Muted : Color::Text,
+              reason.empty() ? max_label(node, at.width()) : short_reason(reason, at.width()));
+    Item item = node_item(node);
+    item.area = at;
+    canvas_.picture().item(item);
+    axis_.push_back({range_of(node), std::move(item), matches(node), false, highlight});
+  }
+
+  void draw_lower_part(Rect area) {
+    if (area.width() >= px(380)) {
+      const Rect map =
+          from_x(area, area.right() - std::max(px(kSingleKeyMap), area.width() * 0.27));
+      canvas_.picture().box(Rect(map.left() - px(9), area.top(), 1, area.height() - px(2)),
+                            Color::Line);
+      draw_single_key_map(canvas_, scene_, map.translated(0, -px(2)), lookup_, links_);
+      area.set_right(map.left() - px(14));
+    }
+    const auto rank = [](const AxisRange& one) {
+      return one.matches ? 0 : one.highlight.tint() != Color::None ? 1 : 2;
+    };
+    std::ranges::stable_sort(axis_, {}, rank);
+    if (!lookup_.removed.empty()) {
+      const Interval& range = lookup_.removed.back();
+      const Item item{.name = text("Range {} left the tree{}", range_label(range), kTouchedSuffix)};
+      axis_.insert(axis_.begin(), {.range = range, .item = item, .is_removed = true});
+    }
+    draw_key_axis(canvas_, scene_, area.adjusted(0, px(2), 0, 0), axis_, lookup_, prefix_);
+  }
+
+  std::vector<std::string> footer_note() const {
+    if (!lookup_.removed.empty()) {
+      const std::string range = range_label(lookup_.removed.back(), prefix_);
+      const std::size_t others = lookup_.removed.size() - 1;
+      return {range + (others == 0 ? "" : text(" and {} more", others)) + " left the tree"};
+    }
+    if (prefix_.empty()) return {nodes_.empty() ? "" : "Bars show the ranges in key order", ""};
+    return {"Ranges under " + key_text(prefix_) + ", in key order", "under " + key_text(prefix_)};
+  }
+
+  void draw_footer(Rect line) {
+    const Rect field(line.left() - px(2), line.top(), std::min(px(260), line.width() * 0.42),
+                     line.height());
+    canvas_.field({field, "lookup", scene_.view.lookup, "Look up any key"},
+                  has_lookup() && scene_.view.lookup.empty() ? key_text(lookup_.key) : "");
+    if (!nodes_.empty()) canvas_.controls(line);
+    line = from_x(line, field.right() + px(10));
+    const watch::WatchStore& watches = scene_.running(scene_.member)->watches;
+    if ((lookup_.is_unsynced || !watches.unsynced().empty()) && line.width() > px(100)) {
+      const std::string other = lookup_.is_unsynced ? "synced" : "unsynced";
+      canvas_.link(
+          line, other + " tree",
+          {.name = text("Show the tree of the {} group", other), .view_action = "toggle unsynced"});
+    }
+    const std::string note = canvas_.fitting(footer_note(), line.width());
+    canvas_.write(line,
+                  elide_middle(note, {*scene_.metrics.measurer, Face::Dense, line.width() - 2}),
+                  lookup_.removed.empty() ? Color::Muted : Color::Bad);
+    if (!lookup_.removed.empty() && line.width() > 0)
+      canvas_.picture().item({.area = line, .name = note + kTouchedSuffix});
+  }
+
+  std::string subtitle() const {
+    if (!has_lookup()) return text("{} group: {}", group_name(), counted(nodes_.size(), "range"));
+    const std::size_t hits = nodes_.empty() ? 0 : looks_below(whole_root_).matches;
+    const bool has_prefix =
+        lookup_.key.view().size() > prefix_.size() && lookup_.key.view().starts_with(prefix_);
+    const std::string key = elide_middle(
+        key_text(lookup_.key.view().substr(has_prefix ? prefix_.size() : 0)),
+        {*scene_.metrics.measurer, Face::Dense, std::max(px(60), canvas_.width() - px(470))});
+    const std::string what = lookup_.source == TreeLookup::Source::Write ? "lookup of " : "trying ";
+    return text("{}{}{}: {} of {} visited, {} match", lookup_.is_unsynced ? "unsynced, " : "", what,
+                key, with_commas(lookup_.looks.size()), counted(nodes_.size(), "node"), hits);
+  }
+
+  const Scene& scene_;
+  Canvas canvas_;
+  SelectionLinks links_;
+  WatcherOwners owners_;
+  TreeLookup lookup_;
+  std::vector<TreeNode> nodes_;
+  std::size_t whole_root_ = 0;
+  std::size_t root_ = 0;  // of what is shown
+  FoldedTree layout_;
+  std::vector<Rect> places_;  // of the layout's boxes
+  std::vector<AxisRange> axis_;
+  Size box_;
+  Bytes prefix_;
+};
+
+}  // namespace
+
+Picture draw_interval_tree(const Scene& scene) {
+  return TreePainter(scene).draw();
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,202 @@
+#include "gui/scene/debugger/key_axis.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+
+#include "base/text.h"
+#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/debugger/key_labels.h"
+
+namespace orrery::scene {
+namespace {
+
+constexpr double kAxisLane = 20;
+constexpr double kLeastBar = 64;  // the width that a bar should have on average
+constexpr double kGapShare = 0.12;
+
+// Keys have an order but no distance, so the bounds of the ranges are spaced by rank. Stretches that
+// lie in no range, or that only separate nested ones, get little room.
+class AxisScale {
+ public:
+  AxisScale(const std::vector<AxisRange>& ranges, const Rect& area) : area_(area) {
+    for (const AxisRange& one : ranges) {
+      positions_[one.range.begin] = 0;
+      if (!one.range.end.empty()) positions_[one.range.end] = 0;
+    }
+    total_ = kGapShare;
+    for (auto at = positions_.begin(); at != positions_.end(); ++at) {
+      at->second = total_;
+      const auto next = std::next(at);
+      const Interval stretch{at->first, next == positions_.end() ? Blob() : next->first};
+      const bool is_whole = std::ranges::find(ranges, stretch, &AxisRange::range) != ranges.end();
+      const bool is_covered = std::ranges::any_of(
+          ranges, [&](const AxisRange& one) { return one.range.holds(stretch.begin); });
+      total_ += is_whole ? 1 : is_covered ? 0.5 : kGapShare;
+    }
+  }
+
+  double begin_of(const Interval& range) const { return x_at(positions_.at(range.begin)); }
+  double end_of(const Interval& range) const {
+    return x_at(range.end.empty() ? total_ : positions_.at(range.end));
+  }
+  // Inside the stretch that holds the key, toward its end, where a label is least in the way.
+  double x_of(const Blob& key) const {
+    const auto next = positions_.upper_bound(key);
+    const double from = next == positions_.begin() ? 0 : std::prev(next)->second;
+    const double to = next == positions_.end() ? total_ : next->second;
+    return x_at(from + (to - from) * (to - from > 2 * kGapShare ? 0.86 : 0.5));
+  }
+
+ private:
+  double x_at(double position) const { return area_.left() + area_.width() * position / total_; }
+
+  Rect area_;
+  std::map<Blob, double> positions_;
+  double total_ = 0;
+};
+
+// Puts each range in the first lane where it overlaps no other, and drops those that fit in none.
+std::vector<std::size_t> assign_lanes(std::vector<AxisRange>& ranges, std::size_t lane_count,
+                                      std::size_t most) {
+  std::vector<AxisRange> kept;
+  std::vector<std::size_t> lanes;
+  for (AxisRange& one : ranges) {
+    std::vector<bool> taken(lane_count);
+    for (std::size_t i = 0; i < kept.size(); ++i) {
+      const Interval& other = kept[i].range;
+      if (before_end(other.begin, one.range.end) && before_end(one.range.begin, other.end))
+        taken[lanes[i]] = true;
+    }
+    const auto lane =
+        static_cast<std::size_t>(std::find(taken.begin(), taken.end(), false) - taken.begin());
+    if (lane == lane_count || kept.size() == most) continue;
+    lanes.push_back(lane);
+    kept.push_back(std::move(one));
+  }
+  ranges = std::move(kept);
+  return lanes;
+}
+
+void draw_axis_bar(Canvas& canvas, const Rect& at, AxisRange& one) {
+  const Color fill = one.is_removed                        ? Color::RemovedTint
+                     : one.matches                         ? Color::AddedTint
+                     : one.highlight.tint() == Color::None ? Color::Faint
+                                                           : one.highlight.tint();
+  const Color pen = one.is_removed          ? Color::Bad
+                    : one.highlight.related ? Color::Warn
+                    : one.matches           ? Color::Good
+                    : one.highlight.touched ? Color::Accent
+                                            : Color::None;
+  canvas.outline(at, fill, pen, 1, one.is_removed);
+  one.item.area = at;
+  canvas.picture().item(one.item);
+}
+
+struct SingleKey {
+  watch::WatcherKey who;
+  const watch::Watcher* watcher = nullptr;
+  bool matches = false;
+  Highlight highlight = {};
+
+  int rank() const { return matches ? 0 : highlight.touched ? 1 : highlight.related ? 2 : 3; }
+};
+
+// The first `most` single-key watchers of the group by rank; `total` counts all of them.
+std::vector<SingleKey> single_keys(const Scene& scene, const TreeLookup& lookup,
+                                   const SelectionLinks& links, std::size_t most,
+                                   std::size_t& total) {
+  const server::VolatileState* before = scene.running_before(scene.member);
+  const watch::Place place = lookup.is_unsynced ? watch::Place::Unsynced : watch::Place::Synced;
+  const watch::WatcherMap none;
+  watch::WatcherMap::Search earlier(before == nullptr ? none : before->watches.watchers());
+  std::vector<SingleKey> out;
+  for (const auto& [who, watcher] : scene.running(scene.member)->watches.watchers()) {
+    if (watcher.place != place || !watcher.is_single()) continue;
+    ++total;
+    const watch::Watcher* old = earlier.find(who);
+    const SingleKey one{who,
+                        &watcher,
+                        lookup.source != TreeLookup::Source::None && watcher.key == lookup.key,
+                        {.touched = old == nullptr || old->place != place,
+                         .related = links.has_watcher(who, watcher)}};
+    out.insert(std::ranges::upper_bound(out, one.rank(), {}, &SingleKey::rank), one);
+    if (out.size() > most) out.pop_back();
+  }
+  return out;
+}
+
+}  // namespace
+
+void draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
+                   std::vector<AxisRange> ranges, const TreeLookup& lookup, BytesView prefix) {
+  const double pitch = canvas.px(kAxisLane);
+  const auto lane_count = static_cast<std::size_t>(std::max(1.0, area.height() / pitch));
+  const auto most = static_cast<std::size_t>(std::max(1.0, area.width() / canvas.px(kLeastBar)));
+  const std::vector<std::size_t> lanes = assign_lanes(ranges, lane_count, most);
+  if (ranges.empty()) return;
+  const AxisScale scale(ranges, area);
+  std::vector<std::string> texts;
+  for (const AxisRange& one : ranges) texts.push_back(range_label(one.range, prefix));
+  std::vector<Rect> bars;
+  for (std::size_t i = 0; i < ranges.size(); ++i) {
+    const double left = scale.begin_of(ranges[i].range);
+    bars.emplace_back(left, area.top() + pitch * static_cast<double>(lanes[i]),
+                      scale.end_of(ranges[i].range) - left - 1, pitch - canvas.px(3));
+    draw_axis_bar(canvas, bars.back(), ranges[i]);
+  }
+  if (lookup.source != TreeLookup::Source::None) {
+    const double x = scale.x_of(lookup.key);
+    canvas.picture().line({x, area.top() - canvas.px(3)}, {x, area.bottom()}, Color::Accent, 2);
+  }
+  std::vector<std::string> written;
+  for (std::size_t i = 0; i < ranges.size(); ++i) {
+    const Rect inner = bars[i].adjusted(canvas.px(4), 0, -1, 0);
+    const std::string label =
+        distinct_labels(texts, {*scene.metrics.measurer, Face::Small, inner.width() - 3})[i];
+    // Bars differ in width, so their labels are shortened separately and could still coincide.
+    if (std::ranges::find(written, label) != written.end()) continue;
+    canvas.write(inner, written.emplace_back(label), Color::Text, Face::Small);
+  }
+}
+
+void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
+                         const TreeLookup& lookup, const SelectionLinks& links) {
+  const double pitch = canvas.px(16);
+  const auto most = static_cast<std::size_t>(std::max(1.0, area.height() / pitch - 1));
+  std::size_t total = 0;
+  const std::vector<SingleKey> singles = single_keys(scene, lookup, links, most, total);
+  Rect line(area.left(), area.top(), area.width(), pitch);
+  const std::string title = text("single-key map: {}", with_commas(total));
+  canvas.write(line, title, Color::Muted, Face::SmallStrong);
+  canvas.picture().item(
+      {.area = line, .name = title + ". Watchers of one key are in a hash map, not in the tree."});
+  std::vector<BytesView> keys;
+  for (const SingleKey& one : singles) keys.push_back(one.watcher->key.view());
+  const Bytes prefix = shared_prefix(keys);
+  std::vector<std::string> texts;
+  for (const BytesView key : keys)
+    texts.push_back((prefix.empty() ? "" : "\u2026") + key_text(key.substr(prefix.size())));
+  const double names = canvas.px(42);
+  texts = distinct_labels(
+      texts, {*scene.metrics.measurer, Face::MonoSmall, area.width() - names - canvas.px(6)});
+  WatcherOwners owners(scene.now, scene.member);
+  for (std::size_t i = 0; i < singles.size(); ++i) {
+    const SingleKey& one = singles[i];
+    const std::string name = owners.find(one.who).name;
+    line.translate(0, pitch);
+    canvas.picture().round(line.adjusted(-canvas.px(3), 0, 0, -1),
+                           one.matches ? Color::AddedTint : one.highlight.tint());
+    canvas.write(line.adjusted(0, 0, -names, 0), texts[i], Color::Text, Face::MonoSmall);
+    canvas.write(Rect(line.right() - names, line.top(), names - canvas.px(2), pitch), name,
+                 one.matches ? Color::Good : Color::Muted, Face::SmallStrong, Align::Right);
+    canvas.picture().item(
+        {.area = line,
+         .name = text("{} watches the single key {}{}{}", name, key_text(one.watcher->key),
+                      one.matches ? "; it matches" : "", one.highlight.suffix()),
+         .ref = {
+             .kind = Ref::Kind::Watcher, .member = scene.member, .text = watch::to_text(one.who)}});
+  }
+}
+
+}  // namespace orrery::scene

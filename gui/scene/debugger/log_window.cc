@@ -1,0 +1,184 @@
+#include "gui/scene/debugger/log_window.h"
+
+#include <algorithm>
+#include <set>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/queries/describe.h"
+#include "script/console/show/world_terms.h"
+#include "sim/look_up.h"
+#include "sim/narration/durable_entries.h"
+
+namespace orrery::scene {
+namespace {
+
+constexpr std::uint64_t kFilteredEntries = 20'000;  // searched from the window's end backward
+constexpr std::size_t kShownValueBytes = 40;
+
+struct LogTouch {
+  std::uint64_t index = 0;
+  const char* how = "";
+};
+
+// If a step did several things, the one furthest along an entry's way counts.
+LogTouch touch_between(const server::VolatileState& before, const server::VolatileState& now) {
+  const raft::Log& old = before.raft.log();
+  const raft::Log& log = now.raft.log();
+  const bool is_applying =
+      now.applying > now.applied &&
+      (now.applying != before.applying || now.apply.phase != before.apply.phase ||
+       now.apply.txn.txn.changes.size() != before.apply.txn.txn.changes.size() ||
+       now.apply.notify.sends.size() != before.apply.notify.sends.size());
+  if (is_applying) return {now.applying.value(), "applying"};
+  if (now.applied != before.applied) return {now.applied.value(), "applied"};
+  if (log.last_entry() != old.last_entry()) return {log.last_index().value(), "appended"};
+  if (log.committed() != old.committed()) return {log.committed().value(), "committed"};
+  const Index synced = narration::end_on_disk(now);
+  if (synced != narration::end_on_disk(before)) return {synced.value(), "fsynced"};
+  if (now.snapshot_index != before.snapshot_index) return {now.snapshot_index.value(), "snapshot"};
+  return {};
+}
+
+const raft::Progress* progress_in(const sim::World& world, std::uint32_t leader, std::uint32_t no) {
+  const server::VolatileState* run = sim::find_running(world, leader);
+  if (run == nullptr || no == leader || no > world.member_count()) return nullptr;
+  const raft::ProgressMap* all = run->raft.progress();
+  return all == nullptr ? nullptr : all->find(world.member(no).id());
+}
+
+LogTouch touch_of(const Scene& scene, const LogRow& row, std::uint32_t leader) {
+  if (row.no > scene.before.member_count()) return {row.log.last(), "joined"};
+  const server::VolatileState* before = scene.running_before(row.no);
+  const server::VolatileState* now = row.log.running();
+  if ((before == nullptr) != (now == nullptr)) {
+    return {row.log.last(), now == nullptr ? "last on disk" : "recovered"};
+  }
+  const LogTouch own = now == nullptr ? LogTouch() : touch_between(*before, *now);
+  if (own.index != 0) return own;
+  const raft::Progress* old = progress_in(scene.before, leader, row.no);
+  const bool has_matched =
+      old != nullptr && row.progress != nullptr && old->match != row.progress->match;
+  return has_matched ? LogTouch{row.progress->match.value(), "acknowledged"} : LogTouch();
+}
+
+}  // namespace
+
+LogWindow::LogWindow(const Scene& scene) : scene_(scene), leader_(lang::leader_number(scene.now)) {
+  for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
+    LogRow row{.no = no,
+               .log = MemberLog(scene.now.member(no)),
+               .progress = progress_in(scene.now, leader_, no),
+               .divergence = divergence_of(scene.now, no)};
+    const LogTouch touch = touch_of(scene, row, leader_);
+    row.touched = touch.index;
+    row.touched_how = touch.how;
+    last_ = std::max(last_, row.log.last());
+    rows_.push_back(std::move(row));
+  }
+  for (const LogRow& row : rows_) {
+    const std::uint64_t best = followed_ == nullptr ? 0 : followed_->touched;
+    const bool wins_tie = row.touched == best && best != 0 && row.no == scene.member;
+    if (row.touched > best || wins_tie) followed_ = &row;
+  }
+}
+
+void LogWindow::choose_columns(std::size_t count, std::uint64_t selected) {
+  const std::uint64_t touched = followed_ == nullptr ? last_ : followed_->touched;
+  const auto typed_index = whole_number<std::uint64_t>(scene_.view.filter);
+  std::uint64_t end = touched + count > last_ ? last_ : touched + count / 2;
+  if (!scene_.view.filter.empty())
+    end = typed_index ? std::min(*typed_index, last_) + count / 2 : last_;
+  if (scene_.view.column) end = static_cast<std::uint64_t>(*scene_.view.column);
+  window_end_ = std::min(std::max<std::uint64_t>(end, count), last_);
+  if (scene_.view.filter.empty() || typed_index) {
+    const std::uint64_t first = window_end_ < count ? 1 : window_end_ - count + 1;
+    for (std::uint64_t index = first; index <= window_end_; ++index) columns_.push_back(index);
+  } else {
+    choose_matching(count, window_end_);
+  }
+  std::vector<std::uint64_t> wanted;
+  if (!scene_.view.column && followed_ != nullptr) wanted.push_back(touched);
+  if (!scene_.view.column && typed_index) wanted.push_back(*typed_index);
+  wanted.push_back(selected);
+  for (const LogRow& row : rows_) {
+    if (!scene_.view.column) wanted.push_back(row.touched);
+  }
+  pin(wanted, count);
+  if (columns_.empty()) return;
+  const std::uint64_t first =
+      std::max(columns_.front(), window_end_ - std::min<std::uint64_t>(window_end_, count));
+  for (LogRow& row : rows_) {
+    if (row.log.running() != nullptr) row.effects = recent_effects(*row.log.running(), first);
+  }
+}
+
+// Keys and values are stored verbatim in an entry, so it need not be decoded to be searched.
+void LogWindow::choose_matching(std::size_t count, std::uint64_t end) {
+  const Bytes filter = parse_key_text(scene_.view.filter);
+  for (std::uint64_t index = end; index > 0 && end - index < kFilteredEntries; --index) {
+    const LogRow* row = row_with(index, leader_);
+    if (row != nullptr && matches_filter(row->log.at(index)->data.view(), filter)) {
+      columns_.push_back(index);
+    }
+    if (columns_.size() == count) break;
+  }
+  std::ranges::reverse(columns_);
+}
+
+// Each wanted index takes the place of the oldest column that is not itself wanted.
+void LogWindow::pin(const std::vector<std::uint64_t>& wanted, std::size_t count) {
+  std::set<std::uint64_t> chosen;
+  for (const std::uint64_t index : wanted) {
+    if (index != 0 && index <= last_ && chosen.size() < count) chosen.insert(index);
+  }
+  for (std::size_t i = columns_.size(); i > 0 && chosen.size() < count; --i) {
+    chosen.insert(columns_[i - 1]);
+  }
+  columns_.assign(chosen.begin(), chosen.end());
+}
+
+const LogRow* LogWindow::row_with(std::uint64_t index, std::uint32_t no) const {
+  if (no >= 1 && no <= rows_.size() && rows_[no - 1].log.at(index) != nullptr)
+    return &rows_[no - 1];
+  const auto found =
+      std::ranges::find_if(rows_, [&](const LogRow& row) { return row.log.at(index) != nullptr; });
+  return found == rows_.end() ? nullptr : &*found;
+}
+
+bool LogWindow::conflicts(const LogRow& row, const raftpb::Entry& entry) const {
+  if (leader_ == 0 || row.no == leader_) return false;
+  const raft::Raft& leader = rows_[leader_ - 1].log.running()->raft;
+  if (entry.index > leader.log().last_index()) return entry.term < leader.term();
+  const std::optional<Term> term = leader.log().term(entry.index);
+  return term && *term != entry.term;
+}
+
+bool LogWindow::was_refused(const LogRow& row, std::uint64_t index) const {
+  const auto own = row.effects.find(index);
+  if (own == row.effects.end() || own->second != 0) return false;
+  return std::ranges::any_of(rows_, [&](const LogRow& other) {
+    const auto found = other.effects.find(index);
+    return found != other.effects.end() && found->second != 0;
+  });
+}
+
+std::string entry_summary(const sim::World& world, const raftpb::Entry& entry, BytesView prefix) {
+  const auto request = request_in(entry);
+  if (!request) return entry_words(world, entry);
+  const std::vector<Interval> ranges = written_ranges(request->request);
+  if (ranges.empty()) return entry_words(world, entry);
+  const std::string keys = range_label(ranges.front(), prefix);
+  if (const auto* put = get_if<rpc::PutRequest>(&request->request)) {
+    const BytesView value = put->value.view();
+    if (put->ignore_value) return "put " + keys;
+    return text("put {} = {}{}", keys, key_text(value.substr(0, kShownValueBytes)),
+                value.size() > kShownValueBytes ? "\u2026" : "");
+  }
+  if (holds_alternative<rpc::DeleteRangeRequest>(request->request)) return "delete " + keys;
+  return text("txn {}{}", keys, ranges.size() > 1 ? ", \u2026" : "");
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,65 @@
+// Decides what the Raft logs view shows: which entry the last step touched on each member, which
+// indexes get a column, and what applying the visible entries did on each member.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "gui/scene/base/scene.h"
+#include "gui/scene/debugger/member_status.h"
+
+namespace orrery::scene {
+
+struct LogRow {
+  std::uint32_t no = 0;
+  MemberLog log;
+  std::uint64_t touched = 0;                 // an index; 0 if the step did not touch this log
+  const char* touched_how = "";              // "applied", "appended", ...
+  const raft::Progress* progress = nullptr;  // the leader's, for a follower
+  std::string divergence = {};
+  std::map<std::uint64_t, std::int64_t> effects = {};  // see recent_effects()
+};
+
+class LogWindow {
+ public:
+  explicit LogWindow(const Scene& scene);
+
+  // Chooses at most `count` indexes: the newest ones or the surroundings of the touched entry, plus
+  // other members' touched entries and the selected one wherever they are.
+  void choose_columns(std::size_t count, std::uint64_t selected);
+
+  const std::vector<LogRow>& rows() const { return rows_; }
+  const std::vector<std::uint64_t>& columns() const { return columns_; }  // ascending
+  std::uint32_t leader() const { return leader_; }
+  std::uint64_t last() const { return last_; }
+  // The last index of the scrolled part of the columns.
+  std::uint64_t window_end() const { return window_end_; }
+  // The row whose touched entry the view follows; null if the step touched no log.
+  const LogRow* followed() const { return followed_; }
+  // A row that has the entry, preferably that of member `no`; null if there is none.
+  const LogRow* row_with(std::uint64_t index, std::uint32_t no) const;
+
+  bool conflicts(const LogRow& row, const raftpb::Entry& entry) const;
+  // Whether the member applied the entry without creating a revision although another member did.
+  bool was_refused(const LogRow& row, std::uint64_t index) const;
+
+ private:
+  void choose_matching(std::size_t count, std::uint64_t end);
+  void pin(const std::vector<std::uint64_t>& wanted, std::size_t count);
+
+  const Scene& scene_;
+  std::uint32_t leader_;
+  std::vector<LogRow> rows_;
+  const LogRow* followed_ = nullptr;
+  std::uint64_t last_ = 0;
+  std::uint64_t window_end_ = 0;
+  std::vector<std::uint64_t> columns_;
+};
+
+// "put /registry/pods/web-7 = Running". A key loses `prefix` if it starts with it.
+std::string entry_summary(const sim::World& world, const raftpb::Entry& entry,
+                          BytesView prefix = {});
+
+}  // namespace orrery::scene

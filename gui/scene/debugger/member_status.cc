@@ -1,0 +1,109 @@
+#include "gui/scene/debugger/member_status.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "base/digest.h"
+#include "base/text.h"
+#include "gui/scene/queries/look_up.h"
+#include "server/context.h"
+#include "wal/wal.h"
+
+namespace orrery::scene {
+namespace {
+
+// Between two entries, and not replaying entries that the store already contains.
+bool is_between_entries(const server::VolatileState& run) {
+  return run.apply.jobs.empty() && run.consistent <= run.applied;
+}
+
+std::pair<std::int64_t, std::uint64_t> store_revisions(const server::VolatileState& run) {
+  return {run.store.current_revision(), run.auth.revision()};
+}
+
+}  // namespace
+
+bool is_link_cut(const sim::World& world, std::uint32_t from, std::uint32_t to) {
+  return world.network().is_cut(server::member_address(from), server::member_address(to));
+}
+
+bool is_partitioned(const sim::World& world, std::uint32_t no) {
+  std::uint32_t reached = 0;
+  for (std::uint32_t other = 1; other <= world.member_count(); ++other) {
+    if (other == no || (!is_link_cut(world, no, other) && !is_link_cut(world, other, no)))
+      ++reached;
+  }
+  return 2 * reached <= world.member_count();
+}
+
+std::string divergence_of(const sim::World& world, std::uint32_t no) {
+  const server::VolatileState* own = sim::find_running(world, no);
+  if (own == nullptr || !is_between_entries(*own)) return {};
+  std::map<std::pair<std::int64_t, std::uint64_t>, int> votes;
+  for (const server::VolatileState* run : sim::all_running(world)) {
+    if (run->applied == own->applied && is_between_entries(*run)) ++votes[store_revisions(*run)];
+  }
+  const auto [revision, auth_revision] = store_revisions(*own);
+  const int agreeing = votes.extract(store_revisions(*own)).mapped();
+  const auto usual =
+      std::ranges::max_element(votes, {}, [](const auto& one) { return one.second; });
+  if (usual == votes.end() || usual->second < agreeing) return {};
+  // A different auth revision is named first, because it is the cause (etcd #11651).
+  if (auth_revision != usual->first.second) {
+    return text("auth revision {}, not {}", auth_revision, usual->first.second);
+  }
+  return text("revision {}, not {}", revision, usual->first.first);
+}
+
+MemberLog::MemberLog(const server::Member& member) {
+  if (member.up()) {
+    run_ = &member.running();
+    return;
+  }
+  // Decoding a long WAL takes longer than a frame, and a crashed member's disk does not change.
+  thread_local std::map<std::uint32_t, std::pair<Digest, std::shared_ptr<const OnDisk>>> cache;
+  auto& [known, log] = cache[member.no()];
+  const Digest digest = digest_of(member.disk());
+  if (log == nullptr || known != digest) {
+    known = digest;
+    log = std::make_shared<const OnDisk>(read(member.disk()));
+  }
+  disk_ = log;
+}
+
+MemberLog::OnDisk MemberLog::read(disk::Disk disk) {
+  const auto snapshots = wal::valid_snapshots(disk, server::kWalDir);
+  if (!snapshots || snapshots->empty()) return {};
+  auto opened = wal::open_repairing(disk, server::kWalDir, snapshots->back());
+  if (!opened) return {};
+  const std::uint64_t snapshot = snapshots->back().index.value();
+  return {.is_readable = true,
+          .snapshot = snapshot,
+          .committed = std::max(snapshot, opened->hard_state.commit.value()),
+          .entries = std::move(opened->entries)};
+}
+
+std::uint64_t MemberLog::first() const {
+  return run_ != nullptr ? run_->raft.log().first_index().value() : disk_->snapshot + 1;
+}
+
+std::uint64_t MemberLog::last() const {
+  return run_ != nullptr ? run_->raft.log().last_index().value()
+                         : disk_->snapshot + disk_->entries.size();
+}
+
+std::uint64_t MemberLog::committed() const {
+  return run_ != nullptr ? run_->raft.log().committed().value() : disk_->committed;
+}
+
+std::uint64_t MemberLog::snapshot() const {
+  return run_ != nullptr ? run_->snapshot_index.value() : disk_->snapshot;
+}
+
+const raftpb::Entry* MemberLog::at(std::uint64_t index) const {
+  if (run_ != nullptr) return entry_at(run_, index);
+  return index < first() || index > last() ? nullptr : &disk_->entries[index - first()];
+}
+
+}  // namespace orrery::scene

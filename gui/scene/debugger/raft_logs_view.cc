@@ -1,0 +1,522 @@
+// The Raft logs view: one row for each member and one column for each index, with the commit and
+// applied indexes under each row and the touched or selected entry described at the bottom.
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "gui/scene/actions/log_tail.h"
+#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/debugger/log_window.h"
+#include "gui/scene/debugger/selection_links.h"
+#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/look_up.h"
+#include "gui/scene/views/views.h"
+
+namespace orrery::scene {
+namespace {
+
+// Lengths are in pixels at a text size of 100 %.
+constexpr double kLogHeader = 28;
+constexpr double kLogFooterLine = 23;
+constexpr double kTightLogRow = 17;
+constexpr double kRoomyLogRow = 24;
+constexpr double kLogCell = 33.4;
+constexpr double kCellWithContent = 96;
+
+struct EntryLook {
+  std::uint64_t term = 0;
+  bool unsynced = false;
+  bool conflicts = false;
+  bool refused = false;
+};
+
+class LogPainter {
+ public:
+  explicit LogPainter(const Scene& scene)
+      : scene_(scene), canvas_(scene), window_(scene), links_(link_selection(scene)) {}
+
+  Picture draw() {
+    if (window_.rows().empty()) {
+      canvas_.empty_state(Rect(Point(), scene_.room), "No cluster.", "Start one with New cluster.");
+      return canvas_.finish({});
+    }
+    lay_out_rows();
+    lay_out_columns();
+    draw_header();
+    for (std::size_t i = 0; i < row_count_; ++i) {
+      draw_row(window_.rows()[first_row_ + i], top_ + pitch_ * static_cast<double>(i));
+    }
+    draw_footer();
+    return canvas_.finish(subtitle());
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+  double x_of(std::size_t column) const { return left_ + step_ * static_cast<double>(column); }
+  const std::vector<std::uint64_t>& columns() const { return window_.columns(); }
+
+  void lay_out_rows() {
+    const auto members = static_cast<double>(window_.rows().size());
+    top_ = px(kLogHeader);
+    const double free = canvas_.height() - top_ - px(4);
+    if (free - px(kLogFooterLine) >= members * px(kTightLogRow)) footer_lines_ = 1;
+    if (free - px(2 * kLogFooterLine) >= members * px(kRoomyLogRow)) footer_lines_ = 2;
+    bottom_ = canvas_.height() - px(kLogFooterLine) * footer_lines_ - px(footer_lines_ > 0 ? 4 : 0);
+    const double high = bottom_ - top_;
+    row_count_ = static_cast<std::size_t>(std::clamp(high / px(kTightLogRow) + 1e-6, 1.0, members));
+    pitch_ =
+        std::min(px(canvas_.width() > px(900) ? 60 : 48), high / static_cast<double>(row_count_));
+    cell_height_ = pitch_ - px(pitch_ >= px(32) ? 13 : 6);
+    const auto most = static_cast<std::int64_t>(window_.rows().size() - row_count_);
+    const std::int64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->no;
+    const auto page = static_cast<std::int64_t>(row_count_);
+    const std::int64_t first =
+        std::clamp<std::int64_t>(scene_.view.row.value_or(followed - page), 0, most);
+    first_row_ = static_cast<std::size_t>(first);
+    canvas_.scroll_rows({first, 0, most, page});
+  }
+
+  void lay_out_columns() {
+    has_status_ = canvas_.width() >= px(400);
+    left_ = px(has_status_ ? 168 : 38);
+    const double free = canvas_.width() - left_ - px(8);
+    // A short log or a wide panel leaves room to say what each entry contains.
+    const double roomy = std::min(px(150), free / static_cast<double>(window_.last() + 1));
+    const double base = free >= px(760)                 ? std::max(roomy, px(124))
+                        : roomy >= px(kCellWithContent) ? roomy
+                                                        : px(kLogCell);
+    const double digits =
+        canvas_.text_width(std::to_string(window_.last()), Face::DenseStrong) + px(6);
+    const double wanted = std::max(base, digits) * scene_.view.zoom_factor();
+    const double count = std::max(1.0, std::floor(free / wanted));
+    step_ = free / count;
+    label_every_ = static_cast<std::size_t>(std::ceil(digits / step_ - 1e-6));
+    window_.choose_columns(static_cast<std::size_t>(count), links_.entry);
+    const auto last = static_cast<std::int64_t>(window_.last());
+    const auto page = static_cast<std::int64_t>(count);
+    canvas_.scroll_columns({static_cast<std::int64_t>(window_.window_end()), page, last, page});
+    if (step_ >= px(kCellWithContent)) label_contents();
+  }
+
+  void label_contents() {
+    std::map<std::pair<std::uint64_t, std::uint64_t>, const raftpb::Entry*> entries;
+    for (const LogRow& row : window_.rows()) {
+      for (const std::uint64_t index : columns()) {
+        if (const auto* entry = row.log.at(index)) entries[{index, entry->term.value()}] = entry;
+      }
+    }
+    std::vector<Interval> ranges;
+    for (const auto& [id, entry] : entries) {
+      const auto request = request_in(*entry);
+      const auto written = request ? written_ranges(request->request) : std::vector<Interval>();
+      if (!written.empty()) ranges.push_back(written.front());
+    }
+    const Bytes prefix = shared_prefix(ranges);
+    std::vector<std::string> texts;
+    for (const auto& [id, entry] : entries)
+      texts.push_back(entry_summary(scene_.now, *entry, prefix));
+    const double room = step_ - px(is_two_line_cell() ? 14 : 40);
+    const auto labels = distinct_labels(texts, {*scene_.metrics.measurer, Face::Small, room});
+    std::size_t i = 0;
+    for (const auto& [id, entry] : entries) contents_[id] = labels[i++];
+  }
+
+  bool is_two_line_cell() const { return cell_height_ >= px(32); }
+
+  bool is_related(std::uint64_t index) const {
+    if (index == links_.entry) return true;
+    const LogRow* row = links_.range ? window_.row_with(index, scene_.member) : nullptr;
+    const auto request = row == nullptr ? std::nullopt : request_in(*row->log.at(index));
+    return request &&
+           std::ranges::any_of(written_ranges(request->request), [&](const Interval& one) {
+             return before_end(one.begin, links_.range->end) &&
+                    before_end(links_.range->begin, one.end);
+           });
+  }
+
+  void draw_header() {
+    if (has_status_) {
+      canvas_.field({Rect(px(10), px(4), left_ - px(20), px(21)), "filter", scene_.view.filter,
+                     "Key, value or index"},
+                    {});
+    }
+    const double end = top_ + pitch_ * static_cast<double>(row_count_);
+    const std::uint64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->touched;
+    const auto anchor =
+        static_cast<std::size_t>(std::ranges::find(columns(), followed) - columns().begin());
+    for (std::size_t i = 0; i < columns().size(); ++i) {
+      const std::uint64_t index = columns()[i];
+      const Highlight highlight{.touched = index == followed, .related = is_related(index)};
+      related_.push_back(highlight.related);
+      const Rect band(x_of(i) - px(2), px(4), step_, end - px(5));
+      if (highlight.tint() != Color::None)
+        canvas_.outline(band, highlight.tint(), Color::None, 1, false);
+      if (i > 0 && columns()[i - 1] + 1 != index) {
+        canvas_.picture().line(band.top_left(), band.bottom_left(), Color::Frame, 1, true);
+      }
+      if (i % label_every_ != anchor % label_every_) continue;
+      const double spill = step_ * static_cast<double>(label_every_ - 1) / 2;
+      const Rect label = Rect(band.left() - spill, px(6), step_ + 2 * spill, px(18));
+      canvas_.write(label.translated(std::min(0.0, canvas_.width() - label.right()), 0),
+                    std::to_string(index), highlight.touched ? Color::Accent : Color::Muted,
+                    highlight.tint() == Color::None ? Face::Dense : Face::DenseStrong,
+                    Align::Centre);
+    }
+  }
+
+  // Two lines about a member, the more important one first.
+  std::pair<std::string, std::string> status_of(const LogRow& row) const {
+    const server::VolatileState* run = row.log.running();
+    const std::string role = role_words(scene_.now.member(row.no));
+    const std::string progress =
+        row.progress == nullptr
+            ? std::string()
+            : text("match {}, next {}", row.progress->match.value(), row.progress->next.value());
+    if (run == nullptr)
+      return {role + (row.log.is_readable() ? ": log on disk" : ": no log"), progress};
+    const std::string term = text("{}, term {}", role, run->raft.term().value());
+    if (!row.divergence.empty()) return {row.divergence, term};
+    if (is_partitioned(scene_.now, row.no)) {
+      return {text("partitioned, term {}", run->raft.term().value()),
+              run->raft.role() == raft::RoleName::Follower ? progress : role};
+    }
+    if (progress.empty()) return {term, text("commit {}", row.log.committed())};
+    return pitch_ >= px(34) ? std::pair(term, progress) : std::pair(progress, term);
+  }
+
+  void draw_member(const LogRow& row, double y) {
+    const server::VolatileState* run = row.log.running();
+    const bool has_two_lines = pitch_ >= px(34);
+    const Rect area(px(12), y, left_ - px(16), pitch_ - 1);
+    const Rect line(area.left(), y, area.width(),
+                    has_two_lines ? px(15) : std::max(cell_height_, px(13)));
+    canvas_.write(line, text("n{}", row.no), run == nullptr ? Color::Muted : Color::Text,
+                  Face::Bold);
+    const auto [first, second] = status_of(row);
+    const bool is_bad =
+        run == nullptr || !row.divergence.empty() || is_partitioned(scene_.now, row.no);
+    if (has_status_) {
+      const Rect rest = from_x(line, line.left() + px(23));
+      const auto write = [&](const Rect& at, std::string words, Color color, Face face) {
+        if (canvas_.text_width(words, face) > at.width()) face = Face::Small;
+        if (canvas_.text_width(words, face) > at.width() && words.starts_with("match ")) {
+          words = text("m {}, n {}", row.progress->match.value(), row.progress->next.value());
+        }
+        canvas_.write(at, words, color, face);
+      };
+      write(rest, first, is_bad ? Color::Bad : Color::Muted,
+            row.no == window_.leader() ? Face::DenseStrong : Face::Dense);
+      if (has_two_lines) write(rest.translated(0, px(15)), second, Color::Muted, Face::Small);
+    }
+    const std::string state =
+        run == nullptr
+            ? text("n{} is down", row.no)
+            : text("n{} {}, term {} commit {} applied {}", row.no, raft::to_text(run->raft.role()),
+                   run->raft.term().value(), row.log.committed(), run->applied.value());
+    canvas_.picture().item(
+        {.area = area,
+         .name = text("{}; {}{}{}", state, first, second.empty() ? "" : "; ", second),
+         .ref = {.kind = Ref::Kind::Member, .member = row.no}});
+  }
+
+  void draw_row(const LogRow& row, double y) {
+    draw_member(row, y);
+    const auto count_up_to = [&](std::uint64_t index) {
+      return static_cast<std::size_t>(std::ranges::upper_bound(columns(), index) -
+                                      columns().begin());
+    };
+    const auto span = [&](std::size_t count, double top, double height) {
+      return Rect(left_, top, x_of(count) - left_ - px(4), height);
+    };
+    if (const std::size_t count = count_up_to(row.log.first() - 1); count > 0) {
+      draw_snapshot(row, span(count, y, cell_height_));
+    }
+    bool has_cell = count_up_to(row.log.last()) > 0;
+    for (std::size_t i = 0; i < columns().size(); ++i) {
+      const Rect at(x_of(i), y, step_ - px(4), cell_height_);
+      if (const raftpb::Entry* entry = row.log.at(columns()[i])) {
+        draw_entry(row, *entry, at, related_[i]);
+      } else if (columns()[i] > row.log.last()) {
+        has_cell |= draw_absent(row, columns()[i], at);
+      }
+    }
+    if (!has_cell && !columns().empty())
+      draw_far_behind(row, span(columns().size(), y, cell_height_));
+    const double below = y + cell_height_ + px(pitch_ >= px(32) ? 3 : 1.5);
+    if (const std::size_t count = count_up_to(std::min(row.log.committed(), row.log.last()));
+        count > 0) {
+      canvas_.picture().round(span(count, below, px(pitch_ >= px(32) ? 3 : 2)), Color::Good);
+    }
+    draw_markers(row, below + px(pitch_ >= px(32) ? 5 : 1));
+  }
+
+  void draw_markers(const LogRow& row, double y) {
+    const server::VolatileState* run = row.log.running();
+    for (std::size_t i = 0; i < columns().size(); ++i) {
+      const Rect cell(x_of(i), y, step_ - px(4), 0);
+      if (run != nullptr && columns()[i] == run->applied.value())
+        draw_applied_marker(cell.centre());
+      if (columns()[i] != row.log.snapshot()) continue;
+      canvas_.picture().box(Rect::around({cell.right() - px(3), y}, px(2.5)), Color::Accent);
+      has_snapshot_ = true;
+    }
+  }
+
+  void draw_applied_marker(Point at) {
+    canvas_.picture().add({.kind = Shape::Kind::Icon,
+                           .at = Rect::around(at, px(pitch_ >= px(32) ? 4.5 : 3.4)),
+                           .pen = Color::Text,
+                           .icon = Icon::Arrow,
+                           .angle = -90});
+  }
+
+  void draw_snapshot(const LogRow& row, const Rect& at) {
+    const std::uint64_t index = row.log.first() - 1;
+    const Highlight highlight{.touched = row.touched != 0 && row.touched <= index};
+    canvas_.outline(at, Color::Faint, highlight.touched ? Color::Accent : Color::Frame, 1, false);
+    const std::string label = text("snapshot through {}", index);
+    canvas_.write(at,
+                  canvas_.fitting({label, "snapshot", "snap", "S"}, at.width() - 2, Face::Small),
+                  Color::Muted, Face::Small, Align::Centre);
+    canvas_.picture().item(
+        {.area = at, .name = text("n{}: {}{}", row.no, label, highlight.suffix())});
+  }
+
+  void draw_far_behind(const LogRow& row, const Rect& at) {
+    const std::string label =
+        row.log.last() == 0 ? "no entries" : text("\u2190 ends at {}", row.log.last());
+    const double end = canvas_.write(at, label, row.log.last() == 0 ? Color::Muted : Color::Accent);
+    canvas_.picture().item({.area = Rect(at.top_left(), Point(end, at.bottom())),
+                            .name = text("n{}: the log ends at {}", row.no, row.log.last()),
+                            .view_action = text("column {}", row.log.last() + 2)});
+  }
+
+  // An entry that the step removed, or that the leader has sent and the member has not received.
+  bool draw_absent(const LogRow& row, std::uint64_t index, const Rect& at) {
+    const bool was_there = entry_at(scene_.running_before(row.no), index) != nullptr;
+    const bool is_sent = row.progress != nullptr && row.log.running() != nullptr &&
+                         Index(index) > row.progress->match && Index(index) < row.progress->next &&
+                         row.progress->inflights.count() > 0;
+    if (!was_there && !is_sent) return false;
+    canvas_.outline(at, was_there ? Color::RemovedTint : Color::None,
+                    was_there ? Color::Bad : Color::Wire, 1, true);
+    const std::string label = was_there ? "lost" : "sent";
+    canvas_.write(at, canvas_.fitting({label, ""}, at.width() - 1, Face::Small),
+                  was_there ? Color::Bad : Color::Muted, Face::Small, Align::Centre);
+    canvas_.picture().item(
+        {.area = at,
+         .name = text("n{} index {}: {}", row.no, index,
+                      was_there ? "removed" : "sent by the leader, not received")});
+    return true;
+  }
+
+  void draw_cell(const Rect& at, const EntryLook& look, bool is_touched) {
+    canvas_.picture().add({.kind = Shape::Kind::Round,
+                           .at = at,
+                           .fill = look.refused ? Color::RemovedTint : term_color(look.term),
+                           .radius = px(5),
+                           .alpha = look.unsynced ? 0.35 : 1});
+    const bool is_bad = look.conflicts || look.refused;
+    const Color plain = look.unsynced ? Color::Text : Color::OnTerm;
+    canvas_.outline(at, Color::None,
+                    is_bad       ? Color::Bad
+                    : is_touched ? Color::Accent
+                                 : plain,
+                    is_bad || is_touched ? 2.2 : 1, look.unsynced);
+  }
+
+  void write_cell(const Rect& at, const raftpb::Entry& entry, const EntryLook& look) {
+    const Color ink = look.refused ? Color::Bad : look.unsynced ? Color::Text : Color::OnTerm;
+    const std::string term = text("t{}", look.term);
+    const auto content = contents_.find({entry.index.value(), look.term});
+    if (content == contents_.end()) {
+      const std::string label = look.refused ? "\u00d7" + term : term;
+      canvas_.write(
+          at, canvas_.fitting({label, term, term.substr(1)}, at.width() - 1, Face::SmallStrong),
+          ink, Face::SmallStrong, Align::Centre);
+    } else if (is_two_line_cell()) {
+      const Rect upper(at.left() + px(5), at.centre().y() - px(14), at.width() - px(8), px(14));
+      canvas_.write(upper, text("term {}{}", look.term, look.refused ? ", refused" : ""), ink,
+                    Face::SmallStrong);
+      canvas_.write(upper.translated(0, px(14)), content->second, ink, Face::Small);
+    } else {
+      canvas_.write(Rect(at.left() + px(5), at.top(), px(26), at.height()), term, ink,
+                    Face::SmallStrong);
+      canvas_.write(from_x(at, at.left() + px(32)), content->second, ink, Face::Small);
+    }
+  }
+
+  void draw_entry(const LogRow& row, const raftpb::Entry& entry, const Rect& at, bool is_related) {
+    const std::uint64_t index = entry.index.value();
+    const server::VolatileState* run = row.log.running();
+    const EntryLook look{.term = entry.term.value(),
+                         .unsynced = run != nullptr && !is_on_disk(*run, entry.index),
+                         .conflicts = window_.conflicts(row, entry),
+                         .refused = window_.was_refused(row, index)};
+    const Highlight highlight{.touched = index == row.touched, .related = is_related};
+    if (look.refused) refused_ = std::max(refused_, index);
+    draw_cell(at, look, highlight.touched);
+    write_cell(at, entry, look);
+    auto [summary, is_new] = summaries_.try_emplace({index, look.term});
+    if (is_new) summary->second = entry_summary(scene_.now, entry);
+    std::string name =
+        text("n{} index {}, term {}: {}, {}", row.no, index, look.term, summary->second,
+             index <= row.log.committed() ? "committed" : "not committed");
+    if (look.unsynced) name += ", not synced to disk";
+    if (run == nullptr) name += "; read from its disk";
+    if (look.conflicts) name += "; conflicts with the leader's log";
+    if (look.refused) name += "; refused here, although another member created a revision";
+    canvas_.picture().item({.area = at,
+                            .name = name + highlight.suffix(),
+                            .ref = {.kind = Ref::Kind::Entry, .member = row.no, .number = index}});
+  }
+
+  // "n3 refused it: request has auth revision 6, n3 has 7"; empty if no member did.
+  std::string refusal_of(const raftpb::Entry& entry) const {
+    const auto refuser = std::ranges::find_if(window_.rows(), [&](const LogRow& row) {
+      return window_.was_refused(row, entry.index.value());
+    });
+    if (refuser == window_.rows().end()) return {};
+    const auth::AuthStore& auth = refuser->log.running()->auth;
+    const auto request = request_in(entry);
+    if (!request || !auth.enabled() || request->auth_revision >= auth.revision()) {
+      return text("n{} created no revision for it", refuser->no);
+    }
+    return text("refused by n{}: auth revision {} < {}", refuser->no, request->auth_revision,
+                auth.revision());
+  }
+
+  std::string outcome_of(const LogRow& row, const raftpb::Entry& entry) const {
+    const auto has_it = [&](const LogRow& other) {
+      const raftpb::Entry* own = other.log.at(entry.index.value());
+      if (own == nullptr)
+        return entry.index.value() < other.log.first() && !window_.conflicts(row, entry);
+      const server::VolatileState* run = other.log.running();
+      return own->term == entry.term && (run == nullptr || is_on_disk(*run, entry.index));
+    };
+    std::string out = text("on {} of {} disks", std::ranges::count_if(window_.rows(), has_it),
+                           window_.rows().size());
+    const auto effect = row.effects.find(entry.index.value());
+    if (effect != row.effects.end() && effect->second != 0)
+      out += text(", revision {}", effect->second);
+    return out;
+  }
+
+  void draw_details(Rect line) {
+    const LogRow* followed = window_.followed();
+    std::uint64_t index = followed != nullptr ? followed->touched : window_.window_end();
+    std::uint32_t no = followed != nullptr ? followed->no : window_.leader();
+    if (refused_ != 0 && (followed == nullptr || !has_request(index))) index = refused_;
+    if (links_.entry != 0) {
+      index = links_.entry;
+      no = scene_.selected.member;
+    }
+    const LogRow* row = window_.row_with(index, no);
+    if (row == nullptr) return;
+    const raftpb::Entry& entry = *row->log.at(index);
+    const bool is_followed = row == followed && index == row->touched;
+    const std::string title = text("Entry {}", index);
+    const std::string how = is_followed ? text("{} on n{}, ", row->touched_how, row->no) : "";
+    const std::string refusal = refusal_of(entry);
+    const std::string outcome = refusal.empty() ? outcome_of(*row, entry) : refusal;
+    const std::string summary = entry_summary(scene_.now, entry);
+    canvas_.picture().item(
+        {.area = line,
+         .name = text("{}, term {}: {}; {}{}", title, entry.term.value(), summary, how, outcome)});
+    line = from_x(line, canvas_.write(line, title, Color::Text, Face::LabelStrong) + px(10));
+    const double spare = std::max(line.width() * (refusal.empty() ? 0.45 : 0.7),
+                                  line.width() - canvas_.text_width(summary, Face::Dense) - px(14));
+    const std::string right = canvas_.fitting({how + outcome, outcome, ""}, spare);
+    canvas_.write(line, right, refusal.empty() ? Color::Muted : Color::Bad, Face::Dense,
+                  Align::Right);
+    line.set_width(line.width() - canvas_.text_width(right, Face::Dense) - px(12));
+    canvas_.write(line,
+                  elide_middle(summary, {*scene_.metrics.measurer, Face::Dense, line.width() - 2}));
+  }
+
+  bool has_request(std::uint64_t index) const {
+    const LogRow* row = window_.row_with(index, window_.leader());
+    const auto request = row == nullptr ? std::nullopt : request_in(*row->log.at(index));
+    return request && !written_ranges(request->request).empty();
+  }
+
+  void draw_legend(Rect line) {
+    const auto add = [&](const std::string& label, const auto& draw_sample) {
+      if (line.width() < px(20) + canvas_.text_width(label, Face::Small)) return;
+      draw_sample(Rect(line.left(), line.centre().y() - px(6), px(14), px(12)));
+      const Rect rest = from_x(line, line.left() + px(19));
+      line = from_x(line, canvas_.write(rest, label, Color::Muted, Face::Small) + px(11));
+    };
+    Picture& picture = canvas_.picture();
+    add("commit index",
+        [&](const Rect& at) { picture.round(at.adjusted(0, px(4.5), 0, -px(4.5)), Color::Good); });
+    add("applied index", [&](const Rect& at) { draw_applied_marker(at.centre()); });
+    if (refused_ != 0)
+      add("refused", [&](const Rect& at) { draw_cell(at, {.refused = true}, false); });
+    add("not fsynced",
+        [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Text, 1, true); });
+    add(has_snapshot_ ? "conflict" : "conflicts with leader",
+        [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Bad, 2, false); });
+    if (!has_snapshot_) return;
+    add("snapshot",
+        [&](const Rect& at) { picture.box(Rect::around(at.centre(), px(2.5)), Color::Accent); });
+  }
+
+  void draw_footer() {
+    if (columns().empty() && !scene_.view.filter.empty()) {
+      canvas_.empty_state(Rect(left_, top_, canvas_.width() - left_, bottom_ - top_),
+                          "No entry matches.", "Type part of a key or value, or an index.");
+    }
+    if (footer_lines_ == 0) return;
+    canvas_.rule(bottom_);
+    Rect first = canvas_.line_at(bottom_ + px(3), px(kLogFooterLine));
+    Rect second = first.translated(0, px(kLogFooterLine - 1));
+    canvas_.controls(footer_lines_ == 2 ? second : first);
+    draw_details(first);
+    if (footer_lines_ == 2) draw_legend(second);
+  }
+
+  std::string subtitle() const {
+    if (columns().empty()) return "no entries";
+    const char* where = scene_.view.column || !scene_.view.filter.empty() ? ""
+                        : window_.window_end() == window_.last()          ? ", following the newest"
+                                                                          : ", following this step";
+    const bool is_whole = columns().back() == window_.last();
+    return text("entries {} to {}{}{}", columns().front(), columns().back(),
+                is_whole ? "" : text(" of {}", window_.last()), where);
+  }
+
+  using EntryTexts =
+      std::map<std::pair<std::uint64_t, std::uint64_t>, std::string>;  // by index and term
+
+  const Scene& scene_;
+  Canvas canvas_;
+  LogWindow window_;
+  SelectionLinks links_;
+  EntryTexts contents_;  // empty unless the cells are wide
+  EntryTexts summaries_;
+  std::vector<bool> related_;  // by column
+  std::size_t first_row_ = 0;
+  std::size_t row_count_ = 0;
+  std::size_t label_every_ = 1;
+  int footer_lines_ = 0;
+  double top_ = 0;
+  double bottom_ = 0;
+  double left_ = 0;
+  double pitch_ = 0;
+  double step_ = 0;
+  double cell_height_ = 0;
+  bool has_status_ = true;
+  bool has_snapshot_ = false;
+  std::uint64_t refused_ = 0;  // the newest visible entry that a member refused
+};
+
+}  // namespace
+
+Picture draw_raft_logs(const Scene& scene) {
+  return LogPainter(scene).draw();
+}
+
+}  // namespace orrery::scene

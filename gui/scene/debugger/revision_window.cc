@@ -1,0 +1,307 @@
+#include "gui/scene/debugger/revision_window.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/queries/acknowledged_writes.h"
+#include "gui/scene/queries/disk_rows.h"
+#include "mvcc/compaction_meta.h"
+#include "server/context.h"
+#include "sim/invariants/acknowledged_writes.h"
+#include "sim/look_up.h"
+
+namespace orrery::scene {
+namespace {
+
+using RecordState = KeyRecord::State;
+using RecentKeys = std::vector<std::pair<mvcc::Revision, const Blob*>>;
+
+constexpr std::size_t kCheckedCalls = 16;   // of each client, the newest
+constexpr std::size_t kCheckedWrites = 16;  // of all those, the newest
+constexpr std::int64_t kScannedPerKey = 4;  // revisions, before sorting the whole index is cheaper
+
+// The key's last record at or before a revision, as far as the index knows it.
+std::optional<KeyRecord> indexed_record(const mvcc::KeyIndex& index, std::int64_t at) {
+  const Sequence<mvcc::Generation>& generations = index.generations();
+  for (std::size_t g = generations.size(); g > 0; --g) {
+    const mvcc::Generation& generation = generations[g - 1];
+    if (generation.empty() || generation.revisions.front().main > at) continue;
+    std::size_t low = 0;
+    for (std::size_t high = generation.revisions.size(); high - low > 1;) {
+      const std::size_t middle = (low + high) / 2;
+      (generation.revisions[middle].main <= at ? low : high) = middle;
+    }
+    const std::size_t later = generation.revisions.size() - 1 - low;
+    return KeyRecord{.revision = generation.revisions[low].main,
+                     .tombstone = later == 0 && g < generations.size(),
+                     .version = generation.version - static_cast<std::int64_t>(later)};
+  }
+  return std::nullopt;
+}
+
+KeyRecord record_of(const mvccpb::KeyValue& change, RecordState state) {
+  return {.revision = change.mod_revision,
+          .tombstone = mvcc::is_tombstone(change),
+          .version = change.version,
+          .value = change.value,
+          .state = state};
+}
+
+// The bucket can only be read forward, so its last revision is found by bisection.
+std::int64_t last_stored_revision(const backend::Backend& backend) {
+  std::int64_t low = 1;
+  for (std::int64_t high = std::int64_t{1} << 62; high - low > 1;) {
+    const std::int64_t middle = low + (high - low) / 2;
+    const mvcc::BucketKeyBytes key({middle, 0});
+    (backend.seek(backend::View::Batch, backend::Bucket::Key, key).valid() ? low : high) = middle;
+  }
+  return low;
+}
+
+// Unlike newest_writes(), this does not read the whole history of every client.
+std::vector<PromisedWrite> recent_acknowledged_writes(const sim::World& world) {
+  std::vector<PromisedWrite> out;
+  for (const auto& [no, client] : world.clients()) {
+    const auto& calls = client->calls();
+    auto at = calls.nth(calls.size() - std::min(calls.size(), kCheckedCalls));
+    for (; at != calls.end(); ++at) {
+      const client::Call& call = at->second;
+      if (!call.answer || call.answer->error) continue;
+      for (auto& event : checks::events_told_of(call.request, call.answer->response)) {
+        out.push_back({std::move(event), call.via, no});
+      }
+    }
+  }
+  std::ranges::stable_sort(out, std::ranges::greater(),
+                           [](const PromisedWrite& one) { return one.event.kv.mod_revision; });
+  out.resize(std::min(out.size(), kCheckedWrites));
+  return out;
+}
+
+const mvcc::CompactionJob* running_job(const server::VolatileState* run) {
+  return run == nullptr || run->compact.jobs.empty() ? nullptr : &run->compact.jobs.front().job;
+}
+
+void keep_newest(RecentKeys& keys, std::size_t count) {
+  const auto end = keys.begin() + static_cast<std::ptrdiff_t>(std::min(count, keys.size()));
+  std::partial_sort(keys.begin(), end, keys.end(),
+                    [](const auto& a, const auto& b) { return a.first > b.first; });
+  keys.erase(end, keys.end());
+}
+
+}  // namespace
+
+RevisionWindow::RevisionWindow(const Scene& scene, const SelectionLinks& links)
+    : scene_(scene),
+      links_(links),
+      run_(sim::find_running(scene.now, scene.member)),
+      before_(sim::find_running(scene.before, scene.member)),
+      filter_(parse_key_text(scene.view.filter)) {
+  if (run_ != nullptr) {
+    backend_ = &run_->backend;
+    newest_ = newest_revision(*run_);
+    compacted_ = std::max<std::int64_t>(0, run_->store.compact_revision());
+  } else if (scene.member <= scene.now.member_count()) {
+    read_from_disk();
+  }
+  newest_before_ = before_ == nullptr ? newest_ : newest_revision(*before_);
+  last_possible_ = newest_;
+  if (run_ != nullptr) find_missing_writes();
+}
+
+void RevisionWindow::read_from_disk() {
+  const disk::File* file = scene_.now.member(scene_.member).disk().find_file(server::kDbPath);
+  if (file == nullptr) return;
+  auto opened = backend::Backend::open(cached_blocks(*file));
+  if (!opened) return;
+  backend_ = &on_disk_.emplace(*std::move(opened));
+  const auto scheduled = mvcc::read_meta_revision(*backend_, mvcc::kScheduledCompactRev);
+  compacted_ = scheduled ? scheduled->value_or(0) : 0;
+  newest_ = std::max(last_stored_revision(*backend_), compacted_);
+}
+
+void RevisionWindow::find_missing_writes() {
+  for (const PromisedWrite& write : recent_acknowledged_writes(scene_.now)) {
+    const mvccpb::KeyValue& kv = write.event.kv;
+    const server::VolatileState* answered = sim::find_running(scene_.now, write.via);
+    const bool lags = answered == nullptr || run_->applied < answered->applied;
+    if (kv.mod_revision > run_->store.current_revision() && lags) continue;
+    if (find_write(scene_.now, scene_.member, write).kept != WriteState::Missing) continue;
+    missing_[kv.key][kv.mod_revision] = {.revision = kv.mod_revision,
+                                         .tombstone = write.event.type == mvccpb::EventType::Delete,
+                                         .value = kv.value,
+                                         .state = RecordState::Missing};
+    last_possible_ = std::max(last_possible_, kv.mod_revision);
+  }
+}
+
+const mvcc::CompactionJob* RevisionWindow::job() const {
+  return running_job(run_);
+}
+
+CompactionCounts RevisionWindow::compaction_counts() const {
+  const std::vector<mvcc::Revision>& keep = job()->keep.sorted();
+  const auto kept_ahead =
+      static_cast<std::size_t>(keep.end() - std::ranges::lower_bound(keep, job()->next));
+  const std::size_t ahead = backend_->range(
+      backend::View::Batch, backend::Bucket::Key, mvcc::BucketKeyBytes(job()->next),
+      mvcc::BucketKeyBytes({job()->revision + 1, 0}), 0, [](BytesView, BytesView) {});
+  return {.gone = job()->rows_deleted,
+          .kept = keep.size(),
+          .pending = ahead - std::min(ahead, kept_ahead)};
+}
+
+// The revision at which the window should end. A compaction is followed for as long as it runs,
+// unless the step wrote something.
+std::int64_t RevisionWindow::followed_revision(std::int64_t columns) {
+  const bool has_compacted = before_ != nullptr && run_ != nullptr &&
+                             (running_job(before_) != nullptr ||
+                              before_->store.compact_revision() != run_->store.compact_revision());
+  follows_compaction_ = newest_ == newest_before_ && (job() != nullptr || has_compacted);
+  if (!follows_compaction_) return last_possible_;
+  if (job() == nullptr) return compacted_ + 1;
+  const std::int64_t cursor = std::max<std::int64_t>(job()->next.main, job()->prev_revision);
+  return std::min(cursor + columns / 2, job()->revision + 1);
+}
+
+void RevisionWindow::offer(const Blob& key) {
+  if (matches_filter(key, filter_) && offered_.insert(key).second) order_.push_back(key);
+}
+
+// The key that the step wrote last comes first, even if the filter excludes it.
+void RevisionWindow::offer_touched_keys(std::size_t wanted) {
+  if (run_ == nullptr || before_ == nullptr || newest_ < newest_before_) return;
+  RecentKeys touched;
+  difference(before_->store.index().keys(), run_->store.index().keys(),
+             [&](const mvcc::IndexKey& key, const mvcc::KeyIndex* old, const mvcc::KeyIndex* now) {
+               if (now == nullptr || (old != nullptr && old->modified() == now->modified())) return;
+               if (now->modified().main <= last_)
+                 touched.emplace_back(now->modified(), &key.blob());
+             });
+  keep_newest(touched, wanted);
+  if (touched.empty() || scene_.view.column) return;
+  order_.push_back(*touched.front().second);
+  offered_.insert(order_.back());
+  for (const auto& [revision, key] : touched) offer(*key);
+}
+
+void RevisionWindow::scan_window(std::size_t per_revision) {
+  const bool has_compacted =
+      before_ != nullptr && compacted_ > 0 &&
+      (running_job(before_) != nullptr || before_->store.compact_revision() < compacted_);
+  for (std::int64_t revision = last_; revision >= first_; --revision) {
+    for (const mvccpb::KeyValue& change : changes_of(*backend_, revision, per_revision)) {
+      scanned_[change.key][revision] = record_of(change, state_of(change.key, revision));
+      offer(change.key);
+    }
+    if (!has_compacted || revision > compacted_) continue;
+    for (const mvccpb::KeyValue& change : changes_of(before_->backend, revision, per_revision)) {
+      const mvcc::KeyIndex* index =
+          run_ == nullptr ? nullptr : run_->store.index().find_key(change.key);
+      const auto still = index == nullptr ? std::nullopt : indexed_record(*index, revision);
+      if (still && still->revision == revision) continue;
+      scanned_[change.key].try_emplace(revision, record_of(change, RecordState::Gone));
+      offer(change.key);
+    }
+  }
+}
+
+// The bucket is ordered by revision, so the keys that changed just before the window are cheap to
+// find. Only a filter or a few very busy keys make it necessary to go through the index.
+void RevisionWindow::offer_recent_keys(std::size_t wanted) {
+  const std::int64_t floor = first_ - kScannedPerKey * static_cast<std::int64_t>(wanted);
+  for (std::int64_t at = first_ - 1; at > 1 && at >= floor && order_.size() < wanted; --at) {
+    for (const mvccpb::KeyValue& change : changes_of(*backend_, at, wanted)) offer(change.key);
+  }
+  if (run_ == nullptr) {
+    row_total_ = order_.size() + (order_.size() >= wanted ? 1 : 0);
+    return;
+  }
+  const mvcc::TreeIndex::Map& keys = run_->store.index().keys();
+  const auto is_unindexed = [&](const Blob& key) { return !keys.contains(mvcc::KeyQuery(key)); };
+  row_total_ = keys.size() + static_cast<std::size_t>(std::ranges::count_if(order_, is_unindexed));
+  if (filter_.empty() && order_.size() >= wanted) return;
+  RecentKeys rest;
+  for (const auto& [key, index] : keys) {
+    if (matches_filter(key.view(), filter_) && !offered_.contains(key.blob())) {
+      rest.emplace_back(index.modified(), &key.blob());
+    }
+  }
+  row_total_ = order_.size() + rest.size();
+  keep_newest(rest, wanted);
+  for (const auto& [revision, key] : rest) offer(*key);
+}
+
+void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
+  const std::int64_t followed = followed_revision(columns);
+  last_ = std::min(std::max(scene_.view.column.value_or(followed), columns + 1), last_possible_);
+  first_ = std::max<std::int64_t>(2, last_ - columns + 1);
+  const auto scrolled = static_cast<std::size_t>(scene_.view.row.value_or(0));
+  const std::size_t known =
+      run_ == nullptr ? static_cast<std::size_t>(newest_) : run_->store.index().size();
+  const std::size_t wanted = std::min(scrolled, known) + rows;
+  offer_touched_keys(wanted);
+  for (const auto& [key, records] : missing_) offer(key);
+  scan_window(wanted);
+  offer_recent_keys(wanted);
+  first_row_ = std::min(scrolled, order_.size() - std::min(order_.size(), rows));
+  const std::size_t end = std::min(order_.size(), first_row_ + rows);
+  for (std::size_t i = first_row_; i < end; ++i) rows_.push_back(make_row(order_[i]));
+  // The selected key takes the last row if it would be out of sight.
+  if (links_.keys.empty() || rows < 2 || !matches_filter(links_.keys.front(), filter_)) return;
+  const Blob& selected = links_.keys.front();
+  if (std::ranges::find(rows_, selected, &KeyRow::key) != rows_.end()) return;
+  KeyRow row = make_row(selected);
+  if (row.index == nullptr) return;
+  if (rows_.size() == rows) rows_.pop_back();
+  rows_.push_back(std::move(row));
+}
+
+RecordState RevisionWindow::state_of(const Blob& key, std::int64_t revision) const {
+  if (job() == nullptr || revision > job()->revision) return RecordState::Stored;
+  const mvcc::KeyIndex* index = run_->store.index().find_key(key);
+  if (index == nullptr) return RecordState::Pending;
+  // Before the index pass there is no keep set, but the index can tell what it will contain.
+  std::vector<mvcc::Revision> kept;
+  index->survivors(job()->revision, run_->store.rules(), kept);
+  const bool is_kept = std::ranges::find(kept, revision, &mvcc::Revision::main) != kept.end();
+  return is_kept ? RecordState::Kept : RecordState::Pending;
+}
+
+KeyRecord RevisionWindow::record_at(const KeyRow& row, std::int64_t revision) const {
+  KeyRecord out = indexed_record(*row.index, revision).value_or(KeyRecord());
+  if (out.revision == 0) return out;
+  out.state = state_of(row.key, out.revision);
+  const auto stored = run_->store.find(*backend_, backend::View::Batch, row.key, out.revision);
+  if (stored && *stored) out.value = (*stored)->value;
+  return out;
+}
+
+KeyRow RevisionWindow::make_row(const Blob& key) const {
+  KeyRow row{.key = key, .index = run_ == nullptr ? nullptr : run_->store.index().find_key(key)};
+  if (const auto found = scanned_.find(key); found != scanned_.end()) row.records = found->second;
+  if (const auto found = missing_.find(key); found != missing_.end()) {
+    for (const auto& [revision, record] : found->second) {
+      if (revision < first_) row.earlier = record;
+      if (revision >= first_ && revision <= last_) row.records.try_emplace(revision, record);
+    }
+  }
+  row.touched = std::ranges::any_of(
+      row.records, [](const auto& one) { return one.second.state == RecordState::Gone; });
+  if (row.index == nullptr) return row;
+  const mvcc::KeyIndex* old = before_ == nullptr ? row.index : before_->store.index().find_key(key);
+  row.touched = row.touched || old == nullptr || old->modified() != row.index->modified();
+  for (KeyRecord one = record_at(row, last_); one.revision >= first_;
+       one = record_at(row, one.revision - 1)) {
+    row.records.try_emplace(one.revision, one);
+  }
+  const bool is_selected = links_.revision > 0 && links_.revision < first_ && links_.has_key(key);
+  KeyRecord earlier = record_at(row, is_selected ? links_.revision : first_ - 1);
+  if (earlier.revision == 0) earlier = record_at(row, first_ - 1);
+  if (earlier.revision != 0 && !row.earlier) row.earlier = earlier;
+  return row;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,113 @@
+// Decides what the Revisions view shows: a window of revisions, the keys that changed in it or most
+// recently before it, and the state of each record while a compaction runs.
+//
+// Records come from the backend's bucket and histories from the key index, because the two can
+// disagree. That disagreement is the cause of the lost delete (etcd #19179).
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "gui/scene/base/scene.h"
+#include "gui/scene/debugger/selection_links.h"
+
+namespace orrery::scene {
+
+struct KeyRecord {
+  enum class State : std::uint8_t {
+    Stored,
+    Kept,     // the running compaction leaves it
+    Pending,  // a later batch of the running compaction deletes it
+    Gone,     // the last step's compaction deleted it
+    Missing,  // a client was told of this write, and the member has no record of it
+  };
+
+  std::int64_t revision = 0;
+  bool tombstone = false;
+  std::int64_t version = 0;
+  Blob value = {};
+  State state = State::Stored;
+};
+
+struct KeyRow {
+  Blob key;
+  const mvcc::KeyIndex* index = nullptr;  // null if the index lacks the key, or the member is down
+  std::optional<KeyRecord> earlier = {};  // the last one before the window, or the selected one
+  std::map<std::int64_t, KeyRecord> records = {};  // in the window, by revision
+  bool touched = false;
+};
+
+struct CompactionCounts {
+  std::uint64_t gone = 0;
+  std::uint64_t kept = 0;
+  std::uint64_t pending = 0;
+};
+
+class RevisionWindow {
+ public:
+  // Reads the shown member's store, or its database file if it is down.
+  RevisionWindow(const Scene& scene, const SelectionLinks& links);
+  RevisionWindow(const RevisionWindow&) = delete;
+  RevisionWindow& operator=(const RevisionWindow&) = delete;
+
+  void choose(std::int64_t columns, std::size_t rows);
+
+  const server::VolatileState* running() const { return run_; }
+  const backend::Backend* backend() const { return backend_; }  // null if it cannot be read
+  std::int64_t newest() const { return newest_; }
+  std::int64_t compacted() const { return compacted_; }  // 0 if never
+  std::int64_t first() const { return first_; }
+  std::int64_t last() const { return last_; }
+  std::int64_t last_possible() const { return last_possible_; }  // counting missing writes
+  // Revisions above this one were written by the last step.
+  std::int64_t newest_before() const { return newest_before_; }
+  const std::vector<KeyRow>& rows() const { return rows_; }
+  std::size_t first_row() const { return first_row_; }
+  std::size_t row_total() const { return row_total_; }
+  bool follows_compaction() const { return follows_compaction_; }
+
+  const mvcc::CompactionJob* job() const;  // null if no compaction is running
+  // requires: job() has done its index pass
+  CompactionCounts compaction_counts() const;
+
+ private:
+  using RecordsByKey = std::map<Blob, std::map<std::int64_t, KeyRecord>>;
+
+  void read_from_disk();
+  void find_missing_writes();
+  std::int64_t followed_revision(std::int64_t columns);
+  void scan_window(std::size_t per_revision);
+  void offer(const Blob& key);
+  void offer_touched_keys(std::size_t wanted);
+  void offer_recent_keys(std::size_t wanted);
+  KeyRecord::State state_of(const Blob& key, std::int64_t revision) const;
+  KeyRow make_row(const Blob& key) const;
+  KeyRecord record_at(const KeyRow& row, std::int64_t revision) const;
+
+  const Scene& scene_;
+  const SelectionLinks& links_;
+  const server::VolatileState* run_;
+  const server::VolatileState* before_;
+  Bytes filter_;
+  std::optional<backend::Backend> on_disk_;
+  const backend::Backend* backend_ = nullptr;
+  std::int64_t newest_ = 1;
+  std::int64_t newest_before_ = 1;
+  std::int64_t last_possible_ = 1;
+  std::int64_t compacted_ = 0;
+  std::int64_t first_ = 2;
+  std::int64_t last_ = 1;
+  bool follows_compaction_ = false;
+  RecordsByKey scanned_;
+  RecordsByKey missing_;
+  std::vector<Blob> order_;  // the keys of the rows, from the first on
+  std::set<Blob> offered_;
+  std::vector<KeyRow> rows_;
+  std::size_t first_row_ = 0;
+  std::size_t row_total_ = 0;
+};
+
+}  // namespace orrery::scene

@@ -1,0 +1,483 @@
+// The Revisions view: one row for each key and one column for each revision of one member's MVCC
+// store, with the compaction line and the selected key's keyIndex.
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/debugger/revision_window.h"
+#include "gui/scene/queries/look_up.h"
+#include "gui/scene/views/views.h"
+#include "mvcc/compaction_meta.h"
+
+namespace orrery::scene {
+namespace {
+
+// Lengths are in pixels at a text size of 100 %.
+constexpr double kRevisionHeader = 32;
+constexpr double kRevisionRow = 28;
+constexpr double kRevisionColumn = 52;
+constexpr double kColumnWithValue = 84;
+constexpr double kRevisionFooterLine = 23;
+constexpr std::size_t kListedRevisions = 8;  // of a generation, the newest
+constexpr std::size_t kListedGenerations = 3;
+constexpr std::size_t kValueBytes = 40;
+
+struct RecordLook {
+  Color fill = Color::Card;
+  Color pen = Color::Text;
+  Color ink = Color::Text;
+  bool dashed = false;
+  const char* word = "";         // replaces the version in the cell
+  const char* explanation = "";  // for the tooltip
+};
+
+RecordLook look_of(const KeyRecord& record, bool is_new) {
+  switch (record.state) {
+    case KeyRecord::State::Kept:
+      return {Color::AddedTint, Color::Good, Color::Good,
+              record.tombstone, "kept",      "; the compaction keeps it"};
+    case KeyRecord::State::Pending:
+      return {Color::ChangedTint, Color::Warn,
+              Color::Warn,        true,
+              "pending",          "; pending: a later batch of the compaction deletes it"};
+    case KeyRecord::State::Gone:
+      return {Color::Faint, Color::Frame, Color::Muted,
+              true,         "gone",       "; gone: the compaction deleted it"};
+    case KeyRecord::State::Missing:
+      return {Color::Bad,      Color::Bad,
+              Color::OnAccent, false,
+              "lost",          "; acknowledged to a client, but this member has no record of it"};
+    case KeyRecord::State::Stored: break;
+  }
+  if (is_new) return {Color::Accent, Color::Accent, Color::OnAccent};
+  return record.tombstone ? RecordLook{Color::RemovedTint, Color::Bad, Color::Bad, true}
+                          : RecordLook();
+}
+
+std::string value_text(const Blob& value) {
+  return key_text(value.view().substr(0, kValueBytes)) +
+         (value.view().size() > kValueBytes ? "\u2026" : "");
+}
+
+// "{2, 5, 7t} {9}", with the tombstones marked as in etcd's bucket.
+std::string generations_text(const mvcc::KeyIndex& index) {
+  const Sequence<mvcc::Generation>& all = index.generations();
+  std::vector<std::string> out;
+  if (all.size() > kListedGenerations) out.emplace_back("\u2026");
+  for (std::size_t g = all.size() - std::min(all.size(), kListedGenerations); g < all.size(); ++g) {
+    const Sequence<mvcc::Revision>& revisions = all[g].revisions;
+    std::vector<std::string> numbers;
+    if (revisions.size() > kListedRevisions) numbers.emplace_back("\u2026");
+    for (std::size_t i = revisions.size() - std::min(revisions.size(), kListedRevisions);
+         i < revisions.size(); ++i) {
+      numbers.push_back(std::to_string(revisions[i].main));
+    }
+    out.push_back(text("{{{}{}}}", joined(numbers, ", "), g + 1 < all.size() ? "t" : ""));
+  }
+  return joined(out, " ");
+}
+
+class RevisionPainter {
+ public:
+  explicit RevisionPainter(const Scene& scene)
+      : scene_(scene), canvas_(scene), links_(link_selection(scene)), window_(scene, links_) {}
+
+  Picture draw() {
+    if (window_.backend() == nullptr) {
+      canvas_.empty_state(Rect(Point(), scene_.room),
+                          text("n{} has no readable store.", scene_.member),
+                          "It is down, and its database file is missing or damaged.");
+      return canvas_.finish({});
+    }
+    lay_out();
+    if (window_.rows().empty()) {
+      draw_empty();
+    } else {
+      draw_grid();
+    }
+    canvas_.field(
+        {Rect(px(10), px(5), left_ - px(18), px(22)), "filter", scene_.view.filter, "Filter keys"},
+        prefix_.empty() ? "" : key_text(prefix_));
+    draw_footer();
+    return canvas_.finish(subtitle());
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+  // The column before the window's first revision holds each key's earlier record.
+  double x_of(std::int64_t revision) const {
+    const std::int64_t column =
+        std::max<std::int64_t>(revision - window_.first(), -1) + (has_earlier() ? 1 : 0);
+    return left_ + step_ * static_cast<double>(column);
+  }
+  bool has_earlier() const { return window_.first() > 2; }
+  double y_of(std::size_t row) const { return top_ + pitch_ * static_cast<double>(row); }
+
+  void lay_out() {
+    const double high = canvas_.height();
+    const int usual = high >= px(200) ? 2 : high >= px(110) ? 1 : 0;
+    notice_ = notice();
+    footer_lines_ = usual + (usual == 2 && !notice_.empty() ? 1 : 0);
+    top_ = px(kRevisionHeader);
+    bottom_ = high - px(kRevisionFooterLine) * footer_lines_ - px(4);
+    const double wanted_pitch =
+        px(std::clamp(kRevisionRow * scene_.view.zoom_factor(), 18.0, 32.0));
+    const double rows = std::max(
+        1.0, std::floor((bottom_ - top_ - px(2)) / std::min(wanted_pitch, high / 7 + px(4))));
+    pitch_ = std::min(px(34), (bottom_ - top_ - px(2)) / rows);
+    left_ = std::clamp(canvas_.width() * 0.32, px(110), px(340));
+    const double free = canvas_.width() - left_ - px(8);
+    // A short history or a wide panel leaves room for the values.
+    const double roomy = std::min(px(120), free / static_cast<double>(window_.last_possible()));
+    const double base =
+        free >= px(700) ? std::max(roomy, px(100)) : std::max(roomy, px(kRevisionColumn));
+    const double digits =
+        canvas_.text_width(text("<{}", window_.last_possible()), Face::DenseStrong) + px(4);
+    const double count = std::max(
+        2.0, std::floor(free / std::max({base * scene_.view.zoom_factor(), digits, px(28)})));
+    step_ = free / count;
+    const auto columns = static_cast<std::int64_t>(count) - 1;
+    window_.choose(columns, static_cast<std::size_t>(rows));
+    const auto page = static_cast<std::int64_t>(rows);
+    canvas_.scroll_rows({static_cast<std::int64_t>(window_.first_row()), 0,
+                         static_cast<std::int64_t>(window_.row_total()) - page, page});
+    canvas_.scroll_columns({window_.last(), columns + 1, window_.last_possible(), columns});
+  }
+
+  void draw_empty() {
+    const Rect area(0, top_, canvas_.width(), bottom_ - top_);
+    if (!scene_.view.filter.empty()) {
+      canvas_.empty_state(area, "No key matches the filter.", "Clear the filter to see all keys.");
+    } else if (window_.running() == nullptr) {
+      canvas_.empty_state(area, text("n{} is down.", scene_.member),
+                          "Its database file holds no records here.");
+    } else {
+      canvas_.empty_state(area, "No keys.",
+                          "Each put or delete creates a revision, which appears here. Try Put, or: "
+                          "put hello world");
+    }
+  }
+
+  void draw_grid() {
+    std::vector<BytesView> keys;
+    for (const KeyRow& row : window_.rows()) keys.push_back(row.key.view());
+    prefix_ = shared_prefix(keys);
+    std::vector<std::string> texts;
+    for (const BytesView key : keys) texts.push_back(key_text(key.substr(prefix_.size())));
+    const auto labels =
+        distinct_labels(texts, {*scene_.metrics.measurer, Face::MonoStrong, left_ - px(20)});
+    const bool has_line =
+        window_.compacted() > 0 && (has_earlier() || window_.compacted() >= window_.first());
+    // Reads at the compaction revision still work, so the line runs to the left of its column.
+    const double line =
+        std::min(window_.compacted() < window_.first() ? left_ : x_of(window_.compacted()),
+                 canvas_.width() - px(6));
+    const Rect shaded(left_, px(4), line - left_, bottom_ - px(6));
+    if (has_line && !shaded.empty()) canvas_.picture().box(shaded, Color::Faint);
+    for (std::size_t i = 0; i < labels.size(); ++i) draw_band(window_.rows()[i], y_of(i));
+    canvas_.picture().box(Rect(left_ - px(4), px(4), 1, bottom_ - px(6)), Color::Line);
+    if (has_line && window_.compacted() >= window_.first()) draw_compaction_line(shaded);
+    draw_batch_cursor();
+    draw_header();
+    for (std::size_t i = 0; i < labels.size(); ++i) draw_row(window_.rows()[i], labels[i], y_of(i));
+  }
+
+  void draw_compaction_line(const Rect& shaded) {
+    canvas_.picture().line(shaded.top_right(), shaded.bottom_right(), Color::Bad, 1.6);
+    canvas_.picture().item(
+        {.area = Rect(shaded.right() - px(3), shaded.top(), px(6), shaded.height()),
+         .name =
+             text("Compaction line: reads below revision {} are refused", window_.compacted())});
+  }
+
+  void draw_batch_cursor() {
+    const mvcc::CompactionJob* job = window_.job();
+    if (job == nullptr || job->next.main < window_.first() || job->next.main > window_.last())
+      return;
+    const double x = x_of(job->next.main) + step_;
+    canvas_.picture().line({x, px(4)}, {x, bottom_ - px(2)}, Color::Accent, 2, true);
+    canvas_.picture().item({.area = Rect(x - px(3), px(4), px(6), bottom_ - px(6)),
+                            .name = "The compaction's next batch starts here"});
+  }
+
+  void draw_header() {
+    const auto cell = [&](std::int64_t revision) {
+      return Rect(x_of(revision), px(6), step_, px(20));
+    };
+    if (has_earlier()) {
+      canvas_.write(
+          cell(0),
+          canvas_.fitting({text("< {}", window_.first()), text("<{}", window_.first())}, step_),
+          Color::Muted, Face::Dense, Align::Centre);
+      const std::int64_t page = window_.last() - window_.first() + 1;
+      canvas_.picture().item({.area = cell(0),
+                              .name = text("Show the revisions before {}", window_.first()),
+                              .view_action = text("column {}", window_.last() - page)});
+    }
+    for (std::int64_t revision = window_.first(); revision <= window_.last(); ++revision) {
+      const bool is_new = revision > window_.newest_before() && revision <= window_.newest();
+      const bool is_related = revision == links_.revision;
+      if (is_related)
+        canvas_.outline(cell(revision).adjusted(px(2), 0, -px(2), 0), kRelatedTint, Color::None, 1,
+                        false);
+      canvas_.write(cell(revision), std::to_string(revision), is_new ? Color::Accent : Color::Muted,
+                    is_new || is_related ? Face::DenseStrong : Face::Dense, Align::Centre);
+    }
+  }
+
+  Highlight highlight_of(const KeyRow& row) const {
+    return {.touched = row.touched, .related = links_.has_key(row.key)};
+  }
+
+  // After a long run every row is touched, and only the first is tinted: the new cells mark the others.
+  void draw_band(const KeyRow& row, double y) {
+    Highlight highlight = highlight_of(row);
+    highlight.touched = highlight.touched && (&row == &window_.rows().front() ||
+                                              window_.newest() <= window_.newest_before() + 1);
+    if (highlight.tint() == Color::None) return;
+    canvas_.outline(Rect(px(5), y + 1, canvas_.width() - px(10), pitch_ - 2), highlight.tint(),
+                    Color::None, 1, false);
+  }
+
+  bool is_unindexed(const KeyRow& row) const {
+    return row.index == nullptr && window_.running() != nullptr;
+  }
+
+  static const KeyRecord* latest_of(const KeyRow& row) {
+    if (!row.records.empty()) return &row.records.rbegin()->second;
+    return row.earlier ? &*row.earlier : nullptr;
+  }
+
+  // The line along which a key is alive: from each put to the next record, or to the window's end.
+  void draw_lifeline(const KeyRow& row, double y) {
+    double from = row.earlier && !row.earlier->tombstone ? x_of(0) + step_ / 2 : 0;
+    const auto segment = [&](double to) {
+      if (from > 0) canvas_.picture().line({from, y}, {to, y}, Color::Wire, px(3));
+    };
+    for (const auto& [revision, record] : row.records) {
+      if (record.state == KeyRecord::State::Missing) continue;
+      segment(x_of(revision) + step_ / 2);
+      from = record.tombstone ? 0 : x_of(revision) + step_ / 2;
+    }
+    if (!is_unindexed(row)) segment(x_of(window_.last()) + step_ - px(4));
+  }
+
+  void draw_row(const KeyRow& row, const std::string& label, double y) {
+    const Highlight highlight = highlight_of(row);
+    const Rect name(px(12), y, left_ - px(17), pitch_);
+    canvas_.write(name, label, is_unindexed(row) ? Color::Bad : Color::Text,
+                  highlight.tint() == Color::None ? Face::MonoDense : Face::MonoStrong);
+    const KeyRecord* latest = latest_of(row);
+    const std::int64_t modified = row.index != nullptr ? row.index->modified().main
+                                  : latest != nullptr  ? latest->revision
+                                                       : 0;
+    canvas_.picture().item(
+        {.area = name,
+         .name = text("Key {}{}{}", key_text(row.key),
+                      is_unindexed(row) ? "; not in the key index" : "", highlight.suffix()),
+         .ref = revision_ref(scene_.member, modified, std::string(row.key.view()))});
+    draw_lifeline(row, y + pitch_ / 2);
+    if (row.earlier && has_earlier()) draw_record(row, *row.earlier, y);
+    for (const auto& [revision, record] : row.records) draw_record(row, record, y);
+    if (!is_unindexed(row) || row.records.empty()) return;
+    const Rect before(left_, y, x_of(row.records.begin()->first) - left_ - px(2), pitch_);
+    const std::string note =
+        canvas_.fitting({"not in the key index", "not indexed", ""}, before.width(), Face::Small);
+    if (!row.earlier) canvas_.write(before, note, Color::Bad, Face::Small, Align::Right);
+  }
+
+  std::string record_label(const KeyRecord& record, const RecordLook& look, double room) const {
+    const std::string plain = record.tombstone ? "del"
+                              : record.state == KeyRecord::State::Missing
+                                  ? "put"
+                                  : text("v{}", record.version);
+    const std::string word = look.word;
+    if (!word.empty()) {
+      const std::string brief = word == "pending" ? "pend." : word;
+      if (record.tombstone)
+        return canvas_.fitting({"del " + word, "del " + brief, "del"}, room, Face::SmallStrong);
+      return canvas_.fitting({plain + " " + word, word, brief, word.substr(0, 1)}, room,
+                             Face::SmallStrong);
+    }
+    if (record.tombstone || step_ < px(kColumnWithValue)) {
+      return canvas_.fitting({plain, plain.substr(1)}, room, Face::SmallStrong);
+    }
+    const double rest = room - canvas_.text_width(plain + " ", Face::SmallStrong) - px(4);
+    return plain + " " +
+           elide_middle(value_text(record.value),
+                        {*scene_.metrics.measurer, Face::SmallStrong, rest});
+  }
+
+  void draw_record(const KeyRow& row, const KeyRecord& record, double y) {
+    const bool is_written =
+        row.touched && record.revision >= std::min(window_.newest_before() + 1, window_.newest());
+    const Highlight highlight{
+        .touched = record.state == KeyRecord::State::Gone ||
+                   (is_written && record.state != KeyRecord::State::Missing),
+        .related = record.revision == links_.revision && links_.has_key(row.key)};
+    const RecordLook look = look_of(record, is_written);
+    const double inset = *look.word != '\0' || step_ < px(44) ? px(1.5) : px(6);
+    const double high = std::min(px(20), pitch_ - px(4));
+    const Rect at(x_of(record.revision) + inset, y + (pitch_ - high) / 2, step_ - 2 * inset, high);
+    canvas_.outline(at, look.fill, highlight.related ? Color::Warn : look.pen,
+                    highlight.related ? 2.4 : 1, look.dashed && !highlight.related);
+    canvas_.write(at, record_label(record, look, at.width() - 2), look.ink, Face::SmallStrong,
+                  Align::Centre);
+    const std::string what =
+        record.tombstone ? "deleted" : text("put {}", value_text(record.value));
+    canvas_.picture().item(
+        {.area = at,
+         .name = text("{} at revision {}, {}{}{}", key_text(row.key), record.revision, what,
+                      look.explanation, highlight.suffix()),
+         .ref = revision_ref(scene_.member, record.revision, std::string(row.key.view()))});
+  }
+
+  std::string disk_notice() const {
+    const auto finished = mvcc::read_meta_revision(*window_.backend(), mvcc::kFinishedCompactRev);
+    if (window_.compacted() == 0 || (finished && finished->value_or(0) >= window_.compacted())) {
+      return text("n{} is down: these are the records in its database file", scene_.member);
+    }
+    return text("n{} is down: the compaction at {} is scheduled on disk, not finished",
+                scene_.member, window_.compacted());
+  }
+
+  // What matters more than any one key: a crash, a compaction, or stores that have diverged.
+  std::string notice() const {
+    if (window_.running() == nullptr) return disk_notice();
+    if (const mvcc::CompactionJob* job = window_.job()) {
+      if (!job->index_done)
+        return text("Compaction at {} is scheduled; the index pass is next", job->revision);
+      const CompactionCounts counts = window_.compaction_counts();
+      return text("Compacting at {}: {} gone, {} kept, {} pending", job->revision,
+                  with_commas(counts.gone), with_commas(counts.kept), with_commas(counts.pending));
+    }
+    for (std::uint32_t i = 0; i < scene_.now.member_count(); ++i) {
+      const std::uint32_t no = (scene_.member - 1 + i) % scene_.now.member_count() + 1;
+      const std::string divergence = divergence_of(scene_.now, no);
+      if (divergence.empty()) continue;
+      return text("n{} has diverged: {}; its store is at revision {}", no, divergence,
+                  scene_.running(no)->store.current_revision());
+    }
+    return {};
+  }
+
+  void draw_notice(Rect line) {
+    if (window_.running() == nullptr) canvas_.restart_link(line);
+    canvas_.write(line, notice_, window_.job() != nullptr ? Color::Warn : Color::Bad,
+                  Face::DenseStrong);
+    canvas_.picture().item({.area = line, .name = notice_});
+  }
+
+  // The selected key, or else the first.
+  const KeyRow& described_row() const {
+    const auto found = links_.keys.empty()
+                           ? window_.rows().end()
+                           : std::ranges::find(window_.rows(), links_.keys.front(), &KeyRow::key);
+    return found == window_.rows().end() ? window_.rows().front() : *found;
+  }
+
+  // The key with its value, and the alternatives for what follows them, longest first.
+  std::pair<std::string, std::vector<std::string>> describe(const KeyRow& row) const {
+    const std::string key = key_text(row.key.view().substr(prefix_.size()));
+    const KeyRecord* latest = latest_of(row);
+    if (row.index == nullptr) {
+      if (latest == nullptr) return {key, {""}};
+      const std::string what =
+          text("{} at revision {}", latest->tombstone ? "deleted" : "put", latest->revision);
+      return {key, {what + look_of(*latest, false).explanation, what}};
+    }
+    const bool is_selected = links_.revision > 0 && links_.has_key(row.key);
+    const std::int64_t at = is_selected ? links_.revision : row.index->modified().main;
+    const auto found =
+        window_.running()->store.find(*window_.backend(), backend::View::Batch, row.key, at);
+    if (!found || !*found) return {key, {text("does not exist at revision {}", at), "deleted"}};
+    const mvccpb::KeyValue& kv = **found;
+    return {key + " = " + value_text(kv.value),
+            {text("create_revision {}   mod_revision {}   version {}", kv.create_revision,
+                  kv.mod_revision, kv.version),
+             text("create {}  mod {}  version {}", kv.create_revision, kv.mod_revision, kv.version),
+             text("mod {}", kv.mod_revision)}};
+  }
+
+  void draw_key_details(const Rect& line) {
+    const auto [title, alternatives] = describe(described_row());
+    const double spare = std::max(
+        line.width() * 0.55, line.width() - canvas_.text_width(title, Face::LabelStrong) - px(14));
+    const std::string facts = canvas_.fitting(alternatives, spare);
+    const double room =
+        line.width() - std::min(spare, canvas_.text_width(facts, Face::Dense)) - px(14);
+    const double end = canvas_.write(
+        line, elide_middle(title, {*scene_.metrics.measurer, Face::LabelStrong, room}), Color::Text,
+        Face::LabelStrong);
+    canvas_.write(from_x(line, end + px(10)), facts);
+    canvas_.picture().item({.area = line, .name = title + ": " + alternatives.front()});
+  }
+
+  void draw_key_index(Rect line) {
+    const KeyRow& row = described_row();
+    const std::string index = row.index != nullptr ? "keyIndex: " + generations_text(*row.index)
+                              : window_.running() != nullptr
+                                  ? "keyIndex: none, so a compaction keeps no record of this key"
+                                  : "keyIndex: rebuilt from the records at restart";
+    canvas_.picture().item({.area = line, .name = index});
+    const double end = canvas_.write(line, index, is_unindexed(row) ? Color::Bad : Color::Muted);
+    if (window_.running() == nullptr) return;
+    const std::string count =
+        text("{} of {}", window_.rows().size(), counted(window_.row_total(), "key"));
+    const std::string under = prefix_.empty() || scene_.view.filter.empty()
+                                  ? ", last changed first"
+                                  : " under " + key_text(prefix_);
+    line = from_x(line, end + px(14));
+    canvas_.write(line, canvas_.fitting({count + under, count, ""}, line.width()), Color::Muted,
+                  Face::Dense, Align::Right);
+  }
+
+  void draw_footer() {
+    if (footer_lines_ == 0 || (window_.rows().empty() && notice_.empty())) return;
+    canvas_.rule(bottom_);
+    Rect line = canvas_.line_at(bottom_ + px(3), px(kRevisionFooterLine));
+    if (footer_lines_ == 1) canvas_.controls(line);
+    if (!notice_.empty()) {
+      draw_notice(line);
+      if (footer_lines_ == 1) return;
+      line.translate(0, line.height());
+    }
+    if (window_.rows().empty()) return;
+    draw_key_details(line);
+    if (footer_lines_ == 1) return;
+    line.translate(0, line.height());
+    canvas_.controls(line);
+    draw_key_index(line);
+  }
+
+  std::string subtitle() const {
+    return text("{}: revision {}{}", window_.running() == nullptr ? "on disk" : "MVCC store",
+                window_.running() == nullptr ? window_.newest()
+                                             : window_.running()->store.current_revision(),
+                window_.compacted() == 0 ? "" : text(", compacted at {}", window_.compacted()));
+  }
+
+  const Scene& scene_;
+  Canvas canvas_;
+  SelectionLinks links_;
+  RevisionWindow window_;
+  Bytes prefix_;
+  std::string notice_;
+  int footer_lines_ = 0;
+  double top_ = 0;
+  double bottom_ = 0;
+  double left_ = 0;
+  double pitch_ = 0;
+  double step_ = 0;
+};
+
+}  // namespace
+
+Picture draw_revisions(const Scene& scene) {
+  return RevisionPainter(scene).draw();
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,97 @@
+#include "gui/scene/debugger/selection_links.h"
+
+#include <algorithm>
+
+#include "base/strings/split.h"
+#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/queries/look_up.h"
+
+namespace orrery::scene {
+namespace {
+
+constexpr std::size_t kLinkedKeys = 16;  // of one revision
+
+// Reads "s3/0".
+std::optional<watch::WatcherKey> parse_watcher_key(std::string_view name) {
+  const std::size_t slash = name.find('/');
+  if (!name.starts_with('s') || slash == std::string_view::npos) return std::nullopt;
+  const auto stream = whole_number<std::uint64_t>(name.substr(1, slash - 1));
+  const auto id = whole_number<std::int64_t>(name.substr(slash + 1));
+  if (!stream || !id) return std::nullopt;
+  return watch::WatcherKey{.stream = watch::StreamId(*stream), .id = *id};
+}
+
+void link_entry(const server::VolatileState& run, std::uint64_t index, SelectionLinks& out) {
+  out.entry = index;
+  out.revision = revision_of_entry(run, index);
+  if (out.revision != 0) {
+    for (const auto& change : changes_of(run.backend, out.revision, kLinkedKeys)) {
+      out.keys.push_back(change.key);
+    }
+    return;
+  }
+  // An entry that has not been applied, or was refused, still names the keys that it is about.
+  const raftpb::Entry* entry = entry_at(&run, index);
+  const auto request = entry == nullptr ? std::nullopt : request_in(*entry);
+  if (!request) return;
+  for (const Interval& range : written_ranges(request->request)) {
+    if (out.keys.size() < kLinkedKeys) out.keys.push_back(range.begin);
+  }
+}
+
+void link_watcher(const server::VolatileState& run, const Ref& ref, SelectionLinks& out) {
+  const auto who = parse_watcher_key(ref.text);
+  const watch::Watcher* watcher = who ? run.watches.find(*who) : nullptr;
+  if (watcher == nullptr) return;
+  if (ref.number != kWholeRange) out.watcher = who;
+  const Interval range = interval_of(watcher->key, watcher->range_end);
+  const mvcc::TreeIndex::Map& keys = run.store.index().keys();
+  auto at = keys.lower_bound(mvcc::KeyQuery(range.begin));
+  for (; at != keys.end() && range.holds(at->first.view()); ++at) {
+    if (at->second.modified().main <= out.revision) continue;
+    out.revision = at->second.modified().main;
+    out.keys = {at->first.blob()};
+  }
+  out.range = range;
+  if (out.revision != 0) out.entry = entry_of_revision(run, out.revision);
+}
+
+}  // namespace
+
+bool SelectionLinks::has_key(BytesView key) const {
+  if (range) return range->holds(key);
+  return std::ranges::any_of(keys, [&](const Blob& one) { return one.view() == key; });
+}
+
+bool SelectionLinks::has_watcher(watch::WatcherKey who, const watch::Watcher& one) const {
+  if (watcher) return who == *watcher;
+  if (range) return one.key == range->begin && interval_of(one.key, one.range_end) == *range;
+  return std::ranges::any_of(keys, [&](const Blob& key) { return one.covers(key); });
+}
+
+SelectionLinks link_selection(const Scene& scene) {
+  SelectionLinks out;
+  const Ref& ref = scene.selected;
+  const server::VolatileState* owner = sim::find_running(scene.now, ref.member);
+  const server::VolatileState* shown = sim::find_running(scene.now, scene.member);
+  if (ref.kind == Ref::Kind::Entry) {
+    out.entry = ref.number;
+    if (shown != nullptr) link_entry(*shown, ref.number, out);
+    return out;
+  }
+  if (ref.kind == Ref::Kind::Revision) {
+    out.revision = static_cast<std::int64_t>(ref.number);
+    if (!ref.text.empty()) out.keys = {Blob(ref.text)};
+    if (owner != nullptr) out.entry = entry_of_revision(*owner, out.revision);
+  } else if (ref.kind == Ref::Kind::Watcher && owner != nullptr) {
+    link_watcher(*owner, ref, out);
+  }
+  // Watcher ids belong to one member, and members that have diverged number their revisions differently.
+  if (shown != owner) out.watcher.reset();
+  if (shown != owner && shown != nullptr && out.entry != 0) {
+    out.revision = revision_of_entry(*shown, out.entry);
+  }
+  return out;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,89 @@
+#include "gui/scene/debugger/tree_lookup.h"
+
+#include <algorithm>
+
+#include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/debugger/watcher_list.h"
+
+namespace orrery::scene {
+namespace {
+
+void compare_trees(const Scene& scene, TreeLookup& out) {
+  const server::VolatileState* before = scene.running_before(scene.member);
+  const watch::WatchStore& watches = scene.running(scene.member)->watches;
+  out.group = out.is_unsynced ? &watches.unsynced() : &watches.synced();
+  out.tree = &out.group->ranges().tree();
+  const RangeTree none;
+  const RangeTree& old =
+      before == nullptr ? none
+                        : (out.is_unsynced ? before->watches.unsynced() : before->watches.synced())
+                              .ranges()
+                              .tree();
+  difference(old, *out.tree,
+             [&](const Interval& range, const watch::NameSet* was, const watch::NameSet* is) {
+               const bool has_shrunk = was != nullptr && is != nullptr && is->size() < was->size();
+               (is == nullptr ? out.removed : has_shrunk ? out.shrunk : out.added).push_back(range);
+             });
+}
+
+// A synced watcher's minRev passes a revision in two ways: it was notified of that revision, or it
+// joined the group later. Only a watcher that covers the key and has had an event was notified.
+bool joined_after(const Scene& scene, WatcherOwners& owners, watch::WatcherKey who,
+                  const watch::Watcher& watcher, const TreeLookup& lookup) {
+  if (watcher.place != watch::Place::Synced || watcher.min_revision <= lookup.revision)
+    return false;
+  if (!watcher.covers(lookup.key) || watcher.start_revision != 0) return true;
+  const WatcherOwner owner = owners.find(who);
+  return owner.watch == nullptr || owner.watch->resumed > 0 ||
+         (owner.watch->events == 0 && owner.watch->unread.empty() &&
+          events_under_way(scene.now, owner.client, *owner.watch) == 0);
+}
+
+// Finds the latest write, unless the group has gained a watcher since. Its lookup would then pass
+// through nodes, and find watchers, that the real one never saw.
+void find_latest_write(const Scene& scene, TreeLookup& out) {
+  using Phase = server::ApplyLane::Phase;
+  const server::VolatileState& run = *scene.running(scene.member);
+  const server::VolatileState* before = scene.running_before(scene.member);
+  const Sequence<mvccpb::KeyValue>& changes = run.apply.txn.txn.changes;
+  const bool is_notifying =
+      !changes.empty() && (run.apply.phase == Phase::SendWatch || run.apply.phase == Phase::End);
+  out.revision = is_notifying ? run.apply.txn.txn.revision() : run.store.current_revision();
+  const std::vector<mvccpb::KeyValue> stored = changes_of(run.backend, out.revision, 1);
+  if (stored.empty()) return;
+  out.key = stored.front().key;
+  out.is_of_last_step = before != nullptr && before->store.current_revision() < out.revision;
+  // The store's lock keeps new watchers out while it notifies.
+  if (!is_notifying) {
+    WatcherOwners owners(scene.now, scene.member);
+    for (const auto& [who, watcher] : run.watches.watchers()) {
+      const watch::Watcher* old = out.is_of_last_step ? before->watches.find(who) : nullptr;
+      if (old != nullptr && old->place == watch::Place::Synced) continue;
+      if (joined_after(scene, owners, who, watcher, out)) return;
+    }
+  }
+  out.source = TreeLookup::Source::Write;
+}
+
+}  // namespace
+
+TreeLookup find_lookup(const Scene& scene, const SelectionLinks& links) {
+  TreeLookup out{.is_unsynced = scene.view.opened.contains("unsynced")};
+  compare_trees(scene, out);
+  if (!scene.view.lookup.empty()) {
+    out.source = TreeLookup::Source::Typed;
+    out.key = Blob(parse_key_text(scene.view.lookup));
+  } else if (!links.range && !links.keys.empty()) {
+    out.source = TreeLookup::Source::Selected;
+    out.key = links.keys.front();
+  } else if (!out.is_unsynced) {
+    find_latest_write(scene, out);
+  }
+  if (out.source == TreeLookup::Source::None) return out;
+  for (const RangeTree::Look& look : out.tree->looks_of_stab(out.key)) out.looks[look.order] = look;
+  return out;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,507 @@
+// The Watcher groups view: one member's synced, unsynced and victim watchers, one line each. The
+// groups share the panel's height, and what does not fit is folded into a count that opens the group.
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+#include "base/text.h"
+#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/debugger/watcher_list.h"
+#include "gui/scene/stage/client_card.h"
+#include "gui/scene/views/views.h"
+#include "script/language/text/scanner.h"
+#include "sim/look_up.h"
+
+namespace orrery::scene {
+namespace {
+
+// Lengths are in pixels at a text size of 100 %.
+constexpr double kColumnHeader = 27;
+constexpr double kSectionHeader = 26;
+constexpr double kWatcherFooter = 25;
+
+struct SectionLook {
+  const char* name;
+  const char* gloss;
+  Color color;
+};
+
+constexpr std::array<SectionLook, kWatcherSections> kSectionLooks{{
+    {"synced", "notified when a write commits", Color::Good},
+    {"unsynced", "syncWatchersLoop replays history", Color::Accent},
+    {"victims", "channel was full; syncVictimsLoop retries", Color::Bad},
+    {"canceled", "in no group; gets no more events", Color::Muted},
+}};
+
+std::string size_text(std::uint64_t bytes) {
+  return bytes < 10'000 ? text("{} B", bytes) : text("{} kB", bytes / 1'000);
+}
+
+// A line with everything looked up that drawing it needs.
+struct ShownWatcher {
+  WatcherLine line;
+  std::size_t section = 0;
+  WatcherOwner owner;
+  std::string name = {};
+  std::string range = {};
+};
+
+// The x positions of the columns; 0 for one that is left out.
+struct WatcherColumns {
+  double name = 0;
+  double range = 0;
+  double range_end = 0;
+  double revision = 0;
+  double channel = 0;
+  double waiting = 0;
+  double status = 0;
+};
+
+class WatcherPainter {
+ public:
+  explicit WatcherPainter(const Scene& scene)
+      : scene_(scene),
+        run_(sim::find_running(scene.now, scene.member)),
+        canvas_(scene),
+        links_(link_selection(scene)),
+        owners_(scene.now, scene.member) {}
+
+  Picture draw() {
+    if (run_ == nullptr) return draw_down();
+    list_ = list_watchers(scene_, links_, owners_);
+    lay_out_rows();
+    choose_lines();
+    lay_out_columns();
+    label_lines();
+    double y = has_column_header_ ? draw_column_header() : px(3);
+    if (is_compact_) y = draw_section_strip(y);
+    for (std::size_t section = 0; section < kWatcherSections; ++section) {
+      if (!is_compact_ && has_header(section)) y = draw_section_header(section, y);
+      for (const ShownWatcher& one : shown_) {
+        if (one.section != section) continue;
+        draw_line(one, y);
+        y += pitch_;
+      }
+    }
+    canvas_.picture().begin({.name = "footer", .quiet = true});
+    if (shown_.empty()) draw_empty(Rect(0, y, canvas_.width(), bottom_ - y));
+    if (has_footer_) draw_footer();
+    return canvas_.finish(subtitle());
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+  bool has_header(std::size_t section) const { return section < 3 || list_.totals[section] > 0; }
+  bool is_open(std::size_t section) const {
+    return scene_.view.opened.contains(kSectionLooks[section].name);
+  }
+
+  Picture draw_down() {
+    canvas_.empty_state(
+        Rect(0, 0, canvas_.width(), canvas_.height() - px(kWatcherFooter)),
+        text("n{} is down.", scene_.member),
+        "Watchers exist only in memory. Their clients create them again on a running member.");
+    Rect line = canvas_.line_at(canvas_.height() - px(kWatcherFooter), px(22));
+    if (scene_.member <= scene_.now.member_count()) canvas_.restart_link(line);
+    return canvas_.finish("no watchers");
+  }
+
+  void lay_out_rows() {
+    const double headers = px(kSectionHeader) * (has_header(3) ? 4 : 3);
+    const std::size_t count =
+        std::accumulate(list_.totals.begin(), list_.totals.end(), std::size_t{0});
+    const double high = canvas_.height();
+    has_column_header_ = high >= px(150);
+    has_footer_ = high >= px(110);
+    bottom_ = high - px(has_footer_ ? kWatcherFooter : 2);
+    const double free = bottom_ - px(has_column_header_ ? kColumnHeader : 3);
+    // With few watchers, or when zoomed in, a second line says what each one's client has seen.
+    const bool has_room = free - headers >= px(40) * static_cast<double>(count);
+    has_second_line_ =
+        free >= px(100) && (scene_.view.zoom > 0 || (scene_.view.zoom == 0 && has_room));
+    pitch_ = px(has_second_line_ ? 40 : scene_.view.zoom < 0 ? 17 : 23);
+    is_compact_ = free - headers < 3 * px(23);
+    capacity_ = static_cast<std::size_t>(
+        std::max(1.0, (free - (is_compact_ ? px(kSectionHeader) : headers)) / pitch_));
+  }
+
+  // Hands out the rows one at a time: first to the most interesting line, then to each group in turn.
+  std::array<std::size_t, kWatcherSections> share_rows() const {
+    std::array<std::size_t, kWatcherSections> rows{};
+    for (std::size_t given = 0; given < capacity_; ++given) {
+      std::optional<std::tuple<int, std::size_t, WatcherNews, std::size_t>> best;
+      for (std::size_t section = 0; section < kWatcherSections; ++section) {
+        if (rows[section] == list_.sections[section].size()) continue;
+        const WatcherLine& next = list_.sections[section][rows[section]];
+        const bool is_first = rows[section] == 0;
+        int urgency = next.news != WatcherNews::None || (is_first && section != 3) ? 2 : 3;
+        if (is_first && next.touched()) urgency = 0;
+        if (is_open(section)) urgency = std::min(urgency, 1);
+        const std::tuple bid(urgency, urgency == 0 ? 0 : rows[section], next.news, section);
+        if (!best || bid < *best) best = bid;
+      }
+      if (best) ++rows[std::get<3>(*best)];
+    }
+    return rows;
+  }
+
+  void choose_lines() {
+    rows_ = share_rows();
+    std::size_t most = 0;
+    std::size_t page = 1;
+    const auto scrolled = static_cast<std::size_t>(scene_.view.row.value_or(0));
+    const bool has_open = is_open(0) || is_open(1) || is_open(2) || is_open(3);
+    for (std::size_t section = 0; section < kWatcherSections; ++section) {
+      const std::vector<WatcherLine>& lines = list_.sections[section];
+      const bool scrolls = rows_[section] > 0 && (!has_open || is_open(section));
+      const std::size_t hidden = scrolls ? lines.size() - rows_[section] : 0;
+      if (hidden > most) std::tie(most, page) = std::pair(hidden, rows_[section]);
+      first_[section] = std::min(scrolled, hidden);
+      for (std::size_t i = 0; i < rows_[section]; ++i) {
+        const WatcherLine& line = lines[first_[section] + i];
+        const bool is_gone = line.news == WatcherNews::Removed;
+        shown_.push_back({line, section,
+                          is_gone ? WatcherOwners(scene_.before, scene_.member).find(line.who)
+                                  : owners_.find(line.who)});
+      }
+    }
+    canvas_.scroll_rows({static_cast<std::int64_t>(std::min(scrolled, most)), 0,
+                         static_cast<std::int64_t>(most), static_cast<std::int64_t>(page)});
+  }
+
+  void lay_out_columns() {
+    const double wide = canvas_.width();
+    double names = px(wide >= px(400) ? 52 : 30);
+    for (ShownWatcher& one : shown_) {
+      // Several watchers of one program, or an old and a new one of a resumed watch, have the same name.
+      const auto is_namesake = [&](const ShownWatcher& other) {
+        return &other != &one && other.owner.name == one.owner.name;
+      };
+      one.name =
+          one.owner.name +
+          (std::ranges::any_of(shown_, is_namesake) ? " " + watch::to_text(one.line.who) : "");
+      names = std::max(names, canvas_.text_width(one.name, Face::DenseStrong) + px(10));
+    }
+    columns_.name = px(18);
+    columns_.range = columns_.name + std::min(names, wide * 0.25);
+    double right = wide - px(10);
+    const auto take = [&](double needed_panel, double column) {
+      return wide >= px(needed_panel) ? right -= px(column) : 0;
+    };
+    columns_.status = take(0, wide >= px(760) ? 170 : wide >= px(440) ? 122 : 70);
+    columns_.waiting = take(520, 54);
+    columns_.channel = take(340, wide >= px(560) ? 90 : 56);
+    columns_.revision = take(440, 52);
+    columns_.range_end = right - px(6);
+  }
+
+  void label_lines() {
+    std::vector<Interval> ranges;
+    std::vector<std::string> names;
+    for (const ShownWatcher& one : shown_) {
+      ranges.push_back(interval_of(one.line.watcher->key, one.line.watcher->range_end));
+      names.push_back(one.name);
+    }
+    prefix_ = shared_prefix(ranges);
+    std::vector<std::string> texts;
+    for (const Interval& range : ranges) texts.push_back(range_label(range, prefix_));
+    const TextMeasurer& measurer = *scene_.metrics.measurer;
+    texts = distinct_labels(texts,
+                            {measurer, Face::MonoDense, columns_.range_end - columns_.range - 1});
+    names = distinct_labels(names,
+                            {measurer, Face::DenseStrong, columns_.range - columns_.name - px(6)});
+    for (std::size_t i = 0; i < shown_.size(); ++i) {
+      shown_[i].range = texts[i];
+      shown_[i].name = names[i];
+    }
+  }
+
+  double draw_column_header() {
+    const auto title = [&](double x, double end, const std::string& name,
+                           const std::string& meaning) {
+      if (x == 0) return;
+      const Rect at(x, px(4), end - x, px(20));
+      canvas_.write(at, canvas_.fitting({name, ""}, at.width(), Face::Small), Color::Muted,
+                    Face::Small);
+      canvas_.picture().item({.area = at, .name = name + ": " + meaning});
+    };
+    title(columns_.name, columns_.range - px(4), "watcher",
+          "the name of the client's watch, or its stream and watch id");
+    canvas_.field({Rect(columns_.range - px(3), px(4), columns_.range_end - columns_.range, px(20)),
+                   "filter", scene_.view.filter, "Filter by range or name"},
+                  prefix_.empty() ? "" : key_text(prefix_));
+    title(columns_.revision, columns_.revision + px(50), "minRev",
+          "the first revision that the watcher has not been given");
+    title(columns_.channel, columns_.channel + px(54), "channel",
+          "batches in the event channel of the watcher's stream");
+    title(columns_.waiting, columns_.waiting + px(52), "HTTP/2",
+          "bytes that wait for the client to open its flow control window");
+    title(columns_.status, canvas_.width() - px(10), "this step",
+          "what the last step did to the watcher");
+    return px(kColumnHeader);
+  }
+
+  Item section_item(std::size_t section, const Rect& area) const {
+    const SectionLook& look = kSectionLooks[section];
+    return {.area = area,
+            .name = text("{}: {}, {}", look.name, counted(list_.totals[section], "watcher"),
+                         look.gloss),
+            .view_action = is_open(section) ? "only" : text("only {}", look.name)};
+  }
+
+  double draw_section_header(std::size_t section, double y) {
+    const SectionLook& look = kSectionLooks[section];
+    const Rect band(px(5), y + px(1), canvas_.width() - px(10), px(kSectionHeader - 3));
+    canvas_.picture().begin({.name = look.name, .quiet = true});
+    canvas_.picture().round(band, Color::Faint);
+    canvas_.picture().round(Rect(band.top_left(), Size(px(4), band.height())), look.color,
+                            Color::None, 1, 2);
+    const Item item = section_item(section, band);
+    canvas_.picture().item(item);
+    Rect line = band.adjusted(px(13), 0, -px(9), 0);
+    const std::string title = text("{}  {}", look.name, with_commas(list_.totals[section]));
+    line = from_x(line, canvas_.write(line, title, Color::Text, Face::LabelStrong) + px(12));
+    const std::size_t hidden = list_.sections[section].size() - rows_[section];
+    if (is_open(section) || hidden > 0) {
+      const std::string label =
+          is_open(section) ? "All groups" : text("{} more", with_commas(hidden));
+      canvas_.link(line, label,
+                   {.name = text("{}: {}", look.name, label), .view_action = item.view_action});
+    }
+    const std::string place =
+        text("{} to {}", first_[section] + 1, first_[section] + rows_[section]);
+    const bool is_paged = (is_open(section) || first_[section] > 0) && hidden > 0;
+    canvas_.write(line, canvas_.fitting({is_paged ? place : look.gloss, ""}, line.width()),
+                  Color::Muted);
+    return y + px(kSectionHeader);
+  }
+
+  // In a low panel the groups' names share one line, and a colored bar ties each row to its group.
+  double draw_section_strip(double y) {
+    const double count = has_header(3) ? 4 : 3;
+    const double each = (canvas_.width() - px(7)) / count;
+    for (std::size_t section = 0; section < kWatcherSections && has_header(section); ++section) {
+      const SectionLook& look = kSectionLooks[section];
+      const Rect band(px(5) + each * static_cast<double>(section), y + px(1), each - px(3),
+                      px(kSectionHeader - 4));
+      canvas_.picture().round(band, is_open(section) ? kTouchedTint : Color::Faint);
+      canvas_.picture().round(Rect(band.top_left(), Size(px(3), band.height())), look.color,
+                              Color::None, 1, 2);
+      const std::size_t total = list_.totals[section];
+      const std::string label =
+          canvas_.fitting({text("{} {}", look.name, total), text("{:.3}. {}", look.name, total)},
+                          band.width() - px(7), Face::SmallStrong);
+      canvas_.write(band.adjusted(px(6), 0, 0, 0), label, Color::Text, Face::SmallStrong);
+      canvas_.picture().item(section_item(section, band));
+    }
+    return y + px(kSectionHeader);
+  }
+
+  // What the step did to a watcher, or else what holds it up: a full form and a short one.
+  std::vector<std::string> status_of(const ShownWatcher& one) const {
+    const watch::Watcher& watcher = *one.line.watcher;
+    if (one.line.news == WatcherNews::Removed) return {"canceled"};
+    if (watcher.place == watch::Place::Compacted) return {"minRev is compacted", "compacted"};
+    const char* group = kSectionLooks[one.section].name;
+    switch (one.line.news) {
+      case WatcherNews::Moved: {
+        const char* from =
+            kSectionLooks[static_cast<std::size_t>(section_of(one.line.old->place))].name;
+        return {text("moved from {}", from), text("from {}", from), text("\u2192 {}", group),
+                "moved"};
+      }
+      case WatcherNews::Created: return {"created"};
+      case WatcherNews::Paused: return {"reader paused", "paused"};
+      case WatcherNews::Resumed: return {"reader resumed", "resumed"};
+      case WatcherNews::Advanced: return advance_of(one);
+      case WatcherNews::Matched: return {"matches the write", "matches"};
+      case WatcherNews::Queued: return {"event queued", "queued"};
+      case WatcherNews::Sent: return {"event sent", "sent"};
+      case WatcherNews::Received: return {"event received", "received"};
+      case WatcherNews::Removed:
+      case WatcherNews::Selected:
+      case WatcherNews::StillPaused:
+      case WatcherNews::None: break;
+    }
+    if (one.owner.paused) return {"reader paused", "paused"};
+    const std::int64_t behind = run_->store.current_revision() + 1 - watcher.min_revision;
+    if (one.section == 0 || behind <= 0) return {""};
+    return {counted(static_cast<std::uint64_t>(behind), "revision") + " behind",
+            text("{} behind", behind)};
+  }
+
+  std::vector<std::string> advance_of(const ShownWatcher& one) const {
+    if (one.section != 0) return {"catching up"};
+    const watch::WatchStream* stream = run_->watches.streams().find(one.line.who.stream);
+    if (stream != nullptr && !stream->events.empty()) return {"event queued", "queued"};
+    return {"notified"};
+  }
+
+  void draw_channel(const watch::EventChannel& channel, const Rect& line) {
+    double x = columns_.channel;
+    if (canvas_.width() >= px(560)) {
+      const Rect gauge(x, line.centre().y() - px(3), px(34), px(6));
+      canvas_.picture().round(gauge, Color::Line);
+      const double share = static_cast<double>(channel.used()) /
+                           static_cast<double>(std::max<std::uint64_t>(1, channel.slots()));
+      const Rect used(gauge.top_left(),
+                      Size(std::max(px(3), gauge.width() * share), gauge.height()));
+      if (!channel.empty())
+        canvas_.picture().round(used, channel.full() ? Color::Bad : Color::Accent);
+      x += px(38);
+    }
+    canvas_.write(Rect(x, line.top(), px(52), line.height()),
+                  text("{}/{}", channel.used(), channel.slots()),
+                  channel.full() ? Color::Bad : Color::Muted, Face::Small);
+  }
+
+  std::string client_view_of(const ShownWatcher& one) const {
+    if (one.owner.client == 0) return {};
+    const std::string client = text("client c{}", one.owner.client);
+    if (one.owner.watch == nullptr || one.line.news == WatcherNews::Removed) return client;
+    return client + ": " + heard_words(scene_.now, one.owner.client, *one.owner.watch);
+  }
+
+  void draw_line(const ShownWatcher& one, double y) {
+    const watch::Watcher& watcher = *one.line.watcher;
+    const std::string id = watch::to_text(one.line.who);
+    const Highlight highlight{.touched = one.line.touched(),
+                              .related = links_.has_watcher(one.line.who, watcher)};
+    const Color color = kSectionLooks[one.section].color;
+    const Rect band(px(5), y, canvas_.width() - px(10), pitch_ - 1);
+    const Rect line(band.left(), y + (has_second_line_ ? px(2) : 0), band.width() - px(5),
+                    has_second_line_ ? px(19) : band.height());
+    const auto cell = [&](double x, double end) {
+      return Rect(x, line.top(), end - x, line.height());
+    };
+    canvas_.picture().begin({.name = "watcher " + id});
+    canvas_.picture().round(band, highlight.tint());
+    if (is_compact_)
+      canvas_.picture().round(Rect(band.left(), y + px(3), px(3), band.height() - px(6)), color);
+    canvas_.write(cell(columns_.name, columns_.range - px(2)), one.name,
+                  one.section == 3 ? Color::Muted : Color::Text, Face::DenseStrong);
+    canvas_.write(cell(columns_.range, columns_.range_end), one.range,
+                  one.section == 3 ? Color::Muted : Color::Text, Face::MonoDense);
+    if (columns_.revision != 0)
+      canvas_.write(cell(columns_.revision, columns_.revision + px(50)),
+                    std::to_string(watcher.min_revision));
+    const watch::WatchStream* stream = run_->watches.streams().find(one.line.who.stream);
+    if (stream != nullptr && columns_.channel != 0) draw_channel(stream->events, line);
+    const std::uint64_t waiting = bytes_waiting(*run_, one.line.who.stream);
+    if (waiting > 0 && columns_.waiting != 0) {
+      canvas_.write(cell(columns_.waiting, columns_.status - px(2)), size_text(waiting),
+                    Color::Warn, Face::SmallStrong);
+    }
+    const std::vector<std::string> status = status_of(one);
+    const Face face = highlight.touched ? Face::DenseStrong : Face::Dense;
+    const Rect last = cell(columns_.status, line.right());
+    canvas_.write(last, canvas_.fitting(status, last.width(), face),
+                  highlight.touched  ? color
+                  : one.owner.paused ? Color::Warn
+                                     : Color::Muted,
+                  face);
+    const std::string client = client_view_of(one);
+    if (has_second_line_) {
+      canvas_.write(Rect(columns_.range, line.bottom(), line.right() - columns_.range, px(15)),
+                    client, Color::Muted, Face::Small);
+    }
+    std::vector<std::string> parts{
+        text("n{} {} ({}), watches {}, min revision {}, {}", scene_.member, id, one.owner.name,
+             watch::range_text(watcher), watcher.min_revision,
+             one.section == 3 ? "canceled" : watch::to_text(watcher.place))};
+    if (stream != nullptr)
+      parts.push_back(text("channel {}/{}", stream->events.used(), stream->events.slots()));
+    if (waiting > 0) parts.push_back(text("{} bytes wait for HTTP/2 flow control", waiting));
+    if (!status.front().empty()) parts.push_back(status.front());
+    if (!client.empty()) parts.push_back(client);
+    canvas_.picture().item(
+        {.area = band,
+         .name = joined(parts, "; ") + highlight.suffix(),
+         .ref = {.kind = Ref::Kind::Watcher, .member = scene_.member, .text = id}});
+  }
+
+  void draw_empty(const Rect& area) {
+    if (!run_->watches.watchers().empty()) {
+      return canvas_.empty_state(area, "No watcher matches the filter.",
+                                 "Type part of a key or of a watcher's name.");
+    }
+    std::string elsewhere;
+    for (std::uint32_t no = 1; no <= scene_.now.member_count() && elsewhere.empty(); ++no) {
+      const server::VolatileState* other = scene_.running(no);
+      if (other == nullptr || other->watches.watchers().empty()) continue;
+      elsewhere = text("n{} has {}.", no, counted(other->watches.watchers().size(), "watcher"));
+    }
+    canvas_.empty_state(area, text("No watchers on n{}.", scene_.member),
+                        elsewhere.empty() ? "Start one with Watch, or: watch hello" : elsewhere);
+  }
+
+  // The selected watcher if its reader is paused, or else a paused victim, or else any paused one.
+  const ShownWatcher* paused_reader() const {
+    const ShownWatcher* out = nullptr;
+    for (const ShownWatcher& one : shown_) {
+      if (!one.owner.paused || !one.owner.is_named || one.section == 3) continue;
+      if (links_.watcher == one.line.who) return &one;
+      if (out == nullptr || one.section > out->section) out = &one;
+    }
+    return out;
+  }
+
+  void draw_footer() {
+    Rect line = canvas_.line_at(bottom_ + px(1), px(kWatcherFooter - 3));
+    if (!shown_.empty()) canvas_.controls(line);
+    const ShownWatcher* paused = paused_reader();
+    if (paused == nullptr) {
+      const bool hides_prefix =
+          !prefix_.empty() && (!has_column_header_ || !scene_.view.filter.empty());
+      if (hides_prefix) canvas_.write(line, "Ranges are under " + key_text(prefix_), Color::Muted);
+      return;
+    }
+    const std::string& name = paused->owner.name;
+    canvas_.link(line, "Resume reading",
+                 {.name = "Resume reading " + name, .command = "resume " + lang::word_text(name)});
+    const std::uint64_t waiting = bytes_waiting(*run_, paused->line.who.stream);
+    const std::string stopped = text("{}: client c{} is not reading", name, paused->owner.client);
+    const std::string bytes = waiting == 0 ? "" : text("; {} wait in HTTP/2", size_text(waiting));
+    canvas_.write(
+        line,
+        canvas_.fitting({stopped + bytes, text("{} is paused{}", name, bytes), name}, line.width()),
+        Color::Muted);
+  }
+
+  std::string subtitle() const {
+    const std::size_t count = list_.totals[0] + list_.totals[1] + list_.totals[2];
+    const bool has_touched =
+        std::ranges::any_of(shown_, [](const ShownWatcher& one) { return one.line.touched(); });
+    return counted(count, "watcher") +
+           (has_touched && count > 1 ? "; those this step touched come first" : "");
+  }
+
+  const Scene& scene_;
+  const server::VolatileState* run_;
+  Canvas canvas_;
+  SelectionLinks links_;
+  WatcherOwners owners_;
+  WatcherList list_;
+  std::vector<ShownWatcher> shown_;
+  std::array<std::size_t, kWatcherSections> rows_{};
+  std::array<std::size_t, kWatcherSections> first_{};
+  WatcherColumns columns_;
+  Bytes prefix_;
+  std::size_t capacity_ = 0;
+  double pitch_ = 0;
+  double bottom_ = 0;
+  bool has_column_header_ = true;
+  bool has_footer_ = true;
+  bool has_second_line_ = false;
+  bool is_compact_ = false;
+};
+
+}  // namespace
+
+Picture draw_watchers(const Scene& scene) {
+  return WatcherPainter(scene).draw();
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,87 @@
+// Sorts one member's watchers into etcd's groups for the Watcher groups view, with those that the
+// last step touched first, and finds the client's watch behind a watcher.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "gui/scene/base/scene.h"
+#include "gui/scene/debugger/selection_links.h"
+
+namespace orrery::scene {
+
+// Canceled is not one of etcd's groups: it lists watchers that are in none of the three any more.
+enum class WatcherSection : std::uint8_t { Synced, Unsynced, Victims, Canceled };
+inline constexpr std::size_t kWatcherSections = 4;
+
+// Why a watcher is of interest, the most interesting reason first.
+enum class WatcherNews : std::uint8_t {
+  Moved,  // to another group
+  Removed,
+  Created,
+  Paused,
+  Resumed,
+  Advanced,  // its minRev rose
+  Matched,   // the write being applied is about to be sent to it
+  Queued,    // its channel got a batch
+  Sent,      // its channel gave up a batch
+  Received,  // by its client
+  // The last step did not touch the rest.
+  Selected,
+  StillPaused,
+  None,
+};
+
+struct WatcherLine {
+  watch::WatcherKey who;
+  const watch::Watcher* watcher = nullptr;  // if it was removed, as it was before
+  const watch::Watcher* old = nullptr;
+  WatcherNews news = WatcherNews::None;
+
+  bool touched() const { return news < WatcherNews::Selected; }
+};
+
+// What a watcher's client knows about it.
+struct WatcherOwner {
+  std::uint32_t client = 0;
+  const client::Watch* watch = nullptr;  // null for an external client
+  std::string name = {};                 // of the watch or its program, or else "s3/0"
+  bool is_named = false;                 // so that commands can refer to it
+  bool paused = false;
+};
+
+class WatcherOwners {
+ public:
+  WatcherOwners(const sim::World& world, std::uint32_t member) : world_(world), member_(member) {}
+
+  // requires: the member is running
+  WatcherOwner find(watch::WatcherKey who);
+
+ private:
+  const client::Watch* find_watch(const client::Client& client, std::uint64_t stream,
+                                  watch::WatchId id);
+
+  const sim::World& world_;
+  std::uint32_t member_;
+  // Only for streams that several watches share.
+  std::map<std::pair<std::uint32_t, std::uint64_t>, std::map<watch::WatchId, const client::Watch*>>
+      shared_;
+};
+
+struct WatcherList {
+  std::array<std::vector<WatcherLine>, kWatcherSections> sections =
+      {};  // those that pass the filter
+  std::array<std::size_t, kWatcherSections> totals = {};
+};
+
+WatcherSection section_of(watch::Place place);
+// requires: the shown member is running
+WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, WatcherOwners& owners);
+// The bytes of the watcher's stream that wait at the member for HTTP/2 flow control.
+std::uint64_t bytes_waiting(const server::VolatileState& run, watch::StreamId stream);
+
+}  // namespace orrery::scene

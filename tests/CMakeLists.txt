@@ -1,4 +1,4 @@
-# Mirrors core/ and gui/: one gtest program per folder.
+# Mirrors core/ and gui/. Small folders share the test program of a neighbor, since each program costs compile time.
 find_package(GTest REQUIRED)
 include(GoogleTest)
 

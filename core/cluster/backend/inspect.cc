@@ -46,7 +46,7 @@ class Walk {
   BytesView block(PageId id) const;
   bool read_metas();
   bool check_length();
-  bool invariant(PageId id, PageKind kind, const std::string& parent, const std::string& bucket);
+  bool mark_used(PageId id, PageKind kind, const std::string& parent, const std::string& bucket);
   std::optional<PageView> read_page(PageId id, PageKind kind, const std::string& parent,
                                     const std::string& bucket);
   void visit_tree(const Visit& visit, std::optional<std::uint32_t>& leaf_depth);
@@ -115,7 +115,7 @@ bool Walk::check_length() {
 }
 
 // Marks a page as used; false when it cannot be: outside the file, or used already.
-bool Walk::invariant(PageId id, PageKind kind, const std::string& parent,
+bool Walk::mark_used(PageId id, PageKind kind, const std::string& parent,
                      const std::string& bucket) {
   if (id.value() < 2 || id.value() >= high_water()) {
     blame(id, text("{} refers to it, but the file's pages are 2 to {}", parent, high_water() - 1));
@@ -135,7 +135,7 @@ bool Walk::invariant(PageId id, PageKind kind, const std::string& parent,
 // Marks a page and its overflow pages as used and assembles their bytes. Returns nothing on failure.
 std::optional<PageView> Walk::read_page(PageId id, PageKind kind, const std::string& parent,
                                         const std::string& bucket) {
-  if (!invariant(id, kind, parent, bucket)) return std::nullopt;
+  if (!mark_used(id, kind, parent, bucket)) return std::nullopt;
   const PageView head(block(id));
   if (head.id() != id) {
     blame(id, text("its header says page {}", head.id().value()));
@@ -147,7 +147,7 @@ std::optional<PageView> Walk::read_page(PageId id, PageKind kind, const std::str
     return std::nullopt;
   }
   for (std::uint64_t i = 1; i <= overflow; ++i) {
-    if (!invariant(id + i, PageKind::Overflow, text("page {}", id.value()), bucket)) {
+    if (!mark_used(id + i, PageKind::Overflow, text("page {}", id.value()), bucket)) {
       return std::nullopt;
     }
   }

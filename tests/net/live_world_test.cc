@@ -164,9 +164,8 @@ TEST(LiveWorld, CallersThatWereThereLeaveNoClientBehind) {
   }
 
   EXPECT_EQ(callers.world().clients().size(), 1U);
-  EXPECT_TRUE((*callers.world().clients().find(kFirstExternalClientClient + 299))
-                  ->external_clients()
-                  .empty());
+  EXPECT_TRUE(
+      (*callers.world().clients().find(kFirstExternalClientNo + 299))->external_clients().empty());
   EXPECT_EQ(callers.world().network().channels().size(), 2U);
 }
 

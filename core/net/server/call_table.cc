@@ -98,7 +98,7 @@ std::uint32_t CallTable::client_for(Ticket ticket, const Caller& caller, const s
   if (connection.client == 0) {
     // The run may already have external clients from before this server started.
     if (const auto* last = world.clients().last()) next_ = std::max(next_, last->first + 1);
-    next_ = std::max(next_, kFirstExternalClientClient);
+    next_ = std::max(next_, kFirstExternalClientNo);
     connection.client = next_++;
     if (caller.presence) connection.presence = caller.presence;
     has_newcomer_ = true;

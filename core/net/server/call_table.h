@@ -21,7 +21,7 @@
 
 namespace orrery::net {
 
-inline constexpr std::uint32_t kFirstExternalClientClient = 101;
+inline constexpr std::uint32_t kFirstExternalClientNo = 101;
 
 class CallTable {
  public:
@@ -59,7 +59,7 @@ class CallTable {
   std::map<std::string, Connection> connections_;  // by the transport's name
   std::map<Ticket, std::uint32_t> tickets_;        // of which client
   std::set<Ticket> own_;                           // of members that ask themselves
-  std::uint32_t next_ = kFirstExternalClientClient;
+  std::uint32_t next_ = kFirstExternalClientNo;
   bool has_newcomer_ = false;  // since departures() was asked
 };
 

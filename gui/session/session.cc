@@ -223,6 +223,7 @@ void Session::drop_what_is_gone() {
 
 void Session::forget_derived() {
   why_.reset();
+  tells_exact_step_ = false;
   told_.reset();
   checks_.reset();
 }

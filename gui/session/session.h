@@ -83,6 +83,8 @@ class Session : public QObject, public scene::RunFacts {
   bool look_again(int by);
   // To the step that made what is selected.
   bool go_to_origin();
+  // Goes to the step that violated an invariant, selects the member that took it, and narrates exactly that step.
+  bool go_to_violation(std::size_t position);
   void set_detail(Detail detail);
   void pin_base();
   void unpin_base();
@@ -137,6 +139,7 @@ class Session : public QObject, public scene::RunFacts {
   void stop() { stops_ = busy_; }
 
   // -- to look at
+  const lang::Interpreter& interpreter() const { return run_->interpreter(); }
   const sim::Timeline& timeline() const { return interpreter().timeline(); }
   const sim::World& world() const { return timeline().world(); }
   const sim::World& base() const { return base_; }
@@ -213,7 +216,6 @@ class Session : public QObject, public scene::RunFacts {
     std::size_t length = 0;
   };
 
-  const lang::Interpreter& interpreter() const { return run_->interpreter(); }
   static bool look_up(void* session);
   ProgressCallback progress_callback();
   void become_busy();
@@ -293,7 +295,8 @@ class Session : public QObject, public scene::RunFacts {
   std::uint64_t runs_ = 0;
   QString complaint_;
   bool branched_ = false;
-  bool starts_over_ = false;  // with a lab's part, until the next act
+  bool tells_exact_step_ = false;  // until the cursor moves
+  bool starts_over_ = false;       // with a lab's part, until the next act
   Detail detail_ = Detail::Engineer;
   OpenLab lab_;
   bool keeps_records_ = false;

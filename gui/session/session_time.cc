@@ -66,7 +66,8 @@ bool Session::back() {
 }
 
 const ToldHere& Session::told() const {
-  if (!told_) told_ = told_here(timeline(), branch_summary_, limit_of(detail_));
+  const narration::Rank limit = tells_exact_step_ ? narration::Rank::Quiet : limit_of(detail_);
+  if (!told_) told_ = told_here(timeline(), branch_summary_, limit);
   return *told_;
 }
 
@@ -76,6 +77,17 @@ std::vector<SmallerStep> Session::smaller_steps() const {
 
 bool Session::jump(std::size_t position) {
   return execute(u"jump "_s + q(position));
+}
+
+bool Session::go_to_violation(std::size_t position) {
+  if (!jump(position)) return false;
+  // The violating step is often a minor one, and the last narrated step may belong to a healthy member.
+  tells_exact_step_ = true;
+  told_.reset();
+  const std::uint32_t owner = position == 0 ? 0U : steps_.marks()[position - 1].owner;
+  select(owner == 0 ? Ref() : Ref{.kind = Ref::Kind::Member, .member = owner});
+  Q_EMIT cursor_moved();
+  return true;
 }
 
 bool Session::undo() {

@@ -47,7 +47,8 @@ CheckLight log_light(const Gathered& all, const char* name,
   if (all.longest <= kReadLog) return light(name, invariant(all.rafts));
   CheckLight out = unlit(name);
   out.state = CheckLight::State::Unknown;
-  out.sentence = "not looked at: there is too much of it to check at every step";
+  out.sentence = "not checked at every step, because the logs are too long";
+  out.check_command = "show violations";
   return out;
 }
 
@@ -70,7 +71,16 @@ CheckLight agreement_light(const sim::World& world, HashCache& hashes) {
            .sentence = text("n{} and n{} differ at revision {}", a, b, store.current_revision())});
     }
   }
-  return light(kInvariant, found);
+  CheckLight out = light(kInvariant, found);
+  const auto is_too_large = [](const server::VolatileState* run) {
+    return run->store.index().size() > kHashedKeys;
+  };
+  if (found.empty() && std::ranges::any_of(sim::all_running(world), is_too_large)) {
+    out.state = CheckLight::State::Unknown;
+    out.sentence = "not checked at every step, because there are too many keys to hash";
+    out.check_command = "show violations";
+  }
+  return out;
 }
 
 CheckLight event_queue_light(const sim::World& world) {
@@ -118,7 +128,8 @@ CheckLight invariant_light(const lang::WatchedInvariant& invariant) {
                                              : State::Broken,
                  .sentence = {}};
   if (invariant.broken_at) {
-    out.sentence = "broken at step " + std::to_string(*invariant.broken_at);
+    out.sentence = "violated at step " + std::to_string(*invariant.broken_at);
+    if (out.state == State::Holds) out.state = State::Healed;
   }
   return out;
 }

@@ -23,6 +23,7 @@ struct CheckLight {
   std::string sentence;                   // what is the case
   std::string invariant = {};             // as the command language names it; empty = not by a name
   std::optional<std::size_t> since = {};  // the first step that broke it
+  std::string check_command = {};         // checks an invariant whose state is Unknown
 
   friend bool operator==(const CheckLight&, const CheckLight&) = default;
 };

@@ -107,7 +107,9 @@ CheckLight light_of(const InvariantStatus& invariant, const lang::Report& report
   judge(out, gather_invariant(report, invariant.name), invariant.mendable);
   if (out.state == State::Holds && invariant.at_rest && !report.settled) {
     out.state = State::Unknown;
-    out.sentence = "looked at when nothing is left to do: settle";
+    out.sentence =
+        "checked only in a settled cluster with all members up and at most 1,000 revisions";
+    out.check_command = "show violations";
   }
   if (out.invariant == "AcknowledgedWriteSurvives") judge_kept(out, world);
   return out;
@@ -118,7 +120,11 @@ bool has_a_light(std::string_view invariant) {
          std::ranges::find(kSaidElsewhere, invariant) != kSaidElsewhere.end();
 }
 
-// Claims that seldom break have a light only when they do.
+std::string unchecked_steps_text(std::size_t steps) {
+  return text("not checked for the last {} steps; click, or run `show violations`", steps);
+}
+
+// Invariants that are rarely violated are listed only when they are.
 void add_others(const lang::Report& report, std::vector<CheckLight>& out) {
   const auto add = [&](const std::string& invariant) {
     const auto known =
@@ -152,12 +158,22 @@ std::vector<CheckLight> invariant_lights(const std::optional<lang::Report>& repo
     }
     CheckLight light = light_named(invariant.name);
     light.state = State::Unknown;
-    light.sentence = text(
-        "{} steps have not been looked at yet; the command show violations looks at them", unseen);
+    light.sentence = unchecked_steps_text(unseen);
+    light.check_command = "show violations";
     out.push_back(std::move(light));
   }
   if (report) add_others(*report, out);
   return out;
+}
+
+void add_earlier_violations(std::vector<CheckLight>& lights, const lang::Report& report) {
+  for (const std::string_view invariant : kSaidElsewhere) {
+    const auto light = std::ranges::find(lights, unlit(invariant).name, &CheckLight::name);
+    const FoundOf found = gather_invariant(report, invariant);
+    if (light == lights.end() || (found.now.empty() && found.steps.empty())) continue;
+    light->invariant = invariant;
+    judge(*light, found, false);
+  }
 }
 
 std::vector<CheckLight> lights_of(lang::Interpreter& run, HashCache& hashes) {
@@ -166,6 +182,14 @@ std::vector<CheckLight> lights_of(lang::Interpreter& run, HashCache& hashes) {
   const std::size_t unseen = run.steps_to_look_at();
   std::optional<lang::Report> report;
   if (unseen <= kLookedAtAtOnce) report = run.report(is_small(world));
+  if (report) add_earlier_violations(out, *report);
+  // Without the report, nothing at all is known about external nodes.
+  for (CheckLight& light : out) {
+    if (report || world.config().program.empty() || light.state != State::Holds) continue;
+    light.state = State::Unknown;
+    light.sentence = unchecked_steps_text(unseen);
+    light.check_command = "show violations";
+  }
   std::ranges::move(invariant_lights(report, unseen, world), std::back_inserter(out));
   for (const lang::WatchedInvariant& invariant : run.invariants())
     out.push_back(invariant_light(invariant));

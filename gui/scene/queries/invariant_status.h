@@ -20,6 +20,10 @@ CheckLight unlit(std::string_view invariant);
 std::vector<CheckLight> invariant_lights(const std::optional<lang::Report>& report,
                                          std::size_t unseen, const sim::World& world);
 
+// check_lights() sees only the current state of Orrery's own members. A violation at an earlier step, or by an
+// external node, is known only to the report; this function marks it in `lights`.
+void add_earlier_violations(std::vector<CheckLight>& lights, const lang::Report& report);
+
 // All lights: of the moment, of the run, and the reader's own.
 std::vector<CheckLight> lights_of(lang::Interpreter& run, HashCache& hashes);
 

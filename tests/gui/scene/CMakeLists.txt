@@ -2,6 +2,7 @@
 orrery_test(scene
   SOURCES choices_test.cc detail_test.cc drawing_test.cc geometry_test.cc glance_clients.cc glance_members.cc
     glance_menus.cc glance_story.cc
+    invariant_status_test.cc
     motion_test.cc one_truth_test.cc divergence_test.cc stage_plan_test.cc two_truths_test.cc words_test.cc
     ${PROJECT_SOURCE_DIR}/tests/sim/narration/wild.cc
   USES scene fuzz)

@@ -101,6 +101,25 @@ class StageParts : public ::testing::Test {
 
 // -- members
 
+TEST_F(StageParts, HeldMessagesBetweenFiveMembersAreOneBadgeOnEachLink) {
+  perform({"cluster 5", "run 200ms", "campaign n1", "until leader == n1 within 2s", "settle",
+           "hold n1->n2 MsgApp", "hold n1->n3 MsgApp", "hold n1->n4 MsgApp", "hold n1->n5 MsgApp",
+           "repeat 4 put key% value --via=n1 &", "run 20ms"});
+  std::vector<Item> badges;
+  for (const Item& item : draw().items) {
+    if (item.ref.kind == Ref::Kind::Message && item.name.find("held") != std::string::npos)
+      badges.push_back(item);
+  }
+  ASSERT_EQ(badges.size(), 4U);
+  for (const Item& badge : badges) {
+    EXPECT_TRUE(badge.name.starts_with("4 held between n1 and ")) << badge.name;
+    EXPECT_LT(badge.area.width(), 48);
+  }
+  // Selecting the badge shows its first message in full.
+  const Picture& selected = draw(badges.front().ref);
+  EXPECT_GT(std::ranges::find(selected.items, badges.front().ref, &Item::ref)->area.width(), 80);
+}
+
 TEST_F(StageParts, ALearnerIsASquareAndStaysOneWhileItIsDown) {
   perform({"settle", "member add n4 --learner --peer-urls=http://127.0.0.1:42380", "join n4",
            "settle"});

@@ -18,6 +18,7 @@ using Tone = Carried::Tone;
 
 constexpr std::size_t kShownOnALink = 2;
 constexpr std::size_t kShownInAQueue = 6;
+constexpr std::uint32_t kFoldsHeldFrom = 4;  // members
 // Messages stay clear of both ends: so much of the way is before the first place, and behind the last.
 constexpr double kFirstPlace = 0.36;
 constexpr double kLastPlace = 0.68;
@@ -35,10 +36,13 @@ class MessageArtist {
     say_who_arrived();
     if (draw_context_.view.is_detailed) return draw_queues();
     std::map<std::pair<Address, Address>, std::vector<const StageMessage*>> links;
+    std::map<std::pair<Address, Address>, std::vector<const StageMessage*>> held;
     for (const StageMessage& message : messages_) {
       if (message.carries.tone == Tone::Beat) continue;
-      links[std::minmax(message.id.from, message.id.to)].push_back(&message);
+      auto& group = is_folded(message) ? held : links;
+      group[std::minmax(message.id.from, message.id.to)].push_back(&message);
     }
+    for (const auto& [link, messages] : held) draw_held(messages);
     for (auto& [link, messages] : links) draw_link(messages);
     for (const StageMessage& message : messages_) {
       if (message.carries.tone == Tone::Beat) draw_dot(message);
@@ -46,6 +50,38 @@ class MessageArtist {
   }
 
  private:
+  // Held messages pile up, and between four or more members their pills would drift off their links.
+  bool is_folded(const StageMessage& message) const {
+    return message.is_held && !is_chosen(message) &&
+           draw_context_.scene.now.member_count() >= kFoldsHeldFrom;
+  }
+
+  // One small badge on the link counts its held messages. Clicking it selects the first, which then gets its pill.
+  void draw_held(const std::vector<const StageMessage*>& messages) {
+    const StageMessage& first = *messages.front();
+    const auto way = way_of(first);
+    if (!way) return;
+    const std::string count = std::to_string(messages.size());
+    const double side = draw_context_.measurer.height(Face::LabelStrong) + 4;
+    const Size size(side + draw_context_.measurer.width(count, Face::LabelStrong) + 6, side);
+    Rect badge(Point(), size);
+    badge.move_centre(way->point_at(kLastPlace));
+    badge = take_place(*way, kLastPlace, size).value_or(badge);
+    const std::string link = to_text(first.id.from) + "->" + to_text(first.id.to);
+    draw_context_.picture.begin({.name = "held " + link});
+    add_round(badge, Color::Card, Color::Text, 1.4);
+    draw_context_.picture.icon(Icon::Pause, {badge.left() + side * 0.55, badge.centre().y()},
+                               side * 0.55, Color::Text);
+    draw_context_.picture.words(badge.adjusted(side - 1, 0, 0, 0), count, Color::Text,
+                                Face::LabelStrong);
+    std::string name =
+        text("{} held between {} and {}", count, to_text(first.id.from), to_text(first.id.to));
+    for (const StageMessage* message : messages) {
+      name += (message == &first ? ": " : ", ") + message->carries.words;
+    }
+    draw_context_.picture.item({.area = badge, .name = name, .ref = message_ref(first.id)});
+  }
+
   bool is_chosen(const StageMessage& message) const {
     return draw_context_.is_selected(message_ref(message.id));
   }
